@@ -92,7 +92,7 @@ function momentsOf({ stretchMs: ms, before, stretches, world }: Recorder): Momen
   });
 }
 
-const coresOf = ({ machines, places }: Recorder['world'], index: number): number => {
-  const place = places[index];
-  return place?.limited ? machines.size(place.first).cores * place.count : 0;
+const coresOf = ({ places }: Recorder['world'], index: number): number => {
+  const { limited, machines = [] } = places[index] ?? {};
+  return limited ? machines.length * (machines[0]?.model.cores ?? 0) : 0;
 };

@@ -1,7 +1,7 @@
 import { failureOf } from './failure.ts';
-import type { Call, Place } from './place.ts';
-import { read } from './visits.ts';
-import type { World } from './world.ts';
+import type { Memory } from './memory.ts';
+import type { Place } from './place.ts';
+import { read, type Visit } from './visits.ts';
 
 /** Runs the learner’s code, or ours in its place; undefined if it throws, which is noted. */
 export function attempt<T>(place: Place, action: () => T): T | undefined {
@@ -29,16 +29,16 @@ function inWords(error: unknown): string {
 }
 
 /** Whether a visit can be answered without asking on: a cache or a CDN has what it wants, or has failed. */
-export function isKnown(world: World, place: Place, visit: number): boolean {
-  const { visits } = world;
-  if (!place.caches) return false;
-  if (visits.op[visit] !== read) {
-    forget(world, place, visit);
+export function isKnown(visit: Visit): boolean {
+  const { place } = visit;
+  const { memory } = place;
+  if (visit.op !== read) {
+    forget(visit);
     return false;
   }
-  const found = place.memory ? lookUp(world, place, visit) : place.luck.strikes(place.hits);
+  const found = memory === undefined ? place.luck.strikes(place.hits) : lookUp(memory, visit);
   if (found === undefined) {
-    visits.failure[visit] = failureOf('own', place.index);
+    visit.failure = failureOf('own', place.index);
     return true;
   }
   if (found) place.meter.hits++;
@@ -47,31 +47,36 @@ export function isKnown(world: World, place: Place, visit: number): boolean {
 }
 
 /** What is written is no longer what the cache remembers. */
-function forget({ visits }: World, place: Place, visit: number): void {
-  const node = (visits.node[visit] as number) - place.first;
-  attempt(place, () => place.memory?.drop(node, visits.key[visit] as number));
+function forget({ place, machine, key }: Visit): void {
+  attempt(place, () => place.memory?.drop(machine?.index ?? 0, key));
 }
 
-function lookUp({ visits, calls }: World, place: Place, visit: number): boolean | undefined {
-  const node = (visits.node[visit] as number) - place.first;
-  const key = visits.key[visit] as number;
-  let found: boolean | undefined;
+function lookUp(memory: Memory, { place, machine, key, parent, call }: Visit): boolean | undefined {
+  const node = machine?.index ?? 0;
   try {
-    found = place.memory?.has(node, key);
+    if (memory.has(node, key)) return true;
   } catch (error) {
     noteThrow(place, error);
+    return undefined;
   }
-  if (found !== false) return found;
-  const parent = visits.parent[visit] as number;
-  if (parent >= 0) visits.missed[parent] = Math.max(0, visits.missed[parent] as number) + 1;
+  if (parent !== undefined) parent.missed = Math.max(0, parent.missed) + 1;
   // Whoever fetches it later fills the cache then; otherwise it is as if it were there from now on.
-  if (!(calls[visits.call[visit] as number] as Call).filled)
-    attempt(place, () => place.memory?.put(node, key));
+  if (!call?.filled) put(place, node, key);
   return false;
 }
 
-/** A cache gets what it did not have. */
-export function fill({ machines }: World, cache: Place, key: number): void {
-  const node = cache.shardOf(key);
-  if (node >= 0 && machines.up[cache.first + node] === 1) attempt(cache, () => cache.memory?.put(node, key));
+/** A visit has made the call with this index. If that fetched what a cache did not have, the cache gets it. */
+export function fill({ place, key }: Visit, made: number): void {
+  const asked = made > 0 ? place.calls[made - 1] : undefined;
+  if (!asked?.filled) return;
+  const node = asked.to.shardOf(key);
+  if (asked.to.machines[node]?.up) put(asked.to, node, key);
+}
+
+function put(cache: Place, node: number, key: number): void {
+  try {
+    cache.memory?.put(node, key);
+  } catch (error) {
+    noteThrow(cache, error);
+  }
 }

@@ -1,32 +1,68 @@
 import type { Cause } from '../result.ts';
 import { attempt } from './caches.ts';
 import { missed, type Call, type Place } from './place.ts';
-import * as stages from './visits.ts';
+import type { Pool } from './pool.ts';
+import { drawKey } from './popularity.ts';
+import { calling, pausing, type Visit } from './visits.ts';
 import type { World } from './world.ts';
 
 /** How often a visit makes a call. */
-export function timesOf({ visits }: World, { when, times, more, from }: Call, visit: number): number {
-  if (when >= 0 && when !== visits.op[visit]) return 0;
-  const wanted = when === missed ? Math.abs(visits.missed[visit] as number) : 1;
+export function timesOf({ when, times, more, from }: Call, visit: Visit): number {
+  if (when >= 0 && when !== visit.op) return 0;
+  const wanted = when === missed ? Math.abs(visit.missed) : 1;
   if (wanted === 0) return 0;
   return wanted * (more > 0 && from.luck.strikes(more) ? times + 1 : times);
 }
 
+/** The visit that a call leads to, ready to be sent. One of many has a key of its own. */
+export function firstTry(world: World, parent: Visit, call: Call): Visit {
+  const visit = childOf(world, parent, call);
+  const alone = call.times + call.more <= 1;
+  visit.key = alone ? parent.key : drawKey(world.popularity, call.from.luck);
+  if (call.budget >= 0) call.tokens = Math.min(100, call.tokens + call.budget);
+  return visit;
+}
+
+/** Tries again, if it may, after a pause that is drawn from a range that doubles with each try. */
+export function retry(world: World, { tries, key }: Visit, parent: Visit, call: Call): boolean {
+  if (tries >= call.tries || (call.budget >= 0 && call.tokens < 1)) return false;
+  if (call.budget >= 0) call.tokens -= 1;
+  const next = childOf(world, parent, call);
+  next.key = key;
+  next.tries = tries + 1;
+  next.stage = pausing;
+  const longest = call.backoffMs * (1 << (tries - 1));
+  world.agenda.add(world.agenda.now + call.from.luck.fraction() * longest, next.id);
+  return true;
+}
+
+function childOf({ agenda, visits }: World, parent: Visit, call: Call): Visit {
+  const visit = visits.make(call.to, agenda.now);
+  visit.call = call;
+  visit.parent = parent;
+  visit.op = call.op < 0 ? parent.op : call.op;
+  parent.child = visit;
+  return visit;
+}
+
+/** The connections that the caller’s machine has for a call, if they are limited. */
+export const poolOf = ({ pools }: Call, caller: Visit | undefined): Pool | undefined =>
+  pools?.[caller?.machine?.index ?? 0];
+
 /** Where a visit waits: the part that its last call has led to. */
-export function stuckAt({ visits }: World, visit: number): number {
+export function stuckAt(visit: Visit): Place {
   let at = visit;
-  while (visits.stage[at] === stages.calling) {
-    const child = visits.child[at] as number;
-    if (child < 0 || visits.parent[child] !== at) break;
+  while (at.stage === calling) {
+    const child = at.child;
+    if (child?.parent !== at) break;
     at = child;
   }
-  return visits.place[at] as number;
+  return at.place;
 }
 
 /** Why a limiter or a breaker lets nobody pass, if so. */
-export function turnedAway({ agenda }: World, place: Place): Cause | undefined {
-  if (!place.gate) return undefined;
-  const passes = attempt(place, () => place.gate?.passes(agenda.now));
+export function turnedAway(place: Place): Cause | undefined {
+  const passes = attempt(place, () => place.gate?.passes(place.now()));
   if (passes === undefined) return 'own';
   return passes ? undefined : place.part.kind === 'breaker' ? 'open' : 'limited';
 }

@@ -6,7 +6,7 @@ import { Luck } from './luck.ts';
 import type { Place } from './place.ts';
 import { drawKey } from './popularity.ts';
 import { draw, gamma } from './quantiles.ts';
-import { nobody, read, thinking, write } from './visits.ts';
+import { read, thinking, write } from './visits.ts';
 import type { Traffic } from './traffic.ts';
 import type { World } from './world.ts';
 
@@ -86,12 +86,12 @@ export class Clients {
     const luck = this.#whatLuck;
     const { writes } = this.#part;
     this.#world.onAsk();
-    const request = visits.make(this.place.index, nobody, agenda.now);
-    visits.key[request] = drawKey(popularity, luck);
-    visits.op[request] = writes > 0 && luck.strikes(writes) ? write : read;
+    const request = visits.make(this.place, agenda.now);
+    request.key = drawKey(popularity, luck);
+    request.op = writes > 0 && luck.strikes(writes) ? write : read;
     const missing = this.connections?.missing ?? 0;
     if (missing > 0 && luck.strikes(missing)) {
-      visits.failure[request] = failureOf('refused', this.connections?.service.index ?? 0);
+      request.failure = failureOf('refused', this.connections?.service.index ?? 0);
     }
     this.#traffic.proceed(request);
   }
@@ -109,10 +109,10 @@ export class Clients {
 
   #think(): void {
     const { agenda, visits } = this.#world;
-    const person = visits.make(this.place.index, nobody, agenda.now);
-    visits.stage[person] = thinking;
+    const person = visits.make(this.place, agenda.now);
+    person.stage = thinking;
     const ms = (this.#thinkMs * draw(exponential, this.#whenLuck.bits())) / Math.max(this.surge, 1e-6);
-    agenda.add(agenda.now + ms, person);
+    agenda.add(agenda.now + ms, person.id);
   }
 
   #draw(now: number): void {

@@ -1,10 +1,12 @@
 import type { Luck } from './luck.ts';
+import type { Machine } from './machine.ts';
 import type { Place } from './place.ts';
-import { connect, nobody, returning } from './visits.ts';
+import { inTurn } from './routing.ts';
+import { connect, returning, type Visit } from './visits.ts';
 import type { World } from './world.ts';
 
 /** So many come back at a time; if there are more, each of them stands for several. */
-const mostRows = 200_000;
+const mostRecords = 200_000;
 
 /** Whoever is not let in tries again: after up to so many ms at first, and up to so many in the end. */
 const [shortestPause, longestPause] = [1_000, 32_000];
@@ -17,15 +19,15 @@ export class Connections {
   /** Clients without a connection, as a share of all. */
   missing = 0;
   readonly service: Place;
-  /** Index of the clients, by which their rows are known. */
+  /** Index of the clients, by which their records are known. */
   readonly #clients: number;
   readonly #world: World;
   readonly #luck: Luck;
   readonly #wanted: number;
-  /** By machine, from the first of the service: those that it has let in, and how many of them are ready to be used. */
+  /** By machine of the service: those that it has let in, and how many of them are ready to be used. */
   readonly #open: Float64Array;
   readonly #ready: Float64Array;
-  /** How many clients a row stands for. */
+  /** How many clients a record stands for. */
   #batch = 1;
 
   constructor(world: World, clients: Place, service: Place, wanted: number, luck: Luck) {
@@ -34,94 +36,86 @@ export class Connections {
     this.service = service;
     this.#wanted = wanted;
     this.#luck = luck;
-    this.#open = new Float64Array(service.count);
-    this.#ready = new Float64Array(service.count);
-    const each = wanted / service.count;
-    for (let node = 0; node < service.count; node += 1) {
-      const held = Math.min(each, this.#room(node));
-      this.#add(node, held);
-      this.#ready[node] = held;
+    this.#open = new Float64Array(service.machines.length);
+    this.#ready = new Float64Array(service.machines.length);
+    const each = wanted / service.machines.length;
+    for (const machine of service.machines) {
+      const held = Math.min(each, this.#room(machine));
+      this.#add(machine, held);
+      this.#ready[machine.index] = held;
     }
     this.#count();
   }
 
   /** A machine is dead: all its clients come back at once. */
-  lose(machine: number): void {
+  lose(machine: Machine): void {
     const { agenda, visits } = this.#world;
-    const node = machine - this.service.first;
-    const lost = this.#open[node] ?? 0;
+    const lost = this.#open[machine.index] ?? 0;
     if (lost === 0) return;
-    this.#add(node, -lost);
-    this.#ready[node] = 0;
+    this.#add(machine, -lost);
+    this.#ready[machine.index] = 0;
     this.#count();
-    this.#batch = Math.max(this.#batch, Math.ceil(lost / mostRows));
+    this.#batch = Math.max(this.#batch, Math.ceil(lost / mostRecords));
     for (let left = lost; left > 0; left -= this.#batch) {
-      const client = visits.make(this.service.index, nobody, agenda.now);
-      visits.key[client] = this.#clients;
-      visits.op[client] = connect;
-      visits.stage[client] = returning;
-      agenda.add(agenda.now, client);
+      const client = visits.make(this.service, agenda.now);
+      client.key = this.#clients;
+      client.op = connect;
+      client.stage = returning;
+      agenda.add(agenda.now, client.id);
     }
   }
 
   /** A client asks the next machine that has room for a connection. */
-  come(client: number): void {
-    const { visits, machines } = this.#world;
-    const { service } = this;
-    const node = this.#next();
-    const work = (service.work[connect] as number) * this.#batch;
-    visits.work[client] = work;
-    if (node < 0 || !machines.enter(service.first + node, client)) {
-      this.#pause(client);
-      return;
-    }
-    this.#add(node, this.#batch);
+  come(client: Visit): void {
+    const machine = this.#next();
+    client.work = this.service.work[connect] * this.#batch;
+    if (machine?.enter(client)) this.#add(machine, this.#batch);
+    else this.#pause(client);
   }
 
-  /** A client has its connection, or failed to get one and tries again. Then its row is not over. */
-  settle(client: number): boolean {
-    const { visits } = this.#world;
-    const node = (visits.node[client] as number) - this.service.first;
-    if (node < 0) return true; // the machine died meanwhile, and somebody else stands for those whom it lost
-    if (visits.failure[client] !== 0) {
-      this.#add(node, -this.#batch);
+  /** A client has its connection, or failed to get one and tries again. Then its record is not over. */
+  settle(client: Visit): boolean {
+    const { machine } = client;
+    if (!machine) return true; // the machine died meanwhile, and somebody else stands for those whom it lost
+    if (client.failure !== 0) {
+      this.#add(machine, -this.#batch);
       this.#pause(client);
       return false;
     }
-    this.#ready[node] = Math.min(this.#open[node] as number, (this.#ready[node] as number) + this.#batch);
+    this.#ready[machine.index] = Math.min(
+      this.#open[machine.index] as number,
+      (this.#ready[machine.index] as number) + this.#batch,
+    );
     this.#count();
     return true;
   }
 
-  #pause(client: number): void {
-    const { agenda, visits } = this.#world;
-    const tries = (visits.tries[client] as number)++;
+  #pause(client: Visit): void {
+    const { agenda } = this.#world;
+    const tries = client.tries++;
     const longest = Math.min(longestPause, shortestPause * (1 << Math.min(tries - 1, 5)));
-    visits.stage[client] = returning;
-    visits.node[client] = -1;
-    visits.failure[client] = 0;
-    agenda.add(agenda.now + this.#luck.fraction() * longest, client);
+    client.stage = returning;
+    client.machine = undefined;
+    client.failure = 0;
+    agenda.add(agenda.now + this.#luck.fraction() * longest, client.id);
   }
 
-  #next(): number {
-    const { service } = this;
-    for (let tried = 0; tried < service.count; tried += 1) {
-      service.turn = (service.turn + 1) % service.count;
-      const isUp = this.#world.machines.up[service.first + service.turn] === 1;
-      if (isUp && this.#room(service.turn) >= this.#batch) return service.turn;
+  #next(): Machine | undefined {
+    for (let left = this.service.machines.length; left > 0; left -= 1) {
+      const machine = inTurn(this.service);
+      if (machine.up && this.#room(machine) >= this.#batch) return machine;
     }
-    return -1;
+    return undefined;
   }
 
-  #room(node: number): number {
-    const { part, first } = this.service;
-    const most = part.kind === 'service' ? part.connections : 0;
-    return most - (this.#world.machines.connected[first + node] as number);
+  #room({ connected }: Machine): number {
+    const { part } = this.service;
+    return (part.kind === 'service' ? part.connections : 0) - connected;
   }
 
-  #add(node: number, clients: number): void {
-    (this.#open[node] as number) += clients;
-    (this.#world.machines.connected[this.service.first + node] as number) += clients;
+  #add(machine: Machine, clients: number): void {
+    (this.#open[machine.index] as number) += clients;
+    machine.connected += clients;
   }
 
   #count(): void {

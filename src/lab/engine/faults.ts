@@ -1,10 +1,10 @@
 import type { Fault } from '../design.ts';
 import { attempt } from './caches.ts';
 import type { Clients } from './clients.ts';
-import { failureOf } from './failure.ts';
+import type { Machine } from './machine.ts';
 import { flood } from './messages.ts';
 import type { Place } from './place.ts';
-import * as stages from './visits.ts';
+import { free, lost } from './visits.ts';
 import type { Traffic } from './traffic.ts';
 import type { World } from './world.ts';
 
@@ -26,10 +26,7 @@ export function faultMarks({ world, traffic, sources }: Cast, fault: Fault, from
   if (!place) return [];
   const at = from + fault.atMs;
   const end = at + fault.forMs;
-  const machines = Array.from(
-    { length: Math.min(place.count, fault.instances ?? place.count) },
-    (_, index) => place.first + index,
-  );
+  const machines = place.machines.slice(0, fault.instances);
   const between = (begin: () => void, over: () => void): Mark[] => [
     { at, do: begin },
     { at: end, do: over },
@@ -46,14 +43,14 @@ export function faultMarks({ world, traffic, sources }: Cast, fault: Fault, from
           }
         },
         () => {
-          for (const machine of machines) rise(world, place, machine);
+          for (const machine of machines) rise(place, machine);
         },
       );
-      return place.replicated ? [...marks, ...promotion(world, place, at, end)] : marks;
+      return place.replicated ? [...marks, ...promotion(place, at, end)] : marks;
     }
     case 'slow': {
       const slow = (times: number) => () => {
-        for (const machine of machines) world.machines.slowness[machine] = times;
+        for (const machine of machines) machine.slowness = times;
       };
       return between(slow(fault.times), slow(1));
     }
@@ -86,48 +83,42 @@ export function faultMarks({ world, traffic, sources }: Cast, fault: Fault, from
 }
 
 /** A machine is gone, and with it everything that was there: callers notice at once. */
-function die(world: World, traffic: Traffic, place: Place, machine: number): void {
-  const { machines, visits } = world;
-  if (machines.up[machine] === 0) return; // another fault was first
-  machines.up[machine] = 0;
+function die({ visits }: World, traffic: Traffic, place: Place, machine: Machine): void {
+  if (!machine.up) return; // another fault was first
+  machine.up = false;
   place.down += 1;
-  if (place.limited) machines.clear(machine);
-  attempt(place, () => place.memory?.clear(machine - place.first));
-  const failure = failureOf('down', place.index);
-  const size = visits.size;
-  for (let visit = 0; visit < size; visit += 1) {
-    const here = place.limited ? visits.node[visit] === machine : visits.place[visit] === place.index;
-    if (here && visits.stage[visit] !== stages.free) traffic.abort(visit, failure);
+  machine.clear();
+  attempt(place, () => place.memory?.clear(machine.index));
+  for (const visit of visits.all) {
+    const here = place.limited ? visit.machine === machine : visit.place === place;
+    if (here && visit.stage !== free) traffic.abort(visit);
   }
 }
 
-function rise({ machines }: World, place: Place, machine: number): void {
-  if (machines.up[machine] === 1) return;
-  machines.up[machine] = 1;
+function rise(place: Place, machine: Machine): void {
+  if (machine.up) return;
+  machine.up = true;
   place.down -= 1;
 }
 
 /** Answers that were lost are given up as soon as the callee is heard of again. */
 function loseAll({ visits }: World, traffic: Traffic, place: Place): void {
-  for (let visit = 0; visit < visits.size; visit += 1) {
-    if (visits.stage[visit] === stages.lost && visits.place[visit] === place.index) {
-      traffic.fail(visit, failureOf('down', place.index));
-    }
+  for (const visit of visits.all) {
+    if (visit.stage === lost && visit.place === place) traffic.fail(visit, 'down');
   }
 }
 
 /** After a while without its primary, a shard writes to its next replica. */
-function promotion({ machines }: World, place: Place, at: number, end: number): Mark[] {
+function promotion(place: Place, at: number, end: number): Mark[] {
   const due = at + (place.part.kind === 'database' ? place.part.failoverMs : 0);
-  const copies = place.count / place.shards;
+  const copies = place.machines.length / place.shards;
   const promote = (): void => {
     place.notes.push({ at: due, what: 'promotes' });
-    for (let shard = 0; shard < place.shards; shard += 1) {
-      const first = place.first + shard * copies;
-      if (machines.up[first + (place.primary[shard] as number)] === 1) continue;
-      const next = machines.up.subarray(first, first + copies).indexOf(1);
-      if (next >= 0) place.primary[shard] = next;
-    }
+    place.primary.forEach((primary, shard) => {
+      const machines = place.machines.slice(shard * copies, (shard + 1) * copies);
+      const next = machines.findIndex(({ up }) => up);
+      if (!machines[primary]?.up && next >= 0) place.primary[shard] = next;
+    });
   };
   return due < end ? [{ at: due, do: promote }] : [];
 }

@@ -1,105 +1,56 @@
-import type { Visits } from './visits.ts';
+import type { Visit } from './visits.ts';
 
-/**
- * Time limits of one length. They fall due in the order in which they were set, so a list will do, and most are over long before:
- * when the list is full, it is swept of those, which keeps it as short as the calls in progress are many.
- */
-class List {
+/** The calls that are waited for with a time limit of one length. They fall due in the order in which they were sent. */
+export interface Limit {
   readonly ms: number;
-  readonly #visits: Visits;
-  #due = new Float64Array(1024);
-  #visit = new Int32Array(1024);
-  #stamp = new Int32Array(1024);
-  #first = 0;
-  #end = 0;
-
-  constructor(ms: number, visits: Visits) {
-    this.ms = ms;
-    this.#visits = visits;
-  }
-
-  get next(): number {
-    return this.#first === this.#end ? Infinity : (this.#due[this.#first] as number);
-  }
-
-  add(due: number, visit: number): void {
-    if (this.#end === this.#due.length) this.#sweep();
-    const at = this.#end++;
-    this.#due[at] = due;
-    this.#visit[at] = visit;
-    this.#stamp[at] = this.#visits.stamp[visit] as number;
-  }
-
-  /** Takes out the first limit; returns its visit, or -1 if that is over. */
-  take(): number {
-    const at = this.#first++;
-    return this.#isOn(at) ? (this.#visit[at] as number) : -1;
-  }
-
-  /** Passes over the limits of visits that are over. */
-  skip(): void {
-    while (this.#first < this.#end && !this.#isOn(this.#first)) this.#first++;
-  }
-
-  #isOn(at: number): boolean {
-    return this.#visits.stamp[this.#visit[at] as number] === this.#stamp[at];
-  }
-
-  #sweep(): void {
-    let kept = 0;
-    for (let at = this.#first; at < this.#end; at += 1) {
-      if (!this.#isOn(at)) continue;
-      this.#due[kept] = this.#due[at] as number;
-      this.#visit[kept] = this.#visit[at] as number;
-      this.#stamp[kept] = this.#stamp[at] as number;
-      kept += 1;
-    }
-    this.#first = 0;
-    this.#end = kept;
-    if (kept > this.#due.length / 2) this.#grow();
-  }
-
-  #grow(): void {
-    const size = this.#due.length * 2;
-    const [due, visit, stamp] = [new Float64Array(size), new Int32Array(size), new Int32Array(size)];
-    due.set(this.#due);
-    visit.set(this.#visit);
-    stamp.set(this.#stamp);
-    [this.#due, this.#visit, this.#stamp] = [due, visit, stamp];
-  }
+  first: Visit | undefined;
+  last: Visit | undefined;
 }
+
+const dueOf = ({ first, ms }: Limit): number => (first === undefined ? Infinity : first.arrived + ms);
 
 /** The time limits of all calls, by their length. */
 export class Limits {
   /** No limit falls due before. */
   next = Infinity;
-  readonly #visits: Visits;
-  readonly #lists: List[] = [];
-
-  constructor(visits: Visits) {
-    this.#visits = visits;
-  }
+  readonly #all: Limit[] = [];
 
   /** The list for limits of this length. */
-  list(ms: number): number {
-    const found = this.#lists.findIndex((list) => list.ms === ms);
-    return found >= 0 ? found : this.#lists.push(new List(ms, this.#visits)) - 1;
+  of(ms: number): Limit {
+    let limit = this.#all.find((other) => other.ms === ms);
+    if (!limit) this.#all.push((limit = { ms, first: undefined, last: undefined }));
+    return limit;
   }
 
-  set(list: number, now: number, visit: number): void {
-    const limits = this.#lists[list] as List;
-    const due = now + limits.ms;
-    limits.add(due, visit);
-    if (due < this.next) this.next = due;
-  }
-
-  /** The visit whose limit is up now, or -1 if it was a false alarm: `next` says when to ask again. */
-  take(now: number): number {
-    for (const list of this.#lists) {
-      list.skip();
-      if (list.next <= now) return list.take();
+  /** The time of a visit runs, from when it `arrived`. */
+  set(limit: Limit, visit: Visit): void {
+    const { last } = limit;
+    visit.earlier = last;
+    visit.later = undefined;
+    limit.last = visit;
+    if (last !== undefined) last.later = visit;
+    else {
+      limit.first = visit;
+      this.next = Math.min(this.next, visit.arrived + limit.ms);
     }
-    this.next = this.#lists.reduce((next, list) => Math.min(next, list.next), Infinity);
-    return -1;
+  }
+
+  /** Its caller waits no longer. */
+  clear(limit: Limit, { earlier, later }: Visit): void {
+    if (earlier === undefined) limit.first = later;
+    else earlier.later = later;
+    if (later === undefined) limit.last = earlier;
+    else later.earlier = earlier;
+  }
+
+  /** A visit whose limit is up now. If it was a false alarm, `next` says when to ask again. */
+  due(now: number): Visit | undefined {
+    let next = Infinity;
+    for (const limit of this.#all) {
+      next = Math.min(next, dueOf(limit));
+      if (next <= now) return limit.first;
+    }
+    this.next = next;
+    return undefined;
   }
 }

@@ -1,6 +1,5 @@
 import type { PartResult } from '../result.ts';
 import type { Place } from './place.ts';
-import type { World } from './world.ts';
 
 interface Measured {
   from: number;
@@ -10,18 +9,12 @@ interface Measured {
 }
 
 /** What a part says about itself when the measured time is over; its cost is reckoned later. */
-export function measurePart(
-  { machines }: World,
-  place: Place,
-  { from, to, busyBefore }: Measured,
-): PartResult {
-  const { part, meter, limited, first, count } = place;
+export function measurePart(place: Place, { from, to, busyBefore }: Measured): PartResult {
+  const { part, meter } = place;
   const ms = to - from;
-  const { cores, slots } = limited ? machines.size(first) : { cores: 0, slots: 0 };
-  const busy = Array.from({ length: limited ? count : 0 }, (_, index) => {
-    const machine = first + index;
-    return share(machines.busy(machine) - (busyBefore[machine] ?? 0), cores * ms);
-  });
+  const machines = place.limited ? place.machines : [];
+  const { cores = 0, slots = 0 } = machines[0]?.model ?? {};
+  const busy = machines.map((machine) => share(machine.busy - (busyBefore[machine.index] ?? 0), cores * ms));
   const looked = meter.hits + meter.misses;
   const delays = meter.delays.times();
   return {
@@ -31,8 +24,11 @@ export function measurePart(
       busy.length,
     ),
     busiest: busy.reduce((most, one) => Math.max(most, one), 0),
-    ...askedOf(machines.asked.subarray(first, first + (limited ? count : 0)), cores * ms),
-    slots: limited ? share(meter.slots.area(to), slots * count * ms) : 0,
+    ...askedOf(
+      machines.map(({ asked }) => asked),
+      cores * ms,
+    ),
+    slots: share(meter.slots.area(to), slots * machines.length * ms),
     queue: share(meter.queue.area(to), ms),
     longestQueue: meter.queue.most,
     waitMs: meter.waits.times(),
@@ -40,7 +36,7 @@ export function measurePart(
     failed: meter.failed,
     wasted: share(meter.wasted, meter.begun),
     ...(place.caches && { hitRatio: share(meter.hits, looked) }),
-    ...(part.kind === 'service' && connectionsOf(machines, place, part.connections)),
+    ...(part.kind === 'service' && connectionsOf(place, part.connections)),
     ...(place.replicated && { lagMs: delays }),
     ...(part.kind === 'queue' && { queuedMs: delays }),
     ...(place.threw !== undefined && { threw: place.threw }),
@@ -49,7 +45,7 @@ export function measurePart(
 }
 
 /** Work that was let in, by all machines and by the one that has most of it. */
-function askedOf(asked: Float64Array, most: number): Pick<PartResult, 'asked' | 'askedMost'> {
+function askedOf(asked: readonly number[], most: number): Pick<PartResult, 'asked' | 'askedMost'> {
   return {
     asked: share(
       asked.reduce((sum, one) => sum + one, 0),
@@ -62,13 +58,9 @@ function askedOf(asked: Float64Array, most: number): Pick<PartResult, 'asked' | 
   };
 }
 
-function connectionsOf(
-  { connected }: World['machines'],
-  { first, count }: Place,
-  most: number,
-): Pick<PartResult, 'connections'> {
-  const open = connected.subarray(first, first + count).reduce((sum, one) => sum + one, 0);
-  return open > 0 ? { connections: open / (count * most) } : {};
+function connectionsOf({ machines }: Place, most: number): Pick<PartResult, 'connections'> {
+  const open = machines.reduce((sum, { connected }) => sum + connected, 0);
+  return open > 0 ? { connections: open / (machines.length * most) } : {};
 }
 
 const share = (some: number, all: number): number => (all > 0 ? Math.max(0, some / all) : 0);

@@ -1,8 +1,11 @@
 import type { Part } from '../parts.ts';
 import type { Gate } from './gates.ts';
+import type { Limit } from './limits.ts';
 import type { Luck } from './luck.ts';
+import type { Machine } from './machine.ts';
 import type { Memory } from './memory.ts';
 import { Meter } from './meter.ts';
+import type { Pool } from './pool.ts';
 import { draw, gamma, type Quantiles } from './quantiles.ts';
 import { apply } from './visits.ts';
 
@@ -18,9 +21,7 @@ export interface Place {
   id: string;
   part: Part;
   calls: Call[];
-  /** Its machines are `count` in a row, from `first`. */
-  first: number;
-  count: number;
+  machines: Machine[];
   /** Has cores that can all be at work. Others are as quick as they are, however much is asked: a balancer, the CDN. */
   limited: boolean;
   /** Stands for people who ask, or for a queue. */
@@ -77,10 +78,8 @@ export const missed = -2;
 
 /** A call of the design as the engine sees it. */
 export interface Call {
-  index: number;
   from: Place;
   to: Place;
-  fromClients: boolean;
   /** Made for reads or for writes alone (as `op`), always, or for what was missed: numbers are quicker to compare than text. */
   when: number;
   /** What is asked for, or -1: the same as the caller was asked for. */
@@ -91,15 +90,14 @@ export interface Call {
   together: boolean;
   size: number;
   /** The list of its time limits. */
-  limit: number;
+  limit: Limit;
   tries: number;
   backoffMs: number;
   /** Retries that it may still make, and what each call adds to them; -1: as many as it likes. */
   tokens: number;
   budget: number;
-  /** Connections that each machine of the caller has; 0: as many as it likes. `firstPool` is that of the first. */
-  pool: number;
-  firstPool: number;
+  /** The connections of each machine of the caller, if they are limited. */
+  pools: Pool[] | undefined;
   /** Place of the caller’s policy in `policies`. */
   policy: number;
   /** To a cache: the call after it fetches what is missing, and then the cache gets it. */
@@ -119,8 +117,7 @@ export function makePlace(
     id,
     part,
     calls: [],
-    first: 0,
-    count: 1,
+    machines: [],
     limited: kind === 'service' || kind === 'cache' || kind === 'database' || kind === 'queue',
     asks: kind === 'clients',
     queues: kind === 'queue',

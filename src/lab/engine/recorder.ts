@@ -48,7 +48,7 @@ export class Recorder {
   over = false;
   /** Whether the run was too large to be played to its end. */
   stopped = false;
-  #busy: number[] = [];
+  #busy: number[][] = [];
   readonly #watched: Place | undefined;
 
   constructor(world: World, { warmUpMs, ms, moments, watch }: Pick<Setting, Told>) {
@@ -59,7 +59,11 @@ export class Recorder {
     this.#watched = world.places.find(({ id }) => id === watch);
     this.failures = new Float64Array(failureCount(world.places.length));
     this.stretches = Array.from({ length: moments }, () => ({
-      ...{ sent: 0, good: 0, took: new Histogram(5), samples: [], present: [] },
+      sent: 0,
+      good: 0,
+      took: new Histogram(5),
+      samples: [],
+      present: [],
     }));
   }
 
@@ -69,7 +73,7 @@ export class Recorder {
       at: index === this.stretches.length - 1 ? this.to : this.from + (index + 1) * this.stretchMs,
       do: () => {
         stretch.samples = this.#look();
-        stretch.present = this.#lookClosely();
+        stretch.present = this.#watched?.machines.map(({ present }) => present) ?? [];
       },
     }));
     return [{ at: this.from, do: () => this.#begin() }, ...ends, { at: this.to, do: () => this.end() }];
@@ -117,9 +121,11 @@ export class Recorder {
     const { now } = this.world.agenda;
     this.over = true;
     this.to = now;
-    const measured = { from: this.from, to: now, busyBefore: this.#busy };
     this.parts = Object.fromEntries(
-      this.world.places.map((place) => [place.id, measurePart(this.world, place, measured)]),
+      this.world.places.map((place) => [
+        place.id,
+        measurePart(place, { from: this.from, to: now, busyBefore: this.#busy[place.index] ?? [] }),
+      ]),
     );
   }
 
@@ -129,26 +135,19 @@ export class Recorder {
   }
 
   #begin(): void {
-    const { machines, places, agenda } = this.world;
-    for (const { meter } of places) meter.reset(agenda.now);
-    machines.asked.fill(0);
-    this.#busy = Array.from(machines.place, (_, machine) => machines.busy(machine));
+    const { places, agenda } = this.world;
+    for (const { meter, machines } of places) {
+      meter.reset(agenda.now);
+      for (const machine of machines) machine.asked = 0;
+    }
+    this.#busy = places.map(({ machines }) => machines.map(({ busy }) => busy));
     this.before = this.#look();
   }
 
-  #lookClosely(): number[] {
-    if (!this.#watched) return [];
-    const { first, count } = this.#watched;
-    return Array.from(this.world.machines.present.subarray(first, first + count));
-  }
-
   #look(): Sample[] {
-    const { machines, places } = this.world;
-    return places.map(({ first, count, meter, limited }) => {
-      let busy = 0;
-      for (let machine = first; limited && machine < first + count; machine += 1)
-        busy += machines.busy(machine);
-      return { busy, queue: meter.queue.now };
-    });
+    return this.world.places.map(({ machines, meter }) => ({
+      busy: machines.reduce((sum, { busy }) => sum + busy, 0),
+      queue: meter.queue.now,
+    }));
   }
 }

@@ -1,28 +1,27 @@
-import { drawWork, type Place } from './place.ts';
-import { apply, nobody, travelling } from './visits.ts';
+import { drawWork } from './place.ts';
+import { apply, travelling, type Visit } from './visits.ts';
 import type { World } from './world.ts';
 
 /** A write is done on the primary, and goes to the replicas of its shard, each of which repeats it. */
-export function replicate({ agenda, visits, machines }: World, place: Place, visit: number): void {
-  const copies = place.count / place.shards;
-  const primary = visits.node[visit] as number;
-  const first = primary - ((primary - place.first) % copies);
-  for (let machine = first; machine < first + copies; machine += 1) {
-    if (machine === primary || machines.up[machine] === 0) continue;
-    const write = visits.make(place.index, nobody, agenda.now);
-    visits.op[write] = apply;
-    visits.node[write] = machine;
+export function replicate({ agenda, visits }: World, { place, machine: primary }: Visit): void {
+  const copies = place.machines.length / place.shards;
+  const first = Math.floor((primary?.index ?? 0) / copies) * copies;
+  for (let copy = 0; copy < copies; copy += 1) {
+    const machine = place.machines[first + copy];
+    if (machine === primary || !machine?.up) continue;
+    const write = visits.make(place, agenda.now);
+    write.op = apply;
+    write.machine = machine;
     const work = drawWork(place, apply);
-    visits.work[write] = work;
-    (machines.asked[machine] as number) += work;
-    visits.stage[write] = travelling;
-    agenda.add(agenda.now + place.lagMs, write);
+    write.work = work;
+    machine.asked += work;
+    write.stage = travelling;
+    agenda.add(agenda.now + place.lagMs, write.id);
   }
 }
 
 /** A replica has repeated a write, which can now be read there. */
-export function endApply({ agenda, visits, places }: World, visit: number): void {
-  const place = places[visits.place[visit] as number] as Place;
-  place.meter.delays.add(agenda.now - (visits.arrived[visit] as number));
+export function endApply({ agenda, visits }: World, visit: Visit): void {
+  visit.place.meter.delays.add(agenda.now - visit.arrived);
   visits.release(visit);
 }

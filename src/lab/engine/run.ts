@@ -8,6 +8,7 @@ import { plan } from './plan.ts';
 import { Recorder } from './recorder.ts';
 import { Traffic } from './traffic.ts';
 import { warmUp } from './warm-up.ts';
+import type { Visit } from './visits.ts';
 import type { World } from './world.ts';
 
 export interface Setting {
@@ -38,9 +39,9 @@ export function run(design: Design, setting: Setting): Recorder {
     faultMarks({ world, traffic, sources }, fault, recorder.from),
   );
   const marks = [...recorder.marks, ...faults].sort((a, b) => a.at - b.at);
-  const { agenda, limits } = world;
+  const { agenda, limits, visits } = world;
   let mark = marks.shift();
-  for (let events = 0; events < mostEvents && world.visits.count < mostVisits; events += 1) {
+  for (let events = 0; events < mostEvents && visits.count < mostVisits; events += 1) {
     let source: Clients | undefined;
     const turn = agenda.next;
     let next = Math.min(turn, limits.next);
@@ -60,9 +61,9 @@ export function run(design: Design, setting: Setting): Recorder {
       agenda.now = next;
       if (source) source.arrive();
       else if (limits.next <= turn) {
-        const visit = limits.take(next);
-        if (visit >= 0) traffic.expire(visit);
-      } else traffic.turn(agenda.take());
+        const visit = limits.due(next);
+        if (visit) traffic.expire(visit);
+      } else traffic.turn(visits.all[agenda.take()] as Visit);
     }
   }
   recorder.stop();
@@ -80,12 +81,12 @@ function makeClients(world: World, traffic: Traffic, recorder: Recorder, setting
       const demand = { load: setting.load, dayMs, luck: luck.fork(`${place.id} asks`) };
       return new Clients(place, world, traffic, demand);
     });
-  const sourceOf = (visit: number): Clients | undefined =>
-    sources.find(({ place }) => place.index === visits.place[visit]);
+  const byPlace = places.map((place) => sources.find((source) => source.place === place));
+  const sourceOf = (visit: Visit): Clients | undefined => byPlace[visit.place.index];
   world.onAsk = () => recorder.ask();
   world.onLate = () => recorder.late();
   world.onEnd = (visit) => {
-    recorder.finish(visits.arrived[visit] as number, visits.failure[visit] as number);
+    recorder.finish(visit.arrived, visit.failure);
     sourceOf(visit)?.onAnswer();
   };
   world.onAwake = (visit) => {
@@ -93,8 +94,7 @@ function makeClients(world: World, traffic: Traffic, recorder: Recorder, setting
     visits.release(visit);
     source?.ask();
   };
-  const ownerOf = (visit: number): Clients['connections'] =>
-    sources.find(({ place }) => place.index === visits.key[visit])?.connections;
+  const ownerOf = (visit: Visit): Clients['connections'] => byPlace[visit.key]?.connections;
   world.onReturn = (visit) => ownerOf(visit)?.come(visit);
   world.onSettle = (visit) => ownerOf(visit)?.settle(visit) ?? true;
   const perMs = sources.reduce((sum, source) => sum + source.rate, 0);

@@ -1,3 +1,6 @@
+import type { Machine } from './machine.ts';
+import type { Call, Place } from './place.ts';
+
 /** Where a visit is in its life. */
 export const free = 0; // no visit: the record waits for one
 export const waiting = 1; // for a slot
@@ -19,115 +22,105 @@ export const write = 1;
 export const apply = 2; // a replica repeats a write
 export const connect = 3; // a client opens a connection
 
-/** `parent` of a visit that nobody waits for: because nobody ever did, or because the caller gave up. */
-export const nobody = -1;
-export const gaveUp = -2;
-
-const none = new Int32Array(0);
-
-/** Every request at every part that it is at: a table in typed arrays whose rows are used again. */
-export class Visits {
-  /** Index of the part. */
-  place = none;
-  /** Where it holds a slot, or -1. */
-  node = none;
-  /** The visit that called, or `nobody`, or `gaveUp`. */
-  parent = none;
+/** A request at one part. */
+export interface Visit {
+  /** Its index in `Visits.all`. */
+  readonly id: number;
+  stage: number;
+  place: Place;
+  /** Where it holds a slot, or waits for one. */
+  machine: Machine | undefined;
+  /** The call that made it. Messages, and what clients begin, have none. */
+  call: Call | undefined;
+  /** The visit that waits for it; `abandoned` if there was one that has given up. */
+  parent: Visit | undefined;
+  abandoned: boolean;
   /** The last visit that it called. */
-  child = none;
-  /** Index of the call that made it. */
-  call = none;
-  key = none;
-  /** In a queue, or in the list of free rows. */
-  next = none;
-  /** Changes when the row is used again, or when nobody waits any more: time limits then mean nothing. */
-  stamp = none;
+  child: Visit | undefined;
+  op: number;
+  key: number;
   /** Index of the next call of its part, and how often the one before is still to be made. */
-  at = none;
-  left = none;
+  at: number;
+  left: number;
   /** Calls without an answer. */
-  pending = none;
-  tries = none;
+  pending: number;
+  tries: number;
   /** 0, or why it failed and where. */
-  failure = none;
-  /** What a cache did not have. */
-  missed = none;
-  stage = none;
-  op = none;
-  arrived = new Float64Array(0);
+  failure: number;
+  /** How many keys a cache did not have, or -1 if it failed. */
+  missed: number;
+  arrived: number;
   /** In ms of a core. */
-  work = new Float64Array(0);
+  work: number;
+  /** In a line, or among the free records. */
+  next: Visit | undefined;
+  /** Its neighbours among those with the same time limit. */
+  earlier: Visit | undefined;
+  later: Visit | undefined;
+}
 
-  /** Rows in use. */
+/** All visits of a run. Their records are used again, so that a request leaves no garbage. */
+export class Visits {
+  readonly all: Visit[] = [];
+  /** Records in use. */
   count = 0;
   /** Whether any caller has ever given up. */
   givenUp = false;
-  #free = -1;
-  #size = 0;
+  #free: Visit | undefined;
 
-  constructor() {
-    this.#grow(1024);
-  }
-
-  get size(): number {
-    return this.#size;
-  }
-
-  /** A new row, with zeros where nothing else is said. */
-  make(place: number, parent: number, now: number): number {
-    if (this.#free < 0) this.#grow(this.#size * 2);
-    const visit = this.#free;
-    this.#free = this.next[visit] as number;
+  /** A visit that nobody waits for so far. Its stage, operation, key and work are the caller’s to set. */
+  make(place: Place, now: number): Visit {
+    const visit = this.#free ?? this.#add(place);
+    this.#free = visit.next;
     this.count++;
-    this.place[visit] = place;
-    this.parent[visit] = parent;
-    this.node[visit] = -1;
-    this.child[visit] = -1;
-    this.at[visit] = 0;
-    this.left[visit] = 0;
-    this.pending[visit] = 0;
-    this.tries[visit] = 1;
-    this.failure[visit] = 0;
-    this.missed[visit] = 0;
-    this.arrived[visit] = now;
+    visit.place = place;
+    visit.machine = visit.call = visit.parent = visit.child = undefined;
+    visit.at = visit.left = visit.pending = visit.failure = visit.missed = 0;
+    visit.abandoned = false;
+    visit.tries = 1;
+    visit.arrived = now;
     return visit;
   }
 
-  release(visit: number): void {
-    this.stage[visit] = free;
-    (this.stamp[visit] as number)++;
-    this.next[visit] = this.#free;
+  release(visit: Visit): void {
+    visit.stage = free;
+    visit.next = this.#free;
     this.#free = visit;
     this.count--;
   }
 
-  /** Whether whoever began all this has given up. */
-  isVain(visit: number): boolean {
-    let parent = this.parent[visit] as number;
-    while (parent >= 0) parent = this.parent[parent] as number;
-    return parent === gaveUp;
-  }
-
-  #grow(size: number): void {
-    for (const name of columns) {
-      const column = new Int32Array(size);
-      column.set(this[name]);
-      this[name] = column;
-    }
-    for (const name of ['arrived', 'work'] as const) {
-      const column = new Float64Array(size);
-      column.set(this[name]);
-      this[name] = column;
-    }
-    for (let row = size - 1; row >= this.#size; row -= 1) {
-      this.next[row] = this.#free;
-      this.#free = row;
-    }
-    this.#size = size;
+  #add(place: Place): Visit {
+    const visit: Visit = {
+      id: this.all.length,
+      stage: free,
+      place,
+      machine: undefined,
+      call: undefined,
+      parent: undefined,
+      abandoned: false,
+      child: undefined,
+      op: read,
+      key: 0,
+      at: 0,
+      left: 0,
+      pending: 0,
+      tries: 1,
+      failure: 0,
+      missed: 0,
+      arrived: NaN,
+      work: NaN,
+      next: undefined,
+      earlier: undefined,
+      later: undefined,
+    };
+    this.all.push(visit);
+    return visit;
   }
 }
 
-const columns = [
-  ...(['place', 'node', 'parent', 'child', 'call', 'key', 'next', 'stamp'] as const),
-  ...(['at', 'left', 'pending', 'tries', 'failure', 'missed', 'stage', 'op'] as const),
-];
+/** Whether whoever began all this has given up. */
+export function isVain(visit: Visit): boolean {
+  let first = visit;
+  while (first.parent !== undefined) first = first.parent;
+  return first.abandoned;
+}
