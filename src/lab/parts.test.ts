@@ -123,3 +123,28 @@ test('the bill follows the table of prices', () => {
   const dearer = { ...prices, service: { ...prices.service, perMonth: 100 } };
   expect(run(parts, [], { prices: dearer }).cost).toBeCloseTo(300);
 });
+
+test('a machine that died with all its connections in use has them again when it is back', () => {
+  const parts = {
+    clients: clients(100, { to: 'site', timeoutMs: 1_000 }),
+    site: { kind: 'service', instances: 2, calls: [{ to: 'store', pool: 1 }] },
+    store: { kind: 'database' },
+  };
+  const faults = [
+    { does: 'slow', part: 'store', times: 1_000, atMs: 0, forMs: 1_000 },
+    { does: 'die', part: 'site', atMs: 900, forMs: 1_000 },
+  ];
+  const last = run(parts, faults, { seconds: 20, moments: 4 }).moments.at(-1);
+  expect(last?.good).toBeGreaterThan(80);
+  expect(last?.good).toBe(last?.sent);
+});
+
+test('a flood of messages spreads over the shards as requests do', () => {
+  const parts = {
+    clients: clients(1, { to: 'jobs' }, { skew: 0 }),
+    jobs: { kind: 'queue', ms: 1, calls: [{ to: 'store' }] },
+    store: { kind: 'database', shards: 4 },
+  };
+  const { store } = run(parts, [{ does: 'surge', part: 'jobs', times: 5_000 }], { seconds: 20 }).parts;
+  expect((store?.busiest ?? NaN) / (store?.busy ?? NaN)).toBeLessThan(1.3);
+});

@@ -1,23 +1,27 @@
 /**
- * What happens next: a heap in typed arrays in which every entry has four children. Half as deep as a binary one, and
+ * What happens next: a heap in which every entry has four children. Half as deep as a binary one, and
  * four neighbours in memory are as quick to compare as two.
  */
 export class Agenda {
   /** The time of the run, in ms. */
   now = 0;
   size = 0;
-  #times = new Float64Array(1024);
-  #items = new Int32Array(1024);
+  /** Infinity behind the last entry, so that all four children can always be looked at. */
+  readonly #times = [Infinity, Infinity, Infinity, Infinity];
+  readonly #items: number[] = [];
 
   /** The time of the first entry, or Infinity. */
   get next(): number {
-    return this.size === 0 ? Infinity : (this.#times[0] as number);
+    return this.#times[0] as number;
   }
 
   add(time: number, item: number): void {
-    if (this.size === this.#items.length) this.#grow();
     const times = this.#times;
     const items = this.#items;
+    if (this.size === items.length) {
+      times.push(Infinity);
+      items.push(item);
+    }
     let at = this.size++;
     while (at > 0) {
       const parent = (at - 1) >> 2;
@@ -38,18 +42,15 @@ export class Agenda {
     const first = items[0] as number;
     const size = --this.size;
     const time = times[size] as number;
+    times[size] = Infinity;
+    if (size === 0) return first;
     let at = 0;
     for (let child = 1; child < size; child = at * 4 + 1) {
-      let best = child;
-      let earliest = times[child] as number;
-      const end = Math.min(child + 4, size);
-      for (let other = child + 1; other < end; other++) {
-        const candidate = times[other] as number;
-        if (candidate < earliest) {
-          earliest = candidate;
-          best = other;
-        }
-      }
+      // Arithmetic in place of `if`: which child comes first is chance, and the processor would guess wrong.
+      const one = child + +((times[child + 1] as number) < (times[child] as number));
+      const other = child + 2 + +((times[child + 3] as number) < (times[child + 2] as number));
+      const best = one + (other - one) * +((times[other] as number) < (times[one] as number));
+      const earliest = times[best] as number;
       if (earliest >= time) break;
       times[at] = earliest;
       items[at] = items[best] as number;
@@ -58,14 +59,5 @@ export class Agenda {
     times[at] = time;
     items[at] = items[size] as number;
     return first;
-  }
-
-  #grow(): void {
-    const times = new Float64Array(this.#times.length * 2);
-    const items = new Int32Array(this.#items.length * 2);
-    times.set(this.#times);
-    items.set(this.#items);
-    this.#times = times;
-    this.#items = items;
   }
 }

@@ -1,7 +1,6 @@
 import type { Cause } from '../result.ts';
 import { attempt } from './caches.ts';
 import { missed, type Call, type Place } from './place.ts';
-import type { Pool } from './pool.ts';
 import { drawKey } from './popularity.ts';
 import { calling, pausing, type Visit } from './visits.ts';
 import type { World } from './world.ts';
@@ -44,10 +43,6 @@ function childOf({ agenda, visits }: World, parent: Visit, call: Call): Visit {
   parent.child = visit;
   return visit;
 }
-
-/** The connections that the caller’s machine has for a call, if they are limited. */
-export const poolOf = ({ pools }: Call, caller: Visit | undefined): Pool | undefined =>
-  pools?.[caller?.machine?.index ?? 0];
 
 /** Where a visit waits: the part that its last call has led to. */
 export function stuckAt(visit: Visit): Place {

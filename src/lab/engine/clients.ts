@@ -4,10 +4,10 @@ import { Connections, firstService } from './connections.ts';
 import { failureOf } from './failure.ts';
 import { Luck } from './luck.ts';
 import type { Place } from './place.ts';
-import { drawKey } from './popularity.ts';
 import { draw, gamma } from './quantiles.ts';
-import { read, thinking, write } from './visits.ts';
+import { thinking } from './visits.ts';
 import type { Traffic } from './traffic.ts';
+import { Wishes } from './wishes.ts';
 import type { World } from './world.ts';
 
 const exponential = gamma(1);
@@ -43,7 +43,7 @@ export class Clients {
   readonly #dayMs: number;
   #thinkMs = 0;
   readonly #whenLuck: Luck;
-  readonly #whatLuck: Luck;
+  readonly #wishes: Wishes;
 
   constructor(place: Place, world: World, traffic: Traffic, { load, dayMs, luck }: Demand) {
     this.place = place;
@@ -53,7 +53,7 @@ export class Clients {
     this.#dayMs = dayMs;
     this.rate = (this.#part.perSecond * load) / 1_000;
     this.#whenLuck = new Luck(luck.fork('when'));
-    this.#whatLuck = new Luck(luck.fork('what'));
+    this.#wishes = new Wishes(world.popularity, this.#part.writes, new Luck(luck.fork('what')));
     const service = firstService(place);
     const connected = this.#part.connected * load;
     if (service && connected > 0) {
@@ -82,17 +82,11 @@ export class Clients {
 
   /** Asks for something, now. */
   ask(): void {
-    const { agenda, visits, popularity } = this.#world;
-    const luck = this.#whatLuck;
-    const { writes } = this.#part;
+    const { agenda, visits } = this.#world;
     this.#world.onAsk();
     const request = visits.make(this.place, agenda.now);
-    request.key = drawKey(popularity, luck);
-    request.op = writes > 0 && luck.strikes(writes) ? write : read;
-    const missing = this.connections?.missing ?? 0;
-    if (missing > 0 && luck.strikes(missing)) {
-      request.failure = failureOf('refused', this.connections?.service.index ?? 0);
-    }
+    this.#wishes.fillIn(request);
+    if (this.connections?.isMissing()) request.failure = failureOf('refused', this.connections.service.index);
     this.#traffic.proceed(request);
   }
 
@@ -116,7 +110,8 @@ export class Clients {
   }
 
   #draw(now: number): void {
-    const rate = this.rate * this.surge * (1 + this.#part.daily * wave(now / this.#dayMs));
+    const { daily } = this.#part;
+    const rate = this.rate * this.surge * (daily === 0 ? 1 : 1 + daily * wave(now / this.#dayMs));
     this.next = rate > 0 ? now + draw(exponential, this.#whenLuck.bits()) / rate : Infinity;
   }
 }

@@ -17,7 +17,7 @@ const between: readonly Place['part']['kind'][] = ['balancer', 'limiter', 'break
 /** Connections that clients keep open at the first service that they come to, busy or not. */
 export class Connections {
   /** Clients without a connection, as a share of all. */
-  missing = 0;
+  #missing = 0;
   readonly service: Place;
   /** Index of the clients, by which their records are known. */
   readonly #clients: number;
@@ -45,6 +45,11 @@ export class Connections {
       this.#ready[machine.index] = held;
     }
     this.#count();
+  }
+
+  /** Whether the client who asks now happens to have no connection. */
+  isMissing(): boolean {
+    return this.#missing > 0 && this.#luck.strikes(this.#missing);
   }
 
   /** A machine is dead: all its clients come back at once. */
@@ -120,7 +125,7 @@ export class Connections {
 
   #count(): void {
     const ready = this.#ready.reduce((sum, held) => sum + held, 0);
-    this.missing = Math.max(0, 1 - ready / this.#wanted);
+    this.#missing = Math.max(0, 1 - ready / this.#wanted);
   }
 }
 

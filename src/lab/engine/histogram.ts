@@ -14,23 +14,27 @@ export class Histogram {
   count = 0;
   sum = 0;
   max = 0;
-  readonly #shift: number;
-  readonly #first: number;
-  readonly #counts: Uint32Array;
+  readonly #shift: number = 0;
+  readonly #first: number = 0;
+  readonly #counts: number[];
 
   constructor(mantissa: 5 | 7) {
     this.#shift = 23 - mantissa;
     this.#first = (lowest + 127) << mantissa;
-    this.#counts = new Uint32Array((highest - lowest) << mantissa);
+    this.#counts = new Array<number>((highest - lowest) << mantissa).fill(0);
   }
 
   add(ms: number): void {
+    this.count++;
+    if (ms === 0) {
+      (this.#counts[0] as number)++; // most waits
+      return;
+    }
     float[0] = ms;
     const index = ((bits[0] as number) >>> this.#shift) - this.#first;
     const last = this.#counts.length - 1;
     const place = index < 0 ? 0 : index > last ? last : index;
     this.#counts[place] = (this.#counts[place] as number) + 1;
-    this.count++;
     this.sum += ms;
     if (ms > this.max) this.max = ms;
   }
@@ -49,7 +53,7 @@ export class Histogram {
   above(ms: number): number {
     float[0] = ms;
     const place = ((bits[0] as number) >>> this.#shift) - this.#first;
-    return this.#counts.subarray(Math.max(0, place + 1)).reduce((sum, count) => sum + count, 0);
+    return this.#counts.slice(Math.max(0, place + 1)).reduce((sum, count) => sum + count, 0);
   }
 
   times(): Times {

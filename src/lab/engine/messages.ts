@@ -1,5 +1,6 @@
 import type { Machine } from './machine.ts';
 import { drawWork, type Place } from './place.ts';
+import { drawKey } from './popularity.ts';
 import { write, type Visit } from './visits.ts';
 import type { World } from './world.ts';
 
@@ -33,13 +34,14 @@ export function endMessage({ agenda, visits }: World, message: Visit): void {
 }
 
 /** So many messages come to a queue at once. */
-export function flood({ agenda, visits, calls }: World, place: Place, messages: number): void {
+export function flood({ agenda, visits, calls, popularity }: World, place: Place, messages: number): void {
   const call = calls.find(({ to }) => to === place);
   if (!call || place.part.kind !== 'queue' || place.down > 0) return;
   const batch = Math.max(1, Math.ceil(messages / mostRecords));
   for (let left = messages; left >= 1; left -= batch) {
     const visit = visits.make(place, agenda.now);
     visit.op = write;
+    visit.key = drawKey(popularity, place.picks);
     visit.work = drawWork(place, write) * call.size * batch;
     if (!place.machines[0]?.enter(visit)) visits.release(visit);
   }

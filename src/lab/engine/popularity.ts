@@ -11,7 +11,8 @@ export interface Popularity {
 /** A key, the most popular being 0. */
 export function drawKey({ keys, table }: Popularity, luck: Luck): number {
   const key = Math.floor(luck.fraction() * keys);
-  return luck.bits() <= (table[key * 2] as number) ? key : (table[key * 2 + 1] as number);
+  const isAlias = +(luck.bits() > (table[key * 2] as number)); // no `if`, for the reason given in `agenda.ts`
+  return key ^ ((key ^ (table[key * 2 + 1] as number)) & (0 - isAlias));
 }
 
 let last: (Popularity & { skew: number }) | undefined;

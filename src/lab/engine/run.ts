@@ -24,9 +24,9 @@ export interface Setting {
   watch: string | undefined;
 }
 
-/** More events than this would take longer than some ten seconds, and more visits at a time some 400 MB. */
+/** More events than this would take longer than some ten seconds, and more visits at a time some 400 MB in a browser. */
 const mostEvents = 30_000_000;
-const mostVisits = 4_000_000;
+const mostVisits = 3_000_000;
 
 /** Plays a design: before, during and after the measured time, until all that was asked in it is answered. */
 export function run(design: Design, setting: Setting): Recorder {

@@ -1,6 +1,6 @@
 import type { Cause } from '../result.ts';
 import { fill, isKnown } from './caches.ts';
-import { firstTry, poolOf, retry, stuckAt, timesOf, turnedAway } from './calls.ts';
+import { firstTry, retry, stuckAt, timesOf, turnedAway } from './calls.ts';
 import { failureOf } from './failure.ts';
 import type { Machine } from './machine.ts';
 import { acceptMessage, endMessage } from './messages.ts';
@@ -119,7 +119,8 @@ export class Traffic {
     const { agenda, limits } = this.#world;
     visit.arrived = agenda.now;
     limits.set(call.limit, visit);
-    if (poolOf(call, visit.parent)?.take(visit) !== false) this.#arrive(visit, call);
+    visit.pool = call.pools?.[visit.parent?.machine?.index ?? 0];
+    if (visit.pool?.take(visit) !== false) this.#arrive(visit, call);
   }
 
   #arrive(visit: Visit, call: Call): void {
@@ -207,7 +208,7 @@ export class Traffic {
     const { visits, limits } = this.#world;
     const call = visit.call as Call;
     limits.clear(call.limit, visit);
-    const next = connected ? poolOf(call, parent)?.give(visits) : undefined;
+    const next = connected ? visit.pool?.give(visits) : undefined;
     if (next !== undefined) this.#arrive(next, call);
     if (parent.stage === gone) {
       if (--parent.pending === 0) visits.release(parent);

@@ -1,5 +1,6 @@
 import type { Machine } from './machine.ts';
 import type { Call, Place } from './place.ts';
+import type { Pool } from './pool.ts';
 
 /** Where a visit is in its life. */
 export const free = 0; // no visit: the record waits for one
@@ -32,6 +33,8 @@ export interface Visit {
   machine: Machine | undefined;
   /** The call that made it. Messages, and what clients begin, have none. */
   call: Call | undefined;
+  /** Of a call: where it has its connection from, or waits for one, if they are limited. */
+  pool: Pool | undefined;
   /** The visit that waits for it; `abandoned` if there was one that has given up. */
   parent: Visit | undefined;
   abandoned: boolean;
@@ -96,6 +99,7 @@ export class Visits {
       place,
       machine: undefined,
       call: undefined,
+      pool: undefined,
       parent: undefined,
       abandoned: false,
       child: undefined,
