@@ -27,7 +27,7 @@ import type { MadeUp } from './made-class.ts';
 
 const slug = 'lru-cache';
 /** So many are graded both ways, and one by one: half of a small class. */
-const mostCompared = 20;
+const mostCompared = 100;
 const lanes = availableParallelism();
 
 export default async function benchGrade(count = 1_000): Promise<Row[]> {

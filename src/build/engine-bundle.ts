@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { CourseError } from '../domain/course-error.ts';
+import { writeWhole } from '../grading/node/code-cache.ts';
 import { courseRoot, root } from './root.ts';
 
 const engineDir = join(root, 'src/grading/engine');
@@ -113,20 +115,23 @@ const shared: BuildOptions = {
   plugins: [privateVitest()],
 };
 
-const variants: Record<'worker' | 'node', BuildOptions> = {
-  worker: { entryPoints: [join(engineDir, 'worker-main.ts')], format: 'iife', platform: 'neutral' },
-  node: {
-    entryPoints: [join(engineDir, 'node-main.ts')],
-    format: 'esm',
-    platform: 'neutral',
-    external: ['node:*'],
-  },
+const forNode: BuildOptions = {
+  entryPoints: [join(engineDir, 'node-main.ts')],
+  platform: 'neutral',
+  external: ['node:*'],
 };
+
+const variants = {
+  worker: { entryPoints: [join(engineDir, 'worker-main.ts')], format: 'iife', platform: 'neutral' },
+  node: { ...forNode, format: 'esm' },
+  // V8 hands out what it has compiled of a script, but not of a module that has run.
+  'node-script': { ...forNode, format: 'cjs', supported: { 'dynamic-import': false } },
+} satisfies Record<string, BuildOptions>;
 
 const bundles = new Map<string, Promise<string>>();
 
-/** The engine as one script: classic for the Worker, a module for Node. Built once a process. */
-export function bundleEngine(variant: 'worker' | 'node'): Promise<string> {
+/** The engine as one file: for the Worker, for a WebContainer's Node, or for this computer's. Built once a process. */
+export function bundleEngine(variant: keyof typeof variants): Promise<string> {
   const known = bundles.get(variant);
   if (known) return known;
   const bundle = build({ ...shared, ...variants[variant] }).then(
@@ -138,11 +143,11 @@ export function bundleEngine(variant: 'worker' | 'node'): Promise<string> {
 
 /** Writes the Node engine below `.cache` and returns its path; the same engine is written only once. */
 export async function writeNodeEngine(): Promise<string> {
-  const code = await bundleEngine('node');
+  const code = await bundleEngine('node-script');
   const hash = createHash('sha256').update(code).digest('hex').slice(0, 16);
   const folder = join(courseRoot, '.cache/engine');
-  const path = join(folder, `${hash}.mjs`);
+  const path = join(folder, `${hash}.cjs`);
   await mkdir(folder, { recursive: true });
-  await writeFile(path, code);
+  if (!existsSync(path)) writeWhole(path, code);
   return path;
 }

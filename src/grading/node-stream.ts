@@ -7,8 +7,9 @@ const lineLength = 1_000;
 export function encodeInput(data: unknown): string {
   const bytes = new TextEncoder().encode(JSON.stringify(data));
   const chunks: string[] = [];
+  // To spread the bytes would iterate over them, which takes ten times as long.
   for (let i = 0; i < bytes.length; i += 8_192)
-    chunks.push(String.fromCharCode(...bytes.subarray(i, i + 8_192)));
+    chunks.push(Reflect.apply(String.fromCharCode, undefined, bytes.subarray(i, i + 8_192)) as string);
   const encoded = btoa(chunks.join(''));
   // Lines of one length: a short last one could not be told from a message when a terminal sends it back.
   const length = Math.ceil(encoded.length / Math.ceil(encoded.length / lineLength));

@@ -28,6 +28,8 @@ const now = performance.now.bind(performance);
 export interface GrowthSubject<T, Step extends string> {
   /** How many entries the small structure and the large one have; 100 and 40,000 if not given. */
   sizes?: readonly [small: number, large: number];
+  /** How many small ones there are; 64 if not given. A few will do if the large one needs no more memory than they. */
+  smallOnes?: number;
   /** An empty structure for up to `size` entries. Of the small ones there are several. */
   build: (size: number) => T;
   /** Adds entry `i`, from 0 to `size - 1`. Adding must not get dearer either. */
@@ -115,11 +117,11 @@ interface Filled<T> {
 
 /** The structures, filled, or nothing if already that gets dearer. */
 const fillAll = <T>(
-  { build, fill }: GrowthSubject<T, string>,
+  { build, fill, smallOnes = SMALL_ONES }: GrowthSubject<T, string>,
   [few, many]: readonly [number, number],
   tick: number,
 ): Filled<T> | undefined => {
-  const small = Array.from({ length: SMALL_ONES }, () => build(few));
+  const small = Array.from({ length: smallOnes }, () => build(few));
   const start = now();
   let best = Infinity;
   for (const [place, each] of small.entries()) {
@@ -151,7 +153,7 @@ const isFlat = <T>(
   let [atSmall, atLarge, ratio] = [Infinity, Infinity, Infinity];
   for (let turn = 0; turn < TURNS[1]; turn++) {
     const first = turn * SMALL_STEPS[0];
-    const oneSmall = (i: number) => step(small[i % SMALL_ONES] as T, (first + i) % MOST_STEPS, few);
+    const oneSmall = (i: number) => step(small[i % small.length] as T, (first + i) % MOST_STEPS, few);
     atSmall = min(atSmall, inSmall(tick, oneSmall));
     const oneLarge = (i: number) => step(large, turn * LARGE_STEPS + i, many);
     atLarge = min(atLarge, inLarge(tick, oneLarge));

@@ -10,6 +10,7 @@ const LIMITS = { depth: 3, items: 8, text: 60, line: 160 };
 
 const quote = (text: string): string => {
   const cut = text.length > LIMITS.text ? `${text.slice(0, LIMITS.text)}…` : text;
+  if (/^[\w .-]*$/.test(cut)) return `'${cut}'`; // nothing to escape, as in most
   return `'${JSON.stringify(cut).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
 };
 

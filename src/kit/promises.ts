@@ -59,15 +59,17 @@ const [event, on, off] = process?.on
 /** Node tells of a stray rejection right after the microtasks; Chromium a few tasks later. */
 const TURNS = setImmediate ? 1 : 4;
 
+/** One channel for all turns, made when the first is taken: to open one costs more than most tests do. */
+let channel: MessageChannel | undefined;
+const waiting: (() => void)[] = [];
+
 const turn = (): Promise<void> =>
   new Promise((done) => {
     if (setImmediate) return setImmediate(done);
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      done();
-    };
-    port2.postMessage(null);
+    channel ??= new MessageChannel();
+    channel.port1.onmessage ??= () => waiting.shift()?.();
+    waiting.push(done);
+    channel.port2.postMessage(null);
   });
 
 /**

@@ -63,11 +63,17 @@ export const watch = <T extends object>(log: Log, name: string, target: T): T =>
     };
     return defineProperty(told, 'name', { value: `${name}.${key}` });
   };
+  /** To name a function is slow, and a story may call one thousands of times. */
+  const known = new Map<string, { body: unknown; told: unknown }>();
   const read = (key: string): unknown => {
     const property = findProperty(target, key);
     if (!property || isFixed(target, key)) return get(target, key, target);
     const value: unknown = property.value;
-    if (typeof value === 'function') return method(key, value as () => unknown);
+    if (typeof value === 'function') {
+      if (known.get(key)?.body !== value)
+        known.set(key, { body: value, told: method(key, value as () => unknown) });
+      return known.get(key)?.told;
+    }
     return tellCall(
       log,
       `${name}.${key}`,

@@ -103,6 +103,7 @@ it(
       s.say('compare, in turns, what keys() costs in each');
       const { keys } = growth({
         sizes: [500, 20_000],
+        smallOnes: 4,
         build: () => new LruCache<number, number>({ capacity: 10 }),
         fill: (cache: LruCache<number, number>, i) =>
           i % 2 === 0 ? cache.set(i, i) : cache.get(i - 1 - (i % 7)),
@@ -121,6 +122,7 @@ it(
       s.say('first of all, no step may get dearer with the size: this would take minutes');
       expect([...new Set(Object.values(costs()))]).toEqual(['flat']);
       const cache = large as Cache;
+      large = undefined; // Each collection from here on would have to go through it.
       s.say(
         'in the cache of 40,000, get every key, the most recent first: now they stand the other way round',
       );

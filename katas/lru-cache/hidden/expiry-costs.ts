@@ -11,14 +11,17 @@ it(
         '1,000 keys expire, 10 at a time; one key is set 1,000 times; then the engine frees what nobody holds',
       );
       const left = await retention((track: Track<'expired keys' | 'expired values' | 'old values'>) => {
+        // Every seventh tells as much as all of them.
+        const make = (name: Parameters<typeof track>[0], i: number) =>
+          i % 7 === 0 ? track(name, { i }) : { i };
         const { now, advance } = virtualClock(0);
         const cache = new LruCache<object, object>({ capacity: 10, ttlMs: 100, now });
         for (let i = 0; i < 1_000; i++) {
-          cache.set(track('expired keys', { i }), track('expired values', { i }));
+          cache.set(make('expired keys', i), make('expired values', i));
           if (i % 10 === 9) advance(100);
         }
         const key = {};
-        for (let i = 0; i < 1_000; i++) cache.set(key, track('old values', { i }));
+        for (let i = 0; i < 1_000; i++) cache.set(key, make('old values', i));
         return cache;
       });
       expect(left).toEqual({

@@ -3,6 +3,7 @@ import type { ChildProcess } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Exit, Job, Runtime } from '../runtime.ts';
 import { createEventReader, createSecret, encodeInput, explainEnd } from '../node-stream.ts';
+import { launchFiles } from './code-cache.ts';
 
 /**
  * Runs jobs in child processes under Node's permission model (no files, no processes, no workers, no
@@ -18,14 +19,13 @@ export function createNodeRuntime(engine: string): Runtime {
 
 function spawnEngine(engine: string, job: Job): ChildProcess {
   const flags = [
-    '--permission',
-    `--allow-fs-read=${engine}`,
     `--max-old-space-size=${String(job.limits.memoryMb)}`,
     '--disallow-code-generation-from-strings',
-    '--no-warnings',
   ];
+  const files = launchFiles(engine, flags);
+  const rights = ['--permission', ...files.map((file) => `--allow-fs-read=${file}`), '--no-warnings'];
   // An empty environment: nothing of the grader's machine is the learner's business.
-  const child = spawn(process.execPath, [...flags, engine], { stdio: 'pipe', env: {} });
+  const child = spawn(process.execPath, [...flags, ...rights, ...files], { stdio: 'pipe', env: {} });
   const kill = (): void => void child.kill('SIGKILL');
   process.once('exit', kill);
   child.once('close', () => process.off('exit', kill));

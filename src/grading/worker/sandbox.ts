@@ -8,7 +8,7 @@ import type { FromSandbox, ToSandbox } from './protocol.ts';
 const emptyWorker = `data:text/javascript,${encodeURIComponent('onmessage=({data})=>{onmessage=null;(0,eval)(data)}')}`;
 
 /** Most runs are over by then, and the next Worker does not take the processor from them; in ms. */
-const laterMs = 400;
+const laterMs = 1_500;
 
 let engine = '';
 let spare: Worker | undefined;

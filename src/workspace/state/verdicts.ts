@@ -44,7 +44,7 @@ export interface VerdictsParts extends Omit<GraderParts, 'onReport'> {
 }
 
 /** A hundred tests finish faster than anyone reads; drawing each would slow down what is being timed. */
-const showEveryMs = 80;
+const showEveryMs = 250;
 
 /** Grades, shows the report as it grows, and keeps the last verdict of each kind. */
 export function openVerdicts(parts: VerdictsParts): Verdicts {
