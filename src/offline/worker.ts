@@ -35,26 +35,29 @@ const matchOptions = { ignoreVary: true };
 const newest = new NetworkFirst({ cacheName, networkTimeoutSeconds: 4, plugins, matchOptions });
 const first = new CacheFirst({ cacheName, plugins, matchOptions });
 
+const hashed = parts.map(({ url }) => new URL(url, location.href).href).filter(isHashed);
 const precache = new PrecacheController();
-precache.addToCacheList(parts);
+precache.addToCacheList(parts.filter(({ url }) => !isHashed(url)));
 addEventListener('install', (event) => {
   const installing = event as Event & { waitUntil(work: Promise<unknown>): void };
   installing.waitUntil(fetchParts().then(() => precache.install(installing)));
 });
 // Workbox would delete all parts of the version before, though pages that were read then need theirs. No page waits for this.
 addEventListener('activate', () => {
-  const current = new Set(precache.getURLsToCacheKeys().values());
+  const current = new Set([...hashed, ...precache.getURLsToCacheKeys().values()]);
   void sweep([cacheNames.precache, cacheName], location.origin + base, current);
 });
 // The first page, too, finds its parts in a tunnel.
 clientsClaim();
 
-/** Workbox fetches one file after the other: on a train, half a minute in which nothing is kept. It skips those that are here. */
+/** Workbox fetches one file after the other: on a train, half a minute in which nothing is kept. So it gets only those without a hash. */
 async function fetchParts(): Promise<void> {
   const cache = await caches.open(cacheNames.precache);
-  await fewAtOnce(precache.getCachedURLs().filter(isHashed), async (url) => {
-    if (!(await cache.match(url, matchOptions))) await cache.add(url);
-  });
+  const kept = new Set((await cache.keys()).map(({ url }) => url));
+  await fewAtOnce(
+    hashed.filter((url) => !kept.has(url)),
+    (url) => cache.add(url),
+  );
 }
 
 const answer: RouteHandlerCallback = async (asked) => {
