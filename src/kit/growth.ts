@@ -42,6 +42,8 @@ const SIZES = [100, 40_000] as const;
 const LIMIT = 15;
 /** A ratio that no noise explains: it ends the turns early. */
 const CLEARLY_GROWING = 80;
+/** Above this, the turns go on: a scan looks ten times better while only its long loop has been compiled. */
+const CLEARLY_FLAT = 5;
 /** There are so many small structures, and the steps go to them in turn. */
 const SMALL_ONES = 64;
 /** At least so many turns (the first ones also wait for the compiler), and at most, as long as there is doubt. */
@@ -158,7 +160,7 @@ const isFlat = <T>(
     const oneLarge = (i: number) => step(large, turn * LARGE_STEPS + i, many);
     atLarge = min(atLarge, inLarge(tick, oneLarge));
     ratio = atLarge / atSmall;
-    if (turn + 1 >= TURNS[0] && (ratio < LIMIT || ratio > CLEARLY_GROWING)) break;
+    if (turn + 1 >= TURNS[0] && (ratio < CLEARLY_FLAT || ratio > CLEARLY_GROWING)) break;
     if (ratio >= LIMIT) tidyUp();
   }
   return ratio < LIMIT;
