@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import { openKata } from './kata-page.ts';
+import { fillEditor, openKata } from './kata-page.ts';
 
 /** What browsers hold since the first release, an export made with it, and what a learner had then. */
 const folder = join(import.meta.dirname, 'stored/939ed66');
@@ -104,4 +104,21 @@ test('one kata is handed in as a file with the learner’s name', async ({ page 
   expect(file.suggestedFilename()).toBe('Ada-Lovelace-lru-cache.json');
   const { name, workspaces } = JSON.parse(readFileSync(await file.path(), 'utf8')) as Record<string, unknown>;
   expect({ name, workspaces }).toMatchObject({ name: 'Ada Lovelace', workspaces: [{ slug: 'lru-cache' }] });
+});
+
+test('the first edit asks the browser to keep it, and Safari’s users are offered the export', async ({
+  page,
+}) => {
+  let asked = 0;
+  await page.exposeFunction('persist', () => (asked += 1));
+  await page.addInitScript(`
+    Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' });
+    navigator.storage.persist = () => persist();`);
+  await openKata(page);
+  expect(asked).toBe(0);
+  await fillEditor(page, '// mine');
+  await expect.poll(() => asked).toBe(1);
+  const saving = page.waitForEvent('download');
+  await page.getByText('Safari deletes it after 7 days').getByRole('button', { name: 'Export' }).click();
+  expect(readFileSync(await (await saving).path(), 'utf8')).toContain('// mine');
 });
