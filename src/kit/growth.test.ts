@@ -24,16 +24,33 @@ it('stops filling when that is what scans', () => {
   expect(read).toMatch(/^adding an entry, already: over 15 times/);
 });
 
-it('is not taken in by a scan that the compiler speeds up in the large structure first', async () => {
-  let time = 0;
+/** The verdict on a step that takes what `cost` says, in ms, by a clock that nothing else moves. */
+async function verdictOn(cost: (isLarge: boolean, attempt: number) => number) {
+  let [time, attempt] = [0, 0];
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (time += 1e-6));
   vi.resetModules();
-  const { growth: byThisClock } = await import('./growth.ts');
-  let smallSteps = 0;
-  // In ms, as measured: a long loop is compiled while it runs, short ones only some turns later.
-  const scan = (_: unknown, __: number, size: number) =>
-    (time += size > 100 ? 0.23 : smallSteps++ < 2_500 ? 0.02 : 0.002);
-  const verdict = byThisClock({ ...numbers, steps: { scan } });
+  const { step } = (await import('./growth.ts')).growth({
+    build: (size) => (attempt += size > 100 ? 1 : 0),
+    fill: () => undefined,
+    steps: { step: (_, __, size) => (time += cost(size > 100, attempt)) },
+  });
   clock.mockRestore();
-  expect(verdict.scan).toMatch(/^over 15 times/);
+  return step;
+}
+
+it('is not taken in by a scan that the compiler speeds up in the large structure first', async () => {
+  let smallSteps = 0;
+  expect(await verdictOn((isLarge) => (isLarge ? 0.23 : smallSteps++ < 2_500 ? 0.02 : 0.002))).toMatch(
+    /^over 15/,
+  );
+});
+
+it('nor by small structures that are slow at a later attempt', async () => {
+  expect(await verdictOn((isLarge, attempt) => (isLarge ? 0.01 : attempt < 3 ? 0.0001 : 0.0025))).toMatch(
+    /^over 15/,
+  );
+});
+
+it('forgives a large structure that was slow twice', async () => {
+  expect(await verdictOn((isLarge, attempt) => (isLarge && attempt < 3 ? 0.1 : 0.001))).toBe('flat');
 });

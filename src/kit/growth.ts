@@ -43,7 +43,7 @@ const LIMIT = 15;
 /** A ratio that no noise explains: it ends the turns early. */
 const CLEARLY_GROWING = 80;
 /** Above this, the turns go on: a scan looks ten times better while only its long loop has been compiled. */
-const CLEARLY_FLAT = 5;
+const CLEARLY_FLAT = 3;
 /** There are so many small structures, and the steps go to them in turn. */
 const SMALL_ONES = 64;
 /** At least so many turns (the first ones also wait for the compiler), and at most, as long as there is doubt. */
@@ -146,20 +146,26 @@ const fillAll = <T>(
   return { small, large };
 };
 
+/** The least that a step has cost in any turn of any attempt, in ms. */
+interface Best {
+  small: number;
+  large: number;
+}
+
 const isFlat = <T>(
-  step: GrowthSubject<T, string>['steps'][string],
+  { step, best }: { step: GrowthSubject<T, string>['steps'][string]; best: Best },
   { small, large }: Filled<T>,
   [few, many]: readonly [number, number],
   tick: number,
 ): boolean => {
-  let [atSmall, atLarge, ratio] = [Infinity, Infinity, Infinity];
+  let ratio = Infinity;
   for (let turn = 0; turn < TURNS[1]; turn++) {
     const first = turn * SMALL_STEPS[0];
     const oneSmall = (i: number) => step(small[i % small.length] as T, (first + i) % MOST_STEPS, few);
-    atSmall = min(atSmall, inSmall(tick, oneSmall));
+    best.small = min(best.small, inSmall(tick, oneSmall));
     const oneLarge = (i: number) => step(large, turn * LARGE_STEPS + i, many);
-    atLarge = min(atLarge, inLarge(tick, oneLarge));
-    ratio = atLarge / atSmall;
+    best.large = min(best.large, inLarge(tick, oneLarge));
+    ratio = best.large / best.small;
     if (turn + 1 >= TURNS[0] && (ratio < CLEARLY_FLAT || ratio > CLEARLY_GROWING)) break;
     if (ratio >= LIMIT) tidyUp();
   }
@@ -173,7 +179,9 @@ const isFlat = <T>(
 export const growth = <T, Step extends string>(subject: GrowthSubject<T, Step>): Record<Step, string> => {
   const tick = resolution();
   const sizes = subject.sizes ?? SIZES;
-  const steps = Object.entries(subject.steps) as [Step, GrowthSubject<T, string>['steps'][string]][];
+  const steps = (Object.keys(subject.steps) as Step[]).map(
+    (name) => [name, { step: subject.steps[name], best: { small: Infinity, large: Infinity } }] as const,
+  );
   const verdicts = {} as Record<Step, string>;
   for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     const open = steps.filter(([name]) => verdicts[name] !== 'flat');

@@ -11,11 +11,16 @@ export const hashBy =
   (text: string): number => {
     if (Object.hasOwn(places, text)) return places[text] as number;
     if (/^k\d+$/.test(text)) return Number(text.slice(1));
-    let hash = 5381;
-    for (let i = 0; i < text.length; i++) hash = Math.imul(hash, 33) ^ text.charCodeAt(i);
-    hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
-    return (hash ^ (hash >>> 12)) >>> 0;
+    return scatter(text);
   };
+
+/** A hash that costs next to nothing: beside it, what a search costs stands out. */
+export function scatter(text: string): number {
+  let hash = 5381;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash, 33) ^ text.charCodeAt(i);
+  hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
+  return (hash ^ (hash >>> 12)) >>> 0;
+}
 
 /** A ring whose points lie where the test wants them, and the texts that it has hashed. Every question is told. */
 export const ringOn = (

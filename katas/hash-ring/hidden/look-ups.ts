@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
-import { hashBy, ringOn } from './circle';
+import { ringOn, scatter } from './circle';
 import { costByNodes, costByPoints } from './costs';
 import { HashRing } from './hash-ring';
 
@@ -25,8 +25,7 @@ it(
   story(
     'By halves, 15 steps lead to the right point; from the first on, it takes 12,800. To divide the circle into a few parts and look through one of them is as slow if all points are there.',
     (s) => {
-      const hash = hashBy({});
-      const crowded = (text: string) => hash(text) >>> 6;
+      const crowded = (text: string) => scatter(text) >>> 6;
       s.say('all points and keys lie in the first 64th of the circle');
       expect({ get: costByPoints(s, crowded) }).toEqual({ get: 'flat' });
     },
