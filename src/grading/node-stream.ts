@@ -7,7 +7,7 @@ const lineLength = 1_000;
 export function encodeInput(data: unknown): string {
   const bytes = new TextEncoder().encode(JSON.stringify(data));
   const chunks: string[] = [];
-  // To spread the bytes would iterate over them, which takes ten times as long.
+  // To spread the bytes would iterate over them, which is slower.
   for (let i = 0; i < bytes.length; i += 8_192)
     chunks.push(Reflect.apply(String.fromCharCode, undefined, bytes.subarray(i, i + 8_192)) as string);
   const encoded = btoa(chunks.join(''));

@@ -1,3 +1,4 @@
+import { taskWaiter } from './next-task.ts';
 import { print } from './print.ts';
 
 const { apply } = Reflect;
@@ -59,18 +60,10 @@ const [event, on, off] = process?.on
 /** Node tells of a stray rejection right after the microtasks; Chromium a few tasks later. */
 const TURNS = setImmediate ? 1 : 4;
 
-/** One channel for all turns, made when the first is taken: to open one costs more than most tests do. */
-let channel: MessageChannel | undefined;
-const waiting: (() => void)[] = [];
+let nextTask: (() => Promise<void>) | undefined;
 
 const turn = (): Promise<void> =>
-  new Promise((done) => {
-    if (setImmediate) return setImmediate(done);
-    channel ??= new MessageChannel();
-    channel.port1.onmessage ??= () => waiting.shift()?.();
-    waiting.push(done);
-    channel.port2.postMessage(null);
-  });
+  setImmediate ? new Promise((done) => setImmediate(done)) : (nextTask ??= taskWaiter())();
 
 /**
  * Runs `body`, and throws if a promise was rejected meanwhile with nobody to handle it: a runner that sees

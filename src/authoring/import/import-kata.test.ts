@@ -49,6 +49,7 @@ describe('count', () => {
 
 test('code that lies elsewhere, and that only exists solved, becomes a starter and a solution', async () => {
   await writeFiles(join(temp, 'Sum Up'), {
+    // Exercises come with skipped tests, which the import has to deal with.
     'test/sum.spec.ts': `import { sum } from '../src/sum';
 test('adds', () => expect(sum(1, 2)).toBe(3));
 test.skip('adds nothing', () => expect(sum()).toBe(0));

@@ -2,6 +2,7 @@
  * The engine inside a Worker: waits for a job and a port, runs the job or keeps the server, and never speaks on
  * another channel.
  */
+import { taskWaiter } from '../../kit/next-task.ts';
 import type { Job } from '../runtime.ts';
 import type { ServeEvent, ServeJob, ServeMessage } from '../serve-protocol.ts';
 import { harden } from './harden.ts';
@@ -15,7 +16,6 @@ const scope = globalThis as unknown as Record<string, unknown> & {
 
 // Captured before any learner code is loaded; the names are then taken away.
 const evaluate = globalThis.eval;
-const { MessageChannel } = globalThis;
 const post = MessagePort.prototype.postMessage;
 
 const taken =
@@ -46,14 +46,7 @@ function begin(job: Job | ServeJob, port: MessagePort): void {
 }
 
 function createHost<Event>(port: MessagePort): EngineHost<Event> {
-  const yielder = new MessageChannel();
-  const waiting: (() => void)[] = [];
-  yielder.port1.onmessage = () => waiting.shift()?.();
-  const nextTask = (): Promise<void> =>
-    new Promise((resolve) => {
-      waiting.push(resolve);
-      Reflect.apply(post, yielder.port2, [null]);
-    });
+  const nextTask = taskWaiter();
   return {
     emit: (event) => {
       Reflect.apply(post, port, [event]);

@@ -14,8 +14,8 @@ export class Histogram {
   count = 0;
   sum = 0;
   max = 0;
-  readonly #shift: number = 0;
-  readonly #first: number = 0;
+  readonly #shift: number;
+  readonly #first: number;
   readonly #counts: number[];
 
   constructor(mantissa: 5 | 7) {

@@ -34,8 +34,8 @@ export function endMessage({ agenda, visits }: World, message: Visit): void {
 }
 
 /** So many messages come to a queue at once. */
-export function flood({ agenda, visits, calls, popularity }: World, place: Place, messages: number): void {
-  const call = calls.find(({ to }) => to === place);
+export function flood({ agenda, visits, places, popularity }: World, place: Place, messages: number): void {
+  const call = places.flatMap(({ calls }) => calls).find(({ to }) => to === place);
   if (!call || place.part.kind !== 'queue' || place.down > 0) return;
   const batch = Math.max(1, Math.ceil(messages / mostRecords));
   for (let left = messages; left >= 1; left -= batch) {

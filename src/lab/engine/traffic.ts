@@ -131,8 +131,7 @@ export class Traffic {
       return;
     }
     const machine = route(call, visit);
-    const refusal =
-      typeof machine === 'string' ? machine : place.gate === undefined ? undefined : turnedAway(place);
+    const refusal = typeof machine === 'string' ? machine : place.gate && turnedAway(place);
     if (refusal !== undefined) {
       this.fail(visit, refusal);
       return;

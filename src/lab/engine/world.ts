@@ -1,6 +1,6 @@
 import type { Agenda } from './agenda.ts';
 import type { Limits } from './limits.ts';
-import type { Call, Place } from './place.ts';
+import type { Place } from './place.ts';
 import type { Popularity } from './popularity.ts';
 import type { Visit, Visits } from './visits.ts';
 
@@ -10,7 +10,6 @@ export interface World {
   visits: Visits;
   limits: Limits;
   places: readonly Place[];
-  calls: readonly Call[];
   popularity: Popularity;
   /** Is told of each request that a client makes, and of each that is over, before its record is released. */
   onAsk: () => void;
