@@ -98,6 +98,17 @@ async function pass(
   );
 }
 
+test('the system you built is the URL shortener, and fills up as katas are passed', async ({ page }) => {
+  await page.goto('/lab/built/');
+  await expect(page.locator('.standfirst')).toContainText('A URL shortener');
+  await expect(page.locator('.lab-pieces')).toContainText('So far all of it is ours.');
+  await pass(page, 'lru-cache', ['store', 'evict', 'constant', 'expire', 'load'], {
+    'lru-cache.ts': readFileSync('katas/lru-cache/solution/lru-cache.ts', 'utf8'),
+  });
+  await page.goto('/lab/built/');
+  await expect(page.locator('.lab-pieces')).toContainText('you, in An LRU cache');
+});
+
 test('a passed kata does its part, and what it throws is told', async ({ page }) => {
   const stages = ['store', 'evict', 'constant', 'expire', 'load'];
   const solution = readFileSync('katas/lru-cache/solution/lru-cache.ts', 'utf8');

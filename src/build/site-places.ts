@@ -29,12 +29,12 @@ export async function sitePlaces(): Promise<SitePlace[]> {
 /** The answer for a page that the course has nothing for: a build leaves it out, as it would not if it were an error. */
 export const leftOut = (): Response => new Response(null, { status: import.meta.env.PROD ? 204 : 404 });
 
-/** The design whose service is a kata's program, if the course has one: they share their name. */
+/** The design whose service is a kata's server, if the course has one: they share their name. */
 export async function builtSystem(): Promise<{ kata: Kata; file: DesignFile } | undefined> {
   const designs = await readDesigns();
-  const systems = (await loadKatas()).flatMap(({ kata }) => {
+  const systems = (await loadKatas()).flatMap(({ kata, requests }) => {
     const file = designs.get(kata.slug);
-    return file ? [{ kata, file }] : [];
+    return file && requests ? [{ kata, file }] : [];
   });
   return systems[0];
 }
