@@ -5,13 +5,15 @@
  */
 export { passRealTime, virtualClock, type VirtualClock } from './clock.ts';
 export { growth, type GrowthSubject } from './growth.ts';
+export { lookalikes } from './lookalikes.ts';
 export { print } from './print.ts';
 export { deferred, outcome, settle, type Deferred, type Outcome } from './promises.ts';
 export { fc, property, type Arbitrary, type PropertyOptions } from './property.ts';
 export { random, type Random } from './random.ts';
 export { retention, type Track } from './retention.ts';
 export { story, type Story } from './story.ts';
-export { tears, virtualDisk, type Tear, type VirtualDisk, type VirtualFile } from './virtual-disk.ts';
+export { staleTears, tears, type StaleTear, type Tear } from './tears.ts';
+export { virtualDisk, type DiskFault, type VirtualDisk, type VirtualFile } from './virtual-disk.ts';
 export { sharedStore, type SharedStore, type Store, type StoreFault, type StoreOptions } from './store.ts';
 export { virtualTime, type VirtualTime } from './virtual-time.ts';
 export * from './sim/index.ts';

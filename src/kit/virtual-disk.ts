@@ -1,3 +1,6 @@
+import { Content, type Image } from './file-content.ts';
+import type { StaleTear, Tear } from './tears.ts';
+
 /** A file that grows at its end, as a log needs it. */
 export interface VirtualFile {
   /** All bytes that the file has, in a new array. */
@@ -9,8 +12,16 @@ export interface VirtualFile {
   truncate: (length: number) => void;
 }
 
-/** What a loss of power leaves of the bytes that a file had not synced. */
-export type Tear = (unsynced: Uint8Array) => Uint8Array;
+/** One operation that will throw, on whichever file it is called. */
+export interface DiskFault {
+  operation: keyof VirtualFile;
+  /** How many such operations succeed first: 0 by default. */
+  skip?: number;
+  /** How much it does before it throws: `'none'` by default. Only an append has a `'half'`; other operations do nothing then. */
+  effect?: Effect;
+}
+
+type Effect = 'none' | 'half' | 'all';
 
 /** Files that remember each step, so that the power can be lost after any of them. */
 export interface VirtualDisk {
@@ -23,62 +34,11 @@ export interface VirtualDisk {
   /** The step with this number, counted from 1, in words. */
   tell: (step: number) => string;
   /** The disk as it is found after the power was lost: right after the last step, or after step `after`. */
-  lostPower: (tear: Tear, after?: number) => VirtualDisk;
-}
-
-const spoil = (bytes: Uint8Array, from: number, change: (byte: number, place: number) => number) =>
-  bytes.map((byte, place) => (place < from ? byte : change(byte, place)));
-
-/** Ways to lose power, by what is left of the bytes that were not synced. */
-export const tears = {
-  none: () => new Uint8Array(),
-  all: (bytes) => bytes.slice(),
-  'the first half': (bytes) => bytes.slice(0, bytes.length >> 1),
-  'all but the last': (bytes) => bytes.slice(0, -1),
-  'zeros, as many': (bytes) => new Uint8Array(bytes.length),
-  'the first half, then zeros': (bytes) => spoil(bytes, bytes.length >> 1, () => 0),
-  'all, one of them changed': (bytes) =>
-    spoil(bytes, 0, (byte, place) => (place === (bytes.length * 3) >> 2 ? byte ^ 1 : byte)),
-  'all, the second half in another order': (bytes) => {
-    const middle = bytes.length >> 1;
-    const rest = bytes.subarray(middle);
-    return spoil(bytes, middle, (_, place) => rest[(place - middle + 1) % rest.length] as number);
-  },
-} as const satisfies Readonly<Record<string, Tear>>;
-
-/** The bytes of a file in the pieces in which they came; the first `synced` bytes are safe. */
-class Content {
-  #pieces: Uint8Array[] = [];
-  length = 0;
-  synced = 0;
-
-  read(): Uint8Array {
-    const all = new Uint8Array(this.length);
-    let at = 0;
-    for (const piece of this.#pieces) {
-      all.set(piece, at);
-      at += piece.length;
-    }
-    return all;
-  }
-
-  append(bytes: Uint8Array): void {
-    this.#pieces.push(bytes);
-    this.length += bytes.length;
-  }
-
-  truncate(length: number): void {
-    this.#pieces = [this.read().subarray(0, length)];
-    this.length = length;
-    this.synced = Math.min(this.synced, length);
-  }
-
-  tear(tear: Tear): void {
-    const all = this.read();
-    this.truncate(this.synced);
-    this.append(tear(all.subarray(this.synced)).slice());
-    this.synced = this.length;
-  }
+  lostPower: (tear: Tear | StaleTear, after?: number) => VirtualDisk;
+  /** Makes one operation throw. It replaces a fault that has not occurred yet. */
+  fail: (fault: DiskFault) => void;
+  /** How many operations have thrown because of `fail`. */
+  readonly failures: number;
 }
 
 interface Step {
@@ -91,12 +51,18 @@ class Disk {
   readonly #files = new Map<string, Content>();
   readonly #steps: Step[] = [];
   /** What was there before the first step. */
-  readonly #start: ReadonlyMap<string, Uint8Array>;
+  readonly #start: ReadonlyMap<string, Image>;
+  #fault: Required<DiskFault> | undefined;
+  failures = 0;
 
-  constructor(start: ReadonlyMap<string, Uint8Array> = new Map()) {
+  constructor(start: ReadonlyMap<string, Image> = new Map()) {
     this.#start = start;
-    for (const [name, bytes] of start) this.#open(name).append(bytes);
-    for (const content of this.#files.values()) content.synced = content.length;
+    for (const [name, { bytes, stale }] of start) {
+      const content = this.#open(name);
+      content.append(bytes);
+      content.synced = content.length;
+      content.stale = stale;
+    }
   }
 
   get size(): number {
@@ -115,29 +81,57 @@ class Disk {
   readonly file = (name: string): VirtualFile => {
     this.#open(name);
     const take = (text: string, run: Step['run']) => this.#take({ name, text, run });
+    const append = (copy: Uint8Array) =>
+      take(`append ${copy.length} bytes`, (content) => content.append(copy));
     return {
-      read: () => this.#open(name).read(),
+      read: () => {
+        this.#throwIfDue(name, 'read', {});
+        return this.#open(name).read();
+      },
       append: (bytes) => {
         if (!(bytes instanceof Uint8Array)) throw new TypeError('append takes a Uint8Array');
-        const copy = bytes.slice();
-        take(`append ${copy.length} bytes`, (content) => content.append(copy));
+        const all = () => append(bytes.slice());
+        this.#throwIfDue(name, 'append', { all, half: () => append(bytes.slice(0, bytes.length >> 1)) });
+        all();
       },
-      sync: () => take('sync', (content) => (content.synced = content.length)),
+      sync: () => {
+        const all = () => take('sync', (content) => (content.synced = content.length));
+        this.#throwIfDue(name, 'sync', { all });
+        all();
+      },
       truncate: (length) => {
         const most = this.#open(name).length;
         if (!Number.isInteger(length) || length < 0 || length > most)
           throw new RangeError(`truncate takes a length from 0 to ${most}, not ${String(length)}`);
-        take(`truncate to ${length} bytes`, (content) => content.truncate(length));
+        const all = () => take(`truncate to ${length} bytes`, (content) => content.truncate(length));
+        this.#throwIfDue(name, 'truncate', { all });
+        all();
       },
     };
   };
 
-  readonly lostPower = (tear: Tear, after = this.#steps.length): VirtualDisk => {
+  readonly fail = ({ operation, skip = 0, effect = 'none' }: DiskFault): void => {
+    this.#fault = { operation, skip, effect };
+  };
+
+  readonly lostPower = (tear: Tear | StaleTear, after = this.#steps.length): VirtualDisk => {
     const then = new Disk(this.#start);
     for (const step of this.#steps.slice(0, after)) then.#take(step);
-    for (const content of then.#files.values()) content.tear(tear);
-    return new Disk(new Map([...then.#files].map(([name, content]) => [name, content.read()])));
+    return new Disk(new Map([...then.#files].map(([name, content]) => [name, content.torn(tear)])));
   };
+
+  #throwIfDue(
+    name: string,
+    operation: keyof VirtualFile,
+    effects: Partial<Record<Effect, () => void>>,
+  ): void {
+    const fault = this.#fault;
+    if (fault?.operation !== operation || fault.skip-- > 0) return;
+    this.#fault = undefined;
+    this.failures++;
+    effects[fault.effect]?.();
+    throw new Error(`I/O error: ${operation} of ${name} failed`);
+  }
 
   #take(step: Step): void {
     this.#steps.push(step);

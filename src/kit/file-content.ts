@@ -1,0 +1,60 @@
+import type { StaleTear, Tear } from './tears.ts';
+
+/** The bytes of a file in the pieces in which they came; the first `synced` bytes are safe. */
+export class Content {
+  #pieces: Uint8Array[] = [];
+  length = 0;
+  synced = 0;
+  /** For each position, the byte that was last truncated away from it. */
+  stale: Uint8Array = new Uint8Array();
+
+  read(): Uint8Array {
+    const all = new Uint8Array(this.length);
+    let at = 0;
+    for (const piece of this.#pieces) {
+      all.set(piece, at);
+      at += piece.length;
+    }
+    return all;
+  }
+
+  append(bytes: Uint8Array): void {
+    this.#pieces.push(bytes);
+    this.length += bytes.length;
+  }
+
+  truncate(length: number): void {
+    const all = this.read();
+    this.stale = this.#staleBytes(0, Math.max(this.stale.length, all.length));
+    this.stale.set(all.subarray(length), length);
+    this.#pieces = [all.subarray(0, length)];
+    this.length = length;
+    this.synced = Math.min(this.synced, length);
+  }
+
+  /** What a power loss leaves of this file. */
+  torn(tear: Tear | StaleTear): Image {
+    const all = this.read();
+    const unsynced = all.subarray(this.synced);
+    const tail =
+      typeof tear === 'function'
+        ? tear(unsynced)
+        : tear.mix(unsynced, this.#staleBytes(this.synced, this.length));
+    const bytes = new Uint8Array(this.synced + tail.length);
+    bytes.set(all.subarray(0, this.synced));
+    bytes.set(tail, this.synced);
+    return { bytes, stale: this.stale };
+  }
+
+  #staleBytes(from: number, to: number): Uint8Array {
+    const bytes = new Uint8Array(to - from);
+    bytes.set(this.stale.subarray(from, to));
+    return bytes;
+  }
+}
+
+/** A file as it is found when the power returns. */
+export interface Image {
+  readonly bytes: Uint8Array;
+  readonly stale: Uint8Array;
+}

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { lookalikes } from './lookalikes.ts';
+
+const conversions: Record<string, (name: string) => unknown> = {
+  'case folding': (name) => name.toLowerCase(),
+  trimming: (name) => name.trim(),
+  NFC: (name) => name.normalize('NFC'),
+  NFD: (name) => name.normalize('NFD'),
+  'replacing punctuation': (name) => name.replaceAll(/[:/]/g, '_'),
+  'splitting at a separator': (name) => name.split(':')[0],
+  'parsing numbers': (name) => Number(name) || name,
+};
+
+it('has no name twice', () => {
+  expect(new Set(lookalikes).size).toBe(lookalikes.length);
+});
+
+it.each(Object.entries(conversions))('has names that collide after %s', (_, convert) => {
+  expect(new Set(lookalikes.map(convert)).size).toBeLessThan(lookalikes.length);
+});
