@@ -31,8 +31,8 @@ appends-behind-a-torn-record:
   belief: 'What is broken is passed over when the log is read, so it does no harm.'
   edits:
     journal.ts:
-      - find: 'newest.file.truncate(newest.length); // What is appended behind a broken frame would never be found.'
-        put: ''
+      - find: 'this.rewrite(newest.entries);'
+        put: 'if (newest.version === 0) this.rewrite([]);'
 
 begins-at-the-first-that-is-left:
   stage: forget
@@ -112,11 +112,14 @@ cuts-by-characters:
   test: 'finds what is appended after a loss of power again after the next one'
   belief: 'A text has as many bytes as characters.'
   edits:
-    frames.ts:
-      - find: 'return { entries, length: at };'
+    journal.ts:
+      - find: 'this.rewrite(newest.entries);'
         put: |-
-          const length = entries.reduce<number>((sum, entry) => sum + HEADER + JSON.stringify(entry).length, 0);
-          return { entries, length: at < bytes.length ? length : at };
+          const bytes = newest.file.read();
+          const whole = readFrames(bytes);
+          const isTorn = whole.reduce<number>((sum, entry) => sum + frame(entry).length, 0) < bytes.length;
+          if (isTorn) newest.file.truncate(whole.reduce<number>((sum, entry) => sum + 8 + JSON.stringify(entry).length, 0));
+          if (newest.version === 0) this.rewrite([]);
 
 deletes-what-was-read:
   stage: append
@@ -134,7 +137,7 @@ does-not-wait-for-the-new-file:
   edits:
     journal.ts:
       - find: 'this.#spare.sync();'
-        put: ''
+        put: "if (!entries.some((entry) => (entry as { kind: string }).kind === 'bounds')) this.#spare.sync();"
 
 empties-the-old-file-first:
   stage: forget
@@ -145,7 +148,7 @@ empties-the-old-file-first:
       - find: 'this.#spare.truncate(0);'
         put: |-
           this.#spare.truncate(0);
-          this.#file.truncate(0);
+          if (entries.some((entry) => (entry as { kind: string }).kind === 'bounds')) this.#file.truncate(0);
 
 empty-beyond-the-end:
   stage: append
@@ -399,8 +402,8 @@ old-ones-may-commit:
   belief: 'Work that was done is done, whoever did it.'
   edits:
     event-log.ts:
-      - find: 'if (generation !== group.generation) return false;'
-        put: 'if (!generation) return false;'
+      - find: 'generation !== group.generation'
+        put: '!generation'
 
 one-count-for-all:
   stage: keys
@@ -565,11 +568,11 @@ syncs-first:
   edits:
     journal.ts:
       - find: |-
-          this.#file.append(frame(entry));
+          this.#file.append(frame({ version: this.#version, entry }));
           this.#file.sync();
         put: |-
           this.#file.sync();
-          this.#file.append(frame(entry));
+          this.#file.append(frame({ version: this.#version, entry }));
 
 takes-gaps:
   stage: crash
@@ -595,8 +598,8 @@ the-future-may-commit:
   belief: 'Only old generations have to be kept out.'
   edits:
     event-log.ts:
-      - find: 'if (generation !== group.generation) return false;'
-        put: 'if (generation < group.generation) return false;'
+      - find: 'generation !== group.generation'
+        put: 'generation < group.generation'
 
 the-last-record-is-suspect:
   stage: crash
@@ -604,8 +607,8 @@ the-last-record-is-suspect:
   belief: 'The last record may be torn, so it is safer to leave it out.'
   edits:
     journal.ts:
-      - find: '...newest.later]) apply(entry);'
-        put: '...newest.later.slice(0, -1)]) apply(entry);'
+      - find: '...current.map('
+        put: '...current.slice(0, -1).map('
 
 the-latest-time-counts:
   stage: forget
@@ -666,12 +669,10 @@ writes-everything-anew-to-open:
   belief: 'Opening is the best moment to tidy up: empty the file, and write what was found.'
   edits:
     journal.ts:
-      - find: 'newest.file.truncate(newest.length); // What is appended behind a broken frame would never be found.'
+      - find: 'this.rewrite(newest.entries);'
         put: |-
-          const whole = newest.file.read().slice(0, newest.length);
           newest.file.truncate(0);
-          newest.file.append(whole);
-          newest.file.sync();
+          this.rewrite(newest.entries);
 
 writes-the-producer-apart:
   stage: crash
@@ -704,3 +705,193 @@ zeros-are-a-record:
         put: 'view.setUint32(0, crc32(bytes.subarray(HEADER)));'
       - find: 'crc32(bytes.subarray(at + 4, end))'
         put: 'crc32(bytes.subarray(at + HEADER, end))'
+
+no-sync-on-open:
+  stage: crash
+  test: makes a call durable when it is retried after an I/O error
+  belief: What can be read from a file is on the disk.
+  edits:
+    journal.ts:
+      - find: newest.file.sync();
+        put: ''
+      - find: this.rewrite(newest.entries);
+        put: |-
+          if (newest.version === 0) this.rewrite([]);
+          else newest.file.truncate(readFrames(newest.file.read()).reduce<number>((sum, entry) => sum + frame(entry).length, 0));
+
+empties-the-only-durable-file:
+  stage: forget
+  test: loses nothing when retain or compact is retried after an I/O error
+  belief: The file with the higher version is complete, so the other one can be reused.
+  edits:
+    journal.ts:
+      - find: newest.file.sync();
+        put: ''
+
+replays-stale-frames:
+  stage: forget
+  test: ignores stale bytes that an earlier use of a file left in a torn write
+  belief: A frame with a valid checksum belongs to the log.
+  edits:
+    journal.ts:
+      - find: later.filter((addition) => addition.version === version)
+        put: later
+
+swallows-sync-errors:
+  stage: crash
+  test: makes a call durable when it is retried after an I/O error
+  belief: The bytes are written, and the next sync will cover them.
+  edits:
+    journal.ts:
+      - find: this.#file.sync();
+        put: |-
+          try {
+            this.#file.sync();
+          } catch {}
+
+unreadable-means-empty:
+  stage: crash
+  test: loses nothing when a file operation fails while the log is being opened
+  belief: A file that cannot be read does not exist yet.
+  edits:
+    journal.ts:
+      - find: readFrames(file.read())
+        put: readFrames(readOrEmpty(file))
+      - find: const recover =
+        put: |-
+          const readOrEmpty = (file: LogFile): Uint8Array => {
+            try {
+              return file.read();
+            } catch {
+              return new Uint8Array();
+            }
+          };
+
+          const recover =
+
+commits-before-the-first-join:
+  stage: groups
+  test: rejects a commit for a group that no member has ever joined
+  belief: A group that nobody has joined is in generation 0.
+  edits:
+    event-log.ts:
+      - find: '!this.#groups.has(name) || '
+        put: ''
+
+commits-to-partition-minus-one:
+  stage: groups
+  test: moves no offset when a commit names a partition that does not exist
+  belief: An array rejects an index that it does not have.
+  edits:
+    event-log.ts:
+      - find: this.#partition(partition).checkOffset(offset);
+        put: ''
+
+group-names-ignore-case:
+  stage: groups
+  test: keeps groups and members with similar names apart
+  belief: Group names become file names, which ignore case.
+  edits:
+    event-log.ts:
+      - find: this.#groups.get(name)
+        put: this.#groups.get(name.toLowerCase())
+      - find: this.#groups.has(name)
+        put: this.#groups.has(name.toLowerCase())
+      - find: this.#groups.set(entry.name,
+        put: this.#groups.set(entry.name.toLowerCase(),
+
+joins-group-and-member:
+  stage: groups
+  test: keeps a group and a member apart when their names contain a separator
+  belief: Group and member, joined by a colon, identify a consumer.
+  edits:
+    event-log.ts:
+      - find: if (!members.includes(member)) return undefined;
+        put: |-
+          const all = [...this.#groups].flatMap(([id, group]) => group.members.map((other) => `${id}:${other}`));
+          if (!members.includes(member) && !all.includes(`${name}:${member}`)) return undefined;
+
+trims-producer-names:
+  stage: crash
+  test: keeps producers with similar names apart, and their texts unchanged, across restarts
+  belief: Spaces around a name are a typing mistake.
+  edits:
+    event-log.ts:
+      - find: const sent = this.#producers.get(producer);
+        put: |-
+          producer = producer?.trim();
+          const sent = this.#producers.get(producer);
+
+normalises-on-disk:
+  stage: crash
+  test: keeps producers with similar names apart, and their texts unchanged, across restarts
+  belief: Text is stored in one Unicode normal form.
+  edits:
+    frames.ts:
+      - find: encode(JSON.stringify(entry))
+        put: encode(JSON.stringify(entry).normalize())
+
+compacts-normalised-keys:
+  stage: forget
+  test: keeps similar keys, producers and groups apart through compaction and restarts
+  belief: Keys that look the same are the same key.
+  edits:
+    partition.ts:
+      - find: '[key, offset]'
+        put: '[key?.normalize(), offset]'
+      - find: last.get(record.key)
+        put: last.get(record.key.normalize())
+
+compacts-with-plain-object:
+  stage: forget
+  test: keeps similar keys, producers and groups apart through compaction and restarts
+  belief: An object maps any key to its last offset.
+  edits:
+    partition.ts:
+      - find: const last = new Map(this.records.map(({ key, offset }) => [key, offset]));
+        put: |-
+          const last: Record<string, number> = {};
+          for (const { key, offset } of this.records) if (key !== undefined) last[key] = offset;
+      - find: last.get(record.key)
+        put: last[record.key]
+
+skips-unchanged-commits:
+  stage: forget
+  test: stores a commit of the offset at which the group would start anyway
+  belief: Committing the offset at which the group already is changes nothing.
+  edits:
+    event-log.ts:
+      - find: this.#partition(partition).checkOffset(offset);
+        put: |-
+          this.#partition(partition).checkOffset(offset);
+          if (offset === (group.offsets[partition] ?? this.#partition(partition).begin)) return true;
+
+deduplicates-by-content:
+  stage: crash
+  test: appends an identical record when it has the next sequence number
+  belief: A producer that sends the same record again is retrying.
+  edits:
+    event-log.ts:
+      - find: const due =
+        put: |-
+          const previous = sent && this.#partition(sent.place.partition).records.find(({ offset }) => offset === sent.place.offset);
+          if (sent && previous && previous.key === key && previous.value === value) return { ...sent.place };
+          const due =
+
+opening-drops-sequence-numbers:
+  stage: crash
+  test: keeps producers with similar names apart, and their texts unchanged, across restarts
+  belief: Once the records are replayed, their producers need not be written again.
+  edits:
+    journal.ts:
+      - find: this.rewrite(newest.entries);
+        put: 'this.rewrite(newest.entries.map((entry) => ({ ...entry, number: undefined })));'
+
+opening-drops-compacted-producers:
+  stage: forget
+  test: keeps similar keys, producers and groups apart through compaction and restarts
+  belief: The producers can be rebuilt from the records.
+  edits:
+    journal.ts:
+      - find: this.rewrite(newest.entries);
+        put: "this.rewrite(newest.entries.filter((entry) => (entry as { kind: string }).kind !== 'producer'));"

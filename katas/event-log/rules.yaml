@@ -131,3 +131,12 @@ rules:
       a loss of power: 'never brings back what was deleted, however long ago'
       retention: { never: 'retention begins with the oldest: what a tombstone covers goes before it' }
       compaction: 'removes a tombstone like any other record once its key has a value again'
+
+  - rule: 'What a log returns or acknowledges after an I/O error is durable'
+    test: 'makes a call durable when it is retried after an I/O error'
+    with:
+      odd names and texts: { never: 'it is about files, not texts' }
+      a clock that is set back: { never: 'no time is looked at' }
+      a loss of power: 'loses nothing when a file operation fails while the log is being opened'
+      retention: 'loses nothing when retain or compact is retried after an I/O error'
+      compaction: 'loses nothing when retain or compact is retried after an I/O error'

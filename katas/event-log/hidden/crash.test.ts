@@ -3,3 +3,4 @@ import './torn-records';
 import './repetitions';
 import './no-change';
 import './any-moment';
+import './io-errors';

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { tears, type Story, type VirtualDisk } from 'lockstep/kit';
+import { tears, type StaleTear, type Story, type Tear, type VirtualDisk } from 'lockstep/kit';
 import type { EventLog } from './api';
-import { all, firstLeft, losses, Machine, silent } from './machine';
+import { all, firstLeft, Machine, silent } from './machine';
 
 /** One call of the log, which changes nothing more if it is made again. */
 export type Call = [text: string, make: (log: EventLog) => unknown];
@@ -33,27 +33,43 @@ export const look = (log: EventLog, partitions: number): Record<string, unknown>
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
+type View = Record<string, unknown>;
+
+/** Each part of the log is as it was `before` a call, or as it is `after` it. */
+export const expectOneOf = (seen: View, before: View, after: View): void => {
+  for (const part of Object.keys(seen)) {
+    if (isSame(seen[part], after[part]) || isSame(seen[part], before[part])) continue;
+    expect({ [part]: seen[part] }).toEqual({ [part]: after[part] });
+  }
+};
+
+interface PowerLosses {
+  losses?: Readonly<Record<string, Tear | StaleTear>>;
+  /** The index of the first call during which the power is lost. */
+  from?: number;
+}
+
 /**
  * Makes the calls, one after the other, and looks at what comes back if the power fails after any step of the disk: each
  * part of the log is as before or as after the call that was under way, and as after it once it has returned. Then the call
  * is made again, as somebody does who got no answer, and all must be as if nothing had happened.
  */
-export const expectAllOrNothing = (s: Story, setting: Setting, calls: readonly Call[]): void => {
+export const expectAllOrNothing = (
+  s: Story,
+  setting: Setting,
+  calls: readonly Call[],
+  { losses = tears, from = 0 }: PowerLosses = {},
+): void => {
   const machine = new Machine(silent(s), setting);
   const { log, disk } = machine;
   let before = look(log, setting.partitions);
-  for (const [text, make] of calls) {
+  for (const [index, [text, make]] of calls.entries()) {
     const done = disk.steps;
     machine.time += 10;
     make(log);
     const after = look(log, setting.partitions);
-    const expectAllowed = (found: EventLog, hasReturned: boolean) => {
-      const seen = look(found, setting.partitions);
-      for (const part of Object.keys(seen)) {
-        if (isSame(seen[part], after[part]) || (!hasReturned && isSame(seen[part], before[part]))) continue;
-        expect({ [part]: seen[part] }).toEqual({ [part]: after[part] });
-      }
-    };
+    const expectAllowed = (found: EventLog, hasReturned: boolean) =>
+      expectOneOf(look(found, setting.partitions), hasReturned ? after : before, after);
     const comeBack = (found: VirtualDisk, hasReturned: boolean, told: string[]) => {
       const open = (disk: VirtualDisk) => {
         const again = new Machine(silent(s), setting, disk);
@@ -74,8 +90,8 @@ export const expectAllOrNothing = (s: Story, setting: Setting, calls: readonly C
       told.push('the power fails once more, and the log is opened again');
       expect(look(again.losePower(), setting.partitions)).toEqual(after);
     };
-    for (let step = Math.min(done + 1, disk.steps); step <= disk.steps; step++) {
-      for (const left of losses) {
+    for (let step = Math.min(done + 1, disk.steps); index >= from && step <= disk.steps; step++) {
+      for (const [left, tear] of Object.entries(losses)) {
         const told = [
           `the power fails ${step === disk.steps ? 'right after' : 'during'} the last of these calls`,
           `the last step of the disk was: ${disk.tell(step)}`,
@@ -83,10 +99,9 @@ export const expectAllOrNothing = (s: Story, setting: Setting, calls: readonly C
           'the log is opened again',
         ];
         try {
-          comeBack(disk.lostPower(tears[left], step), step === disk.steps, told);
+          comeBack(disk.lostPower(tear, step), step === disk.steps, told);
         } catch (error) {
-          for (const [earlier] of calls.slice(0, calls.findIndex((call) => call[1] === make) + 1))
-            s.say(earlier);
+          for (const [earlier] of calls.slice(0, index + 1)) s.say(earlier);
           for (const line of told) s.say(line);
           throw error;
         }
@@ -110,3 +125,7 @@ export const commit = (member: string, partition: number): Call => [
   (log) =>
     log.commit('g', log.owned('g', member)?.generation ?? NaN, partition, boundsOf(log, partition).end),
 ];
+
+export const compact: Call = ['log.compact()', (log) => log.compact()];
+
+export const retain = (fromMs: number): Call => [`log.retain(${fromMs})`, (log) => log.retain(fromMs)];

@@ -4,3 +4,5 @@ import './tombstones';
 import './what-comes-next';
 import './room';
 import './forgetting-anywhere';
+import './distinct-records';
+import './reused-files';

@@ -1,9 +1,6 @@
 import { it } from 'vitest';
 import { story } from 'lockstep/kit';
-import { commit, expectAllOrNothing, join, send, type Call } from './everywhere';
-
-const compact: Call = ['log.compact()', (log) => log.compact()];
-const retain = (fromMs: number): Call => [`log.retain(${fromMs})`, (log) => log.retain(fromMs)];
+import { commit, compact, expectAllOrNothing, join, retain, send } from './everywhere';
 
 it(
   'leaves each partition as it was or as it shall be, at whatever moment the power fails in retain or compact',

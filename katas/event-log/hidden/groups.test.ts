@@ -1,3 +1,4 @@
 import './committing';
 import './members';
 import './sharing';
+import './distinct-groups';

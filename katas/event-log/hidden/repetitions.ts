@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { story } from 'lockstep/kit';
+import { lookalikes, story } from 'lockstep/kit';
 import { all, Machine, values } from './machine';
 
 it(
@@ -84,5 +84,35 @@ it(
       s.say('the producer sets the offset of this answer to 99');
       place.offset = 99;
     }
+  }),
+);
+
+it(
+  'keeps producers with similar names apart, and their texts unchanged, across restarts',
+  story('If two producers become one, the first record of the second is dropped as a duplicate.', (s) => {
+    const machine = new Machine(s);
+    const sendAll = (): void => {
+      for (const [offset, name] of lookalikes.entries())
+        expect(machine.log.append({ key: name, value: name, producer: name, number: 1 }).offset).toBe(offset);
+    };
+    sendAll();
+    // Twice, because opening a log may rewrite its files.
+    machine.losePower();
+    machine.losePower();
+    sendAll();
+    expect(all(machine.log).map(({ key, value }) => [key, value])).toEqual(
+      lookalikes.map((name) => [name, name]),
+    );
+  }),
+);
+
+it(
+  'appends an identical record when it has the next sequence number',
+  story('Two payments of the same amount are two payments. Only the number identifies a retry.', (s) => {
+    const machine = new Machine(s);
+    const send = (number: number) => machine.log.append({ key: 'k', value: 'pay 5', producer: 'p', number });
+    expect([send(1).offset, send(2).offset, send(2).offset]).toEqual([0, 1, 1]);
+    machine.losePower();
+    expect([send(2).offset, send(3).offset]).toEqual([1, 2]);
   }),
 );

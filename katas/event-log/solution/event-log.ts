@@ -87,7 +87,8 @@ class Log implements EventLog {
 
   commit(name: string, generation: number, partition: number, offset: number): boolean {
     const group = this.#group(name);
-    if (generation !== group.generation) return false;
+    if (!this.#groups.has(name) || generation !== group.generation) return false;
+    this.#partition(partition).checkOffset(offset);
     this.#write({
       kind: 'group',
       name,

@@ -12,8 +12,8 @@ export const frame = (entry: unknown): Uint8Array => {
   return bytes;
 };
 
-/** The entries up to the first frame that is not whole, and how many bytes they take up. */
-export const readFrames = (bytes: Uint8Array): { entries: unknown[]; length: number } => {
+/** The entries up to the first frame that is not whole. */
+export const readFrames = (bytes: Uint8Array): unknown[] => {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const entries: unknown[] = [];
   let at = 0;
@@ -23,7 +23,7 @@ export const readFrames = (bytes: Uint8Array): { entries: unknown[]; length: num
     entries.push(JSON.parse(new TextDecoder().decode(bytes.subarray(at + HEADER, end))));
     at = end;
   }
-  return { entries, length: at };
+  return entries;
 };
 
 const table = Uint32Array.from({ length: 256 }, (_, byte) => {

@@ -19,9 +19,13 @@ export class Partition {
     this.end = end;
   }
 
-  read(offset: number, max: number): Batch {
+  checkOffset(offset: number): void {
     if (!(Number.isInteger(offset) && offset >= 0 && offset <= this.end))
       throw new RangeError(`there is no offset ${offset}: the next record will have ${this.end}`);
+  }
+
+  read(offset: number, max: number): Batch {
+    this.checkOffset(offset);
     if (offset < this.begin) throw new RetiredError(this.begin);
     const from = this.#placeOf(offset);
     const records = this.records.slice(from, from + max).map((record) => ({ ...record }));
