@@ -495,11 +495,11 @@ takes-every-snapshot:
 takes-uncommitted-entries-into-snapshots:
   stage: snapshot
   test: 'puts a snapshot in the place of 20 committed entries, and keeps those that are not committed'
-  belief: 'Once the log is long enough, all of it becomes a snapshot.'
+  belief: 'Once a follower’s log is long enough, all of it becomes a snapshot.'
   edits:
     raft-log.ts:
       - find: 'this.#log.compact(this.commit, this.#state);'
-        put: 'this.#log.compact(this.#log.lastIndex, this.#state);'
+        put: "this.#log.compact(this.role === 'leader' ? this.commit : this.#log.lastIndex, this.#state);"
 
 tells-the-election-once:
   stage: follow
@@ -534,3 +534,258 @@ writes-log-and-snapshot-apart:
         put: |-
           this.#env.storage.set('entries', entries);
           this.#env.storage.set('snapshot', snapshot);
+
+install-forgets-state:
+  stage: snapshot
+  test: takes the register and the client table from an installed snapshot, whatever it held before
+  belief: Installing a snapshot is a change to the log.
+  edits:
+    raft-log.ts:
+      - find: this.#state = state;
+        put: ''
+
+install-ignores-null:
+  stage: snapshot
+  test: takes the register and the client table from an installed snapshot, whatever it held before
+  belief: A snapshot without a value leaves the register as it is.
+  edits:
+    raft-log.ts:
+      - find: this.#state = state;
+        put: 'this.#state = { ...state, value: state.value ?? this.#state.value };'
+
+install-skips-state-if-log-agrees:
+  stage: snapshot
+  test: takes the register and the client table from an installed snapshot, whatever it held before
+  belief: A log that agrees with the snapshot already has its state.
+  edits:
+    raft-log.ts:
+      - find: this.#log.install({ lastIndex, lastTerm, state });
+        put: |-
+          const agrees = this.#log.termOf(lastIndex) === lastTerm;
+          this.#log.install({ lastIndex, lastTerm, state });
+      - find: this.#state = state;
+        put: if (!agrees) this.#state = state;
+
+install-skips-equal-value:
+  stage: snapshot
+  test: takes the register and the client table from an installed snapshot, whatever it held before
+  belief: If the register is the same, so is the state.
+  edits:
+    raft-log.ts:
+      - find: this.#state = state;
+        put: if (state.value !== this.#state.value) this.#state = state;
+
+restart-forgets-value:
+  stage: snapshot
+  test: takes the register and the client table from an installed snapshot, whatever it held before
+  belief: The entries after the snapshot recreate the register.
+  edits:
+    raft-log.ts:
+      - find: this.#state = this.snapshot.state;
+        put: 'this.#state = { ...this.snapshot.state, value: null };'
+
+read-retry-reuses-round:
+  stage: read
+  test: needs a new confirmation for a read that is retried
+  belief: A retried read is the same read, so it can join the first attempt.
+  edits:
+    raft-log.ts:
+      - find: 'this.#waiting = [...this.#waiting, { request, number, round: ++this.#round }];'
+        put: |-
+          const first = this.#waiting.find(({ request: { op, client, serial } }) => op === 'read' && client === request.client && serial === request.serial);
+          this.#waiting = [...this.#waiting, { request, number, round: first?.round ?? ++this.#round }];
+
+retry-waits-for-lost-entry:
+  stage: once
+  test: executes a retry whose first attempt was overwritten by another leader
+  belief: A request that this node has appended once needs no second entry.
+  edits:
+    raft-log.ts:
+      - find: '#round = 0;'
+        put: |-
+          #round = 0;
+          readonly #pending = new Set<string>();
+      - find: if (request.op !== 'read') this.#append(request);
+        put: |-
+          const id = JSON.stringify([request.client, request.serial]);
+          if (request.op !== 'read' && !this.#pending.has(id)) {
+            this.#pending.add(id);
+            this.#append(request);
+          }
+      - find: this.#state = apply(this.#state, request);
+        put: |-
+          this.#state = apply(this.#state, request);
+          this.#pending.delete(JSON.stringify([client, serial]));
+
+gives-up-on-silent-followers:
+  stage: commit
+  test: brings a follower up to date after ten seconds without a response
+  belief: A follower that has missed 100 messages is dead.
+  edits:
+    raft-log.ts:
+      - find: '#round = 0;'
+        put: |-
+          #round = 0;
+          readonly #missed = new Map<string, number>();
+      - find: const { after } = this.#followers.of(peer);
+        put: |-
+          const missed = (this.#missed.get(peer) ?? 0) + 1;
+          this.#missed.set(peer, missed);
+          if (missed > 100) return;
+          const { after } = this.#followers.of(peer);
+      - find: const isNews =
+        put: |-
+          this.#missed.delete(peer);
+          const isNews =
+
+gives-up-on-snapshots:
+  stage: snapshot
+  test: sends its snapshot until it arrives, and a newer one when the follower falls behind again
+  belief: Snapshots are large, so 60 attempts at one are enough.
+  edits:
+    raft-log.ts:
+      - find: '#round = 0;'
+        put: |-
+          #round = 0;
+          readonly #attempts = new Map<string, number>();
+      - find: |-
+          if (after < snapshot.lastIndex)
+            return this.#env.send(peer, { type: 'snapshot', term, round, ...snapshot });
+        put: |-
+          if (after < snapshot.lastIndex) {
+            const id = `${peer} ${term} ${snapshot.lastIndex}`;
+            const attempts = (this.#attempts.get(id) ?? 0) + 1;
+            this.#attempts.set(id, attempts);
+            if (attempts <= 60) this.#env.send(peer, { type: 'snapshot', term, round, ...snapshot });
+            return;
+          }
+
+one-snapshot-per-follower:
+  stage: snapshot
+  test: sends its snapshot until it arrives, and a newer one when the follower falls behind again
+  belief: A follower that has caught up from a snapshot never needs another.
+  edits:
+    raft-log.ts:
+      - find: '#round = 0;'
+        put: |-
+          #round = 0;
+          readonly #served = new Set<string>();
+          readonly #sent = new Set<string>();
+      - find: |-
+          if (after < snapshot.lastIndex)
+            return this.#env.send(peer, { type: 'snapshot', term, round, ...snapshot });
+        put: |-
+          if (after < snapshot.lastIndex) {
+            if (this.#served.has(`${peer} ${term}`)) return;
+            this.#sent.add(`${peer} ${term}`);
+            return this.#env.send(peer, { type: 'snapshot', term, round, ...snapshot });
+          }
+          if (this.#sent.has(`${peer} ${term}`)) this.#served.add(`${peer} ${term}`);
+
+compacts-in-two-writes:
+  stage: snapshot
+  test: keeps its log whole wherever a crash strikes while a snapshot replaces a part of it
+  belief: Saving the snapshot before shortening the log loses nothing.
+  edits:
+    raft-log.ts:
+      - find: this.#log.compact(this.commit, this.#state);
+        put: |-
+          const { entries } = this.#log;
+          this.#log.compact(this.commit, this.#state);
+          this.#env.storage.set('log', { snapshot: this.snapshot, entries });
+
+installs-then-saves-the-tail:
+  stage: snapshot
+  test: keeps its log whole wherever a crash strikes while a snapshot replaces a part of it
+  belief: The snapshot is saved first, and the entries after it next.
+  edits:
+    raft-log.ts:
+      - find: this.#log.install({ lastIndex, lastTerm, state });
+        put: |-
+          this.#log.install({ lastIndex, lastTerm, state });
+          this.#env.storage.set('log', { snapshot: this.snapshot, entries: [] });
+
+compares-entries-by-request:
+  stage: follow
+  test: replaces an entry of another term even if it holds the same request, also on disk
+  belief: Two entries with the same request are the same entry.
+  edits:
+    log.ts:
+      - find: entries.findIndex(({ term }, i) => !this.agrees(prevIndex + 1 + i, term));
+        put: |-
+          entries.findIndex(({ term, request }, i) => {
+            const own = this.entries[prevIndex + i - this.snapshot.lastIndex]?.request;
+            return !this.agrees(prevIndex + 1 + i, term) && !(own && JSON.stringify(own) === JSON.stringify(request));
+          });
+
+cas-compares-strings:
+  stage: commit
+  test: tells similar values apart in a compare-and-set
+  belief: Values are equal if they print the same.
+  edits:
+    register.ts:
+      - find: now === expected
+        put: String(now) === String(expected)
+
+cas-normalises:
+  stage: commit
+  test: tells similar values apart in a compare-and-set
+  belief: Texts that look the same are equal.
+  edits:
+    register.ts:
+      - find: now === expected
+        put: JSON.stringify(now).normalize() === JSON.stringify(expected).normalize()
+
+client-names-ignore-case:
+  stage: once
+  test: keeps clients with similar names apart
+  belief: Names do not depend on case.
+  edits:
+    register.ts:
+      - find: const { client, serial } = request;
+        put: const [client, serial] = [request.client.toLowerCase(), request.serial];
+    raft-log.ts:
+      - find: this.#state.answered[client]
+        put: this.#state.answered[client.toLowerCase()]
+
+client-names-normalised:
+  stage: once
+  test: keeps clients with similar names apart
+  belief: Names that look the same are one client.
+  edits:
+    register.ts:
+      - find: const { client, serial } = request;
+        put: const [client, serial] = [request.client.normalize(), request.serial];
+    raft-log.ts:
+      - find: this.#state.answered[client]
+        put: this.#state.answered[client.normalize()]
+
+client-table-by-assignment:
+  stage: snapshot
+  test: keeps similar client names, and the exact value, through a snapshot and a crash
+  belief: Assigning to an object stores any key.
+  edits:
+    register.ts:
+      - find: 'return { value, answered: { ...state.answered, [client]: { serial, value: answer } } };'
+        put: |-
+          const answered = { ...state.answered };
+          answered[client] = { serial, value: answer };
+          return { value, answered };
+
+joins-client-and-serial:
+  stage: once
+  test: gives each waiting client its own answer when names and serials look alike
+  belief: Name and serial, written one after the other, identify a request.
+  edits:
+    raft-log.ts:
+      - find: asked.client === client && asked.serial === serial
+        put: '`${asked.client}${asked.serial}` === `${client}${serial}`'
+
+snapshot-copies-by-assign:
+  stage: snapshot
+  test: keeps similar client names, and the exact value, through a snapshot and a crash
+  belief: Object.assign copies every key.
+  edits:
+    raft-log.ts:
+      - find: this.#log.compact(this.commit, this.#state);
+        put: 'this.#log.compact(this.commit, { ...this.#state, answered: Object.assign({}, this.#state.answered) });'

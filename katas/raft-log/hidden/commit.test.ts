@@ -3,5 +3,6 @@ import './leading';
 import './committing';
 import './committed';
 import './told-clients';
+import './similar-values';
 import './crashing-leader';
 import './any-log';

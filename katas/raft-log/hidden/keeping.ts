@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { append, ask, confirmed, logOf, START } from './entries';
+import { append, ask, confirmed, logOf, START, write } from './entries';
 import { inLab, type Lab } from './lab';
 
 it(
@@ -87,6 +87,23 @@ it(
         lab.hear('n2', append(2, [7, 2], [2]));
       }
       expect(lab.writes, 'writes and syncs after 20 more messages').toBe(before);
+    },
+  ),
+);
+
+it(
+  'replaces an entry of another term even if it holds the same request, also on disk',
+  inLab(
+    'A client retried with the next leader. The two entries differ only in their terms, and elections compare terms.',
+    (newLab) => {
+      for (const request of [write('ann', 1, 'a'), null]) {
+        const lab = newLab();
+        lab.hear('n2', append(1, START, [{ term: 1, request }]));
+        expect(lab.hear('n3', append(2, START, [{ term: 2, request }]))).toEqual(confirmed(2, 1));
+        expect(lab.log).toEqual([{ term: 2, request }]);
+        lab.crash();
+        expect(lab.log, 'the log after a crash').toEqual([{ term: 2, request }]);
+      }
     },
   ),
 );

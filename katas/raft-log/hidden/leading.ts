@@ -117,3 +117,16 @@ it(
     },
   ),
 );
+
+it(
+  'brings a follower up to date after ten seconds without a response',
+  inLab('A leader that gives up on a follower has one replica less for the rest of its term.', (newLab) => {
+    const lab = newLab();
+    lab.lead('n2');
+    lab.ask(write('ann', 1, 'a'));
+    lab.wait(10_000);
+    lab.listen('n2', 'n3');
+    lab.wait(200);
+    expect(lab.peer('n3').log, 'the log of n3').toEqual(lab.log);
+  }),
+);

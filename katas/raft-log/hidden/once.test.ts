@@ -1,3 +1,4 @@
 // One stage, told in parts.
 import './asking-again';
+import './retries';
 import './any-retry';

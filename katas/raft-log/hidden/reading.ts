@@ -91,3 +91,31 @@ it(
     expect(lab.ask(write('ann', 1, 'a'), read())()).toEqual([yes(null), yes('a')]);
   }),
 );
+
+it(
+  'needs a new confirmation for a read that is retried',
+  inLab(
+    'A newer leader may have committed a write between the two attempts. Responses to earlier messages cannot rule that out.',
+    (newLab) => {
+      for (const retry of [read('ann', 1), read('ann', 2)])
+        for (const isFirstAnswered of [false, true]) {
+          const lab = newLab();
+          lab.lead('n2');
+          lab.wait(60);
+          if (!isFirstAnswered) lab.listen();
+          lab.ask(read('ann', 1));
+          lab.wait(60);
+          lab.listen();
+          const { confirmation } = lab.peer('n2');
+          const told = lab.ask(retry);
+          lab.hear('n2', confirmation);
+          expect(told(), 'the answer after a response to a message from before the retry').toEqual([
+            undefined,
+          ]);
+          lab.listen('n2');
+          lab.wait(120);
+          expect(told(), 'the answer after later responses').toEqual([yes(null)]);
+        }
+    },
+  ),
+);

@@ -1,0 +1,122 @@
+import { expect, it } from 'vitest';
+import { lookalikes } from 'lockstep/kit';
+import { append, cas, logOf, read, snapshotOf, START, write, yes } from './entries';
+import { inLab, type Lab } from './lab';
+import type { Answer, Request } from './messages';
+
+/** n1 becomes the leader, and gets the requests one after the other. */
+const answersAsLeader = (lab: Lab, ...requests: Request[]): (Answer | undefined)[] => {
+  lab.lead('n3');
+  return requests.flatMap((request) => {
+    const told = lab.ask(request);
+    lab.wait(150);
+    return told();
+  });
+};
+
+const ones = (length: number): number[] => Array.from({ length }, () => 1);
+
+it(
+  'takes the register and the client table from an installed snapshot, whatever it held before',
+  inLab('No entry that is left can recreate them. A node that keeps its own serves stale data.', (newLab) => {
+    const entries = [write('ann', 1, 'older'), write('ann', 2, 'old')].map((request) => ({
+      term: 1,
+      request,
+    }));
+    for (const value of ['new', 'old', null, 0])
+      for (const lastIndex of [30, 3])
+        for (const crashes of [false, true]) {
+          const lab = newLab();
+          const third = { term: 1, request: write('ann', 3, value) };
+          lab.hear('n2', append(1, START, [...entries, third], { commit: 2 }));
+          const answered = { ann: { serial: 3, value: null } };
+          lab.hear('n2', snapshotOf(1, [lastIndex, 1], { value, answered }));
+          if (crashes) lab.crash();
+          expect(
+            answersAsLeader(lab, read(), write('bob', 1, 'last'), third.request, read()),
+            'the answers to a read, a write, a retry from before the snapshot, and a read',
+          ).toEqual([value, null, null, 'last'].map(yes));
+        }
+  }),
+);
+
+it(
+  'builds its next snapshot on the one that it installed',
+  inLab('Clients that are missing from that snapshot have their retries executed twice.', (newLab) => {
+    const lab = newLab();
+    const state = { value: 'x', answered: { ann: { serial: 3, value: true } } };
+    lab.hear('n2', snapshotOf(1, [30, 1], state));
+    const entries = ones(20).map((term, i) => ({ term, request: cas('bob', i + 1, 'never', 'y') }));
+    lab.hear('n2', append(1, [30, 1], entries, { commit: 50 }));
+    expect(lab.node.snapshot.state).toEqual({
+      value: 'x',
+      answered: { ...state.answered, bob: { serial: 20, value: false } },
+    });
+  }),
+);
+
+it(
+  'keeps similar client names, and the exact value, through a snapshot and a crash',
+  inLab('A client that the snapshot loses has its retry executed twice.', (newLab) => {
+    const lab = newLab();
+    const requests = lookalikes.map((client) => write(client, 1, client));
+    const last = ' Zoe\u0308 ';
+    lab.lead('n2');
+    lab.ask(...requests, write('bob', 1, 'b'), write('bob', 2, last));
+    lab.wait(200);
+    lab.crash();
+    const { answered } = lab.node.snapshot.state;
+    expect(Object.keys(answered), 'the clients in the snapshot').toEqual(
+      expect.arrayContaining([...lookalikes]),
+    );
+    expect(answersAsLeader(lab, ...requests, read()).at(-1), 'a read after all retries').toEqual(yes(last));
+  }),
+);
+
+it(
+  'keeps its log whole wherever a crash strikes while a snapshot replaces a part of it',
+  inLab(
+    'The snapshot and the shortened log belong together. With only one of them on disk, entries are lost or shift to other indexes.',
+    (newLab) => {
+      const log = logOf(...ones(23));
+      const stateAt = (index: number) => ({
+        value: log[index - 1]?.request?.value ?? null,
+        answered: Object.fromEntries(
+          log.slice(0, index).map(({ request }) => [String(request?.client), { serial: 1, value: null }]),
+        ),
+      });
+      for (const message of [append(1, [23, 1], [], { commit: 20 }), snapshotOf(1, [20, 1], stateAt(20))])
+        for (const kept of [0, 1, 2])
+          for (let after = 1, crashes = true; crashes && after <= 40; after++) {
+            const lab = newLab();
+            lab.hear('n2', append(1, START, log.slice(0, 20)));
+            lab.hear('n2', append(1, [20, 1], log.slice(20)));
+            lab.doom({ after, kept });
+            lab.hear('n2', message);
+            lab.wait(2);
+            crashes = lab.hasCrashed;
+            const { snapshot, entries } = lab.node;
+            expect(entries, `the entries after index ${snapshot.lastIndex}`).toEqual(
+              log.slice(snapshot.lastIndex),
+            );
+            expect(snapshot.state).toEqual(stateAt(snapshot.lastIndex));
+          }
+    },
+  ),
+);
+
+it(
+  'sends its snapshot until it arrives, and a newer one when the follower falls behind again',
+  inLab('A snapshot can be lost like any message. Without it, the follower never catches up.', (newLab) => {
+    const lab = newLab();
+    lab.lead('n2');
+    for (const client of ['ann', 'bob']) {
+      lab.listen('n2');
+      for (let serial = 1; serial <= 22; serial++) lab.ask(write(client, serial, serial));
+      lab.wait(5_000);
+      lab.listen('n2', 'n3');
+      lab.wait(200);
+      expect(lab.peer('n3').log.length, 'the last index in the log of n3').toBe(lab.node.commit);
+    }
+  }),
+);
