@@ -256,3 +256,195 @@ trees-empty-after-restart:
     copies.ts:
       - find: 'this.#remember(key, this.#storage.get'
         put: 'this.#copies.set(key, this.#storage.get'
+
+repair-shortens-version:
+  stage: repair
+  test: repairs a replica completely with one read, so that the next read repairs nothing
+  belief: A repair needs only the counters of nodes that still have a value.
+  edits:
+    coordinator.ts:
+      - find: "this.#env.send(owner, { type: 'repair', key: open.key, copy });"
+        put: "this.#env.send(owner, { type: 'repair', key: open.key, copy: { ...copy, seen: Object.fromEntries(Object.entries(copy.seen).filter(([node]) => copy.siblings.length === 0 || copy.siblings.some((sibling) => sibling.node === node))) } });"
+
+handoff-shortens-version:
+  stage: handoff
+  test: hands over what the missed writes replaced, and then stops
+  belief: A handoff needs only the counters of nodes that still have a value.
+  edits:
+    replica.ts:
+      - find: this.#copies.take(message.hint.key, message.hint.copy);
+        put: 'this.#copies.take(message.hint.key, { ...message.hint.copy, seen: Object.fromEntries(Object.entries(message.hint.copy.seen).filter(([node]) => message.hint.copy.siblings.length === 0 || message.hint.copy.siblings.some((sibling) => sibling.node === node))) });'
+
+repairs-each-version-once:
+  stage: repair
+  test: repairs again on every read for as long as the repairs are lost
+  belief: A repair that was sent need not be sent again.
+  edits:
+    coordinator.ts:
+      - find: 'readonly #open = new Map<number, Open>();'
+        put: |-
+          readonly #open = new Map<number, Open>();
+          readonly #repaired = new Set<string>();
+      - find: |-
+          if (versionOf(theirs) !== versionOf(copy))
+            this.#env.send(owner, { type: 'repair', key: open.key, copy });
+        put: |-
+          if (versionOf(theirs) !== versionOf(copy)) {
+            const id = JSON.stringify([owner, open.key, versionOf(copy)]);
+            if (!this.#repaired.has(id)) this.#env.send(owner, { type: 'repair', key: open.key, copy });
+            this.#repaired.add(id);
+          }
+
+handoff-gives-up:
+  stage: handoff
+  test: hands over a hint after an outage of an hour and a thousand attempts
+  belief: An owner that has missed 100 handoffs will not come back.
+  edits:
+    replica.ts:
+      - find: 'readonly #hints: Hints;'
+        put: |-
+          readonly #hints: Hints;
+          readonly #attempts = new Map<object, number>();
+      - find: "for (const hint of this.#hints.all) this.#send(hint.owner, { type: 'handoff', hint });"
+        put: |-
+          for (const hint of this.#hints.all) {
+            const attempts = (this.#attempts.get(hint) ?? 0) + 1;
+            this.#attempts.set(hint, attempts);
+            if (attempts > 100) this.#hints.forget(hint);
+            else this.#send(hint.owner, { type: 'handoff', hint });
+          }
+
+keeps-32-hints:
+  stage: handoff
+  test: hands over the hints of many keys, and of similar ones, within handoffMs
+  belief: The oldest hints can be dropped when there are many.
+  edits:
+    hints.ts:
+      - find: this.#save([...this.#except(held), { ...hint, copy }]);
+        put: this.#save([...this.#except(held), { ...hint, copy }].slice(-32));
+
+stops-comparing-with-silent-peers:
+  stage: trees
+  test: converges on similar keys after a partition of a minute
+  belief: A peer that has been silent for 50 rounds is gone.
+  edits:
+    replica.ts:
+      - find: 'readonly #hints: Hints;'
+        put: |-
+          readonly #hints: Hints;
+          readonly #silence = new Map<string, number>();
+      - find: |-
+          for (const [peer, tree] of this.#trees)
+            this.#send(peer, { type: 'compare', path: [], node: tree.node([]) });
+        put: |-
+          for (const [peer, tree] of this.#trees) {
+            const silence = (this.#silence.get(peer) ?? 0) + 1;
+            this.#silence.set(peer, silence);
+            if (silence <= 50) this.#send(peer, { type: 'compare', path: [], node: tree.node([]) });
+          }
+      - find: switch (message.type) {
+        put: |-
+          this.#silence.delete(from);
+          switch (message.type) {
+
+get-reuses-open-answers:
+  stage: quorum
+  test: does not answer a retried get from the responses to the first attempt
+  belief: A get can use the responses that an open get of the same key has collected.
+  edits:
+    coordinator.ts:
+      - find: 'answers: new Map(), isAnswered: false });'
+        put: 'answers: new Map(isRead ? [...this.#open.values()].findLast((open) => open.isRead && open.key === key && !open.isAnswered)?.answers : []), isAnswered: false });'
+
+same-text-keeps-its-version:
+  stage: versions
+  test: makes a new version for every put, also of the same text with the same context
+  belief: Replacing a value with the same text changes nothing.
+  edits:
+    coordinator.ts:
+      - find: const rest = without(own, request.context);
+        put: |-
+          const rest = without(own, request.context);
+          if (request.op === 'put' && rest.siblings.length === 0 && own.siblings.length === 1 && own.siblings[0]?.value === request.value) return own;
+
+saves-only-new-values:
+  stage: versions
+  test: makes a new version for every put, also of the same text with the same context
+  belief: If the values are the same, the disk is up to date.
+  edits:
+    copies.ts:
+      - find: this.#storage.set(nameOf(key), copy);
+        put: |-
+          const values = ({ siblings }: Copy) => JSON.stringify(siblings.map(({ value }) => value));
+          if (copy.siblings.length === 0 || values(copy) !== values(this.get(key))) this.#storage.set(nameOf(key), copy);
+
+confirms-hints-by-value:
+  stage: handoff
+  test: keeps a hint for a later put of the same text
+  belief: A confirmation of the same values confirms the hint.
+  edits:
+    hints.ts:
+      - find: versionOf(held.copy) === versionOf(hint.copy)
+        put: JSON.stringify(valuesOf(held.copy)) === JSON.stringify(valuesOf(hint.copy))
+      - find: '{ merge, versionOf }'
+        put: '{ merge, valuesOf }'
+
+deletes-then-puts:
+  stage: versions
+  test: has the old value or the new one, wherever a crash strikes a put that replaces it
+  belief: A put is a delete of what was seen, followed by an insert.
+  edits:
+    coordinator.ts:
+      - find: const copy = this.#copies.take(key, this.#copyAfter(request));
+        put: |-
+          if (request.op === 'put') this.#copies.take(key, without(this.#copies.get(key), request.context));
+          const copy = this.#copies.take(key, this.#copyAfter(request));
+
+saves-vector-before-values:
+  stage: versions
+  test: has the old value or the new one, wherever a crash strikes a put that replaces it
+  belief: The version vector and the values can be written one after the other.
+  edits:
+    copies.ts:
+      - find: this.#storage.set(nameOf(key), copy);
+        put: |-
+          this.#storage.set(nameOf(key), { ...this.get(key), seen: copy.seen });
+          this.#storage.set(nameOf(key), copy);
+
+replaces-a-hint-in-two-writes:
+  stage: handoff
+  test: keeps an earlier hint wherever a crash strikes while the next one is stored
+  belief: To replace a hint, remove it and add the merged one.
+  edits:
+    hints.ts:
+      - find: this.#save([...this.#except(held), { ...hint, copy }]);
+        put: |-
+          if (held) this.#save(this.#except(held));
+          this.#save([...this.all, { ...hint, copy }]);
+
+disk-names-normalised:
+  stage: quorum
+  test: keeps similar keys apart, and their values unchanged, through a restart
+  belief: Names on a disk are stored in one Unicode normal form.
+  edits:
+    copies.ts:
+      - find: '`copy of ${key}`'
+        put: '`copy of ${key.normalize()}`'
+
+hint-keys-ignore-case:
+  stage: handoff
+  test: hands over the hints of many keys, and of similar ones, within handoffMs
+  belief: Keys that differ only in case share a hint.
+  edits:
+    hints.ts:
+      - find: hint.key === key
+        put: hint.key.toLowerCase() === key.toLowerCase()
+
+tree-normalises-versions:
+  stage: trees
+  test: tells similar keys and similar versions apart
+  belief: Text is normalised before it is hashed.
+  edits:
+    tree.ts:
+      - find: JSON.stringify([key, version])
+        put: JSON.stringify([key, version.normalize()])

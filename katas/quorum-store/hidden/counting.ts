@@ -88,3 +88,20 @@ it(
     },
   ),
 );
+
+it(
+  'does not answer a retried get from the responses to the first attempt',
+  inLab(
+    'A write can be confirmed between the two attempts. Earlier responses do not contain it.',
+    (newLab) => {
+      // The first get has its quorum at r = 2, and is still waiting at r = 3.
+      for (const r of [2, 3]) {
+        const lab = newLab({ r, w: 4 - r });
+        lab.during(cut(['n3'], ['n1']), () => lab.ask('n1', get()), 5);
+        lab.during(r === 2 ? cut(['n2'], ['n1']) : alone('n2'), () => lab.put('n2', 'pen'), 15);
+        const retry = lab.during(slow('n2', 5), () => lab.get('n1'), 20);
+        expect(retry.values).toEqual(['pen']);
+      }
+    },
+  ),
+);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { growth, print, story } from 'lockstep/kit';
+import { growth, lookalikes, print, story } from 'lockstep/kit';
 import { items, oddKeys } from './keys';
 import { difference, Tree } from './tree';
 
@@ -140,4 +140,17 @@ it(
       });
     },
   ),
+);
+
+it(
+  'tells similar keys and similar versions apart',
+  story('Entries that hash alike make the roots equal, and the difference is never repaired.', (s) => {
+    for (const [i, one] of lookalikes.entries())
+      for (const other of lookalikes.slice(i + 1)) {
+        compare(s.say, [[one, 'v']], [[other, 'v']]);
+        compare(s.say, [['k', one]], [['k', other]]);
+      }
+    for (const separator of [':', '=', '|', ',', ' ', '\n', '\0'])
+      compare(s.say, [[`a${separator}b`, 'c']], [['a', `b${separator}c`]]);
+  }),
 );

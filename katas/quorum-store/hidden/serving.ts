@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { lookalikes } from 'lockstep/kit';
 import { alone } from './faults';
 import { oddKeys } from './keys';
 import { answerOf, atEveryCrash, expectSilence, get, inLab, put, status } from './lab';
@@ -108,6 +109,29 @@ it(
       expect(status(write)).toBe('ok: false');
       expectSilence(lab.idle(2_000));
       expect(lab.nodes.map((node) => lab.stored(node))).toEqual([['pen'], ['pen'], [], []]);
+    },
+  ),
+);
+
+it(
+  'keeps similar keys apart, and their values unchanged, through a restart',
+  inLab(
+    'Keys that differ only in case, spaces or Unicode normal form belong to different clients.',
+    (newLab) => {
+      const lab = newLab({ keys: lookalikes });
+      lab.askAll(
+        'n1',
+        lookalikes.map((key) => put(key, key)),
+      );
+      lab.wait(10);
+      lab.restart();
+      for (const key of lookalikes) lab.expectEverywhere([key], key);
+      const reads = lab.askAll(
+        'n2',
+        lookalikes.map((key) => get(key)),
+      );
+      lab.wait(10);
+      expect(reads.map((read) => answerOf(read)?.values)).toEqual(lookalikes.map((key) => [key]));
     },
   ),
 );

@@ -1,4 +1,5 @@
 // One stage, told in parts.
 import './differences';
 import './comparing';
+import './anti-entropy-convergence';
 import './chaos';

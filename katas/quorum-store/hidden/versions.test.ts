@@ -2,3 +2,4 @@
 import './siblings';
 import './deleting';
 import './dots';
+import './retries';

@@ -1,0 +1,3 @@
+// One stage, told in parts.
+import './repairing';
+import './repair-convergence';
