@@ -281,3 +281,155 @@ votes-then-syncs:
         put: 'this.#askLater(id);'
       - find: 'this.#handle(message));'
         put: "this.#handle(message));\nthis.#env.storage.sync();"
+
+service-names-ignore-case:
+  stage: shop
+  test: needs the vote and the ack of every service, however similar their names are
+  belief: Host names do not depend on case.
+  edits:
+    order.ts:
+      - find: order.awaited.filter((service) => service !== from)
+        put: order.awaited.filter((service) => service.toLowerCase() !== from.toLowerCase())
+
+saga-normalises-names:
+  stage: everything
+  test: runs and undoes a saga in the order of its services, whatever they are called, across restarts
+  belief: Names that look the same are one service.
+  edits:
+    order.ts:
+      - find: services.indexOf(from)
+        put: services.findIndex((service) => service.normalize() === from.normalize())
+
+services-joined-on-disk:
+  stage: shop
+  test: needs the vote and the ack of every service, however similar their names are
+  belief: A list of names can be stored with commas between them.
+  edits:
+    shop.ts:
+      - find: this.#env.storage.set('orders', kept);
+        put: "this.#env.storage.set('orders', kept.map(([id, order]) => [id, { ...order, awaited: order.awaited.join(',').split(',').filter(Boolean) }]));"
+
+steps-in-object-order:
+  stage: everything
+  test: runs and undoes a saga in the order of its services, whatever they are called, across restarts
+  belief: The keys of an object keep the order in which they were added.
+  edits:
+    shop.ts:
+      - find: opened(request, this.#env.peers)
+        put: opened(request, this.#services)
+      - find: answered(order, from, message, this.#env.peers)
+        put: answered(order, from, message, this.#services)
+      - find: '  start(): void {'
+        put: |2-
+            get #services(): string[] {
+            return Object.keys(Object.fromEntries(this.#env.peers.map((peer) => [peer, true])));
+          }
+
+          start(): void {
+
+clients-by-prefix:
+  stage: shop
+  test: keeps orders apart when one ID is a prefix of another
+  belief: A waiting client is found by the start of its key.
+  edits:
+    shop.ts:
+      - find: id !== order.message.id
+        put: '!id.startsWith(order.message.id)'
+
+knows-orders-by-substring:
+  stage: everything
+  test: still rejects aborted and undone orders after it has restarted, stored new ones and restarted again
+  belief: An order is known if its ID occurs in the joined list of IDs.
+  edits:
+    service.ts:
+      - find: if (!this.#shares.has(id))
+        put: if (![...this.#shares.keys()].join().includes(id))
+
+gives-up-after-1000-repeats:
+  stage: everything
+  test: finishes its decisions and undos after a day of downtime, however many attempts they take
+  belief: A service that has ignored 1,000 messages will never answer.
+  edits:
+    shop.ts:
+      - find: 'readonly #env: Env;'
+        put: |-
+          readonly #env: Env;
+          readonly #repeats = new Map<string, number>();
+      - find: else this.#repeat(order);
+        put: else if (this.#repeats.set(id, (this.#repeats.get(id) ?? 0) + 1).get(id) !== 1_000) this.#repeat(order);
+
+stops-asking-after-1000:
+  stage: service
+  test: holds and asks for as long as the shop is silent
+  belief: A shop that has ignored 1,000 asks will never answer.
+  edits:
+    service.ts:
+      - find: 'readonly #env: Env;'
+        put: |-
+          readonly #env: Env;
+          readonly #asks = new Map<string, number>();
+      - find: "this.#env.send(this.#options.shop, { type: 'ask', id });"
+        put: |-
+          if (this.#asks.set(id, (this.#asks.get(id) ?? 0) + 1).get(id) === 1_000) return;
+          this.#env.send(this.#options.shop, { type: 'ask', id });
+
+drops-old-work-at-restart:
+  stage: everything
+  test: finishes its decisions and undos after a day of downtime, however many attempts they take
+  belief: After an hour of downtime, unfinished orders are obsolete.
+  edits:
+    shop.ts:
+      - find: for (const order of this.#orders.values()) this.#announce(order);
+        put: |-
+          if (this.#env.now() - (this.#env.storage.get<number>('saved at') ?? 0) > 3_600_000) return;
+          for (const order of this.#orders.values()) this.#announce(order);
+      - find: this.#env.storage.set('orders', kept);
+        put: |-
+          this.#env.storage.set('saved at', this.#env.now());
+          this.#env.storage.set('orders', kept);
+
+second-restart-loses-finished-orders:
+  stage: everything
+  test: still knows finished orders after it has restarted, stored new ones and restarted again
+  belief: Orders that were finished before the restart are on disk already.
+  edits:
+    shop.ts:
+      - find: 'readonly #env: Env;'
+        put: |-
+          readonly #env: Env;
+          readonly #finished: ReadonlySet<string>;
+      - find: this.#orders = new Map(env.storage.get<[string, Order][]>('orders'));
+        put: |-
+          this.#orders = new Map(env.storage.get<[string, Order][]>('orders'));
+          this.#finished = new Set([...this.#orders].filter(([, { awaited }]) => awaited.length === 0).map(([id]) => id));
+      - find: filter(([, order]) => mustSurvive(order))
+        put: filter(([id, order]) => mustSurvive(order) && !this.#finished.has(id))
+
+second-restart-loses-refusals:
+  stage: everything
+  test: still rejects aborted and undone orders after it has restarted, stored new ones and restarted again
+  belief: Refusals from before the restart are on disk already.
+  edits:
+    service.ts:
+      - find: 'readonly #env: Env;'
+        put: |-
+          readonly #env: Env;
+          readonly #refused: ReadonlySet<string>;
+      - find: this.#options = options;
+        put: |-
+          this.#options = options;
+          this.#refused = new Set(env.storage.get<[string, Share][]>('shares')?.filter(([, share]) => share === 'none').map(([id]) => id));
+      - find: set('shares', [...this.#shares])
+        put: set('shares', [...this.#shares].filter(([order]) => !this.#refused.has(order)))
+
+service-removes-then-adds:
+  stage: service
+  test: has every vote and ack on disk before it is sent
+  belief: To change a record, remove it and add the new one.
+  edits:
+    service.ts:
+      - find: this.#shares.set(id, share);
+        put: |-
+          this.#shares.delete(id);
+          this.#env.storage.set('shares', [...this.#shares]);
+          this.#shares.set(id, share);

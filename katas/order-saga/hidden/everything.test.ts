@@ -1,2 +1,3 @@
 import './resuming';
+import './recovering';
 import './any-crash';

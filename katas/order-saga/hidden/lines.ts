@@ -1,4 +1,4 @@
-import { print } from 'lockstep/kit';
+import { lookalikes, print } from 'lockstep/kit';
 import type { ToService, ToShop, Units } from './messages';
 
 /** Messages by a word each, as tests write and compare them. */
@@ -46,3 +46,6 @@ export const units = (free: number, held: number, taken: number): Units => ({ fr
 
 /** The usual services, in the order of a saga's steps. */
 export const all = ['stock', 'money', 'van'];
+
+/** Names of services that are easily confused, split at a separator, or reordered as the keys of an object. */
+export const anyNames = [...lookalikes, 'eu,west', '10.0.0.2:7000', '0'];

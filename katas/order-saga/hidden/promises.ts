@@ -63,7 +63,7 @@ it(
   withService('The others may have committed, or aborted. No length of waiting tells which.', (open) => {
     const lab = open(1);
     lab.answers('prepare', 1, 'yes');
-    lab.repeats(to(shop, 'ask'), 65_000);
+    lab.repeats(to(shop, 'ask'), 125_000);
     lab.answers('prepare', 2, 'no');
     lab.shows(0, 1, 0);
     lab.answers('commit', 1, 'ack');

@@ -43,22 +43,28 @@ type Exchange = readonly [Word, number, Word, [free: number, held: number, taken
 export function crashThrough(open: () => ServiceLab, script: readonly Exchange[]): void {
   const times: number[] = [];
   const calm = open();
-  for (const exchange of script) {
+  for (const index of script.keys()) {
     times.push(calm.now + 1);
-    play(calm, exchange);
+    play(calm, script, index);
   }
   for (const crash of crashPoints(calm.trace, { downFor: 1, isBuffered: true })) {
     if (!times.includes(crash.at)) continue;
     const lab = open();
     lab.inject(crash);
-    for (const exchange of script) play(lab, exchange);
+    for (const index of script.keys()) play(lab, script, index);
   }
 }
 
-function play(lab: ServiceLab, [word, order, answer, after]: Exchange): void {
+function play(lab: ServiceLab, script: readonly Exchange[], index: number): void {
+  const [word, order, answer, after] = script[index] as Exchange;
+  const before = script[index - 1]?.[3] ?? [after[0] + after[1] + after[2], 0, 0];
   const said = lab.answerTo(word, order);
   lab.wait(1);
-  if (said.length === 0) lab.answers(word, order, answer);
-  else expect(said, `its answer to ${word} ${idOf(order)}`).toEqual(to(shop, answer, order));
+  if (said.length === 0) {
+    // Checked before the retry, which would recreate a record that the crash has lost.
+    const allowed = [units(...before), units(...after)];
+    expect(allowed, 'the units before or after the interrupted message').toContainEqual(lab.look());
+    lab.answers(word, order, answer);
+  } else expect(said, `its answer to ${word} ${idOf(order)}`).toEqual(to(shop, answer, order));
   lab.shows(...after);
 }

@@ -1,3 +1,4 @@
 import './repeating';
 import './asking';
 import './dying-shop';
+import './similar-names';

@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest';
+import { anyNames, to } from './lines';
+import { withShop } from './shop-lab';
+
+it(
+  'needs the vote and the ack of every service, however similar their names are',
+  withShop(
+    'If two services become one, the shop commits an order that one of them never agreed to.',
+    (open) => {
+      for (const last of anyNames) {
+        const lab = open(anyNames);
+        const others = anyNames.filter((name) => name !== last);
+        const answer = lab.buy('commit');
+        lab.hear(others, 'yes');
+        expect(answer()).toBe('no answer yet');
+        lab.hear(last, 'yes');
+        expect(answer()).toBe('done');
+        lab.crash();
+        lab.hear(others, 'ack');
+        lab.repeats(to(last, 'commit'), 110);
+      }
+    },
+  ),
+);
+
+it(
+  'keeps orders apart when one ID is a prefix of another',
+  withShop(
+    "Matched by prefix, the outcome of 'order-1' is also given to the client of 'order-10'.",
+    (open) => {
+      for (const [first, second] of [
+        [1, 10],
+        [10, 1],
+      ] as const) {
+        const lab = open(['stock']);
+        const answers = [first, second].map((order) => lab.buy('commit', order));
+        lab.hear('stock', 'yes', first);
+        lab.hear('stock', 'ack', first);
+        expect(answers.map((answer) => answer())).toEqual(['done', 'no answer yet']);
+        lab.repeats(to('stock', 'prepare', second));
+      }
+    },
+  ),
+);
