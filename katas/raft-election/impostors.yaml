@@ -1482,3 +1482,39 @@ writes-at-each-refused-heartbeat:
         put: |-
           if (!message.success) this.#cast({ term: this.term, votedFor: this.votedFor });
           return;
+
+candidate-names-normalised:
+  stage: restart
+  test: keeps its vote for exactly one of many similar names, across a crash
+  belief: Names that look the same are one node.
+  edits:
+    raft-node.ts:
+      - find: this.votedFor === candidate
+        put: this.votedFor.normalize() === candidate.normalize()
+
+voter-names-trimmed:
+  stage: restart
+  test: counts the vote of each of many similar names, after a crash as well
+  belief: Spaces around a name mean nothing.
+  edits:
+    raft-node.ts:
+      - find: this.#votes.add(voter);
+        put: this.#votes.add(voter.trim());
+
+voters-in-a-plain-object:
+  stage: restart
+  test: counts the vote of each of many similar names, after a crash as well
+  belief: An empty object has no names in it.
+  edits:
+    raft-node.ts:
+      - find: this.#votes.add(voter);
+        put: if (!(voter in Object.fromEntries([...this.#votes].map((name) => [name, true])))) this.#votes.add(voter);
+
+stores-a-normalised-vote:
+  stage: restart
+  test: keeps its vote for exactly one of many similar names, across a crash
+  belief: Names are stored in one Unicode normal form.
+  edits:
+    raft-node.ts:
+      - find: set('ballot', ballot)
+        put: "set('ballot', { ...ballot, votedFor: ballot.votedFor?.normalize() ?? null })"

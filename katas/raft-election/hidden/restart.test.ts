@@ -3,3 +3,4 @@ import './coming-back';
 import './stored-ballots';
 import './crash-anywhere';
 import './any-crash';
+import './similar-names';
