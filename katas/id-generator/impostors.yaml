@@ -472,3 +472,14 @@ waits-for-a-time-that-is-over:
     ids.ts:
       - find: 'if (time >= tooLate) return'
         put: 'if (clock >= tooLate) return'
+
+gives-up-after-500-tries:
+  stage: leases
+  test: tries again as often as it is overtaken
+  belief: No client is overtaken 500 times.
+  edits:
+    lease.ts:
+      - find: for (;;) {
+        put: |-
+          for (let tries = 0; ; tries++) {
+            if (tries === 500) throw new Error('too much contention');

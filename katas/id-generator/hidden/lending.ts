@@ -93,17 +93,17 @@ it(
   story('When a thousand machines start together, one of them is overtaken by all the others.', async (s) => {
     const settings = { machines: 2, forMs: 1_000 };
     const { time, store, get, leases } = openOffice(s, settings);
-    s.say('a asks; between its reading and its writing b gets a lease, 120 times in a row');
+    s.say('a asks; between its reading and its writing b gets a lease, 1,024 times in a row');
     const client = store.client('a') as Store;
     const overtaken: Store = {
       get: (key) => time.finish(client.get(key)),
       compareAndSet: async (...args) => {
-        if (leases.length < 120) await time.finish(get('b'));
+        if (leases.length < 1_024) await time.finish(get('b'));
         return time.finish(client.compareAndSet(...args));
       },
     };
     const last = await lease(overtaken, settings);
-    expect(leases.length, 'times that a was overtaken').toBe(120);
+    expect(leases.length, 'times that a was overtaken').toBe(1_024);
     expectNoOverlap([...leases, last]);
   }),
 );
