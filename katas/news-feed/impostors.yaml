@@ -245,3 +245,131 @@ stops-fetching-too-soon:
     jobs.ts:
       - find: 'if (posts.length < BATCH) await'
         put: 'await'
+
+unfollow-drops-own-posts:
+  stage: undo
+  test: leaves all other posts in all feeds after an unfollow, including the user’s own
+  belief: A user’s own posts are never in their inbox, so deleting them there is harmless.
+  edits:
+    jobs.ts:
+      - find: else await store.delete(posts.map(([place]) => lists.inbox(user) + place));
+        put: |-
+          else await store.delete(posts.map(([place]) => lists.inbox(user) + place));
+          if (!follows) {
+            const own = await readList(store, lists.outbox(user), 10);
+            await store.delete(own.map(([place]) => lists.inbox(user) + place));
+          }
+
+mute-key-without-separator:
+  stage: undo
+  test: keeps apart pairs of names that are equal when they are joined
+  belief: Two names in a row identify a pair of users.
+  edits:
+    layout.ts:
+      - find: '`mutes/${user}/${author}`'
+        put: '`mutes/${user}${author}`'
+
+unmute-drops-longer-names:
+  stage: undo
+  test: keeps all other mutes after an unmute
+  belief: The keys that begin with the key of a mute belong to that mute.
+  edits:
+    news-feed.ts:
+      - find: 'unmute: (user, author) => store.delete([keys.mutes(user, author)]),'
+        put: |-
+          unmute: async (user, author) => {
+            const prefix = keys.mutes(user, author);
+            await store.delete((await store.range(prefix, `${prefix}~`, 10)).map(([key]) => key));
+          },
+
+normalizes-texts:
+  stage: merge
+  test: returns a text in the Unicode form in which it was written
+  belief: Unicode normalization does not change a text.
+  edits:
+    news-feed.ts:
+      - find: '{ id, author, text, time'
+        put: '{ id, author, text: text.normalize(), time'
+
+drops-job-after-10-tries:
+  stage: push
+  test: finishes a job that has failed 30 times in a row
+  belief: A job that keeps failing is a poison message.
+  edits:
+    queue.ts:
+      - find: const after = await run(job);
+        put: |-
+          const after = await run(job).catch(async (error: unknown) => {
+            const { tries = 1 } = job as { tries?: number };
+            if (tries >= 10) await store.delete([lists.jobs + number]);
+            else await store.put([[lists.jobs + number, { ...job, tries: tries + 1 }]]);
+            throw error;
+          });
+
+fame-job-one-batch:
+  stage: famous
+  test: shows a new post to all 210 followers who were there before the author became famous
+  belief: One batch covers all followers of an author.
+  edits:
+    jobs.ts:
+      - find: return progressOf(followers);
+        put: return undefined;
+
+server-remembers-failed-follow:
+  stage: push
+  test: completes a follow that is retried on the server where it failed
+  belief: A server can skip a follow that it has just seen.
+  edits:
+    news-feed.ts:
+      - find: '  async function setFollows(user: string, author: string, follows: boolean): Promise<void> {'
+        put: |-
+          let pending = '';
+          async function setFollows(user: string, author: string, follows: boolean): Promise<void> {
+            if (pending === `${user}/${author}`) return;
+            pending = `${user}/${author}`;
+            await change(user, author, follows);
+            pending = '';
+          }
+
+          async function change(user: string, author: string, follows: boolean): Promise<void> {
+
+server-remembers-failed-mute:
+  stage: undo
+  test: completes an unfollow, remove, mute or unmute that is retried on the server where it failed
+  belief: A server can skip a mute that it is already writing.
+  edits:
+    news-feed.ts:
+      - find: 'mute: (user, author) => store.put([[keys.mutes(user, author), true]]),'
+        put: |-
+          mute: async (user, author) => {
+            const key = keys.mutes(user, author);
+            if (pending.has(key)) return;
+            pending.add(key);
+            await store.put([[key, true]]);
+            pending.delete(key);
+          },
+      - find: |2
+            return {
+        put: |2
+            const pending = new Set<string>();
+            return {
+
+numeric-names-are-numbers:
+  stage: merge
+  test: keeps apart names that are equal as numbers
+  belief: A name of digits can be stored as a number.
+  edits:
+    layout.ts:
+      - find: '`inbox/${user}/`'
+        put: '`inbox/${Number(user) || user}/`'
+      - find: '`follows/${user}/${author}`'
+        put: '`follows/${Number(user) || user}/${Number(author) || author}`'
+
+backfill-drops-same-ms:
+  stage: push
+  test: copies 110 older posts of one millisecond to a new follower
+  belief: The time of the last post is enough to resume a job.
+  edits:
+    jobs.ts:
+      - find: lists.outbox(author), BATCH, after);
+        put: lists.outbox(author), BATCH, after && after.slice(0,16)+'~');

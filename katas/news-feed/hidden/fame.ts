@@ -97,3 +97,20 @@ it(
     await expectInTheEnd(site, ['ann', 'bob', 'cy']);
   }),
 );
+
+it(
+  'shows a new post to all 210 followers who were there before the author became famous',
+  story(
+    'Switching followers to fan-out on read takes several batches. All of them have to run.',
+    async (s) => {
+      const site = new Site(s, 3, 211);
+      const fans = names('fan', 210);
+      await relate(site, fans, 'follow', ['zoe']);
+      await site.finish();
+      await site.follow('ann', 'zoe');
+      await site.finish();
+      await site.post('zoe');
+      await expectInTheEnd(site, fans, 1);
+    },
+  ),
+);

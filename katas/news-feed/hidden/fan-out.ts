@@ -94,3 +94,17 @@ it(
     await expectFeeds(site, ['ann', 'cy']);
   }),
 );
+
+it(
+  'copies 110 older posts of one millisecond to a new follower',
+  story(
+    'A job that resumes after a time, not after a post, skips the rest of that millisecond.',
+    async (s) => {
+      const site = new Site(s, 2);
+      await write(site, ['bob'], 110, 0);
+      await site.finish();
+      await site.follow('ann', 'bob');
+      await expectInTheEnd(site, ['ann']);
+    },
+  ),
+);

@@ -92,6 +92,28 @@ it(
 );
 
 it(
+  'keeps apart names that are equal as numbers',
+  story('A name made of digits is still a string: 7 and 007 are two users.', async (s) => {
+    const site = new Site(s, 1);
+    const all = ['7', '007', '1000', '1e3'];
+    await write(site, all, 1);
+    for (const user of all) await site.follow(user, user);
+    await write(site, all, 1);
+    await expectInTheEnd(site, all);
+  }),
+);
+
+it(
+  'returns a text in the Unicode form in which it was written',
+  story('Normalization changes the characters of a text, even where it looks the same.', async (s) => {
+    const site = new Site(s, 1);
+    await site.follow('ann', 'bob');
+    for (const text of ['caf\u00e9', 'cafe\u0301', 'x\u00b2']) await site.post('bob', text);
+    await expectInTheEnd(site, ['ann']);
+  }),
+);
+
+it(
   'returns every text as it was written',
   story('People write anything, also the characters that you separate fields with.', async (s) => {
     const site = new Site(s, 1);

@@ -69,6 +69,46 @@ it(
 );
 
 it(
+  'completes a follow that is retried on the server where it failed',
+  story('What a server remembers of the failed attempt must not make it skip the retry.', async (s) => {
+    await forEachFault(async (fault) => {
+      const site = new Site(s, 2);
+      site.retriesOn = 'the same server';
+      await site.post('bob');
+      await site.finish();
+      await site.failing(fault).follow('ann', 'bob');
+      await expectInTheEnd(site, ['ann']);
+      await site.post('bob');
+      await expectInTheEnd(site, ['ann']);
+      return site;
+    });
+  }),
+);
+
+it(
+  'finishes a job that has failed 30 times in a row',
+  story(
+    'An outage says nothing about the job. Dropping it loses a post that was acknowledged.',
+    async (s) => {
+      await forEachFault(async (fault) => {
+        const site = new Site(s, 2);
+        await site.follow('ann', 'bob');
+        await site.finish();
+        await site.post('bob');
+        await site.briefly(
+          `work() is called 30 times; each time, its call ${fault.at} of the store rejects`,
+          async () => {
+            for (let i = 0; i < 30; i++) await site.failing(fault).work();
+          },
+        );
+        await expectInTheEnd(site, ['ann']);
+        return site;
+      });
+    },
+  ),
+);
+
+it(
   'has the right feeds while work is done in parts (random calls)',
   randomCalls(2, 8, 'Posts, follows and work come in any order, on any server.'),
 );

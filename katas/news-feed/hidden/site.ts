@@ -10,6 +10,8 @@ import type { Feed, Page, Post } from './types';
 export class Site extends Servers {
   readonly model: Model;
   readonly stage: number;
+  /** Where a call that rejected is retried. */
+  retriesOn: 'a new server' | 'the same server' = 'a new server';
   #isIdle = true;
   /** The work since none was left. `cause` is there if it is that of one call, and so has a budget. */
   #work: { cause?: string | undefined; budget: number; cost: number; calls: number } = {
@@ -107,7 +109,8 @@ export class Site extends Servers {
     const result = await this.call(method, args, tell);
     if (result !== REJECTED) return result;
     this.#disturb();
-    return this.on(`server${this.failures + 1}`).call(method, args, tell);
+    if (this.retriesOn === 'a new server') this.on(`server${this.failures + 1}`);
+    return this.call(method, args, tell);
   }
 
   #changed(method: string, budget: number): void {

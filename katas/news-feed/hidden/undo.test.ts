@@ -7,6 +7,7 @@ import { expectErased, expectInTheEnd, expectThroughout, names, relate, write } 
 import './at-once';
 import './clean-up';
 import './end-of-fame';
+import './side-effects';
 
 it(
   'completes an unfollow, remove, mute or unmute that failed half-way when it is repeated',
@@ -26,6 +27,25 @@ it(
         await site.follow('ann', 'zoe');
         await site.post('zoe');
         await expectInTheEnd(site, ['ann', 'bob']);
+        return site;
+      });
+  }),
+);
+
+it(
+  'completes an unfollow, remove, mute or unmute that is retried on the server where it failed',
+  story('What a server remembers of the failed attempt must not make it skip the retry.', async (s) => {
+    for (const change of ['unfollow', 'remove', 'mute', 'unmute'] as const)
+      await forEachFault(async (fault) => {
+        const site = new Site(s, 5);
+        site.retriesOn = 'the same server';
+        await site.follow('ann', 'zoe');
+        const id = await site.post('zoe');
+        if (change === 'unmute') await site.mute('ann', 'zoe');
+        await site.finish();
+        site.failing(fault);
+        await (change === 'remove' ? site.remove(id) : site[change]('ann', 'zoe'));
+        await expectThroughout(site.on('b'), ['ann']);
         return site;
       });
   }),
