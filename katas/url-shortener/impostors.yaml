@@ -1330,3 +1330,106 @@ counts-again-after-a-failure:
         put: |-
           const add = () => store.increment(key, 1, end - time);
           const count = await add().catch(add);
+
+windows-in-whole-seconds:
+  stage: pressure
+  test: keeps windows of 250 ms exact to the millisecond
+  belief: A window is a whole number of seconds long.
+  edits:
+    limit.ts:
+      - find: const end = (Math.floor(time / limit.windowMs) + 1) * limit.windowMs;
+        put: |-
+          const length = Math.ceil(limit.windowMs / 1_000) * 1_000;
+          const end = (Math.floor(time / length) + 1) * length;
+
+cache-ttl-in-whole-seconds:
+  stage: pressure
+  test: keeps a ttlMs of 1,500 exact to the millisecond, also from the middle of a second
+  belief: A TTL is a whole number of seconds.
+  edits:
+    cache.ts:
+      - find: this.#ttlMs = ttlMs;
+        put: this.#ttlMs = Math.ceil(ttlMs / 1_000) * 1_000;
+
+cache-clock-in-whole-seconds:
+  stage: pressure
+  test: keeps a ttlMs of 1,500 exact to the millisecond, also from the middle of a second
+  belief: The second in which a link was read is precise enough.
+  edits:
+    cache.ts:
+      - find: 'askedAt: this.#now(),'
+        put: 'askedAt: Math.floor(this.#now() / 1_000) * 1_000,'
+
+created-at-in-whole-seconds:
+  stage: shorten
+  test: 'answers POST /api/links with 201 and the new link: code, shortUrl, url and createdAt, as JSON'
+  belief: Timestamps are stored in seconds.
+  edits:
+    links.ts:
+      - find: 'createdAt: now(),'
+        put: 'createdAt: Math.floor(now() / 1_000) * 1_000,'
+
+patch-skips-equivalent-url:
+  stage: refuse
+  test: changes the target on PATCH also if the new one is almost the same
+  belief: A URL that parses to the same address is no change.
+  edits:
+    links.ts:
+      - find: const changed = { ...link, ...changes };
+        put: |-
+          if (changes.url && URL.canParse(link.url) && new URL(changes.url).href === new URL(link.url).href)
+            changes = {};
+          const changed = { ...link, ...changes };
+
+patch-ignores-case:
+  stage: refuse
+  test: changes the target on PATCH also if the new one is almost the same
+  belief: URLs that differ only in case are the same.
+  edits:
+    links.ts:
+      - find: const changed = { ...link, ...changes };
+        put: |-
+          if (changes.url?.toLowerCase() === link.url.toLowerCase()) changes = {};
+          const changed = { ...link, ...changes };
+
+patch-ignores-fragment:
+  stage: refuse
+  test: changes the target on PATCH also if the new one is almost the same
+  belief: The fragment is not part of the target.
+  edits:
+    links.ts:
+      - find: const changed = { ...link, ...changes };
+        put: |-
+          if (changes.url !== link.url && changes.url?.split('#')[0] === link.url.split('#')[0]) changes = {};
+          const changed = { ...link, ...changes };
+
+client-without-punctuation:
+  stage: pressure
+  test: keeps apart clients whose addresses are equal without their dots and colons
+  belief: Dots and colons can be dropped from an address to make a key.
+  edits:
+    limit.ts:
+      - find: ${clientOf(request)}
+        put: ${clientOf(request).replace(/\W/g, '')}
+
+caches-a-link-that-lost-a-drawn-code:
+  stage: pressure
+  test: with a cache, leaves the target and the clicks of a link alone when its code is drawn again
+  belief: A link can go into the cache before the store has accepted its code.
+  edits:
+    links.ts:
+      - find: '      if (await this.#place(code, link)) return code;'
+        put: |2-
+                if (await this.#place(code, link)) return code;
+                void this.#cache?.get(code, () => Promise.resolve(link));
+
+collision-resets-clicks:
+  stage: pressure
+  test: with a cache, leaves the target and the clicks of a link alone when its code is drawn again
+  belief: A new link starts with no clicks, so each drawn code gets a fresh counter.
+  edits:
+    links.ts:
+      - find: '      if (await this.#place(code, link)) return code;'
+        put: |2-
+                if (await this.#place(code, link)) return code;
+                await this.#env.store.delete(visitsKey(code));

@@ -47,3 +47,28 @@ it(
     expect(await site.visit(code)).toMatchObject({ location: url });
   }),
 );
+
+it(
+  'changes the target on PATCH also if the new one is almost the same',
+  story(
+    'A URL comes out exactly as it went in. A change that is skipped as a duplicate is lost.',
+    async (s) => {
+      const { site } = await startWithLink(s);
+      for (const target of [
+        'https://example.com/Guide?page=2#end',
+        'https://example.com/guide?page=2#end',
+        'https://example.com:443/guide?page=2#end',
+        'https://example.com:443/guide?page=3#end',
+        'https://example.com/~ann',
+        'https://example.com/%7Eann',
+        'https://example.com/%7Eann/',
+      ]) {
+        expect(await site.change('guide', { url: target })).toMatchObject({
+          status: 200,
+          body: { url: target },
+        });
+        expect(await site.visit('guide')).toMatchObject({ status: 302, location: target });
+      }
+    },
+  ),
+);

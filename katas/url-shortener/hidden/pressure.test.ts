@@ -9,6 +9,8 @@ import './cache-failures';
 import './settings';
 import './same-answers';
 import './limiting';
+import './limit-windows';
+import './limit-counting';
 import './key-service';
 import './keyed-codes';
 import './cache-memory';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
 import { expectApart, expectEnded, lookAlikes } from './life';
-import { list, url } from './one-link';
-import { start, statusesOf } from './site';
+import { list, other, url } from './one-link';
+import { badLuck, expectClicks, start, startMany, statusesOf } from './site';
 import { cached, startCached, startSlowVisit } from './slow-store';
 import { startTime } from './world';
 
@@ -54,4 +54,44 @@ it(
     answers.push(await site.visit('guide'));
     expect(statusesOf(answers)).toEqual([410, 410, 410]);
   }),
+);
+
+it(
+  'keeps a ttlMs of 1,500 exact to the millisecond, also from the middle of a second',
+  story(
+    'A TTL or a clock that is rounded to seconds serves stale links, or reads them too early.',
+    async (s) => {
+      const { world, sites } = startMany(s, 'AB', () => ({ cache: { entries: 10, ttlMs: 1_500 } }));
+      const [a, b] = sites;
+      await b.code({ url, alias: 'guide' });
+      s.say('(250 ms after a full second)');
+      world.clock.advance(250);
+      await a.visit('guide');
+      await b.change('guide', { url: other });
+      s.say('(1,499 ms later)');
+      world.clock.advance(1_499);
+      expect(await a.visit('guide')).toMatchObject({ location: url });
+      s.say('(1 ms later)');
+      world.clock.advance(1);
+      expect(await a.visit('guide')).toMatchObject({ location: other });
+    },
+  ),
+);
+
+it(
+  'with a cache, leaves the target and the clicks of a link alone when its code is drawn again',
+  story(
+    'An attempt that finds its code taken must leave nothing behind, in the cache or the store.',
+    async (s) => {
+      const luck = await badLuck(s);
+      const { site } = start(s, { ...cached, random: luck.random });
+      const code = await site.code({ url });
+      await site.visit(code);
+      s.say('(the next link draws the same code first)');
+      luck.last(1);
+      await expectClicks(site, 0, await site.code({ url: other }));
+      expect(await site.visit(code)).toMatchObject({ status: 302, location: url });
+      await expectClicks(site, 2, code);
+    },
+  ),
 );

@@ -7,9 +7,10 @@ import { startTime } from './world';
 it(
   'answers POST /api/links with 201 and the new link: code, shortUrl, url and createdAt, as JSON',
   story('Whoever makes a link needs to know at once what it is called.', async (s) => {
-    const { site } = start(s);
+    const { world, site } = start(s);
+    world.clock.advance(1_234);
     const answer = await site.make({ url });
-    const body = { code: expect.any(String) as string, url, createdAt: startTime };
+    const body = { code: expect.any(String) as string, url, createdAt: startTime + 1_234 };
     expect(answer).toMatchObject({ status: 201, body });
     expect(answer.type).toMatch(/^application\/json/);
     const { code, shortUrl } = answer.body as { code: string; shortUrl: string };

@@ -1,0 +1,123 @@
+import { expect, it } from 'vitest';
+import { story } from 'lockstep/kit';
+import { from, limited, makes } from './limited-clients';
+import { url } from './one-link';
+import { start } from './site';
+import { World } from './world';
+
+for (const [passed, retryAfter] of [
+  [0, '60'],
+  [1, '60'],
+  [1_000, '59'],
+  [58_999, '2'],
+  [59_000, '1'],
+  [59_999, '1'],
+] as const) {
+  it(
+    `says Retry-After: ${retryAfter} when ${passed} ms of a window of 60,000 have passed`,
+    story('Whole seconds, rounded up: whoever waits that long gets in.', async (s) => {
+      const { world, site } = start(s, limited);
+      world.clock.advance(passed);
+      await makes(site, 3, '192.0.2.1');
+      expect(await site.make({ url }, from('192.0.2.1'))).toMatchObject({ status: 429, retryAfter });
+    }),
+  );
+}
+
+it(
+  'begins a new window at each multiple of windowMs, and not a ms before',
+  story('All instances have to agree on the windows, and the clock is what they all have.', async (s) => {
+    const { world, site } = start(s, limited);
+    world.clock.advance(59_000);
+    expect(await makes(site, 4, '192.0.2.1')).toEqual([201, 201, 201, 429]);
+    world.clock.advance(999);
+    expect(await makes(site, 1, '192.0.2.1')).toEqual([429]);
+    world.clock.advance(1);
+    expect(await makes(site, 4, '192.0.2.1')).toEqual([201, 201, 201, 429]);
+    world.clock.advance(59_999);
+    expect(await makes(site, 1, '192.0.2.1')).toEqual([429]);
+    world.clock.advance(1);
+    expect(await makes(site, 1, '192.0.2.1')).toEqual([201]);
+  }),
+);
+
+it(
+  'takes the numbers of the limit from env',
+  story('Tomorrow it is a hundred an hour.', async (s) => {
+    const { world, site } = start(s, { limit: { requests: 1, windowMs: 2_000 } });
+    expect(await makes(site, 2, '192.0.2.1')).toEqual([201, 429]);
+    expect(await site.make({ url }, from('192.0.2.1'))).toMatchObject({ retryAfter: '2' });
+    world.clock.advance(2_000);
+    expect(await makes(site, 2, '192.0.2.1')).toEqual([201, 429]);
+  }),
+);
+
+it(
+  'leaves nothing of a window in the store when the next has begun',
+  story(
+    'A key for each client and minute, kept for ever, is a store that fills up with nothing.',
+    async (s) => {
+      const { world, site } = start(s, limited);
+      for (const [window, passed] of [45_000, 0, 1, 500, 30_250, 59_999].entries()) {
+        s.say(`(${passed} ms into a window of 60,000, five clients send a POST that is refused)`);
+        world.clock.advance(passed);
+        for (let client = 0; client < 5; client++) {
+          await site.send('POST', '/api/links', { headers: from(`192.0.2.${client}`) });
+        }
+        s.say('(the next window begins)');
+        world.clock.advance(60_000 - passed);
+        expect({ window, keys: world.keys() }).toEqual({ window, keys: [] });
+      }
+    },
+  ),
+);
+
+it(
+  'says no Retry-After below 0 when the window ends while the request is being counted',
+  story('Retry-After is a whole number of seconds from 0 (RFC 9110, 10.2.3).', async (s) => {
+    const { world, site } = start(s, { limit: { requests: 0, windowMs: 2_000 } });
+    world.isHolding = true;
+    const refusal = site.make({ url });
+    await world.quiet();
+    s.say('(the store counts it; its answer takes 5,000 ms)');
+    const reply = world.delay();
+    world.clock.advance(5_000);
+    reply();
+    await world.free();
+    const { status, retryAfter } = await refusal;
+    expect(status).toBe(429);
+    expect(['0', '1', '2']).toContain(retryAfter);
+    expect(world.keys(), 'keys in the store').toEqual([]);
+  }),
+);
+
+it(
+  'begins windows on the clock, whenever the instance began',
+  story('Instances start at any time, and have to agree with those that are there.', async (s) => {
+    const world = new World();
+    world.clock.advance(10_500);
+    s.say('(an instance starts 10,500 ms after a window has begun)');
+    const { site } = start(s, { ...limited, store: world.store('the app'), now: world.clock.now });
+    expect(await makes(site, 3, '192.0.2.1')).toEqual([201, 201, 201]);
+    expect(await site.make({ url }, from('192.0.2.1'))).toMatchObject({ status: 429, retryAfter: '50' });
+    world.clock.advance(49_500);
+    expect(await makes(site, 1, '192.0.2.1')).toEqual([201]);
+  }),
+);
+
+for (const windowMs of [250, 1_500]) {
+  it(
+    `keeps windows of ${windowMs} ms exact to the millisecond`,
+    story('A window that is rounded to seconds allows too many requests, or too few.', async (s) => {
+      const { world, site } = start(s, { limit: { requests: 1, windowMs } });
+      for (let window = 0; window < 3; window++) {
+        expect(await makes(site, 2, '192.0.2.1')).toEqual([201, 429]);
+        s.say(`(${windowMs - 1} ms later)`);
+        world.clock.advance(windowMs - 1);
+        expect(await site.make({ url }, from('192.0.2.1'))).toMatchObject({ status: 429, retryAfter: '1' });
+        s.say('(1 ms later, the next window begins)');
+        world.clock.advance(1);
+      }
+    }),
+  );
+}
