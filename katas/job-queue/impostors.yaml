@@ -518,3 +518,262 @@ writes-nothing-down:
     job-queue.ts:
       - find: "this.#env.storage.set('state', this.#state);"
         put: ''
+
+same-time-keeps-old-job:
+  stage: daily
+  test: replaces the job of a schedule whose time stays the same, however similar the new job is
+  belief: A schedule with the same name and time is a duplicate.
+  edits:
+    job-queue.ts:
+      - find: if (known) Object.assign(known[1], { time, job, seen });
+        put: 'if (known) Object.assign(known[1], known[1].time === time ? {} : { time, job, seen });'
+
+compares-jobs-as-strings:
+  stage: daily
+  test: replaces the job of a schedule whose time stays the same, however similar the new job is
+  belief: Two jobs are equal if they convert to the same string.
+  edits:
+    job-queue.ts:
+      - find: if (known) Object.assign(known[1], { time, job, seen });
+        put: |-
+          if (known && known[1].time === time && String(known[1].job) === String(job)) return true;
+          if (known) Object.assign(known[1], { time, job, seen });
+
+merges-old-and-new-job:
+  stage: daily
+  test: replaces the job of a schedule whose time stays the same, however similar the new job is
+  belief: Updating a schedule merges the new payload into the old one.
+  edits:
+    job-queue.ts:
+      - find: if (known) Object.assign(known[1], { time, job, seen });
+        put: |-
+          const old = known?.[1].job;
+          if (old?.constructor === Object && job?.constructor === Object)
+            job = Object.assign({}, old, job);
+          if (known) Object.assign(known[1], { time, job, seen });
+
+null-keeps-old-job:
+  stage: daily
+  test: replaces the job of a schedule whose time stays the same, however similar the new job is
+  belief: A job of null means that the job does not change.
+  edits:
+    job-queue.ts:
+      - find: if (known) Object.assign(known[1], { time, job, seen });
+        put: 'if (known) Object.assign(known[1], { time, job: job ?? known[1].job, seen });'
+
+keys-ignore-case:
+  stage: take
+  test: treats keys as different if they differ only in case, spaces, leading zeros or Unicode form
+  belief: Case does not matter in a key.
+  edits:
+    job-queue.ts:
+      - find: this.#state.keys.find(([other]) => other === key)
+        put: this.#state.keys.find(([other]) => other.toLowerCase() === key?.toLowerCase())
+
+names-ignore-case:
+  stage: daily
+  test: keeps schedules apart whose names differ only in case, spaces, leading zeros or Unicode form
+  belief: Case does not matter in a name.
+  edits:
+    job-queue.ts:
+      - find: plans.find(([other]) => other === name)
+        put: plans.find(([other]) => other.toLowerCase() === name.toLowerCase())
+
+keys-are-trimmed:
+  stage: take
+  test: treats keys as different if they differ only in case, spaces, leading zeros or Unicode form
+  belief: Spaces around a key are a typing mistake.
+  edits:
+    job-queue.ts:
+      - find: this.#state.keys.find(([other]) => other === key)
+        put: this.#state.keys.find(([other]) => other.trim() === key?.trim())
+
+names-are-trimmed:
+  stage: daily
+  test: keeps schedules apart whose names differ only in case, spaces, leading zeros or Unicode form
+  belief: Spaces around a name are a typing mistake.
+  edits:
+    job-queue.ts:
+      - find: plans.find(([other]) => other === name)
+        put: plans.find(([other]) => other.trim() === name.trim())
+
+keys-are-normalized:
+  stage: take
+  test: treats keys as different if they differ only in case, spaces, leading zeros or Unicode form
+  belief: Two keys that look the same are the same.
+  edits:
+    job-queue.ts:
+      - find: this.#state.keys.find(([other]) => other === key)
+        put: this.#state.keys.find(([other]) => other.normalize() === key?.normalize())
+
+names-are-normalized:
+  stage: daily
+  test: keeps schedules apart whose names differ only in case, spaces, leading zeros or Unicode form
+  belief: Two names that look the same are the same.
+  edits:
+    job-queue.ts:
+      - find: plans.find(([other]) => other === name)
+        put: plans.find(([other]) => other.normalize() === name.normalize())
+
+daily-shares-keys-with-put:
+  stage: daily
+  test: runs a schedule although clients have used keys made of its name and time
+  belief: The name and the due time make a key that no client uses.
+  edits:
+    job-queue.ts:
+      - find: for (const [, plan] of
+        put: for (const [name, plan] of
+      - find: 'this.#put({ job: plan.job, at })'
+        put: 'this.#put({ job: plan.job, at, key: `${name}:${at}` })'
+
+replaces-any-equal-job:
+  stage: daily
+  test: replaces only the missed job of the same schedule, not other jobs with the same payload
+  belief: The job of an earlier day can be found by its payload.
+  edits:
+    job-queue.ts:
+      - find: id === plan.last && tries
+        put: JSON.stringify(job) === JSON.stringify(plan.job) && tries
+      - find: find(({ id, tries })
+        put: find(({ job, tries })
+
+keys-expire:
+  stage: take
+  test: remembers the key of a finished job after ten years and 120 other keys
+  belief: No client retries after a month.
+  edits:
+    job-queue.ts:
+      - find: const known = this.#state.keys
+        put: |-
+          if (this.#env.now() > 30 * 24 * HOUR)
+            this.#state.keys = this.#state.keys.filter(([, id]) => this.#state.jobs.some((entry) => entry.id === id));
+          const known = this.#state.keys
+
+keeps-100-keys:
+  stage: take
+  test: remembers the key of a finished job after ten years and 120 other keys
+  belief: Only recent keys are retried.
+  edits:
+    job-queue.ts:
+      - find: this.#state.keys.push([key, id]);
+        put: this.#state.keys = [...this.#state.keys.slice(-99), [key, id]];
+
+finish-removes-equal-jobs:
+  stage: take
+  test: finishes one job and keeps another with the same payload
+  belief: A job is identified by its payload.
+  edits:
+    job-queue.ts:
+      - find: other !== entry
+        put: other.job !== entry.job
+
+schedule-update-not-saved:
+  stage: asleep
+  test: keeps the new time and job of a schedule that was replaced just before a crash
+  belief: The schedules need saving only when there is a new one.
+  edits:
+    job-queue.ts:
+      - find: const answer = this.#answer(request);
+        put: |-
+          const count = this.#state.plans.length;
+          const answer = this.#answer(request);
+      - find: this.#env.storage.set('state', this.#state);
+        put: |-
+          if (request.op !== 'daily' || this.#state.plans.length > count)
+            this.#env.storage.set('state', this.#state);
+
+ids-in-a-second-write:
+  stage: asleep
+  test: loses and doubles no job, at whatever write or answer the power fails
+  belief: Two writes before one sync are atomic.
+  edits:
+    job-queue.ts:
+      - find: this.#env.storage.set('state', this.#state);
+        put: |-
+          this.#env.storage.set('state', this.#state);
+          this.#env.storage.set('ids', this.#state.ids);
+      - find: ?? empty;
+        put: |-
+          ?? empty;
+          this.#state.ids = env.storage.get<State['ids']>('ids') ?? empty.ids;
+
+priority-rounded:
+  stage: take
+  test: counts a priority of 0.05 as 3 seconds of waiting
+  belief: A priority is a whole number.
+  edits:
+    job-queue.ts:
+      - find: due - priority * MINUTE
+        put: due - Math.round(priority) * MINUTE
+
+dead-daily-ends-schedule:
+  stage: daily
+  test: runs a schedule again after its job is dead, with a full set of tries and a history of its own
+  belief: A daily job that is dead would only fail again tomorrow.
+  edits:
+    job-queue.ts:
+      - find: this.#state.dead.sort(
+        put: |-
+          this.#state.plans = this.#state.plans.filter(([, plan]) => plan.last !== entry.id);
+          this.#state.dead.sort(
+
+daily-jobs-share-tries:
+  stage: daily
+  test: runs a schedule again after its job is dead, with a full set of tries and a history of its own
+  belief: A daily job is one job, so its tries add up.
+  edits:
+    job-queue.ts:
+      - find: 'plan.last = this.#put({ job: plan.job, at });'
+        put: |-
+          const before = this.#state.dead.find(({ id }) => id === plan.last);
+          plan.last = this.#put({ job: plan.job, at });
+          if (before) this.#state.jobs.at(-1)?.tries.push(...before.history);
+
+guard-skips-the-same-value:
+  stage: asleep
+  test: goes by the token alone when a write has the value that is already there
+  belief: Writing the value that is already there changes nothing.
+  edits:
+    guard.ts:
+      - find: '    this.#highest = token;'
+        put: |2-
+              if (value === this.value) return true;
+              this.#highest = token;
+
+guard-accepts-the-same-value:
+  stage: asleep
+  test: goes by the token alone when a write has the value that is already there
+  belief: A write of the value that is already there is a harmless retry.
+  edits:
+    guard.ts:
+      - find: '    if (token <'
+        put: |2-
+              if (value === this.value && token < this.#highest) return true;
+              if (token <
+
+guard-keeps-an-equal-value:
+  stage: asleep
+  test: goes by the token alone when a write has the value that is already there
+  belief: A value with the same content need not be replaced.
+  edits:
+    guard.ts:
+      - find: this.value = value;
+        put: if (JSON.stringify(value) !== JSON.stringify(this.value)) this.value = value;
+
+restart-loses-history-times:
+  stage: asleep
+  test: keeps the exact history and the key of a job that dies between crashes
+  belief: Seconds are precise enough for a stored history.
+  edits:
+    job-queue.ts:
+      - find: ?? empty;
+        put: ?? empty; for (const e of this.#state.jobs) for (const t of e.tries) t.at = Math.floor(t.at/1000)*1000;
+
+restart-drops-dead-keys:
+  stage: asleep
+  test: keeps the exact history and the key of a job that dies between crashes
+  belief: Keys can be rebuilt from the jobs that are waiting or finished.
+  edits:
+    job-queue.ts:
+      - find: ?? empty;
+        put: ?? empty; this.#state.keys = this.#state.keys.filter(([, id]) => !this.#state.dead.some((dead) => dead.id === id));

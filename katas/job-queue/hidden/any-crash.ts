@@ -17,7 +17,8 @@ const insist = (lab: Lab, request: Request): unknown => {
 const work = (lab: Lab): unknown[] => {
   const done: unknown[] = [];
   const tokens: number[] = [];
-  for (const job of ['a', 'b']) insist(lab, { op: 'put', job, key: job });
+  const [first, second] = ['a', 'b'].map((job) => insist(lab, { op: 'put', job, key: job }) as number);
+  expect(second, 'the id of the second job').toBeGreaterThan(first as number);
   for (let turn = 0; turn < 9 && done.length < 2; turn++) {
     const task = insist(lab, { op: 'take', worker: 'ann' }) as Task | null;
     if (!task) {

@@ -121,3 +121,39 @@ it(
     expect(doneAt(lab, 2 * day + 3 * hour)).toEqual(['invoice', 'report']);
   }),
 );
+
+it(
+  'keeps the new time and job of a schedule that was replaced just before a crash',
+  inLab('The change was acknowledged, so it must be on disk without waiting for a later write.', (lab) => {
+    plan(lab, '02:30');
+    plan(lab, '04:00');
+    lab.crash();
+    expect(doneAt(lab, 3 * hour)).toEqual([]);
+    plan(lab, '04:00', 'long report');
+    lab.crash();
+    expect(doneAt(lab, 4 * hour)).toEqual(['long report']);
+  }),
+);
+
+it(
+  'keeps the exact history and the key of a job that dies between crashes',
+  inLab(
+    'Recovery must restore all of a job. Without its key, a retry of the client brings a dead job back.',
+    (lab) => {
+      const id = lab.put('a', { key: 'k' });
+      lab.tell('fail', some(lab.take(1_234 - lab.now, 'ann')));
+      lab.crash();
+      some(lab.take(5_678 - lab.now, 'bob'));
+      lab.crash();
+      const history = [
+        { worker: 'ann', at: 1_234, error: 'no paper' },
+        { worker: 'bob', at: 5_678, error: 'the lease ended' },
+      ];
+      expect(lab.dead(10_000)).toEqual([{ id, job: 'a', history }]);
+      lab.crash();
+      expect(lab.put('a', { key: 'k' })).toBe(id);
+      expect(lab.take()).toBe(null);
+    },
+    { tries: 2 },
+  ),
+);

@@ -1,2 +1,3 @@
 import './every-day';
 import './clock-changes';
+import './schedules';

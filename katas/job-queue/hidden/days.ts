@@ -1,7 +1,8 @@
 import { expect } from 'vitest';
+import type { Job } from './api';
 import type { Lab } from './lab';
 
-export const plan = (lab: Lab, time: string, job = 'report', name = 'report', after = 1): void =>
+export const plan = (lab: Lab, time: string, job: Job = 'report', name = 'report', after = 1): void =>
   expect(lab.ask({ op: 'daily', name, time, job }, after)).toBe(true);
 
 /** Waits until a moment, takes what there is, and finishes it. */

@@ -40,3 +40,17 @@ it(
     expect([one.value, other.value]).toEqual(['a', 'b']);
   }),
 );
+
+it(
+  'goes by the token alone when a write has the value that is already there',
+  story('Two workers often compute the same result. The newer token must still fence off the older.', (s) => {
+    const guard = s.create('guard', Guard);
+    expect(guard.write(1, 'done')).toBe(true);
+    expect(guard.write(3, 'done')).toBe(true);
+    expect(guard.write(2, 'failed')).toBe(false);
+    expect(guard.write(1, 'done')).toBe(false);
+    expect(guard.value).toBe('done');
+    for (const value of [{ rows: NaN }, { rows: null }]) guard.write(3, value);
+    expect(guard.value).toEqual({ rows: null });
+  }),
+);

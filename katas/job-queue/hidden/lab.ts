@@ -104,6 +104,13 @@ export class Lab {
     this.#rethrow();
   }
 
+  /** Lets a long time pass with the queue paused, so that periodic timers do not use up the simulator's steps. */
+  suspend(ms: number): void {
+    this.#s.say(`(the queue is paused for ${ms} ms)`);
+    this.#world.inject({ kind: 'pause', node: 'queue', at: this.now + 1, for: ms });
+    this.wait(ms + 1);
+  }
+
   /** The queue loses its power now, and is back 2 ms later. */
   crash(): void {
     this.#s.say('(the queue loses its power, and comes back)');

@@ -105,3 +105,13 @@ it(
     },
   ),
 );
+
+it(
+  'counts a priority of 0.05 as 3 seconds of waiting',
+  inLab('A priority that is rounded moves a job past others that have waited longer.', (lab) => {
+    lab.put('slightly urgent', { at: 4_000, priority: 0.05 });
+    lab.put('due at 1,001', { at: 1_001 });
+    lab.put('due at 999', { at: 999 });
+    expect(lab.takeAll(5_000)).toEqual(['due at 999', 'slightly urgent', 'due at 1,001']);
+  }),
+);

@@ -1,0 +1,2 @@
+/** Different strings that become equal when they are lower-cased, trimmed, parsed as numbers or normalized. */
+export const similarNames = ['caf\u00e9', 'Caf\u00e9', 'caf\u00e9 ', 'cafe\u0301', '7', '07'];
