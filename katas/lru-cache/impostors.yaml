@@ -1801,3 +1801,229 @@ walks-the-list-to-find-a-key:
           this.#sweep();
           for (let { entry } = this.#byUse.next; entry; { entry } = entry.use.next) if ([entry.key].includes(key)) return entry;
           return undefined;
+
+remembers-misses-of-get:
+  stage: constant
+  test: keeps nothing of keys that were looked up and are not in the cache
+  belief: A note for each key that was asked for is too small to matter.
+  edits:
+    lru-cache.ts:
+      - find: '  readonly #entries ='
+        put: |2-
+            readonly #seen = new Set<K>();
+            readonly #entries =
+      - find: 'get(key: K): V | undefined {'
+        put: |-
+          get(key: K): V | undefined {
+            if (!this.#entries.has(key)) this.#seen.add(key);
+      - find: '    this.#entries.delete(entry.key);'
+        put: |2-
+              this.#entries.delete(entry.key);
+              this.#seen.delete(entry.key);
+
+remembers-misses-of-peek:
+  stage: constant
+  test: keeps nothing of keys that were looked up and are not in the cache
+  belief: A note for each key that was asked for is too small to matter.
+  edits:
+    lru-cache.ts:
+      - find: '  readonly #entries ='
+        put: |2-
+            readonly #seen = new Set<K>();
+            readonly #entries =
+      - find: 'peek(key: K): V | undefined {'
+        put: |-
+          peek(key: K): V | undefined {
+            if (!this.#entries.has(key)) this.#seen.add(key);
+      - find: '    this.#entries.delete(entry.key);'
+        put: |2-
+              this.#entries.delete(entry.key);
+              this.#seen.delete(entry.key);
+
+remembers-misses-of-has:
+  stage: constant
+  test: keeps nothing of keys that were looked up and are not in the cache
+  belief: A note for each key that was asked for is too small to matter.
+  edits:
+    lru-cache.ts:
+      - find: '  readonly #entries ='
+        put: |2-
+            readonly #seen = new Set<K>();
+            readonly #entries =
+      - find: 'has(key: K): boolean {'
+        put: |-
+          has(key: K): boolean {
+            if (!this.#entries.has(key)) this.#seen.add(key);
+      - find: '    this.#entries.delete(entry.key);'
+        put: |2-
+              this.#entries.delete(entry.key);
+              this.#seen.delete(entry.key);
+
+remembers-misses-with-ttl:
+  stage: expire
+  test: with ttlMs, keeps nothing of keys that were looked up and are not in the cache
+  belief: A note for each key that was asked for is too small to matter.
+  edits:
+    lru-cache.ts:
+      - find: '  readonly #entries ='
+        put: |2-
+            readonly #seen = new Set<K>();
+            readonly #entries =
+      - find: 'get(key: K): V | undefined {'
+        put: |-
+          get(key: K): V | undefined {
+            if (this.#ttlMs < Infinity && !this.#entries.has(key)) this.#seen.add(key);
+
+remembers-keys-found-expired:
+  stage: expire
+  test: with ttlMs, keeps nothing of keys that were looked up and are not in the cache
+  belief: A key that was found expired is worth remembering.
+  edits:
+    lru-cache.ts:
+      - find: '  readonly #entries ='
+        put: |2-
+            readonly #seen = new Set<K>();
+            readonly #entries =
+      - find: 'get(key: K): V | undefined {'
+        put: |-
+          get(key: K): V | undefined {
+            const entry = this.#entries.get(key);
+            if (entry && this.#ttlMs < Infinity && entry.expiresAt <= this.#now()) this.#seen.add(key);
+
+remembers-shared-loads:
+  stage: load
+  test: keeps nothing of keys that getOrLoad was asked for and that are not in the cache
+  belief: Counting the callers of a load needs no clean-up.
+  edits:
+    lru-cache.ts:
+      - find: '  readonly #entries ='
+        put: |2-
+            readonly #seen = new Set<K>();
+            readonly #entries =
+      - find: if (running) return running;
+        put: |-
+          if (running) this.#seen.add(key);
+          if (running) return running;
+
+remembers-loaders-that-throw:
+  stage: load
+  test: keeps nothing of keys that getOrLoad was asked for and that are not in the cache
+  belief: A loader fails by rejecting, so only that needs a clean-up.
+  edits:
+    lru-cache.ts:
+      - find: '  readonly #entries ='
+        put: |2-
+            readonly #seen = new Set<K>();
+            readonly #entries =
+      - find: const value = await loader(key);
+        put: |-
+          this.#seen.add(key);
+          const loading = loader(key);
+          this.#seen.delete(key);
+          const value = await loading;
+
+remembers-load-hits:
+  stage: load
+  test: keeps nothing of keys that getOrLoad was asked for and that are not in the cache
+  belief: Hit statistics can outlive their entry.
+  edits:
+    lru-cache.ts:
+      - find: '  readonly #entries ='
+        put: |2-
+            readonly #seen = new Set<K>();
+            readonly #entries =
+      - find: '    return entry.value;'
+        put: |2-
+              if (!isDue) this.#seen.add(key);
+              return entry.value;
+
+remembers-failed-loads-without-ttl:
+  stage: load
+  test: keeps nothing of keys that getOrLoad was asked for and that are not in the cache
+  belief: Without a TTL, a failure can be remembered forever.
+  edits:
+    lru-cache.ts:
+      - find: '  readonly #entries ='
+        put: |2-
+            readonly #seen = new Set<K>();
+            readonly #entries =
+      - find: '    } finally {'
+        put: |2-
+              } catch (error) {
+                if (this.#ttlMs === Infinity) this.#seen.add(key);
+                throw error;
+              } finally {
+
+keys-ignore-case:
+  stage: store
+  test: keeps keys apart that differ only in case, spaces, leading zeros or Unicode form
+  belief: Case does not matter in a key.
+  edits:
+    lru-cache.ts:
+      - find: '    return this.#entries.get(key);'
+        put: '    return this.#entries.get(canonical(key));'
+      - find: this.#entries.set(entry.key,
+        put: this.#entries.set(canonical(entry.key),
+      - find: this.#entries.delete(entry.key)
+        put: this.#entries.delete(canonical(entry.key))
+      - find: const requirePositive =
+        put: |-
+          const canonical = <K>(key: K): K => (typeof key === 'string' ? (key.toLowerCase() as K) : key);
+
+          const requirePositive =
+
+keys-are-trimmed:
+  stage: store
+  test: keeps keys apart that differ only in case, spaces, leading zeros or Unicode form
+  belief: Spaces around a key are a typing mistake.
+  edits:
+    lru-cache.ts:
+      - find: '    return this.#entries.get(key);'
+        put: '    return this.#entries.get(canonical(key));'
+      - find: this.#entries.set(entry.key,
+        put: this.#entries.set(canonical(entry.key),
+      - find: this.#entries.delete(entry.key)
+        put: this.#entries.delete(canonical(entry.key))
+      - find: const requirePositive =
+        put: |-
+          const canonical = <K>(key: K): K => (typeof key === 'string' ? (key.trim() as K) : key);
+
+          const requirePositive =
+
+keys-are-normalized:
+  stage: store
+  test: keeps keys apart that differ only in case, spaces, leading zeros or Unicode form
+  belief: Two keys that look the same are the same.
+  edits:
+    lru-cache.ts:
+      - find: '    return this.#entries.get(key);'
+        put: '    return this.#entries.get(canonical(key));'
+      - find: this.#entries.set(entry.key,
+        put: this.#entries.set(canonical(entry.key),
+      - find: this.#entries.delete(entry.key)
+        put: this.#entries.delete(canonical(entry.key))
+      - find: const requirePositive =
+        put: |-
+          const canonical = <K>(key: K): K => (typeof key === 'string' ? (key.normalize() as K) : key);
+
+          const requirePositive =
+
+loads-shared-by-similar-keys:
+  stage: load
+  test: shares no load between keys that differ only in case, spaces, leading zeros or Unicode form
+  belief: Keys that look the same can share a load.
+  edits:
+    lru-cache.ts:
+      - find: const running = this.#loads.get(key);
+        put: "const running = this.#loads.get(key) ?? this.#loads.get((typeof key === 'string' ? key.normalize() : key) as K);"
+
+keeps-an-equal-value:
+  stage: store
+  test: hands out the very value it was given, not a copy
+  belief: A value with the same content need not be replaced.
+  edits:
+    lru-cache.ts:
+      - find: '    if (old) this.#remove(old);'
+        put: |2-
+              if (old && value?.constructor === Object && JSON.stringify(old.value) === JSON.stringify(value)) value = old.value;
+              if (old) this.#remove(old);

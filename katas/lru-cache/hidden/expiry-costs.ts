@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { growth, retention, story, virtualClock, type Track } from 'lockstep/kit';
+import { lookUpKeys, LOOKUPS, readers, type Lookup } from './lookups';
 import { LruCache } from './lru-cache';
 
 const expiring = ['expired keys', 'expired values', 'old values'] as const;
@@ -9,7 +10,7 @@ const throwing = [
   'keys that were evicted',
   'values that were evicted',
 ] as const;
-type Name = (typeof expiring | typeof throwing)[number];
+type Name = (typeof expiring | typeof throwing)[number] | Lookup;
 
 const expire = (track: Track<Name>) => {
   // Every seventh tells as much as all of them.
@@ -52,7 +53,11 @@ const failToReport = (track: Track<Name>) => {
 let measured: Promise<Record<Name, string>> | undefined;
 /** What is left in memory is found out once, by whichever test comes first: a collection takes long. */
 const expectCollected = async (names: readonly Name[]) => {
-  const left = await (measured ??= retention((track: Track<Name>) => [expire(track), failToReport(track)]));
+  const left = await (measured ??= retention((track: Track<Name>) => [
+    expire(track),
+    failToReport(track),
+    lookUpKeys(track, 100),
+  ]));
   for (const name of names) expect({ [name]: left[name] }).toEqual({ [name]: 'collected' });
 };
 
@@ -72,6 +77,19 @@ it(
     s.say('onEvict always throws; 100 keys expire, one at a time, and 100 are evicted');
     s.say('then the engine frees what nobody holds');
     return expectCollected(throwing);
+  }),
+);
+
+it(
+  'with ttlMs, keeps nothing of keys that were looked up and are not in the cache',
+  story('A record of each miss or expired key grows with the traffic, whatever the capacity is.', (s) => {
+    s.say(`get, peek, has and delete are each called with ${LOOKUPS} keys that have no entry`);
+    s.say('each also finds as many keys alive that then leave the cache, and as many that have expired');
+    s.say('then the garbage collector runs');
+    const outcomes = ['missed', 'found', 'found expired'] as const;
+    return expectCollected(
+      readers.flatMap((method) => outcomes.map((how): Lookup => `keys ${how} by ${method}`)),
+    );
   }),
 );
 

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { print, settle, story } from 'lockstep/kit';
 import { create, Database, pending, resolved, result } from './database';
 import { LruCache } from './lru-cache';
+import { similarKeys } from './similar-keys';
 
 it(
   'asks the loader for a key that is missing, and resolves to what it loads',
@@ -102,5 +103,16 @@ it(
     const user = users.getOrLoad('7', () => Promise.resolve('a user'));
     const order = orders.getOrLoad('7', () => Promise.resolve('an order'));
     expect([await result(user), await result(order)]).toEqual([resolved('a user'), resolved('an order')]);
+  }),
+);
+
+it(
+  'shares no load between keys that differ only in case, spaces, leading zeros or Unicode form',
+  story('A caller that joins the load of a similar key receives the value of that key.', async (s) => {
+    const { cache, db } = create(s);
+    const loads = similarKeys.map((key) => cache.getOrLoad(key, db.load));
+    await settle();
+    for (const [i, key] of similarKeys.entries()) await db.answer(key, i);
+    for (const [i, load] of loads.entries()) expect(await result(load)).toEqual(resolved(i));
   }),
 );

@@ -57,15 +57,47 @@ const loadAndKeep = async (track: Track<string>) => {
   return cache;
 };
 
+type Lookup = (cache: LruCache<object, number>, key: object) => Promise<unknown>;
+
+const succeed = (): Promise<number> => Promise.resolve(1);
+const failure = new Error('no such row');
+const lookups: Record<string, Lookup> = {
+  'whose loader rejected': (cache, key) => cache.getOrLoad(key, () => Promise.reject(failure)),
+  'whose loader threw': (cache, key) =>
+    cache.getOrLoad(key, () => {
+      throw failure;
+    }),
+  'whose load was shared': (cache, key) =>
+    Promise.all([cache.getOrLoad(key, succeed), cache.getOrLoad(key, succeed)]),
+  'that were hit and then evicted': (cache, key) => {
+    cache.set(key, 0);
+    return cache.getOrLoad(key, succeed);
+  },
+};
+
+/** Each kind of lookup gets its own cache, so that no other call can clean up after it. */
+const lookUpOnly = async (track: Track<string>): Promise<unknown[]> => {
+  const caches: unknown[] = [];
+  for (const [setting, options] of Object.entries({ 'with ttlMs': { ttlMs: 1_000 }, 'without ttlMs': {} }))
+    for (const [kind, lookUp] of Object.entries(lookups)) {
+      const cache = new LruCache<object, number>({ capacity: 2, now: () => 0, ...options });
+      for (let i = 0; i < 200; i++)
+        await lookUp(cache, track(`keys ${kind}, ${setting}`, {})).catch(() => {});
+      caches.push(cache);
+    }
+  return caches;
+};
+
 let measured: Promise<Record<string, string>> | undefined;
 /** What is left in memory is found out once, by whichever test comes first: a collection takes long. */
-const expectCollected = async ({ stays }: { stays: boolean }) => {
+const expectCollected = async (isAskedFor: (name: string) => boolean) => {
   measured ??= retention(async (track: Track<string>) => [
     await loadAndEvict(track),
     await loadAndKeep(track),
+    await lookUpOnly(track),
   ]);
   for (const [name, state] of Object.entries(await measured))
-    if (name.endsWith(staying) === stays) expect({ [name]: state }).toEqual({ [name]: 'collected' });
+    if (isAskedFor(name)) expect({ [name]: state }).toEqual({ [name]: 'collected' });
 };
 
 it(
@@ -76,7 +108,7 @@ it(
       s.say('120 loads each are overtaken by clear, by set, by delete, and by nothing, in a cache of 10');
       s.say('half of them renew an entry and half follow a miss; of both kinds, half fail');
       s.say('100 other keys are set; then the engine frees what nobody holds');
-      return expectCollected({ stays: false });
+      return expectCollected((name) => name.includes('overtaken by') && !name.endsWith(staying));
     },
   ),
 );
@@ -89,7 +121,17 @@ it(
       s.say('120 loads each are overtaken by set and by nothing, in a cache that has room for all');
       s.say('half of them renew an entry and half follow a miss; of both kinds, half fail');
       s.say('the entries stay; then the engine frees what nobody holds');
-      return expectCollected({ stays: true });
+      return expectCollected((name) => name.endsWith(staying));
     },
   ),
+);
+
+it(
+  'keeps nothing of keys that getOrLoad was asked for and that are not in the cache',
+  story('Loads of keys that do not exist fail all day. A record of each one is a memory leak.', (s) => {
+    s.say('caches of 2, with and without ttlMs, are asked for 200 keys each');
+    s.say('the loader rejects, the loader throws, two callers share the load, or the key is a hit');
+    s.say('then the garbage collector runs');
+    return expectCollected((name) => name.endsWith('ttlMs'));
+  }),
 );

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { story, type Story } from 'lockstep/kit';
 import { LruCache } from './lru-cache';
+import { similarKeys } from './similar-keys';
 
 const create = (s: Story) => s.create('cache', LruCache<unknown, unknown>, { capacity: 100 });
 
@@ -89,6 +90,15 @@ it(
     expect(cache.size).toBe(2);
     cache.delete('1');
     expect(cache.has(1)).toBe(true);
+  }),
+);
+
+it(
+  'keeps keys apart that differ only in case, spaces, leading zeros or Unicode form',
+  story('If two keys are merged, one user is served the data of another.', (s) => {
+    const cache = create(s);
+    for (const key of similarKeys) cache.set(key, key);
+    for (const key of similarKeys) expect(cache.get(key)).toBe(key);
   }),
 );
 
@@ -222,6 +232,9 @@ it(
       cache.set('a', value);
       expect(cache.get('a') === value).toBe(true);
       expect(cache.peek('a') === value).toBe(true);
+      const equal = { total: 3 };
+      cache.set('a', equal);
+      expect(cache.get('a') === equal, 'whether get returns the object that was set last').toBe(true);
     },
   ),
 );
