@@ -731,3 +731,167 @@ zero-means-never:
     steady-clock.ts:
       - find: 'passed += Math'
         put: 'if (last) passed += Math'
+
+bucket-keys-ignore-case:
+  stage: refill
+  test: has a bucket for each key, as a Map tells keys apart
+  belief: Case does not matter in a key.
+  edits:
+    limiter.ts:
+      - find: use(key, time)
+        put: "use(typeof key === 'string' ? (key.toLowerCase() as K) : key, time)"
+
+window-keys-ignore-case:
+  stage: window
+  test: has a window for each key, as a Map tells keys apart
+  belief: Case does not matter in a key.
+  edits:
+    window.ts:
+      - find: use(key, time)
+        put: "use(typeof key === 'string' ? (key.toLowerCase() as K) : key, time)"
+
+shared-keys-ignore-case:
+  stage: shared
+  test: has a bucket for each key, however similar two keys are
+  belief: Case does not matter in a key.
+  edits:
+    shared.ts:
+      - find: ask(key, cost);
+        put: ask(key.toLowerCase(), cost);
+
+bucket-keys-are-trimmed:
+  stage: refill
+  test: has a bucket for each key, as a Map tells keys apart
+  belief: Spaces around a key are a typing mistake.
+  edits:
+    limiter.ts:
+      - find: use(key, time)
+        put: "use(typeof key === 'string' ? (key.trim() as K) : key, time)"
+
+window-keys-are-trimmed:
+  stage: window
+  test: has a window for each key, as a Map tells keys apart
+  belief: Spaces around a key are a typing mistake.
+  edits:
+    window.ts:
+      - find: use(key, time)
+        put: "use(typeof key === 'string' ? (key.trim() as K) : key, time)"
+
+shared-keys-are-trimmed:
+  stage: shared
+  test: has a bucket for each key, however similar two keys are
+  belief: Spaces around a key are a typing mistake.
+  edits:
+    shared.ts:
+      - find: ask(key, cost);
+        put: ask(key.trim(), cost);
+
+bucket-keys-are-normalized:
+  stage: refill
+  test: has a bucket for each key, as a Map tells keys apart
+  belief: Two keys that look the same are the same.
+  edits:
+    limiter.ts:
+      - find: use(key, time)
+        put: "use(typeof key === 'string' ? (key.normalize() as K) : key, time)"
+
+window-keys-are-normalized:
+  stage: window
+  test: has a window for each key, as a Map tells keys apart
+  belief: Two keys that look the same are the same.
+  edits:
+    window.ts:
+      - find: use(key, time)
+        put: "use(typeof key === 'string' ? (key.normalize() as K) : key, time)"
+
+shared-keys-are-normalized:
+  stage: shared
+  test: has a bucket for each key, however similar two keys are
+  belief: Two keys that look the same are the same.
+  edits:
+    shared.ts:
+      - find: ask(key, cost);
+        put: ask(key.normalize(), cost);
+
+shared-keys-are-sanitized:
+  stage: shared
+  test: has a bucket for each key, however similar two keys are
+  belief: Replacing punctuation makes a key safe for the store.
+  edits:
+    shared.ts:
+      - find: ask(key, cost);
+        put: ask(key.replace(/\W/g, '_'), cost);
+
+shared-keys-are-cut-short:
+  stage: shared
+  test: has a bucket for each key, however similar two keys are
+  belief: The first 64 characters identify a key.
+  edits:
+    shared.ts:
+      - find: ask(key, cost);
+        put: ask(key.slice(0, 64), cost);
+
+retry-keeps-first-clock:
+  stage: shared
+  test: retries with the time of its new read, not with that of the first attempt
+  belief: One reading of the clock serves all attempts.
+  edits:
+    shared.ts:
+      - find: |2-
+              for (;;) {
+                const { value, now } = await store.get(key);
+        put: |2-
+              let now: number | undefined;
+              for (;;) {
+                const { value, now: time } = await store.get(key);
+                now ??= time;
+
+ttl-in-whole-seconds:
+  stage: shared
+  test: lets the key of a bucket that fills in 50 ms expire within 500 ms
+  belief: A TTL is a whole number of seconds.
+  edits:
+    shared.ts:
+      - find: 2 * fillMs(rule)
+        put: Math.ceil((2 * fillMs(rule)) / 1_000) * 1_000
+
+ttl-capped-at-an-hour:
+  stage: shared
+  test: keeps a key in the store for a bucket that takes a year to fill
+  belief: No key needs to stay in the store for more than an hour.
+  edits:
+    shared.ts:
+      - find: 2 * fillMs(rule)
+        put: Math.min(3_600_000, 2 * fillMs(rule))
+
+idle-capped-at-an-hour:
+  stage: million
+  test: remembers a key that is idle for almost a year, if its limit is for a year
+  belief: A key that was idle for an hour can be forgotten.
+  edits:
+    recent.ts:
+      - find: this.#idleMs = idleMs;
+        put: this.#idleMs = Math.min(idleMs, 3_600_000);
+
+window-idle-capped-at-an-hour:
+  stage: million
+  test: remembers a key that is idle for almost a year, if its limit is for a year
+  belief: A key that was idle for an hour can be forgotten.
+  edits:
+    window.ts:
+      - find: Passes>(perMs)
+        put: Passes>(Math.min(perMs, 3_600_000))
+
+at-most-10000-keys:
+  stage: million
+  test: take costs the same with 40,000 keys as with 100 (createLimiter)
+  belief: Dropping the oldest keys is a harmless bound on memory.
+  edits:
+    recent.ts:
+      - find: |2-
+              this.#entries.set(key, entry);
+              older.newer = this.#ends.older = entry;
+        put: |2-
+              this.#entries.set(key, entry);
+              older.newer = this.#ends.older = entry;
+              if (this.#entries.size > 10_000) this.#remove(this.#ends.newer);

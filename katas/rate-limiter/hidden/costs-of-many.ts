@@ -33,8 +33,9 @@ for (const [name, build] of Object.entries(crowds)) {
       (s) => {
         s.say('fill small limiters with 100 keys, and a large one with 40,000, one each ms');
         s.say('take each step in small and large, in turns, and compare what it costs');
+        let large: Crowd | undefined;
         const costs = growth({
-          build,
+          build: (size) => (size === 40_000 ? (large = build(size)) : build(size)),
           fill: (crowd: Crowd) => crowd.come(),
           steps: {
             'a new key, while another is forgotten': (crowd) => crowd.come(),
@@ -43,6 +44,8 @@ for (const [name, build] of Object.entries(crowds)) {
         });
         for (const [step, cost] of Object.entries(costs))
           expect({ [step]: cost }).toEqual({ [step]: 'flat' });
+        s.say('a limiter must not get there by dropping keys that are still limited');
+        expect(large?.limiter.size, 'the size of the large limiter').toBe(40_000);
       },
     ),
   );

@@ -46,3 +46,21 @@ it(
     },
   ),
 );
+
+it(
+  'retries with the time of its new read, not with that of the first attempt',
+  story('An old timestamp in the store makes the next server refill the same seconds again.', async (s) => {
+    const slow = { kind: 'slow', client: 'a', at: 1, for: 2, by: 3_000 } as const;
+    const { time, servers, take, pass } = openServers(
+      s,
+      { limit: 1, perMs: 1_000, burst: 5 },
+      { faults: [slow] },
+    );
+    s.say("0 ms: take('ann', 1) on a, which receives the store’s first response 3,000 ms late");
+    const late = servers[0].take('ann', 1);
+    await pass(2_500);
+    await take('b', 'ann', 4);
+    expect(await time.finish(late)).toMatchObject({ allowed: true, remaining: 0 });
+    expect(await take('c', 'ann')).toMatchObject({ allowed: false, remaining: 0 });
+  }),
+);

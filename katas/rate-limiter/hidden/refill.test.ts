@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
 import { countAllowed, openBucket } from './doors';
+import { similarKeys } from './similar-keys';
 
 const rule = { limit: 10, perMs: 1_000, burst: 5 };
 
@@ -72,7 +73,7 @@ it(
   'has a bucket for each key, as a Map tells keys apart',
   story('One customer’s script must not lock out the others, whatever they are called.', (s) => {
     const { limiter } = openBucket<unknown>(s, { ...rule, burst: 1 });
-    const keys = [1, '1', 'ann', '__proto__', 'constructor', NaN, undefined, null, {}, {}];
+    const keys = [1, '1', 'ann', '__proto__', 'constructor', NaN, undefined, null, {}, {}, ...similarKeys];
     expect(keys.map((key) => limiter.take(key).allowed)).toEqual(keys.map(() => true));
     expect(keys.map((key) => limiter.take(key).allowed)).toEqual(keys.map(() => false));
   }),

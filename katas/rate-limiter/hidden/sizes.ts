@@ -80,3 +80,17 @@ it(
     }
   }),
 );
+
+it(
+  'remembers a key that is idle for almost a year, if its limit is for a year',
+  story('How long a key is needed follows from the limit. A fixed idle timeout resets long quotas.', (s) => {
+    const yearly = { limit: 1, perMs: 365 * 86_400_000 };
+    for (const open of [() => openBucket(s, { ...yearly, burst: 1 }), () => openWindow(s, yearly)]) {
+      const { limiter, clock } = open();
+      limiter.take('ann');
+      clock.advance(yearly.perMs - 1);
+      limiter.take('bob');
+      expect(limiter.take('ann')).toEqual({ allowed: false, remaining: 0, retryAfterMs: 1 });
+    }
+  }),
+);

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
 import { openServers } from './servers';
+import { similarKeys } from './similar-keys';
 
 /** An empty bucket takes 5,000 ms to fill. */
 const rule = { limit: 1, perMs: 1_000, burst: 5 };
+const day = 86_400_000;
 
 it(
   'leaves no key in the store for more than ten times as long as an empty bucket takes to fill',
@@ -62,6 +64,35 @@ it(
     setBack(1_000);
     await take('b', 'ann');
     await pass(50_000);
+    expect(store.contents(), 'what the store has').toEqual({});
+  }),
+);
+
+it(
+  'has a bucket for each key, however similar two keys are',
+  story('Two customers whose keys become one in the store use up each other’s tokens.', async (s) => {
+    const { take } = openServers(s, rule, { isQuiet: true });
+    for (const key of similarKeys) expect(await take('a', key, 5)).toMatchObject({ allowed: true });
+    for (const key of similarKeys) expect(await take('b', key)).toMatchObject({ allowed: false });
+  }),
+);
+
+it(
+  'keeps a key in the store for a bucket that takes a year to fill',
+  story('A cap on the TTL turns a yearly quota into a daily one.', async (s) => {
+    const { take, pass } = openServers(s, { limit: 1, perMs: 365 * day, burst: 1 });
+    await take('a', 'ann');
+    await pass(364 * day);
+    expect(await take('b', 'ann')).toMatchObject({ allowed: false });
+  }),
+);
+
+it(
+  'lets the key of a bucket that fills in 50 ms expire within 500 ms',
+  story('A TTL that is rounded up to a second keeps twenty times as many keys as are needed.', async (s) => {
+    const { take, pass, store } = openServers(s, { ...rule, perMs: 10 });
+    await take('a', 'ann', 5);
+    await pass(500);
     expect(store.contents(), 'what the store has').toEqual({});
   }),
 );

@@ -5,6 +5,7 @@ import { countAllowed, openWindow } from './doors';
 import { windowsAgree } from './random-takes';
 import { createWindow } from './rate-limiter';
 import { standsStill } from './set-back';
+import { similarKeys } from './similar-keys';
 
 it(
   'lets no more than its limit through around the end of a minute',
@@ -70,7 +71,7 @@ it(
   'has a window for each key, as a Map tells keys apart',
   story('Customers do not know of each other, whatever they are called.', (s) => {
     const { limiter } = openWindow<unknown>(s, { limit: 2, perMs: 1_000 });
-    const keys = [1, '1', '__proto__', NaN, {}, {}];
+    const keys = [1, '1', '__proto__', NaN, {}, {}, ...similarKeys];
     expect(keys.map((key) => limiter.take(key, 2).allowed)).toEqual(keys.map(() => true));
     expect(keys.map((key) => limiter.take(key).allowed)).toEqual(keys.map(() => false));
   }),
