@@ -688,3 +688,131 @@ what-is-there-need-not-be-added:
     shared-set.ts:
       - find: this.#edits.write(value, '');
         put: if (!this.#edits.keys.includes(value)) this.#edits.write(value, '');
+
+counter-names-ignore-case:
+  stage: count
+  test: adds up the counts of replicas whose names are almost the same
+  belief: Case does not matter in a name.
+  edits:
+    counter.ts:
+      - find: this.#replica = replica;
+        put: this.#replica = replica.toLowerCase();
+
+set-names-ignore-case:
+  stage: collect
+  test: a set takes any text for the name of a replica
+  belief: Case does not matter in a name.
+  edits:
+    shared-set.ts:
+      - find: LiveEdits(replica)
+        put: LiveEdits(replica.toLowerCase())
+
+map-names-ignore-case:
+  stage: look-up
+  test: a map takes any text for the name of a replica
+  belief: Case does not matter in a name.
+  edits:
+    shared-map.ts:
+      - find: LiveEdits(replica)
+        put: LiveEdits(replica.toLowerCase())
+
+text-names-ignore-case:
+  stage: write
+  test: a text takes any text for the name of a replica
+  belief: Case does not matter in a name.
+  edits:
+    shared-text.ts:
+      - find: this.#replica = replica;
+        put: this.#replica = replica.toLowerCase();
+
+map-keys-ignore-case:
+  stage: look-up
+  test: a map keeps apart keys that differ only in case, spaces, leading zeros or Unicode form
+  belief: Case does not matter in a key.
+  edits:
+    live-edits.ts:
+      - find: edit.key === key
+        put: edit.key.toLowerCase() === key.toLowerCase()
+
+counter-names-are-trimmed:
+  stage: count
+  test: adds up the counts of replicas whose names are almost the same
+  belief: Spaces around a name are a typing mistake.
+  edits:
+    counter.ts:
+      - find: this.#replica = replica;
+        put: this.#replica = replica.trim();
+
+counter-names-are-normalized:
+  stage: count
+  test: adds up the counts of replicas whose names are almost the same
+  belief: Two names that look the same are the same.
+  edits:
+    counter.ts:
+      - find: this.#replica = replica;
+        put: this.#replica = replica.normalize();
+
+set-names-are-normalized:
+  stage: collect
+  test: a set takes any text for the name of a replica
+  belief: Two names that look the same are the same.
+  edits:
+    shared-set.ts:
+      - find: LiveEdits(replica)
+        put: LiveEdits(replica.normalize())
+
+only-removed-values-are-normalized:
+  stage: collect
+  test: a set keeps apart keys that differ only in case, spaces, leading zeros or Unicode form
+  belief: Two values that look the same are the same.
+  edits:
+    shared-set.ts:
+      - find: this.#edits.erase(value);
+        put: for (const key of this.#edits.keys) if (key.normalize() === value.normalize()) this.#edits.erase(key);
+
+deleted-keys-are-normalized:
+  stage: look-up
+  test: a map keeps apart keys that differ only in case, spaces, leading zeros or Unicode form
+  belief: Two keys that look the same are the same.
+  edits:
+    shared-map.ts:
+      - find: this.#edits.erase(key);
+        put: for (const other of this.#edits.keys) if (other.normalize() === key.normalize()) this.#edits.erase(other);
+
+map-texts-are-normalized:
+  stage: look-up
+  test: replaces a text by one that is almost the same
+  belief: Two texts that look the same are the same.
+  edits:
+    shared-map.ts:
+      - find: this.#edits.write(key, text);
+        put: |-
+          const shown = this.get(key);
+          this.#edits.write(key, shown?.normalize() === text.normalize() ? shown : text);
+
+text-decomposes:
+  stage: write
+  test: takes each code point for a character, also an accent, a joiner and U+0000
+  belief: Unicode normalization does not change a text.
+  edits:
+    shared-text.ts:
+      - find: of text)
+        put: of text.normalize('NFD'))
+
+counter-32-bits:
+  stage: count
+  test: merges counts beyond 32 bits exactly
+  belief: Counts fit in 32 bits.
+  edits:
+    counter.ts:
+      - find: Math.max(known.added, added)
+        put: Math.max(known.added, added) | 0
+
+vector-keeps-10-replicas:
+  stage: collect
+  test: a set passes on a removal when 40 replicas have written
+  belief: Only the latest replicas need a place in the version vector.
+  edits:
+    live-edits.ts:
+      - find: 'seen: [...this.#seen]'
+        put: 'seen: [...this.#seen].slice(-10)'

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { fc, story } from 'lockstep/kit';
 import { Counter } from './merging-notes';
 import { keepsTheRulesOfMerging } from './merging';
-import { phones, refusal, same } from './phones';
+import { phones, refusal, same, sent, similarTexts } from './phones';
 import { wander } from './wandering';
 
 it(
@@ -29,6 +29,31 @@ it(
     merge('bob', 'ann');
     expect(ann.value).toBe(5);
     expect(bob.value).toBe(5);
+  }),
+);
+
+it(
+  'adds up the counts of replicas whose names are almost the same',
+  story('Two replicas that are taken for one share a count, and only the greater one survives.', (s) => {
+    const all = new Counter('all');
+    for (const [before, name] of similarTexts.entries()) {
+      s.say(`‘${name}’ adds 1, and another replica merges its state`);
+      const counter = new Counter(name);
+      counter.add(1);
+      all.merge(sent(counter.state()));
+      expect(all.value).toBe(before + 1);
+    }
+  }),
+);
+
+it(
+  'merges counts beyond 32 bits exactly',
+  story('A counter of bytes passes 2 ** 32 within a day. Its last digit still counts.', (s) => {
+    const { ann, bob, merge } = phones(s, Counter, 'ann', 'bob');
+    ann.add(2 ** 52 + 3);
+    ann.add(-(2 ** 40) - 1);
+    merge('bob', 'ann');
+    expect(bob.value).toBe(2 ** 52 - 2 ** 40 + 2);
   }),
 );
 

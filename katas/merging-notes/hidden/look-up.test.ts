@@ -3,7 +3,7 @@ import { fc, story } from 'lockstep/kit';
 import { SharedMap } from './merging-notes';
 import { keepsTheRulesOfMerging } from './merging';
 import { keepsNamesApart } from './names';
-import { phones, twins } from './phones';
+import { phones, similarTexts, twins } from './phones';
 import { wander, type Done } from './wandering';
 
 it(
@@ -160,6 +160,19 @@ it(
     for (const word of words) bob.set(word, word);
     merge('ann', 'bob');
     expect(words.map((word) => ann.get(word))).toEqual(words);
+  }),
+);
+
+it(
+  'replaces a text by one that is almost the same',
+  story('Correcting the case or an accent is an edit. A map that skips it loses the correction.', (s) => {
+    const { ann, bob, merge } = phones(s, SharedMap, 'ann', 'bob');
+    for (const text of similarTexts) {
+      ann.set('driver', 'zo\u00eb');
+      ann.set('driver', text);
+      merge('bob', 'ann');
+      expect(bob.get('driver')).toBe(text);
+    }
   }),
 );
 

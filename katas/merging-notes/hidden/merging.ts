@@ -1,7 +1,7 @@
 /** The rules that hold for all four classes, as tests of one of them. */
 import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
-import { phones, sent, type Replica, type Shared } from './phones';
+import { phones, sent, similarTexts, type Replica, type Shared } from './phones';
 
 /** A class, edits of which none touches what another did, and what is shown after the first so many. */
 export interface Subject<T extends Replica> {
@@ -26,6 +26,7 @@ const names = [
   'a 1',
   'a,b|c/d-e@f#g_h.i;1',
   '😀',
+  ...similarTexts,
 ];
 
 const freeze = <T>(value: T): T => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
-import { phones, sent, type Replica, type Shared } from './phones';
+import { phones, sent, similarTexts, type Replica, type Shared } from './phones';
 
 /** A class that keeps things under keys. */
 interface Keyed<T extends Replica> {
@@ -91,6 +91,31 @@ export const keepsNamesApart = <T extends Replica>({ what, Class, put, drop, has
           ]),
         ).toEqual(['x']);
       }
+    }),
+  );
+
+  it(
+    `${what} keeps apart keys that differ only in case, spaces, leading zeros or Unicode form`,
+    story('Texts are the same only if === says so. Removing one must leave the others.', (s) => {
+      for (const gone of similarTexts) {
+        const { ann, bob, merge } = phones(s, Class, 'ann', 'bob');
+        for (const key of similarTexts) put(ann, key);
+        merge('bob', 'ann');
+        drop(bob, gone);
+        merge('ann', 'bob');
+        expect(similarTexts.filter((key) => has(ann, key))).toEqual(
+          similarTexts.filter((key) => key !== gone),
+        );
+      }
+    }),
+  );
+
+  it(
+    `${what} passes on a removal when 40 replicas have written`,
+    story('A version vector that drops replicas can no longer tell a removed edit from a new one.', (s) => {
+      s.say('40 replicas write one key each; another removes the key of one of them');
+      const writers = Array.from({ length: 40 }, (_, i): [string, string[]] => [`phone ${i}`, [`key ${i}`]]);
+      expect(leftOf(writers)).toEqual(writers.slice(1).flatMap(([, keys]) => keys));
     }),
   );
 };

@@ -45,6 +45,9 @@ it(
       merge('bob', 'ann');
       bob.delete(8, 1);
       expect(bob.toString(), 'the text without its ninth code point').toBe('e\u0301\0👩\u200d🚀\r\nbcdef');
+      bob.insert(0, '\u00e9');
+      bob.delete(1, 2);
+      expect(bob.toString(), 'the text with a precomposed é').toBe('\u00e9\0👩\u200d🚀\r\nbcdef');
     },
   ),
 );

@@ -11,6 +11,9 @@ export type Shared<T extends Replica> = new (replica: string) => T;
 /** Two texts that look the same, and that `localeCompare` calls equal. */
 export const twins = ['zo\u00eb', 'zoe\u0308'] as const;
 
+/** Different strings that become equal when they are lower-cased, trimmed, parsed as numbers or normalized. */
+export const similarTexts = [...twins, 'Zo\u00eb', 'zo\u00eb ', '7', '07'];
+
 /** What arrives when a state is sent. */
 export const sent = (state: unknown): never => JSON.parse(JSON.stringify(state)) as never;
 
