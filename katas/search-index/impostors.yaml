@@ -534,3 +534,177 @@ waits-for-all:
     search-all.ts:
       - find: await Promise.race([Promise.allSettled(asked), late]);
         put: await Promise.race([Promise.allSettled(asked), late.then(() => new Promise(() => {}))]);
+
+shard-ids-ignore-case:
+  stage: shards
+  test: keeps the hits of different shards whose ids are almost the same
+  belief: Case does not matter in an id.
+  edits:
+    search-all.ts:
+      - find: '[...found.values()].flat()'
+        put: '[...new Map([...found.values()].flat().map((hit) => [hit.id.toLowerCase(), hit])).values()]'
+
+ids-are-trimmed:
+  stage: words
+  test: keeps apart ids that differ only in case, spaces, leading zeros or Unicode form
+  belief: Spaces around an id are a typing mistake.
+  edits:
+    index-of-texts.ts:
+      - find: '#texts.set(id,'
+        put: '#texts.set(id.trim(),'
+      - find: '#texts.get(id)'
+        put: '#texts.get(id.trim())'
+      - find: '#texts.delete(id)'
+        put: '#texts.delete(id.trim())'
+      - find: get(text.id)
+        put: get(text.id.trim())
+
+shard-ids-are-trimmed:
+  stage: shards
+  test: keeps the hits of different shards whose ids are almost the same
+  belief: Spaces around an id are a typing mistake.
+  edits:
+    search-all.ts:
+      - find: '[...found.values()].flat()'
+        put: '[...new Map([...found.values()].flat().map((hit) => [hit.id.trim(), hit])).values()]'
+
+ids-are-normalized:
+  stage: words
+  test: keeps apart ids that differ only in case, spaces, leading zeros or Unicode form
+  belief: Two ids that look the same are the same.
+  edits:
+    index-of-texts.ts:
+      - find: '#texts.set(id,'
+        put: '#texts.set(id.normalize(),'
+      - find: '#texts.get(id)'
+        put: '#texts.get(id.normalize())'
+      - find: '#texts.delete(id)'
+        put: '#texts.delete(id.normalize())'
+      - find: get(text.id)
+        put: get(text.id.normalize())
+
+shard-ids-are-normalized:
+  stage: shards
+  test: keeps the hits of different shards whose ids are almost the same
+  belief: Two ids that look the same are the same.
+  edits:
+    search-all.ts:
+      - find: '[...found.values()].flat()'
+        put: '[...new Map([...found.values()].flat().map((hit) => [hit.id.normalize(), hit])).values()]'
+
+same-words-are-no-change:
+  stage: change
+  test: replaces a text by one with the same words in another order or number
+  belief: A text with the same words needs no new postings.
+  edits:
+    index-of-texts.ts:
+      - find: |2-
+              this.remove(id);
+              const words = wordsOf(text);
+        put: |2-
+              const words = wordsOf(text);
+              const old = this.#texts.get(id);
+              if (old?.length === words.length && old.words.size === new Set(words).size)
+                if (words.every((word) => old.words.has(word))) return;
+              this.remove(id);
+
+merge-only-once:
+  stage: change
+  test: cleans up after replaced texts whose ids are still there, also in a second merge
+  belief: Nothing resets the flag that says that a merge is running.
+  edits:
+    index-of-texts.ts:
+      - find: 'async merge(): Promise<void> {'
+        put: |-
+          #isMerging = false;
+          async merge(): Promise<void> {
+            if (this.#isMerging) return;
+            this.#isMerging = true;
+
+merge-by-id:
+  stage: change
+  test: cleans up after replaced texts whose ids are still there, also in a second merge
+  belief: A posting is live as long as its id is in the index.
+  edits:
+    index-of-texts.ts:
+      - find: .filter(({ text }) => this.#isThere(text))
+        put: .filter(({ text }) => this.#texts.has(text.id))
+
+phrase-joined:
+  stage: find
+  test: tells a phrase from the word that has the same letters
+  belief: Terms with the same letters are the same term.
+  edits:
+    query.ts:
+      - find: else if (words.length > 0) terms
+        put: |-
+          else if (words.length > 0 && !terms.some((term) => term.words.join('') === words.join('') && term.isExcluded === (minus !== '')))
+           terms
+
+numeric-ids-are-numbers:
+  stage: words
+  test: keeps apart ids that differ only in case, spaces, leading zeros or Unicode form
+  belief: An id of digits can be stored as a number.
+  edits:
+    index-of-texts.ts:
+      - find: '.map((text) => ({ id: text.id,'
+        put: '.map((text) => ({ id: /^\d+$/.test(text.id) ? String(Number(text.id)) : text.id,'
+
+ranks-by-rounded-scores:
+  stage: rank
+  test: ranks by scores that differ only in the eighth decimal
+  belief: Scores that agree to three decimals are a tie.
+  edits:
+    index-of-texts.ts:
+      - find: b.score - a.score ||
+        put: Math.round(b.score * 1_000) - Math.round(a.score * 1_000) ||
+
+failed-shard-is-never-asked-again:
+  stage: shards
+  test: asks a shard again that failed in an earlier search
+  belief: A shard that has failed once is down.
+  edits:
+    search-all.ts:
+      - find: '    answers.set(shard, await ask(shard));'
+        put: |2-
+              if (down.has(shard)) return;
+              try {
+                answers.set(shard, await ask(shard));
+              } catch {
+                down.add(shard);
+              }
+      - find: /** What the shards answer
+        put: |-
+          const down = new WeakSet<Shard>();
+
+          /** What the shards answer
+
+caches-stats-by-query:
+  stage: shards
+  test: uses current statistics when a query is repeated
+  belief: The statistics of a query can be reused when it is repeated.
+  edits:
+    search-all.ts:
+      - find: (shard) => shard.stats(words)
+        put: (shard) => statsOf(shard, words)
+      - find: /** What the shards answer
+        put: |-
+          const cached = new WeakMap<Shard, { key: string; stats: Promise<Stats> }>();
+          const statsOf = (shard: Shard, words: string[]): Promise<Stats> => {
+            const key = words.join(' ');
+            const known = cached.get(shard);
+            const stats = known?.key === key ? known.stats : shard.stats(words);
+            cached.set(shard, { key, stats });
+            return stats;
+          };
+
+          /** What the shards answer
+
+merges-by-rounded-scores:
+  stage: shards
+  test: merges the hits of shards by their exact scores
+  belief: Scores that agree to six decimals are a tie.
+  edits:
+    search-all.ts:
+      - find: .sort(byRank)
+        put: '.sort((a, b) => byRank({ ...a, score: +a.score.toFixed(6) }, { ...b, score: +b.score.toFixed(6) }))'

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { fc, growth, property, story } from 'lockstep/kit';
 import { Index } from './search-index';
 import { rounded, searchNaively, write, type Page } from './naive';
-import { found, query, shelf, text } from './shelf';
+import { found, query, shelf, similarIds, text } from './shelf';
+import './merge-costs';
 
 it(
   'removes a text, and says whether there was one',
@@ -27,6 +28,30 @@ it(
     const { docs, length, counts } = index.stats(['gift', 'card', 'refund']);
     expect([docs, length]).toEqual([2, 3]);
     expect(counts).toEqual({ gift: 0, card: 1, refund: 2 });
+  }),
+);
+
+it(
+  'replaces a text by one with the same words in another order or number',
+  story('Phrases and scores depend on positions and frequencies, not only on which words there are.', (s) => {
+    const index = shelf(s, { a: 'gift card card' });
+    index.add('a', 'card card gift');
+    expect(found(index, '"gift card"')).toEqual([]);
+    expect(found(index, '"card gift"')).toEqual(['a']);
+    index.add('a', 'card gift gift');
+    expect(index.search('gift', 1)).toEqual(shelf(s, { a: 'card gift gift' }).search('gift', 1));
+  }),
+);
+
+it(
+  'removes only the text with exactly that id',
+  story('Taking one page down must not take down another with a similar id.', (s) => {
+    const index = s.create('index', Index);
+    for (const id of similarIds) index.add(id, 'card');
+    for (const [i, id] of similarIds.entries()) {
+      expect(index.remove(id)).toBe(true);
+      expect(found(index, 'card')).toEqual(similarIds.slice(i + 1).sort());
+    }
   }),
 );
 
@@ -141,41 +166,5 @@ it(
       },
     });
     expect(costs).toEqual({ remove: 'flat' });
-  }),
-);
-
-it(
-  'searches after a merge as if what is gone had never been there',
-  story('A list of 20,000 postings of which one is left is read to its end for one hit.', async (s) => {
-    s.say('add 100 texts to small indexes and 20,000 to a large one, all ‘gift’');
-    s.say('replace all but one by ‘card’, and merge; meanwhile remove all of those but one, and merge again');
-    const filled = async (size: number): Promise<Index> => {
-      const index = new Index();
-      for (let i = 0; i < size; i++) index.add(`${i}`, 'gift');
-      for (let i = 1; i < size; i++) index.add(`${i}`, 'card');
-      const merged = index.merge();
-      for (let i = 2; i < size; i++) index.remove(`${i}`);
-      await merged;
-      await index.merge();
-      return index;
-    };
-    const [small, large] = [
-      await Promise.all(Array.from({ length: 16 }, () => filled(100))),
-      await filled(20_000),
-    ];
-    let next = 0;
-    const costs = growth({
-      sizes: [100, 20_000],
-      build: (size) => (size === 100 ? (small[next++ % small.length] as Index) : large),
-      fill: () => undefined,
-      steps: {
-        'a word of removed texts': (index: Index) => index.search('card', 10),
-        'a word of replaced texts': (index: Index) => index.search('gift', 10),
-      },
-    });
-    expect(costs, 'what a search costs').toEqual({
-      'a word of removed texts': 'flat',
-      'a word of replaced texts': 'flat',
-    });
   }),
 );

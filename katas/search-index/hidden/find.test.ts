@@ -41,6 +41,15 @@ for (const [what, asked, ids] of [
 }
 
 it(
+  'tells a phrase from the word that has the same letters',
+  story('Joined without a separator, two different terms look like a duplicate.', (s) => {
+    const index = shelf(s, { phrase: 'gift card', word: 'giftcard', both: 'giftcard or gift card' });
+    expect(found(index, '"gift card" giftcard')).toEqual(['both']);
+    expect(found(index, '"gift card" -giftcard')).toEqual(['phrase']);
+  }),
+);
+
+it(
   'takes OR in quotes for a word',
   story('Quotes say: exactly this. Whoever looks for the word itself has no other way.', (s) => {
     const index = shelf(s, { both: 'one or two', one: 'one', two: 'two' });

@@ -47,6 +47,15 @@ it(
 );
 
 it(
+  'ranks by scores that differ only in the eighth decimal',
+  story('In a large collection, scores are close. Rounding them turns the ranking into ties.', (s) => {
+    const index = shelf(s, { a: 'card refund', b: 'card' });
+    const hits = index.search('card', 2, { docs: 1_000, length: 1e11, counts: { card: 2 } });
+    expect(hits.map(({ id }) => id)).toEqual(['b', 'a']);
+  }),
+);
+
+it(
   'counts a wanted word once, and those of all alternatives, but none that is excluded',
   story('‘card card’ is no other question than ‘card’.', (s) => {
     const index = shelf(s, { a: 'card refund', b: 'card', c: 'refund', d: 'gift refund' });

@@ -4,6 +4,7 @@ import { Index, searchAll, type Shard } from './search-index';
 import { Machine, patience } from './machines';
 import { write } from './naive';
 import { query, text } from './shelf';
+import './gathering';
 
 const three = (s: Story, ...slow: ConstructorParameters<typeof Machine>[3][]) => [
   new Machine(s, 'one', { a: 'card', b: 'card refund', c: 'card' }, slow[0]),

@@ -2,6 +2,9 @@ import { fc, type Arbitrary, type Story } from 'lockstep/kit';
 import { Index } from './search-index';
 import type { Term } from './naive';
 
+/** Different ids that become equal when they are lower-cased, trimmed, parsed as numbers or normalized. */
+export const similarIds = ['zo\u00eb', 'Zo\u00eb', 'zo\u00eb ', 'zoe\u0308', '7', '07'];
+
 /** An index with these texts, named by their ids. */
 export const shelf = (s: Story, texts: Readonly<Record<string, string>>): Index => {
   const index = s.create('index', Index);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
 import { Index, wordsOf } from './search-index';
-import { found, shelf } from './shelf';
+import { found, shelf, similarIds } from './shelf';
 
 for (const [what, text, words] of [
   [
@@ -72,6 +72,15 @@ it(
     for (const name of names) expect(found(index, name)).toEqual([]);
     for (const id of ['', '__proto__', '0', 'constructor']) index.add(id, names.join(' '));
     for (const name of names) expect(found(index, name)).toEqual(['', '0', '__proto__', 'constructor']);
+  }),
+);
+
+it(
+  'keeps apart ids that differ only in case, spaces, leading zeros or Unicode form',
+  story('Words are normalized, ids are not. If two ids are merged, one text is lost.', (s) => {
+    const index = s.create('index', Index);
+    for (const id of similarIds) index.add(id, 'card');
+    expect(found(index, 'card')).toEqual(similarIds.toSorted());
   }),
 );
 
