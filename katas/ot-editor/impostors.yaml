@@ -1061,3 +1061,108 @@ transforms-over-the-last-change-only:
     server.ts:
       - find: for (const change of this.changesSince(revision)) [late] = transform(late, change.operation);
         put: for (const change of this.changesSince(revision).slice(-1)) [late] = transform(late, change.operation);
+
+server-names-are-trimmed:
+  stage: converge
+  test: a server takes submissions of different clients with the same number, and the same words
+  belief: Spaces around a name are a typing mistake.
+  edits:
+    server.ts:
+      - find: '#taken.get(client)'
+        put: '#taken.get(client.trim())'
+      - find: '#taken.set(client,'
+        put: '#taken.set(client.trim(),'
+
+server-names-are-normalized:
+  stage: converge
+  test: a server takes submissions of different clients with the same number, and the same words
+  belief: Two names that look the same are the same.
+  edits:
+    server.ts:
+      - find: '#taken.get(client)'
+        put: '#taken.get(client.normalize())'
+      - find: '#taken.set(client,'
+        put: '#taken.set(client.normalize(),'
+
+client-names-are-normalized:
+  stage: converge
+  test: a client knows its acknowledgement by its exact name, whatever that is
+  belief: Two names that look the same are the same.
+  edits:
+    client.ts:
+      - find: change.client === this.#id
+        put: change.client.normalize() === this.#id.normalize()
+
+invert-normalizes:
+  stage: compose
+  test: brings back deleted characters in the Unicode form that they had
+  belief: Unicode normalization does not change a text.
+  edits:
+    compose.ts:
+      - find: .join(''))
+        put: .join('').normalize())
+
+server-normalizes-first-text:
+  stage: sync
+  test: a server keeps its text and all changes in the Unicode form in which they came
+  belief: Unicode normalization does not change a text.
+  edits:
+    server.ts:
+      - find: this.#text = text;
+        put: this.#text = text.normalize();
+
+client-normalizes-first-text:
+  stage: sync
+  test: a client keeps its text, its edits and all changes in the Unicode form in which they came
+  belief: Unicode normalization does not change a text.
+  edits:
+    client.ts:
+      - find: this.#text = text;
+        put: this.#text = text.normalize();
+
+server-normalizes-text:
+  stage: sync
+  test: a server keeps its text and all changes in the Unicode form in which they came
+  belief: Unicode normalization does not change a text.
+  edits:
+    server.ts:
+      - find: apply(this.#text, late);
+        put: apply(this.#text, late).normalize();
+
+client-normalizes-edits:
+  stage: sync
+  test: a client keeps its text, its edits and all changes in the Unicode form in which they came
+  belief: Unicode normalization does not change a text.
+  edits:
+    client.ts:
+      - find: normalize(operation);
+        put: "normalize(operation).map((part) => (typeof part === 'string' ? part.normalize() : part));"
+
+same-text-is-no-edit:
+  stage: sync
+  test: a client sends an edit that replaces a character by its other Unicode form
+  belief: An edit after which the text looks the same changes nothing.
+  edits:
+    client.ts:
+      - find: '    this.#text = apply(this.#text, edit);'
+        put: |2-
+              const edited = apply(this.#text, edit);
+              if (edited !== this.#text && edited.normalize() === this.#text.normalize()) return;
+              this.#text = apply(this.#text, edit);
+
+gives-up-after-20-resends:
+  stage: converge
+  test: resend still sends what is in flight after 200 attempts without an acknowledgement
+  belief: A retry limit protects the server.
+  edits:
+    client.ts:
+      - find: '    if (!this.#inFlight) return;'
+        put: '    if (!this.#inFlight || this.#tries++ > 20) return;'
+      - find: '    this.#inFlight = operation;'
+        put: |2-
+              this.#inFlight = operation;
+              this.#tries = 0;
+      - find: '  #number = 0;'
+        put: |2-
+            #number = 0;
+            #tries = 0;

@@ -155,6 +155,7 @@ it(
       ['anna', 'ann'],
       ['Ann', 'ann'],
       ['1', '01'],
+      ['zo\u00eb', 'zoe\u0308'],
       ['', ' '],
     ] as const) {
       const [send, sent] = s.spy<[Submission]>('send');
@@ -203,4 +204,14 @@ it(
       expect(sent.slice(lost)).toEqual([[submission('ann', 2, 1, 1, 'b')]]);
     },
   ),
+);
+
+it(
+  'resend still sends what is in flight after 200 attempts without an acknowledgement',
+  story('An outage can last for hours. A client that gives up never saves another edit.', (s) => {
+    const { client: ann, sent } = client(s, 'abc');
+    ann.edit([3, 'd']);
+    for (let i = 0; i < 200; i++) ann.resend();
+    expect(sent.length, 'how often it was sent').toBe(201);
+  }),
 );

@@ -67,3 +67,9 @@ invertsTo(
   ['a0', ['30', 1, cut(1)], [cut(2), 1, '0']],
   ['7', ['-1', cut(1)], ['7', cut(2)]],
 );
+
+invertsTo(
+  'brings back deleted characters in the Unicode form that they had',
+  'A normalized text has another length, so later operations no longer fit it.',
+  ['e\u0301\u00e9', [cut(3)], ['e\u0301\u00e9']],
+);

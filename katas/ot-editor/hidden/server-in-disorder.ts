@@ -71,11 +71,11 @@ it(
   'a server takes submissions of different clients with the same number, and the same words',
   story('Two people may do the same thing, each for the first time.', (s) => {
     const { server: hub, told } = server(s, 'abc');
-    for (const name of ['ann', 'Ann', '', '__proto__']) {
+    for (const name of ['ann', 'Ann', 'ann ', '', '__proto__', 'zo\u00eb', 'zoe\u0308']) {
       hub.receive(submission(name, 1, 0, 3, '!'));
       hub.receive(submission(name, 1, 0, 3, '!'));
     }
-    expect([hub.text, hub.revision, told.length]).toEqual(['abc!!!!', 4, 4]);
+    expect([hub.text, hub.revision, told.length]).toEqual(['abc!!!!!!!', 7, 7]);
   }),
 );
 

@@ -9,6 +9,7 @@ import { rules } from './rules';
 import './client-sends';
 import './client-receives';
 import './server-orders';
+import './unicode-forms';
 
 it(
   'two people change one sentence at the same time, and both end with both changes',
