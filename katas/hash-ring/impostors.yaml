@@ -1539,3 +1539,136 @@ weight-is-checked-after-the-change:
           const others = this.#points.filter((point) => point.node !== node);
           this.#points = others;
           requireNumber('weight', weight, (n) => n > 0 && n < Infinity, 'finite and above 0');
+
+placed-keys-ignore-case:
+  stage: bound
+  test: places and releases keys one by one that look alike and have the same hash
+  belief: Case does not matter in a key.
+  edits:
+    hash-ring.ts:
+      - find: 'place(key: string): string | undefined {'
+        put: |-
+          place(key: string): string | undefined {
+            key = key.toLowerCase();
+      - find: 'release(key: string): void {'
+        put: |-
+          release(key: string): void {
+            key = key.toLowerCase();
+      - find: 'locate(key: string): string | undefined {'
+        put: |-
+          locate(key: string): string | undefined {
+            key = key.toLowerCase();
+
+replica-names-are-trimmed:
+  stage: weigh
+  test: lists nodes in clockwise order whatever their names, also constructor, __proto__, digits, upper and lower case
+  belief: Spaces around a name are a typing mistake.
+  edits:
+    hash-ring.ts:
+      - find: found.add(node);
+        put: if (![...found].some((other) => other.trim() === node.trim())) found.add(node);
+
+placed-keys-are-trimmed:
+  stage: bound
+  test: places and releases keys one by one that look alike and have the same hash
+  belief: Spaces around a key are a typing mistake.
+  edits:
+    hash-ring.ts:
+      - find: 'place(key: string): string | undefined {'
+        put: |-
+          place(key: string): string | undefined {
+            key = key.trim();
+      - find: 'release(key: string): void {'
+        put: |-
+          release(key: string): void {
+            key = key.trim();
+      - find: 'locate(key: string): string | undefined {'
+        put: |-
+          locate(key: string): string | undefined {
+            key = key.trim();
+
+added-names-are-normalized:
+  stage: place
+  test: keeps apart nodes whose names differ only in case, spaces, leading zeros or Unicode form
+  belief: Two names that look the same are the same.
+  edits:
+    hash-ring.ts:
+      - find: const others = this.#points.filter((point) => point.node !== node);
+        put: const others = this.#points.filter((point) => point.node.normalize() !== node.normalize());
+
+removed-names-are-normalized:
+  stage: move
+  test: leaves a node alone when its name in another Unicode form is removed
+  belief: Two names that look the same are the same.
+  edits:
+    hash-ring.ts:
+      - find: this.#points = this.#points.filter((point) => point.node !== node);
+        put: this.#points = this.#points.filter((point) => point.node.normalize() !== node.normalize());
+
+replica-names-are-normalized:
+  stage: weigh
+  test: lists nodes in clockwise order whatever their names, also constructor, __proto__, digits, upper and lower case
+  belief: Two names that look the same are the same.
+  edits:
+    hash-ring.ts:
+      - find: found.add(node);
+        put: if (![...found].some((other) => other.normalize() === node.normalize())) found.add(node);
+
+placed-keys-are-normalized:
+  stage: bound
+  test: places and releases keys one by one that look alike and have the same hash
+  belief: Two keys that look the same are the same.
+  edits:
+    hash-ring.ts:
+      - find: 'place(key: string): string | undefined {'
+        put: |-
+          place(key: string): string | undefined {
+            key = key.normalize();
+      - find: 'release(key: string): void {'
+        put: |-
+          release(key: string): void {
+            key = key.normalize();
+      - find: 'locate(key: string): string | undefined {'
+        put: |-
+          locate(key: string): string | undefined {
+            key = key.normalize();
+
+load-factor-rounded:
+  stage: bound
+  test: uses a loadFactor of 1.0001 as it is
+  belief: A load factor is a whole percentage.
+  edits:
+    hash-ring.ts:
+      - find: this.#loadFactor = loadFactor;
+        put: this.#loadFactor = Math.round(loadFactor * 100) / 100;
+
+moves-at-most-50-keys:
+  stage: bound
+  test: moves 600 keys in one call when a node joins, and again when one leaves
+  belief: A limit on the moves of one call keeps it fast.
+  edits:
+    hash-ring.ts:
+      - find: of this.#takeOut(keys))
+        put: of this.#takeOut(keys).slice(0, 50))
+
+placed-by-hash:
+  stage: bound
+  test: places and releases keys one by one that look alike and have the same hash
+  belief: The hash of a key identifies it.
+  edits:
+    hash-ring.ts:
+      - find: return this.#placed.get(key) ?? this.#put
+        put: |-
+          const at = this.#hash(key);
+          if (!this.#placed.has(this.#byHash.get(at) ?? key)) this.#byHash.delete(at);
+          key = this.#byHash.get(at) ?? key;
+          this.#byHash.set(at, key);
+          return this.#placed.get(key) ?? this.#put
+      - find: 'readonly #loadFactor: number;'
+        put: |-
+          readonly #loadFactor: number;
+          readonly #byHash = new Map<number, string>();
+      - find: this.#placed.delete(key);
+        put: |-
+          this.#placed.delete(key);
+          this.#byHash.delete(this.#hash(key));

@@ -1,5 +1,6 @@
 // One stage, told in parts: its rule first, what it refuses last.
 import './placing';
+import './placed-keys';
 import './moving-keys';
 import './bounds';
 import './extreme-bounds';

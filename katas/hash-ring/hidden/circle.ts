@@ -76,6 +76,12 @@ export const expectOwners = (ring: HashRing, letters: string) => {
   }
 };
 
+/** Different strings that become equal when they are lower-cased, trimmed, parsed as numbers or normalized. */
+export const similarTexts = ['zo\u00eb', 'Zo\u00eb', 'zo\u00eb ', 'zoe\u0308', '7', '07'];
+
+/** Points for nodes with those names, at 100, 200 and so on. */
+export const similarNodes = single(Object.fromEntries(similarTexts.map((node, i) => [node, 100 * (i + 1)])));
+
 export const sorted = (texts: Iterable<string>): string[] => [...texts].sort();
 
 export const keysOf = (count: number, prefix = 'key '): string[] =>

@@ -50,3 +50,26 @@ it(
     expect(['k 0', 'k 1'].map((key) => ring.place(key))).toEqual(['a', 'b']);
   }),
 );
+
+it(
+  'uses a loadFactor of 1.0001 as it is',
+  story('Rounded to 1, it gives a node room for one key less.', (s) => {
+    const ring = abc(s, 1.0001);
+    expect(['k10', 'k11', 'k12'].map((key) => ring.place(key))).toEqual(['a', 'b', 'a']);
+  }),
+);
+
+it(
+  'moves 600 keys in one call when a node joins, and again when one leaves',
+  story('The bound holds after every call. Nothing comes later to finish a rebalancing.', (s) => {
+    const ring = new HashRing({ vnodes: 1, loadFactor: 1 });
+    s.say('a ring with loadFactor 1 and the node a; 1,200 keys are placed; b joins');
+    ring.add('a');
+    for (const key of keysOf(1_200)) ring.place(key);
+    ring.add('b');
+    expect(loads(ring)).toEqual({ a: 600, b: 600 });
+    s.say('a leaves');
+    ring.remove('a');
+    expect(loads(ring)).toEqual({ b: 1_200 });
+  }),
+);

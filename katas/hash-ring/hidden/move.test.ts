@@ -147,6 +147,22 @@ it(
 );
 
 it(
+  'leaves a node alone when its name in another Unicode form is removed',
+  story('Two names that look the same are two nodes. Only one of them has left.', (s) => {
+    const [composed, decomposed] = ['zo\u00eb', 'zoe\u0308'];
+    for (const [gone, left] of [
+      [composed, decomposed],
+      [decomposed, composed],
+    ] as const) {
+      const { ring } = ringOn(s, single({ [gone]: 100, [left]: 200, other: 300 }));
+      for (const node of [gone, left, 'other']) ring.add(node);
+      ring.remove(gone);
+      expect(owners(ring, ['k50', 'k150'])).toEqual([left, left]);
+    }
+  }),
+);
+
+it(
   'leaves node10 and node1#0 alone when node1 is removed',
   story('Names begin alike. What belongs to a node is told by its whole name.', (s) => {
     const { ring } = ringOn(s, single({ node1: 100, node10: 200, 'node1#0': 300, 'my-node1': 400 }));

@@ -1,6 +1,17 @@
 import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
-import { differ, keysOf, owners, quietRing, ringOn, single, sorted } from './circle';
+import {
+  differ,
+  keysOf,
+  owners,
+  quietRing,
+  ringOn,
+  ringWith,
+  similarNodes,
+  similarTexts,
+  single,
+  sorted,
+} from './circle';
 import { hash32 } from './hash';
 
 it(
@@ -109,5 +120,15 @@ it(
     const { ring } = ringOn(s, single({ node1: 100, node10: 200, 'node1#0': 300 }));
     for (const node of ['node10', 'node1#0', 'node1', 'node1']) ring.add(node);
     expect(owners(ring, ['k50', 'k150', 'k250'])).toEqual(['node1', 'node10', 'node1#0']);
+  }),
+);
+
+it(
+  'keeps apart nodes whose names differ only in case, spaces, leading zeros or Unicode form',
+  story('If two names are merged, the node that joins replaces another.', (s) => {
+    const { ring } = ringWith(s, similarNodes);
+    for (const node of similarTexts) ring.add(node);
+    const keys = similarTexts.map((_, i) => `k${100 * i + 50}`);
+    expect(owners(ring, keys)).toEqual(similarTexts);
   }),
 );

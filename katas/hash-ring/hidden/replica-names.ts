@@ -11,6 +11,7 @@ it(
         ['constructor', '__proto__', 'toString'],
         ['10', '9', '09'],
         ['ab', 'a', 'A'],
+        ['zo\u00eb', 'zoe\u0308', 'zo\u00eb '],
       ]) {
         const points = nodes.flatMap((node) => [`${node}#0`, `${node}#1`]);
         const { ring } = ringWith(s, Object.fromEntries(points.map((point, i) => [point, 100 + i])), {
