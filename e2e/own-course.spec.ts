@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import type { Server } from 'node:http';
-import { appendFile, cp, mkdtemp, rm } from 'node:fs/promises';
+import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { root } from '../src/build/root.ts';
 import { serveSite } from './serve.ts';
+import { importFile } from './stored-data.ts';
 
 const port = 4394;
 const base = '/my-course/';
@@ -24,6 +25,10 @@ test.beforeAll(async () => {
   const part = join(course, 'content/lessons/queues');
   await cp(join(course, 'public/icon-192.png'), join(part, 'mark.png'));
   await appendFile(join(part, 'bounds.mdx'), '\n![Our mark](./mark.png)\n');
+  const kata = join(course, 'katas/bounded-queue/kata.json');
+  const json = JSON.parse(await readFile(kata, 'utf8'));
+  for (const stage of json.stages) stage.formerIds = ['all-in-one'];
+  await writeFile(kata, JSON.stringify(json));
   lockstep('check', '--course', course);
   server = await serveSite(port, join(course, 'dist'), base, course, {
     SITE_URL: new URL(home).origin,
@@ -73,4 +78,24 @@ test('a picture that lies beside its lesson is shown', async ({ page }) => {
   const picture = page.getByRole('img', { name: 'Our mark' });
   await picture.scrollIntoViewIfNeeded();
   await expect(picture).toHaveJSProperty('naturalWidth', 192);
+});
+
+test('a pass of a stage that was split since counts for both parts, and its anchor still exists', async ({
+  page,
+}) => {
+  const file = join(temp, 'export.json');
+  const results = [{ slug: 'bounded-queue', passed: ['all-in-one'], hints: {} }];
+  await writeFile(
+    file,
+    JSON.stringify({ format: 'lockstep', version: 1, workspaces: [], results, snapshots: [] }),
+  );
+  await page.goto(`${home}progress/`);
+  await importFile(page, file);
+  await expect(page.locator('.progress-sum')).toContainText('2 of 2 stages and 1 of 1 katas passed');
+  await page.goto(`${home}katas/`);
+  await expect(page.locator('[data-kata-progress]')).toHaveText(', all passed');
+  await page.goto(`${home}katas/bounded-queue/`);
+  await expect(page.locator('[data-stage-state][data-access=passed]')).toHaveCount(2);
+  await expect(page.locator('#stage-order #stage-all-in-one')).toBeAttached();
+  await expect(page.locator('#stage-all-in-one')).toHaveCount(1);
 });

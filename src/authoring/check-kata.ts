@@ -20,7 +20,7 @@ import type { Check, Notes } from './notes.ts';
 import { recallPassedStages } from './passed-stages.ts';
 import { budgetS, judgeCost, processorTime } from './processor-time.ts';
 import { prove } from './prove.ts';
-import { unraisedVersions } from './released.ts';
+import { releaseReminders } from './released.ts';
 import { findOffences } from './suite-rules.ts';
 import { startTrials } from './trials.ts';
 import { checkTypes } from './typecheck.ts';
@@ -51,7 +51,7 @@ export async function checkKata(
   const kata = await notes.attempt('the folder is whole', () => loadKata(dir));
   if (!kata) return result([]);
   if (kata.impostors.length === 0) notes.remind('the suites are proven', [noImpostors]);
-  notes.remind('the version is that of the files', await unraisedVersions([kata]));
+  notes.remind('the version is that of the files', await releaseReminders([kata]));
   const hidden = (await readFiles(join(dir, 'hidden'))) ?? {};
   const offences = Object.entries(hidden).flatMap(([path, text]) => findOffences(`hidden/${path}`, text));
   notes.note('the suites run whole and know no real time, chance or network', offences);

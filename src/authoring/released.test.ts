@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../build/kata-fixture.ts';
 import { loadKata } from '../build/katas.ts';
-import { unraisedVersions } from './released.ts';
+import { releaseReminders } from './released.ts';
 
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-released-'));
 afterAll(() => rm(temp, { recursive: true }));
@@ -13,7 +13,7 @@ afterAll(() => rm(temp, { recursive: true }));
 const dir = join(temp, 'katas/tiny');
 const git = (...args: string[]) =>
   execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: temp });
-const reminders = async () => unraisedVersions([await loadKata(dir)]);
+const reminders = async () => releaseReminders([await loadKata(dir)]);
 
 test('a suite that has changed since the last tag wants a higher version', async () => {
   await writeFiles(dir, tinyKata);
@@ -33,4 +33,18 @@ test('a suite that has changed since the last tag wants a higher version', async
   ]);
   await writeFile(join(dir, 'kata.json'), tinyJson({ version: 2 }));
   expect(await reminders()).toEqual([]);
+});
+
+test('a released stage ID that is gone has to be a former ID', async () => {
+  const { kata, ...rest } = await loadKata(dir);
+  const renamed = (keepsIds: boolean) =>
+    kata.stages.map((stage) => ({
+      ...stage,
+      id: `new-${stage.id}`,
+      ...(keepsIds && { formerIds: [stage.id] }),
+    }));
+  expect(await releaseReminders([{ ...rest, kata: { ...kata, stages: renamed(false) } }])).toContainEqual(
+    expect.stringContaining('stage `up` of `v1` is gone'),
+  );
+  expect(await releaseReminders([{ ...rest, kata: { ...kata, stages: renamed(true) } }])).toEqual([]);
 });

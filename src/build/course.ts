@@ -24,6 +24,9 @@ export interface Course {
 
 const kataFiles = import.meta.glob<unknown>('/katas/*/kata.json', { eager: true, import: 'default' });
 
+/** The `kata.json` of every kata. */
+export const readKatas = (): Kata[] => Object.values(kataFiles).map((json) => kataSchema.parse(json));
+
 let built: Promise<Course> | undefined;
 
 /** Reads the plan, lessons and katas; throws a `CourseError` if a lesson has no place or names what does not exist. */
@@ -34,7 +37,7 @@ export function loadCourse(): Promise<Course> {
 
 async function readCourse(): Promise<Course> {
   const parts = await readPlan();
-  const katas = Object.values(kataFiles).map((json) => kataSchema.parse(json));
+  const katas = readKatas();
   const places = placeLessons(parts, await readEntries());
   checkCourse(places, { sections: await readOutline(), katas: katas.map(({ slug }) => slug) });
   const lessons = places.flatMap(({ written, part }) => (written ? [{ ...written, part }] : []));

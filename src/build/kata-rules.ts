@@ -32,6 +32,13 @@ function stageMisfits({ kata, folder, hidden }: KataParts): string[] {
       problems.push(`\`kata.json\`: two stages have the ${field} \`${value}\`: give each its own`);
     }
   }
+  for (const { id, formerIds = [] } of kata.stages) {
+    for (const former of formerIds.filter((each) => kata.stages.some((stage) => stage.id === each))) {
+      problems.push(
+        `\`kata.json\`: \`formerIds\` of stage \`${id}\` has \`${former}\`, which is still the id of a stage, so a new pass would count twice: give that stage a new id and list \`${former}\` in its \`formerIds\``,
+      );
+    }
+  }
   const withPoints = kata.stages.filter(({ points }) => points !== undefined);
   const without = kata.stages.find(({ points }) => points === undefined);
   if (withPoints.length > 0 && without) {

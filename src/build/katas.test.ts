@@ -174,6 +174,16 @@ it('refuses stages that share an id or a suite', async () => {
   expect(message).toContain('two stages have the suite `up.test.ts`');
 });
 
+it('rejects a former ID that a stage still has', async () => {
+  const stages = [
+    { id: 'up', title: 'Going up', suite: 'up.test.ts' },
+    { id: 'down', formerIds: ['up'], title: 'Going down', suite: 'down.test.ts' },
+  ];
+  expect(await complaint({ 'kata.json': tinyJson({ stages }) })).toContain(
+    '`formerIds` of stage `down` has `up`, which is still the id of a stage',
+  );
+});
+
 it('gives points to every stage or to none, and to one at least', async () => {
   const [up, down] = [
     { id: 'up', title: 'Going up', suite: 'up.test.ts' },

@@ -37,6 +37,10 @@ export type Limits = z.infer<typeof limitsSchema>;
 /** One step of a kata: `suite` is a file in `hidden/`; `lesson` is `<part>/<lesson>`. */
 export const stageSchema = z.strictObject({
   id: slug,
+  formerIds: z
+    .array(slug)
+    .optional()
+    .describe('IDs that this stage had before it was renamed or split: a pass of any of them counts'),
   title: z.string().min(3).max(60),
   suite: z.string().regex(/^[\w-]+\.test\.ts$/, 'must be a `*.test.ts` file in `hidden/`'),
   lesson: lessonRef.optional(),

@@ -6,7 +6,7 @@ import { checkCourse, checkKatas } from '../../domain/course.ts';
 import { checkGlossary } from '../../domain/glossary.ts';
 import { placeLessons } from '../../domain/places.ts';
 import { createNotes, type Check } from '../notes.ts';
-import { unraisedVersions } from '../released.ts';
+import { releaseReminders } from '../released.ts';
 import { judgeKatas } from './judge-katas.ts';
 import { judgeFormerAnchors, judgeLinks } from './judge-links.ts';
 import { judgeSnippets } from './judge-snippets.ts';
@@ -44,7 +44,7 @@ export async function checkWholeCourse(tell: (check: Check) => void): Promise<Ch
   note('links lead somewhere', links);
   if (isWhole) note('every term of the glossary is in some text', unusedTerms(terms ?? [], texts));
 
-  remind('versions of katas are those of their files', await unraisedVersions(katas));
+  remind('versions of katas are those of their files', await releaseReminders(katas));
 
   const printed: string[] = [];
   for (const text of texts) {

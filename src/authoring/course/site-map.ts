@@ -33,6 +33,8 @@ export async function mapSite(
     const anchors = site.get(text.url) ?? new Set(text.kata ? [] : ['further-reading', 'related']);
     for (const id of await anchorsOf(text)) anchors.add(id);
     for (const former of Object.keys(text.formerAnchors ?? {})) anchors.add(former);
+    for (const former of text.kata?.stages.flatMap(({ formerIds = [] }) => formerIds) ?? [])
+      anchors.add(`stage-${former}`);
     site.set(text.url, anchors);
   }
   for (const url of unread) site.set(url, undefined);

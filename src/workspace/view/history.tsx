@@ -66,7 +66,8 @@ function Copy({
         <time dateTime={new Date(at).toISOString()}>{moment(at)}</time>{' '}
         <span class="soft">
           {snapshotReasons[reason]}
-          {passed && `, ${passed.length} of ${kata.stages.length} stages passed`}
+          {passed &&
+            `, ${kata.stages.filter((stage) => passed.includes(stage.id)).length} of ${kata.stages.length} stages passed`}
         </span>
       </summary>
       {isOpen &&

@@ -1,0 +1,94 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+
+/** The releases whose stored data and exports are in `stored/`. */
+export const releases = ['939ed66', 'adc4c62'] as const;
+type Release = (typeof releases)[number];
+
+/** A dump of a browser's storage. */
+interface Dump {
+  localStorage: Record<string, string>;
+  databases: {
+    name: string;
+    version: number;
+    stores: {
+      name: string;
+      keyPath: string;
+      autoIncrement: boolean;
+      indexes: { name: string; keyPath: string; unique: boolean }[];
+      records: { value: unknown }[];
+    }[];
+  }[];
+}
+
+/** What the learner saw when the dump and the export were made. */
+interface Expected {
+  katas: {
+    slug: string;
+    text: string[];
+    verdict: string;
+    stagesPassed: number;
+    attempts: number;
+    hintsOpen?: number;
+    files?: Record<string, string>;
+  }[];
+  lessonsRead: string[];
+  progress?: string;
+  cardsRated?: string[];
+  designs?: string[];
+  handInName?: string;
+  theme?: string;
+}
+
+export const storedFile = (release: Release, name: string): string =>
+  join(import.meta.dirname, 'stored', release, name);
+const read = <T>(release: Release, name: string): T =>
+  JSON.parse(readFileSync(storedFile(release, name), 'utf8')) as T;
+export const expectedOf = (release: Release): Expected => read(release, 'expected.json');
+
+/** Restores a release's dump in the origin of `home`, from a file that runs none of the site's scripts. */
+export async function restore(page: Page, release: Release, home = '/'): Promise<void> {
+  await page.goto(`${home}favicon.svg`);
+  await page.evaluate(
+    async (dump) => {
+      for (const [key, value] of Object.entries(dump.localStorage)) localStorage.setItem(key, value);
+      for (const { name, version, stores } of dump.databases) {
+        const request = indexedDB.open(name, version);
+        request.onupgradeneeded = () => {
+          for (const { name: table, keyPath, autoIncrement, indexes, records } of stores) {
+            const store = request.result.createObjectStore(table, { keyPath, autoIncrement });
+            for (const { name: index, keyPath: path, unique } of indexes)
+              store.createIndex(index, path, { unique });
+            for (const { value } of records) store.put(value);
+          }
+        };
+        await new Promise((resolve, reject) => {
+          request.onsuccess = resolve;
+          request.onerror = () => reject(request.error ?? new Error('The database did not open.'));
+        });
+        request.result.close();
+      }
+    },
+    read<Dump>(release, 'storage.json'),
+  );
+}
+
+/** Imports an export on the progress page, which must be open. */
+export async function importFile(page: Page, file: string): Promise<void> {
+  const choosing = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Import a file…' }).click();
+  await (await choosing).setFiles(file);
+}
+
+/** Erases everything on the progress page, which must be open. */
+export async function eraseEverything(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Erase everything…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Erase everything' }).click();
+}
+
+/** Waits until Workbox has created its own database, which is when it deletes a database named like its cache. */
+export async function untilWorkboxStarted(page: Page): Promise<void> {
+  const names = async (): Promise<unknown[]> => (await indexedDB.databases()).map(({ name }) => name);
+  await expect.poll(() => page.evaluate(names), { timeout: 60_000 }).toContain('workbox-expiration');
+}
