@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
+import { siteBase } from '../domain/address.ts';
 import { once } from '../domain/once.ts';
 import { root } from './root.ts';
 
@@ -17,5 +18,12 @@ export async function classicScript(entry: string, options: BuildOptions = {}): 
   return (outputFiles[0]?.text ?? '').trim();
 }
 
+/** What a script needs in `define` to know the site's base path, as Vite's modules do. */
+export const defineBase = (base: string): Record<string, string> => ({
+  'import.meta.env': JSON.stringify({ BASE_URL: base }),
+});
+
 /** Every page asks for it. */
-export const recoveryScript = once(() => classicScript('src/offline/recovery/main.ts'));
+export const recoveryScript = once(() =>
+  classicScript('src/offline/recovery/main.ts', { define: defineBase(siteBase) }),
+);

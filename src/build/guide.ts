@@ -19,6 +19,7 @@ const order = [
   'writing-lessons',
   'a-course-of-your-own',
   'publishing',
+  'what-browsers-store',
   'grading-a-class',
   'what-hidden-means',
   'how-lockstep-is-built',

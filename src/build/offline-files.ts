@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { listName, type SiteFile } from '../domain/site-file.ts';
-import { classicScript } from './classic-script.ts';
+import { classicScript, defineBase } from './classic-script.ts';
 import { hashedFiles } from './hashed-files.ts';
 import { hashKataFiles, isHashedKataFile, isPlainKataFile } from './kata-addresses.ts';
 import { repeatableImports } from './offline-imports.ts';
@@ -42,7 +42,7 @@ async function writeOfflineFiles(site: string, base: string): Promise<{ files: n
   await writeFile(join(site, listName), JSON.stringify(files));
   const worker = await classicScript('src/offline/worker.ts', {
     define: {
-      base: JSON.stringify(base),
+      ...defineBase(base),
       fileCount: String(files.length),
       parts: JSON.stringify(parts),
       'process.env.NODE_ENV': '"production"',

@@ -6,8 +6,5 @@ export interface SiteFile {
   bytes: number;
 }
 
-/** Where pages and what they need are kept; what the browser keeps for the site itself has Workbox's names. */
-export const cacheName = 'lockstep';
-
 /** The list of all files of a build. */
 export const listName = 'files.json';

@@ -1,5 +1,5 @@
 import type { editor } from 'monaco-editor/editor';
-import { carry } from '../tab/renewal.ts';
+import { carry } from '../tab/carry.ts';
 import { tabItem } from '../tab/tab-item.ts';
 import type { Past } from './past-texts.ts';
 

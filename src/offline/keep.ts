@@ -1,5 +1,6 @@
 import { siteAddress, siteBase } from '../domain/address.ts';
-import { cacheName, listName, type SiteFile } from '../domain/site-file.ts';
+import { listName, type SiteFile } from '../domain/site-file.ts';
+import { cacheName } from '../domain/storage-names.ts';
 import { fewAtOnce } from './few-at-once.ts';
 import { isHashed } from './sweep.ts';
 
@@ -7,7 +8,7 @@ import { isHashed } from './sweep.ts';
 const keptList = 'kept.json';
 
 /** Where files wait until all of their version have come. */
-const stagingName = `${cacheName}-staging:${siteBase}`;
+const stagingName = `lockstep-staging:${siteBase}`;
 const stagingKey = ({ url, revision }: SiteFile): string => `${url}?${revision}`;
 
 /** The host's own answer: the service worker, which might give an old one, lets `no-store` pass. */

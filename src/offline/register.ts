@@ -4,12 +4,16 @@ import { refreshCourse } from './keep.ts';
 import { startWorker } from './start-worker.ts';
 import { isHashed } from './sweep.ts';
 
-const isFirstVisit = !navigator.serviceWorker?.controller;
+/** The worker of a course at a shorter base path on the same origin controls this page until ours is installed. */
+const isControlled = (): boolean =>
+  navigator.serviceWorker?.controller?.scriptURL === `${location.origin}${siteBase}offline.js`;
+
+const isFirstVisit = !isControlled();
 
 /** Starts the service worker once the page has what it needs, and keeps this page for the next tunnel. */
 async function register(): Promise<void> {
   await startWorker();
-  if (isFirstVisit && navigator.serviceWorker.controller) keepPage();
+  if (isFirstVisit && isControlled()) keepPage();
   else if (isFirstVisit)
     navigator.serviceWorker.addEventListener('controllerchange', keepPage, { once: true });
   await refreshCourse();

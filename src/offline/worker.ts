@@ -7,16 +7,20 @@ import { ExpirationPlugin } from 'workbox-expiration';
 import { PrecacheController, type PrecacheEntry } from 'workbox-precaching';
 import { registerRoute, setCatchHandler } from 'workbox-routing';
 import { CacheFirst, NetworkFirst } from 'workbox-strategies';
-import { cacheName } from '../domain/site-file.ts';
+import { siteBase } from '../domain/address.ts';
+import { cacheName } from '../domain/storage-names.ts';
 import { giveWayToPages } from '../editor/give-way.ts';
 import { fewAtOnce } from './few-at-once.ts';
 import { isolate, withoutOrigin } from './isolate.ts';
+import { legacyEntries, migrateCache } from './legacy-cache.ts';
 import { isHashed, sweep } from './sweep.ts';
 
-/** Written in by the build: the site's base, how many files it has, and the parts of pages that load only when they are needed. */
-declare const base: string;
+/** Written in by the build: how many files the site has, and the parts of pages that load only when they are needed. */
 declare const fileCount: number;
 declare const parts: PrecacheEntry[];
+
+declare function skipWaiting(): Promise<void>;
+type LifecycleEvent = Event & { waitUntil(work: Promise<unknown>): void };
 
 const plugins = [
   {
@@ -39,17 +43,23 @@ const first = new CacheFirst({ cacheName, plugins, matchOptions });
 const hashed = parts.map(({ url }) => new URL(url, location.href).href).filter(isHashed);
 const precache = new PrecacheController();
 precache.addToCacheList(parts.filter(({ url }) => !isHashed(url)));
-addEventListener('install', (event) => {
-  const installing = event as Event & { waitUntil(work: Promise<unknown>): void };
-  installing.waitUntil(fetchParts().then(() => precache.install(installing)));
-});
-// Workbox would delete all parts of the version before, though pages that were read then need theirs. No page waits for this.
-addEventListener('activate', () => {
+addEventListener('install', (event) => (event as LifecycleEvent).waitUntil(install(event as LifecycleEvent)));
+addEventListener('activate', (event) => {
   const current = new Set([...hashed, ...precache.getURLsToCacheKeys().values()]);
-  void sweep([cacheNames.precache, cacheName], location.origin + base, current);
+  const migrated = migrateCache();
+  (event as LifecycleEvent).waitUntil(migrated);
+  // Workbox would delete all parts of the version before, though pages that were read then need theirs. No page waits for this.
+  void migrated.then(() => sweep([cacheNames.precache, cacheName], location.origin + siteBase, current));
 });
 // The first page, too, finds its parts in a tunnel.
 clientsClaim();
+
+async function install(event: LifecycleEvent): Promise<void> {
+  await fetchParts();
+  await precache.install(event);
+  // A format 1 worker is replaced immediately: it cannot serve what new pages download for offline use.
+  if ((await legacyEntries()).length > 0) await skipWaiting();
+}
 
 /** Workbox fetches one file after the other: on a train, half a minute in which nothing is kept. So it gets only those without a hash. */
 async function fetchParts(): Promise<void> {
@@ -82,6 +92,6 @@ registerRoute(
 );
 
 setCatchHandler(async ({ request }) => {
-  const page = request.mode === 'navigate' ? await precache.matchPrecache(`${base}offline/`) : undefined;
+  const page = request.mode === 'navigate' ? await precache.matchPrecache(`${siteBase}offline/`) : undefined;
   return page ? isolate(page) : Response.error();
 });

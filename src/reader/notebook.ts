@@ -1,4 +1,5 @@
-import { keysIn, mergeNotes, type ListedStorage, type Notes } from './notes.ts';
+import { keysIn, localItems, sessionItems, type KeyValueStorage } from '../tab/course-storage.ts';
+import { mergeNotes, type Notes } from './notes.ts';
 import type { MarkStorage } from './read-marks.ts';
 
 /**
@@ -19,7 +20,7 @@ export const notSavedYet =
 const prefix = 'lockstep:waiting-note:';
 
 /** The two are asked for at each call: a browser may refuse even to name them. */
-export function notebookIn(lasting: () => MarkStorage, passing: () => ListedStorage): Notebook {
+export function notebookIn(lasting: () => MarkStorage, passing: () => KeyValueStorage): Notebook {
   const keys = (): string[] => {
     try {
       return keysIn(passing(), prefix);
@@ -56,8 +57,8 @@ export function notebookIn(lasting: () => MarkStorage, passing: () => ListedStor
 
 /** The reader's notes in this browser. */
 export const notebook = notebookIn(
-  () => localStorage,
-  () => sessionStorage,
+  () => localItems,
+  () => sessionItems,
 );
 
 const retryDelayMs = 5_000;

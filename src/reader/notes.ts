@@ -1,9 +1,7 @@
+import { keysIn, type KeyValueStorage } from '../tab/course-storage.ts';
 import { parseReview } from './cards/reviews.ts';
 import { parseDated } from './dated.ts';
 import type { MarkStorage } from './read-marks.ts';
-
-/** The part of `localStorage` that notes are listed from. */
-export type ListedStorage = MarkStorage & Pick<Storage, 'key' | 'length'>;
 
 /** Values by their keys, as they are stored. */
 export type Notes = Readonly<Record<string, string>>;
@@ -23,14 +21,8 @@ function ageOf(key: string, value: string): number | undefined {
   return kind === undefined ? undefined : kinds[kind]?.(value);
 }
 
-/** The keys that begin with `prefix`. */
-export const keysIn = (storage: ListedStorage, prefix: string): string[] =>
-  Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? '').filter((key) =>
-    key.startsWith(prefix),
-  );
-
 /** What was read, answered and remembered in this browser. */
-export const readNotes = (storage: ListedStorage): Notes =>
+export const readNotes = (storage: KeyValueStorage): Notes =>
   Object.fromEntries(
     Object.keys(kinds)
       .flatMap((prefix) => keysIn(storage, prefix))

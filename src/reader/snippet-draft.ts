@@ -1,4 +1,5 @@
 import { openLeftBehind, type LeftBehind } from '../editor/left-behind.ts';
+import { sessionItems } from '../tab/course-storage.ts';
 
 /** What a reader has made of a snippet, kept as long as the tab: a reload or a look at another lesson does not lose it. */
 export interface SnippetDraft {
@@ -16,15 +17,15 @@ export function openDraft(original: string): SnippetDraft {
     left: openLeftBehind(name),
     read() {
       try {
-        return sessionStorage.getItem(key) ?? undefined;
+        return sessionItems.getItem(key) ?? undefined;
       } catch {
         return undefined;
       }
     },
     keep(text) {
       try {
-        if (text === original) sessionStorage.removeItem(key);
-        else sessionStorage.setItem(key, text);
+        if (text === original) sessionItems.removeItem(key);
+        else sessionItems.setItem(key, text);
       } catch {
         // Storage is forbidden or full: the text lasts as long as the page.
       }

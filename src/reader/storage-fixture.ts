@@ -1,7 +1,7 @@
-import type { ListedStorage } from './notes.ts';
+import type { KeyValueStorage } from '../tab/course-storage.ts';
 
 /** A storage that lasts as long as a test. */
-export function memory(): ListedStorage {
+export function memory(): KeyValueStorage {
   const kept = new Map<string, string>();
   return {
     getItem: (key) => kept.get(key) ?? null,

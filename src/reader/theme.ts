@@ -1,7 +1,9 @@
+import { localItems } from '../tab/course-storage.ts';
+
 export type Theme = 'light' | 'dark';
 
-/** Where the reader's choice is kept; absent, the system decides. `Base.astro` reads it before the first paint. */
-export const themeKey = 'lockstep:theme';
+/** Where the reader's choice is kept; absent, the system decides. `ThemeScript.astro` reads it before the first paint. */
+const themeKey = 'lockstep:theme';
 
 /** The theme the page is shown in now. */
 export function currentTheme(): Theme {
@@ -12,7 +14,7 @@ export function currentTheme(): Theme {
 export function chooseTheme(theme: Theme): void {
   document.documentElement.dataset.theme = theme;
   try {
-    localStorage.setItem(themeKey, theme);
+    localItems.setItem(themeKey, theme);
   } catch {
     // Storage is forbidden or full: the choice holds for this page.
   }

@@ -2,6 +2,9 @@
  * No tab can reach the `sessionStorage` of another, with its drafts, steps of undo and notes that wait. So erasing leaves its
  * time in `localStorage`, and each tab empties its own when it finds a time that is new to it: at once, or when it wakes up.
  */
+import { keysIn, localItems, sessionItems } from './course-storage.ts';
+import { hasLegacyKeys, removeLegacyKeys } from './legacy-keys.ts';
+
 const key = 'lockstep:erased';
 const erased = 'lockstep:erased';
 
@@ -9,7 +12,7 @@ const erased = 'lockstep:erased';
 export function eraseInAllTabs(): void {
   quietly(() => {
     emptyTab();
-    localStorage.setItem(key, new Date().toISOString());
+    localItems.setItem(key, new Date().toISOString());
   });
 }
 
@@ -34,18 +37,18 @@ export function followErasures(): void {
 /** Gives the time of the last erasure, after which this tab's storage has been emptied. */
 function catchUp(): string | undefined {
   return quietly(() => {
-    const last = localStorage.getItem(key) ?? undefined;
-    if (last !== undefined && last !== sessionStorage.getItem(key)) {
+    const last = localItems.getItem(key) ?? undefined;
+    if (last !== undefined && last !== sessionItems.getItem(key)) {
       emptyTab();
-      sessionStorage.setItem(key, last);
+      sessionItems.setItem(key, last);
     }
     return last;
   });
 }
 
 function emptyTab(): void {
-  for (const name of Object.keys(sessionStorage))
-    if (name.startsWith('lockstep:')) sessionStorage.removeItem(name);
+  for (const name of keysIn(sessionItems, 'lockstep:')) sessionItems.removeItem(name);
+  if (!hasLegacyKeys(localStorage)) removeLegacyKeys(sessionStorage);
 }
 
 function quietly<T>(work: () => T): T | undefined {

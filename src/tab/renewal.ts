@@ -3,7 +3,6 @@
  * `src/offline/recovery/renew.ts` then reloads the page in a quiet moment. Its parts speak to it by events, as they may
  * come from another version of the site: these names stay.
  */
-import { tabItem } from './tab-item.ts';
 
 export const renewal = {
   /** Its `detail` is the signal that takes the wish back, if there is one. */
@@ -21,18 +20,6 @@ export function askForNewPage(signal?: AbortSignal): void {
 /** Keeps the page from reloading itself whenever `isBusy`: something runs, or is stored nowhere else. */
 export function holdPage(isBusy: () => boolean): void {
   addEventListener(renewal.proposed, (event) => isBusy() && event.preventDefault());
-}
-
-/**
- * Takes a value along when the page reloads itself, and gives what was taken along under `name` from the page before, once.
- * `now` gives something that JSON can hold, or undefined; it is asked until `signal` ends it.
- */
-export function carry<T>(name: string, now: () => T | undefined, signal?: AbortSignal): T | undefined {
-  const item = tabItem<T>(`carried:${location.pathname}:${name}`);
-  const carried = item.read();
-  item.keep(undefined);
-  addEventListener(renewal.begun, () => item.keep(now()), signal && { signal });
-  return carried;
 }
 
 /** Whether a host says that it has no such file; S3 says 403 to those who may not list its files. */

@@ -1,3 +1,5 @@
+import { sessionItems } from './course-storage.ts';
+
 /** A value that lasts as long as the tab, over reloads. Where storage is forbidden or full, there is none. */
 export interface TabItem<T> {
   read(): T | undefined;
@@ -11,15 +13,15 @@ export function tabItem<T>(name: string): TabItem<T> {
   return {
     read() {
       try {
-        return (JSON.parse(sessionStorage.getItem(key) ?? 'null') as T | null) ?? undefined;
+        return (JSON.parse(sessionItems.getItem(key) ?? 'null') as T | null) ?? undefined;
       } catch {
         return undefined;
       }
     },
     keep(value) {
       try {
-        if (value === undefined) sessionStorage.removeItem(key);
-        else sessionStorage.setItem(key, JSON.stringify(value));
+        if (value === undefined) sessionItems.removeItem(key);
+        else sessionItems.setItem(key, JSON.stringify(value));
         return true;
       } catch {
         return false;

@@ -1,15 +1,15 @@
 import type { Files } from '../../domain/files.ts';
+import { localItems } from '../../tab/course-storage.ts';
 import { journalIn, type Unsaved } from '../../workspace/storage/journal.ts';
 import { openStore, tabName } from '../../workspace/storage/open.ts';
+import { designsSlug as slug } from '../../workspace/storage/records.ts';
 import { readSheet, writeSheet } from './sheet.ts';
 import type { Sheet } from './sheet-link.ts';
 
-/** Designs are stored as the files of one workspace, so that they are in every export of the learner's work. */
-const slug = 'lab/designs';
 const pathOf = (id: string): string => `${id}.json`;
 
 /** Where designs wait that could not be stored: those of this tab, and those that other tabs have left. */
-const journal = journalIn(() => localStorage, slug, tabName);
+const journal = journalIn(() => localItems, slug, tabName);
 let unsaved: Files = {};
 
 /** The learner's designs by id, those changed last at the end. What is stored and cannot be read is left alone. */

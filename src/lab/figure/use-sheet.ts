@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useWidget } from '../../figures/parts/use-widget.ts';
-import { carry } from '../../tab/renewal.ts';
+import { carry } from '../../tab/carry.ts';
 import { retryDelayMs } from '../../workspace/storage/open.ts';
 import type { OwnKata } from '../own-kata.ts';
 import { keepSheet, listSheets } from './saved-sheets.ts';

@@ -1,4 +1,4 @@
-import { carry } from '../../tab/renewal.ts';
+import { carry } from '../../tab/carry.ts';
 
 /** Where somebody was in a page. */
 interface Place {

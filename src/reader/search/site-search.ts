@@ -1,6 +1,6 @@
 import { siteAddress } from '../../domain/address.ts';
 import { whenLoaded } from '../../editor/when-loaded.ts';
-import { carry } from '../../tab/renewal.ts';
+import { carry } from '../../tab/carry.ts';
 import { partOf } from '../part-of.ts';
 import { isPageKey } from '../site-keys.ts';
 import type { Found } from './finder.ts';

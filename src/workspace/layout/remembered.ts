@@ -1,4 +1,5 @@
 import { effect, signal, type Signal } from '@preact/signals';
+import { localItems } from '../../tab/course-storage.ts';
 
 /**
  * A signal that is kept in `localStorage` under `lockstep:<name>`, for settings that may be lost without harm.
@@ -10,7 +11,7 @@ export function remembered<T>(name: string, initial: T, accepted: (value: unknow
   effect(() => {
     const text = JSON.stringify(value.value);
     try {
-      localStorage.setItem(key, text);
+      localItems.setItem(key, text);
     } catch {
       // Storage is forbidden or full: the setting lasts as long as the tab.
     }
@@ -20,7 +21,7 @@ export function remembered<T>(name: string, initial: T, accepted: (value: unknow
 
 function read<T>(key: string, accepted: (value: unknown) => value is T): T | undefined {
   try {
-    const value: unknown = JSON.parse(localStorage.getItem(key) ?? 'null');
+    const value: unknown = JSON.parse(localItems.getItem(key) ?? 'null');
     return accepted(value) ? value : undefined;
   } catch {
     return undefined;

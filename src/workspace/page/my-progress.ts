@@ -1,7 +1,11 @@
+import { siteBase } from '../../domain/address.ts';
 import type { Files } from '../../domain/files.ts';
+import { otherCourses } from '../../offline/legacy-cache.ts';
 import { partOf } from '../../reader/part-of.ts';
+import { hasLegacyKeys, removeLegacyKeys } from '../../tab/legacy-keys.ts';
 import { download } from '../storage/download.ts';
 import { deletesAfterAWeek } from '../storage/lasting.ts';
+import { hasLegacyRecords, removeLegacyRecords } from '../storage/legacy-database.ts';
 import { openStore } from '../storage/open.ts';
 import { eraseAll, exportAll, importAll, openLocal, type Stored } from '../storage/transfer.ts';
 import { inFolder, zip } from '../storage/zip.ts';
@@ -62,8 +66,18 @@ async function saveFiles({ store }: Stored): Promise<string> {
 }
 
 async function eraseEverything(stored: Stored): Promise<string> {
+  // Format 1 does not say which course its data belongs to: remove it only if the origin has no other course.
+  const isShared = siteBase !== '/' || (await otherCourses()).length > 0;
+  if (!isShared) {
+    await removeLegacyRecords();
+    if (stored.local) removeLegacyKeys(localStorage);
+  }
   await eraseAll(stored);
-  return 'Everything is erased.';
+  const remains = (stored.local && hasLegacyKeys(localStorage)) || (await hasLegacyRecords());
+  return remains ? legacyCopyRemains : 'Everything is erased.';
 }
+
+const legacyCopyRemains =
+  'Everything in this course is erased. A copy saved by an earlier version remains, because other courses on this site may need it. To remove it too, clear this site’s data in your browser’s settings.';
 
 customElements.define('my-progress', MyProgress);

@@ -6,7 +6,7 @@ import type { Failure } from '../../domain/report.ts';
 import { startServer } from '../../grading/serve.ts';
 import type { Answer, Server, ServerNews } from '../../grading/serve.ts';
 import type { ServerPlace } from '../../grading/serve-protocol.ts';
-import { fingerprint } from '../verdict/fingerprint.ts';
+import { fingerprint } from '../../domain/fingerprint.ts';
 
 /** Who answers: the handler itself, in the Worker, or a real HTTP server with the handler in it. */
 export const placeNames = ['worker', 'webcontainer'] as const;

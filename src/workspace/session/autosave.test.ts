@@ -289,6 +289,16 @@ it('keeps last words as a copy when somebody has saved since', () => {
   expect(copies).toEqual([lastWords]);
 });
 
+it('restores the latest text in the journal when the database was lost', () => {
+  const [older, newer] = [3, 8].map((base) => ({ files: { 'a.ts': `text ${base}` }, base, kataVersion: 1 }));
+  const { session, copies } = recover(
+    begin('lru-cache', undefined, given, 1),
+    [older, newer].flatMap((each) => each ?? []),
+  );
+  expect(session.files).toEqual({ 'a.ts': 'text 8' });
+  expect(copies).toEqual([older]);
+});
+
 it('keeps a learner’s code at a new version of the kata, and adds the files that it brings', () => {
   const mine = { slug: 'lru-cache', files: { 'a.ts': 'mine' }, kataVersion: 1, revision: 4, updatedAt: 0 };
   const session = begin('lru-cache', mine, { 'a.ts': 'new starter', 'b.ts': 'new file' }, 2);

@@ -2,7 +2,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Kata } from '../../domain/kata.ts';
 import { isDirty, type Session } from '../session/session.ts';
 import type { Trouble } from '../storage/trouble.ts';
-import { fingerprint } from '../verdict/fingerprint.ts';
+import { fingerprint } from '../../domain/fingerprint.ts';
 import { gradedFiles, type GradeKind } from '../verdict/submission.ts';
 import type { Stored } from './stored.ts';
 import type { Verdicts } from './verdicts.ts';

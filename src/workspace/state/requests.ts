@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals';
 import type { Kata } from '../../domain/kata.ts';
-import { carry } from '../../tab/renewal.ts';
+import { carry } from '../../tab/carry.ts';
 import type { PageData } from '../page-data.ts';
 import { openRequestConsole, type RequestConsole } from '../requests/request-console.ts';
 import { gradedFiles } from '../verdict/submission.ts';

@@ -1,7 +1,7 @@
 import type { Files } from '../../domain/files.ts';
 import { once } from '../../domain/once.ts';
 import { fetchFile } from '../../editor/fetch-file.ts';
-import { carry } from '../../tab/renewal.ts';
+import { carry } from '../../tab/carry.ts';
 import type { PageData } from '../page-data.ts';
 
 /** The kata's solution, which is fetched when the learner asks for it. */

@@ -1,6 +1,7 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
 import type { Files } from '../../domain/files.ts';
 import { filesWithoutBom } from '../../editor/text.ts';
+import { localItems } from '../../tab/course-storage.ts';
 import { holdPage } from '../../tab/renewal.ts';
 import { givenFiles, type PageData } from '../page-data.ts';
 import { createAutosave, type Autosave } from '../session/autosave.ts';
@@ -30,7 +31,7 @@ export interface Text {
 /** Opens the text of a kata as it was left. While the storage cannot be read, it begins with what the kata gives. */
 export async function openText(data: PageData, store: WorkspaceStore, channel: TabsChannel): Promise<Text> {
   const { slug, version } = data.kata;
-  const journal = journalIn(() => localStorage, slug, tabName);
+  const journal = journalIn(() => localItems, slug, tabName);
   let trouble: Trouble | undefined;
   const stored = await store.readWorkspace(slug).catch((error: unknown) => void (trouble = troubleOf(error)));
   const words = journal.find();

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { mergeBackup, readBackup, writeBackup, writeHandIn } from './backup.ts';
-import { noResults, type Backup, type Verdict } from './records.ts';
+import { readBackup, writeBackup, writeHandIn } from './backup.ts';
+import { mergeBackup } from './merge.ts';
+import { designsSlug, noResults, type Backup, type Everything, type Verdict } from './records.ts';
 
 const verdict = (at: number): Verdict => ({
   report: { run: `run ${at}`, runtime: 'worker', state: 'failed', stages: [], durationMs: 12 },
@@ -93,4 +94,58 @@ it('loses nothing that either side has reached', () => {
 it('changes nothing when the same export is imported twice', () => {
   const once = mergeBackup(nothing, mine);
   expect(mergeBackup(once, mine)).toEqual(once);
+});
+
+it.each([1, 5, 9])(
+  'keeps unknown fields from both sides when the file’s code was edited at %i',
+  (updatedAt) => {
+    const submit = { ...verdict(20), report: { ...verdict(20).report, core: 'passed' } };
+    const text = writeBackup(
+      {
+        ...nothing,
+        workspaces: [{ ...workspace(updatedAt === 5 ? 'mine' : 'theirs'), updatedAt, language: 'go' }],
+        results: [{ ...noResults('lru-cache'), submit, hardened: ['evict'] }],
+        snapshots: [{ ...mine.snapshots[0], label: 'first try' }],
+      } as unknown as Backup,
+      new Date(0),
+    );
+    const here = {
+      ...mine,
+      workspaces: [{ ...workspace('mine'), cursor: 3 }],
+      results: mine.results.map((record) => ({ ...record, starred: true })),
+    };
+    const merged = mergeBackup(here, readBackup(text));
+    expect(merged.workspaces).toMatchObject([{ language: 'go', cursor: 3 }]);
+    expect(merged.results).toMatchObject([
+      { hardened: ['evict'], starred: true, submit: { report: { core: 'passed' } } },
+    ]);
+    expect(merged.snapshots).toContainEqual(expect.objectContaining({ label: 'first try' }));
+  },
+);
+
+const designs = (files: Record<string, string>, updatedAt: number): Backup => ({
+  ...nothing,
+  workspaces: [{ ...workspace(''), slug: designsSlug, files, updatedAt }],
+});
+const designsIn = ({ workspaces }: Everything) => Object.values(workspaces[0]?.files ?? {}).sort();
+
+it.each([1, 9])('keeps the lab designs of both sides when the file’s were edited at %i', (updatedAt) => {
+  const here = designs({ 'a.json': 'only here', 'b.json': 'same', 'c.json': 'changed here' }, 5);
+  const file = designs({ 'b.json': 'same', 'c.json': 'changed there', 'd.json': 'only there' }, updatedAt);
+  const merged = mergeBackup(here, file);
+  expect(designsIn(merged)).toEqual(['changed here', 'changed there', 'only here', 'only there', 'same']);
+  expect(merged.workspaces[0]?.revision).toBeGreaterThan(7);
+  expect(designsIn(mergeBackup(merged, file))).toEqual(designsIn(merged));
+});
+
+it('brings back designs that an earlier import left in a snapshot', () => {
+  const hidden = {
+    slug: designsSlug,
+    files: { 'a.json': 'hidden' },
+    kataVersion: 1,
+    at: 1,
+    reason: 'import' as const,
+  };
+  const merged = mergeBackup(nothing, { ...designs({ 'b.json': 'listed' }, 5), snapshots: [hidden] });
+  expect(designsIn(merged)).toEqual(['hidden', 'listed']);
 });

@@ -1,14 +1,6 @@
 import { exportHeadSchema, exportVersion } from '../../domain/export.ts';
 import { backupSchema } from './backup-schema.ts';
-import { mergeResults } from './merge-results.ts';
-import {
-  noResults,
-  sameFiles,
-  type Backup,
-  type Everything,
-  type Snapshot,
-  type WorkspaceRecord,
-} from './records.ts';
+import type { Backup, WorkspaceRecord } from './records.ts';
 
 /** The text of an export file; `name` is the learner's, in a file that is handed in. */
 export const writeBackup = (backup: Backup, now: Date, name?: string): string =>
@@ -38,59 +30,20 @@ export function readBackup(text: string): Backup {
     );
   }
   const result = backupSchema.safeParse(data);
-  if (result.success) return result.data;
+  if (result.success) {
+    // The schema strips fields that it does not know, so the records are taken from the file itself.
+    const { workspaces, results, snapshots } = data as Backup;
+    return { workspaces, results, snapshots, notes: result.data.notes };
+  }
   const [issue] = result.error.issues;
   throw new Error(`This file is damaged at “${issue?.path.join(' › ')}”: ${issue?.message}.`);
 }
 
 function parse(text: string): unknown {
   try {
-    return JSON.parse(text);
+    // The schema does not validate a key named `__proto__`.
+    return JSON.parse(text, (key, value: unknown) => (key === '__proto__' ? undefined : value));
   } catch {
     throw new Error('This file was not exported from Lockstep: it is not JSON.');
   }
-}
-
-/**
- * What is stored after an import: of two texts the one that was edited last, with a copy of the other; stages passed
- * and hints seen on either side; of two verdicts the newer one.
- */
-export function mergeBackup(current: Everything, backup: Everything): Everything {
-  const older: Snapshot[] = [];
-  const workspaces = new Map(current.workspaces.map((record) => [record.slug, record]));
-  for (const theirs of backup.workspaces) {
-    const mine = workspaces.get(theirs.slug);
-    if (mine && sameFiles(mine.files, theirs.files)) continue;
-    const isNews = !mine || theirs.updatedAt >= mine.updatedAt;
-    if (mine) older.push(copyOf(isNews ? mine : theirs));
-    if (isNews) workspaces.set(theirs.slug, { ...theirs, revision: (mine?.revision ?? 0) + 1 });
-  }
-  const results = new Map(current.results.map((record) => [record.slug, record]));
-  for (const theirs of backup.results) {
-    results.set(theirs.slug, mergeResults(results.get(theirs.slug) ?? noResults(theirs.slug), theirs));
-  }
-  return {
-    workspaces: [...workspaces.values()],
-    results: [...results.values()],
-    snapshots: inOrder([...current.snapshots, ...backup.snapshots, ...older]),
-  };
-}
-
-const copyOf = ({ slug, files, kataVersion, updatedAt }: WorkspaceRecord): Snapshot => ({
-  slug,
-  files,
-  kataVersion,
-  at: updatedAt,
-  reason: 'import',
-});
-
-/** Each copy once, oldest first, without the ids of the store that it came from. */
-function inOrder(snapshots: readonly Snapshot[]): Snapshot[] {
-  const each = new Map<string, Snapshot>();
-  for (const { slug, files, kataVersion, at, reason, passed } of snapshots) {
-    const name = `${slug} ${at} ${reason}`;
-    const known = passed ?? each.get(name)?.passed;
-    each.set(name, { slug, files, kataVersion, at, reason, ...(known && { passed: known }) });
-  }
-  return [...each.values()].sort((one, other) => one.at - other.at);
 }

@@ -1,5 +1,7 @@
 import { openDB } from 'idb';
-import { databaseName, migrations, type Database, type LockstepSchema, type Migration } from './schema.ts';
+import { databaseName } from '../../domain/storage-names.ts';
+import { migrateDatabase } from './legacy-database.ts';
+import { migrations, type Database, type LockstepSchema, type Migration } from './schema.ts';
 
 /**
  * Returns a function that gives the open database, opening it again after the browser has closed it or a
@@ -28,6 +30,10 @@ export function connectTo(
         forget();
         onClosed();
       },
+    });
+    await migrateDatabase(database).catch((error: unknown) => {
+      database.close();
+      throw error;
     });
     return database;
   };

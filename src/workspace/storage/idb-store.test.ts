@@ -2,10 +2,11 @@ import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { openDB } from 'idb';
 import { beforeEach, expect, it } from 'vitest';
+import { databaseName } from '../../domain/storage-names.ts';
 import { connectTo } from './connection.ts';
 import { idbStore } from './idb-store.ts';
 import { memoryStore } from './store-fixture.ts';
-import { databaseName, migrations, type Migration } from './schema.ts';
+import { migrations, type Migration } from './schema.ts';
 import { snapshotsKept } from './store.ts';
 
 const record = (text: string, revision: number) => ({
@@ -42,6 +43,13 @@ for (const [name, open] of [
     });
     expect(await store.saveWorkspace(record('second', 2), 1)).toEqual({ saved: true });
     expect(await store.readWorkspace('lru-cache')).toEqual(record('second', 2));
+  });
+
+  it(`keeps a workspace’s unknown fields when its code is saved (${name})`, async () => {
+    const store = open();
+    await store.saveWorkspace({ ...record('first', 1), ...{ language: 'go' } }, 0);
+    await store.saveWorkspace(record('second', 2), 1);
+    expect(await store.readWorkspace('lru-cache')).toEqual({ ...record('second', 2), language: 'go' });
   });
 
   it(`keeps the newest copies of each kata, newest first, none twice in a row (${name})`, async () => {
@@ -82,6 +90,14 @@ it('gives way to a tab with a newer version of the site, and then fails aloud', 
   await store.saveWorkspace(record('kept', 1), 0);
   (await openDB(databaseName, migrations.length + 1)).close();
   await expect(store.readWorkspace('lru-cache')).rejects.toThrow('version');
+});
+
+it('changes nothing if one record of a replacement cannot be stored', async () => {
+  const store = idbStore(connect);
+  await store.saveWorkspace(record('kept', 1), 0);
+  const withoutKey = { ...record('new', 2), slug: undefined as unknown as string };
+  await expect(store.changeEverything((old) => ({ ...old, workspaces: [withoutKey] }))).rejects.toThrow();
+  expect(await store.readWorkspace('lru-cache')).toEqual(record('kept', 1));
 });
 
 it('carries data through a migration', async () => {

@@ -1,5 +1,5 @@
 import type { Files } from '../../domain/files.ts';
-import { keysIn, type ListedStorage } from '../../reader/notes.ts';
+import { keysIn, type KeyValueStorage } from '../../tab/course-storage.ts';
 
 /** Text that a tab had not saved when it went away; `base` is the revision that it had grown from. */
 export interface Unsaved {
@@ -25,7 +25,7 @@ export interface Journal {
 const allJournals = 'lockstep:unsaved:';
 
 /** The journal of one tab, under a name of its own: tabs that close together do not overwrite each other. */
-export function journalIn(storage: () => ListedStorage, slug: string, tab: string): Journal {
+export function journalIn(storage: () => KeyValueStorage, slug: string, tab: string): Journal {
   const prefix = `${allJournals}${slug}:`;
   const key = prefix + tab;
   const places = new Map<Unsaved, { key: string; text: string }>();
@@ -57,7 +57,7 @@ export function journalIn(storage: () => ListedStorage, slug: string, tab: strin
 }
 
 /** The last words on any kata that nobody has taken back yet; they stay where they are. */
-export function lastWordsIn(storage: ListedStorage): (Unsaved & { slug: string })[] {
+export function lastWordsIn(storage: KeyValueStorage): (Unsaved & { slug: string })[] {
   const found: (Unsaved & { slug: string })[] = [];
   for (const key of keysIn(storage, allJournals)) {
     const [slug = ''] = key.slice(allJournals.length).split(':');

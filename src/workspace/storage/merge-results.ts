@@ -3,14 +3,15 @@ import type { ResultsRecord, Verdict } from './records.ts';
 const newer = (one?: Verdict, other?: Verdict): Verdict | undefined =>
   (one?.at ?? 0) >= (other?.at ?? 0) ? one : other;
 
-/** What is known of a kata from two sources: nothing that either has reached is lost. */
+/** What is known of a kata from two sources: nothing that either has reached is lost, and unknown fields are kept. */
 export function mergeResults(one: ResultsRecord, other: ResultsRecord): ResultsRecord {
   const hints = { ...one.hints };
   for (const [stage, count] of Object.entries(other.hints)) hints[stage] = Math.max(count, hints[stage] ?? 0);
   const run = newer(one.run, other.run);
   const submit = newer(one.submit, other.submit);
   return {
-    slug: one.slug,
+    ...other,
+    ...one,
     ...(run && { run }),
     ...(submit && { submit }),
     passed: [...new Set([...one.passed, ...other.passed])],

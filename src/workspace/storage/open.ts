@@ -1,5 +1,7 @@
+import { localItems } from '../../tab/course-storage.ts';
 import { pageTimer } from '../session/timer.ts';
 import { connectTo } from './connection.ts';
+import { readFormerStageIds, withFormerStages } from './former-stages.ts';
 import { idbStore } from './idb-store.ts';
 import { patientStore, type PatientStore } from './patient-store.ts';
 import { migrations } from './schema.ts';
@@ -19,7 +21,10 @@ let opened: PatientStore | undefined;
  * long as it fails, its methods reject.
  */
 export const openStore = (): PatientStore =>
-  (opened ??= patientStore(idbStore(connectTo(migrations, tellAllTabs)), {
-    room: waitingRoomIn(() => localStorage, tabName),
-    timer: pageTimer(retryDelayMs),
-  }));
+  (opened ??= withFormerStages(
+    patientStore(idbStore(connectTo(migrations, tellAllTabs)), {
+      room: waitingRoomIn(() => localItems, tabName),
+      timer: pageTimer(retryDelayMs),
+    }),
+    readFormerStageIds(),
+  ));

@@ -30,6 +30,9 @@ export const snapshotReasons = {
 } as const;
 export type SnapshotReason = keyof typeof snapshotReasons;
 
+/** Lab designs are stored as the files of one workspace, so that every export includes them. */
+export const designsSlug = 'lab/designs';
+
 /** A kata of which nothing is known yet. */
 export const noResults = (slug: string): ResultsRecord => ({ slug, passed: [], hints: {} });
 

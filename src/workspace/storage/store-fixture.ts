@@ -27,7 +27,7 @@ export function memoryStore(): WorkspaceStore {
     async saveWorkspace(record, expected) {
       const theirs = workspaces.get(record.slug);
       if (theirs && theirs.revision !== expected) return { saved: false, theirs };
-      workspaces.set(record.slug, record);
+      workspaces.set(record.slug, { ...theirs, ...record });
       return { saved: true };
     },
     readResults: async (slug) => resultsOf(slug),

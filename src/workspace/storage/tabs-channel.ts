@@ -1,3 +1,5 @@
+import { databaseName } from '../../domain/storage-names.ts';
+
 type Word = 'text' | 'results';
 
 /** What tabs tell each other: something of this kata was stored, look. */
@@ -7,7 +9,7 @@ export interface TabsChannel {
   listen(onWord: (what: Word) => void): void;
 }
 
-const everything = 'lockstep';
+const everything = databaseName;
 const hasChannels = typeof BroadcastChannel !== 'undefined';
 
 /** The line between the tabs that have this kata open; silent where the browser has none. */

@@ -1,10 +1,12 @@
-import { keysIn, mergeNotes, readNotes, type ListedStorage } from '../../reader/notes.ts';
+import { mergeNotes, readNotes } from '../../reader/notes.ts';
 import { notebook } from '../../reader/notebook.ts';
 import { countRead } from '../../reader/read-marks.ts';
+import { keysIn, localItems, type KeyValueStorage } from '../../tab/course-storage.ts';
 import { eraseInAllTabs } from '../../tab/erasure.ts';
-import { mergeBackup, readBackup, writeBackup } from './backup.ts';
+import { readBackup, writeBackup } from './backup.ts';
 import { lastWordsIn } from './journal.ts';
-import { sameFiles, type Everything } from './records.ts';
+import { mergeBackup } from './merge.ts';
+import { designsSlug, sameFiles, type Everything } from './records.ts';
 import type { WorkspaceStore } from './store.ts';
 import { tellAllTabs } from './tabs-channel.ts';
 
@@ -12,13 +14,14 @@ import { tellAllTabs } from './tabs-channel.ts';
 export interface Stored {
   store: WorkspaceStore;
   /** `localStorage`, or undefined where the browser refuses it. */
-  local: ListedStorage | undefined;
+  local: KeyValueStorage | undefined;
 }
 
-/** `localStorage`, unless the browser refuses it. */
-export function openLocal(): ListedStorage | undefined {
+/** The course's part of `localStorage`, unless the browser refuses it. */
+export function openLocal(): KeyValueStorage | undefined {
   try {
-    return localStorage;
+    localItems.key(0); // Throws where storage is forbidden.
+    return localItems;
   } catch {
     return undefined;
   }
@@ -48,20 +51,21 @@ export async function importAll(text: string, { store, local }: Stored): Promise
   } catch {
     throw new Error('Your code is there, but the browser has no room for what you have read.');
   }
-  // Designs of the lab are stored as a workspace as well, whose name has a slash.
-  const katas = counted(backup.workspaces.filter(({ slug }) => !slug.includes('/')).length, 'kata');
+  const katas = backup.workspaces.filter(({ slug }) => slug !== designsSlug);
+  const designs = Object.keys(backup.workspaces.find(({ slug }) => slug === designsSlug)?.files ?? {}).length;
   const lessons = countRead(backup.notes);
-  const isOlder = backup.workspaces.some(({ slug, files }) => {
+  const isOlder = katas.some(({ slug, files }) => {
     const stays = workspaces.find((workspace) => workspace.slug === slug);
     return stays && !sameFiles(stays.files, files);
   });
   return [
-    `Imported your work on ${katas}${lessons > 0 ? ` and ${counted(lessons, 'lesson')}` : ''}.`,
+    `Imported your work on ${counted(katas.length, 'kata')}${lessons > 0 ? ` and ${counted(lessons, 'lesson')}` : ''}.`,
+    ...(designs > 0 ? [`The lab has ${counted(designs, 'design')} from the file.`] : []),
     ...(isOlder ? ['Where the code here is newer, it stays, and the file’s is in the history.'] : []),
   ].join(' ');
 }
 
-/** Removes all that the site has ever stored in this browser. */
+/** Removes all that this course has stored in this browser. */
 export async function eraseAll({ store, local }: Stored): Promise<void> {
   await store.changeEverything(() => ({ workspaces: [], results: [], snapshots: [] }));
   if (local) for (const key of keysIn(local, 'lockstep:')) local.removeItem(key);
@@ -70,14 +74,21 @@ export async function eraseAll({ store, local }: Stored): Promise<void> {
 }
 
 /** Text that a closed tab left unsaved: the next page of its kata would take it up, so an export has it as well. */
-function withLastWords(work: Everything, local: ListedStorage | undefined, now: number): Everything {
+function withLastWords(work: Everything, local: KeyValueStorage | undefined, now: number): Everything {
   const workspaces = new Map(work.workspaces.map((record) => [record.slug, record]));
   const snapshots = [...work.snapshots];
   for (const { slug, files, base, kataVersion } of local ? lastWordsIn(local) : []) {
     const stored = workspaces.get(slug);
-    if ((stored?.revision ?? 0) === base) {
+    if (!stored || stored.revision === base) {
       const whole = { ...stored?.files, ...files };
-      workspaces.set(slug, { slug, files: whole, kataVersion, revision: base + 1, updatedAt: now });
+      workspaces.set(slug, {
+        ...stored,
+        slug,
+        files: whole,
+        kataVersion,
+        revision: base + 1,
+        updatedAt: now,
+      });
     } else snapshots.push({ slug, files, kataVersion, at: now, reason: 'unsaved' });
   }
   return { ...work, workspaces: [...workspaces.values()], snapshots };

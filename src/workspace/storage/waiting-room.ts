@@ -1,4 +1,4 @@
-import { keysIn, type ListedStorage } from '../../reader/notes.ts';
+import { keysIn, type KeyValueStorage } from '../../tab/course-storage.ts';
 import type { ResultsRecord, Snapshot } from './records.ts';
 
 /** What is to be stored once that is possible again; copies are in their order. */
@@ -24,7 +24,7 @@ export interface WaitingRoom {
 const prefix = 'lockstep:waiting:';
 
 /** The waiting room of one tab, under a name of its own. */
-export function waitingRoomIn(storage: () => ListedStorage, tab: string): WaitingRoom {
+export function waitingRoomIn(storage: () => KeyValueStorage, tab: string): WaitingRoom {
   const own = prefix + tab;
   const found = new Map<string, string>();
   let isWritten = false;

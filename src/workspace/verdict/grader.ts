@@ -6,7 +6,7 @@ import type { RunEvent } from '../../grading/events.ts';
 import { emptyReport, reduce } from '../../grading/reduce.ts';
 import type { Runtime, StageSuite } from '../../grading/runtime.ts';
 import type { Verdict } from '../storage/records.ts';
-import { fingerprint } from './fingerprint.ts';
+import { fingerprint } from '../../domain/fingerprint.ts';
 import { gradedFiles, ownSuites, type GradeKind, type OneTest } from './submission.ts';
 
 /** `grade` of `src/grading/grade.ts`, passed in. */

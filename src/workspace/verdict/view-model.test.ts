@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Files } from '../../domain/files.ts';
 import type { Failure, Report, StageReport, TestReport } from '../../domain/report.ts';
 import { difference } from './difference.ts';
-import { fingerprint } from './fingerprint.ts';
+import { fingerprint } from '../../domain/fingerprint.ts';
 import { accessOf, failureMarksOf, passedStages, stageRows } from './stages.ts';
 import { gradedFiles, ownSuites } from './submission.ts';
 import { duration, reportSummary, stageAnnouncement, stageSummary } from './words.ts';

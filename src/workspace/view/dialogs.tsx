@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { carry } from '../../tab/renewal.ts';
+import { carry } from '../../tab/carry.ts';
 import type { Workspace } from '../state/workspace.ts';
 import { FilesDialog } from './files-dialog.tsx';
 import { HandIn } from './hand-in.tsx';

@@ -1,4 +1,4 @@
-import type { Files } from '../../domain/files.ts';
+import type { Files } from './files.ts';
 
 /**
  * A short name for a text (53 bits of a cyclic multiply-xor hash): two texts with one name do not happen by

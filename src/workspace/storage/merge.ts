@@ -1,0 +1,86 @@
+/** Merges work from two sources. Records are copied whole, so fields that a newer version added are kept. */
+import type { Files } from '../../domain/files.ts';
+import { fingerprint } from '../../domain/fingerprint.ts';
+import { mergeResults } from './merge-results.ts';
+import {
+  designsSlug,
+  noResults,
+  sameFiles,
+  type Everything,
+  type Snapshot,
+  type WorkspaceRecord,
+} from './records.ts';
+
+/**
+ * What is stored after an import: of two versions of a kata's code the one edited last, with a snapshot of the other;
+ * the lab designs, passed stages and opened hints of both sides; of two verdicts the newer one.
+ */
+export function mergeBackup(current: Everything, backup: Everything): Everything {
+  const snapshots = [...current.snapshots, ...backup.snapshots];
+  const workspaces = new Map(current.workspaces.map((record) => [record.slug, record]));
+  for (const theirs of backup.workspaces) {
+    const mine = workspaces.get(theirs.slug);
+    if (!mine || sameFiles(mine.files, theirs.files)) {
+      workspaces.set(theirs.slug, { ...theirs, ...mine });
+    } else if (theirs.updatedAt >= mine.updatedAt) {
+      workspaces.set(theirs.slug, { ...mine, ...theirs, revision: mine.revision + 1 });
+      snapshots.push(snapshotOf(mine));
+    } else {
+      workspaces.set(theirs.slug, { ...theirs, ...mine });
+      snapshots.push(snapshotOf(theirs));
+    }
+  }
+  // The lab has no history to look in, so every design in a snapshot joins the list of designs.
+  for (const snapshot of snapshots.filter(({ slug }) => slug === designsSlug)) {
+    workspaces.set(designsSlug, withDesigns(workspaces.get(designsSlug), snapshot));
+  }
+  const results = new Map(current.results.map((record) => [record.slug, record]));
+  for (const theirs of backup.results) {
+    results.set(theirs.slug, mergeResults(results.get(theirs.slug) ?? noResults(theirs.slug), theirs));
+  }
+  return {
+    workspaces: [...workspaces.values()],
+    results: [...results.values()],
+    snapshots: inOrder(snapshots.filter(({ slug }) => slug !== designsSlug)),
+  };
+}
+
+const snapshotOf = ({ slug, files, kataVersion, updatedAt }: WorkspaceRecord): Snapshot => ({
+  slug,
+  files,
+  kataVersion,
+  at: updatedAt,
+  reason: 'import',
+});
+
+/** Adds the designs that `record` lacks. A different version of a design that it has is added under a new ID. */
+function withDesigns(
+  record: WorkspaceRecord | undefined,
+  { files, kataVersion, at }: Snapshot,
+): WorkspaceRecord {
+  if (!record) return { slug: designsSlug, files, kataVersion, revision: 1, updatedAt: at };
+  const added: Files = Object.fromEntries(
+    Object.entries(files)
+      .filter(([, text]) => !Object.values(record.files).includes(text))
+      .map(([path, text]) => [
+        Object.hasOwn(record.files, path)
+          ? `design-${fingerprint({ [path]: text })}-${record.revision}.json`
+          : path,
+        text,
+      ]),
+  );
+  if (Object.keys(added).length === 0) return record;
+  return { ...record, files: { ...added, ...record.files }, revision: record.revision + 1 };
+}
+
+/** Each snapshot once, oldest first, without the ID that its store gave it. */
+function inOrder(snapshots: readonly Snapshot[]): Snapshot[] {
+  const unique = new Map<string, Snapshot>();
+  for (const snapshot of snapshots) {
+    const key = `${snapshot.slug} ${snapshot.at} ${snapshot.reason} ${fingerprint(snapshot.files)}`;
+    const merged = { ...unique.get(key), ...snapshot };
+    delete merged.id;
+    unique.set(key, merged);
+  }
+  return [...unique.values()].sort((one, other) => one.at - other.at);
+}
