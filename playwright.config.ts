@@ -19,8 +19,8 @@ export default defineConfig({
   use: {
     baseURL: `http://localhost:${String(port)}`,
     viewport: { width: 1280, height: 800 },
-    // It would answer for the server in every journey; its own have it.
-    serviceWorkers: 'block',
+    // As on a published site. A test that blocks it says why.
+    serviceWorkers: 'allow',
     launchOptions: {
       args,
       ...(executablePath && { executablePath }),

@@ -25,7 +25,7 @@ export interface ChangingHost {
 
 export const everything = /^/;
 
-const textTypes: Record<string, string> = {
+export const textTypes: Record<string, string> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.css': 'text/css',

@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { keyPrefix } from '../src/domain/storage-names.ts';
 
 const lesson = '/lessons/caching/lru/';
 
@@ -20,11 +21,11 @@ test('the home page knows where one was, what to remember and which katas are be
     await sections.nth(at).evaluate((heading) => heading.scrollIntoView({ behavior: 'instant' }));
     await expect(page.locator('.contents-sections a').nth(at)).toHaveAttribute('aria-current', 'location');
   }
-  await page.evaluate(() => localStorage.setItem('lockstep:shown:lru-cache', '"lru-cache.ts"'));
+  await page.evaluate((key) => localStorage.setItem(key, '"lru-cache.ts"'), `${keyPrefix}shown:lru-cache`);
 
   let letGo = (): void => undefined;
   const free = new Promise<void>((resolve) => (letGo = resolve));
-  await page.route('**/cards/index.json', async (route) => {
+  await page.context().route('**/cards/index.json', async (route) => {
     await free;
     await route.continue();
   });

@@ -1,6 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import type { Files } from '../src/domain/files.ts';
 import { katasDir, loadKata } from '../src/build/katas.ts';
+import { databaseName } from '../src/domain/storage-names.ts';
 
 const cached = '/lessons/designs/url-shortener/#w-url-shortener=load=10,step=2';
 const said = '.lab-told:not(.is-busy) .figure-said';
@@ -12,8 +13,8 @@ async function pass(page: Page, slug: string, code?: Files): Promise<void> {
   const { kata, solution } = await loadKata(`${katasDir}/${slug}`);
   await page.goto('/katas/');
   await page.evaluate(
-    async ([name, passed, texts]) => {
-      const request = indexedDB.open('lockstep');
+    async ([database, name, passed, texts]) => {
+      const request = indexedDB.open(database);
       await new Promise((resolve) => (request.onsuccess = resolve));
       const change = request.result.transaction(['workspaces', 'results'], 'readwrite');
       change.objectStore('results').put({ slug: name, passed, hints: {} });
@@ -22,7 +23,7 @@ async function pass(page: Page, slug: string, code?: Files): Promise<void> {
       await new Promise((resolve) => (change.oncomplete = resolve));
       request.result.close();
     },
-    [slug, kata.stages.map(({ id }) => id), code ?? solution] as const,
+    [databaseName, slug, kata.stages.map(({ id }) => id), code ?? solution] as const,
   );
 }
 
@@ -87,20 +88,25 @@ test('a part that loops is stopped and named, and the design runs again without 
   await expect(page.locator(said)).toContainText('The objective holds.');
 });
 
-test('runs wait in a tunnel, with our parts and with one’s own, and go on by themselves', async ({
-  page,
-}) => {
-  await pass(page, 'lru-cache');
-  for (const [own, file] of [
-    ['none', /run-worker/],
-    ['lru-cache', /lab-scene/],
-  ] as const) {
-    // The route stays: taking it away can leave requests that are under way without an answer.
-    let isInTunnel = true;
-    await page.route(file, (route) => (isInTunnel ? route.abort() : route.continue()));
-    await page.goto(`${cached},own=${own}`);
-    await expect(page.locator(said)).toContainText('The simulation could not be loaded yet');
-    isInTunnel = false;
-    await expect(page.locator(said)).toContainText('The objective holds.', patient);
-  }
+test.describe('without a service worker', () => {
+  // It would serve the files that this test withholds.
+  test.use({ serviceWorkers: 'block' });
+
+  test('runs wait in a tunnel, with our parts and with one’s own, and go on by themselves', async ({
+    page,
+  }) => {
+    await pass(page, 'lru-cache');
+    for (const [own, file] of [
+      ['none', /run-worker/],
+      ['lru-cache', /lab-scene/],
+    ] as const) {
+      // The route stays: taking it away can leave requests that are under way without an answer.
+      let isInTunnel = true;
+      await page.route(file, (route) => (isInTunnel ? route.abort() : route.continue()));
+      await page.goto(`${cached},own=${own}`);
+      await expect(page.locator(said)).toContainText('The simulation could not be loaded yet');
+      isInTunnel = false;
+      await expect(page.locator(said)).toContainText('The objective holds.', patient);
+    }
+  });
 });

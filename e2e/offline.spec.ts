@@ -3,8 +3,6 @@ import { everything, startChangingHost } from './changing-host.ts';
 import { fillEditor, submit } from './kata-page.ts';
 import { wholeJourney } from './whole-journey.ts';
 
-test.use({ serviceWorkers: 'allow' });
-
 const lesson = '/lessons/caching/lru/';
 
 /** Waits until the service worker has what it keeps, this page with it. */

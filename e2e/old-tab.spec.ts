@@ -4,6 +4,7 @@ import { fillEditor, submit } from './kata-page.ts';
 import { lesson, untilRenewed } from './lesson-page.ts';
 
 // A tab that was opened before a deployment, and has no service worker to keep its files.
+test.use({ serviceWorkers: 'block' });
 
 const kata = '/katas/lru-cache/';
 const mine = "export const mine: number = 'text';\n";

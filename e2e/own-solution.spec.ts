@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { databaseName } from '../src/domain/storage-names.ts';
 import { openKata } from './kata-page.ts';
 
 test('who has passed a kata goes on from it with their own code, or with ours', async ({ page }) => {
@@ -7,8 +8,8 @@ test('who has passed a kata goes on from it with their own code, or with ours', 
   await expect(
     page.locator('.kata-path').filter({ hasText: 'Goes on from Raft leader election' }),
   ).toBeVisible();
-  await page.evaluate(async () => {
-    const request = indexedDB.open('lockstep');
+  await page.evaluate(async (database) => {
+    const request = indexedDB.open(database);
     await new Promise((resolve) => (request.onsuccess = resolve));
     const change = request.result.transaction(['snapshots'], 'readwrite');
     change.objectStore('snapshots').put({
@@ -21,7 +22,7 @@ test('who has passed a kata goes on from it with their own code, or with ours', 
     });
     await new Promise((resolve) => (change.oncomplete = resolve));
     request.result.close();
-  });
+  }, databaseName);
   await openKata(page, 'raft-log');
   await page.getByRole('tab', { name: 'raft-node.ts' }).click();
   const editor = page.locator('.monaco-editor').first();

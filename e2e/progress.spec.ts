@@ -1,15 +1,10 @@
 import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import type { Page } from '@playwright/test';
+import { keyPrefix } from '../src/domain/storage-names.ts';
+import { importFile } from './stored-data.ts';
 
 const lesson = '/lessons/caching/lru/';
-
-async function importFile(page: Page, file: string): Promise<void> {
-  const choosing = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: 'Import a file…' }).click();
-  await (await choosing).setFiles(file);
-}
 
 test('what was done is listed, leaves in one file, is erased, and comes back', async ({ page }, {
   outputDir,
@@ -26,7 +21,7 @@ test('what was done is listed, leaves in one file, is erased, and comes back', a
   const file = join(outputDir, 'export.json');
   await (await downloading).saveAs(file);
 
-  await page.evaluate(() => sessionStorage.setItem('lockstep:snippet:/:one', 'mine'));
+  await page.evaluate((key) => sessionStorage.setItem(key, 'mine'), `${keyPrefix}snippet:/:one`);
   const erase = page.getByRole('button', { name: 'Erase everything…' });
   await erase.click();
   await page.getByRole('button', { name: 'Keep everything' }).click();

@@ -7,6 +7,7 @@ import { fillEditor } from './kata-page.ts';
 import { siteFolder } from './serve.ts';
 
 // No service worker helps here: so it is in the first seconds of a first visit, and over plain http.
+test.use({ serviceWorkers: 'block' });
 
 async function reconnect(page: Page, host: ChangingHost, but?: RegExp): Promise<void> {
   host.unreachable = but;

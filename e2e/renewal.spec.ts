@@ -1,8 +1,10 @@
 import { expect, test, type Locator } from '@playwright/test';
+import { keyPrefix } from '../src/domain/storage-names.ts';
 import { startChangingHost } from './changing-host.ts';
 import { lesson, lookAway, typeInSnippet, untilRenewed } from './lesson-page.ts';
 
-// What only a new page mends. No service worker helps here.
+// Failures that only a reload fixes. A service worker would hide them by serving the missing files.
+test.use({ serviceWorkers: 'block' });
 
 const topOf = async (part: Locator): Promise<number> => (await part.boundingBox())?.y ?? NaN;
 
@@ -82,5 +84,5 @@ test('a page that reloading does not mend leaves it to the reader after three ti
   host.rewrite = (_path, text) => text.replace('/_astro/Runnable', '/_astro/Nothing');
   await page.goto(host.origin + lesson);
   await page.getByRole('button', { name: 'Reload now' }).waitFor({ timeout: 45_000 });
-  expect(await page.evaluate(() => sessionStorage.getItem('lockstep:second-chances'))).toBe('3');
+  expect(await page.evaluate((key) => sessionStorage.getItem(key), `${keyPrefix}second-chances`)).toBe('3');
 });

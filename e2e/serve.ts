@@ -15,14 +15,20 @@ import { siteHeaders } from '../src/build/site-headers.ts';
 /** Where it is built. */
 export const siteFolder = join(root, '.cache/site');
 
-/** Builds the site of `course` into `folder` and serves it on `port` of localhost, below the path `base`. */
-export async function serveSite(
-  port: number,
-  folder = siteFolder,
-  base = '/',
-  course = courseRoot,
+/** The settings of a published site. The key is made up: no test reaches StackBlitz. */
+const publishedSettings = {
+  SITE_URL: 'https://course.example',
+  PUBLIC_SOURCE: 'https://source.example/edit',
+  PUBLIC_WEBCONTAINER_KEY: 'wc_test_key',
+};
+
+/** Builds the site of `course` into `folder`, to be served below the path `base`. */
+export function buildSite(
+  folder: string,
+  base: string,
+  course: string = courseRoot,
   settings: Readonly<Record<string, string>> = {},
-): Promise<Server> {
+): void {
   execFileSync(
     process.execPath,
     [join(root, 'bin/lockstep.mjs'), 'build', '--course', course, '--outDir', folder],
@@ -31,9 +37,22 @@ export async function serveSite(
       stdio: ['ignore', 'ignore', 'inherit'],
     },
   );
+}
+
+/** Builds the site of `course` into `folder` and serves it on `port` of localhost, below the path `base`. */
+export async function serveSite(
+  port: number,
+  folder = siteFolder,
+  base = '/',
+  course = courseRoot,
+  settings: Readonly<Record<string, string>> = publishedSettings,
+): Promise<Server> {
+  buildSite(folder, base, course, settings);
   const notFound = readFileSync(join(folder, '404.html'));
   const serve = sirv(folder, {
-    setHeaders: (response) => {
+    etag: true,
+    setHeaders: (response, path) => {
+      if (path.startsWith('/_astro/')) response.setHeader('Cache-Control', 'max-age=600'); // As in `public/_headers`.
       for (const [name, value] of Object.entries(siteHeaders)) response.setHeader(name, value);
     },
   });

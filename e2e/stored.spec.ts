@@ -1,56 +1,32 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from '@playwright/test';
-import type { Page } from '@playwright/test';
+import { expect, test as base, type Page } from '@playwright/test';
 import { fillEditor, openKata } from './kata-page.ts';
+import {
+  eraseEverything,
+  expectedOf,
+  importFile,
+  releases,
+  restore,
+  storedFile,
+  untilWorkboxStarted,
+} from './stored-data.ts';
+import { untilKept } from './whole-journey.ts';
 
-/** What browsers hold since the first release, an export made with it, and what a learner had then. */
-const folder = join(import.meta.dirname, 'stored/939ed66');
-const read = <T>(name: string): T => JSON.parse(readFileSync(join(folder, name), 'utf8')) as T;
-
-interface Stored {
-  localStorage: Record<string, string>;
-  databases: {
-    name: string;
-    version: number;
-    stores: {
-      name: string;
-      keyPath: string;
-      autoIncrement: boolean;
-      indexes: { name: string; keyPath: string; unique: boolean }[];
-      records: { value: unknown }[];
-    }[];
-  }[];
-}
-interface Expected {
-  katas: { slug: string; text: string[]; stagesPassed: number; attempts: number }[];
-  lessonsRead: string[];
-}
-const { katas, lessonsRead } = read<Expected>('expected.json');
-
-/** Fills the browser's storage as it was, from a page that opens none of it. */
-async function fill(page: Page): Promise<void> {
-  await page.goto('/404.html');
-  await page.evaluate(async (stored) => {
-    for (const [key, value] of Object.entries(stored.localStorage)) localStorage.setItem(key, value);
-    for (const { name, version, stores } of stored.databases) {
-      const request = indexedDB.open(name, version);
-      request.onupgradeneeded = () => {
-        for (const { name: table, keyPath, autoIncrement, indexes, records } of stores) {
-          const store = request.result.createObjectStore(table, { keyPath, autoIncrement });
-          for (const { name: index, keyPath: path, unique } of indexes)
-            store.createIndex(index, path, { unique });
-          for (const { value } of records) store.put(value);
-        }
-      };
-      await new Promise((resolve, reject) => {
-        request.onsuccess = resolve;
-        request.onerror = () => reject(request.error ?? new Error('The database did not open.'));
-      });
-      request.result.close();
-    }
-  }, read<Stored>('storage.json'));
-}
+/** `restart` closes the browser if it runs, and starts it on a profile on disk; other tests keep their storage in memory. */
+const test = base.extend<{ restart: () => Promise<Page> }>({
+  restart: async ({ playwright, launchOptions }, use, info) => {
+    let page: Page | undefined;
+    await use(async () => {
+      await page?.context().close();
+      const context = await playwright.chromium.launchPersistentContext(
+        info.outputPath('profile'),
+        launchOptions,
+      );
+      return (page = await context.newPage());
+    });
+    await page?.context().close();
+  },
+});
 
 /** Chooses from the menu of all that can be done with one's work. */
 async function chooseWork(page: Page, entry: string): Promise<void> {
@@ -58,40 +34,105 @@ async function chooseWork(page: Page, entry: string): Promise<void> {
   await page.getByRole('button', { name: entry }).click();
 }
 
-async function expectWork(page: Page): Promise<void> {
-  for (const { slug, text, stagesPassed, attempts } of katas) {
+async function expectWork(page: Page, expected: ReturnType<typeof expectedOf>): Promise<void> {
+  const editor = page.locator('.monaco-editor .view-lines').first();
+  for (const { slug, text, verdict, stagesPassed, attempts, hintsOpen = 0, files = {} } of expected.katas) {
     await openKata(page, slug);
-    for (const line of text) {
-      await expect(page.locator('.monaco-editor .view-lines').first()).toContainText(
-        line.replaceAll(' ', '\u00a0'),
-      );
+    await page
+      .getByRole('tab', { name: slug === 'rate-limiter' ? 'limiter.ts' : `${slug}.ts`, exact: true })
+      .click();
+    for (const line of text) await expect(editor).toContainText(line);
+    for (const [name, line] of Object.entries(files)) {
+      await page.getByRole('tab', { name, exact: true }).click();
+      await expect(editor).toContainText(line);
     }
+    await page.getByRole('tab', { name: 'Hidden tests' }).click();
+    await expect(page.locator('.verdict')).toContainText(verdict);
+    await expect(page.locator('[data-stage-state][data-access=passed]')).toHaveCount(stagesPassed);
+    // Each of the five stages offers its first hint, and each opened hint reveals one more.
+    await expect(page.locator('details[data-hint]:not([hidden])')).toHaveCount(5 + hintsOpen);
     await chooseWork(page, 'History…');
     await expect(page.getByRole('dialog').getByRole('button', { name: 'Restore' })).toHaveCount(attempts);
-    await page.keyboard.press('Escape');
-    await page.goto('/katas/');
-    await expect(page.locator(`[data-kata-progress="${slug}"]`)).toHaveText(
-      `, ${String(stagesPassed)} passed`,
-    );
   }
+  for (const title of expected.designs ?? []) {
+    await page.goto('/lab/sheet/');
+    await expect(page.getByLabel('Your designs')).toContainText(title);
+  }
+  await page.goto('/progress/');
+  for (const lesson of expected.lessonsRead)
+    await expect(page.locator(`[data-lesson="${lesson}"]`)).toContainText('read Dec');
+  if (expected.progress)
+    await expect(page.locator('.progress-sum')).toContainText(summary(expected.progress));
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Export everything' }).click();
+  const { notes } = JSON.parse(readFileSync(await (await saving).path(), 'utf8'));
+  for (const card of expected.cardsRated ?? []) expect(Object.keys(notes)).toContain(`lockstep:card:${card}`);
 }
 
-test('what a browser has stored since the first release is all there', async ({ page }) => {
-  await fill(page);
-  await expectWork(page);
-  for (const lesson of lessonsRead) {
-    await page.goto(`/lessons/${lesson}/`);
-    await expect(page.locator('read-mark')).toContainText('Read on December 18, 2026');
-  }
-});
+/** The learner's counts in the sentence; the totals grow with the course. */
+const summary = (sentence: string): RegExp => new RegExp(sentence.replaceAll(/of \d+/g, 'of \\d+'));
 
-test('an export of the first release can be imported', async ({ page }) => {
+for (const release of releases) {
+  const expected = expectedOf(release);
+
+  test(`what ${release} stored is all there after the service worker has started, and after a restart`, async ({
+    restart,
+  }) => {
+    test.slow();
+    let page = await restart();
+    await restore(page, release);
+    await page.goto('/');
+    await untilKept(page, '/');
+    await untilWorkboxStarted(page);
+    await expectWork(page, expected);
+    page = await restart();
+    await expectWork(page, expected);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', expected.theme ?? 'light');
+    await openKata(page);
+    await chooseWork(page, 'Hand in…');
+    await expect(page.getByLabel('Your name or student number')).toHaveValue(expected.handInName ?? '');
+  });
+
+  test(`an export of ${release} is all there after the service worker has started, and after a restart`, async ({
+    restart,
+  }) => {
+    test.slow();
+    const page = await restart();
+    // The import has to be stored before the worker starts, as it is on a slow network.
+    let startWorker = (): void => undefined;
+    const imported = new Promise<void>((resolve) => (startWorker = resolve));
+    await page.context().route('**/offline.js', (route) => imported.then(() => route.continue()));
+    await page.goto('/progress/');
+    await importFile(page, storedFile(release, 'backup.json'));
+    await expect(page.getByText('Imported your work on 2 katas')).toBeVisible();
+    startWorker();
+    await untilWorkboxStarted(page);
+    // Exports of the first release have no reading marks.
+    const exported = release === '939ed66' ? { ...expected, lessonsRead: [] } : expected;
+    await expectWork(page, exported);
+    await expectWork(await restart(), exported);
+  });
+}
+
+test('an import on a kata’s page shows the code from the file', async ({ page }) => {
   await openKata(page);
   const choosing = page.waitForEvent('filechooser');
   await chooseWork(page, 'Import a file…');
-  await (await choosing).setFiles(join(folder, 'backup.json'));
+  await (await choosing).setFiles(storedFile('939ed66', 'backup.json'));
   await expect(page.getByText('Imported your work on 2 katas.')).toBeVisible();
-  await expectWork(page);
+  await expect(page.locator('.monaco-editor .view-lines').first()).toContainText('My cache, so far');
+});
+
+test('erasing the only course of an origin also removes what an earlier release stored', async ({ page }) => {
+  await restore(page, 'adc4c62');
+  await page.goto('/progress/');
+  await expect(page.locator('.progress-sum')).toContainText('3 of');
+  await eraseEverything(page);
+  await expect(page.getByText('Everything is erased.')).toBeVisible();
+  await page.reload();
+  await expect(page.locator('.progress-sum')).toContainText('Nothing yet');
+  const left = JSON.stringify(await page.context().storageState({ indexedDB: true }));
+  expect(left).not.toMatch(/Pemberly|My cache|lockstep:read/);
 });
 
 test('one kata is handed in as a file with the learner’s name', async ({ page }) => {

@@ -1,9 +1,8 @@
 import { expect, test, type Page } from '@playwright/test';
+import { cacheName } from '../src/domain/storage-names.ts';
 import { everything, startChangingHost } from './changing-host.ts';
 import { lesson, typeInSnippet } from './lesson-page.ts';
 import { untilKept } from './whole-journey.ts';
-
-test.use({ serviceWorkers: 'allow' });
 
 async function run(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Run', exact: true }).first().click();
@@ -28,7 +27,10 @@ test('after a deployment an old tab goes on, a new one is new throughout, and wh
   using host = await startChangingHost();
   await old.goto(host.origin + lesson);
   await untilKept(old, lesson);
-  await old.evaluate(async () => (await caches.open('lockstep')).put('/_astro/unused.js', new Response()));
+  await old.evaluate(
+    async (name) => (await caches.open(name)).put('/_astro/unused.js', new Response()),
+    cacheName,
+  );
   host.deploy();
 
   const page = await context.newPage();
@@ -58,6 +60,7 @@ test('after a deployment an old tab goes on, a new one is new throughout, and wh
 });
 
 test.describe('without a service worker', () => {
+  // As over plain http, or in a browser that saves data.
   test.use({ serviceWorkers: 'block' });
 
   test('an old tab takes the editor, Run and the search from the new version', async ({ page }) => {

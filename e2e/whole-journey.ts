@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { katasDir, loadKata } from '../src/build/katas.ts';
+import { cacheName } from '../src/domain/storage-names.ts';
 import { everything, type ChangingHost } from './changing-host.ts';
 
 /** What the journey needs of a page: Playwright's has it, and so has Puppeteer's, which drives Firefox. */
@@ -16,7 +17,7 @@ const patience = { timeout: 60_000, intervals: [100] };
 
 /** Waits until the service worker answers for the page, and has a file with each of `names` in its address. */
 export async function untilKept(tab: Tab, ...names: string[]): Promise<void> {
-  const kept = `navigator.serviceWorker.controller ? caches.open('lockstep').then((cache) => cache.keys()).then((all) => all.map(({ url }) => url).join()) : ''`;
+  const kept = `navigator.serviceWorker.controller ? caches.open('${cacheName}').then((cache) => cache.keys()).then((all) => all.map(({ url }) => url).join()) : ''`;
   for (const name of names) await expect.poll(() => tab.evaluate(kept), patience).toContain(name);
 }
 
