@@ -34,7 +34,6 @@ test('it waits while the caret is in an editor, and goes on there when the reade
   test.slow();
   using host = await startChangingHost();
   host.unreachable = /SiteSearch/;
-  await page.clock.install();
   await page.goto(host.origin + lesson);
   const lines = await typeInSnippet(page, '// mine');
   await page.keyboard.press('ArrowLeft');
@@ -45,7 +44,8 @@ test('it waits while the caret is in an editor, and goes on there when the reade
   await page.evaluate(() => (document.body.dataset.same = ''));
   host.unreachable = undefined;
   const asked = host.answered.length;
-  await page.clock.runFor(120_000);
+  // Longer than the five idle seconds after which it would reload. A fake clock makes a timer in Monaco throw.
+  await page.waitForTimeout(8_000);
   await expect(page.locator('body')).toHaveAttribute('data-same');
   expect(host.answered.slice(asked)).not.toContain(lesson);
 
