@@ -1,8 +1,12 @@
 import { request as httpRequest } from 'node:http';
 import { expect } from '@playwright/test';
+import type { Fixture } from './webcontainer-host/fixture/in-page.ts';
+import { apiKey } from './webcontainer-host/fixture/site.ts';
 import { requestFor, submissions } from './webcontainer-host/fixture/submissions.ts';
 import { test } from './webcontainer-host/fixture/test.ts';
 import { startHost } from './webcontainer-host/host.ts';
+
+declare const fixture: Fixture;
 
 test('loads nothing where the page is not cross-origin isolated', async ({ lab, site }) => {
   await lab.open({}, '/plain');
@@ -27,6 +31,21 @@ test('boots at the second try when the network is back', async ({ lab, page }) =
   await page.unroute('**/headless?*');
   expect(await lab.boot()).toEqual({ state: 'ready' });
   expect((await lab.grade(requestFor(submissions.passing))).state).toBe('passed');
+});
+
+test('boots a second container with the site’s API key', async ({ lab, page }) => {
+  const keys: (string | null)[] = [];
+  page.on('request', (request) => {
+    const { pathname, searchParams } = new URL(request.url());
+    if (pathname === '/headless') keys.push(searchParams.get('client_id'));
+  });
+  await lab.open({ stubborn: true });
+  expect(await lab.boot()).toEqual({ state: 'ready' });
+  // A container that cannot kill this loop is replaced.
+  await lab.grade(requestFor(submissions.looping));
+  await page.evaluate(() => fixture.was('booting', 2));
+  expect(await lab.boot()).toEqual({ state: 'ready' });
+  expect(new Set(keys)).toEqual(new Set([apiKey]));
 });
 
 test('gives up on a host that never answers', async ({ lab }) => {

@@ -10,6 +10,8 @@ import { BootError, toBootError } from './boot-error.ts';
 let pending: Promise<WebContainer> | undefined;
 let frame: HTMLIFrameElement | undefined;
 let answered = false;
+/** The client throws if it is given a key after its first boot. */
+let hasKey = false;
 
 /** A frame that has loaded is given this long to answer before its host is looked for, in ms. */
 const silenceMs = 5_000;
@@ -46,7 +48,8 @@ export async function openContainer(
 const loadClient = (): Promise<typeof import('@webcontainer/api')> =>
   import('@webcontainer/api').then(
     (client) => {
-      if (apiKey) client.configureAPIKey(apiKey);
+      if (apiKey && !hasKey) client.configureAPIKey(apiKey);
+      hasKey = true;
       return client;
     },
     () => {
