@@ -12,14 +12,20 @@ import {
   verdictOf,
 } from './webcontainer-host/fixture/submissions.ts';
 import { test } from './webcontainer-host/fixture/test.ts';
+import type { HostOptions } from './webcontainer-host/host.ts';
 
 declare const fixture: Fixture;
 
-for (const terminal of [false, true]) {
-  const way = terminal ? 'through a terminal that echoes, with CRLF and split characters' : 'through pipes';
+const ways: Record<string, HostOptions> = {
+  'through pipes': {},
+  'through a terminal that echoes, with CRLF and split characters': { terminal: true },
+  'where only `process.stdout` can write': { badDescriptors: true },
+};
+
+for (const [way, options] of Object.entries(ways)) {
   test(`gives the verdicts of the node runtime, ${way}`, async ({ lab }) => {
     test.slow();
-    const host = await lab.open({ terminal });
+    const host = await lab.open(options);
     expect(await lab.boot()).toEqual({ state: 'ready' });
     for (const [name, code] of Object.entries(submissions)) {
       const report = await lab.grade(requestFor(code));
@@ -30,25 +36,29 @@ for (const terminal of [false, true]) {
   });
 }
 
-test('lets no hostile submission pass', async ({ lab }) => {
-  test.slow();
-  await lab.open({ terminal: true });
-  await lab.boot();
-  const path = 'stage.hidden.test.ts';
-  const stages = [{ id: 'stage', path, code: compileModule(suite, path) }];
-  const limits = { testMs: 1_000, suiteMs: 15_000, memoryMb: 96 };
-  for (const hostile of hostiles) {
-    const { name, outcome, says } = hostile;
-    const report = await lab.grade({ files: filesOf(hostile), stages, limits, stopAtFailure: true });
-    const { tests = [], failures = [] } = report.stages[0] ?? {};
-    const all = [report.death, ...failures, ...tests.flatMap((found) => found.failures)];
-    const said = all.map((failure) => `${failure?.message ?? ''} ${failure?.received ?? ''}`).join('\n');
-    const after = tests.slice(1).map((found) => found.outcome);
-    expect.soft(report.state, name).toBe('failed');
-    expect.soft(said, name).toMatch(says);
-    if (outcome !== undefined) expect.soft(after, name).toEqual(['failed', 'passed']);
-  }
-});
+for (const badDescriptors of [false, true]) {
+  test(`lets no hostile submission pass${badDescriptors ? ', where only `process.stdout` can write' : ''}`, async ({
+    lab,
+  }) => {
+    test.slow();
+    await lab.open({ terminal: true, badDescriptors });
+    await lab.boot();
+    const path = 'stage.hidden.test.ts';
+    const stages = [{ id: 'stage', path, code: compileModule(suite, path) }];
+    const limits = { testMs: 1_000, suiteMs: 15_000, memoryMb: 96 };
+    for (const hostile of hostiles) {
+      const { name, outcome, says } = hostile;
+      const report = await lab.grade({ files: filesOf(hostile), stages, limits, stopAtFailure: true });
+      const { tests = [], failures = [] } = report.stages[0] ?? {};
+      const all = [report.death, ...failures, ...tests.flatMap((found) => found.failures)];
+      const said = all.map((failure) => `${failure?.message ?? ''} ${failure?.received ?? ''}`).join('\n');
+      const after = tests.slice(1).map((found) => found.outcome);
+      expect.soft(report.state, name).toBe('failed');
+      expect.soft(said, name).toMatch(says);
+      if (outcome !== undefined) expect.soft(after, name).toEqual(['failed', 'passed']);
+    }
+  });
+}
 
 test('ends a loop and goes on with the tests after it', async ({ lab }) => {
   await lab.open();

@@ -21,6 +21,8 @@ export interface HostOptions {
   terminal?: boolean;
   /** Takes no notice of `kill`, as WebContainers do while a process is in an endless loop. */
   stubborn?: boolean;
+  /** Makes writes to descriptors 1 and 2 fail with `EBADF`, as has been reported of WebContainers. */
+  badDescriptors?: boolean;
   /** The `node` that is run; this process's own if absent. */
   node?: string;
 }

@@ -18,14 +18,15 @@ export interface RunRequest {
 /** Size of the pieces in which a terminal's output arrives, in bytes: small, and prime, so that they split anything. */
 const pieceLength = 61;
 
-const tellPorts = `--import ${new URL('tell-ports.mjs', import.meta.url).href}`;
+const preload = (file: string): string => `--import ${new URL(file, import.meta.url).href}`;
 
 /** The processes of one container. Only `node` is known. */
 export function createProcesses(
   cwd: string,
   ports: ReturnType<typeof createPorts>,
-  { node = process.execPath, terminal, stubborn }: HostOptions,
+  { node = process.execPath, terminal, stubborn, badDescriptors }: HostOptions,
 ) {
+  const preloads = ['tell-ports.mjs', ...(badDescriptors ? ['bad-descriptors.mjs'] : [])].map(preload);
   const running = new Map<number, { child: ChildProcess; print: (data: Buffer) => void }>();
 
   const run = async ({ command, args, env }: RunRequest, response: ServerResponse): Promise<void> => {
@@ -33,7 +34,7 @@ export function createProcesses(
     const child = spawn(node, args, {
       cwd,
       stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
-      env: { ...env, NODE_OPTIONS: `${env?.['NODE_OPTIONS'] ?? ''} ${tellPorts}` },
+      env: { ...env, NODE_OPTIONS: `${env?.['NODE_OPTIONS'] ?? ''} ${preloads.join(' ')}` },
     });
     await once(child, 'spawn');
     const opened: number[] = [];

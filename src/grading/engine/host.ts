@@ -5,6 +5,8 @@ import type { EngineEvent } from '../events.ts';
 export interface EngineHost<Event = EngineEvent> {
   /** Hands an event to whoever supervises the run, at once, even if the next line never returns. */
   emit(event: Event): void;
+  /** For a host that may have to queue events: what to await before learner code runs, which may never return. */
+  flush?(): Promise<void> | undefined;
   /** Turns CommonJS source into a function of `params`; line 1 of `code` is line 1 of `path` in stack traces. */
   compile(code: string, path: string, params: string[]): (...args: unknown[]) => unknown;
   /** Resolves after pending promise rejections have been reported to `onStrayError`. */

@@ -7,13 +7,14 @@
  * what learner code prints cannot be mistaken for an event. With `plainInput`, each line is a job in plain JSON.
  */
 import { Buffer } from 'node:buffer';
-import { readFileSync, readSync, writeSync } from 'node:fs';
+import { readFileSync, readSync } from 'node:fs';
 import process from 'node:process';
 import { Script } from 'node:vm';
 import { encodeEvent, plainInput } from '../node-stream.ts';
 import type { Job } from '../runtime.ts';
 import type { ServeEvent, ServeJob, ServeMessage } from '../serve-protocol.ts';
 import type { EngineHost } from './host.ts';
+import { createOutput } from './node-output.ts';
 import { runJob } from './run-job.ts';
 import { serveHttp } from './serve-http.ts';
 import { standInBuffer } from './stand-in-buffer.ts';
@@ -26,6 +27,10 @@ interface Envelope {
 const { setImmediate, setInterval } = globalThis;
 const decode = Buffer.from.bind(Buffer);
 const exit = process.exit.bind(process);
+
+// Whoever asked is gone: an error thrown here would only be reported to nobody.
+const stdout = createOutput('stdout', () => exit(1));
+const stderr = createOutput('stderr', () => exit(1));
 
 /** What a browser's Worker does not have either, or what reaches out of this process. */
 const taken = ['process', 'Buffer', 'global', 'fetch', 'WebSocket', 'EventSource', 'BroadcastChannel'];
@@ -68,6 +73,8 @@ function readLine(): string {
 }
 
 function listen(): void {
+  stdout.captureStream();
+  stderr.captureStream();
   const lines: string[] = [];
   let rest = '';
   process.stdin.setEncoding('utf8');
@@ -90,7 +97,7 @@ function start({ secret, job }: Envelope): void {
 
 function run(job: Job, secret: string): void {
   onInput = () => undefined;
-  void runJob(job, createHost(secret)).then(() => exit(0), fail);
+  void runJob(job, createHost(secret)).then(() => flushAndExit(0), fail);
 }
 
 function keep(job: ServeJob, secret: string): void {
@@ -100,15 +107,21 @@ function keep(job: ServeJob, secret: string): void {
 }
 
 function fail(error: unknown): void {
-  writeSync(2, `the engine failed: ${String((error as Error).stack)}\n`);
-  exit(1);
+  stderr.write(`the engine failed: ${String((error as Error).stack)}\n`);
+  void flushAndExit(1);
+}
+
+async function flushAndExit(code: number): Promise<void> {
+  await Promise.all([stdout.flush(), stderr.flush()]);
+  exit(code);
 }
 
 function createHost<Event>(secret: string): EngineHost<Event> {
   return {
     emit: (event) => {
-      writeAll(encodeEvent(event, secret));
+      stdout.write(encodeEvent(event, secret));
     },
+    flush: () => stdout.flush(),
     compile,
     settle: () => new Promise((resolve) => setImmediate(resolve)),
     onStrayError: (listener) => {
@@ -131,17 +144,4 @@ function compile(code: string, path: string, params: readonly string[]): Compile
   const body = new Script(wrapped, { filename: `workspace/${path}` }).runInThisContext() as Compiled;
   compiled.set(path, { code, body });
   return body;
-}
-
-/** A pipe takes what it can: the rest is offered again. */
-function writeAll(text: string): void {
-  let bytes = Buffer.from(text, 'utf8') as Uint8Array;
-  while (bytes.length > 0) {
-    try {
-      bytes = bytes.subarray(writeSync(1, bytes));
-    } catch (error) {
-      // Whoever asked is gone: an error thrown here would only be reported to nobody.
-      if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') exit(1);
-    }
-  }
 }

@@ -42,7 +42,8 @@ export function createRunner(stage: StageRun, config: object) {
 
   return {
     config,
-    importFile: () => {
+    importFile: async () => {
+      await stage.host.flush?.();
       stage.load();
     },
     onCollected([file]: RunnerTestFile[]): void {
@@ -55,11 +56,12 @@ export function createRunner(stage: StageRun, config: object) {
       }
       stage.host.emit({ type: 'stage-started', stage: stage.id, tests });
     },
-    onBeforeRunTask(task: RunnerTestCase): void {
+    async onBeforeRunTask(task: RunnerTestCase): Promise<void> {
       const id = ids.get(task);
       if (id === undefined || task.mode === 'skip' || task.mode === 'todo') return;
       stage.current = id;
       stage.host.emit({ type: 'test-started', id, limitMs: task.timeout });
+      await stage.host.flush?.();
     },
     onBeforeTryTask(): void {
       Object.assign(expect.getState(), noAssertions);
