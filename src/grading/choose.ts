@@ -3,6 +3,7 @@ import type { ServerPlace } from './serve-protocol.ts';
 import { gradingUrls, workerRuntime } from './site.ts';
 import { createWebContainerBoot } from './webcontainer/boot-status.ts';
 import type { BootStatus, WebContainerBoot } from './webcontainer/boot-status.ts';
+import { shouldBoot } from './webcontainer/permission.ts';
 
 /** What the learner wants: `auto` takes a WebContainer where one has booted, a Worker otherwise. */
 export type Preference = 'auto' | 'worker' | 'webcontainer';
@@ -31,8 +32,8 @@ const pageBoot = (): WebContainerBoot => {
 };
 
 /**
- * Gets the runtimes ready in the background: the Worker at once, a WebContainer after `begin`, unless the learner
- * does not want one. `choose` answers at once, with what is ready at that moment.
+ * Gets the runtimes ready in the background: the Worker at once, a WebContainer after `begin`, if `shouldBoot`
+ * says so. `choose` answers at once, with what is ready at that moment.
  */
 export function prepareRuntimes(preference: Preference) {
   const worker = workerRuntime();
@@ -41,7 +42,7 @@ export function prepareRuntimes(preference: Preference) {
   return {
     /** To be called when somebody begins to work: reading calls nobody. */
     begin(): void {
-      if (preference !== 'worker') container.start();
+      if (shouldBoot(preference)) container.start();
     },
     choose: (): RuntimeChoice => chooseRuntime(preference, container, worker),
     /** Where a server can live now: without a network in the Worker, over HTTP where a container is ready. */
