@@ -1,7 +1,7 @@
 /** The instructor's command line: `npm run kata -- <command>`. */
-import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { katasDir } from '../build/katas.ts';
+import { realPath } from '../build/root.ts';
 import { runCommand } from './command.ts';
 
 const usage = `npm run kata -- check [slug…] [--json]   prove katas, all if none is named
@@ -37,7 +37,7 @@ const options = {
 await runCommand(usage, async (args) => {
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   const [command, ...names] = positionals;
-  const katas = resolve(values.katas);
+  const katas = realPath(values.katas);
   if (values.help) console.log(usage);
   // Each command loads its own tools: a compiler takes a while.
   else if (command === 'check') {

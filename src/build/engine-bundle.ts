@@ -6,7 +6,7 @@ import { build } from 'esbuild';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { CourseError } from '../domain/course-error.ts';
 import { writeWhole } from '../grading/node/code-cache.ts';
-import { courseRoot, root } from './root.ts';
+import { courseRoot, realPath, root } from './root.ts';
 
 const engineDir = join(root, 'src/grading/engine');
 
@@ -72,6 +72,12 @@ const edits: Edit[] = [
     find: /if \(!_err \|\| typeof _err !== "object"\) return \{ message: String\(_err\) \};\s*const err = _err;/g,
     put: 'const err = errorOf(_err);',
     places: 1,
+  },
+  {
+    why: 'the engine has its own module loader, and says so instead of failing inside Vitest',
+    find: /(?<=function getImporter\(name\) \{)|resetModules\(state\(\)\.evaluatedModules\);/g,
+    put: 'throw new Error("Mocking modules (`vi.mock`, `vi.resetModules` and the like) is not supported here: pass the dependency as an argument.");',
+    places: 2,
   },
   {
     why: 'the headline and the printed values of a failed test are made for people; the page makes its own diff',
@@ -157,7 +163,7 @@ export function bundleEngine(variant: keyof typeof variants): Promise<string> {
 export async function writeNodeEngine(): Promise<string> {
   const code = await bundleEngine('node-script');
   const hash = createHash('sha256').update(code).digest('hex').slice(0, 16);
-  const folder = join(courseRoot, '.cache/engine');
+  const folder = realPath(join(courseRoot, '.cache/engine'));
   const path = join(folder, `${hash}.cjs`);
   await mkdir(folder, { recursive: true });
   if (!existsSync(path)) writeWhole(path, code);

@@ -4,6 +4,7 @@ import type { BuildFailure, BuildOptions, Message, Plugin } from 'esbuild';
 import { readAuthorFile } from './author-text.ts';
 import type { LoadedKata } from './katas.ts';
 import { courseError, heed, shown } from './problems.ts';
+import { realPath } from './root.ts';
 
 const options = {
   bundle: true,
@@ -18,6 +19,11 @@ const options = {
   legalComments: 'none',
   // The kata's own `tsconfig.json` is for editors.
   tsconfigRaw: {},
+  // The engine loads modules with `require`; top-level `this` is what it is in Vitest.
+  supported: { 'dynamic-import': false },
+  define: { this: 'globalThis' },
+  // esbuild would let these pass, and they would fail in front of a learner.
+  logOverride: { 'empty-import-meta': 'error', 'unsupported-dynamic-import': 'error' },
   logLevel: 'silent',
 } satisfies BuildOptions;
 
@@ -41,7 +47,7 @@ export interface Bundling {
  * file and line.
  */
 export async function bundleFor(kata: LoadedKata, bundling: Bundling): Promise<string[]> {
-  const folder = join(kata.dir, bundling.folder);
+  const folder = realPath(join(kata.dir, bundling.folder));
   const result = await build({
     ...options,
     absWorkingDir: folder,
@@ -102,7 +108,15 @@ const outside = (path: string, { folder }: Bundling): string =>
 
 const folderName = (folder: string): string => (folder === '' ? 'the kata’s folder' : `\`${folder}/\``);
 
-const describe = ({ text, location }: Message, folder: string): string => {
+/** esbuild blames its output format for these, which means nothing to an author. */
+const unsupported: [RegExp, string][] = [
+  [/^Top-level await/, 'top-level `await` is not supported: await in a test or in `beforeAll`'],
+  [/^"import\.meta"/, '`import.meta` is not supported: bundled files have no URL'],
+  [/^This "import" expression/, '`import()` needs a string literal here: computed paths are not supported'],
+];
+
+const describe = ({ text: original, location }: Message, folder: string): string => {
+  const text = unsupported.find(([pattern]) => pattern.test(original))?.[1] ?? original;
   const file = location && posix.join(folder, location.file);
   const place = location ? `\`${file}:${String(location.line)}\`: ` : '';
   return `${place}${text.replace(/"([^"\s]+)"/g, '`$1`')}.`;

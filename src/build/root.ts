@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const told = globalThis as { lockstepRoot?: string };
@@ -16,6 +16,17 @@ export const root = (told.lockstepRoot ??= dirname(dirname(dirname(fileURLToPath
  * one from the working folder upwards, or the one that comes with Lockstep.
  */
 export const courseRoot = findCourse();
+
+/**
+ * `path` made absolute and without symbolic links; its end need not exist yet. esbuild and Node's permission model
+ * work with real paths, so any path that is handed to them, or compared with another, has to be one.
+ */
+export function realPath(path: string): string {
+  const absolute = resolve(path);
+  if (existsSync(absolute)) return realpathSync(absolute);
+  const parent = dirname(absolute);
+  return parent === absolute ? absolute : join(realPath(parent), basename(absolute));
+}
 
 /** Whether `folder` holds a course. */
 export function isCourse(folder: string): boolean {
@@ -38,7 +49,7 @@ export function packageFolder(name: string): string {
 
 function findCourse(): string {
   const named = process.env['LOCKSTEP_COURSE'];
-  if (named) return resolve(named);
+  if (named) return realPath(named);
   for (let folder = process.cwd(); folder !== dirname(folder); folder = dirname(folder)) {
     if (isCourse(folder)) return folder;
   }

@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { basename, relative, resolve } from 'node:path';
+import { realPath } from '../../build/root.ts';
 import { readText } from '../../build/decode-text.ts';
 import type { LoadedKata } from '../../build/katas.ts';
 import { asHandedIn } from './handed-in.ts';
@@ -49,7 +50,7 @@ export async function* findSubmissions(path: string, search: Search): AsyncGener
   const place = { source, top: name, inside: '', depth: 0, isAside: false };
   if (!found) yield unreadable(name, source, 'There is no such file or folder.');
   else if (found.isDirectory())
-    yield* inLeaves(await listFolder(resolve(path), search.except), place, search);
+    yield* inLeaves(await listFolder(realPath(path), search.except), place, search);
   else yield* inFile(leafAt(path, name), { ...place, top: stem(name) }, search);
 }
 

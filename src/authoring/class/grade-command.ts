@@ -3,7 +3,7 @@ import { access, mkdir, rm, writeFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { listKatas, loadKata } from '../../build/katas.ts';
-import { courseRoot } from '../../build/root.ts';
+import { courseRoot, realPath } from '../../build/root.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import { chooseKatas } from '../choose-katas.ts';
 import { gradeClass } from './grade-class.ts';
@@ -46,7 +46,7 @@ export async function gradeCommand(
     console.log(options.json ? JSON.stringify(row) : printRow(row, points));
   };
   endChildrenWithUs();
-  const out = options.out === undefined ? undefined : resolve(options.out);
+  const out = options.out === undefined ? undefined : realPath(options.out);
   const dir = out ?? placeFor([folder, options.kata, options.shard, ...paths.map((path) => resolve(path))]);
   const ledger = await openLedger(dir);
   const request = { paths, katas: loaded, known, lanes: availableParallelism(), out: dir };

@@ -1,8 +1,8 @@
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { readAuthorFile } from '../../build/author-text.ts';
 import { list, readFiles } from '../../build/folder.ts';
-import { isCourse, root } from '../../build/root.ts';
+import { isCourse, realPath, root } from '../../build/root.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import { newKata } from '../new-kata.ts';
 
@@ -21,7 +21,7 @@ interface Manifest {
  * in which Lockstep is installed; what is there stays. Throws a `CourseError` if it holds a course.
  */
 export async function newCourse(folder: string): Promise<string> {
-  const dir = resolve(folder);
+  const dir = realPath(folder);
   if (isCourse(dir))
     throw new CourseError(`\`${folder}\` holds a course already`, 'Name a folder that is new, or empty.');
   const { 'package.json': manifest = '{}', ...files } = (await readFiles(templateDir)) ?? {};
