@@ -63,10 +63,10 @@ it('prefers the headline that an error carries to its message', () => {
   expect(toFailure(error, sources).message).toBe(headline);
 });
 
-it('explains a call stack that is full', () => {
+it('names both causes of a stack overflow, as it cannot tell them apart', () => {
   const message = 'Maximum call stack size exceeded';
-  expect(toFailure({ name: 'RangeError', message }, sources).message).toBe(
-    `${message}. Functions call each other, or themselves, without end.`,
+  expect(toFailure({ name: 'RangeError', message }, sources).message).toMatch(
+    /^Maximum call stack size exceeded\. Either .*recursion, or .*too many arguments/,
   );
 });
 

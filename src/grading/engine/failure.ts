@@ -92,10 +92,10 @@ function kindOf({ name, expected, stack }: ProcessedError, message: string): Fai
 const reworded: Partial<Record<Failure['kind'], (message: string) => string>> = {
   error: (message) =>
     /^(?:Maximum call stack size exceeded|too much recursion)/.test(message)
-      ? `${message}. Functions call each other, or themselves, without end.`
+      ? `${message}. Either calls are nested too deeply, as in runaway recursion, or one call has too many arguments, as in \`push(...hugeArray)\`.`
       : message,
   tampering: (message) =>
-    `${message}. While code is graded, the built-ins of the language and the values it shares with the tests are frozen.`,
+    `${message}. The object is frozen or read-only. While code is graded, that is also true of the language’s built-ins and of the values shared with the tests.`,
   timeout: (message) => {
     const [, what = 'test', ms = ''] = /^(Test|Hook) timed out in (\d+)ms/.exec(message) ?? [];
     return `This ${what.toLowerCase()} was still waiting after ${ms} ms: a promise was never settled.`;
