@@ -33,6 +33,16 @@ test('no hostile submission passes in the Worker', async ({ page }) => {
   }
 });
 
+test('the Worker gives the line of a syntax error that only the browser finds', async ({ page }) => {
+  await openGradingPage(page);
+  const code = 'export const attack = () => {\n  // pasted\n  return “one”;\n};\n';
+  const request = requestFor({ name: 'a smart quote', code, says: /./ });
+  const report = await page.evaluate((asked) => window.gradeInWorker(asked), request);
+  expect(report.stages[0]?.failures).toMatchObject([
+    { kind: 'syntax', location: { file: 'attack.ts', line: 3 } },
+  ]);
+});
+
 test('no hostile submission passes in Node', async () => {
   const runtime = createNodeRuntime(await writeNodeEngine());
   for (const hostile of hostiles) check(hostile, await grade(requestFor(hostile), runtime));

@@ -1,6 +1,8 @@
 import { runInNewContext } from 'node:vm';
 import { compileModule } from '../grading/compile.ts';
 import { createConsole } from '../grading/engine/console.ts';
+import { evaluate } from '../grading/engine/modules.ts';
+import type { World } from '../grading/engine/modules.ts';
 import * as kit from '../kit/index.ts';
 
 /** What the program of a snippet prints, as the page shows it. Throws what the program throws, also after 10 s. */
@@ -9,14 +11,22 @@ export function printedBy(program: string): string {
   const console = createConsole((_, text) => {
     printed += `${text}\n`;
   });
-  const require = (name: string): unknown => {
-    if (name === 'lockstep/kit') return kit;
-    throw new Error(`\`${name}\` cannot be imported: a snippet has \`lockstep/kit\` alone`);
+  const world: World = {
+    modules: {},
+    forSuite: { 'lockstep/kit': kit },
+    forCode: {},
+    compile:
+      (code, _, params) =>
+      (...args) => {
+        const globals = { console, structuredClone, TextEncoder, TextDecoder, __arguments: args };
+        const options = { timeout: 10_000, microtaskMode: 'afterEvaluate' } as const;
+        runInNewContext(
+          `(function(${params.join(',')}){${code}\n}).apply(this, __arguments)`,
+          globals,
+          options,
+        );
+      },
   };
-  const globals = { console, require, exports: {}, structuredClone, TextEncoder, TextDecoder };
-  runInNewContext(compileModule(program, 'snippet.ts'), globals, {
-    timeout: 10_000,
-    microtaskMode: 'afterEvaluate',
-  });
+  evaluate(world, 'snippet.ts', compileModule(program, 'snippet.ts'));
   return printed;
 }

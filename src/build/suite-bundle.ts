@@ -1,3 +1,4 @@
+import { candidatesFor } from '../grading/import-paths.ts';
 import type { StageSuite } from '../grading/runtime.ts';
 import { bundleFor } from './kata-bundle.ts';
 import type { LoadedKata } from './katas.ts';
@@ -5,13 +6,14 @@ import type { LoadedKata } from './katas.ts';
 /** Bundles each hidden suite with its support files, in the order of the stages. Throws a `CourseError`. */
 export async function bundleSuites(kata: LoadedKata): Promise<StageSuite[]> {
   const { stages } = kata.kata;
-  const workspace = workspaceNames(kata);
+  const workspace = { ...kata.starter, ...kata.solution };
   const codes = await bundleFor(kata, {
     what: 'suite',
     folder: 'hidden',
     entries: stages.map(({ suite }) => suite),
     builtins: ['vitest', 'lockstep/kit'],
-    learners: (path) => (workspace.has(path) ? path : undefined),
+    learners: (path) =>
+      candidatesFor(path).some((file) => Object.hasOwn(workspace, file)) ? path : undefined,
   });
   return stages.map(({ id }, index) => ({
     id,
@@ -19,9 +21,3 @@ export async function bundleSuites(kata: LoadedKata): Promise<StageSuite[]> {
     code: codes[index] as string,
   }));
 }
-
-/** What a suite may call the learner's files: with or without the ending. */
-const workspaceNames = ({ starter, solution }: LoadedKata): Set<string> =>
-  new Set(
-    [...Object.keys(starter), ...Object.keys(solution)].flatMap((path) => [path, path.replace(/\.ts$/, '')]),
-  );

@@ -1,4 +1,5 @@
 import { withPlainArrows } from './generic-arrows.ts';
+import { findValueNamespaces, withNamespacesAsBlocks } from './namespaces.ts';
 import { tokensOf } from './tokens.ts';
 import type { Token } from './tokens.ts';
 
@@ -52,27 +53,30 @@ const rules: Rule[] = [
     message: '`import.meta` does not exist here: files have no address.',
   },
   {
-    word: /^(?:namespace|module)$/,
-    finds: holdsValues,
-    message:
-      'A `namespace` with values cannot be run here: export them from a file of their own, or use an object.',
-  },
-  {
     word: /^(?:module|exports|require)$/,
     finds: hidesParameter,
     message: 'The names `module`, `exports` and `require` are taken at the top of a file: choose another.',
   },
 ];
 
+const namespaceMessage =
+  'A `namespace` with values is not supported here: export them from a file of their own, or use an object.';
+
 /** Finds what is TypeScript, and cannot be run here; a file that cannot be read has none. */
 export function findRefused(code: string): Refusal[] {
-  const tokens = tokensOf(withPlainArrows(code));
-  return tokens.flatMap(({ text, start }, index) => {
+  const tokens = tokensOf(withPlainArrows(withNamespacesAsBlocks(code)));
+  const byRule = tokens.flatMap(({ text, start, end }, index) => {
     const rule = rules.find(({ word, finds }) => word.test(text) && finds(tokens, index, code));
-    if (!rule) return [];
+    return rule ? [{ start, end, message: rule.message }] : [];
+  });
+  const namespaces = findValueNamespaces(code, tokens).map((span) => ({
+    ...span,
+    message: namespaceMessage,
+  }));
+  return [...namespaces, ...byRule].map(({ start, end, message }) => {
     const lines = code.slice(0, start).split('\n');
     const column = (lines.at(-1) ?? '').length + 1;
-    return [{ line: lines.length, column, endColumn: column + text.length, message: rule.message }];
+    return { line: lines.length, column, endColumn: column + end - start, message };
   });
 }
 
@@ -103,19 +107,4 @@ function hidesParameter(tokens: readonly Token[], i: number): boolean {
   return tokens.some(
     ({ text, depth }, place) => text === needs && depth === 0 && at(tokens, place + 1) !== 'type',
   );
-}
-
-/** Whether a namespace begins here that is more than types: the transform would take it away without a word. */
-function holdsValues(tokens: readonly Token[], start: number): boolean {
-  if (tokens[start]?.isType !== true) return false;
-  if (at(tokens, start - 1) === 'declare' || !/^[\w$]/.test(at(tokens, start + 1))) return false;
-  let open = 0;
-  for (let i = start + 2; i < tokens.length; i += 1) {
-    const text = at(tokens, i);
-    if (text === '{') open += 1;
-    else if (text === '}' && --open === 0) return false;
-    const isStatement = /^(?:const|let|var|function|class|enum|abstract|async)$/.test(text);
-    if (isStatement && !/^[:?(;,]$/.test(at(tokens, i + 1)) && at(tokens, i - 1) !== 'declare') return true;
-  }
-  return false;
 }

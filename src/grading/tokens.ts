@@ -7,11 +7,14 @@ export interface Token {
   text: string;
   /** How many characters of the file stand before it. */
   start: number;
+  end: number;
   /** How many blocks and functions are open. */
   depth: number;
   isInFunction: boolean;
   /** Whether the transform takes it away. */
   isType: boolean;
+  /** Whether it is a reserved word that is used as one, and not as the name of a property. */
+  isKeyword: boolean;
   /** Whether it names something, as a key or a variable does. */
   isName: boolean;
   /** Whether it declares a variable, function or class of the file itself. */
@@ -19,9 +22,9 @@ export interface Token {
 }
 
 /** The tokens of a file; none if it cannot be read, and the transform says why. */
-export function tokensOf(code: string): Token[] {
+export function tokensOf(code: string, language: 'typescript' | 'javascript' = 'typescript'): Token[] {
   try {
-    return describe(code, parse(code, false, true, false));
+    return describe(code, parse(code, false, language === 'typescript', false));
   } catch {
     return [];
   }
@@ -36,9 +39,11 @@ function describe(code: string, { tokens, scopes }: ReturnType<typeof parse>): T
     // The text of a template may look like any word or sign.
     text: token.type === TokenType.template ? '' : code.slice(token.start, token.end),
     start: token.start,
+    end: token.end,
     depth: token.scopeDepth,
     isInFunction: inFunction[index] === 1,
     isType: token.isType,
+    isKeyword: (token.type & TokenType.IS_KEYWORD) !== 0,
     isName: token.identifierRole !== null,
     isTopLevelName: isTopLevelDeclaration(token),
   }));

@@ -72,5 +72,9 @@ function findFirst({ stages, death }: Report): FirstFailure | null {
 const say = (failure: Failure, stage: string | null, test: string | null): FirstFailure => ({
   stage,
   test,
-  message: firstLine(failure),
+  message: firstLine(failure) + placeOf(failure),
 });
+
+/** A syntax error says little without its line. */
+const placeOf = ({ kind, location }: Failure): string =>
+  kind === 'syntax' && location ? ` (${location.file}, line ${String(location.line)})` : '';

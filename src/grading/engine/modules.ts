@@ -1,4 +1,8 @@
+import { findErrorLine } from '../error-line.ts';
+import { candidatesFor } from '../import-paths.ts';
 import type { EngineHost } from './host.ts';
+import { addCommonJsExports, addExport, createRecord } from './module-record.ts';
+import type { ModuleRecord } from './module-record.ts';
 
 /** The modules a file may import that are not files of its own. */
 export type Builtins = Readonly<Record<string, object>>;
@@ -13,51 +17,87 @@ export interface World {
   compile: EngineHost['compile'];
 }
 
-const params = ['module', 'exports', 'require'];
+/** What compiled files call where `require` is not enough for an ES module: see `module-syntax.ts`. */
+interface Loader {
+  export(name: string, read: () => unknown): void;
+  exportAll(specifier: string): void;
+  namespace(specifier: string): object;
+  import(specifier: string): Promise<object>;
+}
+
+const params = ['module', 'exports', 'require', '__loader'];
 
 /**
- * Evaluates a CommonJS entry and, once each, the files it imports. Every call starts with fresh modules, so
- * that no state of one stage reaches the next. Returns what the entry exports.
+ * Evaluates a CommonJS entry and, once each, the files it imports, all in strict mode. Every call starts with fresh
+ * modules, so that no state of one stage reaches the next. Returns what the entry exports.
  */
 export function evaluate(world: World, entry: string, code: string): object {
-  const loaded = new Map<string, { exports: object }>();
+  const loaded = new Map<string, ModuleRecord>();
 
-  const load = (path: string, source: string, builtins: Builtins): object => {
-    const module = { exports: Object.create(missingExports(path)) as object };
-    if (builtins === world.forCode) loaded.set(path, module);
-    const importName = (name: string): object => importFrom(path, name, builtins);
-    compile(world, path, source)(module, module.exports, importName);
-    return module.exports;
+  const load = (path: string, source: string, builtins: Builtins): ModuleRecord => {
+    const record = createRecord(path);
+    if (builtins === world.forCode) loaded.set(path, record);
+    const importName = (name: string): ModuleRecord => importFrom(path, name, builtins);
+    const module = { exports: record.bindings };
+    const require = (name: string): object => importName(name).bindings;
+    // As in Vitest, `this` at the top of a file is the global object.
+    compile(world, path, source).call(
+      globalThis,
+      module,
+      module.exports,
+      require,
+      loader(record, importName),
+    );
+    addCommonJsExports(record, module.exports);
+    return record;
   };
 
-  const importFrom = (importer: string, name: string, builtins: Builtins): object => {
-    if (!name.startsWith('.')) return builtin(world, importer, name, builtins);
-    const path = resolveFile(world.modules, importer, name);
-    return loaded.get(path)?.exports ?? load(path, world.modules[path] as string, world.forCode);
-  };
-
-  return load(entry, code, world.forSuite);
-}
-
-function compile(world: World, path: string, source: string): (...args: unknown[]) => unknown {
-  try {
-    return world.compile(source, path, params);
-  } catch (error) {
-    throw new SyntaxError(`\`${path}\` cannot be read: ${(error as Error).message}`);
-  }
-}
-
-/** Stands behind a module's exports and says what is missing, where `undefined` would only fail later. */
-function missingExports(path: string): object {
-  const get = (_target: object, key: string | symbol, exports: object): unknown => {
-    if (typeof key === 'symbol' || key === '__esModule' || key === 'then' || key in Object.prototype) {
-      return Reflect.get(Object.prototype, key) as unknown;
+  const importFrom = (importer: string, name: string, builtins: Builtins): ModuleRecord => {
+    if (!name.startsWith('.')) {
+      const found = builtin(world, importer, name, builtins) as Record<string, unknown>;
+      return { namespace: found, bindings: found };
     }
-    const names = Object.keys(exports).map((name) => `\`${name}\``);
-    const found = names.length > 0 ? `only ${names.join(', ')}` : 'nothing';
-    throw new TypeError(`\`${path}\` must export \`${key}\`, but it exports ${found}.`);
+    const path = resolveFile(world.modules, importer, name);
+    return loaded.get(path) ?? load(path, world.modules[path] as string, world.forCode);
   };
-  return new Proxy({}, { get, getPrototypeOf: () => null });
+
+  return load(entry, withoutInterop(code), world.forSuite).namespace;
+}
+
+const loader = (record: ModuleRecord, importName: (name: string) => ModuleRecord): Loader => ({
+  export: (name, read) => addExport(record, name, read),
+  exportAll(specifier) {
+    const { namespace } = importName(specifier);
+    for (const name of Object.keys(namespace)) {
+      if (name !== 'default') addExport(record, name, () => namespace[name]);
+    }
+  },
+  namespace: (specifier) => importName(specifier).namespace,
+  import: (specifier) => Promise.resolve().then(() => importName(specifier).namespace),
+});
+
+/**
+ * esbuild takes whatever a bundle imports for CommonJS: `__toESM` copies it and makes the whole its default export.
+ * Here it is an ES module. esbuild calls a module `import_…` unless it is imported as a namespace.
+ */
+const withoutInterop = (bundle: string): string =>
+  bundle.replaceAll(
+    /(\bimport_[\w$]+=)?__toESM\(require\(("[^"]*")\)(?:,1)?\)/g,
+    (_, variable: string | undefined, specifier: string) =>
+      variable ? `${variable}require(${specifier})` : `__loader.namespace(${specifier})`,
+  );
+
+function compile(world: World, path: string, source: string): ReturnType<World['compile']> {
+  const parse: (text: string) => ReturnType<World['compile']> = (text) =>
+    world.compile(`'use strict';${text}`, path, params);
+  try {
+    return parse(source);
+  } catch (thrown) {
+    const { message } = thrown as Error;
+    const error = new SyntaxError(`\`${path}\` cannot be read: ${message}`);
+    error.stack = `${String(error)}\n    at workspace/${path}:${String(findErrorLine(source, message, parse))}:1`;
+    throw error;
+  }
 }
 
 function builtin(world: World, importer: string, name: string, allowed: Builtins): object {
@@ -73,9 +113,13 @@ function builtin(world: World, importer: string, name: string, allowed: Builtins
 
 function resolveFile(modules: Readonly<Record<string, string>>, importer: string, name: string): string {
   const path = normalise(`${importer.includes('/') ? importer.replace(/\/[^/]*$/, '/') : ''}${name}`);
-  const candidates = [path, `${path}.ts`, `${path}.js`, path.replace(/\.js$/, '.ts'), `${path}/index.ts`];
-  const found = candidates.find((candidate) => Object.hasOwn(modules, candidate));
+  const found = candidatesFor(path).find((candidate) => Object.hasOwn(modules, candidate));
   if (found !== undefined) return found;
+  if (path.endsWith('.json')) {
+    throw new Error(
+      `\`${importer}\` imports \`${name}\`, but importing JSON is not supported here: export the data from a \`.ts\` file.`,
+    );
+  }
   const names = Object.keys(modules).map((file) => `\`${file}\``);
   throw new Error(
     `\`${importer}\` imports \`${name}\`, which is not a file here. There is ${names.join(', ')}.`,

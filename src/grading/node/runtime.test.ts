@@ -255,3 +255,40 @@ it('ends with the grader, however that was ended', async () => {
   const isAlive = () => existsSync(`/proc/${String(pid).trim()}`);
   await vi.waitFor(() => expect(isAlive()).toBe(false), { timeout: 30_000, interval: 100 });
 });
+
+it.each([
+  ['a smart quote', 'const a = “one”;'],
+  ['smart quotes around two words', 'const a = ‘one two’;'],
+  ['a dash that is not a minus', 'const a = 2 –1;'],
+  ['a zero-width space', 'const a =\u200B1;'],
+  ['a stray backslash', 'const a = \\ 1;'],
+  ['a control character', 'const a = \u0001;'],
+  ['a string that is not closed', "const a = 'one;\nconst b = two';"],
+  ['a name that is declared twice', 'const before = 2;'],
+  ['a name that is exported twice', 'const a = 1; export { a as before };'],
+  ['`await` in a function that is not `async`', 'function f() { g(await h()); }'],
+  ['`break` outside a loop', 'function f() { break; }'],
+  ['an invalid regular expression', 'const a = /(/;'],
+  ['an octal literal', 'const a = 010;'],
+  ['an undeclared private name', 'class A { f() { return this.#b; }\n}'],
+])('gives the line of a syntax error: %s', async (_, mistake) => {
+  const filler = 'String(\n  1,\n  `\n`,\n);\n/*\n\n\n*/\n';
+  for (const times of [1, 2, 5]) {
+    const code = `export const before = 1;\n${filler.repeat(times)}${mistake}\n${filler.repeat(3)}`;
+    const report = await run(code, `it('a', () => { code.before; });`);
+    expect(report.death ?? report.stages[0]?.failures[0]).toMatchObject({
+      kind: 'syntax',
+      location: { file: 'code.ts', line: 2 + 9 * times },
+    });
+  }
+});
+
+it('reports a stack overflow as one, wherever between two files it happens', async () => {
+  const files = {
+    'code.ts': "import { g } from './other'; export const f = (): number => g() + 1;",
+    'other.ts': "import { f } from './code'; export const g = (): number => f() + 1;",
+  };
+  const stages = [{ id: 's', path: 's.test.ts', code: compileModule(`${prelude}it('a', code.f);`, 's.ts') }];
+  const report = await grade({ files, stages, limits, stopAtFailure: false }, runtime);
+  expect(firstFailure(report)?.message).toMatch(/^Maximum call stack size exceeded/);
+});

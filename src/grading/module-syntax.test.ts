@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
 import { compileModule } from './compile.ts';
+import { evaluate } from './engine/modules.ts';
+import type { World } from './engine/modules.ts';
 
-function exportsOf(source: string) {
-  const exports: Record<string, unknown> = {};
-  new Function('exports', compileModule(source, 'code.ts'))(exports);
-  return exports;
+function exportsOf(source: string): Record<string, unknown> {
+  const compile: World['compile'] = (code, _, params) => new Function(...params, code) as () => unknown;
+  const world = { modules: {}, forSuite: {}, forCode: {}, compile };
+  const namespace = evaluate(world, 'code.ts', compileModule(source, 'code.ts'));
+  return namespace as Record<string, unknown>;
 }
 
 const fn = expect.any(Function) as unknown;
@@ -29,13 +32,13 @@ test.each([
     { a: 'x\n(1let', b: 'export const c', E: { x: 'x' } },
   ],
 ])('exports all variables, and no others, of %j', (source, expected) => {
-  expect(exportsOf(source)).toStrictEqual(expected);
+  expect({ ...exportsOf(source) }).toStrictEqual(expected);
 });
 
 test('an exported variable follows its changes', () => {
   const found = exportsOf('export let a = 0, b = 0; export const count = () => { a++; b += 2; };');
   (found.count as () => void)();
-  expect(found).toMatchObject({ a: 1, b: 2 });
+  expect({ ...found }).toMatchObject({ a: 1, b: 2 });
 });
 
 test.each(['<T,>', '<\n  T extends number | (() => void),\n>'])(
@@ -45,3 +48,16 @@ test.each(['<T,>', '<\n  T extends number | (() => void),\n>'])(
     expect(await b).toBe(2);
   },
 );
+
+test('keeps every line where it is', () => {
+  const source = [
+    "import {\n  a,\n} from './a';",
+    "export *\n  from './b'; // b",
+    "first(a);\nimport { c }\n  from './c';",
+    'export\ndefault\nfunction\n() {}',
+    'export {\n  c,\n};\nlast();',
+  ].join('\n');
+  const lines = compileModule(source, 'code.ts').split('\n');
+  const lineOf = (text: string): number => lines.findIndex((line) => line.includes(text)) + 1;
+  expect(["'./a'", "'./b'", 'first(', 'last('].map(lineOf)).toEqual([1, 4, 6, 16]);
+});

@@ -1,0 +1,53 @@
+/** What a module exports, in the two forms in which importers see it. */
+export interface ModuleRecord {
+  /** What `import * as` and `import()` give. As in Vitest, a name that is not exported is `undefined`. */
+  namespace: Record<string, unknown>;
+  /** What imports by name read. A name that is not exported throws, where `undefined` would only fail later. */
+  bindings: Record<string, unknown>;
+}
+
+export const createRecord = (path: string): ModuleRecord => ({
+  namespace: Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } }) as ModuleRecord['namespace'],
+  bindings: Object.create(missingExports(path)) as ModuleRecord['bindings'],
+});
+
+/** Adds a live export, unless there is one of that name. `vi.spyOn` may replace it on the namespace. */
+export function addExport({ namespace, bindings }: ModuleRecord, name: string, read: () => unknown): void {
+  if (name in namespace) return;
+  const get = (): unknown => {
+    try {
+      return read();
+    } catch (error) {
+      // Read too early, in an import cycle: Vitest gives `undefined`, where Node would throw.
+      if (error instanceof ReferenceError || error instanceof TypeError) return undefined;
+      throw error; // A stack overflow.
+    }
+  };
+  Object.defineProperty(namespace, name, { get, enumerable: true, configurable: true });
+  Object.defineProperty(bindings, name, { get: () => namespace[name], enumerable: true, configurable: true });
+}
+
+/** Adds what a file has exported the CommonJS way, by `exports.name = …` or `module.exports = …`. */
+export function addCommonJsExports(record: ModuleRecord, exports: unknown): void {
+  const isAssigned = exports !== record.bindings;
+  const entries = Object.keys(exports ?? {})
+    .filter((name) => !(name in record.namespace))
+    .map((name): [string, unknown] => [name, (exports as Record<string, unknown>)[name]]);
+  for (const [name, value] of entries) addExport(record, name, () => value);
+  const whole = isAssigned ? exports : Object.fromEntries(entries);
+  if (isAssigned || entries.length > 0) addExport(record, 'default', () => whole);
+}
+
+function missingExports(path: string): object {
+  const get = (_target: object, key: string | symbol, exports: object): unknown => {
+    // Without it, a compiler's helpers would take the whole module for its default export.
+    if (key === '__esModule') return true;
+    if (typeof key === 'symbol' || key === 'then' || key in Object.prototype) {
+      return Reflect.get(Object.prototype, key) as unknown;
+    }
+    const names = Object.keys(exports).map((name) => `\`${name}\``);
+    const found = names.length > 0 ? `only ${names.join(', ')}` : 'nothing';
+    throw new TypeError(`\`${path}\` must export \`${key}\`, but it exports ${found}.`);
+  };
+  return new Proxy({}, { get, getPrototypeOf: () => null });
+}

@@ -1,0 +1,141 @@
+/**
+ * Sucrase turns an export into assignments, which are neither hoisted nor always live, and leaves an import where it
+ * stands. So it is left with only one job, rewriting imported names; the rest of ES modules becomes calls of `__loader`
+ * (`engine/modules.ts`). Every statement that can throw keeps its line, but for imports that follow other code.
+ */
+import { tokensOf } from './tokens.ts';
+import type { Token } from './tokens.ts';
+
+/** What becomes of the tokens from an `import` or `export` up to, and without, the one at index `end`. */
+interface Rewrite {
+  end: number;
+  code: string;
+  /** Whether it loads another module, which happens before any other statement runs. */
+  isImport?: boolean;
+  /** Exported names, each with the expression that reads it. */
+  exports?: [name: string, value: string][];
+}
+
+/** Rewrites JavaScript without types. Throws a `SyntaxError` with a `loc` for a name that is exported twice. */
+export function rewriteModuleSyntax(source: string): string {
+  const tokens = tokensOf(source, 'javascript');
+  const exported = new Map<string, string>();
+  let [head, body, copied, headEnd] = ['', '', 0, 0];
+  for (const [index, { text, start, isKeyword }] of tokens.entries()) {
+    if (!isKeyword || (text !== 'import' && text !== 'export') || start < copied) continue;
+    const rewrite = text === 'import' ? rewriteImport(tokens, index) : rewriteExport(tokens, index);
+    for (const [name, value] of rewrite.exports ?? []) {
+      if ((exported.get(name) ?? value) !== value) throw duplicate(name, source.slice(0, start));
+      exported.set(name, value);
+    }
+    const before = source.slice(copied, start);
+    copied = tokens[rewrite.end - 1]?.end ?? source.length;
+    const lineBreaks = source.slice(start, copied).replaceAll(/[^\n]/g, '');
+    if (rewrite.isImport && index === headEnd) {
+      head += before + rewrite.code + lineBreaks;
+      headEnd = rewrite.end;
+    } else if (rewrite.isImport) {
+      head += rewrite.code;
+      body += `${before};${lineBreaks}`;
+    } else body += before + rewrite.code + lineBreaks;
+  }
+  const getters = [...exported].map(([name, value]) => `__loader.export('${name}', () => ${value});`);
+  return getters.join('') + head + body + source.slice(copied);
+}
+
+const duplicate = (name: string, before: string): Error =>
+  Object.assign(new SyntaxError(`\`${name}\` is exported twice`), {
+    loc: { line: before.split('\n').length, column: 1 },
+  });
+
+const at = (tokens: readonly Token[], index: number): string => tokens[index]?.text ?? '';
+
+function indexOf(tokens: readonly Token[], from: number, pattern: RegExp): number {
+  let index = from;
+  while (index < tokens.length && !pattern.test(at(tokens, index))) index += 1;
+  return index;
+}
+
+/** The specifier of the statement at `start`, the words before it, and the statement's end. */
+function readSource(tokens: readonly Token[], start: number): { from: string; clause: string; end: number } {
+  const index = indexOf(tokens, start, /^['"]/);
+  const hasAttributes = /^(?:with|assert)$/.test(at(tokens, index + 1)) && at(tokens, index + 2) === '{';
+  const last = hasAttributes ? indexOf(tokens, index, /^}$/) : index;
+  const words = tokens.slice(start + 1, index).map(({ text }) => text);
+  return {
+    from: at(tokens, index),
+    clause: words.slice(0, -1).join(' '),
+    end: last + (at(tokens, last + 1) === ';' ? 2 : 1),
+  };
+}
+
+function rewriteImport(tokens: readonly Token[], start: number): Rewrite {
+  if (at(tokens, start + 1) === '(') return { end: start + 1, code: '__loader.import' };
+  const { from, clause, end } = readSource(tokens, start);
+  const [names = '', namespace] = clause.split(/(?: , )?\* as /);
+  const named = names === '' ? `import ${from};` : `import ${names} from ${from};`;
+  const whole = namespace === undefined ? '' : `const ${namespace} = __loader.namespace(${from});`;
+  return { end, code: named + whole, isImport: true };
+}
+
+function rewriteExport(tokens: readonly Token[], start: number): Rewrite {
+  const next = at(tokens, start + 1);
+  if (next === 'default') return rewriteDefault(tokens, start);
+  if (next === '*' || next === '{') return rewriteList(tokens, start);
+  const isVariable = /^(?:const|let|var)$/.test(next);
+  const names = isVariable ? variablesFrom(tokens, start + 2) : [at(tokens, namePlace(tokens, start + 1))];
+  return { end: start + 1, code: '', exports: names.map((name) => [name, name]) };
+}
+
+/** Where the name of the function or class that begins at `start` stands, or would; -1 if none begins there. */
+function namePlace(tokens: readonly Token[], start: number): number {
+  const keyword = at(tokens, start) === 'async' ? start + 1 : start;
+  if (!/^(?:function|class)$/.test(at(tokens, keyword))) return -1;
+  return keyword + (at(tokens, keyword + 1) === '*' ? 2 : 1);
+}
+
+function rewriteDefault(tokens: readonly Token[], start: number): Rewrite {
+  const place = namePlace(tokens, start + 2);
+  const exports: Rewrite['exports'] = [['default', '__default']];
+  if (place < 0) return { end: start + 2, code: 'const __default =', exports };
+  const name = at(tokens, place);
+  if (!/^(?:\(|\{|extends)$/.test(name)) return { end: start + 2, code: '', exports: [['default', name]] };
+  const keywords = tokens.slice(start + 2, place).map(({ text }) => text);
+  return { end: place, code: `${keywords.join(' ')} __default`, exports };
+}
+
+/** `export *`, `export * as name` and `export { … }`, with or without `from`. */
+function rewriteList(tokens: readonly Token[], start: number): Rewrite {
+  const module = `__module${String(start)}`;
+  const reexport = (exports: Rewrite['exports']): Rewrite => {
+    const { from, end } = readSource(tokens, start);
+    const code = exports ? `const ${module} = __loader.namespace(${from});` : `__loader.exportAll(${from});`;
+    return { end, code, isImport: true, exports };
+  };
+  if (at(tokens, start + 1) === '*') {
+    return reexport(at(tokens, start + 2) === 'as' ? [[at(tokens, start + 3), module]] : undefined);
+  }
+  const close = indexOf(tokens, start, /^}$/);
+  const pairs = tokens.slice(start + 2, close).flatMap(({ text }, offset): [string, string][] => {
+    const index = start + 2 + offset;
+    if (!/^[{,]$/.test(at(tokens, index - 1))) return [];
+    return [[at(tokens, index + 1) === 'as' ? at(tokens, index + 2) : text, text]];
+  });
+  if (at(tokens, close + 1) !== 'from' || !/^['"]/.test(at(tokens, close + 2))) {
+    return { end: close + 1, code: ';', exports: pairs };
+  }
+  return reexport(pairs.map(([name, local]) => [name, `${module}.${local}`]));
+}
+
+/** The variables of a statement. It need not end in a semicolon, but no other has variables before the next keyword. */
+function variablesFrom(tokens: readonly Token[], start: number): string[] {
+  const names: string[] = [];
+  for (let index = start; index < tokens.length; index += 1) {
+    const { text, depth, isKeyword, isTopLevelName } = tokens[index] as Token;
+    if (depth > 0) continue;
+    const isStatement = isKeyword && /^(?:const|let|var|import|export)$/.test(text);
+    if (isStatement && at(tokens, index + 1) !== '(') break;
+    if (isTopLevelName && !/^(?:function|\*|class)$/.test(at(tokens, index - 1))) names.push(text);
+  }
+  return names;
+}
