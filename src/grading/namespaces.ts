@@ -1,8 +1,9 @@
 import type { Token } from './tokens.ts';
 
-const gap = String.raw`(?:\s|/\*[^]*?\*/|//.*\n)`;
+const gap = String.raw`(?:\s|/\*(?:[^*]|\*(?!/))*\*/|//[^\n]*\n)`;
+// The lookahead keeps the lookbehind from scanning every run of spaces again and again.
 const header = new RegExp(
-  String.raw`(?<![\w$.]|\bdeclare\s+)(?:export\s+)?(?:namespace|module)[ \t]+[\p{ID_Continue}$]+(?:\s*\.\s*[\p{ID_Continue}$]+)*${gap}*\{`,
+  String.raw`(?=export|namespace|module)(?<![\w$.]|\bdeclare\s+)(?:export\s+)?(?:namespace|module)[ \t]+[\p{ID_Continue}$]+(?:\s*\.\s*[\p{ID_Continue}$]+)*${gap}*\{`,
   'gu',
 );
 

@@ -38,7 +38,7 @@ const refused: [code: string, line: number, says: RegExp][] = [
   ['export const a = import.meta;', 1, /`import.meta`/],
   ['export const a = 1;\nexport namespace N { export const b = 1; }', 2, /`namespace`.*an object/],
   [
-    '\nnamespace A.B // why\n{ export const less = (a: number) => a <= 1 || a >= 2; }',
+    '\nnamespace A.B // why\r\n{ export const less = (a: number) => a <= 1 || a >= 2; }',
     2,
     /`namespace`.*not supported/,
   ],
