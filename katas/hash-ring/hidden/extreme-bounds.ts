@@ -62,7 +62,8 @@ it(
 it(
   'moves 600 keys in one call when a node joins, and again when one leaves',
   story('The bound holds after every call. Nothing comes later to finish a rebalancing.', (s) => {
-    const ring = new HashRing({ vnodes: 1, loadFactor: 1 });
+    const tight = { vnodes: 1, loadFactor: 1 };
+    const ring = new HashRing(tight);
     s.say('a ring with loadFactor 1 and the node a; 1,200 keys are placed; b joins');
     ring.add('a');
     for (const key of keysOf(1_200)) ring.place(key);
