@@ -40,9 +40,14 @@ it(
 it(
   'hands over a hint after an outage of an hour and a thousand attempts',
   inLab('Without reads, the hint is the only way for this write to reach its owner.', (newLab) => {
-    const lab = newLab({ ...hinting, handoffMs: 3_600 });
-    lab.during(down('n3'), () => lab.put('n1', 'pen'), 3_650_000);
-    lab.wait(3_605);
+    const lab = newLab({ ...hinting, handoffMs: 10 });
+    lab.begin(down('n3'), 3_611_000);
+    lab.put('n1', 'pen');
+    lab.wait(10_500);
+    // The nodes are paused for the hour, so that periodic timers do not use up the simulator's steps.
+    const paused = ['n1', 'n2', 'n4'].map((node) => ({ kind: 'pause', node }) as const);
+    lab.during(paused, () => undefined, 3_600_000);
+    lab.wait(600);
     lab.expectEverywhere(['pen']);
   }),
 );

@@ -8,15 +8,18 @@ export interface LabOptions {
   /** How many nodes the cluster has (3 if not said). */
   readonly size?: number;
   readonly seed?: number;
+  /** The simulator's step budget, for tests that run for many seconds. */
+  readonly budget?: number;
 }
+
+/** More steps than a short test takes: beyond it is a storm of messages. */
+const BUDGET = 6_000;
 
 /** n1 is the learner's; all others are played by the test. */
 const cluster: Cluster = {
   create: (env) => (env.id === 'n1' ? (new RaftLog(env) as SimNode) : new Peer(env)),
   network: { latency: { low: 0, high: 0 } },
   storage: 'buffered',
-  // More than any test takes: beyond it is a storm of messages.
-  budget: 6_000,
 };
 
 const isAboutIt = (line: string): boolean => / ms {2}(n1 |\{.* finds n1 down)/.test(line);
@@ -27,10 +30,10 @@ export class Lab {
   readonly #opening: string;
   #asked = 0;
 
-  constructor({ size = 3, seed = 1 }: LabOptions = {}) {
+  constructor({ size = 3, seed = 1, budget = BUDGET }: LabOptions = {}) {
     const nodes = nodeNames(size);
     this.#opening = `the cluster is ${nodes.join(', ')}; n1 is yours (seed ${seed})`;
-    this.#world = startWorld(cluster, { seed, nodes, until: 0 }, { trace: true });
+    this.#world = startWorld({ ...cluster, budget }, { seed, nodes, until: 0 }, { trace: true });
     this.wait(0);
   }
 

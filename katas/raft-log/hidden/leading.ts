@@ -121,7 +121,7 @@ it(
 it(
   'brings a follower up to date after ten seconds without a response',
   inLab('A leader that gives up on a follower has one replica less for the rest of its term.', (newLab) => {
-    const lab = newLab();
+    const lab = newLab({ budget: 60_000 });
     lab.lead('n2');
     lab.ask(write('ann', 1, 'a'));
     lab.wait(10_000);

@@ -108,7 +108,7 @@ it(
 it(
   'sends its snapshot until it arrives, and a newer one when the follower falls behind again',
   inLab('A snapshot can be lost like any message. Without it, the follower never catches up.', (newLab) => {
-    const lab = newLab();
+    const lab = newLab({ budget: 60_000 });
     lab.lead('n2');
     for (const client of ['ann', 'bob']) {
       lab.listen('n2');
