@@ -11,7 +11,18 @@ export interface Browser {
   env?: Record<string, string>;
 }
 
+/** This list replaces Playwright's own, which also turns off storage partitioning; learners' browsers have that on. */
+const disabledFeatures = [
+  // Those of Playwright's list that work around its limits or keep the browser off the network.
+  'AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,HttpsFirstBalancedModeAutoEnable',
+  'LensOverlay,MediaRouter,PaintHolding,AvoidCorsURLLoaderRestartOnRedirect,TcpPortRandomizationWin',
+  'OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch',
+  // A full Chromium renders its toolbar as web pages, even when headless: about two seconds of CPU for every test.
+  'InitialWebUI,PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,WebUIReloadButton',
+];
+
 const flags = [
+  `--disable-features=${disabledFeatures.join(',')}`,
   ...`--no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking
   --disable-component-update --disable-sync`.split(/\s+/),
   // A kata that is typed in asks StackBlitz for a WebContainer: tests reach this machine, and no other.
