@@ -8,25 +8,33 @@ import { restore, untilWorkboxStarted } from './stored-data.ts';
 import { untilKept } from './whole-journey.ts';
 
 /** The part of format 1's service worker that matters here: its cache has the name of the learner's database. */
-const oldWorker = `
-  import { clientsClaim } from 'workbox-core';
-  import { ExpirationPlugin } from 'workbox-expiration';
-  import { setDefaultHandler } from 'workbox-routing';
-  import { NetworkFirst } from 'workbox-strategies';
-  clientsClaim();
-  setDefaultHandler(new NetworkFirst({ cacheName: 'lockstep', plugins: [new ExpirationPlugin({ maxEntries: 999 })] }));`;
-
-test('a browser with the old service worker keeps its work and its offline pages', async ({ page }) => {
-  test.slow();
+async function oldWorker(downloadMs: number): Promise<(path: string, text: string) => string> {
+  const contents = `
+    import { clientsClaim } from 'workbox-core';
+    import { ExpirationPlugin } from 'workbox-expiration';
+    import { setDefaultHandler } from 'workbox-routing';
+    import { NetworkFirst } from 'workbox-strategies';
+    clientsClaim();
+    const download = { cacheWillUpdate: ({ response }) => new Promise((done) => setTimeout(done, ${downloadMs}, response)) };
+    const plugins = [download, new ExpirationPlugin({ maxEntries: 999 })];
+    setDefaultHandler(new NetworkFirst({ cacheName: 'lockstep', plugins }));`;
   const { outputFiles } = await build({
-    stdin: { contents: oldWorker, resolveDir: root },
+    stdin: { contents, resolveDir: root },
     bundle: true,
     minify: true,
     write: false,
   });
+  return (path, text) => (path === '/offline.js' ? (outputFiles[0]?.text ?? '') : text);
+}
+
+test('a browser with the old service worker keeps its work and its offline pages', async ({ page }) => {
+  test.slow();
   using host = await startChangingHost();
-  host.rewrite = (path, text) => (path === '/offline.js' ? (outputFiles[0]?.text ?? '') : text);
+  host.rewrite = await oldWorker(0);
   await page.goto(host.origin + lesson);
+  await expect
+    .poll(() => page.evaluate((path) => caches.match(path).then(Boolean), lesson), { timeout: 30_000 })
+    .toBe(true);
   await untilWorkboxStarted(page);
   await restore(page, '939ed66', `${host.origin}/`);
 
@@ -38,6 +46,25 @@ test('a browser with the old service worker keeps its work and its offline pages
   host.unreachable = everything;
   await page.goto(host.origin + lesson);
   await expect(page.locator('read-mark')).toContainText('Read on December 18, 2026');
+});
+
+test('on a slow connection, an old worker that has cached nothing yet does not delete the work', async ({
+  page,
+}) => {
+  using host = await startChangingHost();
+  host.rewrite = await oldWorker(5_000);
+  await restore(page, '939ed66', `${host.origin}/`);
+  await page.evaluate(() =>
+    navigator.serviceWorker
+      .register('/offline.js')
+      .then(async () => void (await navigator.serviceWorker.ready)),
+  );
+  await page.goto(`${host.origin}/glossary/`);
+  await expect
+    .poll(() => page.evaluate(() => caches.match('/glossary/').then(Boolean)), { timeout: 30_000 })
+    .toBe(true);
+  await page.goto(`${host.origin}/katas/`);
+  await expect(page.locator('[data-kata-progress="lru-cache"]')).toHaveText(', 1 passed');
 });
 
 test('code that only the journal still holds is restored and saved', async ({ page }) => {

@@ -1,14 +1,20 @@
 /** Stands inline in every page, as it has to work before any other script, and when none has come. */
 import { followErasures } from '../../tab/erasure.ts';
 import { migrateKeys } from '../../tab/legacy-keys.ts';
+import { protectLegacyDatabase } from '../legacy-worker.ts';
 import { watchHands } from './hands.ts';
 import { waitForIslands } from './islands.ts';
 import { carryPlace } from './place.ts';
 import { renewWhenNeeded } from './renew.ts';
 
-for (const name of ['localStorage', 'sessionStorage'] as const) {
+const migrations = [
+  protectLegacyDatabase,
+  () => migrateKeys(localStorage),
+  () => migrateKeys(sessionStorage),
+];
+for (const migrate of migrations) {
   try {
-    migrateKeys(window[name]);
+    migrate();
   } catch {
     // Storage is forbidden or full: the next page tries again.
   }
