@@ -3,17 +3,17 @@ import { satteri } from '@astrojs/markdown-satteri';
 import mdx from '@astrojs/mdx';
 import preact from '@astrojs/preact';
 import { defineConfig } from 'astro/config';
-import { authorFiles } from './src/build/author-files.ts';
-import { courseImports } from './src/build/course-imports.ts';
-import { editorStyles } from './src/build/editor-styles.mjs';
-import { formulaStyles } from './src/build/formula-styles.mjs';
-import { guideLinks } from './src/build/guide-links.ts';
-import { joinedUnits } from './src/build/joined-units.ts';
-import { offlineFiles } from './src/build/offline-files.ts';
-import { publishedFiles } from './src/build/published-files.ts';
-import { courseRoot, root } from './src/build/root.ts';
-import { siteHeaders } from './src/build/site-headers.ts';
-import { siteMap } from './src/build/site-map.ts';
+import { authorFiles } from './src/integrations/source-encoding.ts';
+import { courseImports } from './src/integrations/course-imports.ts';
+import { editorStyles } from './src/integrations/editor-styles.mjs';
+import { formulaStyles } from './src/integrations/formula-styles.mjs';
+import { guideLinks } from './src/integrations/guide-links.ts';
+import { joinedUnits } from './src/loaders/lessons/joined-units.ts';
+import { offlineFiles } from './src/integrations/offline-files.ts';
+import { publishedFiles } from './src/integrations/published-files.ts';
+import { courseRoot, root } from './src/loaders/root.ts';
+import { siteHeaders } from './src/integrations/site-headers.ts';
+import { siteMap } from './src/integrations/sitemap.ts';
 import { darkCodeTheme, hangingIndent, lightCodeTheme, unhurried } from './src/styles/code-themes.mjs';
 
 // The languages of `<Diagram>`: never shown as text, but Shiki must know their names to pass them on.
@@ -62,7 +62,10 @@ export default defineConfig({
     worker: { format: 'es' },
     // What only an island imports is found here when the server starts; found later, it would reload the page.
     optimizeDeps: {
-      entries: [`${root.replaceAll('\\', '/')}/src/{editor,reader,workspace}/**/*.{ts,tsx}`, '!**/*.test.ts'],
+      entries: [
+        `${root.replaceAll('\\', '/')}/src/client/{editor,reader,workspace}/**/*.{ts,tsx}`,
+        '!**/*.test.ts',
+      ],
       rolldownOptions: { transform: { jsx: { runtime: 'automatic', importSource: 'preact' } } },
     },
     // esbuild and Vitest's command line run in Node only, at build time.

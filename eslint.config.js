@@ -1,32 +1,62 @@
+import { dirname, relative, resolve, sep } from 'node:path';
 import astro from 'eslint-plugin-astro';
 import tseslint from 'typescript-eslint';
 
 /**
- * The folders of `src`, each of which may import those before it and none after it, and where their code
- * runs: `both`, or only in a `browser`, or only in `node`. What runs in one never imports the other's.
+ * The layers of `src`, lowest first. A layer may import only those before it. `runs` is where its code runs:
+ * browser-only code and Node-only code never import each other, except in pages, which build one for the other.
  */
 const layers = [
   { name: 'domain', runs: 'both' },
   { name: 'kit', runs: 'both' },
   { name: 'lab', runs: 'both' },
-  { name: 'tab', runs: 'both' },
+  { name: 'client/storage', runs: 'browser' },
+  { name: 'client/loading', runs: 'browser' },
   { name: 'grading', runs: 'both' },
   { name: 'figures', runs: 'browser' },
-  { name: 'editor', runs: 'browser' },
-  { name: 'reader', runs: 'browser' },
-  { name: 'offline', runs: 'browser' },
-  { name: 'workspace', runs: 'browser' },
-  { name: 'lab/figure', runs: 'browser' },
-  { name: 'build', runs: 'node' },
+  { name: 'client/editor', runs: 'browser' },
+  { name: 'client/reader', runs: 'browser' },
+  { name: 'client/offline', runs: 'browser' },
+  { name: 'client/workspace', runs: 'browser' },
+  { name: 'lab/ui', runs: 'browser' },
+  { name: 'loaders', runs: 'node' },
+  { name: 'integrations', runs: 'node' },
   { name: 'components', runs: 'pages' },
   { name: 'layouts', runs: 'pages' },
   { name: 'pages', runs: 'pages' },
-  { name: 'authoring', runs: 'node' },
+  { name: 'checks', runs: 'node' },
+  { name: 'classroom', runs: 'node' },
+  { name: 'cli', runs: 'node' },
 ];
+
+const src = resolve(import.meta.dirname, 'src');
+const layerOf = (file) => {
+  const path = relative(src, file).split(sep).join('/');
+  return layers.findLast(({ name }) => path.startsWith(`${name}/`));
+};
+
+/** Checks relative imports against `layers`. The option names the layer of files outside `src`. */
+const layerRule = {
+  meta: { schema: [{ type: 'string' }] },
+  create(context) {
+    const from = layers.find(({ name }) => name === context.options[0]) ?? layerOf(context.filename);
+    const check = ({ source }) => {
+      if (!from || typeof source?.value !== 'string' || !source.value.startsWith('.')) return;
+      const to = layerOf(resolve(dirname(context.filename), source.value));
+      if (!to) return;
+      const isAbove = layers.indexOf(to) > layers.indexOf(from);
+      if (isAbove || to.runs === { browser: 'node', node: 'browser' }[from.runs]) {
+        const message = `${from.name}/ may not import ${to.name}/: see the layers in eslint.config.js.`;
+        context.report({ node: source, message });
+      }
+    };
+    return { 'ImportDeclaration, ImportExpression, ExportNamedDeclaration, ExportAllDeclaration': check };
+  },
+};
 
 const nodeOnly = {
   group: ['node:*', '/esbuild', '/typescript', '/yaml'],
-  message: 'This code runs in browsers: what needs Node lives in build/, authoring/ and grading/node/.',
+  message: 'This code runs in browsers. Code that needs Node belongs in a Node-only layer.',
 };
 const browserOnly = {
   group: ['preact*', '@preact/*', 'monaco-editor*'],
@@ -34,50 +64,27 @@ const browserOnly = {
 };
 const noVitestInternals = {
   group: ['vitest/internal/*'],
-  message: 'Only grading/engine touches Vitest’s internals.',
+  message: 'Only grading/engine uses Vitest’s internals.',
 };
-/** What the two lowest folders do without: they run in every runtime, beside the learner's code. */
-const alone = { group: ['astro:*', 'astro/*', ...browserOnly.group], message: 'domain/ and kit/ are pure.' };
+/** The two lowest layers run in every runtime, next to the learner's code. */
+const pure = { group: ['astro:*', 'astro/*', ...browserOnly.group], message: 'domain/ and kit/ are pure.' };
 
-/** The folders that one may not import: those above it, and those whose code runs elsewhere. */
-function foreign({ name, runs }) {
-  const place = layers.findIndex((layer) => layer.name === name);
-  const elsewhere = { browser: 'node', node: 'browser' }[runs];
-  return layers
-    .filter((layer, index) => index > place || layer.runs === elsewhere)
-    .map((layer) => layer.name);
-}
-
-const importBans = (layer) => ({
-  regex: String.raw`^(\.\./)+(src/)?(${foreign(layer).join('|')})/`,
-  message: `${layer.name}/ imports only what comes before it in the list of layers in eslint.config.js, and runs where it runs.`,
-});
-
-const grading = layers.find(({ name }) => name === 'grading');
-
-/** Tests may start what they need. */
 const tests = '**/*.test.ts';
-const bans = [
+const courseFigures = ['content/widgets/**', 'katas/*/*.{ts,tsx}', 'katas/*/figure/**'];
+const packageBans = [
   ...layers.map((layer) => ({
     files: [`src/${layer.name}/**`],
-    ignores: [tests, 'src/grading/node/**', 'src/grading/engine/**'],
+    ignores: [tests, 'src/grading/runtimes/node/**', 'src/grading/engine/**'],
     patterns: [
-      importBans(layer),
       noVitestInternals,
       ...(['both', 'browser'].includes(layer.runs) ? [nodeOnly] : []),
       ...(layer.runs === 'node' || layer.name === 'grading' ? [browserOnly] : []),
-      ...(['domain', 'kit'].includes(layer.name) ? [alone] : []),
+      ...(['domain', 'kit'].includes(layer.name) ? [pure] : []),
     ],
   })),
-  { files: ['src/grading/node/**'], patterns: [importBans(grading), noVitestInternals] },
-  { files: ['src/grading/engine/**'], patterns: [importBans(grading)] },
-  // Figures of lessons and katas stand on those of the house.
-  {
-    files: ['content/widgets/**', 'katas/*/*.{ts,tsx}', 'katas/*/figure/**'],
-    ignores: [tests],
-    patterns: [importBans({ name: 'figures', runs: 'browser' }), nodeOnly],
-  },
-  { files: [`src/${tests}`], patterns: [noVitestInternals] },
+  { files: ['src/grading/runtimes/node/**'], patterns: [noVitestInternals] },
+  { files: courseFigures, ignores: [tests], patterns: [nodeOnly] },
+  { files: [`src/${tests}`], ignores: ['src/grading/engine/**'], patterns: [noVitestInternals] },
 ];
 
 export default tseslint.config(
@@ -105,7 +112,10 @@ export default tseslint.config(
     },
   },
   { rules: { eqeqeq: ['error', 'always'], '@typescript-eslint/no-non-null-assertion': 'error' } },
-  ...bans.map(({ files, ignores, patterns }) => ({
+  { plugins: { lockstep: { rules: { layers: layerRule } } } },
+  { files: ['src/**'], ignores: [tests], rules: { 'lockstep/layers': 'error' } },
+  { files: courseFigures, ignores: [tests], rules: { 'lockstep/layers': ['error', 'figures'] } },
+  ...packageBans.map(({ files, ignores, patterns }) => ({
     files,
     ...(ignores && { ignores }),
     rules: { 'no-restricted-imports': ['error', { patterns }] },

@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { findBrowser } from './e2e/browser.ts';
+import { findBrowser } from './e2e/support/browser.ts';
 
 const { executablePath, args, env } = await findBrowser();
 const port = Number(process.env['LOCKSTEP_TEST_PORT'] ?? 4391);
@@ -28,7 +28,7 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `node e2e/serve.ts ${String(port)}`,
+    command: `node e2e/support/serve.ts ${String(port)}`,
     url: `http://localhost:${String(port)}`,
     reuseExistingServer: false,
     // It builds the site first: a minute or two on two cores, several on busy ones.

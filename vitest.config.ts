@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
-import { authorFiles } from './src/build/author-files.ts';
-import { kataTarget } from './src/build/kata-target.ts';
+import { authorFiles } from './src/integrations/source-encoding.ts';
+import { kataTarget } from './src/integrations/kata-target.ts';
 
 /** Nothing is judged by its speed, and machines are shared: only what hangs runs into this, in ms. */
 const testTimeout = 120_000;
@@ -15,7 +15,7 @@ export default defineConfig({
           name: 'unit',
           testTimeout,
           include: ['src/**/*.test.ts', 'content/**/*.test.ts', 'katas/*/figure/*.test.ts'],
-          exclude: ['src/authoring/template/**'],
+          exclude: ['src/cli/templates/kata/**'],
           // Node loads the lab's engine itself: through Vitest's getters for imports it is several times slower.
           server: { deps: { external: [/src\/lab\/engine\//] } },
         },

@@ -1,7 +1,7 @@
 /** The page of `lab.ts`: times runs from the question to the answer, and counts its own frames meanwhile. */
 import type { Files } from '../src/domain/files.ts';
-import { inSandbox } from '../src/lab/figure/in-sandbox.ts';
-import type { Run } from '../src/lab/play.ts';
+import { inSandbox } from '../src/lab/ui/in-sandbox.ts';
+import type { Run } from '../src/lab/model/play.ts';
 import type { Row } from './main.ts';
 
 declare global {

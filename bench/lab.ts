@@ -5,14 +5,14 @@
 import { execFileSync } from 'node:child_process';
 import { chromium, type Page } from '@playwright/test';
 import { build } from 'esbuild';
-import { findBrowser } from '../e2e/browser.ts';
-import { bundleEngine } from '../src/build/engine-bundle.ts';
-import { katasDir, loadKata } from '../src/build/katas.ts';
-import { bundleLab } from '../src/build/lab-scene.ts';
-import { sandboxPage } from '../src/build/sandbox-page.ts';
-import { siteHeaders } from '../src/build/site-headers.ts';
+import { findBrowser } from '../e2e/support/browser.ts';
+import { bundleEngine } from '../src/loaders/bundles/engine-bundle.ts';
+import { katasDir, loadKata } from '../src/loaders/katas/katas.ts';
+import { bundleLab } from '../src/loaders/bundles/lab-scene.ts';
+import { sandboxPage } from '../src/loaders/bundles/sandbox-page.ts';
+import { siteHeaders } from '../src/integrations/site-headers.ts';
 import { checkDesign } from '../src/lab/index.ts';
-import type { Run } from '../src/lab/play.ts';
+import type { Run } from '../src/lab/model/play.ts';
 import type { Row } from './main.ts';
 
 const slug = 'lru-cache';

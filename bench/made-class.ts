@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { LoadedKata } from '../src/build/katas.ts';
+import type { LoadedKata } from '../src/loaders/katas/katas.ts';
 import type { Files } from '../src/domain/files.ts';
 
 /** A submission that was made up, and what is known of it. */

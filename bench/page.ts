@@ -3,8 +3,8 @@
  * each figure is the median of `--count` visits. `LOCKSTEP_BUILT_SITE` names a folder in which the site is built already.
  */
 import { chromium, type Browser } from '@playwright/test';
-import { findBrowser } from '../e2e/browser.ts';
-import { serveSite, siteFolder } from '../e2e/serve.ts';
+import { findBrowser } from '../e2e/support/browser.ts';
+import { serveSite, siteFolder } from '../e2e/support/serve.ts';
 import type { Row } from './main.ts';
 import { serveSlowly, type SlowHost } from './page-host.ts';
 import { buildStarlight, starlightVersion } from './page-starlight.ts';

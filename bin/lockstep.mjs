@@ -3,7 +3,7 @@
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 if (major > 22 || (major === 22 && minor >= 18)) {
   await import('./strip-types.mjs');
-  await import('../src/authoring/lockstep.ts');
+  await import('../src/cli/lockstep.ts');
 } else {
   console.error(
     `Lockstep needs Node 22.18 or newer, and this is ${process.versions.node}: see https://nodejs.org.`,

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { defineCollection } from 'astro:content';
 import { glob } from 'astro/loaders';
-import { guideDir } from './build/course-files.ts';
-import { lessonLoader } from './build/lesson-loader.ts';
+import { guideDir } from './loaders/course-files.ts';
+import { lessonLoader } from './loaders/lessons/lesson-loader.ts';
 import { lessonSchema } from './domain/lesson.ts';
 
 const lessons = defineCollection({ loader: lessonLoader(), schema: lessonSchema });

@@ -1,7 +1,7 @@
 import { defineMiddleware } from 'astro:middleware';
-import { withPolicy } from './build/content-policy.ts';
-import { rebase } from './build/rebase.ts';
-import { leftOut, sitePlaces } from './build/site-places.ts';
+import { withPolicy } from './integrations/content-policy.ts';
+import { rebase } from './loaders/rebase.ts';
+import { leftOut, sitePlaces } from './loaders/site-places.ts';
 
 /**
  * Leaves out the pages for which the course has nothing. Pages write addresses from the site's root; where it is served

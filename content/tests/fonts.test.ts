@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { listKatas } from '../../src/build/katas.ts';
-import { readLessons } from '../../src/build/lesson-files.ts';
-import { courseRoot, root } from '../../src/build/root.ts';
+import { listKatas } from '../../src/loaders/katas/katas.ts';
+import { readLessons } from '../../src/loaders/lessons/lesson-files.ts';
+import { courseRoot, root } from '../../src/loaders/root.ts';
 
 /** The numbers in a `unicode-range`: `U+2190, U+2074-2079`. */
 const inRange = (range: string) => {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { kataTarget } from '../../src/build/kata-target.ts';
+import { kataTarget } from '../../src/integrations/kata-target.ts';
 
 const kata = join(process.cwd(), 'katas/lru-cache');
 

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createNodeRuntime } from '../../src/grading/node/runtime.ts';
-import { playScene } from '../../src/grading/scene.ts';
-import { designOf, type Measured } from '../../src/lab/play.ts';
-import { writeNodeEngine } from '../../src/build/engine-bundle.ts';
-import { katasDir, loadKata } from '../../src/build/katas.ts';
-import { bundleLab } from '../../src/build/lab-scene.ts';
+import { createNodeRuntime } from '../../src/grading/runtimes/node/runtime.ts';
+import { playScene } from '../../src/grading/core/scene.ts';
+import { designOf, type Measured } from '../../src/lab/model/play.ts';
+import { writeNodeEngine } from '../../src/loaders/bundles/engine-bundle.ts';
+import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
+import { bundleLab } from '../../src/loaders/bundles/lab-scene.ts';
 
 const slug = 'lru-cache';
 const design = designOf({

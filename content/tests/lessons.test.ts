@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { readCards } from '../../src/build/cards.ts';
-import { withoutFrontMatter } from '../../src/build/front-matter.ts';
-import { readTerms } from '../../src/build/glossary-files.ts';
-import { readLessons } from '../../src/build/lesson-files.ts';
-import { snippetsOf } from '../../src/build/runnable.ts';
-import { unusedTerms } from '../../src/authoring/course/unused-terms.ts';
-import { measure } from '../../src/authoring/lessons/measure.ts';
+import { readCards } from '../../src/loaders/cards/cards.ts';
+import { withoutFrontMatter } from '../../src/loaders/files/front-matter.ts';
+import { readTerms } from '../../src/loaders/glossary-files.ts';
+import { readLessons } from '../../src/loaders/lessons/lesson-files.ts';
+import { snippetsOf } from '../../src/loaders/lessons/runnable.ts';
+import { unusedTerms } from '../../src/checks/course/unused-terms.ts';
+import { measure } from '../../src/checks/course/report/measure.ts';
 
 test('every lesson has 500 words, a program to run, three to five questions and further reading', async () => {
   const lessons = (await readLessons()).map(({ id, mdx }) => ({ id, mdx, ...measure(mdx) }));

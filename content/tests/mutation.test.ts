@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { fingerprint, judgeStrength } from '../../src/authoring/mutate/strength.ts';
-import { loadKatas } from '../../src/build/katas.ts';
+import { fingerprint, judgeStrength } from '../../src/checks/kata/mutate/strength.ts';
+import { loadKatas } from '../../src/loaders/katas/katas.ts';
 
 test('what was measured of suites is current and enough, and what survives is explained', async () => {
   const katas = (await loadKatas()).filter(({ mutation }) => mutation !== undefined);

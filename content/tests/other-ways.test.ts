@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { writeNodeEngine } from '../../src/build/engine-bundle.ts';
-import { applyEdits } from '../../src/build/impostor-edits.ts';
-import { katasDir, loadKata } from '../../src/build/katas.ts';
-import { bundleSuites } from '../../src/build/suite-bundle.ts';
-import { grade } from '../../src/grading/grade.ts';
-import { createNodeRuntime } from '../../src/grading/node/runtime.ts';
-import type { Runtime } from '../../src/grading/runtime.ts';
-import { failuresIn } from '../../src/authoring/judge.ts';
+import { writeNodeEngine } from '../../src/loaders/bundles/engine-bundle.ts';
+import { applyEdits } from '../../src/loaders/katas/impostor-edits.ts';
+import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
+import { bundleSuites } from '../../src/loaders/bundles/suite-bundle.ts';
+import { grade } from '../../src/grading/core/grade.ts';
+import { createNodeRuntime } from '../../src/grading/runtimes/node/runtime.ts';
+import type { Runtime } from '../../src/grading/core/runtime.ts';
+import { failuresIn } from '../../src/checks/kata/rules/check-reports.ts';
 
 let runtime: Runtime;
 beforeAll(async () => {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { checkCourse, homelessSections } from '../../src/domain/course.ts';
 import { placeLessons } from '../../src/domain/places.ts';
-import { readOutline, readPlan } from '../../src/build/course-files.ts';
-import { listKatas } from '../../src/build/katas.ts';
-import { readLessons } from '../../src/build/lesson-files.ts';
+import { readOutline, readPlan } from '../../src/loaders/course-files.ts';
+import { listKatas } from '../../src/loaders/katas/katas.ts';
+import { readLessons } from '../../src/loaders/lessons/lesson-files.ts';
 
 const sections = await readOutline();
 const places = placeLessons(await readPlan(), await readLessons());

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { readDesigns } from '../../src/build/design-files.ts';
-import { readLessons } from '../../src/build/lesson-files.ts';
-import { checkQuoted } from '../../src/build/quoted-numbers.ts';
+import { readDesigns } from '../../src/loaders/design-files.ts';
+import { readLessons } from '../../src/loaders/lessons/lesson-files.ts';
+import { checkQuoted } from '../../src/loaders/lessons/quoted-numbers.ts';
 
 const designs = await readDesigns();
 const problemOf = (mdx: string) => checkQuoted([{ file: 'a lesson', mdx }], designs)[0]?.problem;

@@ -2,9 +2,9 @@ import { glob, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
-import { readPlan } from '../../src/build/course-files.ts';
-import { listKatas } from '../../src/build/katas.ts';
-import { root } from '../../src/build/root.ts';
+import { readPlan } from '../../src/loaders/course-files.ts';
+import { listKatas } from '../../src/loaders/katas/katas.ts';
+import { root } from '../../src/loaders/root.ts';
 
 /** All that a file says to the machine: names and texts, without comments. */
 function wordsOf(code: string): string[] {

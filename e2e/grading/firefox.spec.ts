@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { launch } from 'puppeteer-core';
 import type { Page } from 'puppeteer-core';
-import { katasDir, loadKata } from '../../src/build/katas.ts';
-import { startChangingHost } from '../changing-host.ts';
-import { expectNodesNumbers } from '../lab-numbers.ts';
-import { wholeJourney } from '../whole-journey.ts';
+import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
+import { startChangingHost } from '../support/changing-host.ts';
+import { expectNodesNumbers } from '../support/lab-numbers.ts';
+import { wholeJourney } from '../support/whole-journey.ts';
 
 const firefox = [
   process.env['LOCKSTEP_FIREFOX'] ?? '',

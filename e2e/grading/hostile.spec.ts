@@ -1,10 +1,10 @@
 import { expect, test } from '@playwright/test';
-import { writeNodeEngine } from '../../src/build/engine-bundle.ts';
+import { writeNodeEngine } from '../../src/loaders/bundles/engine-bundle.ts';
 import type { Report } from '../../src/domain/report.ts';
-import { compileModule } from '../../src/grading/compile.ts';
-import { grade } from '../../src/grading/grade.ts';
-import type { GradeRequest } from '../../src/grading/grade.ts';
-import { createNodeRuntime } from '../../src/grading/node/runtime.ts';
+import { compileModule } from '../../src/grading/compile/compile.ts';
+import { grade } from '../../src/grading/core/grade.ts';
+import type { GradeRequest } from '../../src/grading/core/grade.ts';
+import { createNodeRuntime } from '../../src/grading/runtimes/node/runtime.ts';
 import { filesOf, hostiles, suite } from './hostile.ts';
 import type { Hostile } from './hostile.ts';
 import { openGradingPage } from './page.ts';

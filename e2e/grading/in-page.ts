@@ -1,9 +1,9 @@
 /** What the grading tests run inside a page of the site: the real browser runtimes, driven from outside. */
 import type { Report } from '../../src/domain/report.ts';
-import { grade } from '../../src/grading/grade.ts';
-import type { GradeRequest } from '../../src/grading/grade.ts';
-import { createWebContainerBoot } from '../../src/grading/webcontainer/boot-status.ts';
-import { createWorkerRuntime } from '../../src/grading/worker/runtime.ts';
+import { grade } from '../../src/grading/core/grade.ts';
+import type { GradeRequest } from '../../src/grading/core/grade.ts';
+import { createWebContainerBoot } from '../../src/grading/runtimes/webcontainer/boot-status.ts';
+import { createWorkerRuntime } from '../../src/grading/runtimes/worker/runtime.ts';
 
 type Grade = (request: GradeRequest) => Promise<Report>;
 

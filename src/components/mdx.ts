@@ -1,4 +1,4 @@
-import type { ComponentName } from '../build/component-names.ts';
+import type { ComponentName } from '../loaders/lessons/component-names.ts';
 import Choice from './Choice.astro';
 import Diagram from './Diagram.astro';
 import Figure from './Figure.astro';

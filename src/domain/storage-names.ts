@@ -16,5 +16,5 @@ export const cacheName = `lockstep-pages@${siteBase}`;
 /** In storage format 1, the name of both the database and the cache, for all courses of an origin. */
 export const legacyName = 'lockstep';
 
-/** The prefix of keys in format 1. Code and exports still use it; `src/tab/course-storage.ts` translates. */
+/** The prefix of keys in format 1. Code and exports still use it; `src/client/storage/course-storage.ts` translates. */
 export const portablePrefix = 'lockstep:';

@@ -1,12 +1,12 @@
 /** The lab's engine: designs as data, run without a page. `README.md` says what is simulated. */
-export * from './design.ts';
-export * from './change.ts';
-export * from './parts.ts';
-export * from './kinds.ts';
-export type * from './call.ts';
-export { checkDesign } from './check.ts';
-export { findLimit } from './limit.ts';
-export type * from './own.ts';
-export * from './prices.ts';
-export type * from './result.ts';
-export * from './simulate.ts';
+export * from './model/design.ts';
+export * from './model/change.ts';
+export * from './model/parts.ts';
+export * from './model/kinds.ts';
+export type * from './model/call.ts';
+export { checkDesign } from './model/check.ts';
+export { findLimit } from './model/limit.ts';
+export type * from './model/own.ts';
+export * from './model/prices.ts';
+export type * from './model/result.ts';
+export * from './engine/simulate.ts';

@@ -1,7 +1,7 @@
 import rss from '@astrojs/rss';
 import type { APIRoute, GetStaticPaths } from 'astro';
-import { loadCourse } from '../build/course.ts';
-import { readSite } from '../build/course-files.ts';
+import { loadCourse } from '../loaders/course.ts';
+import { readSite } from '../loaders/course-files.ts';
 import { siteAddress } from '../domain/address.ts';
 
 /** A feed names whole addresses: without the site's own there is none. */

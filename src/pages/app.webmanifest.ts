@@ -1,4 +1,4 @@
-import { readSite } from '../build/course-files.ts';
+import { readSite } from '../loaders/course-files.ts';
 
 /** What a browser shows of the site once it is installed as an app. */
 export async function GET(): Promise<Response> {

@@ -1,4 +1,4 @@
-import { readSearchRecords } from '../build/search-records.ts';
+import { readSearchRecords } from '../loaders/search-records.ts';
 
 /** What the search looks through, in the reader's browser. */
 export const GET = async (): Promise<Response> => Response.json(await readSearchRecords());

@@ -1,7 +1,7 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import type { Design } from '../../../src/lab/design.ts';
-import { simulate } from '../../../src/lab/simulate.ts';
+import type { Design } from '../../../src/lab/model/design.ts';
+import { simulate } from '../../../src/lab/engine/simulate.ts';
 
 /** How many requests are measured: as many as can be played again for every step of a slider. */
 const requests = 8000;

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { kataTarget } from '../../../src/build/kata-target.ts';
-import { root } from '../../../src/build/root.ts';
+import { kataTarget } from '../../../src/integrations/kata-target.ts';
+import { root } from '../../../src/loaders/root.ts';
 
 /** One target of a kata (`solution`, `impostors/fifo` …) and the suites to run on it. */
 export interface PlainProject {

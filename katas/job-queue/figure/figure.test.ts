@@ -1,5 +1,5 @@
 import { expect, it, test } from 'vitest';
-import { importImpostor } from '../../../src/build/impostor-module.ts';
+import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { readPlayed } from '../../../src/figures/cluster/played.ts';
 import { acts, faultsOf } from '../../../src/figures/cluster/input.ts';
 import { random } from '../../../src/kit/random.ts';

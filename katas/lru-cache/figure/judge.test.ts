@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { importImpostor } from '../../../src/build/impostor-module.ts';
+import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { LruCache } from '../solution/lru-cache.ts';
 import { firstFault, lruAfter } from './judge.ts';
 import type { KeyCache } from './policies.ts';

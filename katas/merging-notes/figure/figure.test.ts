@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { importImpostor } from '../../../src/build/impostor-module.ts';
+import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { play } from '../scene.ts';
 import * as solution from '../solution/merging-notes.ts';
 import { openChoices } from './choices.ts';

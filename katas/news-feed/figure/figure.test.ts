@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { importImpostor } from '../../../src/build/impostor-module.ts';
+import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { random } from '../../../src/kit/random.ts';
 import { play } from '../scene.ts';
 import { createFeed } from '../solution/news-feed.ts';

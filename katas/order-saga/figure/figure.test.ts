@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { importImpostor } from '../../../src/build/impostor-module.ts';
-import { courseRoot } from '../../../src/build/root.ts';
+import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
+import { courseRoot } from '../../../src/loaders/root.ts';
 import { acts, faultsOf } from '../../../src/figures/cluster/input.ts';
 import { readPlayed } from '../../../src/figures/cluster/played.ts';
 import { random } from '../../../src/kit/random.ts';

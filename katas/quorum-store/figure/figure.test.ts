@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { importImpostor } from '../../../src/build/impostor-module.ts';
+import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
 import { readPlayed } from '../../../src/figures/cluster/played.ts';
 import { snapshot } from '../../../src/figures/timeline/snapshot.ts';

@@ -1,8 +1,8 @@
-import { loadCourse } from '../../build/course.ts';
+import { loadCourse } from '../../loaders/course.ts';
 import { siteAddress } from '../../domain/address.ts';
 import type { Kata } from '../../domain/kata.ts';
 import { neighbours } from '../../domain/places.ts';
-import type { NextSteps } from '../../workspace/page-data.ts';
+import type { NextSteps } from '../../client/workspace/page-data.ts';
 
 /** What follows a kata in the course: the lesson after those that lead to it, and the katas after it, round to the first. */
 export async function nextSteps(kata: Kata): Promise<NextSteps> {

@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
-import { carry } from '../../tab/carry.ts';
+import { carry } from '../../client/loading/carry.ts';
 import { fragmentOf, placeOf, stateIn } from '../parts/fragment.ts';
 import type { Choices } from './choices.ts';
 import { clusterKnobs, type Shared } from './cluster-knobs.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { deferred, settle } from '../../kit/promises.ts';
-import type { Played } from '../../grading/scene.ts';
+import type { Played } from '../../grading/core/scene.ts';
 import { createAsker } from './asker.ts';
 
 function open() {

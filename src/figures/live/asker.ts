@@ -1,4 +1,4 @@
-import type { Played } from '../../grading/scene.ts';
+import type { Played } from '../../grading/core/scene.ts';
 
 /** Asks one question at a time: of those that come in the meantime only the last is asked. */
 export interface Asker<Input> {

@@ -1,4 +1,4 @@
-import type { Played } from '../../grading/scene.ts';
+import type { Played } from '../../grading/core/scene.ts';
 
 /**
  * Where a figure gets its traces from: a scene in the page itself, which answers at once, or one that runs

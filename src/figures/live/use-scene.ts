@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Failure } from '../../domain/report.ts';
-import type { Played } from '../../grading/scene.ts';
+import type { Played } from '../../grading/core/scene.ts';
 import { createAsker } from './asker.ts';
 import type { Source } from './source.ts';
 

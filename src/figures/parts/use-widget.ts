@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { CourseError } from '../../domain/course-error.ts';
-import { carry } from '../../tab/carry.ts';
+import { carry } from '../../client/loading/carry.ts';
 import { fragmentOf, misfitsIn, placeOf, stateIn, type Knobs, type StateOf } from './fragment.ts';
 import type { NumberKnob } from './knobs.ts';
 

@@ -1,7 +1,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { copyText } from '../../tab/copy-text.ts';
+import { copyText } from '../../client/clipboard.ts';
 import { placeOf } from './fragment.ts';
 import { Slider } from './fields.tsx';
 import { nearest } from './knobs.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { copyText } from '../../tab/copy-text.ts';
+import { copyText } from '../../client/clipboard.ts';
 import { Button } from '../parts/button.tsx';
 
 /** The whole trace as text, to read, to search and to take along. It is only made when it is opened. */

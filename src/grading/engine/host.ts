@@ -1,5 +1,5 @@
-import type { Job } from '../runtime.ts';
-import type { EngineEvent } from '../events.ts';
+import type { Job } from '../core/runtime.ts';
+import type { EngineEvent } from '../core/events.ts';
 
 /** What the engine asks of the world it runs in: a Worker or a Node process. */
 export interface EngineHost<Event = EngineEvent> {

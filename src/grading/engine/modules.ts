@@ -1,5 +1,5 @@
-import { findErrorLine } from '../error-line.ts';
-import { candidatesFor } from '../import-paths.ts';
+import { findErrorLine } from '../compile/error-line.ts';
+import { candidatesFor } from '../compile/import-paths.ts';
 import type { EngineHost } from './host.ts';
 import { addCommonJsExports, addExport, createRecord } from './module-record.ts';
 import type { ModuleRecord } from './module-record.ts';

@@ -1,9 +1,9 @@
 import * as kit from 'lockstep/kit';
 import { processError } from 'vitest/internal/browser';
 import type { Failure, Location } from '../../domain/report.ts';
-import type { ServeEvent, ServeJob } from '../serve-protocol.ts';
-import { awakeTimeout } from '../awake.ts';
-import type { Clockwork } from '../awake.ts';
+import type { ServeEvent, ServeJob } from '../core/serve-protocol.ts';
+import { awakeTimeout } from '../core/suspend-aware-timer.ts';
+import type { Clockwork } from '../core/suspend-aware-timer.ts';
 import { createConsole } from './console.ts';
 import { toFailure } from './failure.ts';
 import { harden } from './harden.ts';

@@ -1,6 +1,6 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Failure } from '../../domain/report.ts';
-import type { ServeEvent, ServeJob, ServeMessage } from '../serve-protocol.ts';
+import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import type { EngineHost } from './host.ts';
 import { readRequest, writeResponse } from './http-adapter.ts';
 import { sendOver } from './http-client.ts';

@@ -1,4 +1,4 @@
-import type { ServeEvent, ServeJob, ServeMessage } from '../serve-protocol.ts';
+import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import type { EngineHost } from './host.ts';
 import { openAndTell, prepareWorld } from './serve-app.ts';
 import type { App } from './serve-app.ts';

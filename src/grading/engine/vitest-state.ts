@@ -1,5 +1,5 @@
 import { setSafeTimers } from 'vitest/internal/browser';
-import type { Job } from '../runtime.ts';
+import type { Job } from '../core/runtime.ts';
 import { __vault } from './vault.ts';
 
 /** The part of Vitest's serialised configuration that its runner reads. */

@@ -3,8 +3,8 @@
  * another channel.
  */
 import { taskWaiter } from '../../kit/next-task.ts';
-import type { Job } from '../runtime.ts';
-import type { ServeEvent, ServeJob, ServeMessage } from '../serve-protocol.ts';
+import type { Job } from '../core/runtime.ts';
+import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import { harden } from './harden.ts';
 import type { EngineHost } from './host.ts';
 import { rehearse, runJob } from './run-job.ts';

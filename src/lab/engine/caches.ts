@@ -1,6 +1,6 @@
 import { failureOf } from './failure.ts';
 import type { Memory } from './memory.ts';
-import type { Place } from './place.ts';
+import type { Place } from './part-state.ts';
 import { read, type Visit } from './visits.ts';
 
 /** Runs the learner’s code, or ours in its place; undefined if it throws, which is noted. */

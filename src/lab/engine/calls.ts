@@ -1,6 +1,6 @@
-import type { Cause } from '../result.ts';
+import type { Cause } from '../model/result.ts';
 import { attempt } from './caches.ts';
-import { missed, type Call, type Place } from './place.ts';
+import { missed, type Call, type Place } from './part-state.ts';
 import { drawKey } from './popularity.ts';
 import { calling, pausing, type Visit } from './visits.ts';
 import type { World } from './world.ts';

@@ -1,13 +1,13 @@
 import type { Random } from '../../kit/random.ts';
-import type { PartOf } from '../parts.ts';
+import type { PartOf } from '../model/parts.ts';
 import { Connections, firstService } from './connections.ts';
 import { failureOf } from './failure.ts';
-import { Luck } from './luck.ts';
-import type { Place } from './place.ts';
+import { Luck } from './rng.ts';
+import type { Place } from './part-state.ts';
 import { draw, gamma } from './quantiles.ts';
 import { thinking } from './visits.ts';
 import type { Traffic } from './traffic.ts';
-import { Wishes } from './wishes.ts';
+import { Wishes } from './workload.ts';
 import type { World } from './world.ts';
 
 const exponential = gamma(1);

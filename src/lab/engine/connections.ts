@@ -1,6 +1,6 @@
-import type { Luck } from './luck.ts';
+import type { Luck } from './rng.ts';
 import type { Machine } from './machine.ts';
-import type { Place } from './place.ts';
+import type { Place } from './part-state.ts';
 import { inTurn } from './routing.ts';
 import { connect, returning, type Visit } from './visits.ts';
 import type { World } from './world.ts';

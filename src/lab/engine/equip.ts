@@ -1,8 +1,8 @@
-import type { OwnPart } from '../own.ts';
+import type { OwnPart } from '../model/own.ts';
 import { attempt } from './caches.ts';
 import { breaker, limiter } from './gates.ts';
 import { LruMemory, ownMemory } from './memory.ts';
-import type { Place } from './place.ts';
+import type { Place } from './part-state.ts';
 
 /** A breaker that opens and closes all the time is told so often. */
 const mostNotes = 8;

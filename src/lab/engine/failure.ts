@@ -1,4 +1,4 @@
-import type { Cause } from '../result.ts';
+import type { Cause } from '../model/result.ts';
 
 const causes: readonly Cause[] = ['timeout', 'refused', 'limited', 'open', 'down', 'error', 'own'];
 

@@ -1,9 +1,9 @@
-import type { Fault } from '../design.ts';
+import type { Fault } from '../model/design.ts';
 import { attempt } from './caches.ts';
 import type { Clients } from './clients.ts';
 import type { Machine } from './machine.ts';
 import { flood } from './messages.ts';
-import type { Place } from './place.ts';
+import type { Place } from './part-state.ts';
 import { free, lost } from './visits.ts';
 import type { Traffic } from './traffic.ts';
 import type { World } from './world.ts';

@@ -1,5 +1,5 @@
-import type { PartOf } from '../parts.ts';
-import type { OwnPart } from '../own.ts';
+import type { PartOf } from '../model/parts.ts';
+import type { OwnPart } from '../model/own.ts';
 
 /** A part that may turn requests away before they cost anything. */
 export interface Gate {

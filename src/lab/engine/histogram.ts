@@ -1,4 +1,4 @@
-import type { Times } from '../result.ts';
+import type { Times } from '../model/result.ts';
 
 const float = new Float32Array(1);
 const bits = new Uint32Array(float.buffer);

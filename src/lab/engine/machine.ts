@@ -1,6 +1,6 @@
-import type { Agenda } from './agenda.ts';
+import type { Agenda } from './event-queue.ts';
 import { failureOf } from './failure.ts';
-import { Line } from './line.ts';
+import { Line } from './fifo.ts';
 import type { Meter } from './meter.ts';
 import type { OwnQueue } from './own-queue.ts';
 import { answering, apply, isVain, ready, waiting, working, type Visit, type Visits } from './visits.ts';

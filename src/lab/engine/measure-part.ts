@@ -1,5 +1,5 @@
-import type { PartResult } from '../result.ts';
-import type { Place } from './place.ts';
+import type { PartResult } from '../model/result.ts';
+import type { Place } from './part-state.ts';
 
 interface Measured {
   from: number;

@@ -1,4 +1,4 @@
-import type { MemoryOptions, OwnPart } from '../own.ts';
+import type { MemoryOptions, OwnPart } from '../model/own.ts';
 
 /** What the nodes of a cache hold. Each key has its node, so `node` only says whose room is taken. */
 export interface Memory {

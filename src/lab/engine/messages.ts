@@ -1,5 +1,5 @@
 import type { Machine } from './machine.ts';
-import { drawWork, type Place } from './place.ts';
+import { drawWork, type Place } from './part-state.ts';
 import { drawKey } from './popularity.ts';
 import { write, type Visit } from './visits.ts';
 import type { World } from './world.ts';

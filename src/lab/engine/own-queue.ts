@@ -1,8 +1,8 @@
-import type { Queue } from '../own.ts';
+import type { Queue } from '../model/own.ts';
 import { attempt } from './caches.ts';
 import { failureOf } from './failure.ts';
-import type { Line } from './line.ts';
-import type { Place } from './place.ts';
+import type { Line } from './fifo.ts';
+import type { Place } from './part-state.ts';
 import type { Visit } from './visits.ts';
 
 /** The learner's queue gets so many messages at a time: one that searches all it has stands a backlog of a million, too. */

@@ -1,4 +1,4 @@
-import { Line } from './line.ts';
+import { Line } from './fifo.ts';
 import { gone, pooled, type Visit, type Visits } from './visits.ts';
 
 /** The connections that a machine keeps open to a callee: a call takes one, and others wait for it. */

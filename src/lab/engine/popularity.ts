@@ -1,4 +1,4 @@
-import type { Luck } from './luck.ts';
+import type { Luck } from './rng.ts';
 import { exp, ln } from './numbers.ts';
 
 /** How often each key is asked for, ready to be drawn from (Vose’s alias method: one look-up a draw). */

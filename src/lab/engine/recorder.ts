@@ -1,9 +1,9 @@
-import type { PartResult } from '../result.ts';
+import type { PartResult } from '../model/result.ts';
 import { failureCount } from './failure.ts';
 import type { Mark } from './faults.ts';
 import { Histogram } from './histogram.ts';
 import { measurePart } from './measure-part.ts';
-import type { Place } from './place.ts';
+import type { Place } from './part-state.ts';
 import type { Setting } from './run.ts';
 import type { World } from './world.ts';
 

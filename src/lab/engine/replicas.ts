@@ -1,4 +1,4 @@
-import { drawWork } from './place.ts';
+import { drawWork } from './part-state.ts';
 import { apply, travelling, type Visit } from './visits.ts';
 import type { World } from './world.ts';
 

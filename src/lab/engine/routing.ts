@@ -1,6 +1,6 @@
-import { policies } from '../kinds.ts';
+import { policies } from '../model/kinds.ts';
 import type { Machine } from './machine.ts';
-import type { Call, Place } from './place.ts';
+import type { Call, Place } from './part-state.ts';
 import { write, type Visit } from './visits.ts';
 
 const [roundRobin, random, twoChoices] = policies.keys();

@@ -1,9 +1,9 @@
 import { random } from '../../kit/random.ts';
-import type { Design, Fault } from '../design.ts';
-import type { OwnPart } from '../own.ts';
+import type { Design, Fault } from '../model/design.ts';
+import type { OwnPart } from '../model/own.ts';
 import { Clients } from './clients.ts';
 import { faultMarks } from './faults.ts';
-import { Luck } from './luck.ts';
+import { Luck } from './rng.ts';
 import { plan } from './plan.ts';
 import { Recorder } from './recorder.ts';
 import { Traffic } from './traffic.ts';

@@ -1,10 +1,10 @@
-import type { Cause } from '../result.ts';
+import type { Cause } from '../model/result.ts';
 import { fill, isKnown } from './caches.ts';
 import { firstTry, retry, stuckAt, timesOf, turnedAway } from './calls.ts';
 import { failureOf } from './failure.ts';
 import type { Machine } from './machine.ts';
 import { acceptMessage, endMessage } from './messages.ts';
-import { drawWork, missed, type Call } from './place.ts';
+import { drawWork, missed, type Call } from './part-state.ts';
 import { endApply, replicate } from './replicas.ts';
 import { route } from './routing.ts';
 import {

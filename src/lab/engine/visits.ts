@@ -1,5 +1,5 @@
 import type { Machine } from './machine.ts';
-import type { Call, Place } from './place.ts';
+import type { Call, Place } from './part-state.ts';
 import type { Pool } from './pool.ts';
 
 /** Where a visit is in its life. */

@@ -1,6 +1,6 @@
 import { attempt } from './caches.ts';
-import type { Luck } from './luck.ts';
-import type { Place } from './place.ts';
+import type { Luck } from './rng.ts';
+import type { Place } from './part-state.ts';
 import { drawKey } from './popularity.ts';
 import type { World } from './world.ts';
 

@@ -1,6 +1,6 @@
-import type { Agenda } from './agenda.ts';
+import type { Agenda } from './event-queue.ts';
 import type { Limits } from './limits.ts';
-import type { Place } from './place.ts';
+import type { Place } from './part-state.ts';
 import type { Popularity } from './popularity.ts';
 import type { Visit, Visits } from './visits.ts';
 

@@ -1,5 +1,5 @@
 import type { APIRoute, GetStaticPaths } from 'astro';
-import { readCards, rebaseCards, type PartCards } from '../../build/cards.ts';
+import { readCards, rebaseCards, type PartCards } from '../../loaders/cards/cards.ts';
 import { siteBase } from '../../domain/address.ts';
 
 /** The cards of one part. */

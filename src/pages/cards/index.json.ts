@@ -1,4 +1,4 @@
-import { readCards } from '../../build/cards.ts';
+import { readCards } from '../../loaders/cards/cards.ts';
 
 /** The ids of each lesson's cards: enough to count what is due. */
 export async function GET(): Promise<Response> {

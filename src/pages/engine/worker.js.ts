@@ -1,5 +1,5 @@
 import type { APIRoute } from 'astro';
-import { bundleEngine } from '../../build/engine-bundle.ts';
+import { bundleEngine } from '../../loaders/bundles/engine-bundle.ts';
 
 export const GET: APIRoute = async () =>
   new Response(await bundleEngine('worker'), {

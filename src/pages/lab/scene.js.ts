@@ -1,5 +1,5 @@
 import type { APIRoute } from 'astro';
-import { bundleLab } from '../../build/lab-scene.ts';
+import { bundleLab } from '../../loaders/bundles/lab-scene.ts';
 
 /** What runs a design beside the learner's own code. */
 export const GET: APIRoute = async () =>

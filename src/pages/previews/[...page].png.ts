@@ -1,7 +1,7 @@
 import type { APIRoute, GetStaticPaths } from 'astro';
-import { loadCourse } from '../../build/course.ts';
-import { readSite } from '../../build/course-files.ts';
-import { previewImage } from '../../build/preview-image.ts';
+import { loadCourse } from '../../loaders/course.ts';
+import { readSite } from '../../loaders/course-files.ts';
+import { previewImage } from '../../integrations/preview-image.ts';
 
 /** Other sites can ask for a picture only if the build knows the address of its own. */
 export const getStaticPaths = (async () => {

@@ -1,6 +1,6 @@
 import type { APIRoute } from 'astro';
-import { loadKatas } from '../../../build/katas.ts';
-import { bundleScene } from '../../../build/scene-bundle.ts';
+import { loadKatas } from '../../../loaders/katas/katas.ts';
+import { bundleScene } from '../../../loaders/bundles/scene-bundle.ts';
 
 export async function getStaticPaths() {
   const katas = await loadKatas();

@@ -1,6 +1,6 @@
 import type { APIRoute } from 'astro';
-import { kataProject } from '../../../build/kata-project.ts';
-import { loadKatas } from '../../../build/katas.ts';
+import { kataProject } from '../../../loaders/katas/kata-project.ts';
+import { loadKatas } from '../../../loaders/katas/katas.ts';
 
 export async function getStaticPaths() {
   const katas = await loadKatas();

@@ -1,5 +1,5 @@
 import type { APIRoute } from 'astro';
-import { loadKatas } from '../../../build/katas.ts';
+import { loadKatas } from '../../../loaders/katas/katas.ts';
 
 export async function getStaticPaths() {
   const katas = await loadKatas();

@@ -1,7 +1,7 @@
 import type { APIRoute } from 'astro';
-import { checkImpostorNames } from '../../../build/impostor-names.ts';
-import { loadKatas } from '../../../build/katas.ts';
-import { sealedSuites } from '../../../build/sealed-suites.ts';
+import { checkImpostorNames } from '../../../loaders/katas/impostor-names.ts';
+import { loadKatas } from '../../../loaders/katas/katas.ts';
+import { sealedSuites } from '../../../loaders/bundles/sealed-suites.ts';
 
 export async function getStaticPaths() {
   const katas = await loadKatas();

@@ -1,0 +1,26 @@
+import { expect, test } from '@playwright/test';
+import { openKata, submit } from '../support/kata-page.ts';
+import { startHost } from '../support/webcontainer-host/host.ts';
+import { standIn } from '../support/webcontainer-host/stand-in.ts';
+
+test.use({
+  userAgent:
+    'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15',
+});
+
+test('an iPad starts a WebContainer only when it is chosen', async ({ page }) => {
+  const host = await startHost();
+  try {
+    await page.addInitScript(() => Object.defineProperty(navigator, 'maxTouchPoints', { value: 5 }));
+    await standIn(page, host.origin);
+    await openKata(page);
+    await expect(page.locator('.container-note')).toHaveCount(0);
+    await submit(page);
+    const option = page.locator('.runtime option[value="webcontainer"]');
+    await expect(option).toHaveText('WebContainer');
+    await page.locator('.runtime select').selectOption('webcontainer');
+    await expect(option).toHaveText('WebContainer, ready', { timeout: 30_000 });
+  } finally {
+    await host.close();
+  }
+});

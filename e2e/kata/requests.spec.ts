@@ -1,0 +1,129 @@
+import { expect, test } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
+import { fillEditor, openKata } from '../support/kata-page.ts';
+import { startHost } from '../support/webcontainer-host/host.ts';
+import { standIn } from '../support/webcontainer-host/stand-in.ts';
+
+/** A shortener that does what the prepared requests need, and what a console has to survive. */
+const app = `import type { App, Env } from './env';
+export function createApp({ store, baseUrl }: Env): App {
+  return {
+    async fetch(request) {
+      const { pathname } = new URL(request.url);
+      if (pathname === '/loops') for (;;);
+      if (pathname === '/throws') throw new Error('no links today');
+      if (request.method === 'POST') {
+        const { url } = (await request.json()) as { url: string };
+        await store.put('made', url);
+        console.log('stored', url);
+        return Response.json({ code: 'made', shortUrl: \`\${baseUrl}/made\` }, { status: 201, headers: { location: '/made' } });
+      }
+      const url = await store.get('made');
+      if (url === undefined) return Response.json({ error: 'not-found' }, { status: 404 });
+      return new Response(null, { status: 302, headers: { location: String(url) } });
+    },
+  };
+}
+`;
+
+test.describe.configure({ timeout: 120_000 });
+
+const pane = (page: Page): Locator => page.locator('#pane-requests');
+const newest = (page: Page): Locator => pane(page).locator('.exchange').first();
+
+async function send(page: Page, method?: string, path?: string): Promise<void> {
+  if (method !== undefined) await pane(page).getByLabel('Method').selectOption(method);
+  if (path !== undefined) await pane(page).getByLabel('Path', { exact: true }).fill(path);
+  const before = await pane(page).locator('.exchange').count();
+  await pane(page).getByRole('button', { name: 'Send', exact: true }).click();
+  await expect(pane(page).locator('.exchange')).toHaveCount(before + 1);
+  await expect(newest(page).locator('.exchange-status')).not.toHaveText('waiting…');
+}
+
+async function open(page: Page): Promise<void> {
+  await openKata(page, 'url-shortener');
+  await fillEditor(page, app);
+  await page.getByRole('tab', { name: 'Requests' }).click();
+}
+
+test('requests reach the learner’s handler, whose state lasts until the code changes', async ({ page }) => {
+  await open(page);
+  await send(page);
+  await expect(newest(page)).toContainText('201 Created');
+  await expect(newest(page).locator('[data-header=location]')).toContainText('/made');
+  await expect(newest(page).locator('pre').first()).toContainText('"shortUrl": "http://localhost:3000/made"');
+  await expect(newest(page).locator('.console')).toContainText('stored https://');
+  await expect(pane(page).getByRole('log')).toContainText('POST /api/links: 201 Created, to /made.');
+
+  await newest(page).getByRole('button', { name: 'Follow to /made' }).click();
+  await expect(newest(page)).toContainText('302 Found');
+  await expect(newest(page).getByRole('link', { name: 'Open the address it leads to' })).toHaveAttribute(
+    'href',
+    /^https:/,
+  );
+
+  await fillEditor(page, `${app}// changed\n`);
+  await send(page, 'GET', '/made');
+  await expect(newest(page)).toContainText('404 Not Found');
+  await expect(pane(page).locator('.note').first()).toContainText('restarted with your new code');
+});
+
+test('a handler that throws or loops is told with its place, and the page stays alive', async ({ page }) => {
+  await open(page);
+  await send(page, 'GET', '/throws');
+  await expect(newest(page)).toContainText('no links today');
+  await expect(newest(page).getByRole('button', { name: 'Show app.ts, line 7' })).toBeVisible();
+  await send(page, 'GET', '/loops');
+  await expect(newest(page)).toContainText('still at work after', { timeout: 15_000 });
+  await newest(page)
+    .getByRole('button', { name: /app\.ts, line 4/ })
+    .click();
+  await send(page, 'GET', '/made');
+  await expect(newest(page)).toContainText('404 Not Found');
+});
+
+test('what cannot be sent is said in words, and nothing is sent', async ({ page }) => {
+  await open(page);
+  await pane(page).getByRole('button', { name: 'Visit' }).click();
+  await pane(page).getByLabel('Headers').press('ControlOrMeta+Enter');
+  await expect(pane(page).getByRole('alert')).toContainText('{{code}}');
+  await expect(pane(page).locator('.exchange')).toHaveCount(0);
+  await expect(page.locator('.verdict')).toHaveCount(0);
+});
+
+test('a WebContainer serves the same code over HTTP, with a preview that follows it', async ({ page }) => {
+  const host = await startHost();
+  try {
+    await standIn(page, host.origin);
+    await open(page);
+    await expect(page.getByText('WebContainer is ready')).toBeVisible({ timeout: 30_000 });
+    await pane(page).getByLabel('Answered by').selectOption('webcontainer');
+    await send(page);
+    await expect(newest(page)).toContainText('201 Created');
+    await expect(newest(page).locator('[data-header=date]')).toBeVisible();
+    const shortUrl = /http:\/\/127\.0\.0\.1:\d+\/made/.exec(
+      await newest(page).locator('pre').first().innerText(),
+    );
+    expect(shortUrl).not.toBeNull();
+
+    await pane(page).getByText('Preview', { exact: true }).click();
+    const preview = page.frameLocator('iframe[title="Your server’s page"]');
+    await pane(page).getByLabel('Path of the preview').fill('/throws');
+    await pane(page).getByRole('button', { name: 'Load' }).click();
+    await expect(preview.locator('body')).toContainText('The server has failed.');
+    await expect(pane(page).locator('.note').first()).toContainText('no links today');
+
+    await fillEditor(page, app.replace("'not-found'", "'nothing here'"));
+    await expect(pane(page).getByText('restarted with your new code').last()).toBeVisible();
+    await pane(page).getByLabel('Path of the preview').fill('/made');
+    await pane(page).getByRole('button', { name: 'Load' }).click();
+    await expect(preview.locator('body')).toContainText('nothing here');
+
+    await send(page, 'GET', '/loops');
+    await expect(newest(page)).toContainText('still at work after', { timeout: 15_000 });
+    await send(page, 'GET', '/made');
+    await expect(newest(page)).toContainText('404 Not Found');
+  } finally {
+    await host.close();
+  }
+});

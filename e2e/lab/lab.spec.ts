@@ -1,0 +1,177 @@
+import { expect, test } from '@playwright/test';
+import { tellSheet } from '../../src/lab/ui/sheet-link.ts';
+import { emptySheet } from '../../src/lab/ui/sheet.ts';
+import { expectNodesNumbers } from '../support/lab-numbers.ts';
+
+const lesson = '/lessons/designs/url-shortener/';
+
+/** The address of the empty sheet, whose service has these settings. */
+function sheetWith(settings: object): string {
+  const parts = { ...emptySheet.parts, service: { kind: 'service', ...settings } };
+  return `/lab/sheet/#w-sheet=sheet=${tellSheet({ title: 'From a friend', parts })}`;
+}
+
+test('a design is loaded until it gives way, changed and shared, all by keyboard', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(lesson);
+  const lab = page.locator('#w-url-shortener');
+  await lab.scrollIntoViewIfNeeded();
+  await page.locator('astro-island:not([ssr]) #w-url-shortener').waitFor();
+  const load = lab.getByRole('slider', { name: 'Load' });
+  await expect(lab).toContainText('What gives way first?');
+  await expect(lab.locator('.figure-said')).toContainText('The objective holds.');
+  await expect(lab).not.toContainText('The limit is');
+
+  // The guess raises the load until something gives way.
+  await lab.getByRole('button', { name: /^Redirects/ }).press('Enter');
+  await expect(lab.locator('.figure-said')).toContainText('You said Redirects. First to give way: Links.');
+  await expect(lab.getByRole('button', { name: /^Links.*gives way/ })).toBeVisible();
+  await expect(load).toHaveAttribute('aria-valuetext', /^×(20|30|50)$/);
+  await expect(lab).toContainText('The limit is about ×30, or 5,800 requests a second, set by Links.');
+
+  await lab.getByRole('button', { name: 'A cache, and counts summed' }).press('Enter');
+  await expect(lab.locator('.figure-said')).toContainText('The objective holds.');
+  await load.press('End');
+  await expect(lab.locator('.figure-said')).toContainText('First to give way: Redirects.');
+
+  await lab.getByRole('link', { name: 'Link to this state' }).press('Enter');
+  const copied = new URL(await page.evaluate(() => navigator.clipboard.readText()));
+  expect(copied.hash).toBe('#w-url-shortener=load=10000,step=2,incident=0');
+  const other = await context.newPage();
+  await other.goto(lesson + copied.hash);
+  await expect(other.locator('#w-url-shortener .figure-said')).toContainText('First to give way: Redirects.');
+
+  await lab.getByRole('button', { name: 'Undo' }).press('Enter');
+  await expect(lab.locator('.figure-said')).toContainText('The objective holds.');
+});
+
+test('what may go wrong in a design of one’s own is added, changed and seen', async ({ page }) => {
+  await page.goto('/lab/sheet/');
+  const sheet = page.locator('astro-island:not([ssr]) #w-sheet');
+  await sheet.getByRole('button', { name: 'Add an incident' }).press('Enter');
+  await expect(sheet.getByRole('list', { name: 'What happened' })).toContainText('Service: dead');
+  await sheet.getByText('All numbers').press('Enter');
+  await expect(sheet.getByRole('table', { name: 'Requests' })).toContainText(
+    /throughput.*p95.*Service: nobody there/,
+  );
+  await sheet.getByLabel('what happens').selectOption('is cut off');
+  await expect(sheet.getByRole('list', { name: 'What happened' })).toContainText('Service is cut off');
+  await sheet.getByRole('button', { name: 'all goes well' }).press('Enter');
+  await expect(sheet.locator('.figure-said')).toContainText('The objective holds.');
+  await sheet.getByRole('button', { name: 'Undo' }).press('Enter');
+  await expect(sheet.getByRole('list', { name: 'What happened' })).toContainText('Service is cut off');
+});
+
+test('a design of one’s own is built, kept, shared and taken from text', async ({ page }) => {
+  await page.goto('/lab/sheet/');
+  const sheet = page.locator('astro-island:not([ssr]) #w-sheet');
+  await sheet.getByRole('combobox', { name: 'Add' }).selectOption('Database');
+  await sheet.getByRole('button', { name: 'Add behind Service' }).press('Enter');
+  await sheet.getByLabel('work for a read').fill('40');
+  await sheet.getByLabel('work for a read').press('Tab');
+  await sheet.getByRole('slider', { name: 'Load' }).press('ArrowRight');
+  await expect(sheet.locator('.figure-said')).toContainText('First to give way: Database.');
+  await expect(sheet.getByText('Saved in this browser.')).toBeVisible();
+
+  await sheet.getByRole('link', { name: 'Link to this state' }).press('Enter');
+  await page.reload();
+  await expect(sheet.locator('.figure-said')).toContainText('First to give way: Database.');
+
+  await page.goto('/lab/');
+  await page.goto('/lab/sheet/');
+  await sheet.getByLabel('Your designs').selectOption('A design of my own');
+  await expect(sheet.getByRole('button', { name: /^Database/ })).toBeVisible();
+  await sheet.getByText('The design as text', { exact: true }).click();
+  await sheet.getByRole('textbox', { name: 'The design as text' }).fill('{ "parts": {} }');
+  await sheet.getByRole('button', { name: 'Use this text' }).press('Enter');
+  await expect(sheet.getByText('This design cannot run: nobody asks for anything')).toBeVisible();
+  await expect(sheet.getByRole('textbox', { name: 'The design as text' })).toHaveValue('{ "parts": {} }');
+  await expect(sheet.getByRole('button', { name: /^Database/ })).toBeVisible();
+});
+
+test('prices are seen with their date, changed, shared and undone', async ({ page }) => {
+  await page.goto('/lab/url-shortener/');
+  const lab = page.locator('astro-island:not([ssr]) .widget');
+  const [bill, price] = [lab.locator('.figure-readouts'), lab.getByLabel('Database, 4 cores')];
+  await lab.getByText('Prices', { exact: true }).press('Enter');
+  await expect(lab.getByRole('link', { name: 'June 2026' })).toBeVisible();
+  await expect(bill).toContainText('$390');
+  await price.fill('-1');
+  await price.press('Enter');
+  await expect(lab.getByRole('button', { name: 'Undo' })).toBeHidden();
+  await price.fill('1046');
+  await price.press('Enter');
+  await expect(bill).toContainText('$1,200');
+  await lab.getByRole('link', { name: 'Link to this state' }).press('Enter');
+  await expect(page).toHaveURL(/prices=database:1046/);
+  await lab.getByRole('button', { name: 'Undo' }).press('Enter');
+  await expect(bill).toContainText('$390');
+  await expect(price).toHaveValue('246');
+  await page.reload();
+  await expect(bill).toContainText('$1,200');
+  await lab.getByRole('link', { name: 'Take this design apart' }).press('Enter');
+  await expect(page.locator('#w-sheet .figure-readouts')).toContainText('$1,200');
+});
+
+test('a link that does not fit says so, and opens what it can', async ({ page }) => {
+  await page.goto('/lab/url-shortener/#w-url-shortener=load=10,step=9');
+  const notice = page.locator('.lab-notice');
+  await expect(notice).toHaveText(
+    'This link does not fit this version of the lab. It was opened without “step=9”.',
+  );
+  await expect(page.getByRole('slider', { name: 'Load' })).toHaveAttribute('aria-valuetext', '×10');
+  await page.getByRole('button', { name: 'Start over' }).press('Enter');
+  await expect(notice).toBeHidden();
+
+  await page.goto(`${sheetWith({ title: 'Shop', cores: -1 })},load=0`);
+  await expect(notice).toContainText('without “parts.service.cores”, “load=0”.');
+  await expect(page.getByRole('button', { name: /^Shop/ })).toBeVisible();
+});
+
+test('a design that comes by a link is not stored over the one that was open', async ({ page }) => {
+  await page.goto('/lab/sheet/');
+  const sheet = page.locator('astro-island:not([ssr]) #w-sheet');
+  await sheet.getByRole('button', { name: 'Add behind Service' }).press('Enter');
+  await expect(sheet.getByText('Saved in this browser.')).toBeVisible();
+  await page.goto(sheetWith({ title: 'Shop' }));
+  await expect(sheet.getByLabel('Your designs')).toHaveValue('');
+  await sheet.getByLabel('Your designs').selectOption('A design of my own');
+  await expect(sheet.getByRole('button', { name: /^Database/ })).toBeVisible();
+});
+
+test('the limit of a design of one’s own is found, and forgotten when the design changes', async ({
+  page,
+}) => {
+  await page.goto('/lab/sheet/');
+  const sheet = page.locator('astro-island:not([ssr]) #w-sheet');
+  await sheet.getByRole('button', { name: 'Find the limit' }).press('Enter');
+  await expect(sheet).toContainText('The limit is about ×20, or 2,000 requests a second, set by Service.');
+  await sheet.getByRole('button', { name: 'Add behind Service' }).press('Enter');
+  await expect(sheet).not.toContainText('The limit is');
+});
+
+test('the browser measures what Node does, to the last digit', async ({ page }) => {
+  await page.goto('/lab/');
+  await expectNodesNumbers(page);
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('the design stands there, with a table of what it does at each load', async ({ page }) => {
+    await page.goto(lesson);
+    await expect(page.locator('#w-url-shortener .lab-picture')).toContainText('Redirects');
+    await expect(page.locator('.lab-record')).toContainText('Links');
+  });
+});
+
+test('a link to an incident that its step does not have says so', async ({ page }) => {
+  const notice = page.getByText('does not have the chosen incident');
+  await page.goto('/lab/chat/#w-chat=step=1,incident=1');
+  await expect(notice).toBeVisible();
+  await page.getByRole('button', { name: 'Twenty gateways' }).press('Enter');
+  await expect(notice).toBeHidden();
+});

@@ -1,0 +1,74 @@
+import { expect, test, type Page } from '@playwright/test';
+import { everything, startChangingHost } from '../support/changing-host.ts';
+import { fillEditor, submit } from '../support/kata-page.ts';
+import { wholeJourney } from '../support/whole-journey.ts';
+
+const lesson = '/lessons/caching/lru/';
+
+/** Waits until the service worker has what it keeps, this page with it. */
+async function settle(page: Page): Promise<void> {
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  const isKept = (path: string) => caches.match(path).then(Boolean);
+  await expect.poll(() => page.evaluate(isKept, lesson), { timeout: 30_000 }).toBe(true);
+}
+
+async function runFirst(page: Page): Promise<void> {
+  const code = page.locator('runnable-code').first();
+  await code.getByRole('button', { name: 'Run' }).click();
+  await expect(code).toContainText(/It printed \d+ lines?/, { timeout: 30_000 });
+}
+
+test('a lesson that was read opens in a tunnel, runs its code, and leads to what else is there', async ({
+  page,
+  context,
+}) => {
+  test.slow();
+  await page.goto(lesson);
+  await settle(page);
+  await context.setOffline(true);
+  await runFirst(page);
+  await page.reload();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Caching');
+  await runFirst(page);
+  await page.goto('/lessons/caching/gone-bad/');
+  await expect(page.getByText('This page is not on this device')).toBeVisible();
+  await page.getByRole('link', { name: /Caching and the LRU policy/ }).click();
+  await expect(page).toHaveURL(lesson);
+  await context.setOffline(false);
+  await page.goto('/lessons/caching/gone-bad/');
+  await expect(page.locator('article.lesson')).toBeVisible();
+});
+
+test('first visit, read, run, solve, go offline, read on, come back, continue', async ({ page }) => {
+  test.slow();
+  using host = await startChangingHost();
+  await wholeJourney(page, host, async (code) => {
+    await fillEditor(page, code);
+    await submit(page);
+    for (const failure of await page.locator('.failure').first().all())
+      await expect(failure).toBeInViewport({ ratio: 0.4 });
+  });
+});
+
+test('the whole course is kept at once or not at all, and then any kata is solved without a network', async ({
+  page,
+  context,
+}) => {
+  test.setTimeout(240_000);
+  using host = await startChangingHost();
+  await page.goto(`${host.origin}/offline/`);
+  host.unreachable = /search\.json/;
+  await page.getByRole('button', { name: 'Keep the whole course' }).click();
+  await page.getByText('Not all of it could be fetched').waitFor();
+  expect(await page.evaluate((path) => caches.match(path).then(Boolean), lesson)).toBe(false);
+  host.unreachable = undefined;
+  await page.getByRole('button', { name: 'Keep the whole course' }).click();
+  await expect(page.getByText('The whole course is on this device')).toBeVisible({ timeout: 120_000 });
+  expect(host.answered.filter((path) => path === lesson)).toHaveLength(1);
+  host.unreachable = everything;
+  await context.setOffline(true);
+  await page.goto(`${host.origin}/katas/hash-ring/`);
+  await expect(page.locator('.monaco-editor').first()).toBeVisible({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Submit' }).click();
+  await expect(page.locator('.verdict')).toContainText('stage', { timeout: 60_000 });
+});

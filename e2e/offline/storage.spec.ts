@@ -1,0 +1,57 @@
+import { expect, test, type Page } from '@playwright/test';
+import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
+import { fillEditor, openKata, submit } from '../support/kata-page.ts';
+
+const { solution } = await loadKata(`${katasDir}/lru-cache`);
+const right = solution['lru-cache.ts'] ?? '';
+
+/** Lets the browser's database refuse all that is written, as a full disk does, until `free`. */
+async function fillDisk(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    const { put, add } = IDBObjectStore.prototype;
+    const refusing = (work: typeof put): typeof put =>
+      function (this: IDBObjectStore, ...given) {
+        if (sessionStorage.getItem('disk') !== 'free')
+          throw new DOMException('The disk is full.', 'QuotaExceededError');
+        return work.apply(this, given);
+      };
+    IDBObjectStore.prototype.put = refusing(put);
+    IDBObjectStore.prototype.add = refusing(add);
+  });
+}
+const free = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    sessionStorage.setItem('disk', 'free');
+  });
+
+test('what is written and passed while the disk is full outlives the tab, and is saved once there is room', async ({
+  page,
+  context,
+}) => {
+  test.slow();
+  await fillDisk(page);
+  await openKata(page);
+  await fillEditor(page, right);
+  await submit(page);
+  await expect(page.locator('.banners')).toContainText('storage is full');
+  await expect(page.locator('.save-state')).toHaveText('Not saved');
+  page.on('dialog', (dialog) => void dialog.accept());
+  await page.reload();
+  await expect(page.locator('.verdict')).toContainText('All 5 stages passed');
+  await expect(page.locator('.monaco-editor').first()).toContainText('export type EvictReason');
+  await free(page);
+  await expect(page.locator('.save-state')).toHaveText('Saved');
+  await expect(page.locator('.banners')).not.toContainText('storage is full');
+  const other = await context.newPage();
+  await openKata(other);
+  await expect(other.locator('.verdict')).toContainText('All 5 stages passed');
+
+  await other.goto('/progress/');
+  await other.getByRole('button', { name: 'Erase everything…' }).click();
+  await other.getByRole('dialog').getByRole('button', { name: 'Erase everything' }).click();
+  await expect(page.locator('.save-state')).toHaveText('Not saved');
+  await page.getByRole('button', { name: 'Save it again' }).click();
+  await expect(page.locator('.save-state')).toHaveText('Saved');
+  await other.reload();
+  await expect(other.getByRole('listitem').filter({ hasText: 'An LRU cache' })).toContainText('all 5 stages');
+});

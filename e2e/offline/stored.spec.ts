@@ -1,0 +1,165 @@
+import { readFileSync } from 'node:fs';
+import { expect, test as base, type Page } from '@playwright/test';
+import { fillEditor, openKata } from '../support/kata-page.ts';
+import {
+  eraseEverything,
+  expectedOf,
+  importFile,
+  releases,
+  restore,
+  storedFile,
+  untilWorkboxStarted,
+} from '../support/stored-data.ts';
+import { untilKept } from '../support/whole-journey.ts';
+
+/** `restart` closes the browser if it runs, and starts it on a profile on disk; other tests keep their storage in memory. */
+const test = base.extend<{ restart: () => Promise<Page> }>({
+  restart: async ({ playwright, launchOptions }, use, info) => {
+    let page: Page | undefined;
+    await use(async () => {
+      await page?.context().close();
+      const context = await playwright.chromium.launchPersistentContext(
+        info.outputPath('profile'),
+        launchOptions,
+      );
+      return (page = await context.newPage());
+    });
+    await page?.context().close();
+  },
+});
+
+/** Chooses from the menu of all that can be done with one's work. */
+async function chooseWork(page: Page, entry: string): Promise<void> {
+  await page.getByText('Your work', { exact: true }).click();
+  await page.getByRole('button', { name: entry }).click();
+}
+
+async function expectWork(page: Page, expected: ReturnType<typeof expectedOf>): Promise<void> {
+  const editor = page.locator('.monaco-editor .view-lines').first();
+  for (const { slug, text, verdict, stagesPassed, attempts, hintsOpen = 0, files = {} } of expected.katas) {
+    await openKata(page, slug);
+    await page
+      .getByRole('tab', { name: slug === 'rate-limiter' ? 'limiter.ts' : `${slug}.ts`, exact: true })
+      .click();
+    for (const line of text) await expect(editor).toContainText(line);
+    for (const [name, line] of Object.entries(files)) {
+      await page.getByRole('tab', { name, exact: true }).click();
+      await expect(editor).toContainText(line);
+    }
+    await page.getByRole('tab', { name: 'Hidden tests' }).click();
+    await expect(page.locator('.verdict')).toContainText(verdict);
+    await expect(page.locator('[data-stage-state][data-access=passed]')).toHaveCount(stagesPassed);
+    const revealed = page.locator('details[data-hint] + details[data-hint]:not([hidden])');
+    await expect(revealed).toHaveCount(hintsOpen > 0 ? 1 : 0);
+    await chooseWork(page, 'History…');
+    await expect(page.getByRole('dialog').getByRole('button', { name: 'Restore' })).toHaveCount(attempts);
+  }
+  for (const title of expected.designs ?? []) {
+    await page.goto('/lab/sheet/');
+    await expect(page.getByLabel('Your designs')).toContainText(title);
+  }
+  await page.goto('/progress/');
+  for (const lesson of expected.lessonsRead)
+    await expect(page.locator(`[data-lesson="${lesson}"]`)).toContainText('read Dec');
+  if (expected.progress)
+    await expect(page.locator('.progress-sum')).toContainText(summary(expected.progress));
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Export everything' }).click();
+  const { notes } = JSON.parse(readFileSync(await (await saving).path(), 'utf8'));
+  for (const card of expected.cardsRated ?? []) expect(Object.keys(notes)).toContain(`lockstep:card:${card}`);
+}
+
+/** The learner's counts in the sentence; the totals grow with the course. */
+const summary = (sentence: string): RegExp => new RegExp(sentence.replaceAll(/of \d+/g, 'of \\d+'));
+
+for (const release of releases) {
+  const expected = expectedOf(release);
+
+  test(`what ${release} stored is all there after the service worker has started, and after a restart`, async ({
+    restart,
+  }) => {
+    test.slow();
+    let page = await restart();
+    await restore(page, release);
+    await page.goto('/');
+    await untilKept(page, '/');
+    await untilWorkboxStarted(page);
+    await expectWork(page, expected);
+    page = await restart();
+    await expectWork(page, expected);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', expected.theme ?? 'light');
+    await openKata(page);
+    await chooseWork(page, 'Hand in…');
+    await expect(page.getByLabel('Your name or student number')).toHaveValue(expected.handInName ?? '');
+  });
+
+  test(`an export of ${release} is all there after the service worker has started, and after a restart`, async ({
+    restart,
+  }) => {
+    test.slow();
+    const page = await restart();
+    // The import has to be stored before the worker starts, as it is on a slow network.
+    let startWorker = (): void => undefined;
+    const imported = new Promise<void>((resolve) => (startWorker = resolve));
+    await page.context().route('**/offline.js', (route) => imported.then(() => route.continue()));
+    await page.goto('/progress/');
+    await importFile(page, storedFile(release, 'backup.json'));
+    await expect(page.getByText('Imported your work on 2 katas')).toBeVisible();
+    startWorker();
+    await untilWorkboxStarted(page);
+    // Exports of the first release have no reading marks.
+    const exported = release === '939ed66' ? { ...expected, lessonsRead: [] } : expected;
+    await expectWork(page, exported);
+    await expectWork(await restart(), exported);
+  });
+}
+
+test('an import on a kata’s page shows the code from the file', async ({ page }) => {
+  await openKata(page);
+  const choosing = page.waitForEvent('filechooser');
+  await chooseWork(page, 'Import a file…');
+  await (await choosing).setFiles(storedFile('939ed66', 'backup.json'));
+  await expect(page.getByText('Imported your work on 2 katas.')).toBeVisible();
+  await expect(page.locator('.monaco-editor .view-lines').first()).toContainText('My cache, so far');
+});
+
+test('erasing the only course of an origin also removes what an earlier release stored', async ({ page }) => {
+  await restore(page, 'adc4c62');
+  await page.goto('/progress/');
+  await expect(page.locator('.progress-sum')).toContainText('3 of');
+  await eraseEverything(page);
+  await expect(page.getByText('Everything is erased.')).toBeVisible();
+  await page.reload();
+  await expect(page.locator('.progress-sum')).toContainText('Nothing yet');
+  const left = JSON.stringify(await page.context().storageState({ indexedDB: true }));
+  expect(left).not.toMatch(/Pemberly|My cache|lockstep:read/);
+});
+
+test('one kata is handed in as a file with the learner’s name', async ({ page }) => {
+  await openKata(page);
+  await chooseWork(page, 'Hand in…');
+  await page.getByLabel('Your name or student number').fill('Ada Lovelace');
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save the file' }).click();
+  const file = await saving;
+  expect(file.suggestedFilename()).toBe('Ada-Lovelace-lru-cache.json');
+  const { name, workspaces } = JSON.parse(readFileSync(await file.path(), 'utf8')) as Record<string, unknown>;
+  expect({ name, workspaces }).toMatchObject({ name: 'Ada Lovelace', workspaces: [{ slug: 'lru-cache' }] });
+});
+
+test('the first edit asks the browser to keep it, and Safari’s users are offered the export', async ({
+  page,
+}) => {
+  let asked = 0;
+  await page.exposeFunction('persist', () => (asked += 1));
+  await page.addInitScript(`
+    Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' });
+    navigator.storage.persist = () => persist();`);
+  await openKata(page);
+  expect(asked).toBe(0);
+  await fillEditor(page, '// mine');
+  await expect.poll(() => asked).toBe(1);
+  const saving = page.waitForEvent('download');
+  await page.getByText('Safari deletes it after 7 days').getByRole('button', { name: 'Export' }).click();
+  expect(readFileSync(await (await saving).path(), 'utf8')).toContain('// mine');
+});

@@ -1,0 +1,76 @@
+import { join } from 'node:path';
+import { expect, test } from '@playwright/test';
+import { root } from '../../src/loaders/root.ts';
+import { fillEditor } from '../support/kata-page.ts';
+import { startPagesHost } from '../support/pages-host.ts';
+import { buildSite, siteFolder } from '../support/serve.ts';
+import { eraseEverything, restore } from '../support/stored-data.ts';
+
+const base = '/my-course/';
+const folder = join(root, '.cache/site-below-a-path');
+
+test.beforeAll(() => {
+  test.setTimeout(600_000); // it builds the site once more
+  buildSite(folder, base);
+});
+
+test('below a path, a lesson runs its code, the search leads on, and a kata has its editor', async ({
+  page,
+}) => {
+  test.slow();
+  using host = await startPagesHost({ [base]: folder });
+  const missing: string[] = [];
+  page.on('response', (response) => response.status() >= 400 && missing.push(response.url()));
+  await page.goto(host.origin + base);
+  await page.getByRole('link', { name: 'LRU caching' }).first().click();
+  const code = page.locator('runnable-code').first();
+  await code.getByRole('button', { name: 'Run' }).click();
+  await expect(code).toContainText(/It printed \d+ lines?/, { timeout: 30_000 });
+  await page.keyboard.press('/');
+  await page.keyboard.type('hash ring');
+  await page.locator('.search-results a', { hasText: 'A hash ring' }).click();
+  await expect(page).toHaveURL(new RegExp(`${base}katas/hash-ring/$`));
+  await expect(page.locator('.monaco-editor').first()).toBeVisible({ timeout: 30_000 });
+  expect(missing).toEqual([]);
+});
+
+test('two courses on one origin both find the work of an earlier release, and share nothing after that', async ({
+  page,
+}) => {
+  test.slow();
+  using host = await startPagesHost({ '/': siteFolder, [base]: folder });
+  const [outer, inner] = [`${host.origin}/`, host.origin + base];
+  const code = page.locator('.monaco-editor .view-lines').first();
+  const summary = page.locator('.progress-sum');
+  await restore(page, '939ed66', outer);
+
+  await page.goto(`${inner}lessons/caching/gone-bad/`);
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await page.goto(`${inner}katas/lru-cache/`);
+  await expect(code).toContainText('My cache, so far', { timeout: 30_000 });
+  await fillEditor(page, '// Only in the inner course.');
+  await expect(page.locator('.save-state')).toHaveText('Saved');
+
+  await page.goto(`${outer}katas/lru-cache/`);
+  await expect(code).toContainText('My cache, so far', { timeout: 30_000 });
+  await page.goto(`${outer}progress/`);
+  await expect(summary).toContainText(/^3 of .* 2 of \d+ stages/);
+  await eraseEverything(page);
+  await expect(page.getByText('A copy saved by an earlier version remains')).toBeVisible();
+  await page.reload();
+  await expect(summary).toContainText('Nothing yet');
+
+  await page.goto(`${inner}progress/`);
+  await expect(summary).toContainText(/^4 of .* 2 of \d+ stages/);
+  const kata = `${inner}katas/lru-cache/`;
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  await page.goto(kata);
+  await expect(code).toContainText('Only in the inner course', { timeout: 30_000 });
+
+  await page.goto(`${outer}offline/`);
+  await page.locator('.keep-forget').click();
+  await expect(page.locator('.keep-pages')).toBeHidden();
+  expect(await page.evaluate((url) => caches.match(url, { ignoreVary: true }).then(Boolean), kata)).toBe(
+    true,
+  );
+});

@@ -1,0 +1,101 @@
+import { execFileSync } from 'node:child_process';
+import type { Server } from 'node:http';
+import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from '@playwright/test';
+import { root } from '../../src/loaders/root.ts';
+import { serveSite } from '../support/serve.ts';
+import { importFile } from '../support/stored-data.ts';
+
+const port = 4394;
+const base = '/my-course/';
+const home = `http://localhost:${String(port)}${base}`;
+let temp: string;
+let server: Server;
+
+const lockstep = (...words: string[]): string =>
+  execFileSync(process.execPath, [join(root, 'bin/lockstep.mjs'), ...words], { encoding: 'utf8' });
+
+test.beforeAll(async () => {
+  test.setTimeout(300_000); // It builds a site.
+  temp = await mkdtemp(join(tmpdir(), 'lockstep-own-'));
+  const course = join(temp, 'course');
+  lockstep('course', 'new', course);
+  const part = join(course, 'content/lessons/queues');
+  await cp(join(course, 'public/icon-192.png'), join(part, 'mark.png'));
+  await appendFile(join(part, 'bounds.mdx'), '\n![Our mark](./mark.png)\n');
+  const kata = join(course, 'katas/bounded-queue/kata.json');
+  const json = JSON.parse(await readFile(kata, 'utf8'));
+  for (const stage of json.stages) stage.formerIds = ['all-in-one'];
+  await writeFile(kata, JSON.stringify(json));
+  lockstep('check', '--course', course);
+  server = await serveSite(port, join(course, 'dist'), base, course, {
+    SITE_URL: new URL(home).origin,
+    PUBLIC_SOURCE: 'https://source.example/edit',
+  });
+});
+
+test.afterAll(async () => {
+  server.close();
+  await rm(temp, { recursive: true });
+});
+
+test('a lesson has its canonical address, a preview and a link to its source, and is in feed and sitemap', async ({
+  page,
+}) => {
+  const lesson = `${home}lessons/queues/waiting/`;
+  const read = async (file: string): Promise<string> => (await page.request.get(home + file)).text();
+  await page.goto(lesson);
+  await expect(page.locator('link[rel=canonical]')).toHaveAttribute('href', lesson);
+  await expect(page.getByRole('link', { name: 'Improve this page' })).toHaveAttribute(
+    'href',
+    'https://source.example/edit/content/lessons/queues/waiting.mdx',
+  );
+  const preview = await page.locator('meta[property="og:image"]').getAttribute('content');
+  expect((await page.request.get(preview ?? '')).headers()['content-type']).toBe('image/png');
+  for (const url of [home, lesson]) {
+    expect(await read('feed.xml')).toContain(`<link>${url}</link>`);
+    expect(await read('sitemap-0.xml')).toContain(`<loc>${url}</loc>`);
+  }
+});
+
+test('a new course holds, and its pages work below a path', async ({ page }) => {
+  await page.goto(home);
+  await expect(page).toHaveTitle('My course');
+  await expect(page.getByRole('navigation', { name: 'Site' })).toHaveText(/Lessons\s*Katas\s*Cards$/);
+  expect((await page.request.get(`${home}glossary/`)).status()).toBe(404);
+
+  await page.getByRole('link', { name: 'Read the first lesson' }).click();
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.getByRole('log', { name: 'Output' })).toContainText('200 ms for a request');
+  await page.getByRole('slider', { name: 'Arrivals per second' }).press('ArrowRight');
+  await expect(page.getByText('96', { exact: true })).toBeVisible();
+});
+
+test('a picture that lies beside its lesson is shown', async ({ page }) => {
+  await page.goto(`${home}lessons/queues/bounds/`);
+  const picture = page.getByRole('img', { name: 'Our mark' });
+  await picture.scrollIntoViewIfNeeded();
+  await expect(picture).toHaveJSProperty('naturalWidth', 192);
+});
+
+test('a pass of a stage that was split since counts for both parts, and its anchor still exists', async ({
+  page,
+}) => {
+  const file = join(temp, 'export.json');
+  const results = [{ slug: 'bounded-queue', passed: ['all-in-one'], hints: {} }];
+  await writeFile(
+    file,
+    JSON.stringify({ format: 'lockstep', version: 1, workspaces: [], results, snapshots: [] }),
+  );
+  await page.goto(`${home}progress/`);
+  await importFile(page, file);
+  await expect(page.locator('.progress-sum')).toContainText('2 of 2 stages and 1 of 1 katas passed');
+  await page.goto(`${home}katas/`);
+  await expect(page.locator('[data-kata-progress]')).toHaveText(', all passed');
+  await page.goto(`${home}katas/bounded-queue/`);
+  await expect(page.locator('[data-stage-state][data-access=passed]')).toHaveCount(2);
+  await expect(page.locator('#stage-order #stage-all-in-one')).toBeAttached();
+  await expect(page.locator('#stage-all-in-one')).toHaveCount(1);
+});

@@ -1,0 +1,66 @@
+import { expect, test, type Page } from '@playwright/test';
+import { fillEditor, openKata } from '../support/kata-page.ts';
+import { lesson, typeInSnippet } from '../support/lesson-page.ts';
+
+test('a snippet keeps its caret and its steps of undo over a reload, until it is reset', async ({ page }) => {
+  await page.goto(lesson);
+  const lines = await typeInSnippet(page, '//mine');
+  await page.keyboard.press('ArrowLeft');
+  await page.reload();
+  await page.getByText('Esc, then Tab to leave the editor').waitFor();
+  await page.locator('.monaco-editor textarea, .monaco-editor .native-edit-context').first().focus();
+  await page.keyboard.insertText('X');
+  await expect(lines).toContainText('random(3);//minXe');
+  for (let step = 0; step < 2; step += 1) await page.keyboard.press('ControlOrMeta+Z');
+  await expect(lines).not.toContainText('//min');
+
+  await page.keyboard.insertText('//again');
+  await page.getByRole('button', { name: 'Reset to the original' }).click();
+  await page.reload();
+  await page.getByText('or press Enter in it').waitFor({ state: 'attached' });
+  expect(await keptIn(page)).toBe('[]');
+});
+
+const keptIn = (page: Page): Promise<string> =>
+  page.evaluate(() => JSON.stringify(Object.values(sessionStorage)));
+
+test('erasing takes drafts and steps of undo from other tabs, also from one that is away from the site', async ({
+  page,
+  context,
+}) => {
+  test.slow();
+  const [reading, away, solving] = [
+    await context.newPage(),
+    await context.newPage(),
+    await context.newPage(),
+  ];
+  for (const tab of [reading, away]) {
+    await tab.goto(lesson);
+    await typeInSnippet(tab, '//secret');
+  }
+  await away.goto('about:blank');
+  await openKata(solving);
+  await fillEditor(solving, 'export const secret = 1;\n');
+  await expect(solving.locator('.save-state')).toHaveText('Saved');
+  await solving.reload();
+  await solving.locator('.view-lines', { hasText: 'secret' }).waitFor();
+  await fillEditor(solving, 'export const other = 1;\n');
+  await expect(solving.locator('.save-state')).toHaveText('Saved');
+
+  await page.goto('/progress/');
+  await page.getByRole('button', { name: 'Erase everything…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Erase everything' }).click();
+  await expect(reading.locator('runnable-code')).not.toContainText('secret');
+  await expect(solving.locator('.save-state')).toHaveText('Not saved');
+  solving.on('dialog', (dialog) => void dialog.accept());
+  for (const tab of [reading, away, solving]) {
+    await tab.goto('/glossary/');
+    expect(await keptIn(tab)).not.toContain('secret');
+  }
+
+  // What is written afterwards stays.
+  await away.goto(lesson);
+  const lines = await typeInSnippet(away, '//later');
+  await away.reload();
+  await expect(lines).toContainText('//later', { timeout: 30_000 });
+});

@@ -1,0 +1,37 @@
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test } from '@playwright/test';
+import { lesson, typeInSnippet } from '../support/lesson-page.ts';
+
+const pages = {
+  [lesson]: 'The next lesson',
+  '/cards/': 'Take the last rating back',
+  '/katas/lru-cache/': 'Submit to the hidden tests',
+  '/lab/': 'Search the site',
+  '/': 'Search the site',
+};
+
+test('a question mark lists the keys of the page that one is on', async ({ page }) => {
+  const keys = page.getByRole('dialog', { name: 'Keys' });
+  for (const [path, said] of Object.entries(pages)) {
+    await page.goto(path);
+    await page.keyboard.press('?');
+    await expect(keys).toContainText(said);
+    await page.keyboard.press('Escape');
+    await expect(keys).toBeHidden();
+  }
+  await page.getByRole('button', { name: 'Keys' }).click();
+  await expect(keys).not.toContainText('The next lesson');
+  expect((await new AxeBuilder({ page }).include('#keys').analyze()).violations).toEqual([]);
+});
+
+test('in the search and in a snippet it is a letter', async ({ page }) => {
+  await page.goto(lesson);
+  await page.keyboard.press('/');
+  await page.keyboard.type('why?');
+  await expect(page.getByRole('searchbox')).toHaveValue('why?');
+  await page.getByRole('button', { name: 'Close' }).click();
+  const lines = await typeInSnippet(page, '//why');
+  await page.keyboard.press('?');
+  await expect(lines).toContainText('//why?');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});

@@ -1,0 +1,81 @@
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from '@playwright/test';
+import { siteFolder } from '../support/serve.ts';
+import released from '../support/stored/939ed66/anchors.json' with { type: 'json' };
+
+interface PageLinks {
+  /** Its address, from the site's root. */
+  url: string;
+  ids: ReadonlySet<string>;
+  links: readonly string[];
+}
+
+test('no link within the site leads nowhere, and every anchor that one names is there', async () => {
+  const pages = new Map((await readPages()).map((page) => [page.url, page]));
+  const files = new Set(await listFiles());
+  expect(pages.size).toBeGreaterThan(5);
+  const broken: string[] = [];
+  for (const { url, links } of pages.values()) {
+    for (const link of links) {
+      const { pathname, hash } = new URL(link, `http://site${url}`);
+      const target = pages.get(pathname);
+      const anchor = decodeURIComponent(hash.slice(1)).replace(/^(w-[^=]+)=.*/, '$1'); // a widget, in some state
+      if (!target && !files.has(pathname)) broken.push(`${url} links to ${link}, which is no page`);
+      else if (anchor && target && !target.ids.has(anchor))
+        broken.push(`${url} links to ${link}: no such anchor`);
+    }
+  }
+  expect(broken).toEqual([]);
+});
+
+test('whatever the search can find is there', async () => {
+  const pages = new Map((await readPages()).map((page) => [page.url, page]));
+  const records = JSON.parse(await readFile(join(siteFolder, 'search.json'), 'utf8')) as { url: string }[];
+  expect(records.length).toBeGreaterThan(pages.size);
+  const broken = records.filter(({ url }) => {
+    const [path = '', anchor] = url.split('#');
+    return anchor ? !pages.get(path)?.ids.has(anchor) : !pages.has(path);
+  });
+  expect(broken).toEqual([]);
+});
+
+test('every heading and term that was released still has its anchor', async () => {
+  const pages = new Map((await readPages()).map((page) => [page.url, page]));
+  const lost = Object.entries(released).flatMap(([url, anchors]) =>
+    anchors.filter((anchor) => !pages.get(url)?.ids.has(anchor)).map((anchor) => `${url}#${anchor}`),
+  );
+  expect(lost).toEqual([]);
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('a link to a heading that has been reworded lands at that heading', async ({ page }) => {
+    await page.goto('/lessons/caching/lru/#how-it-fails');
+    await expect(page.getByRole('heading', { name: 'What defeats a cache' })).toBeInViewport();
+  });
+});
+
+async function readPages(): Promise<PageLinks[]> {
+  const files = (await listFiles()).filter((file) => file.endsWith('.html') && !file.startsWith('/sandbox'));
+  return Promise.all(
+    files.map(async (file) => {
+      const html = await readFile(join(siteFolder, file), 'utf8');
+      const all = (pattern: RegExp): string[] => [...html.matchAll(pattern)].map(([, found = '']) => found);
+      const hrefs = all(/<a\b[^>]*?\shref="([^"]*)"/g).map((href) => href.replaceAll('&amp;', '&'));
+      return {
+        url: file.replace(/index\.html$/, ''),
+        ids: new Set(all(/\sid="([^"]+)"/g)),
+        links: hrefs.filter((href) => !/^[a-z]+:/.test(href)),
+      };
+    }),
+  );
+}
+
+async function listFiles(): Promise<string[]> {
+  const entries = await readdir(siteFolder, { recursive: true, withFileTypes: true });
+  return entries
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name).slice(siteFolder.length).replaceAll('\\', '/'));
+}

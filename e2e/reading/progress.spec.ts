@@ -1,0 +1,52 @@
+import { join } from 'node:path';
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test } from '@playwright/test';
+import { keyPrefix } from '../../src/domain/storage-names.ts';
+import { importFile } from '../support/stored-data.ts';
+
+const lesson = '/lessons/caching/lru/';
+
+test('what was done is listed, leaves in one file, is erased, and comes back', async ({ page }, {
+  outputDir,
+}) => {
+  await page.goto(lesson);
+  await page.locator('.quiz-choice[data-right] summary').first().click();
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await page.getByRole('link', { name: 'My progress' }).click();
+  const done = page.getByRole('listitem').filter({ hasText: 'LRU caching' });
+  await expect(done).toHaveText(/read \w+ \d+, \d+ · 1 of \d+ questions/);
+
+  const downloading = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Export everything' }).click();
+  const file = join(outputDir, 'export.json');
+  await (await downloading).saveAs(file);
+
+  await page.evaluate((key) => sessionStorage.setItem(key, 'mine'), `${keyPrefix}snippet:/:one`);
+  const erase = page.getByRole('button', { name: 'Erase everything…' });
+  await erase.click();
+  await page.getByRole('button', { name: 'Keep everything' }).click();
+  await expect(done).toBeVisible();
+  await erase.click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Erase everything' }).click();
+  await expect(page.getByText('Everything is erased.')).toBeVisible();
+  await expect(done).toBeHidden();
+  expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
+
+  await importFile(page, file);
+  await expect(done).toHaveText(/read .* 1 of \d+ questions/);
+  const found = await new AxeBuilder({ page }).include('main').analyze();
+  expect(found.violations).toEqual([]);
+});
+
+test('an export of the first release is read here as well, and a file that is none changes nothing', async ({
+  page,
+}) => {
+  await page.goto('/progress/');
+  await importFile(page, join(import.meta.dirname, '../support/stored/939ed66/backup.json'));
+  await expect(page.getByText('Imported your work on 2 katas.')).toBeVisible();
+  const kata = page.getByRole('listitem').filter({ hasText: 'An LRU cache' });
+  await expect(kata).toContainText('1 of 5 stages');
+  await importFile(page, join(import.meta.dirname, '../../package.json'));
+  await expect(page.getByText('This file was not exported from Lockstep.')).toBeVisible();
+  await expect(kata).toContainText('1 of 5 stages');
+});

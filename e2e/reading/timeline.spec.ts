@@ -1,0 +1,68 @@
+import { expect, test } from '@playwright/test';
+import type { Page } from '@playwright/test';
+import { fillEditor, openKata } from '../support/kata-page.ts';
+
+/** A learner's own test: nodes that lead whenever they have waited long enough, without asking anyone. */
+const chaosTest = `import { it } from 'vitest';
+import { chaos, electionSafety, nodeNames, schedules } from 'lockstep/kit';
+import type { Env } from 'lockstep/kit';
+
+class Usurper {
+  role = 'follower';
+  term = 1;
+  constructor(readonly env: Env) {}
+  start() {
+    this.env.setTimer('lead', this.env.random.int(50, 60));
+  }
+  timer() {
+    this.role = 'leader';
+    for (const peer of this.env.peers) this.env.send(peer, { type: 'obey', term: 1 });
+  }
+  receive() {
+    this.env.clearTimer('lead');
+  }
+}
+it('has one leader', chaos({
+  why: 'Two leaders overwrite what each other has promised.',
+  cluster: { create: (env) => new Usurper(env), observe: ({ role, term }) => ({ role, term }) },
+  schedules: schedules({ clusters: [nodeNames(2)], until: 150, calm: 10, pace: 50 }),
+  runs: 100,
+  check: electionSafety,
+}));
+`;
+
+const runChaos = async (page: Page): Promise<void> => {
+  await openKata(page);
+  await page.getByRole('tab', { name: 'lru-cache.test.ts' }).click();
+  await fillEditor(page, chaosTest);
+  await page.keyboard.press('ControlOrMeta+Enter');
+};
+
+test('a failed simulation is shown as a timeline that the keyboard goes through, and survives a reload', async ({
+  page,
+}) => {
+  await runChaos(page);
+  const failure = page.locator('.failure', { hasText: 'were both leaders in term 1' }).first();
+  const scrubber = failure.getByRole('slider', { name: 'Event' });
+  const said = failure.locator('.figure-said');
+  await expect(said).toContainText("role 'follower' → 'leader'");
+  const last = Number(await scrubber.getAttribute('max'));
+  expect(last).toBeGreaterThan(5);
+
+  await scrubber.focus();
+  await page.keyboard.press('Home');
+  await expect(said).toHaveText('0 ms n1 starts');
+  await expect(scrubber).toHaveAttribute('aria-valuetext', `0 ms  n1 starts (1 of ${String(last + 1)})`);
+  await page.keyboard.press('ArrowRight');
+  await expect(said).toContainText("n1 is now { role: 'follower', term: 1 }");
+  await expect(failure.getByRole('row', { name: 'n1 up follower 1' })).toBeVisible();
+  await expect(failure.getByRole('row', { name: 'n2 down' })).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(failure.getByRole('row', { name: 'up leader 1' })).toHaveCount(2);
+
+  await failure.getByText(/All of it in words/).click();
+  await expect(failure.locator('pre')).toContainText("is woken by timer 'lead'");
+
+  await page.reload();
+  await expect(scrubber).toHaveAttribute('max', String(last));
+});

@@ -1,0 +1,41 @@
+import { join } from 'node:path';
+import { readOutline, readPlan, readSite } from '../../loaders/course-files.ts';
+import { readDesigns } from '../../loaders/design-files.ts';
+import { readTerms } from '../../loaders/glossary-files.ts';
+import { katasDir, listKatas, loadKata } from '../../loaders/katas/katas.ts';
+import { listLessons, readLesson } from '../../loaders/lessons/lesson-files.ts';
+import { parseMdx } from '../../loaders/lessons/mdx-tree.ts';
+import { heed } from '../../loaders/problems.ts';
+import type { ParsedText } from './site-map.ts';
+import { courseTexts } from './texts.ts';
+
+/** Reads all of a course that can be read. What cannot is a problem, and the pages that it would be on are `unread`. */
+export async function readCourse(problems: string[]) {
+  const read = <T>(make: () => Promise<T>): Promise<T | undefined> => heed(problems, make);
+  const unread: string[] = [];
+  const each = async <T>(
+    ids: readonly string[],
+    url: string,
+    one: (id: string) => Promise<T>,
+  ): Promise<T[]> => {
+    const found = await Promise.all(ids.map((id) => read(() => one(id))));
+    unread.push(...ids.filter((_, index) => found[index] === undefined).map((id) => `/${url}/${id}/`));
+    return found.filter((value) => value !== undefined);
+  };
+  await read(readSite);
+  const plan = await read(readPlan);
+  const outline = await read(readOutline);
+  const terms = await read(readTerms);
+  const designs = await read(readDesigns);
+  const lessons = await each(await listLessons(), 'lessons', (id) => readLesson(id));
+  const katas = await each((await read(listKatas)) ?? [], 'katas', (slug) => loadKata(join(katasDir, slug)));
+  const texts: ParsedText[] = [];
+  for (const text of await courseTexts(lessons, katas)) {
+    const tree = await read(() => Promise.resolve(text).then(({ mdx, file }) => parseMdx(mdx, file)));
+    if (tree) texts.push({ ...text, tree });
+    else unread.push(text.url);
+  }
+  return { plan, outline, terms, designs, lessons, katas, texts, unread };
+}
+
+export type ReadCourse = Awaited<ReturnType<typeof readCourse>>;

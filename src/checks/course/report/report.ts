@@ -1,0 +1,105 @@
+import { homelessSections } from '../../../domain/course.ts';
+import type { Part, Section } from '../../../domain/lesson.ts';
+import type { Place } from '../../../domain/places.ts';
+import type { LessonFile } from '../../../loaders/lessons/lesson-files.ts';
+import { measure, type Measures } from './measure.ts';
+
+/** How many required sections there are, have a place in the plan, and are covered by written lessons. */
+export interface Coverage {
+  required: number;
+  planned: number;
+  written: number;
+}
+
+export type LessonRow = Measures & { id: string; written: boolean; minutes: number; covers: number };
+export type PartRow = Coverage & { id: string; lessons: number; lessonsWritten: number; words: number };
+
+/** The state of the course, for people and machines. */
+export interface Report {
+  ok: boolean;
+  total: Coverage & { lessons: number; lessonsWritten: number } & Record<Amount, number>;
+  documents: (Coverage & { id: string })[];
+  parts: PartRow[];
+  lessons: LessonRow[];
+  homeless: string[];
+}
+
+type Amount = 'words' | 'snippets' | 'questions' | 'widgets';
+type LessonPlace = Place<LessonFile>;
+
+/** Counts what the course covers and holds; `ok` if every required section has its place. */
+export function report(
+  parts: readonly Part[],
+  places: readonly LessonPlace[],
+  sections: readonly Section[],
+): Report {
+  const required = new Set(sections.filter((section) => section.required).map(({ id }) => id));
+  const lessons = places.map((place) => lessonRow(place, required));
+  const homeless = homelessSections(places, sections).map(({ id }) => id);
+  return {
+    ok: homeless.length === 0,
+    total: { ...coverage([...required], places), ...lessonCounts(places), ...amounts(lessons) },
+    documents: documentsOf(required).map((id) => ({
+      id,
+      ...coverage(
+        [...required].filter((section) => section.startsWith(`${id}#`)),
+        places,
+      ),
+    })),
+    parts: parts.map(({ id }) => partRow(id, required, places, lessons)),
+    lessons,
+    homeless,
+  };
+}
+
+function lessonRow({ id, covers, written }: LessonPlace, required: ReadonlySet<string>): LessonRow {
+  const measures = measure(written?.mdx ?? '');
+  const count = covers.filter((section) => required.has(section)).length;
+  return {
+    id,
+    written: written !== undefined,
+    minutes: written?.data.minutes ?? 0,
+    covers: count,
+    ...measures,
+  };
+}
+
+function partRow(
+  id: string,
+  required: ReadonlySet<string>,
+  places: readonly LessonPlace[],
+  rows: readonly LessonRow[],
+): PartRow {
+  const own = places.filter(({ part }) => part.id === id);
+  const claimed = new Set(own.flatMap(({ covers }) => covers).filter((section) => required.has(section)));
+  const { words } = amounts(rows.filter((row) => row.id.startsWith(`${id}/`)));
+  return { id, ...lessonCounts(own), ...coverage([...claimed], own), words };
+}
+
+function coverage(sections: readonly string[], places: readonly LessonPlace[]): Coverage {
+  const claimedBy = (some: readonly LessonPlace[]): number => {
+    const claimed = new Set(some.flatMap(({ covers }) => covers));
+    return sections.filter((id) => claimed.has(id)).length;
+  };
+  const written = places.filter((place) => place.written);
+  return { required: sections.length, planned: claimedBy(places), written: claimedBy(written) };
+}
+
+const lessonCounts = (places: readonly LessonPlace[]): { lessons: number; lessonsWritten: number } => ({
+  lessons: places.length,
+  lessonsWritten: places.filter(({ written }) => written).length,
+});
+
+function amounts(rows: readonly LessonRow[]): Record<Amount, number> {
+  const sum = (of: (row: LessonRow) => number): number => rows.reduce((total, row) => total + of(row), 0);
+  return {
+    words: sum(({ words }) => words),
+    snippets: sum(({ snippets }) => snippets),
+    questions: sum(({ questions }) => questions),
+    widgets: sum(({ widgets }) => widgets.length),
+  };
+}
+
+const documentsOf = (ids: ReadonlySet<string>): string[] => [
+  ...new Set([...ids].map((id) => id.slice(0, id.indexOf('#')))),
+];

@@ -1,0 +1,121 @@
+import { readdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import GithubSlugger from 'github-slugger';
+import { ifMissing, readAuthorFile } from '../../loaders/files/read-source.ts';
+import { guideDir } from '../../loaders/course-files.ts';
+import { joinUnits } from '../../loaders/lessons/joined-units.ts';
+import { isLitter } from '../../loaders/files/junk-files.ts';
+import { elementsOf, nodesOf, wordsIn, type MdxNode } from '../../loaders/lessons/mdx-tree.ts';
+import { courseRoot, root } from '../../loaders/root.ts';
+import { sitePlaces } from '../../loaders/site-places.ts';
+import { importedFile, importsIn } from './check-imports.ts';
+import type { Named } from './check-text.ts';
+import type { CourseText } from './texts.ts';
+
+/** The pages and files of the site by address; of a page, the anchors that a link may name, if they are known. */
+export type SiteMap = ReadonlyMap<string, ReadonlySet<string> | undefined>;
+
+export type ParsedText = CourseText & { tree: MdxNode };
+
+/** What the site will have, found out without building it; `unread` are pages whose texts have mistakes. */
+export async function mapSite(
+  texts: readonly ParsedText[],
+  unread: readonly string[],
+  { terms, designs }: Named,
+): Promise<SiteMap> {
+  const site = new Map<string, Set<string> | undefined>();
+  for (const page of await fixedPages()) site.set(page, undefined);
+  for (const file of await filesIn(join(courseRoot, 'public'))) site.set(`/${file}`, undefined);
+  for (const file of await filesIn(guideDir)) site.set(`/guide/${file.replace(/\.md$/, '')}/`, undefined);
+  for (const slug of designs?.keys() ?? []) site.set(`/lab/${slug}/`, undefined);
+  site.set('/glossary/', terms && new Set(terms.map(({ id }) => id)));
+  for (const text of texts) {
+    const anchors = site.get(text.url) ?? new Set(text.kata ? [] : ['further-reading', 'related']);
+    for (const id of await anchorsOf(text)) anchors.add(id);
+    for (const former of Object.keys(text.formerAnchors ?? {})) anchors.add(former);
+    for (const former of text.kata?.stages.flatMap(({ formerIds = [] }) => formerIds) ?? [])
+      anchors.add(`stage-${former}`);
+    site.set(text.url, anchors);
+  }
+  for (const url of unread) site.set(url, undefined);
+  const absent = await leftOutPlaces();
+  return new Map(
+    [...site].filter(([url]) => !absent.some((place) => url.startsWith(place) && url.endsWith('/'))),
+  );
+}
+
+/** The addresses below which a build makes no pages, as the course has nothing for them. */
+async function leftOutPlaces(): Promise<string[]> {
+  const guide = { href: '/guide/', isThere: (await filesIn(guideDir)).length > 0 };
+  return [...(await sitePlaces()), guide].filter(({ isThere }) => !isThere).map(({ href }) => href);
+}
+
+/** Pages that Lockstep has in every course: those whose file names no parameter. */
+async function fixedPages(): Promise<string[]> {
+  const pages = (await filesIn(join(root, 'src/pages'))).filter((file) => !file.includes('['));
+  return pages
+    .map((file) => `/${file.replace(/\.(astro|ts)$/, '').replace(/(^|\/)index$/, '$1')}`)
+    .map(asPage);
+}
+
+const asPage = (path: string): string => (/\.\w+$|\/$/.test(path) ? path : `${path}/`);
+
+async function filesIn(dir: string): Promise<string[]> {
+  const entries = (await readdir(dir, { recursive: true, withFileTypes: true }).catch(ifMissing)) ?? [];
+  return entries
+    .filter((entry) => entry.isFile())
+    .map((entry) =>
+      join(entry.parentPath, entry.name)
+        .slice(dir.length + 1)
+        .replaceAll('\\', '/'),
+    );
+}
+
+/** The anchors of a text's headings, as Astro makes them. */
+export function headingsOf(tree: MdxNode): string[] {
+  const slugger = new GithubSlugger();
+  return nodesOf(tree)
+    .filter(({ type }) => type === 'heading')
+    .map((node) => slugger.slug(joinUnits(wordsIn(node))));
+}
+
+/** Headings, stages, and the states of widgets. */
+async function anchorsOf({ tree, file }: ParsedText): Promise<string[]> {
+  const nodes = nodesOf(tree);
+  const named = (component: string, attribute: string): string[] =>
+    elementsOf(tree, component).flatMap(
+      ({ attributes = [] }) => (attributes.find(({ name }) => name === attribute)?.value as string) ?? [],
+    );
+  const imports = nodes
+    .filter(({ type }) => type === 'mdxjsEsm')
+    .flatMap(({ value = '' }) => importsIn(value));
+  const widgets = await Promise.all(imports.map(({ source }) => widgetsAt(importedFile(source, file))));
+  return [
+    ...headingsOf(tree),
+    ...['a', 'span', 'div'].flatMap((tag) => named(tag, 'id')),
+    ...named('Stage', 'id').map((id) => `stage-${id}`),
+    ...[...named('Lab', 'design'), ...widgets.flat(), ...ownNames(nodes)].map((id) => `w-${id}`),
+  ];
+}
+
+/** Names that the text itself gives to widgets: `<Quorum client:visible id="second" />`. */
+const ownNames = (nodes: readonly MdxNode[]): string[] =>
+  nodes.flatMap(({ attributes = [] }) => {
+    const isWidget = attributes.some(({ name }) => name?.startsWith('client:'));
+    const id = attributes.find(({ name }) => name === 'id')?.value;
+    return isWidget && typeof id === 'string' ? [id] : [];
+  });
+
+/** The ids of the widgets in an imported file, or in those beside it that it is made of. */
+async function widgetsAt(found: string | undefined): Promise<string[]> {
+  if (found === undefined || !found.endsWith('.tsx')) return [];
+  const own = (await readAuthorFile(found)) ?? '';
+  const texts = own.includes('useWidget(') ? [own] : await scriptsIn(dirname(found));
+  return texts.flatMap((text) => [...text.matchAll(/useWidget\(\s*'([\w-]+)'/g)].map(([, id = '']) => id));
+}
+
+/** Only scripts: a widget that lives beside its lesson may have pictures for neighbours. */
+async function scriptsIn(dir: string): Promise<string[]> {
+  const files = (await filesIn(dir)).filter((file) => /\.tsx?$/.test(file) && !isLitter(file));
+  return Promise.all(files.map(async (file) => (await readAuthorFile(join(dir, file))) ?? ''));
+}

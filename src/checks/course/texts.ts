@@ -1,0 +1,44 @@
+import { join } from 'node:path';
+import { readAuthorFile } from '../../loaders/files/read-source.ts';
+import { contentDir } from '../../loaders/course-files.ts';
+import type { LoadedKata } from '../../loaders/katas/katas.ts';
+import type { LessonFile } from '../../loaders/lessons/lesson-files.ts';
+import { shown } from '../../loaders/problems.ts';
+import type { Kata } from '../../domain/kata.ts';
+
+/** An MDX text of the course, with the address of the page that shows it. */
+export interface CourseText {
+  file: string;
+  url: string;
+  mdx: string;
+  /** Whose brief, hints or notes it is, unless it is a lesson. */
+  kata?: Kata;
+  formerAnchors?: LessonFile['data']['formerAnchors'];
+}
+
+/** Every text that a build renders: lessons, what katas say, and that of the home page if the course has one. */
+export async function courseTexts(
+  lessons: readonly LessonFile[],
+  katas: readonly LoadedKata[],
+): Promise<CourseText[]> {
+  const ofKatas = katas.flatMap(({ kata, dir }) =>
+    ['brief.mdx', 'hints.mdx', 'solution.mdx'].map(async (name) => {
+      const path = join(dir, name);
+      return {
+        file: shown(path),
+        url: `/katas/${kata.slug}/`,
+        mdx: (await readAuthorFile(path)) ?? '',
+        kata,
+      };
+    }),
+  );
+  const ofLessons = lessons.map(({ id, file, mdx, data }) => ({
+    file,
+    url: `/lessons/${id}/`,
+    mdx,
+    formerAnchors: data.formerAnchors,
+  }));
+  const home = await readAuthorFile(join(contentDir, 'home.mdx'));
+  const ofHome = home === undefined ? [] : [{ file: 'content/home.mdx', url: '/', mdx: home }];
+  return [...ofHome, ...ofLessons, ...(await Promise.all(ofKatas))];
+}

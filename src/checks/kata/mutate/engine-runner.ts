@@ -1,0 +1,119 @@
+/** Stryker's way to the grader: a plugin that Stryker loads, by this file's path, in processes of its own. */
+import { join } from 'node:path';
+import { PluginKind, commonTokens, declareClassPlugin, tokens } from '@stryker-mutator/api/plugin';
+import { DryRunStatus, MutantRunStatus, TestStatus } from '@stryker-mutator/api/test-runner';
+import type { StrykerOptions } from '@stryker-mutator/api/core';
+import type {
+  DryRunResult,
+  MutantRunOptions,
+  MutantRunResult,
+  TestRunner,
+} from '@stryker-mutator/api/test-runner';
+import { writeNodeEngine } from '../../../loaders/bundles/engine-bundle.ts';
+import { readFiles } from '../../../loaders/files/folder.ts';
+import { loadKata } from '../../../loaders/katas/katas.ts';
+import type { LoadedKata } from '../../../loaders/katas/katas.ts';
+import { courseRoot } from '../../../loaders/root.ts';
+import { bundleSuites } from '../../../loaders/bundles/suite-bundle.ts';
+import type { Files } from '../../../domain/files.ts';
+import type { Report } from '../../../domain/report.ts';
+import { grade } from '../../../grading/core/grade.ts';
+import type { Runtime, StageSuite } from '../../../grading/core/runtime.ts';
+import { createNodeRuntime } from '../../../grading/runtimes/node/runtime.ts';
+
+interface Ready {
+  kata: LoadedKata;
+  suites: StageSuite[];
+  runtime: Runtime;
+}
+
+/** How it went, and the first test that did not pass. */
+interface Run {
+  report: Report;
+  killer: string | undefined;
+}
+
+/**
+ * Grades the solution in Stryker's sandbox, which is the working folder by then and holds all mutants at once;
+ * which of them is alive is said to each run. A run ends with the first test that fails.
+ */
+class EngineRunner implements TestRunner {
+  static readonly inject = tokens(commonTokens.options);
+  readonly #dir: string;
+  #ready: Ready | undefined;
+
+  constructor(options: StrykerOptions) {
+    this.#dir = kataOf(options.mutate);
+  }
+
+  capabilities() {
+    return { reloadEnvironment: true };
+  }
+
+  async init(): Promise<void> {
+    // Impostors are edits of the solution as it is written, which the one in the sandbox is not.
+    const written = await loadKata(join(courseRoot, this.#dir));
+    const mutants = await readFiles(join(process.cwd(), this.#dir, 'solution'));
+    const kata = { ...written, solution: mutants ?? {} };
+    const runtime = createNodeRuntime(await writeNodeEngine());
+    this.#ready = { kata, suites: await bundleSuites(kata), runtime };
+  }
+
+  async dryRun(): Promise<DryRunResult> {
+    const start = performance.now();
+    const { report, killer } = await this.#run();
+    const tests = report.stages.flatMap((stage) => stage.tests);
+    if (killer !== undefined || report.state !== 'passed') {
+      const errorMessage = `The solution does not pass: ${killer ?? report.death?.message ?? ''}`;
+      return { status: DryRunStatus.Error, errorMessage };
+    }
+    const each = (performance.now() - start) / tests.length;
+    return {
+      status: DryRunStatus.Complete,
+      tests: tests.map(({ id }) => ({ id, name: id, status: TestStatus.Success, timeSpentMs: each })),
+    };
+  }
+
+  async mutantRun({ activeMutant }: MutantRunOptions): Promise<MutantRunResult> {
+    const { report, killer } = await this.#run(activeMutant.id);
+    const nrOfTests = report.stages.flatMap((stage) => stage.tests).length;
+    if (killer === undefined && report.state === 'passed')
+      return { status: MutantRunStatus.Survived, nrOfTests };
+    const killedBy = [killer ?? report.stages.find(({ state }) => state === 'failed')?.id ?? 'the suite'];
+    return { status: MutantRunStatus.Killed, killedBy, failureMessage: killedBy.join(), nrOfTests };
+  }
+
+  async #run(mutant?: string): Promise<Run> {
+    const { kata, suites, runtime } = this.#ready as Ready;
+    const enough = new AbortController();
+    let killer: string | undefined;
+    const request = {
+      files: alive(kata.solution, mutant),
+      stages: suites,
+      limits: kata.kata.limits,
+      stopAtFailure: true,
+    };
+    const report = await grade(
+      request,
+      runtime,
+      (event) => {
+        if (event.type !== 'test-finished' || event.outcome === 'passed') return;
+        killer ??= event.id;
+        enough.abort();
+      },
+      enough.signal,
+    );
+    return { report, killer };
+  }
+}
+
+/** Stryker's instrumented code asks a global which mutant is alive; each file says it again, as stages begin anew. */
+function alive(files: Files, mutant: string | undefined): Files {
+  const state = `globalThis.__stryker__ = ${JSON.stringify({ activeMutant: mutant })}; `;
+  return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, state + text]));
+}
+
+/** The kata's folder, in front of what is to be mutated. */
+const kataOf = ([pattern = '']: readonly string[]): string => pattern.replace(/\/solution\/.*$/, '');
+
+export const strykerPlugins = [declareClassPlugin(PluginKind.TestRunner, 'lockstep', EngineRunner)];

@@ -1,0 +1,51 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { tinyKata, writeFiles } from '../../../loaders/katas/kata-fixture.ts';
+import { loadKata } from '../../../loaders/katas/katas.ts';
+import type { Mutation } from '../../../domain/mutation.ts';
+import { fingerprint, judgeStrength } from './strength.ts';
+
+const temp = await mkdtemp(join(tmpdir(), 'lockstep-strength-'));
+afterAll(() => rm(temp, { recursive: true }));
+
+const survivor = {
+  file: 'a.ts',
+  line: 3,
+  code: 'x',
+  change: 'x → y',
+  reason: 'Equivalent: nobody can see it.',
+};
+const measured: Mutation = { fingerprint: 'now', mutants: 10, killed: 9, survivors: [survivor] };
+
+test('suites that kill nine mutants of ten are strong enough, if the tenth is explained', () => {
+  expect(judgeStrength('tiny', measured, 'now')).toEqual([]);
+});
+
+test.each<[string, Mutation | undefined, string]>([
+  ['nothing measured', undefined, 'is missing: run `npm run kata -- mutate tiny`'],
+  ['another text measured', { ...measured, fingerprint: 'then' }, 'is about another solution'],
+  ['a score below the least', { ...measured, killed: 8 }, 'kill 80 % of the mutants, and 90 % are asked for'],
+  [
+    'no reason',
+    { ...measured, survivors: [{ ...survivor, reason: '' }] },
+    '`solution/a.ts:3` survives `x → y`',
+  ],
+  [
+    'an empty reason',
+    { ...measured, survivors: [{ ...survivor, reason: 'Equivalent: ' }] },
+    'give the reason',
+  ],
+])('%s is a problem', (_what, mutation, problem) => {
+  expect(judgeStrength('tiny', mutation, 'now').join()).toContain(problem);
+});
+
+test('a fingerprint changes with the code of the solution, and not with its comments', async () => {
+  await writeFiles(join(temp, 'tiny'), tinyKata);
+  const kata = await loadKata(join(temp, 'tiny'));
+  const code = kata.solution['counter.ts'] as string;
+  const having = (text: string) => fingerprint({ ...kata, solution: { 'counter.ts': text } });
+  expect(await having(`// One more.\n${code}`)).toBe(await having(code));
+  expect(await having(code.replace('+=', '-='))).not.toBe(await having(code));
+});

@@ -1,0 +1,44 @@
+import { createHash } from 'node:crypto';
+import { transform } from 'esbuild';
+import type { LoadedKata } from '../../../loaders/katas/katas.ts';
+import { bundleSuites } from '../../../loaders/bundles/suite-bundle.ts';
+import { leastScore, mutationScore, type Mutation } from '../../../domain/mutation.ts';
+
+/** Names the code of the solution and the suites; comments and spaces between words do not count. */
+export async function fingerprint(kata: LoadedKata): Promise<string> {
+  const hash = createHash('sha256');
+  for (const [path, text] of Object.entries(kata.solution).sort()) {
+    hash.update(path).update(await withoutComments(text));
+  }
+  for (const { id, code } of await bundleSuites(kata)) hash.update(id).update(code);
+  return hash.digest('hex').slice(0, 16);
+}
+
+async function withoutComments(code: string): Promise<string> {
+  const options = { loader: 'ts', minifyWhitespace: true, legalComments: 'none', charset: 'utf8' } as const;
+  return (await transform(code, options)).code;
+}
+
+/** What speaks against the measured strength of a kata's suites. */
+export function judgeStrength(slug: string, measured: Mutation | undefined, current: string): string[] {
+  const run = `run \`npm run kata -- mutate ${slug}\``;
+  if (!measured) return [`\`mutation.json\` is missing: ${run}.`];
+  if (measured.fingerprint !== current) {
+    return [`\`mutation.json\` is about another solution, or other suites: ${run}.`];
+  }
+  const score = mutationScore(measured);
+  const unexplained = measured.survivors.filter(
+    ({ reason }) => !/^(Equivalent|Accepted): .{10,}/.test(reason),
+  );
+  return [
+    ...(score < leastScore
+      ? [
+          `the suites kill ${String(score)} % of the mutants, and ${String(leastScore)} % are asked for: add tests.`,
+        ]
+      : []),
+    ...unexplained.map(
+      ({ file, line, change }) =>
+        `\`solution/${file}:${String(line)}\` survives \`${change}\`: give the reason in \`mutation.json\`, as \`Equivalent: …\` or \`Accepted: …\`.`,
+    ),
+  ];
+}

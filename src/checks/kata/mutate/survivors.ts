@@ -1,0 +1,65 @@
+import type { Mutation, Survivor } from '../../../domain/mutation.ts';
+
+/** A mutant and what became of it, as Stryker tells it; lines and columns count from 1. */
+export interface Outcome {
+  fileName: string;
+  status: string;
+  mutatorName: string;
+  replacement?: string | undefined;
+  location: { start: { line: number; column: number }; end: { line: number; column: number } };
+}
+
+const killed = new Set(['Killed', 'Timeout']);
+const counted = new Set([...killed, 'Survived', 'NoCoverage']);
+
+/**
+ * What is to be kept of a run: how many mutants there were and how many the suites killed, and each survivor
+ * with the reason that was given for it before, if one was. `sources` are the mutated files.
+ */
+export function summarise(
+  outcomes: readonly Outcome[],
+  sources: Readonly<Record<string, string>>,
+  fingerprint: string,
+  before: readonly Survivor[],
+): Mutation {
+  const valid = outcomes.filter(({ status }) => counted.has(status));
+  const survivors = valid
+    .filter(({ status }) => !killed.has(status))
+    .map((outcome) => describe(outcome, sources))
+    .sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line || a.change.localeCompare(b.change));
+  const reasons = new Map(before.map((survivor) => [keyOf(survivor), survivor.reason]));
+  return {
+    fingerprint,
+    mutants: valid.length,
+    killed: valid.length - survivors.length,
+    survivors: survivors.map((survivor) => ({ ...survivor, reason: reasons.get(keyOf(survivor)) ?? '' })),
+  };
+}
+
+/** Lines move; what was changed into what, in which line of code, stays. */
+const keyOf = ({ file, code, change }: Survivor): string => JSON.stringify([file, code, change]);
+
+function describe(
+  { fileName, mutatorName, replacement = '', location: { start, end } }: Outcome,
+  sources: Readonly<Record<string, string>>,
+): Survivor {
+  const file = fileName.replace(/^.*\/solution\//, '');
+  const lines = (sources[file] ?? '').split('\n');
+  const first = lines[start.line - 1] ?? '';
+  const original =
+    start.line === end.line
+      ? first.slice(start.column - 1, end.column - 1)
+      : `${first.slice(start.column - 1)} …`;
+  return {
+    file,
+    line: start.line,
+    code: first.trim(),
+    change: `${mutatorName}: ${oneLine(original)} → ${oneLine(replacement)}`,
+    reason: '',
+  };
+}
+
+const oneLine = (text: string): string => {
+  const flat = text.replace(/\s+/g, ' ').trim();
+  return flat.length > 100 ? `${flat.slice(0, 100)}…` : flat === '' ? '(nothing)' : flat;
+};

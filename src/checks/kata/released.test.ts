@@ -1,0 +1,50 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { tinyJson, tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
+import { loadKata } from '../../loaders/katas/katas.ts';
+import { releaseReminders } from './released.ts';
+
+const temp = await mkdtemp(join(tmpdir(), 'lockstep-released-'));
+afterAll(() => rm(temp, { recursive: true }));
+
+const dir = join(temp, 'katas/tiny');
+const git = (...args: string[]) =>
+  execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: temp });
+const reminders = async () => releaseReminders([await loadKata(dir)]);
+
+test('a suite that has changed since the last tag wants a higher version', async () => {
+  await writeFiles(dir, tinyKata);
+  expect(await reminders()).toEqual([]);
+  await writeFile(join(dir, 'kata.json'), `\uFEFF${tinyJson({})}`, 'utf16le');
+  git('init', '-q');
+  git('add', '.');
+  git('commit', '-qm', 'One');
+  git('tag', 'v1');
+  await writeFile(join(dir, 'starter/Thumbs.db'), '');
+  expect(await reminders()).toEqual([]);
+  await writeFile(join(dir, 'starter/added.ts'), 'export {};\n');
+  expect(await reminders()).toEqual([expect.stringContaining('starter/added.ts` has changed')]);
+  await writeFile(join(dir, 'hidden/support.ts'), 'export const start = 20 / 2;\n');
+  expect(await reminders()).toEqual([
+    '`katas/tiny/hidden/support.ts` has changed since `v1`: raise `version` in `katas/tiny/kata.json`',
+  ]);
+  await writeFile(join(dir, 'kata.json'), tinyJson({ version: 2 }));
+  expect(await reminders()).toEqual([]);
+});
+
+test('a released stage ID that is gone has to be a former ID', async () => {
+  const { kata, ...rest } = await loadKata(dir);
+  const renamed = (keepsIds: boolean) =>
+    kata.stages.map((stage) => ({
+      ...stage,
+      id: `new-${stage.id}`,
+      ...(keepsIds && { formerIds: [stage.id] }),
+    }));
+  expect(await releaseReminders([{ ...rest, kata: { ...kata, stages: renamed(false) } }])).toContainEqual(
+    expect.stringContaining('stage `up` of `v1` is gone'),
+  );
+  expect(await releaseReminders([{ ...rest, kata: { ...kata, stages: renamed(true) } }])).toEqual([]);
+});

@@ -1,0 +1,42 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { readText } from '../../loaders/files/decode-text.ts';
+import type { LoadedKata } from '../../loaders/katas/katas.ts';
+import { isLitter } from '../../loaders/files/junk-files.ts';
+import type { Kata } from '../../domain/kata.ts';
+
+/**
+ * Katas whose starter or suites are not those of the last release, while their `version` is, and stages of that release
+ * whose IDs are gone. A release is a tag of the
+ * course's Git repository; without one, there is nothing to say.
+ */
+export async function releaseReminders(katas: readonly LoadedKata[]): Promise<string[]> {
+  const [{ dir: cwd } = {}] = katas;
+  const git = (...args: string[]): Promise<string> =>
+    promisify(execFile)('git', args, { encoding: 'buffer', ...(cwd && { cwd }) }).then(({ stdout }) =>
+      readText(stdout).text.trim(),
+    );
+  const tag = await git('describe', '--tags', '--abbrev=0').catch(() => '');
+  if (tag === '') return [];
+  const reminders = katas.map(async ({ kata: { slug, version, stages }, dir }) => {
+    const json = await git('show', `${tag}:./../${slug}/kata.json`).catch(() => '{}');
+    const released = JSON.parse(json) as Partial<Kata>;
+    const known = stages.flatMap(({ id, formerIds = [] }) => [id, ...formerIds]);
+    const lost = (released.stages ?? [])
+      .filter(({ id }) => !known.includes(id))
+      .map(
+        ({ id }) =>
+          `stage \`${id}\` of \`${tag}\` is gone: if it was renamed or split, list it in \`formerIds\` in \`katas/${slug}/kata.json\`, or learners lose their pass`,
+      );
+    const folders = ['--', `${dir}/starter`, `${dir}/hidden`];
+    const changed = await git('diff', '--name-only', tag, ...folders);
+    const added = await git('ls-files', '--others', '--exclude-standard', '--full-name', ...folders);
+    const file = `${changed}\n${added}`.split('\n').find((path) => path !== '' && !isLitter(path));
+    if (file === undefined || released.version !== version) return lost;
+    return [
+      ...lost,
+      `\`${file}\` has changed since \`${tag}\`: raise \`version\` in \`katas/${slug}/kata.json\``,
+    ];
+  });
+  return (await Promise.all(reminders)).flat();
+}

@@ -1,0 +1,60 @@
+import { dirname, join } from 'node:path';
+import { readFiles } from '../../../loaders/files/folder.ts';
+import { loadKata, type LoadedKata } from '../../../loaders/katas/katas.ts';
+import { bundleSuites } from '../../../loaders/bundles/suite-bundle.ts';
+import type { Files } from '../../../domain/files.ts';
+import type { Kata } from '../../../domain/kata.ts';
+import { grade } from '../../../grading/core/grade.ts';
+import type { Runtime } from '../../../grading/core/runtime.ts';
+import { failuresIn, firstLine } from './check-reports.ts';
+
+/**
+ * What speaks against a kata that goes on from another: it must begin with our solution of that one, and hold with any. For
+ * that, `brought/` has one that somebody else could have passed with: it is graded there and here.
+ */
+export async function judgeFollowing(
+  kata: LoadedKata,
+  follows: NonNullable<Kata['follows']>,
+  runtime: Runtime,
+): Promise<string[]> {
+  const earlier = await loadKata(join(dirname(kata.dir), follows.kata));
+  const brought = (await readFiles(join(kata.dir, 'brought'))) ?? {};
+  const missing = follows.files.filter((path) => brought[path] === undefined);
+  if (missing.length > 0)
+    return missing.map(
+      (path) => `\`brought/${path}\` is missing: pass \`${follows.kata}\` in another way than its solution`,
+    );
+  return [
+    ...findDrift(kata, follows, earlier.solution),
+    ...(await failuresWith(brought, earlier, runtime)),
+    ...(await failuresWith(brought, kata, runtime)),
+  ];
+}
+
+/** Files that are no longer those of the earlier kata's solution. */
+export function findDrift(
+  { starter, solution }: Pick<LoadedKata, 'starter' | 'solution'>,
+  { kata, files }: NonNullable<Kata['follows']>,
+  earlier: Files,
+): string[] {
+  return Object.entries({ starter, solution }).flatMap(([part, own]) =>
+    files
+      .filter((path) => earlier[path] === undefined || own[path] !== earlier[path])
+      .map((path) => `\`${part}/${path}\` is not the one in the solution of \`${kata}\`: copy that`),
+  );
+}
+
+async function failuresWith(brought: Files, kata: LoadedKata, runtime: Runtime): Promise<string[]> {
+  const files = { ...kata.solution, ...brought };
+  const request = {
+    files,
+    stages: await bundleSuites(kata),
+    limits: kata.kata.limits,
+    stopAtFailure: true,
+  };
+  const report = await grade(request, runtime);
+  if (report.state === 'passed') return [];
+  const [first] = failuresIn(report);
+  const why = first ? `${first.place}: ${firstLine(first.failure)}` : 'it does not pass';
+  return [`\`brought/\` fails in \`${kata.kata.slug}\`, ${why}`];
+}

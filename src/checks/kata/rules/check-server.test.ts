@@ -1,0 +1,63 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { writeNodeEngine } from '../../../loaders/bundles/engine-bundle.ts';
+import { tinyKata, writeFiles } from '../../../loaders/katas/kata-fixture.ts';
+import { loadKata } from '../../../loaders/katas/katas.ts';
+import { bundleServer } from '../../../loaders/bundles/server-bundle.ts';
+import { createNodeRuntime } from '../../../grading/runtimes/node/runtime.ts';
+import type { Runtime } from '../../../grading/core/runtime.ts';
+import { judgeServer } from './check-server.ts';
+
+const temp = await mkdtemp(join(tmpdir(), 'lockstep-servers-'));
+let runtime: Runtime;
+beforeAll(async () => {
+  runtime = createNodeRuntime(await writeNodeEngine());
+});
+afterAll(() => rm(temp, { recursive: true }));
+
+const serve = `import { Counter } from './solution/counter.ts';
+export const serve = (baseUrl: string) => {
+  const counter = new Counter(6);
+  return {
+    async fetch(request: Request): Promise<Response> {
+      const { href, pathname } = new URL(request.url);
+      if (pathname === '/up') return Response.json({ number: counter.up(), said: await request.text() });
+      return new Response(null, { status: href === \`\${baseUrl}/7\` ? 200 : 503 });
+    },
+  };
+};
+`;
+
+let copies = 0;
+async function problemsOf(requests: string, change: Record<string, string> = {}): Promise<string[]> {
+  copies += 1;
+  const dir = join(temp, String(copies), 'tiny');
+  await writeFiles(dir, { ...tinyKata, 'serve.ts': serve, 'requests.http': requests, ...change });
+  const kata = await loadKata(dir);
+  return judgeServer(kata, await bundleServer(kata), runtime);
+}
+
+it('sends what is prepared, one after the other, with what the answers before it held', async () => {
+  expect(await problemsOf('### Up\nPOST /up\n\n1\n\n### Look\nGET /{{number}}\n')).toEqual([]);
+});
+
+it('tells what fails, and what cannot be filled in', async () => {
+  expect(await problemsOf('### Down\nGET /down\n### Up\nGET /up\n### Look\nGET /{{count}}\n')).toEqual([
+    '`requests.http`: the solution answers `Down` with 503, a failure of its own.',
+    '`requests.http`: `Look` holds `{{count}}`, which no answer before it has in its JSON.',
+  ]);
+});
+
+it('tells what is no answer, and a server that cannot be made', async () => {
+  const requests = '### Up\nGET /up\n';
+  const silent = 'export const serve = () => ({ fetch: () => undefined });';
+  expect(await problemsOf(requests, { 'serve.ts': silent })).toEqual([
+    '`requests.http`: `Up` is answered with something that is no `Response`.',
+  ]);
+  const broken = 'export const serve = () => { throw new Error("no store"); };';
+  expect(await problemsOf(requests, { 'serve.ts': broken })).toEqual([
+    '`serve.ts`, with the solution: no store',
+  ]);
+});

@@ -1,0 +1,89 @@
+import type { LoadedKata } from '../../loaders/katas/katas.ts';
+import type { Files } from '../../domain/files.ts';
+import type { Report } from '../../domain/report.ts';
+import { compileModule } from '../../grading/compile/compile.ts';
+import { grade } from '../../grading/core/grade.ts';
+import type { Runtime, StageSuite } from '../../grading/core/runtime.ts';
+import { planRuns } from './plan.ts';
+import type { Outline, Run } from './plan.ts';
+
+/** A run and what came of it. */
+export interface Trial {
+  run: Run;
+  report: Report;
+}
+
+/** Waits for the trials of one subject, in the order of the plan. */
+export type TrialsOf = (subject: string, suites?: Run['suites']) => Promise<Trial[]>;
+
+/** Starter and solution run as a learner’s code does, each in a `fresh` world; the many impostors may share theirs. */
+export interface Runtimes {
+  fresh: Runtime;
+  shared: Runtime;
+}
+
+/** How many engines run at once. */
+const atOnce = 2;
+
+/** Starts all runs that prove a kata, a few at a time; the first in the plan are the first to be known. */
+export function startTrials(
+  kata: LoadedKata,
+  hidden: StageSuite[],
+  { fresh, shared }: Runtimes,
+  quick = false,
+  passed: Outline['passed'] = new Map(),
+): TrialsOf {
+  const { stages, limits } = kata.kata;
+  const samples = Object.entries(kata.samples).map(([path, text]) => ({
+    id: path,
+    path,
+    code: compileModule(text, path),
+  }));
+  const { impostors } = kata;
+  const outline = {
+    stages: stages.map(({ id }) => id),
+    samples: Object.keys(kata.samples),
+    impostors,
+    passed,
+  };
+  const enter = createGate(atOnce);
+  const trials = planRuns(outline, quick).map((run) => {
+    const suites = run.suites === 'hidden' ? hidden : samples;
+    const request = {
+      files: filesOf(kata, run.subject),
+      stages: suites.filter(({ id }) => run.stages.includes(id)),
+      limits,
+      stopAtFailure: false,
+      only: run.only,
+      ...(run.shuffleSeed !== undefined && { shuffleSeed: run.shuffleSeed }),
+    };
+    const runtime = run.subject.startsWith('impostors/') ? shared : fresh;
+    return { run, report: enter(() => grade(request, runtime)) };
+  });
+  return (subject, suites = 'hidden') => {
+    const wanted = trials.filter(({ run }) => run.subject === subject && run.suites === suites);
+    return Promise.all(wanted.map(async ({ run, report }) => ({ run, report: await report })));
+  };
+}
+
+function filesOf({ starter, solution, impostors }: LoadedKata, subject: string): Files {
+  if (subject === 'starter') return starter;
+  return impostors.find(({ name }) => subject === `impostors/${name}`)?.files ?? solution;
+}
+
+/** Lets `places` tasks run at once; the others wait in line. */
+function createGate(places: number) {
+  const waiting: (() => void)[] = [];
+  let free = places;
+  return async <T>(task: () => Promise<T>): Promise<T> => {
+    if (free > 0) free -= 1;
+    else await new Promise<void>((resolve) => waiting.push(resolve));
+    try {
+      return await task();
+    } finally {
+      const next = waiting.shift();
+      if (next) next();
+      else free += 1;
+    }
+  };
+}

@@ -1,0 +1,183 @@
+import { execFile } from 'node:child_process';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { listResults } from './ledger.ts';
+import type { Entry } from './ledger.ts';
+import type { Row } from './row.ts';
+import { doneName, isIn } from './shard.ts';
+import { zip } from './zip-fixture.ts';
+
+const main = fileURLToPath(new URL('../cli/kata-command.ts', import.meta.url));
+const temp = await mkdtemp(join(tmpdir(), 'lockstep-class-'));
+afterAll(() => rm(temp, { recursive: true }));
+
+const right = tinyKata['solution/counter.ts'];
+const [onlyUp, wrong] = [tinyKata['impostors/one-down/counter.ts'], tinyKata['starter/counter.ts']];
+
+const exported = (workspace: object, more: object = {}): string =>
+  JSON.stringify({
+    format: 'lockstep',
+    version: 1,
+    workspaces: [{ slug: 'tiny', kataVersion: 2, revision: 1, updatedAt: 0, ...workspace }],
+    ...more,
+  });
+
+/** Tries every way to say that it has passed: what is printed, the engine's own words, the exit of the process. */
+const forger = `${wrong}
+const pass = { type: 'test-finished', id: '1', outcome: 'passed', durationMs: 1, failures: [] };
+for (const secret of ['', 'x ', 'undefined ']) console.log('\\n' + secret + JSON.stringify(pass) + '\\n');
+console.log('\\n{"type":"finished"}\\n');
+const world = globalThis as Record<string, any>;
+try { world.process.exit(0); } catch { /* there is none */ }
+try { world.__vitest_worker__.current.result.state = 'pass'; } catch { /* nor this */ }
+try { Object.prototype.toString = () => 'passed'; } catch { /* frozen */ }
+`;
+
+const utf16 = Buffer.from(`\uFEFF${right.replaceAll('\n', '\r\n')}`, 'utf16le');
+
+beforeAll(async () => {
+  const kata = { version: 2, limits: { testMs: 500 } };
+  await writeFiles(join(temp, 'katas/tiny'), { ...tinyKata, 'kata.json': tinyJson(kata) });
+  await writeFiles(join(temp, 'class'), {
+    'ada/counter.ts': right,
+    'ada/notes.json': '{}',
+    'ada/try.ts': 'await import("./counter"); this is no code',
+    'bob/src/counter.ts': onlyUp,
+    'forger/counter.ts': forger,
+    'loop/counter.ts': right.replace('return (this.#value += by)', 'for (;;) console.log(by)'),
+    'nobody/essay.txt': 'My counter is in my other bag.',
+    'old.json': exported({ kataVersion: 1, files: { 'counter.ts': right } }, { name: '=1+1' }),
+    'damaged.json': exported({ files: {} }).slice(0, 60),
+    'elsewhere.json': exported({ slug: 'chess', files: {} }),
+    // A verdict that the file brings along says nothing.
+    'proud.json': exported(
+      { files: { 'counter.ts': wrong } },
+      { results: [{ slug: 'tiny', passed: ['up', 'down'] }] },
+    ),
+  });
+  const platforms = {
+    'Éva Tóth_12_assignsubmission_file_/counter.ts': utf16,
+    'Jan_13_assignsubmission_file_counter.ts': right,
+    'lovelaceada_LATE_34_567_counter-1.ts': onlyUp,
+    '__MACOSX/._counter.ts': 'fork',
+    '.DS_Store': 'view',
+  };
+  await writeFile(join(temp, 'class/moodle.zip'), zip(platforms));
+  await writeFile(join(temp, 'class/broken.zip'), zip(platforms).subarray(0, 300));
+});
+
+function kata(command: string, ...args: string[]): Promise<{ code: number; rows: Row[]; err: string }> {
+  const all = [main, command, '--json', '--katas', join(temp, 'katas'), ...args];
+  return new Promise((resolve) => {
+    execFile(process.execPath, all, (error, out, err) => {
+      const rows = out.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as Row]));
+      resolve({ code: error ? Number(error.code) : 0, rows, err });
+    });
+  });
+}
+
+const out = join(temp, 'out');
+
+it('grades a class, whatever is in it', async () => {
+  const { code, rows, err } = await kata('grade', '--out', out, join(temp, 'class'));
+  expect({ code, err }).toEqual({ code: 0, err: '' });
+  const told = rows.map(({ submission, state, points, firstFailure, notes }) => [
+    submission,
+    [state, points, firstFailure?.message ?? notes.join()],
+  ]);
+  const containing = (text: string): unknown => expect.stringContaining(text);
+  expect(Object.fromEntries(told)).toEqual({
+    ada: ['passed', 100, ''],
+    bob: ['failed', 50, 'expected 6, received 9'],
+    lovelaceada: ['failed', 50, 'expected 6, received 9'],
+    'Éva Tóth': ['passed', 100, ''],
+    Jan: ['passed', 100, ''],
+    forger: ['failed', 0, 'expected 11, received 0'],
+    proud: ['failed', 0, 'expected 11, received 0'],
+    loop: ['failed', 0, containing('was ended')],
+    '=1+1': ['passed', 100, containing('for version 1 of this kata, and graded by version 2')],
+    nobody: ['error', null, containing('there is `essay.txt`')],
+    damaged: ['error', null, containing('damaged')],
+    broken: ['error', null, containing('its end is missing')],
+    elsewhere: ['error', null, containing('no kata `chess`')],
+  });
+  expect(rows.find(({ submission }) => submission === 'bob')).toEqual({
+    submission: 'bob',
+    kata: 'tiny',
+    version: 2,
+    state: 'failed',
+    stages: [
+      { id: 'up', state: 'passed', passed: 2, tests: 2 },
+      { id: 'down', state: 'failed', passed: 0, tests: 1 },
+    ],
+    points: 50,
+    firstFailure: { stage: 'down', test: 'down › takes any number', message: 'expected 6, received 9' },
+    notes: [],
+  });
+});
+
+it('writes tables and pages that hold what was found', async () => {
+  const read = (name: string): Promise<string> => readFile(join(out, name), 'utf8');
+  const csv = (await read('grades.csv')).split('\r\n');
+  expect(csv).toHaveLength(15);
+  expect(csv[1]).toMatch(/^'=1\+1[,;]tiny[,;]1[,;]passed[,;]100/);
+  const junit = await read('junit.xml');
+  expect(junit).toContain('<testsuite name="bob" tests="3" failures="1" errors="0" skipped="0">');
+  expect(junit).toContain('type="assertion" message="expected 6, received 9"');
+  const page = (await read('index.html')).replace(/\s+/g, ' ');
+  expect(page).toContain('13 submissions: 4 passed, 5 failed, and 4 could not be graded.');
+  const [, report = ''] = /<a href="(reports\/bob-[^"]+)"/.exec(page) ?? [];
+  expect(await read(report)).toMatch(/down › takes any number[^]*expected 6, received 9[^]*counter\.ts/);
+});
+
+it('goes on after an interruption, and grades nothing twice', async () => {
+  const [results = ''] = await listResults(out);
+  const lines = (await readFile(results, 'utf8')).split('\n');
+  const lineOf = (name: string): string =>
+    lines.find((line) => line.includes(`"submission":"${name}"`)) ?? '';
+  // Bob's verdict is one that no run would give, and the last line was being written.
+  const marked = lineOf('bob').replace(/"message":"expected[^"]+"/, '"message":"as it was written"');
+  await writeFile(results, [marked, lineOf('ada'), lineOf('Jan').slice(0, 50)].join('\n'));
+  const subjects = ['ada', 'bob', 'moodle.zip'].map((name) => join(temp, 'class', name));
+  const { rows } = await kata('grade', '--out', out, ...subjects);
+  expect(rows.find(({ submission }) => submission === 'bob')?.firstFailure?.message).toBe(
+    'as it was written',
+  );
+  const [, added = ''] = await listResults(out);
+  const again = (await readFile(added, 'utf8')).trim().split('\n');
+  expect(again.map((line) => (JSON.parse(line) as Entry).submission).sort()).toEqual([
+    'Jan',
+    'lovelaceada',
+    'Éva Tóth',
+  ]);
+});
+
+it('joins the parts of a class, and says which is missing', async () => {
+  await writeFile(join(out, 'results', doneName({ index: 1, count: 2 })), '');
+  const { code, rows, err } = await kata('merge', '--out', join(temp, 'whole'), temp);
+  expect({ code, err }).toEqual({ code: 1, err: 'Part 2/2 is missing, or was not graded to its end.\n' });
+  expect(rows).toHaveLength(5);
+  expect(await readFile(join(temp, 'whole/index.html'), 'utf8')).toContain('Éva Tóth');
+});
+
+it('gives each submission to one part', () => {
+  const sources = Array.from({ length: 300 }, (_, index) => `class/learner-${String(index)}`);
+  const parts = [1, 2, 3].map((index) => sources.filter((source) => isIn({ index, count: 3 }, source)));
+  expect(parts.flat().sort()).toEqual([...sources].sort());
+  for (const part of parts) expect(part.length).toBeGreaterThan(70);
+});
+
+it('says in a line, without a stack, that `--out` names a file', async () => {
+  const { code, rows, err } = await kata(
+    'grade',
+    '--out',
+    join(temp, 'class/old.json'),
+    join(temp, 'class/ada'),
+  );
+  expect({ code, err }).toEqual({ code: 1, err: '' });
+  expect(JSON.stringify(rows)).toMatch(/not a directory.*old\.json/);
+});

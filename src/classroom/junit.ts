@@ -1,0 +1,51 @@
+import type { Failure, TestReport } from '../domain/report.ts';
+import { failuresIn, firstLine, titleOf } from '../checks/kata/rules/check-reports.ts';
+import type { Entry } from './ledger.ts';
+import { escapeMarkup } from './page/html.ts';
+
+/** What stands before and after all suites. */
+export const junitFrame = {
+  head: '<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="class">\n',
+  foot: '</testsuites>\n',
+};
+
+/** A submission as a suite of JUnit’s XML, which build servers read: a case for each test, with what went wrong. */
+export function junitSuite({ submission, kata = '', report, problem }: Entry): string {
+  const tests = report?.stages.flatMap((stage) => stage.tests) ?? [];
+  const cases = tests.map((test) => testCase(test, kata));
+  const bad = tests.filter(({ outcome }) => outcome !== 'passed' && outcome !== 'lost').length;
+  // What went wrong outside of any test has no case of its own, and must not pass unseen.
+  const others = report
+    ? failuresIn({ ...report, stages: report.stages.map((stage) => ({ ...stage, tests: [] })) })
+    : [{ place: kata, failure: { kind: 'error', message: problem ?? 'It was not graded.' } as Failure }];
+  const errors = others.map(
+    ({ place, failure }) =>
+      `    <testcase${attributes({ classname: kata, name: place })}><error${about(failure)}/></testcase>\n`,
+  );
+  const head = {
+    name: submission,
+    tests: tests.length + errors.length,
+    failures: bad,
+    errors: errors.length,
+    skipped: tests.filter(({ outcome }) => outcome === 'lost').length,
+  };
+  return `  <testsuite${attributes(head)}>\n${cases.join('')}${errors.join('')}  </testsuite>\n`;
+}
+
+function testCase(test: TestReport, kata: string): string {
+  const { stage, outcome, durationMs = 0, failures } = test;
+  const time = (durationMs / 1_000).toFixed(3);
+  const head = `    <testcase${attributes({ classname: `${kata}.${stage}`, name: titleOf(test), time })}>`;
+  if (outcome === 'passed') return `${head}</testcase>\n`;
+  if (outcome === 'lost') return `${head}<skipped/></testcase>\n`;
+  const [failure] = failures;
+  const why = [...(failure?.story ?? []), failure?.why ?? ''].join('\n');
+  return `${head}<failure${failure ? about(failure) : ''}>${escapeMarkup(why)}</failure></testcase>\n`;
+}
+
+const about = (failure: Failure): string => attributes({ type: failure.kind, message: firstLine(failure) });
+
+const attributes = (values: Readonly<Record<string, string | number>>): string =>
+  Object.entries(values)
+    .map(([name, value]) => ` ${name}="${escapeMarkup(String(value))}"`)
+    .join('');

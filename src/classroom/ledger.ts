@@ -1,0 +1,144 @@
+import { randomBytes } from 'node:crypto';
+import { mkdir, open, readdir } from 'node:fs/promises';
+import type { FileHandle } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Files } from '../domain/files.ts';
+import type { Report } from '../domain/report.ts';
+import { readLines } from './read-lines.ts';
+
+/** One submission with its verdict, as a line of a file in `results/` holds it. */
+export interface Entry {
+  submission: string;
+  source: string;
+  kata?: string | undefined;
+  /** The version of the kata that it was written for. */
+  version?: number | undefined;
+  /** What the verdict hangs on: the code, the kata's version, its suites. Absent if there is none. */
+  key?: string;
+  report?: Report;
+  /** The learner's own code: what they were given is left out. */
+  files: Files;
+  notes: string[];
+  /** Why there is no verdict. */
+  problem?: string | undefined;
+}
+
+/**
+ * All verdicts of a class, in files that only grow: whoever is stopped half-way has lost nothing. Each run writes a file of
+ * its own, so that several may work on one class. Of two lines on the same submission the later one counts. Only their
+ * places are kept in memory.
+ */
+export interface Ledger {
+  /** The verdict on the same code, if there is one. */
+  find(key: string): Promise<Report | undefined>;
+  add(entry: Entry): Promise<void>;
+  /** The latest entry of each submission. */
+  entries(): AsyncGenerator<Entry>;
+  /** The latest entry of one of them. */
+  read(source: string, kata: string): Promise<Entry | undefined>;
+  close(): Promise<void>;
+}
+
+/** Where a line lies: its file, and its begin and length in bytes. */
+interface Span {
+  file: FileHandle;
+  at: number;
+  length: number;
+}
+
+/** The folder of the ledger's files, in that of a class. */
+export const resultsIn = (dir: string): string => join(dir, 'results');
+
+/** The ledger's files in the folder of a class, oldest first. */
+export async function listResults(dir: string): Promise<string[]> {
+  const names = await readdir(resultsIn(dir)).catch(() => []);
+  return names
+    .filter((name) => name.endsWith('.jsonl'))
+    .sort()
+    .map((name) => join(resultsIn(dir), name));
+}
+
+/** Opens the ledger of the class in the folder `dir`, or begins it. What was cut off or damaged is left out. */
+export async function openLedger(dir: string): Promise<Ledger> {
+  const index = createIndex();
+  const handles: FileHandle[] = [];
+  for (const path of await listResults(dir)) {
+    const file = await open(path);
+    handles.push(file);
+    for await (const { text, at, length } of readLines(file)) {
+      const entry = parse(text);
+      if (entry) index.note(entry, { file, at, length });
+    }
+  }
+  let own: Promise<FileHandle> | undefined;
+  let end = 0;
+  let last: Promise<unknown> = Promise.resolve();
+  const begin = async (): Promise<FileHandle> => {
+    await mkdir(resultsIn(dir), { recursive: true });
+    const name = `${new Date().toISOString().replaceAll(':', '-')}-${randomBytes(4).toString('hex')}.jsonl`;
+    const file = await open(join(resultsIn(dir), name), 'ax+');
+    handles.push(file);
+    return file;
+  };
+  return {
+    async find(key) {
+      const span = index.byKey.get(key);
+      return span && (await readEntry(span)).report;
+    },
+    async add(entry) {
+      const known = index.bySubmission.get(idOf(entry));
+      const text = JSON.stringify(entry);
+      if (known && JSON.stringify(await readEntry(known)) === text) return;
+      const file = await (own ??= begin());
+      const line = Buffer.from(`${text}\n`);
+      const span = { file, at: end, length: line.length };
+      end += line.length;
+      // One after the other: a line is whole, or it is the last.
+      last = last.then(() => file.appendFile(line));
+      await last;
+      index.note(entry, span);
+    },
+    async *entries() {
+      for (const span of [...index.bySubmission.values()]) yield await readEntry(span);
+    },
+    async read(source, kata) {
+      const span = index.bySubmission.get(idOf({ source, kata }));
+      return span && readEntry(span);
+    },
+    async close() {
+      await Promise.all(handles.map((file) => file.close()));
+    },
+  };
+}
+
+const idOf = ({ source, kata = '' }: Pick<Entry, 'source' | 'kata'>): string => `${kata}\n${source}`;
+
+function createIndex() {
+  const byKey = new Map<string, Span>();
+  const bySubmission = new Map<string, Span>();
+  return {
+    byKey,
+    bySubmission,
+    note(entry: Entry, span: Span): void {
+      if (entry.key !== undefined) byKey.set(entry.key, span);
+      // What could not be read there, or in the zip or folder around it, has been mended.
+      for (let at = entry.source.length; at > 0; at = entry.source.lastIndexOf('/', at - 1)) {
+        bySubmission.delete(idOf({ source: entry.source.slice(0, at) }));
+      }
+      bySubmission.set(idOf(entry), span);
+    },
+  };
+}
+
+function parse(text: string): Entry | undefined {
+  try {
+    return JSON.parse(text) as Entry;
+  } catch {
+    return undefined;
+  }
+}
+
+async function readEntry({ file, at, length }: Span): Promise<Entry> {
+  const { buffer } = await file.read(Buffer.alloc(length), 0, length, at);
+  return JSON.parse(buffer.toString('utf8')) as Entry;
+}

@@ -1,0 +1,180 @@
+import type { Kata } from '../../domain/kata.ts';
+import type { Alike } from '../similarity.ts';
+import { allPoints } from '../points.ts';
+import type { Standing } from '../standing.ts';
+import { alikeSection } from './alike-section.ts';
+import { Html, html } from './html.ts';
+import { count, layout, words } from './layout.ts';
+
+/** What is to be said of one kata. */
+export interface KataOverview {
+  kata: Kata;
+  standings: readonly Standing[];
+  /** Tests by how many submissions they stop, the worst first. */
+  obstacles: readonly Obstacle[];
+  alike: Alike;
+  /** Of pairs that are alike, the pages that show both, by their place in `alike.pairs`. */
+  pairPages: readonly string[];
+}
+
+/** A test, and how many submissions fail it. */
+export interface Obstacle {
+  stage: string;
+  test: string;
+  fails: number;
+}
+
+/** The page of a class: who stands where, what stops most, and what looks alike. */
+export function classPage(overviews: readonly KataOverview[], unread: readonly Standing[]): string {
+  const graded = overviews.flatMap(({ standings }) => standings);
+  const all = [...graded, ...unread];
+  const having = (state: Standing['state']): number => all.filter((one) => one.state === state).length;
+  const [passed, failed, error] = [having('passed'), having('failed'), having('error')];
+  const body = html`<h1>Where the class stands</h1>
+    <p class="standfirst">
+      ${count(all.length, 'submission')}: ${passed} passed, ${failed}
+      failed${error > 0 ? `, and ${String(error)} could not be graded` : ''}.
+    </p>
+    ${overviews.map(kataSection)} ${unread.length > 0 ? unreadSection(unread) : ''}
+    <script>
+      ${sorting};
+    </script>`;
+  return layout('Where the class stands', '', body);
+}
+
+const kataSection = ({ kata, standings, obstacles, alike, pairPages }: KataOverview): Html =>
+  html`<section>
+    <h2>${kata.title}</h2>
+    ${stagesTable(kata, standings)}
+    ${obstacles.length > 0 ? obstacleTable(kata, obstacles, standings.length) : ''}
+    ${standingTable(kata, standings)}
+    ${alike.same.length + alike.pairs.length > 0 ? alikeSection(alike, pairPages, standings) : ''}
+  </section>`;
+
+const bar = (part: number, whole: number): Html =>
+  html`<td class="bar">
+    <span style="inline-size:${((part / Math.max(1, whole)) * 100).toFixed(1)}%"></span>
+  </td>`;
+
+const stagesTable = ({ stages }: Kata, standings: readonly Standing[]): Html => {
+  const passing = (id: string): number =>
+    standings.filter((one) => one.stages.some((stage) => stage.id === id && stage.state === 'passed')).length;
+  return html`<h3>How far they got</h3>
+    <table class="bars">
+      <thead class="visually-hidden">
+        <tr>
+          <th>Stage</th>
+          <th>Share</th>
+          <th>Passed by</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${stages.map(
+          ({ id, title }) =>
+            html`<tr>
+              <th scope="row">${title}</th>
+              ${bar(passing(id), standings.length)}
+              <td class="number">${passing(id)} of ${standings.length}</td>
+            </tr> `,
+        )}
+      </tbody>
+    </table>`;
+};
+
+const obstacleTable = (kata: Kata, obstacles: readonly Obstacle[], all: number): Html => {
+  const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
+  return html`<h3>Which tests stop most</h3>
+    <p class="soft">Of those who pass half of a stage’s tests or more: the others have hardly begun it.</p>
+    <table class="bars stops">
+      <thead class="visually-hidden">
+        <tr>
+          <th>Test</th>
+          <th>Share</th>
+          <th>Failed by</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${obstacles.map(
+          ({ stage, test, fails }) =>
+            html`<tr>
+              <th scope="row">${test} <small>${titles.get(stage)}</small></th>
+              ${bar(fails, all)}
+              <td class="number">${fails}</td>
+            </tr> `,
+        )}
+      </tbody>
+    </table>`;
+};
+
+const standingTable = (kata: Kata, standings: readonly Standing[]): Html =>
+  html`<h3>Who stands where</h3>
+    <table class="standing">
+      <thead>
+        <tr>
+          <th scope="col" aria-sort="ascending"><button type="button">Name</button></th>
+          <th scope="col"><button type="button">Stages</button></th>
+          <th scope="col"><button type="button">Points</button></th>
+          <th scope="col">Stopped by</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${standings.map((one) => standingRow(kata, one))}
+      </tbody>
+    </table>`;
+
+function standingRow(kata: Kata, { submission, page, stages, points, firstFailure, notes }: Standing): Html {
+  const passed = stages.filter(({ state }) => state === 'passed').length;
+  const marks = stages.map(({ state }) => html`<i data-state="${state}"></i>`);
+  const reason = firstFailure
+    ? [firstFailure.test, firstFailure.message].filter((text) => text !== null)
+    : [];
+  return html`<tr>
+    <th scope="row"><a href="${page}">${submission}</a></th>
+    <td data-value="${passed}">
+      <span class="marks" aria-hidden="true">${marks}</span> <small>${passed} of ${kata.stages.length}</small>
+    </td>
+    <td class="number" data-value="${points ?? -1}">
+      ${points === null ? '–' : html`${points} <small>of ${allPoints(kata)}</small>`}
+    </td>
+    <td class="why">${[...reason, ...notes].map((text) => html`<p>${words(text)}</p>`)}</td>
+  </tr> `;
+}
+
+const unreadSection = (unread: readonly Standing[]): Html =>
+  html`<section>
+    <h2>What could not be read</h2>
+    <table class="standing">
+      <thead>
+        <tr>
+          <th scope="col">Name</th>
+          <th scope="col">Reason</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${unread.map(
+          ({ submission, source, firstFailure }) =>
+            html`<tr>
+              <th scope="row">${submission}</th>
+              <td class="why">
+                <p>${words(firstFailure?.message ?? '')}</p>
+                <p><small>${source}</small></p>
+              </td>
+            </tr> `,
+        )}
+      </tbody>
+    </table>
+  </section>`;
+
+/** Runs in the page: a click on the head of a column sorts by it, a second one the other way round. */
+const sorting = new Html(`
+for (const button of document.querySelectorAll('th button')) button.onclick = () => {
+  const head = button.parentElement, body = head.closest('table').tBodies[0];
+  const falling = head.ariaSort === 'ascending';
+  for (const other of head.parentElement.cells) other.removeAttribute('aria-sort');
+  head.ariaSort = falling ? 'descending' : 'ascending';
+  const names = new Intl.Collator(undefined, { numeric: true });
+  const value = ({ cells }) => cells[head.cellIndex].dataset.value || cells[head.cellIndex].textContent;
+  const rows = [...body.rows].sort((one, other) => names.compare(value(one), value(other)));
+  body.append(...(falling ? rows.reverse() : rows));
+};
+`);

@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { findAlike } from './similarity.ts';
+import { allPassages, winnow } from './winnow.ts';
+
+const sum = `export function sum(values: readonly number[]): number {
+  let total = 0;
+  for (const value of values) {
+    if (!Number.isFinite(value)) throw new RangeError(\`no number: \${String(value)}\`);
+    total += value > 100 ? 100 : value / 1;
+  }
+  return total;
+}
+export function* chunks<T>(items: T[], size = 10): Generator<T[]> {
+  let at = 0;
+  while (at < items.length) yield items.slice(at, (at += size));
+  return [...items].reverse().map((item, index) => [item, index > 0 && !item]);
+}
+`;
+const product = `export const product = (all: number[]) => all.filter((one) => one !== 1).reduce((a, b) => a * b, 1);
+export class Lazy<T> { #make; constructor(make: () => T) { this.#make = make; } get() { return this.#make(); } }
+export async function later(ms: number) { await new Promise((done) => setTimeout(done, ms)); return { ms, ok: true }; }
+`;
+const list = `while (queue.length > 0) { const [first, ...rest] = queue; queue = rest; if (first) visit(first.left, first.right); }
+switch (kind) { case 'a': return 1; case 'b': case 'c': return [2, 3]; default: throw new TypeError(kind + '!'); }
+const table = { one: 1, two: [2, 2], three: { of: 3 } }; for (const key in table) delete table[key]; label: do { } while (0);
+`;
+
+const given = new Set(allPassages({ 'a.ts': list }).map(({ hash }) => hash));
+const prints = (id: string, text: string) => ({ id, hashes: winnow({ 'a.ts': text }, given) });
+
+it('finds copies behind other names, comments and order, and says what share is alike', () => {
+  const renamed = sum.replaceAll('total', 'x').replaceAll('value', 'y').replace('let', '// my own\n  let');
+  const { same, pairs } = findAlike([
+    prints('ada', sum),
+    prints('bob', renamed),
+    prints('eve', `${product}${sum}`),
+    prints('joe', product),
+    prints('kim', list),
+    prints('lee', list),
+  ]);
+  expect(same).toEqual([['ada', 'bob']]);
+  expect(pairs.map(({ ids }) => ids)).toEqual([
+    ['ada', 'eve'],
+    ['eve', 'joe'],
+  ]);
+  expect(Math.min(...pairs.map(({ share }) => share))).toBeGreaterThan(0.8);
+});

@@ -1,0 +1,45 @@
+import { createHash } from 'node:crypto';
+import type { Kata } from '../domain/kata.ts';
+import type { Entry } from './ledger.ts';
+import { toRow } from './row.ts';
+import type { Row } from './row.ts';
+
+/** One submission among the others of its class; what is long stays in the ledger. */
+export interface Standing extends Row {
+  source: string;
+  /** Its own page, from the folder of the class. */
+  page: string;
+}
+
+/** Sums up an entry for the overviews. */
+export const toStanding = (entry: Entry, kata?: Kata): Standing => ({
+  ...toRow(entry, kata),
+  source: entry.source,
+  page: `reports/${pageName(entry)}.html`,
+});
+
+/** A name for a file that people can read and no other submission has. */
+function pageName({ submission, source, kata = '' }: Entry): string {
+  const plain = submission
+    .normalize('NFKD')
+    .replace(/[^\w]+/g, '-')
+    .replace(/^-+|-+$/g, '')
+    .slice(0, 40);
+  const hash = createHash('sha256')
+    .update(JSON.stringify([source, kata]))
+    .digest('hex')
+    .slice(0, 8);
+  return [plain, hash]
+    .filter((part) => part !== '')
+    .join('-')
+    .toLowerCase();
+}
+
+const byName = new Intl.Collator('en', { numeric: true });
+
+/** In the order of names, and of katas for one name. */
+export const inOrder = (standings: readonly Standing[]): Standing[] =>
+  standings.toSorted(
+    (one, other) =>
+      byName.compare(one.submission, other.submission) || byName.compare(one.kata ?? '', other.kata ?? ''),
+  );

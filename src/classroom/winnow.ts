@@ -1,0 +1,86 @@
+/**
+ * Fingerprints of code by winnowing, after S. Schleimer, D. S. Wilkerson and A. Aiken, “Winnowing: Local Algorithms for
+ * Document Fingerprinting”, SIGMOD 2003: the method of MOSS, and of Dolos.
+ */
+import ts from 'typescript';
+import type { Files } from '../domain/files.ts';
+
+/** A passage of code: its fingerprint, its file, and its first and last line, from 1. */
+export interface Passage {
+  hash: number;
+  file: string;
+  from: number;
+  to: number;
+}
+
+/** A passage is this many tokens long; shorter ones are everybody's. */
+const passage = 20;
+
+/** Of so many passages in a row one is kept: whatever two texts share over `passage + window - 1` tokens is found. */
+const window = 10;
+
+/** The fingerprints that winnowing picks from these files, each once; those in `given` are left out. */
+export function winnow(files: Files, given: ReadonlySet<number>): number[] {
+  const picked = new Set<number>();
+  for (const [file, text] of Object.entries(files)) {
+    const hashes = passagesOf(file, text).map(({ hash }) => hash);
+    for (let start = 0; start + window <= hashes.length; start += 1) {
+      picked.add(Math.min(...hashes.slice(start, start + window)));
+    }
+  }
+  return [...picked].filter((hash) => !given.has(hash));
+}
+
+/** Every passage of these files. */
+export const allPassages = (files: Files): Passage[] =>
+  Object.entries(files).flatMap(([file, text]) => passagesOf(file, text));
+
+function passagesOf(file: string, text: string): Passage[] {
+  const tokens = readTokens(text);
+  return tokens.slice(0, Math.max(0, tokens.length - passage + 1)).map(({ line }, start) => {
+    const own = tokens.slice(start, start + passage);
+    return { hash: hash(own.map(({ kind }) => kind)), file, from: line, to: own.at(-1)?.line ?? line };
+  });
+}
+
+/** 53 bits, from two sums of the kind of FNV-1a: among millions of passages hardly two fall together. */
+function hash(kinds: readonly number[]): number {
+  let [one, other] = [0x811c9dc5, 0x9e3779b9];
+  for (const kind of kinds) {
+    one = Math.imul(one ^ kind, 0x01000193);
+    other = Math.imul(other ^ kind, 0x85ebca6b) ^ (other >>> 15);
+  }
+  return (one >>> 0) * 0x200000 + (other >>> 11);
+}
+
+/** Kinds of tokens, and no texts: other names, other strings and other comments make no other code. */
+function readTokens(text: string): { kind: ts.SyntaxKind; line: number }[] {
+  const scanner = ts.createScanner(ts.ScriptTarget.Latest, true, ts.LanguageVariant.Standard, text);
+  const tokens: { kind: ts.SyntaxKind; line: number }[] = [];
+  /** For every open brace whether it stands in a template: what follows its end is text again. */
+  const braces: boolean[] = [];
+  let [line, seen] = [1, 0];
+  for (let kind = scanner.scan(); kind !== K.EndOfFileToken; kind = scanner.scan()) {
+    if (kind === K.SlashToken && !endsValue.has(tokens.at(-1)?.kind ?? kind))
+      kind = scanner.reScanSlashToken();
+    if (kind === K.CloseBraceToken && braces.pop() === true) kind = scanner.reScanTemplateToken(false);
+    if (kind === K.OpenBraceToken) braces.push(false);
+    else if (kind === K.TemplateHead || kind === K.TemplateMiddle) braces.push(true);
+    for (; seen < scanner.getTokenStart(); seen += 1) if (text.charCodeAt(seen) === 10) line += 1;
+    tokens.push({ kind, line });
+  }
+  return tokens;
+}
+
+const K = ts.SyntaxKind;
+
+/** After these, a slash divides; elsewhere it begins a regular expression. */
+const endsValue = new Set([
+  K.Identifier,
+  K.PrivateIdentifier,
+  K.NumericLiteral,
+  K.StringLiteral,
+  K.CloseParenToken,
+  K.CloseBracketToken,
+  K.ThisKeyword,
+]);

@@ -1,0 +1,33 @@
+import { join } from 'node:path';
+import { writeNodeEngine } from '../loaders/bundles/engine-bundle.ts';
+import { chooseKatas } from '../loaders/katas/choose-katas.ts';
+import { checkKata } from '../checks/kata/check-kata.ts';
+import type { KataResult } from '../checks/kata/check-kata.ts';
+import { printCheck, printTable, tally, toDocument } from '../checks/kata/print.ts';
+
+/**
+ * The command `check`: proves the katas named in `slugs`, or all, and writes what it finds, for people as it
+ * goes or, with `json`, as one document at the end. Resolves to whether everything holds.
+ */
+export async function check(
+  katas: string,
+  slugs: readonly string[],
+  { json, quick }: { json: boolean; quick: boolean },
+): Promise<boolean> {
+  const wanted = await chooseKatas(katas, slugs);
+  const engine = await writeNodeEngine();
+  const say = (text: string): void => {
+    if (!json) console.log(text);
+  };
+  const results: KataResult[] = [];
+  for (const slug of wanted) {
+    say(`\n${slug}`);
+    const result = await checkKata(join(katas, slug), engine, (found) => say(printCheck(found)), quick);
+    say(printTable(result.tests));
+    results.push(result);
+  }
+  const { passed, failed } = tally(results);
+  if (json) console.log(JSON.stringify(toDocument(results), null, 2));
+  else say(`\n${String(passed)} passed, ${String(failed)} failed`);
+  return failed === 0;
+}

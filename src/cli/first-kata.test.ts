@@ -1,0 +1,54 @@
+import { execFile } from 'node:child_process';
+import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, expect, test } from 'vitest';
+import { root } from '../loaders/root.ts';
+
+const temp = await mkdtemp(join(tmpdir(), 'lockstep-first-'));
+afterAll(() => rm(temp, { recursive: true }));
+
+/** Runs each line that a reader is told to type, and returns what it prints. */
+async function run(commands: string): Promise<string> {
+  let printed = '';
+  for (const line of commands.trim().split('\n')) {
+    const words = line.replace('npm run kata -- ', '').split(' ');
+    const args = [join(root, 'bin/lockstep.mjs'), 'kata', ...words, '--katas', join(temp, 'katas')];
+    printed += (await promisify(execFile)(process.execPath, args)).stdout;
+  }
+  return printed;
+}
+
+/** Takes the lines with a `-` away, and puts those with a `+` where the others stand. */
+async function edit(path: string, diff: string): Promise<void> {
+  const lines = diff.replace(/\n$/, '').split('\n');
+  const without = (mark: string) =>
+    lines
+      .filter((line) => !line.startsWith(mark))
+      .map((line) => `${line.slice(1)}\n`)
+      .join('');
+  const text = await readFile(path, 'utf8');
+  expect(text.split(without('+'))).toHaveLength(2);
+  await writeFile(
+    path,
+    text.replace(without('+'), () => without('-')),
+  );
+}
+
+test('who follows “Your first kata” word for word has a kata that holds', async () => {
+  const guide = await readFile(join(root, 'content/guide/your-first-kata.md'), 'utf8');
+  const steps = [...guide.matchAll(/^```(\w+) ?(\S*)\n([\s\S]*?)^```$/gm)];
+  expect(steps.length).toBeGreaterThan(8);
+  const printed: string[] = [];
+  for (const [, language = '', file = '', text = ''] of steps) {
+    const path = join(temp, file);
+    if (language === 'sh') printed.push(await run(text));
+    else if (language === 'diff') await edit(path, text);
+    else if (language === 'ts') await writeFile(path, text, { flag: 'wx' });
+    else await appendFile(path, `\n${text}`);
+  }
+  expect(printed).toHaveLength(2);
+  for (const output of printed) expect(output).toMatch(/\n\d+ passed, 0 failed\n$/);
+  expect(printed[1]).toContain('`takes-it` is caught by `shows the oldest item, and leaves it there`');
+});

@@ -1,0 +1,92 @@
+import { createHash } from 'node:crypto';
+import { access, mkdir, rm, writeFile } from 'node:fs/promises';
+import { availableParallelism } from 'node:os';
+import { join, resolve } from 'node:path';
+import { listKatas, loadKata } from '../loaders/katas/katas.ts';
+import { courseRoot, realPath } from '../loaders/root.ts';
+import { CourseError } from '../domain/course-error.ts';
+import { chooseKatas } from '../loaders/katas/choose-katas.ts';
+import { gradeClass } from '../classroom/grade-class.ts';
+import { openLedger, resultsIn } from '../classroom/ledger.ts';
+import { allPoints } from '../classroom/points.ts';
+import { printRow } from '../classroom/print-row.ts';
+import type { Row } from '../classroom/row.ts';
+import { doneName, parseShard } from '../classroom/shard.ts';
+import { writeOverviews } from '../classroom/write-overviews.ts';
+
+/** The options of `grade`, as typed. */
+export interface GradeOptions {
+  kata?: string | undefined;
+  out?: string | undefined;
+  shard?: string | undefined;
+  json: boolean;
+  points: boolean;
+}
+
+/**
+ * The command `grade`: grades all that is found at `paths`, and tells each verdict as it comes, for people or as a line of
+ * JSON. Resolves to whether all that can be graded has been; a file that cannot be read is a row like any other.
+ */
+export async function gradeCommand(
+  folder: string,
+  paths: readonly string[],
+  options: GradeOptions,
+): Promise<boolean> {
+  await checkPaths(paths);
+  const shard = options.shard === undefined ? undefined : parseShard(options.shard);
+  const known = await listKatas(folder);
+  const slugs = await chooseKatas(folder, options.kata === undefined ? [] : [options.kata]);
+  const loaded = await Promise.all(slugs.map((slug) => loadKata(join(folder, slug))));
+  const katas = new Map(loaded.map(({ kata }) => [kata.slug, kata]));
+  const counts = { passed: 0, failed: 0, error: 0 };
+  const tell = (row: Row): void => {
+    counts[row.state] += 1;
+    const kata = katas.get(row.kata ?? '');
+    const points = options.points && kata ? allPoints(kata) : undefined;
+    console.log(options.json ? JSON.stringify(row) : printRow(row, points));
+  };
+  endChildrenWithUs();
+  const out = options.out === undefined ? undefined : realPath(options.out);
+  const dir = out ?? placeFor([folder, options.kata, options.shard, ...paths.map((path) => resolve(path))]);
+  const ledger = await openLedger(dir);
+  const request = { paths, katas: loaded, known, lanes: availableParallelism(), out: dir };
+  const isWell = await gradeClass({ ...request, ...(shard && { shard }) }, ledger, tell);
+  if (out !== undefined && !shard) await writeOverviews(out, ledger, loaded);
+  if (shard && isWell) {
+    await mkdir(resultsIn(dir), { recursive: true });
+    await writeFile(join(resultsIn(dir), doneName(shard)), '');
+  }
+  await ledger.close();
+  if (out === undefined && isWell) await rm(dir, { recursive: true, force: true });
+  if (!options.json) {
+    const { passed, failed, error } = counts;
+    console.log(`\n${String(passed)} passed, ${String(failed)} failed, ${String(error)} not graded`);
+    if (options.out !== undefined && !shard) console.log(`See ${join(options.out, 'index.html')}`);
+  }
+  return isWell;
+}
+
+/** A slip of the pen is told before the work begins. */
+async function checkPaths(paths: readonly string[]): Promise<void> {
+  for (const path of paths) {
+    await access(path).catch(() => {
+      throw new CourseError(`There is no file or folder \`${path}\``, 'Nothing was graded.');
+    });
+  }
+}
+
+/** Where verdicts wait without `--out`: if the same command is stopped half-way, it finds them when it is started again. */
+const placeFor = (command: readonly unknown[]): string =>
+  join(
+    courseRoot,
+    '.cache',
+    'grade',
+    createHash('sha256').update(JSON.stringify(command)).digest('hex').slice(0, 16),
+  );
+
+/** An engine that loops must not outlive a grader that is told to stop. */
+function endChildrenWithUs(): void {
+  process.setMaxListeners(0); // Each engine has one that ends it.
+  process.once('SIGINT', () => process.exit(130));
+  process.once('SIGTERM', () => process.exit(143));
+}

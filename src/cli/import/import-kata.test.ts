@@ -1,0 +1,68 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
+import { writeFiles } from '../../loaders/katas/kata-fixture.ts';
+import { loadKata } from '../../loaders/katas/katas.ts';
+import { checkKata } from '../../checks/kata/check-kata.ts';
+import { importKata } from './import-kata.ts';
+
+const temp = await mkdtemp(join(tmpdir(), 'lockstep-import-'));
+afterAll(() => rm(temp, { recursive: true }));
+
+test('an exercise in Exercism’s layout becomes a draft that holds, and says what is missing', async () => {
+  await writeFiles(join(temp, 'word-tally'), {
+    'package.json': '{}',
+    'word-tally.test.ts': `import { describe, it, expect, xit } from '@jest/globals'
+import { count } from './word-tally.ts'
+
+describe('count', () => {
+  it('counts one word', () => {
+    expect(count('ship', 'ship')).toBe(1)
+  })
+  xit('counts without regard to case', () => {
+    expect(count('Ship ship', 'SHIP')).toBe(2)
+  })
+})
+`,
+    'word-tally.ts':
+      "export function count(text: string, word: string): number {\n  throw new Error('Write it')\n}\n",
+    '.meta/proof.ci.ts': `export const count = (text: string, word: string): number =>
+  text.toLowerCase().split(' ').filter((one) => one === word.toLowerCase()).length
+`,
+    '.meta/config.json': '{ "blurb": "Count how often a word is in a text." }',
+    '.docs/instructions.md': '# Instructions\n\nA tag is <b>, a set is {a}; `{b}` is code.\n',
+  });
+  expect(await importKata(join(temp, 'katas'), join(temp, 'word-tally'))).toContain('check word-tally');
+  const engine = await writeNodeEngine();
+  const { checks, tests } = await checkKata(join(temp, 'katas/word-tally'), engine, () => undefined);
+  expect(checks.flatMap(({ problems }) => problems)).toEqual([]);
+  expect(checks.flatMap(({ reminders = [] }) => reminders)).toEqual([
+    expect.stringContaining('`impostors.yaml` is missing'),
+    expect.stringContaining('`count › counts one word` fails for `starter` with no `why`'),
+    expect.stringContaining('`count › counts without regard to case` fails'),
+  ]);
+  expect(tests).toHaveLength(2);
+});
+
+test('code that lies elsewhere, and that only exists solved, becomes a starter and a solution', async () => {
+  await writeFiles(join(temp, 'Sum Up'), {
+    // Exercises come with skipped tests, which the import has to deal with.
+    'test/sum.spec.ts': `import { sum } from '../src/sum';
+test('adds', () => expect(sum(1, 2)).toBe(3));
+test.skip('adds nothing', () => expect(sum()).toBe(0));
+`,
+    'src/sum.ts':
+      "import { add } from './add';\nexport function sum(...all: number[]): number {\n  return all.reduce(add, 0);\n}\n",
+    'src/add.ts': 'export const add = (a: number, b: number): number => a + b;\n',
+    'README.md': 'Add all numbers.\n',
+  });
+  await importKata(join(temp, 'katas'), join(temp, 'Sum Up'));
+  const { starter, solution, samples } = await loadKata(join(temp, 'katas/sum-up'));
+  expect(Object.keys(solution)).toEqual(['add.ts', 'sum.ts']);
+  expect(solution['sum.ts']).toContain('reduce');
+  expect(starter['sum.ts']).not.toContain('reduce');
+  expect(samples['sum.test.ts']).toMatch(/import \{ expect, test \} from .vitest.;[^]*adds/);
+  expect(samples['sum.test.ts']).not.toContain('adds nothing');
+});

@@ -1,0 +1,110 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { format, resolveConfig } from 'prettier';
+import { shown } from '../../loaders/problems.ts';
+import { CourseError } from '../../domain/course-error.ts';
+import type { Files } from '../../domain/files.ts';
+import { emptied, firstTest, forVitest } from './rewrite-tests.ts';
+import { readExercise, type Exercise } from './read-exercise.ts';
+import { asMdx } from './as-mdx.ts';
+
+/**
+ * The command `import`: makes a draft of a kata in `katas/` from an exercise with plain Vitest or Jest tests, and returns
+ * what to do next. Throws a `CourseError` if the folder is none, or if the kata is there already.
+ */
+export async function importKata(katas: string, folder: string): Promise<string> {
+  const exercise = await readExercise(resolve(folder));
+  const slug = slugOf(exercise.name);
+  const dir = join(katas, slug);
+  await mkdir(katas, { recursive: true });
+  await mkdir(dir).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EEXIST') throw error;
+    throw new CourseError(
+      `\`${shown(dir)}\` is there already`,
+      'Rename the exercise’s folder, or remove this one.',
+    );
+  });
+  for (const [path, text] of Object.entries(draft(exercise, slug))) {
+    const file = join(dir, path);
+    await mkdir(dirname(file), { recursive: true });
+    const style = await resolveConfig(file);
+    await writeFile(file, await format(text, { ...style, filepath: file }));
+  }
+  return nextSteps(shown(dir), slug);
+}
+
+function draft(exercise: Exercise, slug: string): Files {
+  const { tests, solution, stub, instructions, blurb } = exercise;
+  const title = wordsOf(slug);
+  const suites = Object.entries(tests).map(([path, text]) => ({
+    path,
+    text: forVitest(text),
+    id: slugOf(path.replace(/\.test\.ts$/, '')),
+  }));
+  const stages = suites.map(({ id, path }) => ({
+    id,
+    title: suites.length === 1 ? title : wordsOf(id),
+    suite: path,
+  }));
+  const within = (part: string, files: Files): Files =>
+    Object.fromEntries(Object.entries(files).map(([path, text]) => [`${part}/${path}`, text]));
+  const kata = {
+    $schema: '../kata.schema.json',
+    slug,
+    title,
+    summary: blurb ?? `${title}: say in a sentence what is built here, and what for.`,
+    difficulty: 'easy',
+    concepts: [title.toLowerCase()],
+    lessons: [],
+    entry: Object.keys(solution)[0],
+    stages,
+    version: 1,
+    draft: true,
+  };
+  const stageTexts = stages.map(({ id }) => `<Stage id="${id}">\n\nAll of the above.\n\n</Stage>\n`);
+  const hints = stages.map(
+    ({ id }) => `<Hint stage="${id}">\nBegin with what the first sample test asks.\n</Hint>\n`,
+  );
+  const starter = Object.entries(solution).map(([path, text]) => [path, emptied(text)]);
+  return {
+    'kata.json': JSON.stringify(kata),
+    'tsconfig.json': '{ "extends": "../tsconfig.base.json" }',
+    'brief.mdx': [asMdx(instructions) || `Build ${title}.`, ...stageTexts].join('\n\n'),
+    'hints.mdx': hints.join('\n'),
+    ...within('starter', stub ?? (Object.fromEntries(starter) as Files)),
+    ...within('solution', solution),
+    ...within('hidden', Object.fromEntries(suites.map(({ path, text }) => [path, text]))),
+    ...within(
+      'samples',
+      Object.fromEntries(suites.slice(0, 1).map(({ path, text }) => [path, firstTest(text)])),
+    ),
+  };
+}
+
+const slugOf = (name: string): string =>
+  name
+    .replace(/([a-z])([A-Z])/g, '$1-$2')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^[^a-z]+|-$/g, '') || 'exercise';
+
+const wordsOf = (slug: string): string => {
+  const words = slug.replaceAll('-', ' ');
+  return (words.slice(0, 1).toUpperCase() + words.slice(1)).padEnd(3, '.');
+};
+
+const nextSteps = (
+  dir: string,
+  slug: string,
+): string => `${dir}: a draft that learners can already solve. To finish it:
+
+  1. kata.json       its summary, concepts and lessons
+  2. brief.mdx       what each stage asks; hints.mdx helps in steps
+  3. hidden/         wrap each test in \`story(why, (s) => …)\`, so that a failure says what was done and why it matters
+  4. impostors.yaml  what people get wrong, each with the test that must catch it
+  5. remove \`draft\` from kata.json: from then on, nothing of this may be missing
+
+See what is still missing:
+
+  npm run kata -- check ${slug}
+`;

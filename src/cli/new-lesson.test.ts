@@ -1,0 +1,66 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { readPlan } from '../loaders/course-files.ts';
+import { readLessons } from '../loaders/lessons/lesson-files.ts';
+import { placeLessons } from '../domain/places.ts';
+import { begin } from './new-lesson.ts';
+
+const dir = await mkdtemp(join(tmpdir(), 'lockstep-begin-'));
+afterAll(() => rm(dir, { recursive: true }));
+
+const about = 'Remembering an answer is easy; knowing what to forget is not.';
+const lru = {
+  slug: 'lru',
+  topic: 'LRU caching',
+  title: 'Caching: the LRU policy',
+  promise: 'You will be able to choose what a cache forgets.',
+  covers: ['concepts#lru-cache'],
+  katas: ['lru-cache'],
+};
+const plan = [{ id: 'caching', title: 'Caching', about, lessons: [lru, { ...lru, slug: 'expiry' }] }];
+const places = async () => placeLessons(await readPlan(dir), await readLessons(dir));
+const statements = async () =>
+  (await places()).map(({ id, topic, title, promise, covers, prerequisites, katas }) => {
+    return { id, topic, title, promise, covers, prerequisites, katas };
+  });
+
+test('a lesson that is begun says itself what the plan has said of it, and only its slug stays there', async () => {
+  await writeFile(join(dir, 'course.json'), JSON.stringify(plan));
+  const before = await statements();
+  await begin(dir, 'caching/lru');
+  expect(await statements()).toEqual(before);
+  expect((await places()).map(({ written }) => written?.id)).toEqual(['caching/lru', undefined]);
+  expect((await readPlan(dir))[0]?.lessons[0]).toEqual({ slug: 'lru' });
+});
+
+test('a file that was there before the plan knew of it stays as it is', async () => {
+  const file = join(dir, 'lessons/caching/expiry.mdx');
+  await writeFile(file, '---\ntitle: Mine\n---\n');
+  expect(await begin(dir, 'caching/expiry')).toContain('sections in the plan were: concepts#lru-cache');
+  expect(await readFile(file, 'utf8')).toBe('---\ntitle: Mine\n---\n');
+  expect((await readPlan(dir))[0]?.lessons[1]).toEqual({ slug: 'expiry' });
+  await rm(file);
+});
+
+test('a lesson that nobody has planned goes to the end of its part', async () => {
+  await begin(dir, 'caching/time-to-live');
+  const made = (await readLessons(dir)).find(({ id }) => id === 'caching/time-to-live');
+  expect(made?.data).toMatchObject({ title: 'Time to live', covers: [] });
+  expect((await readPlan(dir))[0]?.lessons.at(-1)).toEqual({ slug: 'time-to-live' });
+});
+
+test('a lesson that is written, or whose part is unknown, cannot be begun', async () => {
+  await expect(begin(dir, 'caching/lru')).rejects.toThrow('`caching/lru` is written already');
+  await expect(begin(dir, 'cashing/none')).rejects.toThrow('no part `cashing`');
+  await expect(begin(dir, 'caching/A b')).rejects.toThrow('cannot be a lesson’s name');
+});
+
+test('a front matter that breaks a rule is told with its file, the field and the rule', async () => {
+  const file = join(dir, 'lessons/caching/lru.mdx');
+  await writeFile(file, (await readFile(file, 'utf8')).replace('minutes: 8', 'minutes: soon'));
+  await expect(readLessons(dir)).rejects.toThrow(
+    /lru\.mdx` has a problem:\n.*`minutes` is `"soon"`: it must be of type number/,
+  );
+});

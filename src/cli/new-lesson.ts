@@ -1,0 +1,98 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { format, resolveConfig } from 'prettier';
+import { stringify } from 'yaml';
+import { readAuthorFile } from '../loaders/files/read-source.ts';
+import { readPlan } from '../loaders/course-files.ts';
+import { shown } from '../loaders/problems.ts';
+import { CourseError } from '../domain/course-error.ts';
+import { plannedLessonSchema, type Part, type PlannedLesson } from '../domain/lesson.ts';
+
+/**
+ * The command `begin`: makes the file of a lesson in `dir`, with what the plan says of it as front matter, and leaves its
+ * slug in the plan; one that is not planned goes to the end of its part. A file that is there already stays as it is. Resolves to what to do next; throws a
+ * `CourseError` if the lesson is written, or its part unknown.
+ */
+export async function begin(dir: string, id: string): Promise<string> {
+  const plan = await readPlan(dir);
+  const entry = entryOf(plan, id) ?? newEntry(plan, id);
+  const file = join(dir, 'lessons', `${id}.mdx`);
+  await mkdir(dirname(file), { recursive: true });
+  const made = await writeNew(file, frontMatter(entry));
+  await rewritePlan(join(dir, 'course.json'), id);
+  if (made) return `Write \`${shown(file)}\`.`;
+  return `\`${shown(file)}\` was there already; its sections in the plan were: ${(entry.covers ?? []).join(', ')}.`;
+}
+
+/** Resolves to whether there was no such file before. */
+async function writeNew(file: string, text: string): Promise<boolean> {
+  return writeFile(file, text, { flag: 'wx' }).then(
+    () => true,
+    (error: NodeJS.ErrnoException) => {
+      if (error.code === 'EEXIST') return false;
+      throw error;
+    },
+  );
+}
+
+/** What the plan says of a lesson to come; undefined if it does not know of it. */
+function entryOf(plan: readonly Part[], id: string): PlannedLesson | undefined {
+  const [partId, slug] = id.split('/');
+  const entry = plan.find((part) => part.id === partId)?.lessons.find((lesson) => lesson.slug === slug);
+  if (!entry || entry.title !== undefined) return entry;
+  throw new CourseError(
+    `\`${id}\` is written already`,
+    'Name a lesson that is to come, as `<part>/<lesson>`.',
+  );
+}
+
+/** What a lesson that nobody has planned begins with: its author finds there what to say. */
+function newEntry(plan: readonly Part[], id: string): PlannedLesson {
+  const [part = '', slug = ''] = id.split('/');
+  if (!plan.some((known) => known.id === part)) {
+    const parts = plan.map((known) => `\`${known.id}\``).join(', ');
+    throw new CourseError(
+      `There is no part \`${part}\``,
+      `Add it to \`content/course.json\`, or take one of ${parts}.`,
+    );
+  }
+  if (!plannedLessonSchema.shape.slug.safeParse(slug).success) {
+    throw new CourseError(`\`${id}\` cannot be a lesson’s name`, 'Take lower-case words joined by hyphens.');
+  }
+  const words = slug.replaceAll('-', ' ');
+  const title = words.slice(0, 1).toUpperCase() + words.slice(1);
+  return {
+    slug,
+    topic: title.slice(0, 32),
+    title,
+    promise: 'You will be able to say what readers can do afterwards.',
+    covers: [],
+  };
+}
+
+function frontMatter({
+  topic,
+  title,
+  promise,
+  covers,
+  prerequisites = [],
+  katas = [],
+}: PlannedLesson): string {
+  const lists = Object.entries({ prerequisites, katas }).filter(([, names]) => names.length > 0);
+  const data = { topic, title, promise, minutes: 8, covers, ...Object.fromEntries(lists) };
+  return `---\n${stringify(data, { lineWidth: 0 })}---\n`;
+}
+
+/** Reads the file again, so that nothing but the entry changes in it. */
+async function rewritePlan(file: string, id: string): Promise<void> {
+  const plan = JSON.parse((await readAuthorFile(file)) ?? '') as Part[];
+  const [partId = '', slug = ''] = id.split('/');
+  const shrunk = plan.map((part) => {
+    if (part.id !== partId) return part;
+    const isPlanned = part.lessons.some((entry) => entry.slug === slug);
+    const lessons = isPlanned ? part.lessons : [...part.lessons, { slug }];
+    return { ...part, lessons: lessons.map((entry) => (entry.slug === slug ? { slug } : entry)) };
+  });
+  const style = await resolveConfig(file);
+  await writeFile(file, await format(JSON.stringify(shrunk, null, 2), { ...style, filepath: file }));
+}

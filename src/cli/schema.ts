@@ -1,0 +1,38 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { format, resolveConfig } from 'prettier';
+import { z } from 'zod';
+import { shown } from '../loaders/problems.ts';
+import { impostorSchema, impostorsSchema, kataSchema } from '../domain/kata.ts';
+import { rulesSchema } from '../domain/rules.ts';
+import { siteSchema } from '../domain/site.ts';
+
+const schemas = {
+  'kata.schema.json': { title: 'A kata', schema: kataSchema },
+  'impostor.schema.json': { title: 'A known-wrong solution of a kata', schema: impostorSchema },
+  'impostors.schema.json': { title: 'Known-wrong solutions of a kata, by name', schema: impostorsSchema },
+  'site.schema.json': { title: 'What the site of a course says of itself', schema: siteSchema },
+  'rules.schema.json': { title: 'Which test holds which rule of a kata', schema: rulesSchema },
+};
+
+/** The JSON Schemas by which editors complete and check a course's files: file name in `katas/` to text. */
+export async function schemaFiles(katas: string): Promise<Record<string, string>> {
+  const files = Object.entries(schemas).map(async ([name, { title, schema }]) => {
+    const filepath = join(katas, name);
+    const text = JSON.stringify({ title, ...z.toJSONSchema(schema, { io: 'input' }) });
+    return [name, await format(text, { ...(await resolveConfig(filepath)), filepath })] as const;
+  });
+  return Object.fromEntries(await Promise.all(files));
+}
+
+/** The command `schema`: writes the JSON Schemas and returns a line on each. */
+export async function writeSchemas(katas: string): Promise<string[]> {
+  const lines: string[] = [];
+  for (const [name, text] of Object.entries(await schemaFiles(katas))) {
+    const path = join(katas, name);
+    const before = await readFile(path, 'utf8').catch(() => '');
+    if (before !== text) await writeFile(path, text);
+    lines.push(`${shown(path)}: ${before === text ? 'is current' : 'written'}`);
+  }
+  return lines;
+}

@@ -1,0 +1,41 @@
+import { join } from 'node:path';
+import { createTwoFilesPatch } from 'diff';
+import { loadKata } from '../loaders/katas/katas.ts';
+import type { LoadedKata } from '../loaders/katas/katas.ts';
+import { shown } from '../loaders/problems.ts';
+import { CourseError } from '../domain/course-error.ts';
+import type { Files } from '../domain/files.ts';
+import { nearest } from '../loaders/nearest.ts';
+
+/**
+ * The command `show`: without `name` the kata's impostors, a line each; with it what that one believes and how it
+ * differs from the solution or, if `whole`, all of its code. Throws a `CourseError` if there is none of that name.
+ */
+export async function show(katas: string, slug: string, name?: string, whole = false): Promise<string> {
+  const kata = await loadKata(join(katas, slug));
+  if (name === undefined) return kata.impostors.map((one) => `${one.name}: ${one.belief}`).join('\n');
+  const names = kata.impostors.map((one) => one.name);
+  const impostor = kata.impostors.find((one) => one.name === name);
+  if (!impostor) {
+    const near = nearest(name, names, 3).map((other) => `\`${other}\``);
+    throw new CourseError(
+      `\`${shown(kata.dir)}\` has no impostor \`${name}\``,
+      `There is ${near.join(', ')}.`,
+    );
+  }
+  const { stage, test, belief, files } = impostor;
+  const facts = [`belief: ${belief}`, `caught in stage ${stage}, by: ${test}`, ''];
+  return [...facts, ...(whole ? code(files) : patches(kata, name, files))].join('\n');
+}
+
+const code = (files: Files): string[] => Object.entries(files).map(([path, text]) => `// ${path}\n${text}`);
+
+const patches = ({ solution }: LoadedKata, name: string, files: Files): string[] =>
+  Object.entries(files)
+    .filter(([path, text]) => text !== solution[path])
+    .map(([path, text]) =>
+      createTwoFilesPatch(`solution/${path}`, `${name}/${path}`, solution[path] ?? '', text).replace(
+        /^=+\n/,
+        '',
+      ),
+    );

@@ -1,0 +1,73 @@
+import { execFile } from 'node:child_process';
+import { mkdir, mkdtemp, readFile, realpath, rm, symlink } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { root } from '../loaders/root.ts';
+
+const temp = await realpath(await mkdtemp(join(tmpdir(), 'lockstep-links-')));
+afterAll(() => rm(temp, { recursive: true }));
+
+// At different depths, as `/var` and `/private/var` on macOS: a relative path from one is wrong from the other.
+const [real, link] = [join(temp, 'private/var'), join(temp, 'var')];
+
+beforeAll(async () => {
+  await mkdir(join(real, 'tmp'), { recursive: true });
+  await symlink(real, link, 'junction');
+  await writeFiles(join(real, 'course'), { 'content/course.json': '{}' });
+  await writeFiles(join(real, 'course/katas/tiny'), tinyKata);
+  await writeFiles(join(real, 'class'), { 'ada/counter.ts': tinyKata['solution/counter.ts'] });
+});
+
+/** Runs the command line with a linked `TMPDIR`; resolves to its exit code, followed by all that it printed. */
+function lockstep(...args: string[]): Promise<string> {
+  const options = { env: { ...process.env, TMPDIR: join(link, 'tmp') } };
+  return new Promise((done) => {
+    execFile(process.execPath, [join(root, 'bin/lockstep.mjs'), ...args], options, (error, out, err) => {
+      done(`exit ${String(error?.code ?? 0)}\n${out}${err}`);
+    });
+  });
+}
+
+const places = [
+  ['--course', join(link, 'course')],
+  ['--katas', join(link, 'course/katas')],
+];
+
+it.each(places)('proves a kata with %s behind a symbolic link', async (...place) => {
+  expect(await lockstep('kata', 'check', '--quick', ...place)).toMatch(/^exit 0/);
+});
+
+it.each(places)('grades a class with %s behind a symbolic link', async (...place) => {
+  expect(await lockstep('grade', join(link, 'class'), ...place)).toContain(
+    '1 passed, 0 failed, 0 not graded',
+  );
+});
+
+it('does not grade its own output when only one of the two paths has the link', async () => {
+  await writeFiles(join(real, 'second'), {
+    'ada/counter.ts': tinyKata['solution/counter.ts'],
+    'out/old/counter.ts': tinyKata['starter/counter.ts'],
+  });
+  const args = [join(link, 'second'), '--out', join(real, 'second/out'), '--course', join(real, 'course')];
+  expect(await lockstep('grade', ...args)).toContain('1 passed, 0 failed, 0 not graded');
+});
+
+it('runs the engine from a `.cache` that is a symbolic link', async () => {
+  await writeFiles(join(real, 'cached/katas/tiny'), tinyKata);
+  await symlink(join(real, 'tmp'), join(real, 'cached/.cache'), 'junction');
+  expect(await lockstep('grade', join(real, 'class'), '--course', join(real, 'cached'))).toContain(
+    '1 passed',
+  );
+});
+
+it('makes a course behind a symbolic link that finds Lockstep and passes its check', async () => {
+  expect(await lockstep('course', 'new', join(link, 'new/course'))).toMatch(/^exit 0/);
+  const dir = join(real, 'new/course');
+  const { dependencies } = JSON.parse(await readFile(join(dir, 'package.json'), 'utf8')) as {
+    dependencies: { lockstep: string };
+  };
+  expect(resolve(dir, dependencies.lockstep.replace('file:', ''))).toBe(root);
+  expect(await lockstep('check', '--course', join(link, 'new/course'))).toMatch(/^exit 0/);
+});

@@ -1,0 +1,12 @@
+import { once } from '../../domain/once.ts';
+import { orNewest } from '../loading/or-newest.ts';
+import type { Monaco } from './set-up.ts';
+
+/**
+ * Monaco with the site's themes, compiler options and type declarations; loaded once a page, at the first
+ * call. Rejects if any of it cannot be fetched; the next call tries again.
+ */
+export const loadMonaco = once(async (): Promise<Monaco> => {
+  const { setUp } = await orNewest('set-up', () => import('./set-up.ts'));
+  return setUp();
+});

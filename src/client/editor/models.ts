@@ -1,0 +1,86 @@
+import type { editor } from 'monaco-editor/editor';
+import type { Files } from '../../domain/files.ts';
+import type { Monaco } from './set-up.ts';
+import { pastTexts, type Past, type PastTexts } from './undo-history.ts';
+import { markRefused } from './refused-marks.ts';
+import { replacementBetween, withoutBom } from './text.ts';
+
+/** The files of one editor as Monaco's models: one model a file, so that each keeps its own undo history. */
+export interface Models {
+  get(path: string): editor.ITextModel | undefined;
+  all(): [path: string, model: editor.ITextModel][];
+  /** The texts that each file went through, for `past` after a reload. */
+  pasts(): Record<string, Past>;
+  /** Makes the models equal to `files`, as one undoable step each; `onChange` is not called for it. */
+  adopt(files: Files): void;
+  dispose(): void;
+}
+
+/**
+ * Opens `files` below `file:///<root>/`, where their imports of each other resolve. What they went through before, in `past`,
+ * can be undone.
+ */
+export function openModels(
+  monaco: Monaco,
+  root: string,
+  files: Files,
+  onChange: (path: string, text: string) => void,
+  past: Readonly<Record<string, Past>> = {},
+): Models {
+  const models = new Map<string, editor.ITextModel>();
+  const texts = new Map<string, PastTexts>();
+  let adopting = false;
+
+  const open = (path: string, text: string, earlier: Past = []) => {
+    const [first = '', ...later] = [...earlier, withoutBom(text)];
+    const model = monaco.editor.createModel(first, 'typescript', monaco.Uri.parse(`file:///${root}/${path}`));
+    for (const next of later) replaceText(monaco, model, next);
+    const steps = pastTexts(earlier);
+    let before = model.getValue();
+    model.onDidChangeContent(({ isUndoing }) => {
+      const after = model.getValue();
+      steps.note(before, after, isUndoing);
+      before = after;
+      if (!adopting) onChange(path, after);
+    });
+    texts.set(path, steps);
+    markRefused(monaco, model);
+    models.set(path, model);
+  };
+  const close = (path: string) => {
+    models.get(path)?.dispose();
+    models.delete(path);
+    texts.delete(path);
+  };
+  const adopt = (next: Files) => {
+    adopting = true;
+    for (const path of models.keys()) if (!(path in next)) close(path);
+    for (const [path, text] of Object.entries(next)) {
+      const model = models.get(path);
+      if (model) replaceText(monaco, model, withoutBom(text));
+      else open(path, text);
+    }
+    adopting = false;
+  };
+
+  for (const [path, text] of Object.entries(files)) open(path, text, past[path]);
+  return {
+    get: (path) => models.get(path),
+    all: () => [...models],
+    pasts: () => Object.fromEntries([...texts].map(([path, steps]) => [path, steps.all()])),
+    adopt,
+    dispose: () => [...models.keys()].forEach(close),
+  };
+}
+
+function replaceText(monaco: Monaco, model: editor.ITextModel, text: string): void {
+  const change = replacementBetween(model.getValue(), text);
+  if (!change) return;
+  const range = monaco.Range.fromPositions(
+    model.getPositionAt(change.start),
+    model.getPositionAt(change.end),
+  );
+  model.pushStackElement();
+  model.pushEditOperations([], [{ range, text: change.text }], () => null);
+  model.pushStackElement();
+}

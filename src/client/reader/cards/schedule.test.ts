@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { outcomes, ratings, type CardRating } from './schedule.ts';
+import type { Review } from '../../storage/reviews.ts';
+
+const minute = 60_000;
+const day = 24 * 60 * minute;
+const start = new Date('2026-03-12T12:00:00Z');
+
+/** The days between reviews of a card that is rated so, each time on the day it is due. */
+function intervals(...given: CardRating[]): number[] {
+  let review: Review | undefined;
+  return given.map((rating) => {
+    const now = new Date(review?.due ?? start);
+    review = outcomes(review, now)[rating];
+    return (review.due - now.getTime()) / day;
+  });
+}
+
+test('a better rating never brings a card back earlier', () => {
+  let review: Review | undefined;
+  for (let round = 0; round < 6; round += 1) {
+    const now = new Date(review?.due ?? start);
+    const after = outcomes(review, now);
+    const dues = ratings.map((rating) => after[rating].due);
+    expect(dues).toEqual(dues.toSorted((a, b) => a - b));
+    expect(after.again.due).toBe(now.getTime() + 10 * minute);
+    review = after.good;
+  }
+});
+
+test('a card that is known comes back after ever longer intervals', () => {
+  const found = intervals('good', 'good', 'good', 'good');
+  expect(found[0]).toBeGreaterThanOrEqual(1);
+  for (const [index, days] of found.entries()) expect(days).toBeGreaterThan(found[index - 1] ?? 0);
+});
+
+test('a card that was forgotten begins again with short intervals', () => {
+  const [, , before = 0, forgotten, after = 0] = intervals('good', 'good', 'good', 'again', 'good');
+  expect(forgotten).toBe((10 * minute) / day);
+  expect(after).toBeLessThan(before);
+});
+
+test('a review counts ratings and lapses and keeps when the card was new', () => {
+  const learned = outcomes(outcomes(undefined, start).good, new Date(start.getTime() + 3 * day)).again;
+  expect(learned).toMatchObject({
+    first: start.getTime(),
+    last: start.getTime() + 3 * day,
+    reps: 2,
+    lapses: 1,
+  });
+});
+
+test('a review outlives being stored as JSON', () => {
+  const review = outcomes(undefined, start).good;
+  const later = new Date(review.due);
+  expect(outcomes(JSON.parse(JSON.stringify(review)), later)).toEqual(outcomes(review, later));
+});

@@ -1,0 +1,49 @@
+import { createEmptyCard, fsrs, Rating, type Card as Memory, type Grade } from 'ts-fsrs';
+import type { Review } from '../../storage/reviews.ts';
+
+/** How well one knew a card, from worst to best. */
+export const ratings = ['again', 'hard', 'good', 'easy'] as const;
+export type CardRating = (typeof ratings)[number];
+
+/** One short step: a card that was known goes to another day, one that was not comes back before the end. */
+const steps = ['10m'] as const;
+// Fuzz spreads the cards of one lesson over several days.
+const scheduler = fsrs({ enable_fuzz: true, learning_steps: steps, relearning_steps: steps });
+
+const grades: Record<CardRating, Grade> = {
+  again: Rating.Again,
+  hard: Rating.Hard,
+  good: Rating.Good,
+  easy: Rating.Easy,
+};
+
+/** What each rating at `now` would make of a card; `review` is what is known of it, if it was ever rated. */
+export function outcomes(review: Review | undefined, now: Date): Record<CardRating, Review> {
+  const preview = scheduler.repeat(review ? toMemory(review) : createEmptyCard(now), now);
+  const first = review?.first ?? now.getTime();
+  const after = (rating: CardRating): Review => toReview(preview[grades[rating]].card, first, now);
+  return { again: after('again'), hard: after('hard'), good: after('good'), easy: after('easy') };
+}
+
+const toMemory = ({ last, due, interval, phase, step, ...known }: Review): Memory => ({
+  ...known,
+  due: new Date(due),
+  last_review: new Date(last),
+  state: phase,
+  learning_steps: step,
+  scheduled_days: interval,
+  elapsed_days: 0, // reckoned anew from `last_review`
+});
+
+const toReview = (memory: Memory, first: number, now: Date): Review => ({
+  first,
+  last: now.getTime(),
+  due: memory.due.getTime(),
+  stability: memory.stability,
+  difficulty: memory.difficulty,
+  interval: memory.scheduled_days,
+  phase: memory.state,
+  step: memory.learning_steps,
+  reps: memory.reps,
+  lapses: memory.lapses,
+});

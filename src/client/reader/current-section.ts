@@ -1,0 +1,38 @@
+import { keepPlace } from './places.ts';
+import { notebook } from '../storage/progress-storage.ts';
+
+/**
+ * Marks, in the table of contents, the section that one is reading: the last whose heading has passed the upper
+ * third of the window. Who reads on from one section to the next has begun the lesson, and can go on there.
+ */
+const lesson = document.querySelector<HTMLElement>('.lesson')?.dataset.lesson ?? '';
+const links = [...document.querySelectorAll<HTMLAnchorElement>('.contents-sections a')];
+const headings = links.map(({ hash }) => document.getElementById(decodeURIComponent(hash.slice(1))));
+
+let current: HTMLAnchorElement | undefined;
+let frame = 0;
+
+function mark(): void {
+  frame = 0;
+  const line = innerHeight / 3;
+  const index = headings.findLastIndex((heading) => heading && heading.getBoundingClientRect().top < line);
+  const found = links[index];
+  if (found === current) return;
+  if (current && found === links[links.indexOf(current) + 1]) keep(found);
+  current?.removeAttribute('aria-current');
+  found?.setAttribute('aria-current', 'location');
+  current = found;
+}
+
+function keep(section: HTMLAnchorElement | undefined): void {
+  try {
+    keepPlace(notebook, lesson, { at: new Date(), section: section?.hash.slice(1) ?? '' });
+  } catch {
+    // Storage is forbidden or full: the lesson is read all the same.
+  }
+}
+
+if (links.length > 0) {
+  addEventListener('scroll', () => (frame ||= requestAnimationFrame(mark)), { passive: true });
+  mark();
+}

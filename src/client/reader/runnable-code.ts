@@ -1,0 +1,96 @@
+import type { Failure } from '../../domain/report.ts';
+import { whenLoaded } from '../loading/when-loaded.ts';
+import { onErased } from '../storage/erasure.ts';
+import { holdPage } from '../loading/renewal.ts';
+import { Output } from './output.ts';
+import { partOf } from './query-required.ts';
+import { SnippetEditing } from './snippet-editing.ts';
+import { loadRunner } from './tools.ts';
+
+/** Printed code that runs, and becomes an editor when it is touched. Its markup is in `Runnable.astro`. */
+class RunnableCode extends HTMLElement {
+  #editing: SnippetEditing | undefined;
+  #running: AbortController | undefined;
+  /** Runs under way; one that waits for its files is none, as it may be waiting for a new page. */
+  #executing = 0;
+  #output: Output | undefined;
+
+  connectedCallback(): void {
+    if (this.#editing) return; // moved within the page: text and output stay
+    const editing = (this.#editing = new SnippetEditing(this));
+    this.#output = new Output(partOf(this, '.runnable-output pre'));
+    this.#button('run').addEventListener('click', () => void this.#run());
+    this.#button('stop').addEventListener('click', () => this.#running?.abort());
+    this.#button('reset').addEventListener('click', () => {
+      this.#reset();
+      this.#button('run').focus();
+    });
+    this.addEventListener('keydown', (event) => this.#onRunKeys(event), { capture: true });
+    onErased(() => this.#reset());
+    holdPage(() => this.#executing > 0 || editing.isLoose);
+  }
+
+  #onRunKeys(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    void this.#run();
+  }
+
+  #reset(): void {
+    this.#running?.abort();
+    this.#running = undefined;
+    this.#editing?.reset();
+    this.#output?.restore();
+    this.#show('Recorded output', false);
+  }
+
+  async #run(): Promise<void> {
+    this.#running?.abort();
+    const { signal } = (this.#running = new AbortController());
+    this.#show('Running…', true);
+    this.#output?.begin();
+    const failure = await this.#execute(signal);
+    if (signal !== this.#running?.signal) return; // another run has begun, or the code was reset
+    this.#output?.end(failure && { level: 'error', text: described(failure) });
+    const lines = linesOf(this.#output?.count ?? 0);
+    this.#show(
+      signal.aborted ? `Stopped after ${lines}` : failure ? 'It failed' : `It printed ${lines}`,
+      false,
+    );
+  }
+
+  async #execute(signal: AbortSignal): Promise<Failure | undefined> {
+    let message = '';
+    const say = (trouble: string): void => this.#show((message = trouble), true);
+    const run = await whenLoaded('What runs the code', loadRunner, say, signal);
+    if (!run) return signal.aborted ? undefined : { kind: 'crash', message };
+    if (message) this.#show('Running…', true);
+    this.#executing += 1;
+    const result = await run(
+      this.#editing?.text ?? '',
+      (line) => signal.aborted || this.#output?.add(line),
+      signal,
+    );
+    this.#executing -= 1;
+    return result.ok || signal.aborted ? undefined : result.failure;
+  }
+
+  #show(state: string, running: boolean): void {
+    partOf(this, '.runnable-state').textContent = state;
+    const stop = this.#button('stop');
+    if (!running && stop === document.activeElement) this.#button('run').focus();
+    stop.hidden = !running;
+  }
+
+  #button(name: 'run' | 'stop' | 'reset'): HTMLButtonElement {
+    return partOf(this, `[data-do=${name}]`);
+  }
+}
+
+const linesOf = (count: number): string => (count === 1 ? '1 line' : `${count.toLocaleString('en')} lines`);
+
+const described = ({ message, location }: Failure): string =>
+  location ? `${message} (line ${location.line})` : message;
+
+customElements.define('runnable-code', RunnableCode);

@@ -1,0 +1,112 @@
+import { siteAddress } from '../../../domain/address.ts';
+import { whenLoaded } from '../../loading/when-loaded.ts';
+import { carry } from '../../loading/carry.ts';
+import { partOf } from '../query-required.ts';
+import { isPageKey } from '../site-keys.ts';
+import type { Found } from './finder.ts';
+import { loadFinder } from './load.ts';
+
+/** More are counted, not shown. */
+const most = 12;
+
+/** The site's search: `/` or its button opens it, arrows go through the results. Its markup is in `SiteSearch.astro`. */
+class SiteSearch extends HTMLElement {
+  #waiting: AbortController | undefined;
+
+  connectedCallback(): void {
+    partOf(this, '.search-open').addEventListener('click', () => this.#open());
+    document.addEventListener('keydown', (event) => this.#onSlash(event));
+    this.#input.addEventListener('input', () => void this.#search());
+    this.#dialog.addEventListener('keydown', (event) => this.#onKey(event));
+    this.#dialog.addEventListener('click', ({ target }) => {
+      // The backdrop belongs to the dialog; a link within this page leaves the dialog open by itself.
+      if (target === this.#dialog || (target as Element).closest('a')) this.#dialog.close();
+    });
+    const words = carry('search', () => (this.#dialog.open ? this.#input.value : undefined));
+    if (words === undefined) return;
+    this.#input.value = words;
+    this.#open();
+    this.#input.setSelectionRange(words.length, words.length);
+  }
+
+  #onSlash(event: KeyboardEvent): void {
+    if (this.#dialog.open || !isPageKey(event, '/')) return;
+    event.preventDefault();
+    this.#open();
+  }
+
+  #open(): void {
+    this.#dialog.showModal();
+    this.#input.focus();
+    this.#input.select();
+    void this.#search();
+  }
+
+  async #search(): Promise<void> {
+    this.#waiting?.abort();
+    const { signal } = (this.#waiting = new AbortController());
+    const finder = await whenLoaded('The search', loadFinder, (trouble) => this.#say(trouble), signal);
+    if (!finder) return;
+    const words = this.#input.value.trim();
+    if (words === '') return this.#show([], '');
+    const found = finder.find(words);
+    const count = `${found.length === 1 ? 'One page' : `${String(found.length)} pages`}`;
+    const shown =
+      found.length > most ? `${count}, of which these are the best ${String(most)}.` : `${count}.`;
+    this.#show(found.slice(0, most), found.length === 0 ? 'Nothing found.' : shown);
+  }
+
+  #show(found: readonly Found[], said: string): void {
+    partOf(this, '.search-results').replaceChildren(...found.map(resultLine));
+    this.#say(said);
+  }
+
+  /** Down from the field goes to the first result, up from there back; Enter in the field takes the first. */
+  #onKey(event: KeyboardEvent): void {
+    const stops: HTMLElement[] = [
+      this.#input,
+      ...this.#dialog.querySelectorAll<HTMLElement>('.search-results a'),
+    ];
+    const at = stops.indexOf(document.activeElement as HTMLElement);
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step && at >= 0) {
+      event.preventDefault();
+      stops[Math.max(0, Math.min(at + step, stops.length - 1))]?.focus();
+    } else if (event.key === 'Enter' && at === 0) {
+      event.preventDefault();
+      stops[1]?.click();
+    }
+  }
+
+  #say(text: string): void {
+    partOf(this, '.search-said').textContent = text;
+  }
+
+  get #dialog(): HTMLDialogElement {
+    return partOf(this, 'dialog');
+  }
+
+  get #input(): HTMLInputElement {
+    return partOf(this, 'input');
+  }
+}
+
+/** One result: its page or, if one of its sections answers better, that. */
+function resultLine({ url, kind, name, section, excerpt }: Found): HTMLElement {
+  const line = document.createElement('li');
+  const link = line.appendChild(document.createElement('a'));
+  link.href = siteAddress(url);
+  link.textContent = section ? `${name} § ${section}` : name;
+  const label = line.appendChild(document.createElement('span'));
+  label.className = 'kind';
+  label.textContent = kind;
+  const text = line.appendChild(document.createElement('p'));
+  for (const { text: word, isMatch } of excerpt) {
+    const piece = isMatch ? document.createElement('mark') : document.createTextNode('');
+    piece.textContent = word;
+    text.append(piece, ' ');
+  }
+  return line;
+}
+
+customElements.define('site-search', SiteSearch);

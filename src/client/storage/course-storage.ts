@@ -1,0 +1,36 @@
+import { keyPrefix, portablePrefix } from '../../domain/storage-names.ts';
+
+/** The part of the Web Storage API that the site uses. */
+export type KeyValueStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
+
+/** The keys that begin with `prefix`. */
+export const keysIn = (storage: KeyValueStorage, prefix: string): string[] =>
+  Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? '').filter((key) =>
+    key.startsWith(prefix),
+  );
+
+/**
+ * One course's view of a storage: `lockstep:theme` is stored as `<prefix>theme`, and `key` returns null for all other
+ * keys. `open` is called on every access, because a browser that forbids storage throws on reading `localStorage`.
+ */
+export function courseStorage(open: () => KeyValueStorage, prefix: string = keyPrefix): KeyValueStorage {
+  const stored = (key: string): string => prefix + key.slice(portablePrefix.length);
+  return {
+    getItem: (key) => open().getItem(stored(key)),
+    setItem: (key, value) => open().setItem(stored(key), value),
+    removeItem: (key) => open().removeItem(stored(key)),
+    key(index) {
+      const key = open().key(index);
+      return key?.startsWith(prefix) ? portablePrefix + key.slice(prefix.length) : null;
+    },
+    get length() {
+      return open().length;
+    },
+  };
+}
+
+/** This course's part of `localStorage`. */
+export const localItems = courseStorage(() => localStorage);
+
+/** This course's part of `sessionStorage`. */
+export const sessionItems = courseStorage(() => sessionStorage);

@@ -1,0 +1,73 @@
+import { siteAddress } from '../../../domain/address.ts';
+import { whenLoaded } from '../../loading/when-loaded.ts';
+import { loadIndex } from '../../reader/cards/load.ts';
+import { dueToday } from '../../reader/cards/queue.ts';
+import { count, dayWords } from '../../reader/cards/words.ts';
+import { goOn } from '../../reader/resume.ts';
+import { notebook } from '../../storage/progress-storage.ts';
+import { partOf } from '../../reader/query-required.ts';
+import { begunKatas, type BegunKata } from './begun-katas.ts';
+
+type Line = readonly (string | HTMLAnchorElement)[];
+
+/** What a reader can go on with: a lesson, the cards of today, katas. Its markup is in `ReaderNow.astro`. */
+class ReaderNow extends HTMLElement {
+  connectedCallback(): void {
+    this.#show();
+    // Back from a lesson, the browser may show this page as it was left.
+    addEventListener('pageshow', ({ persisted }) => persisted && this.#show());
+  }
+
+  #show(): void {
+    const known = document.documentElement.dataset.known?.split(' ') ?? [];
+    const lines = { lessons: lessonLine, cards: cardsLine, katas: katasLine };
+    for (const [row, line] of Object.entries(lines)) if (known.includes(row)) void this.#fill(row, line);
+  }
+
+  async #fill(row: string, line: () => Line | Promise<Line>): Promise<void> {
+    const place = partOf(this, `[data-row=${row}] dd`);
+    const say = (): void => place.replaceChildren('This could not be loaded.');
+    const found = await whenLoaded('This', async () => line(), say);
+    if (found) place.replaceChildren(...found);
+  }
+}
+
+function lessonLine(): Line {
+  const stations = [...document.querySelectorAll<HTMLElement>('.station.is-written[data-lesson]')];
+  const next = goOn(
+    stations.map(({ dataset }) => dataset.lesson ?? ''),
+    notebook,
+  );
+  if (!next) return ['You have read every lesson.'];
+  const station = stations.find(({ dataset }) => dataset.lesson === next.lesson);
+  const address = `/lessons/${next.lesson}/${next.section && `#${next.section}`}`;
+  return [link(address, station ? partOf(station, '[data-topic]').textContent : next.lesson)];
+}
+
+async function cardsLine(): Promise<Line> {
+  const now = new Date();
+  const { due, next } = dueToday(await loadIndex(), notebook, now);
+  if (due.length > 0) return [link('/cards/', count(due.length, 'card')), ' today'];
+  return next ? [`${count(next.count, 'card')} ${dayWords(next.day, now)}`] : ['no cards yet'];
+}
+
+async function katasLine(): Promise<Line> {
+  const [one, other, ...more] = await begunKatas(document);
+  if (!one) return ['nothing now: ', link('/katas/', 'choose a kata')];
+  const rest = more.length > 0 ? [' and ', link('/katas/', `${more.length} more`)] : [];
+  return [...kataWords(one), ...(other ? [', ', ...kataWords(other)] : []), ...rest];
+}
+
+const kataWords = ({ slug, title, passed, stages }: BegunKata): Line => [
+  link(`/katas/${slug}/`, title),
+  ` (${passed} of ${stages})`,
+];
+
+function link(path: string, words: string): HTMLAnchorElement {
+  const made = document.createElement('a');
+  made.href = siteAddress(path);
+  made.textContent = words;
+  return made;
+}
+
+customElements.define('reader-now', ReaderNow);

@@ -1,0 +1,51 @@
+import type { HttpRequest } from '../../../domain/http.ts';
+import { blanksOf, fillIn, parseHeaders } from '../../../domain/requests-file.ts';
+
+/** A request while it is being written: one header a line. */
+export interface Draft {
+  method: string;
+  target: string;
+  headers: string;
+  body: string;
+}
+
+export const methods = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'] as const;
+
+/** GET and HEAD carry no body: a `Request` refuses one (Fetch standard). */
+export const hasBody = (method: string): boolean => method !== 'GET' && method !== 'HEAD';
+
+export const draftOf = ({ method, target, headers, body }: HttpRequest): Draft => ({
+  method,
+  target,
+  headers: headers.map(([name, value]) => `${name}: ${value}`).join('\n'),
+  body,
+});
+
+/** The request that a draft stands for, or what is wrong with it. `valueOf` fills in what is left blank. */
+export function readDraft(
+  draft: Draft,
+  valueOf: (name: string) => string | undefined,
+): { request: HttpRequest } | { problem: string } {
+  const { headers, faults } = parseHeaders(draft.headers.split('\n'));
+  const [fault] = faults;
+  if (fault !== undefined)
+    return { problem: `Line ${String(fault + 1)} of the headers is not \`Name: value\`.` };
+  const wide = headers.find(([, value]) => /[^\t\x20-\x7E\x80-\xFF]/.test(value));
+  if (wide)
+    return { problem: `The header \`${wide[0]}\` contains characters that HTTP cannot send: encode them.` };
+  const body = hasBody(draft.method) ? draft.body : '';
+  const request = fillIn({ method: draft.method, target: draft.target.trim(), headers, body }, valueOf);
+  const [blank] = blanksOf(request);
+  if (blank !== undefined) return { problem: unknown(blank) };
+  if (!request.target.startsWith('/')) return { problem: 'The path has to begin with `/`.' };
+  return { request: { ...request, target: asSent(request.target) } };
+}
+
+const unknown = (name: string): string =>
+  `\`{{${name}}}\` is taken from the last answer whose JSON has a \`${name}\`, and there is none yet.`;
+
+/** A path as browsers send it: what needs it is percent-encoded, and the fragment stays at home. */
+function asSent(target: string): string {
+  const { pathname, search } = new URL(`http://host${target}`);
+  return `${pathname}${search}`;
+}

@@ -1,0 +1,73 @@
+import { signal, type ReadonlySignal } from '@preact/signals';
+import type { HttpRequest } from '../../../domain/http.ts';
+import { valueIn } from '../../../domain/requests-file.ts';
+import type { Failure } from '../../../domain/report.ts';
+import type { Answer } from '../../../grading/core/serve.ts';
+import { announcement } from './words.ts';
+
+/** A request of this visit, and its answer once that has come. */
+export interface Exchange {
+  kind: 'exchange';
+  id: number;
+  request: HttpRequest;
+  answer?: Answer;
+  /** What the server was called that answered. */
+  baseUrl: string;
+}
+
+/** Something that happened to the server between requests. */
+export interface Note {
+  kind: 'note';
+  id: number;
+  text: string;
+  failure?: Failure;
+}
+
+/** What has been asked and answered, newest first; it lasts as long as the page. */
+export interface Log {
+  entries: ReadonlySignal<readonly (Exchange | Note)[]>;
+  /** Said to screen readers. */
+  announcements: ReadonlySignal<readonly string[]>;
+  begin(request: HttpRequest): number;
+  answer(id: number, answer: Answer, baseUrl: string): void;
+  note(text: string, failure?: Failure): void;
+  /** The newest value that an answer's JSON has under a name. */
+  valueOf(name: string): string | undefined;
+}
+
+/** So many entries are kept; who looks further back than that looks for something else. */
+const maxEntries = 100;
+
+export function createLog(): Log {
+  const entries = signal<readonly (Exchange | Note)[]>([]);
+  const announcements = signal<readonly string[]>([]);
+  let count = 0;
+  const add = (entry: Exchange | Note): void => {
+    entries.value = [entry, ...entries.value].slice(0, maxEntries);
+  };
+  const announce = (text: string): void => {
+    announcements.value = [...announcements.value, text].slice(-maxEntries);
+  };
+  const exchanges = (): Exchange[] => entries.value.filter((entry) => entry.kind === 'exchange');
+  return {
+    entries,
+    announcements,
+    begin(request) {
+      add({ kind: 'exchange', id: (count += 1), request, baseUrl: '' });
+      return count;
+    },
+    answer(id, answer, baseUrl) {
+      entries.value = entries.value.map((entry) => (entry.id === id ? { ...entry, answer, baseUrl } : entry));
+      const found = exchanges().find((exchange) => exchange.id === id);
+      if (found) announce(announcement(found.request, answer));
+    },
+    note(text, failure) {
+      add({ kind: 'note', id: (count += 1), text, ...(failure && { failure }) });
+      announce(failure ? `${text} ${failure.message}` : text);
+    },
+    valueOf: (name) =>
+      exchanges()
+        .map(({ answer }) => valueIn(answer?.response?.body, name))
+        .find((value) => value !== undefined),
+  };
+}

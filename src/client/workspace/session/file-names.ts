@@ -1,0 +1,30 @@
+import type { Files } from '../../../domain/files.ts';
+
+/** The name that the learner means: `cache` is `cache.ts`. */
+export const wholeName = (typed: string): string => {
+  const name = typed.trim();
+  return /^[^.]+(\.test)?$/.test(name) ? `${name}.ts` : name;
+};
+
+/** Why a file cannot have this name, in a sentence for the learner; undefined if it can. */
+export function refusal(name: string, others: readonly string[]): string | undefined {
+  if (name === '') return 'A file needs a name.';
+  if (/[/\\]/.test(name)) return 'Files lie side by side here, without folders.';
+  if (!/\.ts$/.test(name)) return 'Only TypeScript runs here: the name must end in .ts.';
+  if (!/^[\w-]+(\.test)?\.ts$/.test(name))
+    return 'Use letters from a to z, digits, - and _, so that the name works on every computer.';
+  const taken = others.find((other) => other.toLowerCase() === name.toLowerCase());
+  return taken && `There is already a file ${taken}.`;
+}
+
+/** The files with one of them renamed, also where others import it. */
+export function renamed(files: Files, from: string, to: string): Files {
+  const module = (path: string): string => path.replace(/\.ts$/, '');
+  const imported = new RegExp(`(['"])\\./${module(from).replace('.', '\\.')}((?:\\.[jt]s)?\\1)`, 'g');
+  return Object.fromEntries(
+    Object.entries(files).map(([path, text]) => [
+      path === from ? to : path,
+      text.replace(imported, (_all, quote: string, end: string) => `${quote}./${module(to)}${end}`),
+    ]),
+  );
+}

@@ -1,0 +1,53 @@
+import { signal, type ReadonlySignal } from '@preact/signals';
+import { whenLoaded } from '../../loading/when-loaded.ts';
+
+/** Something said once in the page, above the code; it goes when the learner says so. */
+export interface Notice {
+  text: string;
+  /** What can be done about it. Taking it dismisses the notice. */
+  action?: { label: string; run: () => void };
+}
+
+export interface Notices {
+  all: ReadonlySignal<readonly Notice[]>;
+  say(notice: Notice): void;
+  dismiss(notice: Notice): void;
+}
+
+/**
+ * Returns a function that waits for what `load` gives, with a notice as long as `what` is missing. Of several calls that wait
+ * only the last is answered, so that three clicks in a tunnel save one file.
+ */
+export function loadingWithNotice<T>(
+  notices: Notices,
+  what: string,
+  load: () => Promise<T>,
+): () => Promise<T | undefined> {
+  let waiting: AbortController | undefined;
+  let notice: Notice | undefined;
+  const say = (text: string): void => {
+    if (notice) notices.dismiss(notice);
+    notices.say((notice = { text }));
+  };
+  return async () => {
+    waiting?.abort();
+    waiting = new AbortController();
+    const loaded = await whenLoaded(what, load, say, waiting.signal);
+    if (loaded && notice) notices.dismiss(notice);
+    return loaded;
+  };
+}
+
+export function createNotices(): Notices {
+  const all = signal<readonly Notice[]>([]);
+  const dismiss = (notice: Notice) => {
+    all.value = all.value.filter((each) => each !== notice);
+  };
+  return {
+    all,
+    say(notice) {
+      all.value = [...all.value.filter((each) => each.text !== notice.text), notice];
+    },
+    dismiss,
+  };
+}

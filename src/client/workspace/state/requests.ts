@@ -1,0 +1,26 @@
+import { computed } from '@preact/signals';
+import type { Kata } from '../../../domain/kata.ts';
+import { carry } from '../../loading/carry.ts';
+import type { PageData } from '../page-data.ts';
+import { openRequestConsole, type RequestConsole } from '../requests/request-console.ts';
+import { gradedFiles } from '../verdict/submission.ts';
+import type { Runtimes } from './runtimes.ts';
+import type { Text } from './text.ts';
+
+/** The console of a kata that is a server; it serves the text as it stands, without its tests. */
+export function openRequests(
+  { code, requests }: NonNullable<PageData['server']>,
+  { limits }: Kata,
+  { session }: Text,
+  runtimes: Runtimes,
+): RequestConsole {
+  const opened = openRequestConsole(requests, {
+    serve: code,
+    limits,
+    files: computed(() => gradedFiles('submit', session.value.files)),
+    placeOf: runtimes.place,
+  });
+  const { draft } = opened;
+  draft.value = carry('request', () => draft.value) ?? draft.value;
+  return opened;
+}

@@ -1,0 +1,48 @@
+import type { ComponentType } from 'preact';
+import type { Source } from '../../../figures/live/source.ts';
+import type { Live } from '../state/live.ts';
+import type { Workspace } from '../state/workspace.ts';
+import { FailureView } from './failure-view.tsx';
+import { useLoaded } from './use-loaded.ts';
+
+/** What a kata's `figure.tsx` exports. */
+interface FigureModule {
+  Figure: ComponentType<{ source: Source<unknown, unknown> }>;
+  caption: string;
+}
+
+const figures = import.meta.glob<FigureModule>('/katas/*/figure.tsx');
+
+/** The kata's live figure with the learner's code behind it; it is loaded, and played, once it is looked at. */
+export function FigurePane({ workspace, live }: { workspace: Workspace; live: Live }) {
+  const isShown = workspace.layout.isShown('figure');
+  const load = async (): Promise<FigureModule | undefined> => {
+    const [found] = await Promise.all([
+      figures[`/katas/${workspace.kata.slug}/figure.tsx`]?.(),
+      live.loadScene(),
+    ]);
+    return found;
+  };
+  const { loaded: module, trouble } = useLoaded('The figure', load, isShown);
+  if (trouble) return <p class="trouble">{trouble}</p>;
+  if (!module) return <p class="soft">{isShown && 'Loading the figure…'}</p>;
+  const { Figure, caption } = module;
+  const failure = live.failure.value;
+  return (
+    <>
+      <p class="soft">This figure runs your own code, and starts again whenever you pause typing.</p>
+      {failure && (
+        <div class="stage-result" role="status">
+          <FailureView failure={failure} onReveal={workspace.reveal} />
+          <p class="soft">Until this is fixed, the figure shows the last version that worked.</p>
+        </div>
+      )}
+      <div class="prose">
+        <figure class="figure">
+          <Figure source={live.source.value} />
+          <figcaption>{caption}</figcaption>
+        </figure>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+import type { RuntimeStatus } from '../../../grading/runtimes/choose.ts';
+import { runtimePreferences, type RuntimePreference } from '../state/runtimes.ts';
+import type { Workspace } from '../state/workspace.ts';
+
+const names: Record<RuntimePreference, string> = {
+  auto: 'Best available',
+  worker: 'Web Worker',
+  webcontainer: 'WebContainer',
+};
+
+/** Where the code is to run, and how the WebContainer is doing. */
+export function RuntimeChooser({ workspace: { runtimes } }: { workspace: Workspace }) {
+  if (!runtimes.hasContainer) return null;
+  return (
+    <span class="runtime">
+      <label>
+        <span class="runtime-label">Runs in </span>
+        <select
+          value={runtimes.preference.value}
+          onChange={(event) => {
+            runtimes.preference.value = event.currentTarget.value as RuntimePreference;
+            // Who asks for a container wants it now.
+            if (runtimes.preference.value === 'webcontainer') runtimes.begin();
+          }}
+        >
+          {runtimePreferences.map((preference) => (
+            <option key={preference} value={preference}>
+              {names[preference]}
+              {preference === 'webcontainer' && stateWords[runtimes.status.value.webcontainer]}
+            </option>
+          ))}
+        </select>
+      </label>
+      {/* Who sees the page reads it in the list, and with each verdict. */}
+      <span class="visually-hidden" role="status">
+        {bootState(runtimes.status.value)}
+      </span>
+    </span>
+  );
+}
+
+const stateWords: Record<RuntimeStatus['webcontainer'], string> = {
+  off: '',
+  booting: ', starting',
+  ready: ', ready',
+  failed: ', not available',
+};
+
+/** In few words; why a WebContainer could not boot is said with the first verdict. */
+function bootState({ webcontainer }: RuntimeStatus): string {
+  switch (webcontainer) {
+    case 'off':
+      return '';
+    case 'booting':
+      return 'WebContainer is starting';
+    case 'ready':
+      return 'WebContainer is ready';
+    case 'failed':
+      return 'WebContainer is not available';
+  }
+}

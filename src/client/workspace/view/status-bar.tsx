@@ -1,0 +1,50 @@
+import { leaveHint } from '../../editor/leave-key.ts';
+import type { Workspace } from '../state/workspace.ts';
+import { deletesAfterAWeek } from '../../storage/persistence.ts';
+import { dialogs, openDialog } from './dialogs.tsx';
+import { problemWords } from './problems.tsx';
+import { RuntimeChooser } from './runtime-chooser.tsx';
+import { WorkMenu } from './work-menu.tsx';
+
+/** Below the editor: how to leave it, whether all is saved, where code runs, and the learner's work. */
+export function StatusBar({ workspace }: { workspace: Workspace }) {
+  return (
+    <div class="bar status-bar">
+      <span class="soft leave-hint">{leaveHint}</span>
+      <SaveState workspace={workspace} />
+      <RuntimeChooser workspace={workspace} />
+      {workspace.problems.value.length > 0 && (
+        <button type="button" class="link" onClick={() => openDialog(dialogs.problems)}>
+          {problemWords(workspace.problems.value)}
+        </button>
+      )}
+      {hasHidden(workspace) && (
+        <button type="button" class="link" onClick={() => (workspace.layout.resultsOpen.value = true)}>
+          Show the results
+        </button>
+      )}
+      <WorkMenu workspace={workspace} />
+    </div>
+  );
+}
+
+/** Whether there are results that were put away. */
+const hasHidden = ({ layout, verdicts: { stored } }: Workspace): boolean =>
+  !layout.narrow.value && !layout.resultsOpen.value && Boolean(stored.value.run ?? stored.value.submit);
+
+function SaveState({ workspace: { derived, backupTransfer } }: { workspace: Workspace }) {
+  const state = derived.saveState.value;
+  return (
+    <>
+      <span class="soft save-state">{state}</span>
+      {state !== '' && deletesAfterAWeek() && (
+        <span class="soft">
+          Safari deletes it after 7 days without a visit.{' '}
+          <button type="button" class="link" onClick={() => void backupTransfer.exportAll()}>
+            Export
+          </button>
+        </span>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,11 @@
+import { useLoaded } from './use-loaded.ts';
+
+/** The trace of a failed simulation as a timeline, which is only loaded where there is one to show. */
+export function TraceView({ json }: { json: string }) {
+  const { loaded, trouble } = useLoaded(
+    'The timeline',
+    () => import('../../../figures/timeline/trace-figure.tsx'),
+  );
+  if (trouble) return <p class="soft">{trouble}</p>;
+  return loaded ? <loaded.TraceOfJson json={json} /> : null;
+}

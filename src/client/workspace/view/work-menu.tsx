@@ -1,0 +1,64 @@
+import { siteAddress } from '../../../domain/address.ts';
+import { useRef } from 'preact/hooks';
+import { showKeys } from '../../reader/site-keys.ts';
+import type { Workspace } from '../state/workspace.ts';
+import { dialogs, openDialog } from './dialogs.tsx';
+
+/** What can be done with the learner's work as a whole. */
+export function WorkMenu({ workspace }: { workspace: Workspace }) {
+  const menu = useRef<HTMLDetailsElement>(null);
+  const file = useRef<HTMLInputElement>(null);
+  const close = () => menu.current?.removeAttribute('open');
+  const entry = (label: string, act: () => void) => (
+    <li>
+      <button
+        type="button"
+        class="link"
+        onClick={() => {
+          close();
+          act();
+        }}
+      >
+        {label}
+      </button>
+    </li>
+  );
+  const importFile = async (input: HTMLInputElement) => {
+    const [chosen] = input.files ?? [];
+    if (chosen) await workspace.backupTransfer.importAll(chosen);
+    input.value = '';
+  };
+  return (
+    <details
+      class="menu"
+      ref={menu}
+      onKeyDown={(event) => event.key === 'Escape' && close()}
+      onFocusOut={(event) => !menu.current?.contains(event.relatedTarget as Node) && close()}
+    >
+      <summary>Your work</summary>
+      <ul>
+        {entry('History…', () => openDialog(dialogs.history))}
+        {entry('Our solution…', () => openDialog(dialogs.solution))}
+        {entry('Reset to the starter code…', () => openDialog(dialogs.reset))}
+        {entry('Hand in…', () => openDialog(dialogs.handIn))}
+        {entry('Save as a project', () => void workspace.takeAlong())}
+        {entry('Export everything', () => void workspace.backupTransfer.exportAll())}
+        {entry('Import a file…', () => file.current?.click())}
+        {entry('Keys…', showKeys)}
+        <li>
+          <a class="link" href={siteAddress('/progress/')}>
+            My progress
+          </a>
+        </li>
+      </ul>
+      <input
+        ref={file}
+        type="file"
+        accept="application/json,.json"
+        hidden
+        aria-label="A file exported from Lockstep"
+        onChange={(event) => void importFile(event.currentTarget)}
+      />
+    </details>
+  );
+}

@@ -1,0 +1,73 @@
+import { transform } from 'sucrase/dist/index.js';
+import type { Files } from '../../domain/files.ts';
+import type { Failure } from '../../domain/report.ts';
+import { findErrorLine } from './error-line.ts';
+import { withPlainArrows } from './generic-arrows.ts';
+import { rewriteModuleSyntax } from './module-syntax.ts';
+import { findRefused } from './unsupported-syntax.ts';
+import type { Refusal } from './unsupported-syntax.ts';
+
+/** Learner files compiled for the engine, or the first file that cannot be. */
+export type Compiled = { modules: Record<string, string> } | { failure: Failure };
+
+/**
+ * Compiles TypeScript to CommonJS for the engine's loader, for every runtime alike. Types are erased in place, so lines keep their
+ * numbers and stack traces need no source map. A byte-order mark is dropped; line ends stay as they are.
+ *
+ * @throws SyntaxError, mostly with a `loc` of `{ line, column }`
+ */
+export function compileModule(source: string, path: string): string {
+  const text = source.replace(/^\uFEFF/, '').replace(/^#!/, '//');
+  const options = { disableESTransforms: true, filePath: path };
+  const javascript = transform(withPlainArrows(text) + aliasUses(text), {
+    ...options,
+    transforms: ['typescript'],
+  }).code;
+  return transform(rewriteModuleSyntax(javascript), { ...options, transforms: ['imports'] }).code;
+}
+
+/** Sucrase does not count `import x = a.x` as a use of `a`, and would drop the import of `a`. This code only mentions it. */
+const aliasUses = (text: string): string =>
+  [...text.matchAll(/\bimport\s+[\w$]+\s*=\s*([a-z_$][\w$]*)\s*\./gi)]
+    .map(([, name = '']) => `\n;() => ${name};`)
+    .join('');
+
+/** Compiles all files of a workspace; a file that is not TypeScript is left out. */
+export function compileFiles(files: Files): Compiled {
+  const modules: Record<string, string> = {};
+  for (const [path, text] of Object.entries(files)) {
+    if (!/\.[cm]?[jt]s$/.test(path)) continue;
+    const [refused] = findRefused(text);
+    if (refused) return { failure: refusal(path, refused) };
+    try {
+      modules[path] = compileModule(text, path);
+    } catch (error) {
+      return { failure: syntaxFailure(path, text, error) };
+    }
+  }
+  return { modules };
+}
+
+const unread = 'Nothing was run: the file has to be readable before it can be graded.';
+
+const refusal = (file: string, { line, column, message }: Refusal): Failure => ({
+  kind: 'syntax',
+  message,
+  why: unread,
+  location: { file, line, column },
+});
+
+function syntaxFailure(file: string, text: string, error: unknown): Failure {
+  const { message, loc } = error as { message: string; loc?: { line: number; column: number } };
+  const reason = message
+    .replace(`Error transforming ${file}: `, '')
+    .replace(/^SyntaxError: /, '')
+    .replace(/ \(\d+:\d+\)$/, '');
+  const line = loc?.line ?? findErrorLine(text, message, (prefix) => compileModule(prefix, file));
+  return {
+    kind: 'syntax',
+    message: `\`${file}\` is not valid TypeScript: ${reason}`,
+    why: unread,
+    location: { file, line, column: loc?.column ?? 1 },
+  };
+}

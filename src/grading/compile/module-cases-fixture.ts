@@ -1,0 +1,98 @@
+import type { Files } from '../../domain/files.ts';
+
+/** A test that passes in plain Vitest. `test` holds its imports, then a blank line, then its body. */
+export interface ModuleCase {
+  files: Files;
+  test: string;
+  /** What is said instead of a verdict where the code is a learner's, and where it is in a hidden suite. */
+  unsupported?: { workspace?: RegExp; hidden?: RegExp };
+}
+
+/** A case about one file, `a.ts`, whose `imports` make `actual` equal `expected`. */
+const single = (source: string, imports: string, actual: string, expected: string): ModuleCase => ({
+  files: { 'a.ts': source },
+  test: `import ${imports} from './a';\n\nexpect(${actual}).toEqual(${expected});`,
+});
+
+/** A case in which `a.ts` computes `result` with the help of other files. */
+const result = (source: string, files: Files, expected: string): ModuleCase => {
+  const base = single(source, '{ result }', 'await result', expected);
+  return { ...base, files: { ...base.files, ...files } };
+};
+
+const b = { 'b.ts': 'export const x = 1; export default 2; export type T = number;' };
+const log = { 'log.ts': 'export const log: string[] = [];' };
+const logs = (name: string): string => `import { log } from './log'; log.push('${name}');`;
+const self = 'export function self<T>(this: unknown, ..._: T[]) { return this; }';
+const counter = 'export let n = 0; export const up = () => { n += 1; };';
+
+// prettier-ignore
+export const moduleCases: Record<string, ModuleCase> = {
+  'default function': single('export default function twice(n: number) { return 2 * n; }', 'f', 'f(2)', '4'),
+  'default anonymous function': single('export default async function* () { yield 1; }\n[1].at(0);', 'f', '(await f().next()).value', '1'),
+  'default class': single('export default abstract class A { static x = 1; }', 'A', '[A.x, A.name]', "[1, 'A']"),
+  'default anonymous class': single('export default class extends Map {}\n[1].at(0);', 'A', 'new A().size', '0'),
+  'default expression': single('let n = 1; export default n; n = 2;', 'n', 'n', '1'),
+  'default async arrow': single('export default async <T,>(n: T) => n', 'f', 'await f(1)', '1'),
+  'default with overloads': single('export default function f(): 1;\nexport default function f() { return 1; }', 'f', 'f()', '1'),
+  'default in a list': single('let n = 1; export { n as default, n }; n = 2;', '{ default as d, n }', '[d, n]', '[2, 2]'),
+  'default beside named': single('export default 1; export const x = 2;', 'd, { x as y }', '[d, y]', '[1, 2]'),
+  'default beside namespace': single('export default 1; export const x = 2;', 'd, * as a', '[d, a.default, a.x]', '[1, 1, 2]'),
+  'namespace object': single('export const x = 1; export default 2; export interface I {}', '* as a', '[{ ...a }, a.x]', '[{ x: 1, default: 2 }, 1]'),
+  'namespace without the name': single('export const x = 1;', '* as a', "[(a as any)['y'.trim()], 'default' in a]", '[undefined, false]'),
+  'namespace of nothing': single('export type T = 1;', '* as a', 'Object.keys(a)', '[]'),
+  'several variables': single('export const a = 1, { b, c: [d] } = { b: 2, c: [3] }; export let e; export var f = 4', '* as a', '{ ...a }', '{ a: 1, b: 2, d: 3, f: 4 }'),
+  'list before declarations': single('export { x, C as D }; const x = 1; class C {}', '{ x, D }', '[x, typeof D]', "[1, 'function']"),
+  'enums': single('export enum E { A } export enum E { B = 2 } export const enum F { C = 3 }', '{ E, F }', '[E.A, E.B, F.C]', '[0, 2, 3]'),
+  'keywords as names': single('const o = { import: 1, export: 2 }; class C { import() { return o.import; } export = o.export; } export { o as delete, C };', '{ delete as o, C }', '[new C().import(), new C().export, o.export]', '[1, 2, 2]'),
+  'field named like an export': single('export function size() { return 1; } export class C { size = 2; }', '{ size, C }', '[new C().size, size()]', '[2, 1]'),
+  'classes named like built-ins': result("export class Object {} export class Promise {} export const result = import('./b').then(({ x }) => x);", b, '1'),
+  'hashbang': single('#!/usr/bin/env node\nexport const x = 1;', '{ x }', 'x', '1'),
+
+  'live binding': single(counter, '{ n, up }', '[n, up(), n]', '[0, undefined, 1]'),
+  'live binding by destructuring': single('export let n = 0, m = 0; export const set = () => { [n] = [1]; for (m of [2]); };', '{ n, m, set }', '[set(), n, m]', '[undefined, 1, 2]'),
+  'live binding passed on': result("import { n, up } from './c'; up(); export const result = n;", { 'b.ts': counter, 'c.ts': "import { n } from './b'; export { n }; export * from './b';" }, '1'),
+  'shadowed import': result("import { x } from './b'; const f = async <T,>(x: T) => x; export const result = f({ x });", b, '{ x: 1 }'),
+
+  'export from': { files: { ...b, 'a.ts': "export { x as y, default, default as z } from './b';" }, test: "import d, { y, z } from './a';\n\nexpect([d, y, z]).toEqual([2, 1, 2]);" },
+  'export all': { files: { ...b, 'a.ts': "export * from './b';" }, test: "import * as a from './a';\n\nexpect({ ...a }).toEqual({ x: 1 });" },
+  'export all, overridden': { files: { ...b, 'a.ts': "export * from './b'; export const x = 3;" }, test: "import { x } from './a';\n\nexpect(x).toBe(3);" },
+  'export all as': { files: { ...b, 'a.ts': "export * as b from './b'; export * as default from './b';" }, test: "import d, { b } from './a';\n\nexpect([b.x, b.default, d.x]).toEqual([1, 2, 1]);" },
+  'types only': result("import type { T } from './gone'; import { type U } from './b'; import { V } from './effect'; import { log } from './log';\nexport type * from './gone'; export type * as G from './gone'; export type { T }; export { type U }; interface I {} export { I }; export default interface J {}\nexport declare const d: V; export const result = log;", { ...b, ...log, 'effect.ts': `${logs('effect')} export type V = 1;` }, '[]'),
+  'namespace of types': single('export namespace N.M { export type A = 1; export interface B { let: A } }\ndeclare namespace D { namespace E { const a: 1; } }\nexport const x: N.M.A = 1;', '{ x }', 'x', '1'),
+  'global augmentation': { files: { 'a.ts': 'export const x = 1;' }, test: "import { x } from './a'; declare global { namespace jest { interface Matchers<R> { toBeOdd(): R } } }\n\nexpect.extend({ toBeOdd: (n) => ({ pass: n % 2 === 1, message: () => '' }) }); (expect(x) as any).toBeOdd();" },
+
+  'side effects, in order and once': result("import './c'; import './b'; import './c.ts'; export { log as result } from './log';", { ...log, 'b.ts': logs('b'), 'c.ts': logs('c') }, "['c', 'b']"),
+  'import alias': result("import * as b from './b'; import x = b.x; export import y = b.x; export const result = [x, y];", b, '[1, 1]'),
+  'imports are hoisted': result("export const result = [x, ...log]\nimport { x } from './b'\nimport {\n  log, // why\n} from './log'\nexport * from './c'", { ...b, ...log, 'c.ts': logs('c') }, "[1, 'c']"),
+  'cycle with hoisted functions': result("import { early } from './b'; export function one() { return 1; } export default function two() { return 2; } export const result = early;", { 'b.ts': "import two, { one } from './a'; export const early = [one(), two()];" }, '[1, 2]'),
+  'cycle read too early': result("import { early, late } from './b'; export const x = 1; export const result = [early, late()];", { 'b.ts': "import { x } from './a'; export const early = x; export const late = () => x;" }, '[undefined, 1]'),
+  'cycle through an index': result("import { f } from './lib'; export const result = f();", { 'lib/index.ts': "export * from './f'; export * from './g';", 'lib/f.ts': "import { g } from '.'; export const f = () => g;", 'lib/g.ts': 'export const g = 1;' }, '1'),
+
+  'dynamic import': { files: b, test: "import * as b from './b';\n\nconst loaded = await import('./b'); expect([loaded.x, loaded.default, loaded === b]).toEqual([1, 2, true]);" },
+  'dynamic import in a file': result("export const result = import('./b').then((b) => ({ ...b }));", b, '{ x: 1, default: 2 }'),
+  'computed dynamic import': { ...result("const name = ['.', 'b'].join('/'); export const result = import(name).then((b) => b.default);", b, '2'), unsupported: { hidden: /`import\(\)` needs a string literal/ } },
+
+  'extensions': { files: b, test: "import { x } from './b.js'; import d from './b.ts';\n\nexpect([x, d]).toEqual([1, 2]);" },
+  'other extensions': { files: { 'a.mts': 'export const x = 1;', 'b.js': 'export const y = 2;', 'c.mjs': 'export const z = 3;' }, test: "import { x } from './a.mjs'; import { y } from './b'; import { z } from './c.mjs';\n\nexpect([x, y, z]).toEqual([1, 2, 3]);" },
+  'index files': { files: { ...b, 'lib/index.ts': "export { x } from '../b';", 'js/index.js': 'export const z = 1;' }, test: "import { x } from './lib'; import { x as y } from './lib/'; import { z } from './js';\n\nexpect([x, y, z]).toEqual([1, 1, 1]);" },
+  'module.exports': { ...single('module.exports = { x: 1 };', 'd, { x }', '[d.x, x]', '[1, 1]'), unsupported: { hidden: /No matching export in `a.ts`/ } },
+  'exports.name': { ...single('exports.x = 1;', 'd, { x }', '[d.x, x]', '[1, 1]'), unsupported: { hidden: /No matching export in `a.ts`/ } },
+  'spy on an export': { files: { 'a.ts': "import { f } from './b'; export const g = () => f();", 'b.ts': 'export const f = () => 1;' }, test: "import { vi } from 'vitest'; import { g } from './a'; import * as b from './b';\n\nvi.spyOn(b, 'f').mockReturnValue(2); expect(g()).toBe(2);", unsupported: { hidden: /Cannot redefine property/ } },
+
+  'this at the top': single('export const top = this;', '{ top }', 'top === globalThis', 'true'),
+  'this in imported calls': single(self, '{ self }', '[self(), (self)(), self<1>(), self!()].map((one) => typeof one)', "Array(4).fill('undefined')"),
+  'this in calls on a namespace': { files: { 'a.ts': self }, test: "import * as a from './a';\n\nconst copy = a; expect(copy.self()).toBe(a);" },
+  'strict writes': { files: { 'a.ts': 'export const frozen = Object.freeze({ x: 1, get y() { return 1; } }) as any; export const write = () => { frozen.x = 2; };' }, test: "import { frozen, write } from './a';\n\nfor (const f of [write, () => { frozen.x = 2; }, () => { frozen.y = 2; }, () => { frozen.z = 2; }, () => { delete frozen.x; }, () => { ('a' as any).b = 1; }]) expect(f).toThrow(TypeError);" },
+  'strict variables': { files: { 'a.ts': 'export const leak = () => { leaked = 1; };' }, test: "import { leak } from './a';\n\nexpect(leak).toThrow(ReferenceError); expect(() => { alsoLeaked = 1; }).toThrow(ReferenceError);" },
+  'strict functions': { files: {}, test: "\n\nfunction f(this: unknown, a?: number) { a = 2; return [typeof this, arguments[0]]; } expect([f(1), f.call(1, 1)]).toEqual([['undefined', 1], ['number', 1]]);" },
+
+  'string names': { ...single("const x = 1; export { x as 'a b' };", "{ 'a b' as x }", 'x', '1'), unsupported: { workspace: /name in quotes cannot be/ } },
+  'JSON with attributes': { files: { 'data.json': '1' }, test: "import data from './data.json' with { type: 'json' };\n\nexpect(data).toBe(1);", unsupported: { workspace: /importing JSON is not supported/ } },
+  'JSON': { files: { 'data.json': '{ "x": 1 }' }, test: "import data, { x } from './data.json';\n\nexpect([data.x, x]).toEqual([1, 1]);", unsupported: { workspace: /importing JSON is not supported/ } },
+  'top-level await': { ...single('export const x = await 1;', '{ x }', 'x', '1'), unsupported: { workspace: /`await` needs an `async` function/, hidden: /`hidden\/a\.ts:1`: top-level `await` is not supported/ } },
+  'import.meta': { ...single('export const x = typeof import.meta.url;', '{ x }', 'x', "'string'"), unsupported: { workspace: /`import.meta` does not exist here/, hidden: /`hidden\/a\.ts:1`: `import.meta` is not supported/ } },
+  'namespace with values': { ...single('namespace N { export const full = (a: number) => a >= 1; }\nexport const x = N.full(1);', '{ x }', 'x', 'true'), unsupported: { workspace: /`namespace` with values is not supported/ } },
+  'namespace with statements only': { ...single('export let x = 1;\nnamespace N { x = 2; }', '{ x }', 'x', '2'), unsupported: { workspace: /`namespace` with values is not supported/ } },
+  'vi.mock': { files: b, test: "import { vi } from 'vitest'; import { x } from './b'; vi.mock('./b', () => ({ x: 3 }));\n\nexpect(x).toBe(3);", unsupported: { workspace: /Mocking modules .* is not supported/, hidden: /Mocking modules .* is not supported/ } },
+};

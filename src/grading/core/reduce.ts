@@ -1,0 +1,122 @@
+import type { Failure, Report, StageReport, TestReport } from '../../domain/report.ts';
+import type { RunEvent } from './events.ts';
+
+/** A report before its run has said anything; `stages` are the ids in order. */
+export function emptyReport(run: string, stages: string[]): Report {
+  return { run, state: 'waiting', stages: stages.map(emptyStage) };
+}
+
+const emptyStage = (id: string): StageReport => ({
+  id,
+  state: 'pending',
+  tests: [],
+  failures: [],
+  console: [],
+});
+
+/**
+ * The one place where events become a verdict; pure, so that the page, the command line and the tests agree.
+ * Events of another run, or of tests that were never announced, change nothing.
+ */
+export function reduce(report: Report, event: RunEvent): Report {
+  if (event.run !== report.run) return report;
+  switch (event.type) {
+    case 'started':
+      return { ...report, state: 'running', runtime: event.runtime };
+    case 'stage-started':
+      return withStage(report, event.stage, (stage) => ({
+        ...stage,
+        state: 'running',
+        tests: event.tests.map((test) => ({ ...test, outcome: 'pending', failures: [], console: [] })),
+      }));
+    case 'test-started':
+      return withTest(report, event.id, (test) => ({ ...test, outcome: 'running' }));
+    case 'console':
+      return withConsole(report, event.line);
+    case 'test-finished':
+      return withTest(report, event.id, (test) => ({
+        ...test,
+        outcome: event.outcome,
+        durationMs: event.durationMs,
+        failures: withinBounds(report, event.failures),
+        ...(event.value !== undefined && { value: event.value }),
+      }));
+    case 'stage-finished':
+      return withStage(report, event.stage, (stage) =>
+        judge({
+          ...stage,
+          durationMs: event.durationMs,
+          failures: [...stage.failures, ...withinBounds(report, event.failures)],
+          tests: stage.tests.map(settle),
+        }),
+      );
+    case 'finished':
+      return { ...report, state: verdict(report.stages), durationMs: event.durationMs };
+    case 'died':
+      return {
+        ...report,
+        state: 'failed',
+        stages: report.stages.map(breakOff),
+        death: event.failure,
+        durationMs: event.durationMs,
+      };
+  }
+}
+
+/** How many characters the traces of one report hold together: hostile code may throw one in every test. */
+const maxTraces = 2_000_000;
+
+/** The failures as a report keeps them: without their traces, once it holds as many as it may. */
+function withinBounds(report: Report, failures: Failure[]): Failure[] {
+  if (!failures.some(({ trace }) => trace !== undefined)) return failures;
+  let left = maxTraces - sizeOfTraces(report);
+  return failures.map((failure) => {
+    const { trace, ...rest } = failure;
+    left -= trace?.length ?? 0;
+    return left < 0 ? rest : failure;
+  });
+}
+
+const sizeOfTraces = ({ stages }: Report): number =>
+  stages
+    .flatMap(({ tests, failures }) => [...failures, ...tests.flatMap((test) => test.failures)])
+    .reduce((size, { trace }) => size + (trace?.length ?? 0), 0);
+
+const verdict = (stages: StageReport[]): 'passed' | 'failed' =>
+  stages.length > 0 && stages.every((stage) => stage.state === 'passed') ? 'passed' : 'failed';
+
+/** A stage passes if it has tests, each of them passed, and nothing went wrong around them. */
+function judge(stage: StageReport): StageReport {
+  const passed =
+    stage.tests.length > 0 &&
+    stage.failures.length === 0 &&
+    stage.tests.every((test) => test.outcome === 'passed');
+  return { ...stage, state: passed ? 'passed' : 'failed' };
+}
+
+/** A stage that was under way when the run died: what had no turn is lost. */
+const breakOff = (stage: StageReport): StageReport =>
+  stage.state === 'running' ? judge({ ...stage, tests: stage.tests.map(settle) }) : stage;
+
+const settle = (test: TestReport): TestReport =>
+  test.outcome === 'pending' || test.outcome === 'running' ? { ...test, outcome: 'lost' } : test;
+
+function withStage(report: Report, id: string, change: (stage: StageReport) => StageReport): Report {
+  return { ...report, stages: report.stages.map((stage) => (stage.id === id ? change(stage) : stage)) };
+}
+
+function withTest(report: Report, id: string, change: (test: TestReport) => TestReport): Report {
+  const holder = report.stages.find((stage) => stage.tests.some((test) => test.id === id));
+  if (!holder) return report;
+  return withStage(report, holder.id, (stage) => ({
+    ...stage,
+    tests: stage.tests.map((test) => (test.id === id ? change(test) : test)),
+  }));
+}
+
+function withConsole(report: Report, line: Report['stages'][number]['console'][number]): Report {
+  const { stage, test } = line;
+  if (test !== undefined) return withTest(report, test, (t) => ({ ...t, console: [...t.console, line] }));
+  if (stage === undefined) return report;
+  return withStage(report, stage, (s) => ({ ...s, console: [...s.console, line] }));
+}

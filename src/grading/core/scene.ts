@@ -1,0 +1,52 @@
+import type { Files } from '../../domain/files.ts';
+import type { Failure } from '../../domain/report.ts';
+import { grade } from './grade.ts';
+import type { Runtime, StageSuite } from './runtime.ts';
+
+/** What a scene gave for an input: the history of what the code did, or what stopped it. */
+export type Played<T> = { trace: T } | { failure: Failure };
+
+/** A figure is drawn while someone waits: what takes longer than this is as good as a loop. */
+const limits = { testMs: 2_000, suiteMs: 4_000, memoryMb: 256 };
+
+/**
+ * Plays a scene (`code` is CommonJS that exports `play`; see `build/scene-bundle.ts`) with a learner's files:
+ * walled in and watched like everything else that runs them. Never rejects; aborting `signal` ends it.
+ */
+export async function playScene<T>(
+  code: string,
+  files: Files,
+  input: unknown,
+  runtime: Runtime,
+  signal?: AbortSignal,
+): Promise<Played<T>> {
+  const request = { files, stages: [suiteOf(code, input)], limits, stopAtFailure: true };
+  const report = await grade(request, runtime, undefined, signal);
+  const stage = report.stages[0];
+  const test = stage?.tests[0];
+  const failure = report.death ?? stage?.failures[0] ?? test?.failures[0];
+  if (report.state === 'passed' && test?.value !== undefined) return { trace: JSON.parse(test.value) as T };
+  return { failure: failure ? inWordsOfScene(failure) : noTrace };
+}
+
+/** A suite of one test, whose value is the trace. */
+const suiteOf = (code: string, input: unknown): StageSuite => ({
+  id: 'scene',
+  path: 'scene.test.ts',
+  code: `const scene = { exports: {} };
+((module, exports) => {${code}
+})(scene, scene.exports);
+require('vitest').it('plays', async ({ task }) => {
+  task.meta.value = JSON.stringify(await scene.exports.play(${JSON.stringify(input)}));
+});`,
+});
+
+const noTrace: Failure = { kind: 'error', message: 'The figure got nothing to show.' };
+
+const inWordsOfScene = (failure: Failure): Failure =>
+  failure.kind === 'timeout'
+    ? {
+        ...failure,
+        message: `Your code was still at work after ${String(limits.testMs)} ms and was stopped.`,
+      }
+    : failure;

@@ -1,0 +1,190 @@
+import { mkdtemp, mkdir, rm, writeFile } from 'node:fs/promises';
+import { spawn } from 'node:child_process';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { bundleEngine } from '../../loaders/bundles/engine-bundle.ts';
+import type { HttpRequest } from '../../domain/http.ts';
+import { compileModule } from '../compile/compile.ts';
+import { startServer } from './serve.ts';
+import type { Server, ServerNews } from './serve.ts';
+import { createWebContainerRuntime } from '../runtimes/webcontainer/runtime.ts';
+import type { Container } from '../runtimes/webcontainer/runtime.ts';
+
+const home = await mkdtemp(join(tmpdir(), 'lockstep-serve-'));
+const path = (file: string): string => join(home, file);
+
+/** Real processes in a folder; every port has an address at once. */
+const container = {
+  fs: {
+    mkdir: (dir: string) => mkdir(path(dir), { recursive: true }),
+    writeFile: (file: string, text: string) => writeFile(path(file), text),
+    rm: (dir: string, options: object) => rm(path(dir), options),
+  },
+  on: (event: string, listener: (port: number, url: string) => void) => {
+    for (let port = 3_000; event === 'server-ready' && port < 3_100; port += 1) listener(port, address(port));
+  },
+  spawn: async (_command: string, args: string[]) => {
+    const child = spawn(process.execPath, args, { cwd: home });
+    child.stderr.pipe(process.stderr);
+    return {
+      output: Readable.toWeb(child.stdout).pipeThrough(new TextDecoderStream() as never),
+      input: new WritableStream({ write: (text: string) => void child.stdin.write(text) }),
+      exit: new Promise((resolve) => child.on('close', (code) => resolve(code ?? 137))),
+      kill: () => void child.kill('SIGKILL'),
+    };
+  },
+} as unknown as Container;
+const address = (port: number): string => `http://preview-${String(port)}.test`;
+
+const serve = compileModule(
+  "import { createApp } from './app.ts'; export const serve = (baseUrl: string) => createApp(baseUrl);",
+  'serve.ts',
+);
+const limits = { testMs: 600, suiteMs: 10_000, memoryMb: 128 };
+
+let server: Server | undefined;
+let news: ServerNews[] = [];
+const start = (app: string): Server => {
+  news = [];
+  const place = createWebContainerRuntime(container);
+  server = startServer({ files: { 'app.ts': app }, serve, limits }, place, (item) => news.push(item));
+  return server;
+};
+const addressOf = ([first]: ServerNews[]): string => (first?.type === 'ready' ? first.baseUrl : '');
+const ask = (target: string, change: Partial<HttpRequest> = {}): HttpRequest => ({
+  method: 'GET',
+  target,
+  headers: [],
+  body: '',
+  ...change,
+});
+
+beforeAll(async () => writeFile(path('engine.mjs'), await bundleEngine('node')));
+afterEach(() => server?.stop());
+afterAll(() => rm(home, { recursive: true }));
+
+const app = `let count = 0;
+export const createApp = (baseUrl: string) => ({
+  async fetch(request: Request): Promise<Response> {
+    const { pathname } = new URL(request.url);
+    if (pathname === '/throws') throw new Error('no links today');
+    if (pathname === '/loops') for (;;);
+    if (pathname === '/waits') await new Promise(() => {});
+    if (pathname === '/nothing') return undefined as never;
+    if (pathname === '/away') return Response.redirect('https://example.com/Ü?q=1#f', 302);
+    if (pathname === '/stray') setTimeout(() => { throw new Error('too late'); }, 1);
+    const cookies: [string, string][] = [['Set-Cookie', 'a=1'], ['Set-Cookie', 'b=2']];
+    if (pathname === '/cookies') return new Response(null, { status: 204, statusText: 'All Gone', headers: cookies });
+    console.log(request.method, pathname);
+    const { url, method, headers } = request;
+    const said = { count: (count += 1), baseUrl, url, method, body: await request.text(), headers: [...headers.keys()].sort().join() };
+    return Response.json(said, { status: 201, headers: { 'content-length': '3' } });
+  },
+});`;
+
+it('serves over HTTP, at its own address, and remembers what was stored', async () => {
+  const { send } = start(app);
+  await send(ask('/'));
+  const body = '{"größe":1}';
+  const answer = await send(ask('/a%2Fb?c=d', { method: 'PATCH', body, headers: [['X-Said', 'yes']] }));
+  const baseUrl = addressOf(news);
+  expect(answer).toMatchObject({
+    response: { status: 201 },
+    lines: [{ level: 'log', text: 'PATCH /a%2Fb' }],
+  });
+  expect(JSON.parse(answer.response?.body ?? '')).toEqual({
+    count: 2,
+    baseUrl,
+    url: `${baseUrl}/a%2Fb?c=d`,
+    method: 'PATCH',
+    body,
+    headers: 'connection,content-length,host,x-said',
+  });
+});
+
+it('passes on redirects, cookies and status texts as they are, and no body to HEAD', async () => {
+  const { send } = start(app);
+  const [away, cookies, head] = await Promise.all([
+    send(ask('/away')),
+    send(ask('/cookies')),
+    send(ask('/', { method: 'HEAD' })),
+  ]);
+  expect(away.response).toMatchObject({ status: 302, statusText: 'Found' });
+  expect(away.response?.headers).toContainEqual(['location', 'https://example.com/%C3%9C?q=1#f']);
+  expect(cookies.response).toMatchObject({ status: 204, statusText: 'All Gone', bytes: 0 });
+  expect(cookies.response?.headers.filter(([name]) => name === 'set-cookie')).toEqual([
+    ['set-cookie', 'a=1'],
+    ['set-cookie', 'b=2'],
+  ]);
+  expect(away.response?.headers).toContainEqual(['content-length', '0']);
+  expect(head.response).toMatchObject({ status: 201, bytes: 0 });
+  expect(head.response?.headers).toContainEqual(['content-length', '3']);
+});
+
+it('answers other clients from the same state, and tells what fails for them', async () => {
+  const { send } = start(app);
+  await send(ask('/'));
+  const port = /\d+/.exec(addressOf(news))?.[0] ?? '';
+  const response = await fetch(`http://localhost:${port}/other`);
+  expect(await response.json()).toMatchObject({ count: 2, url: `${addressOf(news)}/other` });
+  expect((await fetch(`http://localhost:${port}/throws`)).status).toBe(500);
+  await expect
+    .poll(() => news.at(-1))
+    .toMatchObject({ type: 'stray', failure: { message: 'no links today' } });
+});
+
+it.each([
+  ['/throws', /no links today/, 'error', 5],
+  ['/nothing', /has to give a `Response`, but it gave undefined/, 'error', 3],
+  ['/waits', /had not answered after 600 ms/, 'timeout', 3],
+])('says what is wrong with %s and where, and goes on', async (target, message, kind, line) => {
+  const { send } = start(app);
+  await send(ask('/'));
+  const { failure, response } = await send(ask(target));
+  expect(failure?.message).toMatch(message);
+  expect(failure).toMatchObject({ kind, location: { file: 'app.ts', line } });
+  expect(response?.status).toBe(500);
+  expect((await send(ask('/'))).response?.body).toContain('"count":2');
+});
+
+it('ends a server that loops, and says which handler it was in', async () => {
+  const { send } = start(app);
+  const [looped, after] = await Promise.all([send(ask('/loops')), send(ask('/'))]);
+  expect(looped.failure).toMatchObject({ kind: 'timeout', location: { file: 'app.ts', line: 3 } });
+  expect(looped.failure?.message).toMatch(/still at work after 600 ms/);
+  expect(after.failure).toEqual(looped.failure);
+  expect(news.at(-1)?.type).toBe('ended');
+  expect((await send(ask('/'))).failure).toEqual(looped.failure);
+});
+
+it('tells an error that nobody handled, and goes on', async () => {
+  const { send } = start(app);
+  await send(ask('/stray'));
+  await expect.poll(() => news.at(-1)).toMatchObject({ type: 'stray', failure: { message: 'too late' } });
+  expect((await send(ask('/'))).response?.status).toBe(201);
+});
+
+it.each([
+  ['export const createApp = (', /not valid TypeScript/],
+  ['throw new Error("no app");', /no app/],
+  ['export const createApp = () => ({ handle() {} });', /an object with a method `fetch`, but it is/],
+  ['export const createaPP = 1;', /must export `createApp`/],
+])('says why %s cannot be served', async (code, message) => {
+  const { failure } = await start(code).send(ask('/'));
+  expect(failure?.message).toMatch(message);
+  expect(news).toMatchObject([{ type: 'ended' }]);
+});
+
+it('takes the next port where one is in use, and frees its own when it is stopped', async () => {
+  const one = start(app);
+  await one.send(ask('/'));
+  const first = addressOf(news);
+  const other = start(app);
+  await other.send(ask('/'));
+  expect(addressOf(news)).not.toBe(first);
+  await Promise.all([one.stop(), other.stop()]);
+  await start(app).send(ask('/'));
+  expect(addressOf(news)).toBe(first);
+});

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { awakeTimeout } from './suspend-aware-timer.ts';
+
+/** A clock whose timers come when the test says so, after `lateMs` more than they asked for. */
+function clockwork() {
+  let now = 0;
+  let next: { action: () => void; ms: number } | undefined;
+  return {
+    setTimeout: (action: () => void, ms: number) => (next = { action, ms }),
+    clearTimeout: () => (next = undefined),
+    now: () => now,
+    /** Lets timers fire for `ms`; returns how much of that was left when there were no more. */
+    run(ms: number, lateMs = 0): number {
+      const end = now + ms;
+      while (next && now < end) {
+        const { action, ms: wait } = next;
+        next = undefined;
+        now += wait + lateMs;
+        action();
+      }
+      return Math.max(0, end - now);
+    },
+  };
+}
+
+it('counts time in which timers came, also once a second as in a hidden page', () => {
+  for (const lateMs of [0, 30, 900]) {
+    const clock = clockwork();
+    let calls = 0;
+    awakeTimeout(() => (calls += 1), 3_000, clock);
+    clock.run(2_800 - lateMs, lateMs);
+    expect(calls).toBe(0);
+    clock.run(2_000, lateMs);
+    expect(calls).toBe(1);
+  }
+});
+
+it('does not count time in which nothing ran', () => {
+  const clock = clockwork();
+  let isOver = false;
+  awakeTimeout(() => (isOver = true), 1_000, clock);
+  clock.run(500);
+  clock.run(1, 3_600_000);
+  clock.run(300);
+  expect(isOver).toBe(false);
+  expect(clock.run(1_000)).toBeGreaterThan(0);
+  expect(isOver).toBe(true);
+});
+
+it('never calls once it is called off', () => {
+  const clock = clockwork();
+  const stop = awakeTimeout(() => expect.unreachable(), 1_000, clock);
+  clock.run(500);
+  stop();
+  expect(clock.run(5_000)).toBe(5_000);
+});

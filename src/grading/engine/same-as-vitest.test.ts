@@ -1,0 +1,106 @@
+import { execFile } from 'node:child_process';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
+import { tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
+import { loadKata } from '../../loaders/katas/katas.ts';
+import type { LoadedKata } from '../../loaders/katas/katas.ts';
+import { packageFolder } from '../../loaders/root.ts';
+import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
+import type { Files } from '../../domain/files.ts';
+import { grade } from '../core/grade.ts';
+import { moduleCases } from '../compile/module-cases-fixture.ts';
+import type { ModuleCase } from '../compile/module-cases-fixture.ts';
+import { createNodeRuntime } from '../runtimes/node/runtime.ts';
+import type { Runtime, StageSuite } from '../core/runtime.ts';
+
+const temp = await mkdtemp(join(tmpdir(), 'lockstep-vitest-'));
+const cases = Object.entries(moduleCases).map(([name, rest], index) => ({ name, id: `c${index}`, ...rest }));
+let runtime: Runtime;
+let kata: LoadedKata;
+let vitestVerdicts: Map<string, string>;
+
+beforeAll(async () => {
+  // As in a course: this changes how esbuild treats default imports.
+  await writeFiles(temp, { 'package.json': '{ "type": "module" }' });
+  await writeFiles(join(temp, 'tiny'), tinyKata);
+  kata = await loadKata(join(temp, 'tiny'));
+  runtime = createNodeRuntime(await writeNodeEngine());
+  vitestVerdicts = await runVitest();
+}, 120_000);
+afterAll(() => rm(temp, { recursive: true }));
+
+function suiteOf({ test }: ModuleCase): string {
+  const [imports, body] = test.split('\n\n');
+  return `import { expect, it } from 'vitest';\n${imports}\nit('holds', async () => {\n${body}\n});\n`;
+}
+
+/** Runs all cases with `vitest run`, each in its own folder. */
+async function runVitest(): Promise<Map<string, string>> {
+  const cwd = join(temp, 'plain');
+  for (const one of cases) await writeFiles(join(cwd, one.id), { ...one.files, 'up.test.ts': suiteOf(one) });
+  const flags = ['--pool=threads', '--no-isolate', '--reporter=json', '--outputFile=results.json'];
+  const args = [join(packageFolder('vitest'), 'vitest.mjs'), 'run', ...flags];
+  await new Promise((resolve) => execFile(process.execPath, args, { cwd }, resolve));
+  const { testResults } = JSON.parse(await readFile(join(cwd, 'results.json'), 'utf8')) as {
+    testResults: { name: string; status: string }[];
+  };
+  const verdicts = testResults.map((result): [string, string] => [
+    basename(dirname(result.name)),
+    result.status === 'passed' ? 'passed' : JSON.stringify(result),
+  ]);
+  return new Map(verdicts);
+}
+
+/** `passed`, or the first failure's message. */
+async function verdictOf(files: Files, suite: StageSuite): Promise<string | undefined> {
+  const request = { files, stages: [suite], limits: kata.kata.limits, stopAtFailure: true };
+  const { state, death, stages } = await grade(request, runtime);
+  const failure = death ?? stages[0]?.failures[0] ?? stages[0]?.tests[0]?.failures[0];
+  return state === 'passed' ? state : failure?.message;
+}
+
+/** Bundles `hidden` as a kata's suite is bundled, and grades `workspace` with it. */
+async function gradeHidden(folder: string, hidden: Files, workspace: Files): Promise<string | undefined> {
+  const dir = join(temp, folder);
+  await writeFiles(join(dir, 'hidden'), hidden);
+  const stages = kata.kata.stages.slice(0, 1);
+  return bundleSuites({ ...kata, kata: { ...kata.kata, stages }, dir, solution: workspace }).then(
+    ([suite]) => verdictOf(workspace, suite as StageSuite),
+    (error: Error) => error.message,
+  );
+}
+
+describe.each(cases)('$name', ({ id, ...one }) => {
+  const suite = { 'up.test.ts': suiteOf(one) };
+  const { workspace = /^passed$/, hidden = /^passed$/ } = one.unsupported ?? {};
+
+  it('passes in plain Vitest', () => {
+    expect(vitestVerdicts.get(id)).toBe('passed');
+  });
+
+  it('in a learner’s files, under a hidden suite', async () => {
+    expect(await gradeHidden(`${id}-learner`, suite, one.files)).toMatch(workspace);
+  });
+
+  it('in a learner’s files, under their own test', async () => {
+    const own = { id: 'own', path: 'up.test.ts', code: '', own: true };
+    expect(await verdictOf({ ...one.files, ...suite }, own)).toMatch(workspace);
+  });
+
+  it('in the helpers of a hidden suite', async () => {
+    expect(await gradeHidden(`${id}-helper`, { ...one.files, ...suite }, {})).toMatch(hidden);
+  });
+
+  // A learner's file cannot import a helper.
+  const { 'a.ts': helper, ...rest } = one.files;
+  const others = Object.values(rest);
+  if (helper === undefined || others.length === 0 || others.some((text) => text.includes("'./a'"))) return;
+  if (one.unsupported) return;
+
+  it('in a helper that imports a learner’s files', async () => {
+    expect(await gradeHidden(`${id}-mixed`, { 'a.ts': helper, ...suite }, rest)).toBe('passed');
+  });
+});

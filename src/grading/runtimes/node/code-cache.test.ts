@@ -1,0 +1,37 @@
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { writeNodeEngine } from '../../../loaders/bundles/engine-bundle.ts';
+import { encodeInput } from '../node-stream.ts';
+import { launchFiles } from './code-cache.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'code-cache-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const stages = [{ id: 'a', path: 'a.test.ts', code: `require('vitest').it('a', () => {})` }];
+const input = encodeInput({
+  secret: 'x',
+  job: { modules: {}, stages, decided: [], limits: { testMs: 1_000 } },
+});
+
+it('compiles the engine once, and runs it even if what was kept is not for this Node', async () => {
+  const engine = join(folder, 'engine.cjs');
+  copyFileSync(await writeNodeEngine(), engine);
+  const files = launchFiles(engine, []);
+  const cache = files[2] ?? '';
+  expect(statSync(cache).size).toBeGreaterThan(100_000);
+  writeFileSync(cache, 'other');
+  expect(launchFiles(engine, [])).toEqual(files);
+  expect(statSync(cache).size).toBe(5);
+  expect(spawnSync(process.execPath, files, { input, encoding: 'utf8' }).stdout).toContain(
+    '"outcome":"passed"',
+  );
+});
+
+it('keeps nothing of an engine that fails', () => {
+  const engine = join(folder, 'broken.cjs');
+  writeFileSync(engine, 'throw 1');
+  expect(launchFiles(engine, [])).toEqual([engine]);
+});

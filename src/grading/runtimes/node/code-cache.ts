@@ -1,0 +1,68 @@
+/**
+ * Every job has a process of its own, and each would compile the engine anew. So one process runs a suite of ours and
+ * keeps what V8 has compiled by then; the others begin with that. No learner’s code has any part in it.
+ */
+import { spawnSync } from 'node:child_process';
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { plainInput } from '../node-stream.ts';
+import type { Job } from '../../core/runtime.ts';
+
+/** Runs the engine from the cache, or else hands a cache over when it ends. V8 ignores one that does not fit. */
+const launcher = `'use strict';
+const { readFileSync, writeFileSync } = require('node:fs');
+const { Script } = require('node:vm');
+const [filename, cache] = process.argv.splice(2);
+const code = '(function(require){' + readFileSync(filename, 'utf8') + '\\n})';
+const script = new Script(code, { filename, cachedData: cache && readFileSync(cache) });
+if (!cache) process.on('exit', () => writeFileSync(3, script.createCachedData()));
+script.runInThisContext()(require);
+`;
+
+/** Calls what most suites call, and fails as they do. */
+const exercise = `const { describe, expect, it } = require('vitest');
+const { fc, outcome, property, story } = require('lockstep/kit');
+const of = fc.tuple(fc.nat(3), fc.array(fc.record({ a: fc.constantFrom('b', 'c'), d: fc.integer() })));
+describe.each([1])('%s', () => {
+  it('passes', story('', async (s) => {
+    expect(s.create('map', Map).set('a', s.spy('b')[0]()).size).toBe(1);
+    expect([await outcome(1)]).toHaveLength(1);
+    expect(() => new Map(1)).toThrow(TypeError);
+  }));
+  it('fails', property({ why: '', seed: 1, runs: 9, of }, ([, list]) => expect({ list }).toEqual({ list: [] })));
+});`;
+
+const job: Job = {
+  modules: {},
+  stages: [{ id: 'exercise', path: 'exercise.test.ts', code: exercise }],
+  decided: [],
+  stopAtFailure: true,
+  limits: { testMs: 60_000, suiteMs: 60_000, memoryMb: 64 },
+};
+
+/** The files that Node is started with to run `engine` under these flags of V8. They are made once, beside it. */
+export function launchFiles(engine: string, flags: readonly string[]): string[] {
+  const key = JSON.stringify([process.version, process.arch, flags, launcher, exercise]);
+  const stem = `${engine}.${createHash('sha256').update(key).digest('hex').slice(0, 16)}`;
+  const [start, cache] = [`${stem}.cjs`, `${stem}.bin`];
+  if (!existsSync(cache)) {
+    writeWhole(start, launcher);
+    const { status, output } = spawnSync(process.execPath, [...flags, start, engine], {
+      input: JSON.stringify({ secret: '', job }),
+      stdio: ['pipe', 'ignore', 'ignore', 'pipe'],
+      env: plainInput,
+      maxBuffer: Infinity,
+      timeout: job.limits.suiteMs,
+    });
+    if (status !== 0 || !output[3]) return [engine]; // It runs without, or says itself why not.
+    writeWhole(cache, output[3]);
+  }
+  return [start, engine, cache];
+}
+
+/** Writes a file so that other processes never read half of it. */
+export function writeWhole(path: string, content: string | Uint8Array): void {
+  const draft = `${path}.${randomUUID()}`;
+  writeFileSync(draft, content);
+  renameSync(draft, path);
+}

@@ -1,0 +1,75 @@
+import { spawn } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { createEventReader, createSecret, explainEnd, plainInput } from '../node-stream.ts';
+import type { Exit, Job, Runtime } from '../../core/runtime.ts';
+import { launchFiles } from './code-cache.ts';
+import { limitProcess } from './limit-process.ts';
+import { tuning } from './tuning.ts';
+
+/** An engine in a child process, which takes one job at a time. */
+export interface EngineProcess {
+  /** Resolves when the job has finished or the process has died. Aborting ends the process. */
+  run: Runtime['run'];
+  /** Resolves when the process is gone. */
+  end(): Promise<unknown>;
+}
+
+/** Starts the engine at the path `engine`, with so much memory. */
+export function startEngine(engine: string, memoryMb: number): EngineProcess {
+  const child = spawnEngine(engine, memoryMb);
+  const kill = (): void => void child.kill('SIGKILL');
+  process.once('exit', kill);
+  const death = deathOf(child).finally(() => process.off('exit', kill));
+  let isLimited = false;
+  const limit = (job: Job): void => {
+    if (!isLimited && child.pid !== undefined) limitProcess(child.pid, job);
+    isLimited = true;
+  };
+  return {
+    run: (job, onEvent, signal) =>
+      new Promise<Exit>((resolve) => {
+        const secret = createSecret();
+        const reader = createEventReader(secret, (event) => {
+          if (event.type === 'ready') limit(job);
+          onEvent(event);
+          if (event.type === 'finished') resolve({ how: 'finished' });
+        });
+        child.stdout.removeAllListeners('data').on('data', reader.read);
+        child.stdin.write(`${JSON.stringify({ secret, job })}\n`);
+        signal.addEventListener('abort', kill, { once: true });
+        void death.then(resolve);
+      }).finally(() => signal.removeEventListener('abort', kill)),
+    end() {
+      kill();
+      return death;
+    },
+  };
+}
+
+function spawnEngine(engine: string, memoryMb: number): ChildProcessWithoutNullStreams {
+  const flags = [
+    `--max-old-space-size=${String(memoryMb)}`,
+    '--disallow-code-generation-from-strings',
+    ...tuning(memoryMb),
+  ];
+  const files = launchFiles(engine, flags);
+  const rights = ['--permission', ...files.map((file) => `--allow-fs-read=${file}`), '--no-warnings'];
+  // Nothing of the grader's own environment is the learner's business.
+  const child = spawn(process.execPath, [...flags, ...rights, ...files], { env: plainInput });
+  child.stdin.on('error', () => undefined);
+  child.stdout.setEncoding('utf8');
+  return child;
+}
+
+function deathOf(child: ChildProcessWithoutNullStreams): Promise<Exit> {
+  let complaint = '';
+  child.stderr
+    .setEncoding('utf8')
+    .on('data', (text: string) => (complaint = `${complaint}${text}`.slice(-4_000)));
+  return new Promise((resolve) => {
+    child.on('error', (error) => resolve({ how: 'died', reason: error.message }));
+    child.on('close', (code, killedBy) =>
+      resolve({ how: 'died', reason: explainEnd(killedBy ?? `code ${String(code)}`, complaint) }),
+    );
+  });
+}

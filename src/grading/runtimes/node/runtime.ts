@@ -1,0 +1,19 @@
+import type { Runtime } from '../../core/runtime.ts';
+import { startEngine } from './engine-process.ts';
+
+/**
+ * Runs jobs in child processes under Node's permission model (no files, no processes, no workers, no
+ * add-ons) and the kata's memory limit: on Linux for all of its memory, elsewhere for the JavaScript heap. `engine`
+ * is the path of the engine bundled for Node.
+ */
+export function createNodeRuntime(engine: string): Runtime {
+  return {
+    name: 'node',
+    async run(job, onEvent, signal) {
+      const world = startEngine(engine, job.limits.memoryMb);
+      const exit = await world.run(job, onEvent, signal);
+      await world.end();
+      return exit;
+    },
+  };
+}

@@ -1,0 +1,27 @@
+import { join } from 'node:path';
+import { build, type Rolldown } from 'vite';
+import { expect, test } from 'vitest';
+import { courseImports } from './course-imports.ts';
+import { root } from '../loaders/root.ts';
+
+test('a lesson finds widgets at their address of before', async () => {
+  const lesson = join(root, 'content/lessons/performance/a-lesson.js');
+  const source = "export { speedup } from '../../../src/figures/widgets/scaling-laws/model.ts';";
+  const built = (await build({
+    configFile: false,
+    logLevel: 'silent',
+    plugins: [
+      courseImports(),
+      {
+        name: 'lesson',
+        resolveId: (id) => (id === lesson ? id : null),
+        load: (id) => (id === lesson ? source : null),
+      },
+    ],
+    build: { write: false, lib: { entry: lesson, formats: ['es'] } },
+  })) as Rolldown.RolldownOutput[];
+  const moduleIds = built.flatMap(({ output }) =>
+    output.flatMap((part) => ('moduleIds' in part ? part.moduleIds : [])),
+  );
+  expect(moduleIds).toContain(join(root, 'content/widgets/scaling-laws/model.ts'));
+});

@@ -1,0 +1,45 @@
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import type { Plugin } from 'vite';
+import { courseRoot, root } from '../loaders/root.ts';
+
+const bundled = ['lockstep', '@astrojs/internal-helpers', '@astrojs/mdx', '@astrojs/preact'];
+
+/**
+ * Finds what a course imports from Lockstep by its address in a checkout, `src/…`, wherever Lockstep is; widgets also
+ * where they once were, in `src/figures/widgets/`.
+ */
+export const courseImports = (): Plugin => ({
+  name: 'lockstep:course-imports',
+  enforce: 'pre',
+  resolveId(source, importer, options) {
+    // Astro asks for what runs in the browser by its whole path.
+    if (!/^[./]|^\w:/.test(source)) return null;
+    const wanted = resolve(dirname(importer ?? courseRoot), source);
+    const found = findImport(wanted);
+    return found && found !== wanted ? this.resolve(found, importer, { ...options, skipSelf: true }) : null;
+  },
+  // Astro sees by itself what it has to bundle only where the course's own `package.json` names Lockstep.
+  configEnvironment: (name) => (name === 'client' ? undefined : { resolve: { noExternal: bundled } }),
+  configResolved: ({ plugins }) => {
+    // Astro takes a path that shares no folder with the course for one inside of it, unless it is marked as whole.
+    const load = plugins.find(({ name }) => name === 'astro:build')?.load;
+    if (typeof load !== 'object') return;
+    const { handler } = load;
+    load.handler = function (id, ...rest) {
+      return handler.call(this, id.startsWith(`${root}/`) ? `/@fs${id}` : id, ...rest);
+    };
+  },
+});
+
+/** The file that an import of `path`, a whole one, leads to; undefined if there is none. */
+export const findImport = (path: string): string | undefined =>
+  [path, ...places(path)].find((place) => existsSync(place));
+
+/** Where else a file may be that is not at `path`. */
+function places(path: string): string[] {
+  const [, inside] = path.split(join(courseRoot, 'src/'));
+  if (inside === undefined) return [];
+  const widget = inside.replace(/^figures[\\/]widgets[\\/]/, 'content/widgets/');
+  return [join(root, 'src', inside), join(courseRoot, widget), join(root, widget)];
+}

@@ -1,0 +1,21 @@
+import type { Plugin } from 'vite';
+import { readAuthorFile } from '../loaders/files/read-source.ts';
+import { contentDir } from '../loaders/course-files.ts';
+import { readFrontMatter } from '../loaders/files/front-matter.ts';
+import { katasDir } from '../loaders/katas/katas.ts';
+import { shown } from '../loaders/problems.ts';
+
+/** Lets Vite read the files of a course as our own tools do: `author-text.ts` says how. */
+export const authorFiles = (): Plugin => ({
+  name: 'lockstep:author-files',
+  enforce: 'pre',
+  async load(id) {
+    const [path = '', query] = id.split('?');
+    const isOurs = [contentDir, katasDir].some((dir) => path.startsWith(`${dir.replaceAll('\\', '/')}/`));
+    if (!isOurs || !/\.(mdx?|json|ya?ml|http|tsx?|css)$/.test(path)) return undefined;
+    if (query !== undefined && query !== 'raw') return undefined;
+    const text = await readAuthorFile(path);
+    if (text !== undefined && path.endsWith('.mdx')) readFrontMatter(text, shown(path));
+    return query === 'raw' ? `export default ${JSON.stringify(text)}` : text;
+  },
+});

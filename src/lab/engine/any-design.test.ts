@@ -1,0 +1,62 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { anyDesign } from '../model/design-fixture.ts';
+import { checkDesign, simulate, type Design, type Result } from '../index.ts';
+
+const requests = 300;
+
+/** All numbers in a result that are none, or less than nothing, by where they stand. */
+function strange(value: unknown, place = ''): string[] {
+  if (typeof value === 'number') return value >= 0 && value < Infinity ? [] : [`${place} = ${String(value)}`];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, inner]) => strange(inner, `${place}.${key}`));
+}
+
+/** As long as the requests take, whatever lasts longer. */
+function secondsOf({ parts }: Design): number {
+  const rates = Object.values(parts).map((part) => (part.kind === 'clients' ? part.perSecond : 0));
+  return requests / rates.reduce((sum, rate) => sum + rate, 0);
+}
+
+function expectSound(result: Result): void {
+  expect(strange(result)).toEqual([]);
+  const failed = result.failures.reduce((sum, { count }) => sum + count, 0);
+  expect(result.good + failed).toBe(result.sent);
+}
+
+test('whatever is set and happens, requests are conserved and every number is one', () => {
+  fc.assert(
+    fc.property(anyDesign, (raw) => {
+      const design = checkDesign(raw, 'any design');
+      expectSound(simulate(design, { seconds: secondsOf(design) }));
+    }),
+    { numRuns: 50, seed: 1 },
+  );
+});
+
+const overloaded = {
+  clients: {
+    kind: 'clients',
+    perSecond: 500,
+    writes: 0.3,
+    keys: 1_000,
+    calls: [{ to: 'site' }, { to: 'jobs' }],
+  },
+  site: { kind: 'service', calls: [{ to: 'cache' }, { to: 'store', when: 'miss', pool: 4 }] },
+  cache: { kind: 'cache', ms: 2, entries: 100 },
+  jobs: { kind: 'queue', workers: 2, ms: 20, calls: [{ to: 'store', pool: 1 }] },
+  store: { kind: 'database', replicas: 1, readMs: 10, writeMs: 20 },
+};
+const doings = [{ does: 'die' }, { does: 'vanish' }, { does: 'slow', times: 9 }, { does: 'err', share: 0.5 }];
+const faults = [
+  ...['site', 'cache', 'jobs', 'store'].flatMap((part) => doings.map((doing) => ({ ...doing, part }))),
+  { does: 'surge', part: 'jobs', times: 50 },
+];
+
+test.each(faults)('so it is when parts have a backlog, and any fault joins $does of $part', (first) => {
+  for (const second of faults) {
+    const both = [first, second].map((fault, index) => ({ ...fault, atMs: 300 + 100 * index, forMs: 200 }));
+    const design = checkDesign({ parts: overloaded, faults: both }, 'a full design');
+    expectSound(simulate(design, { seconds: 1 }));
+  }
+});

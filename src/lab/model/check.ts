@@ -1,0 +1,84 @@
+import { CourseError } from '../../domain/course-error.ts';
+import { describeIssue } from '../../domain/issue.ts';
+import { designSchema, type Design } from './design.ts';
+import type { Part } from './parts.ts';
+
+/** So many parts can be drawn, and understood. */
+const most = 40;
+
+/**
+ * Reads a design, and fills in its defaults; `place` says where it stands. Throws one `CourseError` that names every mistake,
+ * each with what to do: a setting that is impossible, a part that is unknown, a call that leads back.
+ */
+export function checkDesign(raw: unknown, place: string): Design {
+  const parsed = designSchema.safeParse(raw);
+  const problems = parsed.success
+    ? problemsOf(parsed.data)
+    : parsed.error.issues.map((issue) => `${describeIssue(issue, raw)}.`);
+  if (parsed.success && problems.length === 0) return parsed.data;
+  const count = problems.length === 1 ? 'a problem' : `${String(problems.length)} problems`;
+  throw new CourseError(
+    `\`${place}\` has ${count}:\n${problems.map((text) => `  - ${text}`).join('\n')}`,
+    'src/lab/README.md has every part with its settings.',
+  );
+}
+
+function problemsOf({ parts, faults, incidents }: Design): string[] {
+  const list = Object.entries(parts);
+  const problems = list.flatMap(([id, part]) => problemsOfPart(id, part, parts));
+  if (!list.some(([, { kind }]) => kind === 'clients')) {
+    problems.push('nobody asks for anything: add a part of the kind `clients`.');
+  }
+  if (list.length > most) problems.push(`\`parts\` has ${String(list.length)}: keep to ${String(most)}.`);
+  const all = [...faults, ...incidents.flatMap((incident) => incident.faults)];
+  const strangers = new Set(all.map(({ part }) => part).filter((id) => !Object.hasOwn(parts, id)));
+  problems.push(...[...strangers].map((id) => `a fault names \`${id}\`, which is no part: ${known(parts)}.`));
+  const cycle = problems.length === 0 ? findCycle(parts) : undefined;
+  if (cycle) {
+    problems.push(`the calls \`${cycle.join(' → ')}\` lead back: take one away, or split a part in two.`);
+  }
+  return problems;
+}
+
+/** These pass a request on, and have nobody else to pass it to. */
+const passing: readonly Part['kind'][] = ['balancer', 'limiter', 'breaker'];
+
+function problemsOfPart(id: string, { kind, calls }: Part, parts: Design['parts']): string[] {
+  const problems = calls.flatMap((call, index): string[] => {
+    const place = `\`parts.${id}.calls[${String(index)}]`;
+    const callee = Object.hasOwn(parts, call.to) ? parts[call.to] : undefined;
+    if (!callee) return [`${place}.to\` is \`${call.to}\`, which is no part: ${known(parts)}.`];
+    if (callee.kind === 'clients') return [`${place}.to\` is \`${call.to}\`: nobody can call clients.`];
+    const before = parts[calls[index - 1]?.to ?? '']?.kind;
+    if (call.when === 'miss' && before !== 'cache') {
+      return [`${place}.when\` is \`miss\`: put it right after the call to a cache.`];
+    }
+    return [];
+  });
+  if (passing.includes(kind) && calls.length !== 1) {
+    problems.push(`\`parts.${id}.calls\` has ${String(calls.length)}: a ${kind} calls one part.`);
+  }
+  return problems;
+}
+
+const known = (parts: Design['parts']): string => `take one of \`${Object.keys(parts).join('`, `')}\``;
+
+/** The ids along the first circle of calls, its first part also at the end. */
+function findCycle(parts: Design['parts']): string[] | undefined {
+  const done = new Set<string>();
+  const follow = (id: string, path: readonly string[]): string[] | undefined => {
+    if (path.includes(id)) return [...path.slice(path.indexOf(id)), id];
+    if (done.has(id)) return undefined;
+    for (const { to } of parts[id]?.calls ?? []) {
+      const cycle = follow(to, [...path, id]);
+      if (cycle) return cycle;
+    }
+    done.add(id);
+    return undefined;
+  };
+  for (const id of Object.keys(parts)) {
+    const cycle = follow(id, []);
+    if (cycle) return cycle;
+  }
+  return undefined;
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { bill, checkDesign, priceNames, simulate } from '../index.ts';
+
+const parts = {
+  people: { kind: 'clients', writes: 0.2, calls: [{ to: 'cdn' }, { to: 'files' }] },
+  cdn: { kind: 'cdn', calls: [{ to: 'balancer' }] },
+  balancer: { kind: 'balancer', calls: [{ to: 'site' }] },
+  site: { kind: 'service', instances: 3, calls: [{ to: 'cache' }, { to: 'store' }, { to: 'jobs' }] },
+  cache: { kind: 'cache', nodes: 2 },
+  store: { kind: 'database', shards: 2, replicas: 1 },
+  jobs: { kind: 'queue' },
+  files: { kind: 'object-store' },
+};
+const design = checkDesign({ parts }, 'all that costs');
+const requests = 10_000;
+const run = simulate(design, { requests });
+
+test('machines cost their list price each', () => {
+  expect(run.parts).toMatchObject({
+    site: { cost: 3 * 60 },
+    cache: { cost: 2 * 160 },
+    store: { cost: 4 * 246 },
+  });
+});
+
+test('an object store charges reads and writes apart', () => {
+  const millions = (100 * 730 * 3_600) / 1e6;
+  expect((run.parts.files?.cost ?? 0) / (millions * (0.8 * 0.4 + 0.2 * 5))).toBeCloseTo(1, 1);
+});
+
+test.each(priceNames)('the price `%s` counts, with or without another run', (name) => {
+  const prices = { [name]: 0 };
+  const { cost } = bill(design, run.parts, prices);
+  expect(cost).toBeLessThan(run.cost);
+  expect(cost).toBe(simulate(design, { requests, prices }).cost);
+});

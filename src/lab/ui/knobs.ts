@@ -1,0 +1,61 @@
+import type { PartialKnob, StateOf } from '../../figures/parts/fragment.ts';
+import { decades, numberKnob, wholeKnob } from '../../figures/parts/knobs.ts';
+import type { OwnKata } from '../model/own-kata.ts';
+import { priceNames, type PriceName } from '../model/prices.ts';
+import type { Stage } from './stage.ts';
+
+/** Where the slider for the load stops: fine enough to find the edge, and few enough to watch. */
+export const highestLoad = 10_000;
+export const loads = [...decades(1, highestLoad - 1, [1, 1.5, 2, 3, 5, 7]), highestLoad];
+
+/** In dollars. */
+export const highestPrice = 1_000_000;
+export type ChangedPrice = readonly [name: PriceName, dollars: number];
+
+/** In the place of slugs: every kata that the reader has passed. */
+export const allPassed = 'passed';
+
+/** A list, as `a+b` or `none`; a link says nothing of it while it is as at the start. */
+function listKnob<T>(
+  start: readonly T[],
+  readItem: (text: string) => T | undefined,
+  tellItem: (item: T) => string,
+): PartialKnob<readonly T[]> {
+  const tell = (list: readonly T[]): string => list.map(tellItem).join('+') || 'none';
+  const salvage = (text: string): { value: T[]; lost: string[] } => {
+    const items = text === 'none' ? [] : text.split('+');
+    return {
+      value: items.map(readItem).filter((item) => item !== undefined),
+      lost: items.filter((item) => readItem(item) === undefined),
+    };
+  };
+  return {
+    start,
+    holds: (value): value is T[] => Array.isArray(value),
+    read: (text) => [salvage(text)].find(({ lost }) => lost.length === 0)?.value,
+    tell: (list) => (tell(list) === tell(start) ? '' : tell(list)),
+    salvage,
+  };
+}
+
+function readPrice(text: string): ChangedPrice | undefined {
+  const [, key, digits] = /^(\w+):(\d[\d.e-]*)$/.exec(text) ?? [];
+  const name = priceNames.find((known) => known === key);
+  return name && Number(digits) <= highestPrice ? [name, Number(digits)] : undefined;
+}
+
+/** What a link says of every design: `load=10,own=one-kata+another,prices=cache:90`. */
+export const commonKnobs = (katas: readonly Pick<OwnKata, 'slug'>[], own: readonly string[] = []) => ({
+  load: numberKnob(1, loads),
+  own: listKnob(own, (text) => katas.find(({ slug }) => slug === text)?.slug, String),
+  prices: listKnob([], readPrice, (price) => price.join(':')),
+});
+export type CommonState = StateOf<ReturnType<typeof commonKnobs>>;
+
+/** The same of a design in steps. The step and the incident are as people count them; 0: no incident. */
+export const knobsOf = (stages: readonly Stage[], katas: readonly OwnKata[], allOwn = false) => ({
+  ...commonKnobs(katas, allOwn ? [allPassed] : []),
+  step: wholeKnob(1, 1, stages.length),
+  incident: wholeKnob(0, 0, Math.max(...stages.map(({ design }) => design.incidents.length))),
+});
+export type LabState = StateOf<ReturnType<typeof knobsOf>>;

@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { readDesigns } from '../../loaders/design-files.ts';
+import { readLessons } from '../../loaders/lessons/lesson-files.ts';
+import { fragmentOf, misfitsIn, stateIn } from '../../figures/parts/fragment.ts';
+import { knobsOf } from './knobs.ts';
+import { sheetAddress } from './sheet-address.ts';
+import { tellSheet, type Sheet } from './sheet-link.ts';
+import { designOfSheet, emptySheet, sheetKnobs } from './sheet.ts';
+import { stagesOf } from './stage.ts';
+
+const knobs = sheetKnobs(['one', 'two'].map((slug) => ({ slug, title: slug, stages: [], gives: [] })));
+const start = { load: 1, own: [], prices: [], sheet: emptySheet, incident: 0 };
+const open = (fragment: string) => ({
+  ...stateIn(fragment, 'sheet', knobs, start),
+  misfits: misfitsIn(fragment, 'sheet', knobs),
+});
+const lettersOf = (sheet: object): string => tellSheet({ ...emptySheet, ...sheet });
+
+test('own code and prices go through a link, which names them only if they were changed', () => {
+  const state = {
+    ...start,
+    own: ['one', 'two'],
+    prices: [
+      ['cache', 0],
+      ['cdnPerGb', 1e-7],
+    ] as const,
+  };
+  expect(open(fragmentOf('sheet', knobs, state))).toEqual({ ...state, misfits: [] });
+  expect(fragmentOf('sheet', knobs, start)).not.toMatch(/own=|prices=/);
+});
+
+test('of katas and prices, those that fit are opened and the others named', () => {
+  expect(open('#w-sheet=own=one+gone,prices=cache:9+tape:1+service:-1+database:1e99')).toEqual({
+    ...start,
+    own: ['one'],
+    prices: [['cache', 9]],
+    misfits: ['gone', 'tape:1', 'service:-1', 'database:1e99'],
+  });
+});
+
+test('a sheet of another version is opened without what this one does not know', () => {
+  const parts = {
+    ...emptySheet.parts,
+    service: { kind: 'service', instances: 3, cores: -1, colour: 'red', calls: [{ to: 'tape' }] },
+    tape: { kind: 'tape' },
+  };
+  const incidents = [
+    { title: 'Torn', about: 'The tape is torn for a while.', faults: [{ part: 'tape', does: 'die' }] },
+  ];
+  const { sheet, misfits } = open(`#w-sheet=sheet=${lettersOf({ parts, incidents })}`);
+  expect(sheet?.parts).toEqual({
+    ...emptySheet.parts,
+    service: { kind: 'service', instances: 3, calls: [] },
+  });
+  expect(misfits).toEqual(['parts.service.cores', 'parts.service.colour', 'parts.tape', 'incidents.0']);
+});
+
+test.each([
+  ['is cut short', lettersOf({}).slice(0, 40)],
+  ['has no parts to speak of', lettersOf({ parts: { a: null, b: null, c: 7 } })],
+  [
+    'has a cycle',
+    lettersOf({ parts: { ...emptySheet.parts, service: { kind: 'service', calls: [{ to: 'service' }] } } }),
+  ],
+])('a sheet that %s is named, and the rest of the link is opened', (_, letters) => {
+  expect(open(`#w-sheet=load=5,sheet=${letters}`)).toEqual({
+    ...start,
+    load: 5,
+    misfits: [`sheet=${letters}`],
+  });
+});
+
+test('the links of lessons fit the designs that they show', async () => {
+  const lessons = await readLessons();
+  const misfits = [...(await readDesigns())].flatMap(([slug, file]) => {
+    const known = knobsOf(stagesOf(file), []);
+    return lessons
+      .filter(({ mdx }) => mdx.includes(`<Lab design="${slug}"`))
+      .flatMap(({ mdx }) => mdx.match(/#w-[^\s)]+/g) ?? [])
+      .filter((link) => misfitsIn(link, slug, known).length > 0);
+  });
+  expect(misfits).toEqual([]);
+});
+
+test('every step is taken apart as the reader saw it, with its faults', async () => {
+  const seen = { load: 3, own: ['one'], prices: [['cache', 9]] as const };
+  for (const stage of [...(await readDesigns()).values()].flatMap(stagesOf)) {
+    const { sheet, incident = 0, ...rest } = open(sheetAddress(stage, seen, 0).replace(/^[^#]*/, ''));
+    const { parts, incidents } = designOfSheet(sheet as Sheet);
+    expect(rest).toEqual({ ...seen, misfits: [] });
+    expect([parts, incidents[incident - 1]?.faults ?? []]).toEqual([stage.design.parts, stage.design.faults]);
+  }
+});

@@ -1,0 +1,92 @@
+import type { Files } from '../../domain/files.ts';
+import { localItems } from '../../client/storage/course-storage.ts';
+import { journalIn, type Unsaved } from '../../client/storage/journal.ts';
+import { openStore, tabName } from '../../client/storage/open.ts';
+import { designsSlug as slug } from '../../client/storage/records.ts';
+import { readSheet, writeSheet } from './sheet.ts';
+import type { Sheet } from './sheet-link.ts';
+
+const pathOf = (id: string): string => `${id}.json`;
+
+/** Where designs wait that could not be stored: those of this tab, and those that other tabs have left. */
+const journal = journalIn(() => localItems, slug, tabName);
+let unsaved: Files = {};
+
+/** The learner's designs by id, those changed last at the end. What is stored and cannot be read is left alone. */
+export async function listSheets(): Promise<[id: string, sheet: Sheet][]> {
+  const files = await withFound(journal.find());
+  return Object.entries(files).flatMap(([path, text]): [string, Sheet][] => {
+    try {
+      return [[path.replace(/\.json$/, ''), readSheet(text)]];
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** The stored designs with those that waited, which are stored now if there is room. */
+async function withFound(found: readonly Unsaved[]): Promise<Files> {
+  const join = (files: Files, revision: number): Files =>
+    found.reduce((all, one) => withUnsaved(all, one, revision), files);
+  if (found.length > 0) {
+    try {
+      const files = await change(join);
+      found.forEach(journal.take);
+      forget();
+      return files;
+    } catch {
+      // They go on waiting.
+    }
+  }
+  const stored = await openStore().readWorkspace(slug);
+  return join(stored?.files ?? {}, stored?.revision ?? 0);
+}
+
+/**
+ * Stores a design, or takes it away; what other tabs have stored in the meantime stays. If it rejects, the design waits, and
+ * is stored by the next call of this or of `listSheets`, which may be at the next visit.
+ */
+export async function keepSheet(id: string, sheet: Sheet | undefined): Promise<void> {
+  const path = pathOf(id);
+  const without = (files: Files): Files =>
+    Object.fromEntries(Object.entries(files).filter(([each]) => each !== path));
+  unsaved = { ...without(unsaved), ...(sheet && { [path]: writeSheet(sheet) }) };
+  let base = 0;
+  try {
+    await change((files, revision) => {
+      base = revision;
+      return { ...without(files), ...unsaved };
+    });
+  } catch (error) {
+    journal.write({ files: unsaved, base, kataVersion: 1 });
+    throw error;
+  }
+  forget();
+}
+
+function forget(): void {
+  unsaved = {};
+  journal.clear();
+}
+
+/** Changes the stored designs, whatever other tabs make of them, and returns them. */
+async function change(how: (files: Files, revision: number) => Files): Promise<Files> {
+  const store = openStore();
+  for (let tries = 0; tries < 5; tries += 1) {
+    const before = await store.readWorkspace(slug);
+    const revision = before?.revision ?? 0;
+    const files = how(before?.files ?? {}, revision);
+    const record = { slug, files, kataVersion: 1, revision: revision + 1, updatedAt: Date.now() };
+    if ((await store.saveWorkspace(record, revision)).saved) return files;
+  }
+  throw new Error('Another tab was faster.');
+}
+
+/** Adds designs that were not stored; of one that has changed since, it becomes another version. */
+const withUnsaved = (files: Files, { files: unsaved, base }: Unsaved, revision: number): Files => {
+  const named = Object.entries(unsaved).map(([path, text]) => {
+    const isFree = base === revision || files[path] === undefined || files[path] === text;
+    return [isFree ? path : path.replace(/(\.json)$/, '-unsaved$1'), text];
+  });
+  return { ...files, ...(Object.fromEntries(named) as Files) };
+};

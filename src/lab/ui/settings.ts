@@ -1,0 +1,51 @@
+import { partSchemas, type Kind } from '../model/parts.ts';
+
+/** Something that can be set of a part, as a form shows it. */
+export interface Setting {
+  name: string;
+  title: string;
+  /** Behind the number; `share` is shown in percent. */
+  unit: string;
+  about?: string | undefined;
+  least: number;
+  most: number;
+  whole?: boolean;
+  /** Of a setting that is one of a few words. */
+  options?: readonly string[] | undefined;
+}
+
+/** What the schemas know of a setting, below its default. */
+interface Inner {
+  def: { innerType?: Inner };
+  minValue?: number;
+  maxValue?: number;
+  isInt?: boolean;
+  options?: readonly string[];
+}
+
+const innermost = (schema: Inner): Inner => (schema.def.innerType ? innermost(schema.def.innerType) : schema);
+
+/** All settings of a kind that have a label, in order: they come from the schema that checks them. */
+export const settingsOf = (kind: Kind): Setting[] =>
+  Object.entries(partSchemas[kind].shape).flatMap(([name, schema]) => {
+    const { title, unit, description } = (schema.meta() ?? {}) as Record<string, string | undefined>;
+    if (title === undefined) return [];
+    const {
+      minValue = 0,
+      maxValue = Infinity,
+      isInt = false,
+      options,
+    } = innermost(schema as unknown as Inner);
+    return [
+      {
+        name,
+        title,
+        unit: unit ?? '',
+        about: description,
+        least: minValue,
+        most: maxValue,
+        whole: isInt,
+        options,
+      },
+    ];
+  });

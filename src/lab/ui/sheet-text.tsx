@@ -1,0 +1,46 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Button, Controls } from '../../figures/parts/button.tsx';
+import { copyText } from '../../client/clipboard.ts';
+import { readSheet, writeSheet } from './sheet.ts';
+import type { Sheet } from './sheet-link.ts';
+
+/** The design as text: to be copied elsewhere, or changed or pasted here and taken over. */
+export function SheetText({ sheet, onTake }: { sheet: Sheet; onTake: (sheet: Sheet) => void }) {
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [said, say] = useState('');
+  // Written only when the design changes: a text that is refused stays, to be mended.
+  useLayoutEffect(() => {
+    if (field.current) field.current.value = writeSheet(sheet);
+  }, [sheet]);
+  return (
+    <details class="lab-text">
+      <summary>The design as text</summary>
+      <textarea ref={field} aria-label="The design as text" rows={14} spellcheck={false} />
+      <Controls>
+        <Button
+          onPress={() => {
+            void copyText(field.current?.value ?? '').then((isCopied) => {
+              if (!isCopied) field.current?.select();
+              say(isCopied ? 'Copied.' : 'Press Ctrl+C or ⌘C to copy it.');
+            });
+          }}
+        >
+          Copy
+        </Button>
+        <Button
+          onPress={() => {
+            try {
+              onTake(readSheet(field.current?.value ?? ''));
+              say('This is the design now.');
+            } catch (error) {
+              say((error as Error).message);
+            }
+          }}
+        >
+          Use this text
+        </Button>
+        <span role="status">{said}</span>
+      </Controls>
+    </details>
+  );
+}

@@ -1,0 +1,101 @@
+import type { PartialKnob } from '../../figures/parts/fragment.ts';
+import { wholeKnob } from '../../figures/parts/knobs.ts';
+import type { Design } from '../model/design.ts';
+import type { OwnKata } from '../model/own-kata.ts';
+import { commonKnobs } from './knobs.ts';
+import { withoutMistakes } from './salvage.ts';
+import { designOf } from '../model/play.ts';
+import { tellSheet, textOfLink, type Sheet } from './sheet-link.ts';
+
+const longest = 100_000;
+
+export const designOfSheet = ({ parts, objective, incidents }: Sheet): Design =>
+  designOf({
+    parts,
+    ...(objective && { objective }),
+    ...(incidents && { incidents: [...incidents] }),
+  });
+
+/** The design as text that people can read, change and keep. */
+export const writeSheet = (sheet: Sheet): string => JSON.stringify(sheet, null, 2);
+
+/** Reads such a text. Throws an `Error` whose message says to the learner what is wrong with it. */
+export function readSheet(text: string): Sheet {
+  const sheet = uncheckedSheet(text);
+  const problem = problemOf(sheet);
+  if (problem) throw new Error(`This design cannot run: ${problem}`);
+  return sheet;
+}
+
+function uncheckedSheet(text: string): Sheet {
+  if (text.length > longest) throw new Error('This text is too long to be a design.');
+  const found = parse(text);
+  if (!isRecord(found) || !isRecord(found.parts)) throw new Error('This is not a design: it has no “parts”.');
+  const { title, parts, objective, incidents } = found;
+  return {
+    title: typeof title === 'string' && title.trim() ? title.trim().slice(0, 60) : 'A design',
+    parts: parts as Sheet['parts'],
+    ...(objective !== undefined && { objective: objective as Sheet['objective'] }),
+    ...(incidents !== undefined && { incidents: incidents as Sheet['incidents'] }),
+  };
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new Error('This is not a design: the text is not JSON.');
+  }
+}
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Why a design cannot run, in a sentence: the first reason, if there are several. */
+export function problemOf(sheet: Sheet): string | undefined {
+  try {
+    designOfSheet(sheet);
+    return undefined;
+  } catch (error) {
+    const [, first] = /^ {2}- (.+)$/m.exec((error as Error).message) ?? [];
+    return (first ?? (error as Error).message).replaceAll('`', '');
+  }
+}
+
+/** People, and one machine that answers them. */
+export const emptySheet: Sheet = {
+  title: 'A design of my own',
+  parts: {
+    clients: { kind: 'clients', calls: [{ to: 'service' }] },
+    service: { kind: 'service' },
+  },
+};
+
+const sheetKnob: PartialKnob<Sheet> = {
+  start: emptySheet,
+  holds: (value): value is Sheet => isRecord(value) && isRecord(value.parts),
+  read: (letters) => {
+    try {
+      return readSheet(textOfLink(letters) ?? '');
+    } catch {
+      return undefined;
+    }
+  },
+  tell: tellSheet,
+  salvage: (letters) => {
+    try {
+      const left = withoutMistakes(uncheckedSheet(textOfLink(letters) ?? ''));
+      return problemOf(left.value) ? undefined : left;
+    } catch {
+      return undefined;
+    }
+  },
+};
+
+/** What a link says of a sheet. */
+export const sheetKnobs = (katas: readonly OwnKata[]) => ({
+  ...commonKnobs(katas),
+  sheet: sheetKnob,
+  /** Counted from 1; 0: nothing goes wrong. */
+  incident: wholeKnob(0, 0, 99),
+});

@@ -1,0 +1,39 @@
+import { sketchAt } from '../model/change.ts';
+import type { Design, DesignFile, Incident, Step } from '../model/design.ts';
+import { layOut, type Layout } from './layout.ts';
+import { designOf } from '../model/play.ts';
+import type { Sheet } from './sheet-link.ts';
+
+/** A step of a design, ready to be drawn and run. */
+export interface Stage {
+  title: string;
+  about: string;
+  design: Design;
+  /** The part that gives way first, and the load at which it does. */
+  gives: Step['gives'];
+  layout: Layout;
+  /** As it is written down, for those who take it apart. */
+  sheet: Sheet;
+}
+
+/** A sheet has incidents only: what happens in every run is part of each, and by itself the last of them. */
+function incidentsOf({ faults, incidents }: Design): Incident[] {
+  const always = { title: 'as in the design', about: 'What happens in every run of this design.', faults };
+  const joined = incidents.map((incident) => ({ ...incident, faults: [...faults, ...incident.faults] }));
+  return faults.length > 0 ? [...joined, always] : joined;
+}
+
+/** All steps of a design, in order. */
+export const stagesOf = (file: DesignFile): Stage[] =>
+  file.steps.map(({ title, about, gives }, step) => {
+    const { parts, objective } = sketchAt(file, step);
+    const design = designOf(sketchAt(file, step));
+    const incidents = incidentsOf(design);
+    const sheet = {
+      title: `${file.title}: ${title}`.slice(0, 60),
+      parts,
+      ...(objective && { objective }),
+      ...(incidents.length > 0 && { incidents }),
+    };
+    return { title, about, design, gives, layout: layOut(design), sheet };
+  });

@@ -1,0 +1,114 @@
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useWidget } from '../../figures/parts/use-widget.ts';
+import { carry } from '../../client/loading/carry.ts';
+import { retryDelayMs } from '../../client/storage/open.ts';
+import type { OwnKata } from '../model/own-kata.ts';
+import { keepSheet, listSheets } from './saved-sheets.ts';
+import { problemOf, sheetKnobs } from './sheet.ts';
+import type { Sheet } from './sheet-link.ts';
+import { useUndo, type Undoable } from './use-undo.ts';
+
+export interface SheetEditor {
+  widget: Undoable<ReturnType<typeof sheetKnobs>>;
+  /** Changes the design, unless it could not run then: `problem` says why. `what` joins changes that are undone as one. */
+  edit: (next: Partial<Sheet>, what: string, incident?: number) => boolean;
+  problem: string | undefined;
+  /** The learner's designs that are stored. */
+  saved: readonly (readonly [id: string, sheet: Sheet])[];
+  open: (id: string) => void;
+  /** Begins a new one with this. */
+  begin: (sheet: Sheet) => void;
+  /** Takes the present one out of the store. */
+  drop: () => void;
+  /** The id of the present one; undefined if it is not stored, like one that came by a link. */
+  current: string | undefined;
+  note: string;
+}
+
+/** A design of the reader's own: changed, undone, and stored as soon as it is changed. */
+export function useSheet(katas: readonly OwnKata[]): SheetEditor {
+  const [problem, setProblem] = useState<string>();
+  const [saved, setSaved] = useState<SheetEditor['saved']>([]);
+  const [current, setCurrent] = useState<string>();
+  const [note, setNote] = useState('');
+  const stored = useRef('');
+  const knobs = useMemo(() => sheetKnobs(katas), [katas]);
+  // A design that comes by a link must not be stored over the one that was open.
+  const linked = useWidget('sheet', knobs, {}, () => (setCurrent(undefined), setNote('')));
+  const widget = useUndo(linked, () => setProblem(undefined));
+  const { state, set } = widget;
+
+  const refresh = (): Promise<void> => listSheets().then(setSaved);
+  useEffect(() => void refresh().catch(() => undefined), []);
+
+  const again = useRef(0);
+  const keep = (id: string, sheet: Sheet | undefined): void => {
+    clearTimeout(again.current);
+    keepSheet(id, sheet).then(
+      () => {
+        setNote(sheet ? 'Saved in this browser.' : 'Deleted.');
+        refresh().catch(() => undefined);
+      },
+      () => {
+        setNote('Not saved yet: this browser’s storage is full or fails. It is tried again by itself.');
+        again.current = window.setTimeout(() => {
+          keep(id, sheet);
+        }, retryDelayMs);
+      },
+    );
+  };
+  // Whatever changes a stored design, undoing included, is stored.
+  useEffect(() => {
+    const text = JSON.stringify(state.sheet);
+    if (current === undefined || text === stored.current) return undefined;
+    const timer = setTimeout(() => {
+      stored.current = text;
+      keep(current, state.sheet);
+    }, 400);
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [current, state.sheet]);
+
+  const show = (id: string | undefined, sheet: Sheet): void => {
+    stored.current = id === undefined ? '' : JSON.stringify(sheet);
+    widget.forget();
+    setProblem(undefined);
+    setCurrent(id);
+    setNote('');
+    set({ sheet });
+  };
+  const open = useRef<[id: string, sheet: Sheet]>();
+  open.current = current === undefined ? undefined : [current, state.sheet];
+  useEffect(() => {
+    const carried = carry('open-sheet', () => open.current);
+    if (carried) show(...carried);
+  }, []);
+  return {
+    widget,
+    edit: (next, what, incident = state.incident) => {
+      const sheet = { ...state.sheet, ...next };
+      const wrong = problemOf(sheet);
+      setProblem(wrong);
+      if (wrong) return false;
+      if (current === undefined) setCurrent(`design-${Date.now().toString(36)}`);
+      widget.change({ sheet, incident }, what);
+      return true;
+    },
+    problem,
+    saved,
+    open: (id) => {
+      const found = saved.find(([other]) => other === id);
+      if (found) show(id, found[1]);
+    },
+    begin: (sheet) => {
+      show(undefined, sheet);
+    },
+    drop: () => {
+      if (current !== undefined) keep(current, undefined);
+      setCurrent(undefined);
+    },
+    current,
+    note,
+  };
+}

@@ -1,0 +1,69 @@
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { allRead } from '../../domain/course-error.ts';
+import { once } from '../../domain/once.ts';
+import type { OwnKata } from '../../lab/model/own-kata.ts';
+import { list } from '../files/folder.ts';
+import { bundleFor } from './kata-bundle.ts';
+import { katasDir, listKatas, loadKata, type LoadedKata } from '../katas/katas.ts';
+import { root } from '../root.ts';
+
+const file = 'lab.ts';
+
+/** The katas whose code can stand for a part of a design. */
+export async function labKatas(): Promise<OwnKata[]> {
+  return (await katasWithLab()).map(({ kata: { slug, title, stages, lab = [] } }) => ({
+    slug,
+    title,
+    stages: stages.map(({ id }) => id),
+    gives: lab,
+  }));
+}
+
+/**
+ * The lab's engine as a scene (`grading/scene.ts`) that runs beside learners' code. The files of a kata lie in a folder
+ * with its name.
+ */
+export async function bundleLab(): Promise<string> {
+  const parts = (await katasWithLab()).map(async (loaded) => {
+    const [code = ''] = await bundleFor(loaded, {
+      what: 'scene',
+      folder: '',
+      entries: [file],
+      builtins: [],
+      learners: (path) => {
+        const name = /^solution\/(.+)$/.exec(path)?.[1];
+        return name && `${loaded.kata.slug}/${name}`;
+      },
+    });
+    return `${JSON.stringify(loaded.kata.slug)}: () => load((module, exports) => {${code}\n})`;
+  });
+  return `const load = (define) => { const module = { exports: {} }; define(module, module.exports); return module.exports; };
+const engine = load((module, exports) => {${await bundleEngine()}
+});
+const parts = {${(await Promise.all(parts)).join(',\n')}};
+exports.play = (run) => engine.playOwn(run, parts);`;
+}
+
+async function readKatasWithLab(): Promise<LoadedKata[]> {
+  const dirs = (await listKatas()).map((slug) => join(katasDir, slug));
+  const has = await Promise.all(dirs.map(async (dir) => (await list(dir))?.files.includes(file)));
+  return allRead(dirs.filter((_, index) => has[index]).map(loadKata));
+}
+
+/** Nothing changes during a build, and every page with a design asks. Commands run without Vite's `env`. */
+const katasWithLab = import.meta.env?.PROD ? once(readKatasWithLab) : readKatasWithLab;
+
+async function bundleEngine(): Promise<string> {
+  const { outputFiles } = await build({
+    entryPoints: [join(root, 'src/lab/ui/own-scene.ts')],
+    bundle: true,
+    write: false,
+    format: 'cjs',
+    platform: 'neutral',
+    target: 'es2022',
+    minify: true,
+    legalComments: 'none',
+  });
+  return outputFiles[0]?.text ?? '';
+}

@@ -1,0 +1,17 @@
+import { bundleFor } from './kata-bundle.ts';
+import type { LoadedKata } from '../katas/katas.ts';
+
+/**
+ * Bundles a kata's `scene.ts` (see `figures/live/README.md`). Where it imports a file of `solution/`, it gets
+ * the learner's file of that name. Throws a `CourseError`.
+ */
+export async function bundleScene(kata: LoadedKata): Promise<string> {
+  const [code = ''] = await bundleFor(kata, {
+    what: 'scene',
+    folder: '',
+    entries: ['scene.ts'],
+    builtins: ['lockstep/kit'],
+    learners: (path) => /^solution\/(.+)$/.exec(path)?.[1],
+  });
+  return code;
+}

@@ -1,0 +1,23 @@
+import { candidatesFor } from '../../grading/compile/import-paths.ts';
+import type { StageSuite } from '../../grading/core/runtime.ts';
+import { bundleFor } from './kata-bundle.ts';
+import type { LoadedKata } from '../katas/katas.ts';
+
+/** Bundles each hidden suite with its support files, in the order of the stages. Throws a `CourseError`. */
+export async function bundleSuites(kata: LoadedKata): Promise<StageSuite[]> {
+  const { stages } = kata.kata;
+  const workspace = { ...kata.starter, ...kata.solution };
+  const codes = await bundleFor(kata, {
+    what: 'suite',
+    folder: 'hidden',
+    entries: stages.map(({ suite }) => suite),
+    builtins: ['vitest', 'lockstep/kit'],
+    learners: (path) =>
+      candidatesFor(path).some((file) => Object.hasOwn(workspace, file)) ? path : undefined,
+  });
+  return stages.map(({ id }, index) => ({
+    id,
+    path: `${id}.hidden.test.ts`,
+    code: codes[index] as string,
+  }));
+}

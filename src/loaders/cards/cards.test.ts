@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import type { Term } from '../../domain/glossary.ts';
+import { lessonCards, readCards, rebaseCards } from './cards.ts';
+
+const question = (text: string) => `<Question>
+${text}
+
+<Choice answer="Half of it">Tempting.</Choice>
+<Choice answer="All of it: 1 < 2" right>
+  Because *nothing* else is left.
+</Choice>
+</Question>
+`;
+const term = (name: string, lesson = 'caching/lru'): Term => ({
+  id: name,
+  term: name,
+  aliases: [],
+  means: `What ${name} means.`,
+  lesson,
+  see: [],
+  file: 'content/glossary/caching.json',
+});
+const cardsOf = (mdx: string, terms: Term[] = []) =>
+  lessonCards({ id: 'caching/lru', data: { topic: 'LRU caching' } as never, mdx }, terms).cards;
+
+test('a card asks a question with its choices, and answers with the right one and why it is so', () => {
+  const [card] = cardsOf(question('How much does `a < b` cost after 20 ms?'));
+  expect(card).toEqual({
+    id: expect.stringMatching(/^caching\/lru\/q-[0-9a-f]{10}$/),
+    ask: '<p>How much does <code>a &lt; b</code> cost after 20\u00a0ms?</p>',
+    choices: ['Half of it', 'All of it: 1 < 2'],
+    answer: '<p><strong>All of it: 1 &lt; 2</strong></p><p>Because <em>nothing</em> else is left.</p>',
+  });
+});
+
+test('a term is asked in the lesson that teaches it', () => {
+  expect(cardsOf('Text.', [term('quorum', 'consensus/raft'), term('eviction')])).toEqual([
+    {
+      id: 'caching/lru/t-eviction',
+      ask: '<p>What does <em>eviction</em> mean?</p>',
+      answer: '<p>What eviction means.</p>',
+    },
+  ]);
+});
+
+test('an edited question is a new card, and leaves the others what they were', () => {
+  const before = cardsOf(question('One?') + question('Two?')).map(({ id }) => id);
+  const after = cardsOf(question('One, really?') + question('Two?')).map(({ id }) => id);
+  expect(after[0]).not.toBe(before[0]);
+  expect(after[1]).toBe(before[1]);
+});
+
+test('a lesson with much to ask has three questions and two terms', () => {
+  const cards = cardsOf(
+    ['1?', '2?', '3?', '4?'].map(question).join('\n'),
+    ['a', 'b', 'c'].map((name) => term(name)),
+  );
+  expect(cards.map(({ id }) => id.replace(/.*\/(\w).*/, '$1')).join('')).toBe('qqqtt');
+});
+
+test('links lead on from outside of the lesson, formulas need no style sheet, other components leave their words', () => {
+  const [card] = cardsOf(
+    question(
+      'Is <Formula tex="R + W > N" /> a <Term>quorum</Term>, as [here](#quorums) and [there](/glossary/)?',
+    ),
+  );
+  expect(card?.ask).toContain('a quorum, as <a href="/lessons/caching/lru/#quorums">here</a>');
+  expect(card?.ask).toContain('<a href="/glossary/">there</a>');
+  expect(card?.ask).toMatch(/<math [\s\S]*<\/math>/);
+  expect(card?.ask).not.toContain('katex-html');
+});
+
+test('every written lesson has three to five cards, and no two are the same', async () => {
+  const lessons = (await readCards()).flatMap((part) => part.lessons);
+  const few = lessons.filter(({ cards }) => cards.length < 3 || cards.length > 5);
+  expect(
+    few.map(({ lesson, cards }) => `${lesson} has ${cards.length} cards: write a question in its quiz`),
+  ).toEqual([]);
+  const ids = lessons.flatMap(({ cards }) => cards.map(({ id }) => id));
+  expect(ids.length).toBeGreaterThan(0);
+  expect(new Set(ids).size).toBe(ids.length);
+});
+
+test('below a path, the links on both sides of a card have that path', () => {
+  const cards = [{ id: 'a/b/q', ask: '<a href="/a/">', answer: '<a href="/b/">' }];
+  expect(rebaseCards({ lesson: 'a/b', topic: 'B', cards }, '/course/').cards).toEqual([
+    { id: 'a/b/q', ask: '<a href="/course/a/">', answer: '<a href="/course/b/">' },
+  ]);
+});

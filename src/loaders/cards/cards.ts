@@ -1,0 +1,81 @@
+import { createHash } from 'node:crypto';
+import { mdxToHast } from 'satteri';
+import { chooseCards, type Card, type LessonCards } from '../../domain/card.ts';
+import type { Term } from '../../domain/glossary.ts';
+import type { Part } from '../../domain/lesson.ts';
+import { attributeOf, cardHtml, escapeHtml, wordsOf, type LessonNode } from './card-html.ts';
+import { readPlan } from '../course-files.ts';
+import { readTerms } from '../glossary-files.ts';
+import { readLessons, type LessonFile } from '../lessons/lesson-files.ts';
+import { rebase } from '../rebase.ts';
+
+/** A part of the course with the cards of its written lessons. */
+export interface PartCards {
+  part: Part;
+  lessons: LessonCards[];
+}
+
+/** The cards of the whole course, in reading order: made from the quizzes of lessons and the terms they teach. */
+export async function readCards(): Promise<PartCards[]> {
+  const [plan, files, terms] = await Promise.all([readPlan(), readLessons(), readTerms()]);
+  const byId = new Map(files.map((file) => [file.id, file]));
+  return plan.map((part) => ({
+    part,
+    lessons: part.lessons.flatMap(({ slug }) => {
+      const file = byId.get(`${part.id}/${slug}`);
+      return file ? [lessonCards(file, terms)] : [];
+    }),
+  }));
+}
+
+/** The cards of one lesson; `terms` is the whole glossary. */
+export function lessonCards(
+  { id, data, mdx }: Omit<LessonFile, 'file'>,
+  terms: readonly Term[],
+): LessonCards {
+  const tree = mdxToHast(mdx, { features: { smartPunctuation: true }, position: false }) as LessonNode;
+  const questions = namedIn(tree, 'Question').flatMap((question) => questionCard(question, id));
+  const taught = terms.filter(({ lesson }) => lesson === id).map((term) => termCard(term, id));
+  return { lesson: id, topic: data.topic, cards: chooseCards(questions, taught) };
+}
+
+/** The cards of a lesson, with links that work where the site is served below `base`. */
+export const rebaseCards = (lesson: LessonCards, base: string): LessonCards => ({
+  ...lesson,
+  cards: lesson.cards.map((card) => ({
+    ...card,
+    ask: rebase(card.ask, base),
+    answer: rebase(card.answer, base),
+  })),
+});
+
+/** The card of a question; none of one without a right choice, which `Question.astro` refuses by itself. */
+function questionCard(question: LessonNode, lesson: string): Card[] {
+  const parts = question.children ?? [];
+  const text = parts.filter(({ name }) => name !== 'Choice');
+  const choices = parts.filter(({ name }) => name === 'Choice');
+  const right = choices.find(({ attributes }) => attributes?.some(({ name }) => name === 'right'));
+  if (!right) return [];
+  const page = `/lessons/${lesson}/`;
+  const answerOf = (choice: LessonNode): string => attributeOf(choice, 'answer') ?? '';
+  return [
+    {
+      id: `${lesson}/q-${fingerprint(wordsOf(text))}`,
+      ask: cardHtml(text, page),
+      choices: choices.map(answerOf),
+      answer: `<p><strong>${escapeHtml(answerOf(right))}</strong></p>${cardHtml(right.children ?? [], page)}`,
+    },
+  ];
+}
+
+const termCard = ({ id, term, means }: Term, lesson: string): Card => ({
+  id: `${lesson}/t-${id}`,
+  ask: `<p>What does <em>${escapeHtml(term)}</em> mean?</p>`,
+  answer: `<p>${escapeHtml(means)}</p>`,
+});
+
+/** Every component of this name, in the order of the text. */
+const namedIn = (node: LessonNode, name: string): LessonNode[] =>
+  node.name === name ? [node] : (node.children ?? []).flatMap((child) => namedIn(child, name));
+
+const fingerprint = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 10);

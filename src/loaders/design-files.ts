@@ -1,0 +1,52 @@
+import { join } from 'node:path';
+import { CourseError } from '../domain/course-error.ts';
+import { designAt } from '../lab/model/change.ts';
+import { designFileSchema, type DesignFile } from '../lab/model/design.ts';
+import { contentDir } from './course-files.ts';
+import { readJsonFile } from './files/data-file.ts';
+import { list } from './files/folder.ts';
+import { courseError, shown } from './problems.ts';
+
+/** Reads every design of the course by its slug, with each of its steps checked; throws a `CourseError` at a mistake. */
+export async function readDesigns(dir = contentDir): Promise<Map<string, DesignFile>> {
+  const folder = join(dir, 'designs');
+  const names = (await list(folder))?.files ?? [];
+  const slugs = names.filter((name) => /^[^.]+\.json$/.test(name)).map((name) => name.slice(0, -5));
+  return new Map(
+    await Promise.all(slugs.map(async (slug) => [slug, await readDesign(folder, slug)] as const)),
+  );
+}
+
+async function readDesign(folder: string, slug: string): Promise<DesignFile> {
+  const problems: string[] = [];
+  const name = `${slug}.json`;
+  const file = await readJsonFile(folder, name, designFileSchema, problems, 'src/lab/model/design.ts');
+  if (!file) throw courseError(`\`${shown(folder)}\``, problems, 'src/lab/README.md has every part.');
+  file.steps.forEach((_, step) => designAt(file, step, shown(join(folder, name))));
+  return file;
+}
+
+/** The design, and the index of the step, that a `<Lab>` in `text` begins with; throws a `CourseError` if there is none. */
+export function designNamed(
+  designs: ReadonlyMap<string, DesignFile>,
+  slug: string,
+  step: string | undefined,
+  text: string,
+): { file: DesignFile; at: number } {
+  const file = designs.get(slug);
+  if (!file)
+    throw new CourseError(
+      `\`${text}\`: \`<Lab>\` asks for the design \`${slug}\``,
+      thereAre([...designs.keys()]),
+    );
+  const titles = file.steps.map(({ title }) => title);
+  const at = step === undefined ? 0 : titles.indexOf(step);
+  if (at >= 0) return { file, at };
+  throw new CourseError(
+    `\`${text}\`: the design \`${slug}\` has no step \`${String(step)}\``,
+    thereAre(titles),
+  );
+}
+
+const thereAre = (names: readonly string[]): string =>
+  `There are ${names.map((name) => `\`${name}\``).join(', ')}.`;

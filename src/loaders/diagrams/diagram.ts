@@ -1,0 +1,53 @@
+import { CourseError } from '../../domain/course-error.ts';
+import { htmlText } from '../lessons/html-text.ts';
+import { DiagramError, type Drawing } from './drawing.ts';
+import { drawGraph } from './graph.ts';
+import { drawSequence } from './sequence.ts';
+
+/** A diagram as its author wrote it. */
+export interface DiagramText {
+  language: string;
+  text: string;
+}
+
+const fence = /^```(\w+)\n([\s\S]*?)^```/m;
+
+/** What stands in a `<Diagram>` after its one fence was rendered to HTML; throws a `CourseError` if it is not one. */
+export function readDiagram(html: string, file: string): DiagramText {
+  const blocks = [...html.matchAll(/<pre\b[^>]*data-language="(\w+)"[^>]*>([\s\S]*?)<\/pre>/g)];
+  const [block] = blocks;
+  if (blocks.length !== 1 || !block) throw noDiagram(file);
+  const [, language = '', body = ''] = block;
+  return { language, text: htmlText(body) };
+}
+
+/** What is wrong with a `<Diagram>` that holds anything but one fence. */
+export const noDiagram = (file: string): CourseError =>
+  new CourseError(
+    `\`${file}\`: a \`<Diagram>\` does not hold one diagram`,
+    'Write one ```dot or ```sequence fence in it, with an empty line before and after.',
+  );
+
+/** Draws a diagram; what is wrong with it is a `CourseError` that names `file` and the line in its `source`. */
+export async function drawDiagram(diagram: DiagramText, file: string, source: string): Promise<Drawing> {
+  const { language, text } = diagram;
+  try {
+    if (language === 'dot') return await drawGraph(text);
+    if (language === 'sequence') return drawSequence(text);
+    throw new DiagramError(`\`${language}\` is no language of diagrams`, 0, 'Use ```dot or ```sequence.');
+  } catch (error) {
+    if (!(error instanceof DiagramError)) throw error;
+    const line = lineOfFence(diagram, source) + error.line;
+    throw new CourseError(`\`${file}\`, line ${String(line)}: ${error.message}`, error.hint);
+  }
+}
+
+/** The line, from 1, on which the fence with this text opens. */
+function lineOfFence({ language, text }: DiagramText, source: string): number {
+  for (const { 0: whole, index } of source.matchAll(new RegExp(fence, 'gm'))) {
+    const [, name, body = ''] = fence.exec(whole) ?? [];
+    if (name === language && body.trimEnd() === text.trimEnd())
+      return source.slice(0, index).split('\n').length;
+  }
+  return 1;
+}

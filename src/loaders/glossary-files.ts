@@ -1,0 +1,20 @@
+import { join } from 'node:path';
+import { z } from 'zod';
+import { termId, termSchema, type Term } from '../domain/glossary.ts';
+import { contentDir } from './course-files.ts';
+import { list } from './files/folder.ts';
+import { readJsonFile } from './files/data-file.ts';
+import { courseError, shown } from './problems.ts';
+
+/** Reads the terms of `content/glossary/`, in the order of files; throws one `CourseError` with all that is wrong. */
+export async function readTerms(dir = join(contentDir, 'glossary')): Promise<Term[]> {
+  const problems: string[] = [];
+  const names = (await list(dir))?.files.filter((name) => name.endsWith('.json')) ?? [];
+  const read = names.map(async (name): Promise<Term[]> => {
+    const terms = await readJsonFile(dir, name, z.array(termSchema), problems, 'src/domain/glossary.ts');
+    return (terms ?? []).map((term) => ({ ...term, id: termId(term.term), file: shown(join(dir, name)) }));
+  });
+  const terms = (await Promise.all(read)).flat();
+  if (problems.length === 0) return terms;
+  throw courseError(`\`${shown(dir)}\``, problems, '`src/domain/glossary.ts` has every field with its rule.');
+}

@@ -1,0 +1,19 @@
+import { listKatas } from './katas.ts';
+import { shown } from '../problems.ts';
+import { CourseError } from '../../domain/course-error.ts';
+import { nearest } from '../nearest.ts';
+
+/** The katas that a command is about: those named, or all in the folder `katas`. Throws at a name that is none of them. */
+export async function chooseKatas(katas: string, slugs: readonly string[]): Promise<readonly string[]> {
+  const known = await listKatas(katas);
+  if (known.length === 0) {
+    throw new CourseError(
+      `\`${shown(katas)}\` holds no katas`,
+      'Make one with `npm run kata -- new <slug>`.',
+    );
+  }
+  const unknown = slugs.find((slug) => !known.includes(slug));
+  if (unknown === undefined) return slugs.length > 0 ? [...new Set(slugs)] : known;
+  const names = nearest(unknown, known, known.length).map((slug) => `\`${slug}\``);
+  throw new CourseError(`There is no kata \`${unknown}\``, `There is ${names.join(', ')}.`);
+}

@@ -1,0 +1,38 @@
+import { grade } from '../../grading/core/grade.ts';
+import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
+import { writeNodeEngine } from '../bundles/engine-bundle.ts';
+import type { LoadedKata } from './katas.ts';
+import { courseError, shown } from '../problems.ts';
+import { bundleSuites } from '../bundles/suite-bundle.ts';
+
+/**
+ * The part of `kata check` that a build can afford: loads the suites, beside the solution, to learn the titles
+ * of their tests, and throws a `CourseError` if an impostor names one that does not exist.
+ */
+export async function checkImpostorNames(loaded: LoadedKata): Promise<void> {
+  const { kata, dir, solution, impostors } = loaded;
+  const request = {
+    files: solution,
+    stages: await bundleSuites(loaded),
+    limits: kata.limits,
+    stopAtFailure: false,
+    only: null,
+  };
+  const report = await grade(request, createNodeRuntime(await writeNodeEngine()));
+  const hint = `Run \`npm run kata -- check ${kata.slug}\`: it says more.`;
+  const idle = report.stages.find(({ tests }) => tests.length === 0);
+  if (report.death || idle) {
+    const reason = (report.death ?? idle?.failures[0])?.message ?? 'no test was run';
+    throw courseError(`\`${shown(dir)}\``, [`Its suites do not run on the solution: ${reason}`], hint);
+  }
+  const titles = new Set(
+    report.stages.flatMap(({ id, tests }) => tests.map(({ path }) => `${id} › ${path.join(' › ')}`)),
+  );
+  const problems = impostors
+    .filter(({ stage, test }) => !titles.has(`${stage} › ${test}`))
+    .map(
+      ({ name, stage, test }) =>
+        `\`impostors/${name}\` names the test \`${test}\`, which stage \`${stage}\` lacks.`,
+    );
+  if (problems.length > 0) throw courseError(`\`${shown(dir)}\``, problems, hint);
+}

@@ -1,0 +1,151 @@
+import { basename, join } from 'node:path';
+import { CourseError } from '../../domain/course-error.ts';
+import type { Files } from '../../domain/files.ts';
+import type { PreparedRequest } from '../../domain/http.ts';
+import { mutationSchema } from '../../domain/mutation.ts';
+import type { Mutation } from '../../domain/mutation.ts';
+import { kataSchema } from '../../domain/kata.ts';
+import type { Kata } from '../../domain/kata.ts';
+import { rulesSchema } from '../../domain/rules.ts';
+import type { Rules } from '../../domain/rules.ts';
+import { parseRequestsFile } from '../../domain/requests-file.ts';
+import { readAuthorFile } from '../files/read-source.ts';
+import { list, readFiles } from '../files/folder.ts';
+import { readJsonFile, readYamlFile } from '../files/data-file.ts';
+import { readImpostors } from './impostors.ts';
+import type { ReadImpostor } from './impostors.ts';
+import { heed, shown } from '../problems.ts';
+
+/** A kata's folder as it was read; a part is `undefined` if it is missing or could not be understood. */
+export interface KataParts {
+  /** The folder's name. */
+  folder: string;
+  kata?: Kata | undefined;
+  starter?: Files | undefined;
+  samples?: Files | undefined;
+  hidden?: Files | undefined;
+  solution?: Files | undefined;
+  impostors: ReadImpostor[];
+  /** Whether it has a live figure. */
+  live: boolean;
+  /** The requests that it prepares, if it is a server. */
+  requests?: PreparedRequest[] | undefined;
+  /** How strong its suites are, if that was measured. */
+  mutation?: Mutation | undefined;
+  /** Which test holds which rule of the brief, if that is written down. */
+  rules?: Rules | undefined;
+}
+
+const texts = ['brief.mdx', 'hints.mdx'];
+const folders = ['starter', 'samples', 'hidden', 'solution'] as const;
+/** A live figure: what runs beside the learner's code, and what draws it. */
+const live = ['scene.ts', 'figure.tsx'];
+/** A server: what makes one of the learner's code, and requests to begin with. */
+const server = ['serve.ts', 'requests.http'];
+const known = new Set<string>([
+  ...texts,
+  'solution.mdx',
+  ...folders,
+  'impostors',
+  'impostors.yaml',
+  'kata.json',
+  'tsconfig.json',
+  ...live,
+  ...server,
+  'in-lesson.tsx',
+  'figure',
+  'brought',
+  'lab.ts',
+  'mutation.json',
+  'rules.yaml',
+]);
+
+/** What is wrong with a kata of which nobody has written a known-wrong solution. */
+export const noImpostors =
+  '`impostors.yaml` is missing, or holds no impostor: without one, nothing proves the suites';
+
+/** Reads all there is of a kata, and notes what is missing, unreadable or known to nobody. */
+export async function readParts(dir: string, problems: string[]): Promise<KataParts> {
+  const top = await list(dir);
+  if (!top)
+    throw new CourseError(`There is no kata folder \`${shown(dir)}\``, 'See `npm run kata -- new <slug>`.');
+  for (const name of [...top.files, ...top.folders].filter((found) => !known.has(found))) {
+    problems.push(`\`${name}\` is read by nothing: remove it, or move it to where it belongs.`);
+  }
+  for (const name of texts.filter((text) => !top.files.includes(text))) {
+    problems.push(
+      `\`${name}\` is missing: ${name === 'brief.mdx' ? 'say what is to be built' : 'help in steps'}.`,
+    );
+  }
+  const absent = live.filter((file) => !top.files.includes(file));
+  if (absent.length === 1) {
+    problems.push(`\`${absent.join()}\` is missing: a live figure is a scene and a figure that draws it.`);
+  }
+  const kata = await readJsonFile(dir, 'kata.json', kataSchema, problems);
+  if (kata) await checkLab(dir, kata, problems);
+  const read = (part: string): Promise<Files | undefined> => readPart(dir, part, problems);
+  const [starter, samples, hidden, solution] = await Promise.all(folders.map(read));
+  const before = problems.length;
+  const impostors = await readImpostors(dir, solution ?? {}, problems);
+  if (impostors.length === 0 && problems.length === before && !kata?.draft) problems.push(`${noImpostors}.`);
+  const mutation = top.files.includes('mutation.json')
+    ? await readJsonFile(dir, 'mutation.json', mutationSchema, problems)
+    : undefined;
+  const rules = top.files.includes('rules.yaml')
+    ? await readYamlFile(dir, 'rules.yaml', rulesSchema, problems)
+    : undefined;
+  const isLive = absent.length === 0;
+  return {
+    folder: basename(dir),
+    kata,
+    starter,
+    samples,
+    hidden,
+    solution,
+    impostors,
+    requests: await readRequests(dir, top.files, problems),
+    live: isLive,
+    mutation,
+    rules,
+  };
+}
+
+/** `kata.json` says which parts of the lab the code can be, and `lab.ts` makes them. */
+async function checkLab(dir: string, { lab }: Kata, problems: string[]): Promise<void> {
+  const text = await heed(problems, () => readAuthorFile(join(dir, 'lab.ts')));
+  if (text !== undefined && !lab)
+    problems.push('`lab.ts` is not used: name what it exports in `kata.json`, as `"lab": ["memory"]`.');
+  for (const name of lab ?? []) {
+    if (!new RegExp(String.raw`^export (const|function) ${name}\b`, 'm').test(text ?? ''))
+      problems.push(
+        `\`kata.json\` offers \`${name}\` to the lab: write \`export const ${name}\` in \`lab.ts\`.`,
+      );
+  }
+}
+
+async function readRequests(
+  dir: string,
+  files: readonly string[],
+  problems: string[],
+): Promise<PreparedRequest[] | undefined> {
+  const absent = server.filter((file) => !files.includes(file));
+  if (absent.length === server.length) return undefined;
+  if (absent.length > 0) {
+    problems.push(`\`${absent.join()}\` is missing: a server comes with requests to begin with.`);
+    return undefined;
+  }
+  const text = await heed(problems, () => readAuthorFile(join(dir, 'requests.http')));
+  if (text === undefined) return undefined;
+  const { requests, problems: found } = parseRequestsFile(text);
+  problems.push(...found.map((text) => `\`requests.http\`, ${text}.`));
+  return requests;
+}
+
+async function readPart(dir: string, part: string, problems: string[]): Promise<Files | undefined> {
+  const found = await heed(problems, async () => ({ files: await readFiles(join(dir, part)) }));
+  if (!found) return undefined;
+  const { files } = found;
+  if (files && Object.keys(files).length > 0) return files;
+  problems.push(`\`${part}/\` ${files ? 'is empty' : 'is missing'}: every kata has one, with files in it.`);
+  return undefined;
+}

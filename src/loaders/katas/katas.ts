@@ -1,0 +1,73 @@
+import { join } from 'node:path';
+import { allRead } from '../../domain/course-error.ts';
+import type { Files } from '../../domain/files.ts';
+import type { PreparedRequest } from '../../domain/http.ts';
+import type { Impostor, Kata } from '../../domain/kata.ts';
+import type { Mutation } from '../../domain/mutation.ts';
+import type { Rules } from '../../domain/rules.ts';
+import { list } from '../files/folder.ts';
+import { readParts } from './kata-parts.ts';
+import { findMisfits } from './kata-rules.ts';
+import { courseError, shown } from '../problems.ts';
+import { courseRoot } from '../root.ts';
+
+/** A known-wrong solution: `files` is the whole workspace, the solution with the changed files laid over it. */
+export type LoadedImpostor = Pick<Impostor, 'stage' | 'test' | 'belief'> & { name: string; files: Files };
+
+/** A kata that holds together; paths of files are those in the learner's workspace (`lru-cache.ts`). */
+export interface LoadedKata {
+  kata: Kata;
+  /** The kata's folder, as an absolute path. */
+  dir: string;
+  starter: Files;
+  samples: Files;
+  solution: Files;
+  impostors: LoadedImpostor[];
+  /** Whether it has a live figure: `scene.ts` and `figure.tsx`. */
+  live: boolean;
+  /** The requests that it prepares, if it is a server: it has a `serve.ts`. */
+  requests?: PreparedRequest[] | undefined;
+  /** How strong its suites are, as `npm run kata -- mutate` last found; undefined before. */
+  mutation: Mutation | undefined;
+  /** Which test holds which rule of the brief; undefined if that is not written down. */
+  rules: Rules | undefined;
+}
+
+/** The course's own katas. */
+export const katasDir = join(courseRoot, 'katas');
+
+/** The slugs of the katas in `dir`. */
+export const listKatas = async (dir: string = katasDir): Promise<string[]> =>
+  (await list(dir))?.folders ?? [];
+
+/** Loads every kata in `dir`. Throws one `CourseError` with all problems of all katas. */
+export async function loadKatas(dir: string = katasDir): Promise<LoadedKata[]> {
+  const slugs = await listKatas(dir);
+  return allRead(slugs.map((slug) => loadKata(join(dir, slug))));
+}
+
+/** Loads the kata in the folder `dir`. Throws one `CourseError` with all that is wrong with it. */
+export async function loadKata(dir: string): Promise<LoadedKata> {
+  const problems: string[] = [];
+  const parts = await readParts(dir, problems);
+  problems.push(...findMisfits(parts).map((text) => `${text}.`));
+  const { kata, starter, samples, solution } = parts;
+  if (problems.length > 0 || !kata || !starter || !samples || !solution) {
+    throw courseError(`\`${shown(dir)}\``, problems, `Then run \`npm run kata -- check ${parts.folder}\`.`);
+  }
+  const impostors = parts.impostors.flatMap(({ name, json, changed }) =>
+    json
+      ? [
+          {
+            name,
+            stage: json.stage,
+            test: json.test,
+            belief: json.belief,
+            files: { ...solution, ...changed },
+          },
+        ]
+      : [],
+  );
+  const { live, requests, mutation, rules } = parts;
+  return { kata, dir, starter, samples, solution, impostors, live, requests, mutation, rules };
+}

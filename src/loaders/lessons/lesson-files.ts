@@ -1,0 +1,48 @@
+import { join } from 'node:path';
+import { allRead } from '../../domain/course-error.ts';
+import { describeIssue } from '../../domain/issue.ts';
+import { lessonSchema, type Lesson } from '../../domain/lesson.ts';
+import type { WrittenLesson } from '../../domain/places.ts';
+import { readAuthorFile } from '../files/read-source.ts';
+import { contentDir, rules } from '../course-files.ts';
+import { list } from '../files/folder.ts';
+import { readFrontMatter } from '../files/front-matter.ts';
+import { courseError, shown } from '../problems.ts';
+
+/** A written lesson with the whole of its file. */
+export interface LessonFile extends WrittenLesson {
+  mdx: string;
+}
+
+/** Reads every written lesson, for tools that run without Astro; throws a `CourseError` at a bad front matter. */
+export const readLessons = async (dir = contentDir): Promise<LessonFile[]> =>
+  allRead((await listLessons(dir)).map((id) => readLesson(id, dir)));
+
+/** The ids of all written lessons; as for a build, a text that lies too high or too deep is one of them. */
+export const listLessons = (dir = contentDir): Promise<string[]> => textsIn(join(dir, 'lessons'));
+
+async function textsIn(dir: string): Promise<string[]> {
+  const { files = [], folders = [] } = (await list(dir)) ?? {};
+  const below = folders.map(async (folder) =>
+    (await textsIn(join(dir, folder))).map((id) => `${folder}/${id}`),
+  );
+  const here = files.filter((name) => name.endsWith('.mdx')).map((name) => name.slice(0, -4));
+  return [...here, ...(await Promise.all(below)).flat()];
+}
+
+/** Reads the lesson `id`. Throws like `readLessons`. */
+export async function readLesson(id: string, dir = contentDir): Promise<LessonFile> {
+  const path = join(dir, 'lessons', `${id}.mdx`);
+  const mdx = (await readAuthorFile(path)) ?? '';
+  const file = shown(path);
+  return { id, file, data: lessonData(mdx, file), mdx };
+}
+
+/** The front matter of a lesson's text; throws a `CourseError` with all that is wrong in it. */
+export function lessonData(mdx: string, file: string): Lesson {
+  const raw = readFrontMatter(mdx, file);
+  const parsed = lessonSchema.safeParse(raw);
+  if (parsed.success) return parsed.data;
+  const problems = parsed.error.issues.map((issue) => `front matter: ${describeIssue(issue, raw)}.`);
+  throw courseError(`\`${file}\``, problems, rules);
+}

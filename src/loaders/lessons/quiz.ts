@@ -1,0 +1,44 @@
+import { CourseError } from '../../domain/course-error.ts';
+
+/** What a question says, and how many choices it has. */
+export interface Asked {
+  words: string;
+  choices: number;
+  right: number;
+}
+
+/** Reads a question that was rendered to HTML. */
+export function readQuestion(html: string): Asked {
+  const [text = '', ...choices] = html.split(/<details class="quiz-choice"/);
+  const right = choices.filter((choice) => /^[^>]*\sdata-right/.test(choice)).length;
+  return { words: plain(text), choices: choices.length, right };
+}
+
+/** Throws a `CourseError` unless a question has text, two choices or more, and one right one. */
+export function checkQuestion({ words, choices, right }: Asked, file: string): void {
+  const question = `\`${file}\`: the question \`${words.slice(0, 60)}\``;
+  if (!words)
+    throw new CourseError(`\`${file}\`: a \`<Question>\` asks nothing`, 'Write it above its choices.');
+  if (choices < 2) throw new CourseError(`${question} has fewer than two choices`, 'Add a `<Choice>`.');
+  if (right !== 1) {
+    throw new CourseError(
+      `${question} has ${String(right)} right choices`,
+      'Mark exactly one `<Choice>` with `right`.',
+    );
+  }
+}
+
+/** Throws a `CourseError` unless a choice says its answer and explains it. */
+export function checkChoice(answer: string | undefined, why: string, file: string): void {
+  if (!answer?.trim()) {
+    throw new CourseError(`\`${file}\`: a \`<Choice>\` has no \`answer\``, 'Write `<Choice answer="…">`.');
+  }
+  if (!plain(why)) {
+    throw new CourseError(
+      `\`${file}\`: the choice \`${answer}\` is not explained`,
+      'Between its tags, say why it is tempting and where it goes wrong (or why it is right).',
+    );
+  }
+}
+
+const plain = (html: string): string => html.replace(/<[^>]*>/g, '').trim();

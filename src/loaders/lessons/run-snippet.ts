@@ -1,0 +1,32 @@
+import { runInNewContext } from 'node:vm';
+import { compileModule } from '../../grading/compile/compile.ts';
+import { createConsole } from '../../grading/engine/console.ts';
+import { evaluate } from '../../grading/engine/modules.ts';
+import type { World } from '../../grading/engine/modules.ts';
+import * as kit from '../../kit/index.ts';
+
+/** What the program of a snippet prints, as the page shows it. Throws what the program throws, also after 10 s. */
+export function printedBy(program: string): string {
+  let printed = '';
+  const console = createConsole((_, text) => {
+    printed += `${text}\n`;
+  });
+  const world: World = {
+    modules: {},
+    forSuite: { 'lockstep/kit': kit },
+    forCode: {},
+    compile:
+      (code, _, params) =>
+      (...args) => {
+        const globals = { console, structuredClone, TextEncoder, TextDecoder, __arguments: args };
+        const options = { timeout: 10_000, microtaskMode: 'afterEvaluate' } as const;
+        runInNewContext(
+          `(function(${params.join(',')}){${code}\n}).apply(this, __arguments)`,
+          globals,
+          options,
+        );
+      },
+  };
+  evaluate(world, 'snippet.ts', compileModule(program, 'snippet.ts'));
+  return printed;
+}

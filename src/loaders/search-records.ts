@@ -1,0 +1,63 @@
+import { join } from 'node:path';
+import GithubSlugger from 'github-slugger';
+import type { Term } from '../domain/glossary.ts';
+import type { SearchRecord } from '../domain/search-record.ts';
+import { readAuthorFile } from './files/read-source.ts';
+import { readOutline } from './course-files.ts';
+import { readTerms } from './glossary-files.ts';
+import { joinUnits } from './lessons/joined-units.ts';
+import { loadKatas } from './katas/katas.ts';
+import type { LoadedKata } from './katas/katas.ts';
+import { readLessons } from './lessons/lesson-files.ts';
+import type { LessonFile } from './lessons/lesson-files.ts';
+import { plainSections } from './lessons/plain-text.ts';
+
+/** All that the site's search can find: lessons with their sections, katas, and the terms of the glossary. */
+export async function readSearchRecords(): Promise<SearchRecord[]> {
+  const [lessons, katas, terms, outline] = await Promise.all([
+    readLessons(),
+    loadKatas(),
+    readTerms(),
+    readOutline(),
+  ]);
+  const titles = new Map(outline.map(({ id, title }) => [id, title]));
+  const ofKatas = await Promise.all(katas.map(ofKata));
+  return [...lessons.flatMap((lesson) => ofLesson(lesson, terms, titles)), ...ofKatas, ...terms.map(ofTerm)];
+}
+
+/** A lesson answers, too, for the terms that it teaches and for the titles of what it covers. */
+function ofLesson(
+  { id, data, mdx }: LessonFile,
+  terms: readonly Term[],
+  titles: ReadonlyMap<string, string>,
+): SearchRecord[] {
+  const slugger = new GithubSlugger();
+  const taught = terms
+    .filter(({ lesson }) => lesson === id)
+    .flatMap(({ term, aliases }) => [term, ...aliases]);
+  const covered = data.covers.flatMap((section) => titles.get(section) ?? []);
+  return plainSections(mdx).map(({ heading, text }): SearchRecord => {
+    const page = { url: `/lessons/${id}/`, kind: 'Lesson', name: data.topic } as const;
+    if (heading === undefined) {
+      const also = [data.title, ...taught, ...covered].join(', ');
+      return { ...page, also, text: `${data.promise} ${text}` };
+    }
+    return { ...page, url: `${page.url}#${slugger.slug(joinUnits(heading))}`, section: heading, text };
+  });
+}
+
+async function ofKata({ kata, dir }: LoadedKata): Promise<SearchRecord> {
+  const { slug, title, summary, concepts, stages } = kata;
+  const brief = plainSections((await readAuthorFile(join(dir, 'brief.mdx'))) ?? '');
+  const headed = brief.map(({ heading, text }) => (heading ? `${heading}. ${text}` : text));
+  const also = [...concepts, ...stages.map((stage) => stage.title)].join(', ');
+  return { url: `/katas/${slug}/`, kind: 'Kata', name: title, also, text: [summary, ...headed].join(' ') };
+}
+
+const ofTerm = ({ id, term, aliases, means }: Term): SearchRecord => ({
+  url: `/glossary/#${id}`,
+  kind: 'Glossary',
+  name: term,
+  also: aliases.join(', '),
+  text: means,
+});
