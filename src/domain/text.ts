@@ -1,0 +1,22 @@
+/** A count with its noun: `1 test`, `1,200 tests`, `2 entries`. */
+export const plural = (count: number, one: string, many = `${one}s`): string =>
+  `${groupDigits(count)} ${count === 1 ? one : many}`;
+
+/** Avoids `toLocaleString`, whose first call loads locale data and whose output depends on the engine. */
+const groupDigits = (count: number): string =>
+  String(count).replace(/^-?\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ','));
+
+const entities: Record<string, string> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  "'": '&#39;',
+};
+
+/** Makes text safe as content or as a quoted attribute value, in HTML and in XML. */
+export const escapeHtml = (text: string): string =>
+  text.replace(/[&<>"']/g, (character) => entities[character] ?? character);
+
+/** Replaces Windows path separators with `/`. */
+export const toPosixPath = (path: string): string => path.replaceAll('\\', '/');
