@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { root } from '../../src/loaders/root.ts';
-import { serveSite } from '../support/serve.ts';
+import { buildSite, serveFolder } from '../support/serve.ts';
 import { importFile } from '../support/stored-data.ts';
 
 const port = 4394;
@@ -30,10 +30,11 @@ test.beforeAll(async () => {
   for (const stage of json.stages) stage.formerIds = ['all-in-one'];
   await writeFile(kata, JSON.stringify(json));
   lockstep('check', '--course', course);
-  server = await serveSite(port, join(course, 'dist'), base, course, {
+  buildSite(join(course, 'dist'), base, course, {
     SITE_URL: new URL(home).origin,
     PUBLIC_SOURCE: 'https://source.example/edit',
   });
+  server = await serveFolder(port, join(course, 'dist'), base);
 });
 
 test.afterAll(async () => {

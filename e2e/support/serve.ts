@@ -1,10 +1,10 @@
 /**
- * Serves a built site as a static host would, with its headers and its page for unknown addresses. Called as a
- * program (`node e2e/support/serve.ts <port>`), it first builds the site into a folder of its own, so that a site that
- * is being looked at (`npm start`) is left alone.
+ * Builds a site and serves it as a static host would, with its headers and its 404 page. Run as a program
+ * (`node e2e/support/serve.ts <port>`), it serves the test site, which has its own folder so that `dist/` is left alone.
  */
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, globSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import sirv from 'sirv';
 import { courseRoot, root } from '../../src/loaders/root.ts';
 import { siteHeaders } from '../../src/integrations/site-headers.ts';
 
-/** Where it is built. */
+/** Where the test site is built. */
 export const siteFolder = join(root, '.cache/site');
 
 /** The settings of a published site. The key is made up: no test reaches StackBlitz. */
@@ -39,15 +39,43 @@ export function buildSite(
   );
 }
 
-/** Builds the site of `course` into `folder` and serves it on `port` of localhost, below the path `base`. */
-export async function serveSite(
-  port: number,
-  folder = siteFolder,
-  base = '/',
-  course = courseRoot,
-  settings: Readonly<Record<string, string>> = publishedSettings,
-): Promise<Server> {
-  buildSite(folder, base, course, settings);
+/** A hash of everything that the test site is built from. */
+function hashSources(): string {
+  const patterns = [
+    '{bin,content,katas,public,src}/**',
+    'astro.config.mjs',
+    'package{,-lock}.json',
+    'tsconfig.json',
+  ];
+  const files = globSync(patterns, { cwd: root, exclude: ['{content,src}/**/*.test.ts'] });
+  const hash = createHash('sha256').update(JSON.stringify([process.version, publishedSettings]));
+  for (const file of files.sort()) {
+    const path = join(root, file);
+    if (statSync(path).isFile()) hash.update(`\0${file}\0`).update(readFileSync(path));
+  }
+  return hash.digest('hex');
+}
+
+/** Builds the test site, unless it was built from the same sources or `LOCKSTEP_SKIP_BUILD` is set. */
+function updateTestSite(): void {
+  const stamp = `${siteFolder}.sha256`;
+  const isBuilt = existsSync(stamp) && existsSync(siteFolder);
+  const hash = hashSources();
+  if (isBuilt && (process.env['LOCKSTEP_SKIP_BUILD'] || readFileSync(stamp, 'utf8') === hash)) return;
+  // Removed first, so that an interrupted build is never reused.
+  rmSync(stamp, { force: true });
+  buildSite(siteFolder, '/', courseRoot, publishedSettings);
+  writeFileSync(stamp, hash);
+}
+
+/** Serves the test site on `port` of localhost, after building it if necessary. */
+export function serveSite(port: number): Promise<Server> {
+  updateTestSite();
+  return serveFolder(port, siteFolder, '/');
+}
+
+/** Serves the built site in `folder` on `port` of localhost, below the path `base`. */
+export async function serveFolder(port: number, folder: string, base: string): Promise<Server> {
   const notFound = readFileSync(join(folder, '404.html'));
   const serve = sirv(folder, {
     etag: true,
@@ -57,13 +85,13 @@ export async function serveSite(
     },
   });
   const server = createServer((request, response) => {
-    const refuse = (): void => {
+    const sendNotFound = (): void => {
       response.writeHead(404, { 'Content-Type': 'text/html; charset=utf-8', ...siteHeaders });
       response.end(notFound);
     };
-    if (!request.url?.startsWith(base)) return refuse();
+    if (!request.url?.startsWith(base)) return sendNotFound();
     request.url = request.url.slice(base.length - 1);
-    serve(request, response, refuse);
+    serve(request, response, sendNotFound);
   });
   await new Promise<void>((resolve) => server.listen(port, 'localhost', resolve));
   return server;
