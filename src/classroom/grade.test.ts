@@ -11,7 +11,7 @@ import type { Row } from './row.ts';
 import { doneName, isIn } from './shard.ts';
 import { zip } from './zip-fixture.ts';
 
-const main = fileURLToPath(new URL('../cli/kata-command.ts', import.meta.url));
+const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-class-'));
 afterAll(() => rm(temp, { recursive: true }));
 
@@ -71,7 +71,7 @@ beforeAll(async () => {
 });
 
 function kata(command: string, ...args: string[]): Promise<{ code: number; rows: Row[]; err: string }> {
-  const all = [main, command, '--json', '--katas', join(temp, 'katas'), ...args];
+  const all = [main, 'kata', command, '--json', '--katas', join(temp, 'katas'), ...args];
   return new Promise((resolve) => {
     execFile(process.execPath, all, (error, out, err) => {
       const rows = out.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as Row]));

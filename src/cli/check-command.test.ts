@@ -7,14 +7,14 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import type { toDocument } from '../checks/kata/print.ts';
 
-const main = fileURLToPath(new URL('kata-command.ts', import.meta.url));
+const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-check-'));
 afterAll(() => rm(temp, { recursive: true }));
 
 /** Runs the command line as it is, on the katas in `folder`. */
 function kata(folder: string, ...args: string[]): Promise<{ code: number; out: string; err: string }> {
   return new Promise((resolve) => {
-    execFile(process.execPath, [main, ...args, '--katas', join(temp, folder)], (error, out, err) => {
+    execFile(process.execPath, [main, 'kata', ...args, '--katas', join(temp, folder)], (error, out, err) => {
       resolve({ code: error ? Number(error.code) : 0, out, err });
     });
   });
@@ -179,7 +179,7 @@ it('tells a mistake in a sentence and ends with code 1, a misuse with the usage 
   });
   expect(await kata('some', 'chek')).toMatchObject({
     code: 2,
-    err: expect.stringContaining('check [slug…]') as string,
+    err: expect.stringContaining('check [options] [slug...]') as string,
   });
   expect(await kata('some', 'check', '--jsn')).toMatchObject({
     code: 2,

@@ -4,15 +4,16 @@ import { chooseKatas } from '../loaders/katas/choose-katas.ts';
 import { checkKata } from '../checks/kata/check-kata.ts';
 import type { KataResult } from '../checks/kata/check-kata.ts';
 import { printCheck, printTable, tally, toDocument } from '../checks/kata/print.ts';
+import type { CommandOptions } from './commands.ts';
 
 /**
  * The command `check`: proves the katas named in `slugs`, or all, and writes what it finds, for people as it
  * goes or, with `json`, as one document at the end. Resolves to whether everything holds.
  */
-export async function check(
+export async function checkCommand(
   katas: string,
   slugs: readonly string[],
-  { json, quick }: { json: boolean; quick: boolean },
+  { json = false, quick = false }: CommandOptions,
 ): Promise<boolean> {
   const wanted = await chooseKatas(katas, slugs);
   const engine = await writeNodeEngine();

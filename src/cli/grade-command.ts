@@ -13,15 +13,7 @@ import { printRow } from '../classroom/print-row.ts';
 import type { Row } from '../classroom/row.ts';
 import { doneName, parseShard } from '../classroom/shard.ts';
 import { writeOverviews } from '../classroom/write-overviews.ts';
-
-/** The options of `grade`, as typed. */
-export interface GradeOptions {
-  kata?: string | undefined;
-  out?: string | undefined;
-  shard?: string | undefined;
-  json: boolean;
-  points: boolean;
-}
+import type { CommandOptions } from './commands.ts';
 
 /**
  * The command `grade`: grades all that is found at `paths`, and tells each verdict as it comes, for people or as a line of
@@ -30,7 +22,7 @@ export interface GradeOptions {
 export async function gradeCommand(
   folder: string,
   paths: readonly string[],
-  options: GradeOptions,
+  options: CommandOptions,
 ): Promise<boolean> {
   await checkPaths(paths);
   const shard = options.shard === undefined ? undefined : parseShard(options.shard);

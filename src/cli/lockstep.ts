@@ -1,47 +1,66 @@
-/** Lockstep's command line: `npx lockstep <command>`, and behind every `npm run`. */
+/** The entry of the command line. Exit codes: 0 for success, 1 for a failed command, 2 for a usage error. */
+import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
+import { Command, CommanderError, Option } from 'commander';
+import { CourseError } from '../domain/course-error.ts';
+import { commands, type CommandOptions, type CommandSpec, type CommandTable } from './commands.ts';
 
-const usage = `lockstep dev                  serve the course and follow your edits
-lockstep build                write its site to dist/
-lockstep preview              serve what was built
-lockstep check                find mistakes in the course, in seconds
-lockstep grade <path…>        grade a class
-lockstep kata <command>       make and prove katas
-lockstep lessons <command>    what is planned and written
-lockstep course <command>     make a course
+const { version } = createRequire(import.meta.url)('../../package.json') as { version: string };
 
-  --course <folder>    the course, if it is not the one around you; LOCKSTEP_COURSE says the same`;
+const program = new Command('lockstep')
+  .description('Build, check and grade a Lockstep course.')
+  .version(version, '--version', 'print the version of Lockstep')
+  .option('--course <folder>', 'the course (default: LOCKSTEP_COURSE, or the nearest course folder)')
+  .configureHelp({ showGlobalOptions: true })
+  .showHelpAfterError()
+  .exitOverride()
+  // `loaders/root.ts` reads the variable when it is first imported, and child processes inherit it.
+  .on('option:course', (folder: string) => {
+    if (folder !== '') process.env['LOCKSTEP_COURSE'] = resolve(folder);
+  });
+addCommands(program, commands);
 
-/** Where each command is, and what stands before its own words. */
-const commands: Record<string, [module: string, ...before: string[]]> = {
-  kata: ['./kata-command.ts'],
-  grade: ['./kata-command.ts', 'grade'],
-  lessons: ['./lessons-command.ts'],
-  course: ['./course-command.ts'],
-  check: ['./course-command.ts', 'check'],
-  dev: ['./site-command.ts', 'dev'],
-  build: ['./site-command.ts', 'build'],
-  preview: ['./site-command.ts', 'preview'],
-};
-
-const [name = '', ...words] = takeCourse(process.argv.slice(2));
-const command = commands[name];
-if (command) {
-  const [module, ...before] = command;
-  process.argv.splice(2, Infinity, ...before, ...words);
-  await import(module);
-} else {
-  const isAsked = ['', 'help', '--help'].includes(name);
-  console.log(isAsked ? usage : `\`${name}\` is not a command.\n\n${usage}`);
-  process.exitCode = isAsked ? 0 : 2;
+try {
+  if (process.argv.length > 2) await program.parseAsync();
+  else program.outputHelp();
+} catch (error) {
+  if (!(error instanceof CommanderError)) throw error;
+  process.exitCode = error.exitCode === 0 ? 0 : 2;
 }
 
-/** Takes `--course` out of `args`: who reads files asks the environment where the course is (`build/root.ts`). */
-function takeCourse(args: string[]): string[] {
-  const at = args.findIndex((arg) => /^--course(?:=|$)/.test(arg));
-  if (at < 0) return args;
-  const [, inside] = args[at]?.split(/=(.*)/s) ?? [];
-  const folder = inside ?? args[at + 1];
-  if (folder) process.env['LOCKSTEP_COURSE'] = resolve(folder);
-  return args.toSpliced(at, inside === undefined ? 2 : 1);
+function addCommands(parent: Command, table: CommandTable): void {
+  for (const [name, spec] of Object.entries(table)) {
+    const command = parent.command(name).description(spec.description);
+    for (const { flags, description, required = false } of spec.options ?? []) {
+      command.addOption(new Option(flags, description).makeOptionMandatory(required));
+    }
+    if ('commands' in spec) addCommands(command, spec.commands);
+    else {
+      if (spec.arguments !== undefined) command.arguments(spec.arguments);
+      command.action(() => run(spec, command.args, command.optsWithGlobals()));
+    }
+  }
+}
+
+/** Prints a mistake in the course or a file system error as a message. Anything else is a bug and keeps its stack. */
+async function run(spec: CommandSpec, args: string[], options: CommandOptions): Promise<void> {
+  try {
+    const result = await spec.run(args, options);
+    if (typeof result === 'string') console.log(result);
+    else if (!result) process.exitCode = 1;
+  } catch (error) {
+    if (!(error instanceof CourseError || isFileSystemError(error))) throw error;
+    if (options.json) console.log(JSON.stringify({ ok: false, error: error.message }));
+    else console.error(error.message);
+    process.exitCode = 1;
+  }
+}
+
+/** Errors that the user can fix: a file where a folder should be, a CSV file that Excel has locked, a full disk. */
+function isFileSystemError(error: unknown): error is Error {
+  return (
+    error instanceof Error &&
+    'code' in error &&
+    /^E(ACCES|BUSY|EXIST|NOSPC|NOTDIR|PERM|ROFS)$/.test(String(error.code))
+  );
 }

@@ -6,7 +6,7 @@ import { isCourse, realPath, root } from '../loaders/root.ts';
 import { CourseError } from '../domain/course-error.ts';
 import { newKata } from './new-kata.ts';
 
-const templateDir = join(root, 'src/checks/course/template');
+const templateDir = join(root, 'src/cli/templates/course');
 const firstKata = 'bounded-queue';
 
 /** What this tool asks of a `package.json`. */

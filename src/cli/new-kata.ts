@@ -35,7 +35,7 @@ export async function newKata(katas: string, slug: string): Promise<string> {
 
 /** In the template, its own name stands for the kata’s, and its path to `katas/` for the one from a kata. */
 const rename = (text: string, slug: string): string =>
-  text.replaceAll('../../../katas/', '../').replaceAll(/\btemplate\b/g, slug);
+  text.replaceAll('../../../../katas/', '../').replaceAll(/\btemplate\b/g, slug);
 
 const nextSteps = (
   dir: string,

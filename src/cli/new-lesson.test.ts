@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { readPlan } from '../loaders/course-files.ts';
 import { readLessons } from '../loaders/lessons/lesson-files.ts';
 import { placeLessons } from '../domain/places.ts';
-import { begin } from './new-lesson.ts';
+import { newLesson } from './new-lesson.ts';
 
 const dir = await mkdtemp(join(tmpdir(), 'lockstep-begin-'));
 afterAll(() => rm(dir, { recursive: true }));
@@ -29,7 +29,7 @@ const statements = async () =>
 test('a lesson that is begun says itself what the plan has said of it, and only its slug stays there', async () => {
   await writeFile(join(dir, 'course.json'), JSON.stringify(plan));
   const before = await statements();
-  await begin(dir, 'caching/lru');
+  await newLesson('caching/lru', dir);
   expect(await statements()).toEqual(before);
   expect((await places()).map(({ written }) => written?.id)).toEqual(['caching/lru', undefined]);
   expect((await readPlan(dir))[0]?.lessons[0]).toEqual({ slug: 'lru' });
@@ -38,23 +38,23 @@ test('a lesson that is begun says itself what the plan has said of it, and only 
 test('a file that was there before the plan knew of it stays as it is', async () => {
   const file = join(dir, 'lessons/caching/expiry.mdx');
   await writeFile(file, '---\ntitle: Mine\n---\n');
-  expect(await begin(dir, 'caching/expiry')).toContain('sections in the plan were: concepts#lru-cache');
+  expect(await newLesson('caching/expiry', dir)).toContain('sections in the plan were: concepts#lru-cache');
   expect(await readFile(file, 'utf8')).toBe('---\ntitle: Mine\n---\n');
   expect((await readPlan(dir))[0]?.lessons[1]).toEqual({ slug: 'expiry' });
   await rm(file);
 });
 
 test('a lesson that nobody has planned goes to the end of its part', async () => {
-  await begin(dir, 'caching/time-to-live');
+  await newLesson('caching/time-to-live', dir);
   const made = (await readLessons(dir)).find(({ id }) => id === 'caching/time-to-live');
   expect(made?.data).toMatchObject({ title: 'Time to live', covers: [] });
   expect((await readPlan(dir))[0]?.lessons.at(-1)).toEqual({ slug: 'time-to-live' });
 });
 
 test('a lesson that is written, or whose part is unknown, cannot be begun', async () => {
-  await expect(begin(dir, 'caching/lru')).rejects.toThrow('`caching/lru` is written already');
-  await expect(begin(dir, 'cashing/none')).rejects.toThrow('no part `cashing`');
-  await expect(begin(dir, 'caching/A b')).rejects.toThrow('cannot be a lesson’s name');
+  await expect(newLesson('caching/lru', dir)).rejects.toThrow('`caching/lru` is written already');
+  await expect(newLesson('cashing/none', dir)).rejects.toThrow('no part `cashing`');
+  await expect(newLesson('caching/A b', dir)).rejects.toThrow('cannot be a lesson’s name');
 });
 
 test('a front matter that breaks a rule is told with its file, the field and the rule', async () => {

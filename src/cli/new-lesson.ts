@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
 import { stringify } from 'yaml';
 import { readAuthorFile } from '../loaders/files/read-source.ts';
-import { readPlan } from '../loaders/course-files.ts';
+import { contentDir, readPlan } from '../loaders/course-files.ts';
 import { shown } from '../loaders/problems.ts';
 import { CourseError } from '../domain/course-error.ts';
 import { plannedLessonSchema, type Part, type PlannedLesson } from '../domain/lesson.ts';
@@ -13,7 +13,7 @@ import { plannedLessonSchema, type Part, type PlannedLesson } from '../domain/le
  * slug in the plan; one that is not planned goes to the end of its part. A file that is there already stays as it is. Resolves to what to do next; throws a
  * `CourseError` if the lesson is written, or its part unknown.
  */
-export async function begin(dir: string, id: string): Promise<string> {
+export async function newLesson(id: string, dir = contentDir): Promise<string> {
   const plan = await readPlan(dir);
   const entry = entryOf(plan, id) ?? newEntry(plan, id);
   const file = join(dir, 'lessons', `${id}.mdx`);

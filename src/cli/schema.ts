@@ -26,7 +26,7 @@ export async function schemaFiles(katas: string): Promise<Record<string, string>
 }
 
 /** The command `schema`: writes the JSON Schemas and returns a line on each. */
-export async function writeSchemas(katas: string): Promise<string[]> {
+export async function writeSchemas(katas: string): Promise<string> {
   const lines: string[] = [];
   for (const [name, text] of Object.entries(await schemaFiles(katas))) {
     const path = join(katas, name);
@@ -34,5 +34,5 @@ export async function writeSchemas(katas: string): Promise<string[]> {
     if (before !== text) await writeFile(path, text);
     lines.push(`${shown(path)}: ${before === text ? 'is current' : 'written'}`);
   }
-  return lines;
+  return lines.join('\n');
 }

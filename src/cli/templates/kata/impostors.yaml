@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../../katas/impostors.schema.json
+# yaml-language-server: $schema=../../../../katas/impostors.schema.json
 
 # Impostors: the solution with one mistake that people make, and the test that must catch it. `find` is text of the
 # solution that is there exactly once, `put` takes its place; lines may lose the indentation that they share. What has

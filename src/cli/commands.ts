@@ -1,0 +1,209 @@
+/**
+ * The table of commands. Each command imports its code when it runs: `--help` stays instant, and `--course` takes effect
+ * before `loaders/root.ts` locates the course. Do not add a static import of a value here.
+ */
+
+/** The parsed options. A command receives only those that it or its group declares. */
+export interface CommandOptions {
+  json?: boolean;
+  katas?: string;
+  quick?: boolean;
+  whole?: boolean;
+  kata?: string;
+  out?: string;
+  points?: boolean;
+  shard?: string;
+}
+
+interface OptionSpec {
+  flags: string;
+  description: string;
+  required?: boolean;
+}
+
+export interface CommandSpec {
+  description: string;
+  /** In Commander's notation: `<required> [optional] <several...>`. */
+  arguments?: string;
+  options?: OptionSpec[];
+  /** Resolves to whether the command succeeded, or to the text that a successful command prints. */
+  run(args: string[], options: CommandOptions): Promise<boolean | string>;
+}
+
+interface CommandGroup {
+  description: string;
+  /** Options that apply to every command of the group. */
+  options?: OptionSpec[];
+  commands: CommandTable;
+}
+
+export type CommandTable = Record<string, CommandSpec | CommandGroup>;
+
+const option = (flags: string, description: string): OptionSpec => ({ flags, description });
+
+const jsonOption = option('--json', 'print one JSON document and nothing else');
+const jsonLinesOption = option('--json', 'print one line of JSON per submission and nothing else');
+const katasOption = option('--katas <folder>', 'the folder of the katas (default: katas/ in the course)');
+
+async function katasFolder({ katas }: CommandOptions): Promise<string> {
+  const { realPath } = await import('../loaders/root.ts');
+  return realPath(katas ?? (await import('../loaders/katas/katas.ts')).katasDir);
+}
+
+/** A command that Astro runs. Its options are Astro's own and are passed on. */
+const siteCommand = (name: string, description: string, options: OptionSpec[]): CommandSpec => ({
+  description,
+  options: [
+    ...options,
+    option('--site <url>', 'the public URL of the site'),
+    option('--base <path>', 'the path under which the site is served'),
+    option('--mode <mode>', 'Vite’s mode, which selects the .env files'),
+    option('--verbose', 'print Astro’s full log'),
+    option('--silent', 'turn off Astro’s log'),
+    option('--json', 'print Astro’s log as JSON'),
+  ],
+  run: async (args, parsed) => (await import('./site-command.ts')).runAstro(name, args, parsed),
+});
+
+const outDirOption = option('--out-dir, --outDir <folder>', 'the folder of the built site (default: dist/)');
+
+const serverCommand = (name: string, description: string, options: OptionSpec[]): CommandSpec => ({
+  ...siteCommand(name, description, [
+    option('--port <number>', 'the port to listen on (default: 4321)'),
+    option('--host [address]', 'listen on this address, or on all addresses'),
+    option('--open [path]', 'open the site in a browser'),
+    option(
+      '--allowedHosts, --allowed-hosts [hosts]',
+      'answer to these comma-separated host names, or to any',
+    ),
+    option('--background', 'run in the background; manage it with the actions stop, status and logs'),
+    option('-f, --follow', 'with logs: keep printing new lines'),
+    option('--ignoreLock, --ignore-lock', 'start even if another server is running for this course'),
+    option('--force', 'replace a running server; dev also clears the content cache'),
+    ...options,
+  ]),
+  arguments: '[action]',
+});
+
+const checkCourse: CommandSpec = {
+  description: 'find mistakes in the course without building it',
+  options: [jsonOption],
+  run: async (_, { json = false }) => (await import('./course-command.ts')).checkCourseCommand(json),
+};
+
+const gradeOptions = [
+  option('--kata <slug>', 'grade only this kata; required where file names match several katas'),
+  option('--out <folder>', 'write the CSV, JUnit and HTML reports here, and resume from here if interrupted'),
+  option('--points', 'print points instead of stages'),
+  option('--shard <i/n>', 'grade only shard i of n; `kata merge` combines the shards'),
+  jsonLinesOption,
+];
+
+const grade: CommandSpec = {
+  description: 'grade a class: exports, folders of source files, zips, or folders of these',
+  arguments: '<path...>',
+  options: gradeOptions,
+  run: async (paths, options) =>
+    (await import('./grade-command.ts')).gradeCommand(await katasFolder(options), paths, options),
+};
+
+const kataCommands: CommandTable = {
+  check: {
+    description: 'verify katas against their starter, solution and impostors (default: all katas)',
+    arguments: '[slug...]',
+    options: [option('--quick', 'run each impostor only against the test that it names'), jsonOption],
+    run: async (slugs, options) =>
+      (await import('./check-command.ts')).checkCommand(await katasFolder(options), slugs, options),
+  },
+  mutate: {
+    description: 'measure the mutation score of the hidden suites (default: all katas)',
+    arguments: '[slug...]',
+    run: async (slugs, options) =>
+      (await import('../checks/kata/mutate/mutate.ts')).mutate(
+        await katasFolder(options),
+        slugs,
+        console.log,
+      ),
+  },
+  grade,
+  merge: {
+    description: 'combine the results of a class that was graded with --shard',
+    arguments: '<folder...>',
+    options: [
+      { ...option('--out <folder>', 'write the combined reports here (required)'), required: true },
+      jsonLinesOption,
+    ],
+    run: async (folders, { out = '', json = false, ...options }) =>
+      (await import('./merge-command.ts')).mergeCommand(await katasFolder(options), folders, out, json),
+  },
+  show: {
+    description: 'list the impostors of a kata, or show how one differs from the solution',
+    arguments: '<slug> [impostor]',
+    options: [option('--whole', 'print all of the impostor’s code instead of a diff')],
+    run: async ([slug = '', impostor], options) =>
+      (await import('./show.ts')).show(await katasFolder(options), slug, impostor, options.whole),
+  },
+  new: {
+    description: 'create a small, complete kata to start from',
+    arguments: '<slug>',
+    run: async ([slug = ''], options) =>
+      (await import('./new-kata.ts')).newKata(await katasFolder(options), slug),
+  },
+  import: {
+    description: 'create a draft kata from an exercise with Vitest or Jest tests',
+    arguments: '<folder>',
+    run: async ([folder = ''], options) =>
+      (await import('./import/import-kata.ts')).importKata(await katasFolder(options), folder),
+  },
+  schema: {
+    description: 'write the JSON Schemas that editors use for the course’s files',
+    run: async (_, options) => (await import('./schema.ts')).writeSchemas(await katasFolder(options)),
+  },
+};
+
+const lessonsCommands: CommandTable = {
+  report: {
+    description: 'report what is planned and written: sections, words, snippets, quizzes and widgets',
+    options: [jsonOption],
+    run: async (_, { json = false }) => (await import('./lessons-command.ts')).reportCommand(json),
+  },
+  numbers: {
+    description: 'measure again the numbers that lessons quote from the lab',
+    options: [jsonOption],
+    run: async (_, { json = false }) => (await import('./lessons-command.ts')).numbersCommand(json),
+  },
+  index: {
+    description: 'index source documents, so that tests can find passages that lessons copy from them',
+    arguments: '<file...>',
+    run: async (files) => (await import('./lessons-command.ts')).indexCommand(files),
+  },
+  begin: {
+    description: 'create the file of a lesson, with its front matter',
+    arguments: '<part/lesson>',
+    run: async ([id = '']) => (await import('./new-lesson.ts')).newLesson(id),
+  },
+};
+
+const courseCommands: CommandTable = {
+  check: checkCourse,
+  new: {
+    description: 'create a small, complete course to start from',
+    arguments: '<folder>',
+    run: async ([folder = '']) => (await import('./new-course.ts')).newCourse(folder),
+  },
+};
+
+export const commands: CommandTable = {
+  dev: serverCommand('dev', 'serve the course and reload it when files change', []),
+  build: siteCommand('build', 'build the static site', [
+    outDirOption,
+    option('--dev-output, --devOutput', 'build with debugging information, as dev does'),
+    option('--force', 'clear the content cache first'),
+  ]),
+  preview: serverCommand('preview', 'serve the built site', [outDirOption]),
+  check: checkCourse,
+  grade: { ...grade, options: [...gradeOptions, katasOption] },
+  kata: { description: 'create, verify and grade katas', options: [katasOption], commands: kataCommands },
+  lessons: { description: 'create lessons and report on them', commands: lessonsCommands },
+  course: { description: 'create or check a course', commands: courseCommands },
+};

@@ -1,0 +1,94 @@
+import { execFile } from 'node:child_process';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { root } from '../loaders/root.ts';
+
+const course = await mkdtemp(join(tmpdir(), 'lockstep-cli-'));
+afterAll(() => rm(course, { recursive: true }));
+beforeAll(() => writeFiles(join(course, 'katas/tiny'), tinyKata));
+
+/** Runs a command line in which `COURSE` stands for the temporary course. */
+function lockstep(
+  line: string,
+  env: NodeJS.ProcessEnv = {},
+): Promise<{ code: number; out: string; err: string }> {
+  const args = (line.match(/\S+/g) ?? []).map((word) => word.replace('COURSE', course));
+  const options = { env: { ...process.env, ...env } };
+  return new Promise((resolve) => {
+    execFile(process.execPath, [join(root, 'bin/lockstep.mjs'), ...args], options, (error, out, err) => {
+      resolve({ code: error ? Number(error.code) : 0, out, err });
+    });
+  });
+}
+
+it('prints the version of the package', async () => {
+  const { version } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as { version: string };
+  expect(await lockstep('--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
+});
+
+it.each(['', 'help', '--help'])('lists the commands for `lockstep %s`', async (line) => {
+  const { code, out } = await lockstep(line);
+  expect(code).toBe(0);
+  expect(out).toMatch(/dev[^]*build[^]*preview[^]*check[^]*grade[^]*kata[^]*lessons[^]*course/);
+});
+
+it.each([
+  ['dev', '--port --host --open --verbose'],
+  ['build', '--outDir --verbose'],
+  ['preview', '--port --host --outDir'],
+  ['check', '--json'],
+  ['grade', '--kata --out --json --points --shard --katas'],
+  ['kata check', '--json --quick --katas'],
+  ['kata mutate', '--katas'],
+  ['kata grade', '--kata --out --json --points --shard --katas'],
+  ['kata merge', '--out --json --katas'],
+  ['kata show', '--whole --katas'],
+  ['kata new', '--katas'],
+  ['kata import', '--katas'],
+  ['kata schema', '--katas'],
+  ['lessons report', '--json'],
+  ['lessons numbers', '--json'],
+  ['lessons index', '--help'],
+  ['lessons begin', '--help'],
+  ['course check', '--json'],
+  ['course new', '--help'],
+])('has help for `%s` that lists its released options', async (command, flags) => {
+  const { code, out } = await lockstep(`${command} --help`);
+  expect(code).toBe(0);
+  expect(out).toContain(`Usage: lockstep ${command} [options]`);
+  expect(out.match(/--[\w-]+/g)).toEqual(expect.arrayContaining([...flags.split(' '), '--course']));
+});
+
+it.each([
+  ['kata check --shard 1/2', "unknown option '--shard'"],
+  ['build --quick', "unknown option '--quick'"],
+  ['lessons report --katas x', "unknown option '--katas'"],
+  ['kata merge x', "required option '--out <folder>' not specified"],
+  ['grade', "missing required argument 'path'"],
+  ['kata new a b', 'too many arguments'],
+  ['kata chek', 'Did you mean check?'],
+  ['grad', "unknown command 'grad'"],
+  ['kata', 'Usage: lockstep kata'],
+])('rejects `%s` with exit code 2', async (line, message) => {
+  expect(await lockstep(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) as string });
+});
+
+const impostors = { code: 0, out: expect.stringContaining('one-up: ') as string, err: '' };
+
+it.each([
+  '--course COURSE kata show tiny',
+  'kata --course=COURSE show tiny',
+  'kata show tiny --course COURSE',
+  'kata --katas COURSE/katas show tiny',
+  'kata show tiny --katas COURSE/katas',
+])('finds the kata with `%s`', async (line) => {
+  expect(await lockstep(line)).toEqual(impostors);
+});
+
+it('finds the course through LOCKSTEP_COURSE, unless --course names another', async () => {
+  expect(await lockstep('kata show tiny', { LOCKSTEP_COURSE: course })).toEqual(impostors);
+  expect(await lockstep('kata show tiny --course COURSE', { LOCKSTEP_COURSE: root })).toEqual(impostors);
+});
