@@ -40,7 +40,7 @@ async function writeOfflineFiles(site: string, base: string): Promise<{ files: n
     .filter((file) => isPart(file, base))
     .map(({ url, revision }) => ({ url, revision: url.startsWith(`${base}_astro/`) ? null : revision }));
   await writeFile(join(site, listName), JSON.stringify(files));
-  const worker = await classicScript('src/client/offline/worker.ts', {
+  const worker = await classicScript('src/client/offline/service-worker.ts', {
     define: {
       ...defineBase(base),
       fileCount: String(files.length),

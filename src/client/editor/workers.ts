@@ -1,7 +1,7 @@
 import editorUrl from 'monaco-editor/editor/editor.worker?worker&url';
 import typeScriptUrl from 'monaco-editor/language/typescript/ts.worker?worker&url';
 import { giveWay } from '../loading/priority.ts';
-import { whenLoaded } from '../loading/when-loaded.ts';
+import { loadWithRetry } from '../loading/load-with-retry.ts';
 import { workerFile } from './worker-file.ts';
 
 const [editorFile, typeScriptFile] = [workerFile(editorUrl), workerFile(typeScriptUrl)];
@@ -28,7 +28,7 @@ class BackgroundWorker extends Worker {
 /** Monaco asks once and does without a Worker that fails, so it is given one whose file has come. */
 async function startWorker(label: string): Promise<Worker> {
   const say = (detail?: string): void => void troubles.dispatchEvent(new CustomEvent(label, { detail }));
-  const url = await whenLoaded('The type checker', label === 'typescript' ? typeScriptFile : editorFile, say);
+  const url = await loadWithRetry('The type checker', label === 'typescript' ? typeScriptFile : editorFile, say);
   if (url === undefined) throw new Error(`Monaco has no Worker for ${label}.`);
   say();
   // Monaco may want its own Worker days later, when the host has only one that does not fit.

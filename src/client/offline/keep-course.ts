@@ -1,7 +1,7 @@
 import { siteAddress } from '../../domain/address.ts';
 import { partOf } from '../reader/query-required.ts';
 import { holdPage } from '../loading/renewal.ts';
-import { courseSize, forgetCourse, isCourseKept, keepCourse, keptPages } from './download.ts';
+import { courseSize, forgetCourse, isCourseKept, keepCourse, keptPages } from './course-download.ts';
 import { startWorker } from './start-worker.ts';
 
 const whole = 'The whole course is on this device. It is kept up to date when you are online.';

@@ -1,6 +1,6 @@
 import { siteBase } from '../../domain/address.ts';
 import { giveWay } from '../loading/priority.ts';
-import { refreshCourse } from './download.ts';
+import { refreshCourse } from './course-download.ts';
 import { startWorker } from './start-worker.ts';
 import { isHashed } from './sweep.ts';
 

@@ -1,5 +1,5 @@
 import type { Failure } from '../../domain/report.ts';
-import { whenLoaded } from '../loading/when-loaded.ts';
+import { loadWithRetry } from '../loading/load-with-retry.ts';
 import { onErased } from '../storage/erasure.ts';
 import { holdPage } from '../loading/renewal.ts';
 import { Output } from './output.ts';
@@ -63,7 +63,7 @@ class RunnableCode extends HTMLElement {
   async #execute(signal: AbortSignal): Promise<Failure | undefined> {
     let message = '';
     const say = (trouble: string): void => this.#show((message = trouble), true);
-    const run = await whenLoaded('What runs the code', loadRunner, say, signal);
+    const run = await loadWithRetry('What runs the code', loadRunner, say, signal);
     if (!run) return signal.aborted ? undefined : { kind: 'crash', message };
     if (message) this.#show('Running…', true);
     this.#executing += 1;

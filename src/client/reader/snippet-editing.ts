@@ -1,6 +1,6 @@
 import { leaveHint } from '../editor/leave-key.ts';
 import type { SnippetEditor } from '../editor/snippet-editor.ts';
-import { whenLoaded } from '../loading/when-loaded.ts';
+import { loadWithRetry } from '../loading/load-with-retry.ts';
 import { partOf } from './query-required.ts';
 import { isMac } from './site-keys.ts';
 import { openDraft, type SnippetDraft } from './snippet-draft.ts';
@@ -62,7 +62,7 @@ export class SnippetEditing {
     this.#opening = true;
     const below = click && click.clientY - this.#code.getBoundingClientRect().top;
     this.#hint('Loading the editor…');
-    const editor = await whenLoaded('The editor', this.#mount, this.#hint);
+    const editor = await loadWithRetry('The editor', this.#mount, this.#hint);
     this.#opening = false;
     if (!editor) return;
     // It may come minutes later, when the reader has scrolled on or is typing elsewhere.

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { whenLoaded } from '../../client/loading/when-loaded.ts';
+import { loadWithRetry } from '../../client/loading/load-with-retry.ts';
 
 interface Patience {
   /** What is missing, in words, while something is waited for. */
@@ -13,7 +13,7 @@ export function usePatience(): Patience {
   return {
     trouble,
     async waitFor(load, signal) {
-      await whenLoaded('The simulation', load, say, signal);
+      await loadWithRetry('The simulation', load, say, signal);
       say(undefined);
     },
   };

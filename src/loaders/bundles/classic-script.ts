@@ -25,5 +25,5 @@ export const defineBase = (base: string): Record<string, string> => ({
 
 /** Every page asks for it. */
 export const recoveryScript = once(() =>
-  classicScript('src/client/offline/recovery/main.ts', { define: defineBase(siteBase) }),
+  classicScript('src/client/offline/head-script.ts', { define: defineBase(siteBase) }),
 );

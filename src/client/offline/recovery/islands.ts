@@ -1,6 +1,6 @@
 import type { ClientDirective } from 'astro';
 import { fetchWithImports } from '../../loading/fetch-modules.ts';
-import { whenLoaded } from '../../loading/when-loaded.ts';
+import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { say, takeBack } from './note.ts';
 
 /**
@@ -19,7 +19,7 @@ function patient(directive: ClientDirective): ClientDirective {
 
 async function untilFetched(island: HTMLElement): Promise<void> {
   const what = island.closest('figure') ? 'A figure' : 'The interactive part of this page';
-  await whenLoaded(
+  await loadWithRetry(
     what,
     () => fetchScripts(island),
     (trouble) => say(island, trouble),

@@ -1,4 +1,4 @@
-import { whenLoaded } from '../../loading/when-loaded.ts';
+import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { partOf } from '../query-required.ts';
 import { CardFace } from './card-face.ts';
 import { loadCard, loadIndex } from './load.ts';
@@ -54,7 +54,7 @@ class CardSession extends HTMLElement {
       this.#index = await loadIndex();
       await this.#next();
     };
-    await whenLoaded('The cards', load, () => this.#view('failed'), signal);
+    await loadWithRetry('The cards', load, () => this.#view('failed'), signal);
   }
 
   /** Asks the next card, or says that there is none. */

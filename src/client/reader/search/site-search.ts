@@ -1,5 +1,5 @@
 import { siteAddress } from '../../../domain/address.ts';
-import { whenLoaded } from '../../loading/when-loaded.ts';
+import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { carry } from '../../loading/carry.ts';
 import { partOf } from '../query-required.ts';
 import { isPageKey } from '../site-keys.ts';
@@ -45,7 +45,7 @@ class SiteSearch extends HTMLElement {
   async #search(): Promise<void> {
     this.#waiting?.abort();
     const { signal } = (this.#waiting = new AbortController());
-    const finder = await whenLoaded('The search', loadFinder, (trouble) => this.#say(trouble), signal);
+    const finder = await loadWithRetry('The search', loadFinder, (trouble) => this.#say(trouble), signal);
     if (!finder) return;
     const words = this.#input.value.trim();
     if (words === '') return this.#show([], '');

@@ -1,5 +1,5 @@
 import { siteAddress } from '../../../domain/address.ts';
-import { whenLoaded } from '../../loading/when-loaded.ts';
+import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { loadIndex } from '../../reader/cards/load.ts';
 import { dueToday } from '../../reader/cards/queue.ts';
 import { count, dayWords } from '../../reader/cards/words.ts';
@@ -27,7 +27,7 @@ class ReaderNow extends HTMLElement {
   async #fill(row: string, line: () => Line | Promise<Line>): Promise<void> {
     const place = partOf(this, `[data-row=${row}] dd`);
     const say = (): void => place.replaceChildren('This could not be loaded.');
-    const found = await whenLoaded('This', async () => line(), say);
+    const found = await loadWithRetry('This', async () => line(), say);
     if (found) place.replaceChildren(...found);
   }
 }

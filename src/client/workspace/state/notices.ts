@@ -1,5 +1,5 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
-import { whenLoaded } from '../../loading/when-loaded.ts';
+import { loadWithRetry } from '../../loading/load-with-retry.ts';
 
 /** Something said once in the page, above the code; it goes when the learner says so. */
 export interface Notice {
@@ -32,7 +32,7 @@ export function loadingWithNotice<T>(
   return async () => {
     waiting?.abort();
     waiting = new AbortController();
-    const loaded = await whenLoaded(what, load, say, waiting.signal);
+    const loaded = await loadWithRetry(what, load, say, waiting.signal);
     if (loaded && notice) notices.dismiss(notice);
     return loaded;
   };

@@ -3,7 +3,7 @@ import { openComparison, type Comparison } from '../../editor/comparison.ts';
 import { loadMonaco } from '../../editor/load.ts';
 import type { ComparedFile } from '../verdict/compared.ts';
 import { Tabs } from './tabs.tsx';
-import { useLoaded } from './use-loaded.ts';
+import { useLazy } from '../../loading/use-lazy.ts';
 
 interface ComparedFilesProps {
   /** Tells apart what stands on one page. */
@@ -20,7 +20,7 @@ export function ComparedFiles({ id, files, names, first }: ComparedFilesProps) {
   const host = useRef<HTMLDivElement>(null);
   const [comparison, setComparison] = useState<Comparison>();
   const [problem, setProblem] = useState<string>();
-  const { loaded, trouble = problem } = useLoaded('The editor', loadMonaco);
+  const { loaded, trouble = problem } = useLazy('The editor', loadMonaco);
   const [chosen, setChosen] = useState(first);
   const shown = files.find(({ path }) => path === chosen) ?? files[0];
   useEffect(() => {

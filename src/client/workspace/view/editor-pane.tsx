@@ -9,7 +9,7 @@ import type { Workspace } from '../state/workspace.ts';
 import { failureMarksOf } from '../verdict/stages.ts';
 import { PrintedCode } from './printed-code.tsx';
 import { tabId } from './tabs.tsx';
-import { useLoaded } from './use-loaded.ts';
+import { useLazy } from '../../loading/use-lazy.ts';
 
 /** The code: printed at first, then in Monaco; or the reason why that is not there. */
 export function EditorPane({ workspace }: { workspace: Workspace }) {
@@ -17,7 +17,7 @@ export function EditorPane({ workspace }: { workspace: Workspace }) {
   const printed = useRef<HTMLDivElement>(null);
   const pointed = useRef<Place>();
   const [problem, setProblem] = useState<string>();
-  const { loaded, trouble = problem } = useLoaded('The editor', loadMonaco);
+  const { loaded, trouble = problem } = useLazy('The editor', loadMonaco);
   useEffect(() => watchChecker(setProblem), []);
   useEffect(() => {
     if (!loaded) return undefined;

@@ -3,7 +3,7 @@ import type { Source } from '../../../figures/live/source.ts';
 import type { Live } from '../state/live.ts';
 import type { Workspace } from '../state/workspace.ts';
 import { FailureView } from './failure-view.tsx';
-import { useLoaded } from './use-loaded.ts';
+import { useLazy } from '../../loading/use-lazy.ts';
 
 /** What a kata's `figure.tsx` exports. */
 interface FigureModule {
@@ -23,7 +23,7 @@ export function FigurePane({ workspace, live }: { workspace: Workspace; live: Li
     ]);
     return found;
   };
-  const { loaded: module, trouble } = useLoaded('The figure', load, isShown);
+  const { loaded: module, trouble } = useLazy('The figure', load, isShown);
   if (trouble) return <p class="trouble">{trouble}</p>;
   if (!module) return <p class="soft">{isShown && 'Loading the figure…'}</p>;
   const { Figure, caption } = module;

@@ -4,7 +4,7 @@ import type { Workspace } from '../state/workspace.ts';
 import { comparedFiles } from '../verdict/compared.ts';
 import { gradedFiles } from '../verdict/submission.ts';
 import { ComparedFiles } from './compared-files.tsx';
-import { useLoaded } from './use-loaded.ts';
+import { useLazy } from '../../loading/use-lazy.ts';
 
 /** The solution beside the learner's code, with what is said of it. Before all stages pass, they are asked once whether they want it. */
 export function SolutionView({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
@@ -31,7 +31,7 @@ export function SolutionView({ workspace, onDone }: { workspace: Workspace; onDo
 }
 
 function Shown({ workspace: { kata, solution, text } }: { workspace: Workspace }) {
-  const { loaded: ours, trouble } = useLoaded('The solution', solution.fetch);
+  const { loaded: ours, trouble } = useLazy('The solution', solution.fetch);
   if (trouble) return <p class="trouble">{trouble}</p>;
   if (!ours) return <p class="soft">Fetching it…</p>;
   const files = comparedFiles(gradedFiles('submit', text.session.value.files), ours);

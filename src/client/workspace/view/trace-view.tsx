@@ -1,8 +1,8 @@
-import { useLoaded } from './use-loaded.ts';
+import { useLazy } from '../../loading/use-lazy.ts';
 
 /** The trace of a failed simulation as a timeline, which is only loaded where there is one to show. */
 export function TraceView({ json }: { json: string }) {
-  const { loaded, trouble } = useLoaded(
+  const { loaded, trouble } = useLazy(
     'The timeline',
     () => import('../../../figures/timeline/trace-figure.tsx'),
   );

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { fetchSiteJson } from './fetch-json.ts';
-import { whenLoaded } from './when-loaded.ts';
+import { loadWithRetry } from './load-with-retry.ts';
 
 const fetch = vi.fn<() => Promise<Response>>();
 const say = vi.fn<(trouble: string) => void>();
 const dispatchEvent = vi.fn<(event: CustomEvent<AbortSignal>) => void>();
 const load = (signal?: AbortSignal): Promise<unknown> =>
-  whenLoaded('The list', () => fetchSiteJson('list.json'), say, signal);
+  loadWithRetry('The list', () => fetchSiteJson('list.json'), say, signal);
 
 beforeEach(() => {
   vi.useFakeTimers().resetAllMocks();

@@ -10,7 +10,7 @@ import { CacheFirst, NetworkFirst } from 'workbox-strategies';
 import { siteBase } from '../../domain/address.ts';
 import { cacheName } from '../../domain/storage-names.ts';
 import { giveWayToPages } from '../loading/priority.ts';
-import { fewAtOnce } from './map-limit.ts';
+import { forEachLimit } from './for-each-limit.ts';
 import { isolate, withoutOrigin } from './isolate.ts';
 import { legacyEntries, migrateCache } from './legacy-cache.ts';
 import { isHashed, sweep } from './sweep.ts';
@@ -65,7 +65,7 @@ async function install(event: LifecycleEvent): Promise<void> {
 async function fetchParts(): Promise<void> {
   const cache = await caches.open(cacheNames.precache);
   const kept = new Set((await cache.keys()).map(({ url }) => url));
-  await fewAtOnce(
+  await forEachLimit(
     hashed.filter((url) => !kept.has(url)),
     (url) => giveWayToPages().then(() => cache.add(url)),
   );

@@ -1,7 +1,7 @@
 import { siteAddress, siteBase } from '../../domain/address.ts';
 import { listName, type SiteFile } from '../../domain/site-file.ts';
 import { cacheName } from '../../domain/storage-names.ts';
-import { fewAtOnce } from './map-limit.ts';
+import { forEachLimit } from './for-each-limit.ts';
 import { isHashed } from './sweep.ts';
 
 /** The list of the files that were kept when the whole course was: the sign that it is, and of what is old. */
@@ -49,13 +49,13 @@ export async function keepCourse(onProgress: (share: number) => void, signal?: A
     const { list, files } = await missing(cache);
     const total = files.reduce((sum, { bytes }) => sum + bytes, 0);
     let done = 0;
-    await fewAtOnce(files, async (file) => {
+    await forEachLimit(files, async (file) => {
       await stage(file, staging, signal);
       onProgress((done += file.bytes) / total);
     });
     // Scripts before the pages that name them, as the tab may be closed meanwhile.
     const inOrder = files.toSorted((a, b) => Number(isHashed(b.url)) - Number(isHashed(a.url)));
-    await fewAtOnce(inOrder, async (file) => {
+    await forEachLimit(inOrder, async (file) => {
       const staged = await staging.match(stagingKey(file));
       if (staged) await cache.put(file.url, staged);
     });

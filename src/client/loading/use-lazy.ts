@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import { whenLoaded } from '../../loading/when-loaded.ts';
+import { loadWithRetry } from './load-with-retry.ts';
 
 /** What `load` gives, from the time that it is wanted; until it has come, why `what` ("The figure") is missing. */
-export function useLoaded<T>(
+export function useLazy<T>(
   what: string,
   load: () => Promise<T>,
   isWanted = true,
@@ -12,7 +12,7 @@ export function useLoaded<T>(
   useEffect(() => {
     if (!isWanted || loaded) return undefined;
     const waiting = new AbortController();
-    void whenLoaded(what, load, setTrouble, waiting.signal).then((found) => found && setLoaded(() => found));
+    void loadWithRetry(what, load, setTrouble, waiting.signal).then((found) => found && setLoaded(() => found));
     return () => waiting.abort();
   }, [isWanted]);
   return { loaded, trouble: loaded ? undefined : trouble };
