@@ -4,7 +4,6 @@ import { editorTypes } from '../loaders/bundles/editor-types.ts';
 import { bundleEngine } from '../loaders/bundles/engine-bundle.ts';
 import { bundleLab } from '../loaders/bundles/lab-scene.ts';
 import { hashedName } from '../loaders/bundles/hashed-name.ts';
-import { inBrowser } from './offline-imports.ts';
 import { sandboxPage } from '../loaders/bundles/sandbox-page.ts';
 
 /** What scripts fetch long after their page, and that has to fit them: the address that they write, and its name in a build. */
@@ -24,7 +23,8 @@ export function hashedFiles(): Plugin {
   const made = new Map<string, string>();
   return {
     name: 'lockstep:hashed-files',
-    ...inBrowser,
+    apply: 'build',
+    applyToEnvironment: ({ name }) => name === 'client',
     transform: {
       filter: { code: files.map(({ address }) => address) },
       async handler(code) {

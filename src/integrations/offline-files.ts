@@ -7,7 +7,6 @@ import { listName, type SiteFile } from '../domain/site-file.ts';
 import { classicScript, defineBase } from '../loaders/bundles/classic-script.ts';
 import { hashedFiles } from './hashed-files.ts';
 import { hashKataFiles, isHashedKataFile, isPlainKataFile } from '../loaders/katas/kata-addresses.ts';
-import { repeatableImports } from './offline-imports.ts';
 
 /** Scripts up to this size are fetched ahead; the editor, which is larger, is kept once somebody has typed in it. */
 const mostBytes = 250 * 1024;
@@ -18,8 +17,7 @@ export const offlineFiles = (): AstroIntegration => {
   return {
     name: 'lockstep:offline',
     hooks: {
-      'astro:config:setup': ({ updateConfig }) =>
-        void updateConfig({ vite: { plugins: [repeatableImports(), hashedFiles()] } }),
+      'astro:config:setup': ({ updateConfig }) => void updateConfig({ vite: { plugins: [hashedFiles()] } }),
       'astro:config:done': ({ config }) => {
         base = config.base.replace(/\/?$/, '/');
       },

@@ -1,5 +1,4 @@
 import { once } from '../../domain/once.ts';
-import { orNewest } from '../loading/or-newest.ts';
 import type { Monaco } from './set-up.ts';
 
 /**
@@ -7,6 +6,6 @@ import type { Monaco } from './set-up.ts';
  * call. Rejects if any of it cannot be fetched; the next call tries again.
  */
 export const loadMonaco = once(async (): Promise<Monaco> => {
-  const { setUp } = await orNewest('set-up', () => import('./set-up.ts'));
+  const { setUp } = await import('./set-up.ts');
   return setUp();
 });

@@ -1,7 +1,6 @@
 import type { editor } from 'monaco-editor/editor';
 import type { Files } from '../../domain/files.ts';
 import type { Monaco } from './set-up.ts';
-import { pastTexts, type Past, type PastTexts } from './undo-history.ts';
 import { markRefused } from './refused-marks.ts';
 import { replacementBetween, withoutBom } from './text.ts';
 
@@ -9,48 +8,33 @@ import { replacementBetween, withoutBom } from './text.ts';
 export interface Models {
   get(path: string): editor.ITextModel | undefined;
   all(): [path: string, model: editor.ITextModel][];
-  /** The texts that each file went through, for `past` after a reload. */
-  pasts(): Record<string, Past>;
   /** Makes the models equal to `files`, as one undoable step each; `onChange` is not called for it. */
   adopt(files: Files): void;
   dispose(): void;
 }
 
-/**
- * Opens `files` below `file:///<root>/`, where their imports of each other resolve. What they went through before, in `past`,
- * can be undone.
- */
+/** Opens `files` below `file:///<root>/`, where their imports of each other resolve. */
 export function openModels(
   monaco: Monaco,
   root: string,
   files: Files,
   onChange: (path: string, text: string) => void,
-  past: Readonly<Record<string, Past>> = {},
 ): Models {
   const models = new Map<string, editor.ITextModel>();
-  const texts = new Map<string, PastTexts>();
   let adopting = false;
 
-  const open = (path: string, text: string, earlier: Past = []) => {
-    const [first = '', ...later] = [...earlier, withoutBom(text)];
-    const model = monaco.editor.createModel(first, 'typescript', monaco.Uri.parse(`file:///${root}/${path}`));
-    for (const next of later) replaceText(monaco, model, next);
-    const steps = pastTexts(earlier);
-    let before = model.getValue();
-    model.onDidChangeContent(({ isUndoing }) => {
-      const after = model.getValue();
-      steps.note(before, after, isUndoing);
-      before = after;
-      if (!adopting) onChange(path, after);
+  const open = (path: string, text: string) => {
+    const uri = monaco.Uri.parse(`file:///${root}/${path}`);
+    const model = monaco.editor.createModel(withoutBom(text), 'typescript', uri);
+    model.onDidChangeContent(() => {
+      if (!adopting) onChange(path, model.getValue());
     });
-    texts.set(path, steps);
     markRefused(monaco, model);
     models.set(path, model);
   };
   const close = (path: string) => {
     models.get(path)?.dispose();
     models.delete(path);
-    texts.delete(path);
   };
   const adopt = (next: Files) => {
     adopting = true;
@@ -63,11 +47,10 @@ export function openModels(
     adopting = false;
   };
 
-  for (const [path, text] of Object.entries(files)) open(path, text, past[path]);
+  for (const [path, text] of Object.entries(files)) open(path, text);
   return {
     get: (path) => models.get(path),
     all: () => [...models],
-    pasts: () => Object.fromEntries([...texts].map(([path, steps]) => [path, steps.all()])),
     adopt,
     dispose: () => [...models.keys()].forEach(close),
   };

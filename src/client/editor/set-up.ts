@@ -3,7 +3,7 @@ import 'monaco-editor/languages/definitions/typescript/register';
 import { typescriptDefaults } from 'monaco-editor/languages/features/typescript/register';
 import 'monaco-editor/features/register.all';
 import { configureCompiler } from './compiler-options.ts';
-import { fetchSiteJson } from '../loading/fetch-json.ts';
+import { fetchSiteJson } from '../loading/fetch-file.ts';
 import { applyThemes } from './themes.ts';
 import { provideWorkers } from './workers.ts';
 

@@ -11,8 +11,6 @@ export interface SnippetEditor {
   getText(): string;
   /** Puts the caret where the reader has pointed (viewport coordinates) or, without that, into view: the page does not scroll. */
   focus(point?: { clientX: number; clientY: number }): void;
-  /** Takes the focus with the caret where it is. */
-  resume(): void;
   /** How it stands now. */
   leave(): EditorLeft;
   dispose(): void;
@@ -42,12 +40,8 @@ export async function mountSnippetEditor(
 ): Promise<SnippetEditor> {
   const monaco = await loadMonaco();
   mounted += 1;
-  const models = openModels(
-    monaco,
-    `snippets/${mounted}`,
-    { [path]: text },
-    (_path, changed) => onChange(changed),
-    left?.past,
+  const models = openModels(monaco, `snippets/${mounted}`, { [path]: text }, (_path, changed) =>
+    onChange(changed),
   );
   const frame = frameIn(host);
   const instance = monaco.editor.create(frame, {
@@ -82,8 +76,7 @@ export async function mountSnippetEditor(
       instance.setPosition(pointed ?? { lineNumber: firstLineInView(instance), column: 1 });
       focusInPlace(instance);
     },
-    resume: () => focusInPlace(instance),
-    leave: () => ({ views: { [path]: instance.saveViewState() }, top: 0, past: models.pasts() }),
+    leave: () => ({ views: { [path]: instance.saveViewState() }, top: 0 }),
     dispose() {
       stopWatching();
       instance.dispose();

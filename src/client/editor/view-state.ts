@@ -1,7 +1,5 @@
 import type { editor } from 'monaco-editor/editor';
-import { carry } from '../loading/carry.ts';
 import { tabItem } from '../storage/tab-item.ts';
-import type { Past } from './undo-history.ts';
 
 /** How an editor was left, to be found again after a reload; it can be stored as JSON. */
 export interface EditorLeft {
@@ -9,17 +7,13 @@ export interface EditorLeft {
   views: Record<string, editor.ICodeEditorViewState | null>;
   /** How far the file that was shown was scrolled, in pixels. */
   top: number;
-  past: Record<string, Past>;
 }
 
-/** Caret, scroll position and undo steps of a kata or a snippet, for a reload of this tab; they may be lost without harm. */
+/** Caret and scroll position of a kata or a snippet, for a reload of this tab; they may be lost without harm. */
 export interface LeftBehind {
   read(): EditorLeft | undefined;
-  /**
-   * Keeps what `leave` gives whenever the page may be left, until the function that comes back is called. If the page has
-   * reloaded itself while the focus was in `host`, calls `focus`.
-   */
-  follow(host: HTMLElement, leave: () => EditorLeft | undefined, focus: () => void): () => void;
+  /** Saves the result of `leave` whenever the page may be unloaded. Returns a function that stops doing so. */
+  follow(leave: () => EditorLeft): () => void;
   forget(): void;
 }
 
@@ -28,18 +22,12 @@ export function openLeftBehind(name: string): LeftBehind {
   const item = tabItem<EditorLeft>(`editor:${name}`);
   return {
     read: item.read,
-    follow(host, leave, focus) {
+    follow(leave) {
       const following = new AbortController();
       const { signal } = following;
       // A hidden tab may be discarded without a `pagehide`.
       for (const kind of ['pagehide', 'visibilitychange'])
         addEventListener(kind, () => item.keep(leave()), { signal });
-      const hadFocus = carry(
-        `focus:${name}`,
-        () => host.contains(document.activeElement) || undefined,
-        signal,
-      );
-      if (hadFocus && document.activeElement === document.body) focus();
       return () => following.abort();
     },
     forget: () => void item.keep(undefined),

@@ -1,6 +1,5 @@
 import editorUrl from 'monaco-editor/editor/editor.worker?worker&url';
 import typeScriptUrl from 'monaco-editor/language/typescript/ts.worker?worker&url';
-import { giveWay } from '../loading/priority.ts';
 import { loadWithRetry } from '../loading/load-with-retry.ts';
 import { workerFile } from './worker-file.ts';
 
@@ -19,19 +18,17 @@ export function provideWorkers(): void {
   globalThis.MonacoEnvironment = { getWorker: (_id, label) => startWorker(label) };
 }
 
-class BackgroundWorker extends Worker {
-  override postMessage(message: unknown, transfer?: Transferable[] | StructuredSerializeOptions): void {
-    void giveWay().then(() => super.postMessage(message, transfer as Transferable[]));
-  }
-}
-
 /** Monaco asks once and does without a Worker that fails, so it is given one whose file has come. */
 async function startWorker(label: string): Promise<Worker> {
   const say = (detail?: string): void => void troubles.dispatchEvent(new CustomEvent(label, { detail }));
-  const url = await loadWithRetry('The type checker', label === 'typescript' ? typeScriptFile : editorFile, say);
+  const url = await loadWithRetry(
+    'The type checker',
+    label === 'typescript' ? typeScriptFile : editorFile,
+    say,
+  );
   if (url === undefined) throw new Error(`Monaco has no Worker for ${label}.`);
   say();
   // Monaco may want its own Worker days later, when the host has only one that does not fit.
   editorFile().catch(() => undefined);
-  return new BackgroundWorker(url, { type: 'module', name: label });
+  return new Worker(url, { type: 'module', name: label });
 }

@@ -50,7 +50,7 @@ export async function createWorkspaceEditor(
   options: WorkspaceEditorOptions,
 ): Promise<WorkspaceEditor> {
   const monaco = await loadMonaco();
-  const models = openModels(monaco, options.root, options.files, options.onChange, options.left?.past);
+  const models = openModels(monaco, options.root, options.files, options.onChange);
   const frame = frameIn(host);
   frame.style.height = '100%';
   const instance = monaco.editor.create(frame, {
@@ -90,7 +90,7 @@ export async function createWorkspaceEditor(
     focus: () => instance.focus(),
     leave() {
       tabs.leave();
-      return { views: Object.fromEntries(views), top: instance.getScrollTop(), past: models.pasts() };
+      return { views: Object.fromEntries(views), top: instance.getScrollTop() };
     },
     dispose() {
       stopWatching();

@@ -1,25 +1,33 @@
-import { saysGone } from './renewal.ts';
+import { siteAddress } from '../../domain/address.ts';
 
-/** The name of the error for a file that has not come: asking again may help. */
-export const notFetched = 'NotFetched';
+/** A failed download. Its message can be shown to the learner. */
+export class FetchError extends Error {
+  /** The host no longer has the file, so retrying cannot help. */
+  readonly isGone: boolean;
 
-/** The name of the error for a module that has failed as it was imported: this page will never have it. */
-export const notImported = 'NotImported';
-
-const unreachable = 'There is no connection to the site.';
-const gone = 'The site has been updated.';
-
-/** Whether `fetchFile` has failed because the host has no such file. */
-export const isGone = (error: unknown): boolean => error instanceof Error && error.message === gone;
-
-/** Fetches a file to its last byte. Rejects with sentences that can be shown. */
-export async function fetchFile(url: string | URL, options?: RequestInit): Promise<Blob> {
-  const response = await fetch(url, options).catch(() => fail(unreachable));
-  if (saysGone(response)) fail(gone);
-  if (!response.ok) fail(`The server answered ${String(response.status)}.`);
-  return response.blob().catch(() => fail(unreachable));
+  constructor(message: string, isGone = false) {
+    super(message);
+    this.isGone = isGone;
+  }
 }
 
-function fail(reason: string): never {
-  throw Object.assign(new Error(reason), { name: notFetched });
+/** S3 reports a missing file as 403 to clients that may not list the bucket. */
+export const isNotFound = ({ status }: Response): boolean => [403, 404, 410].includes(status);
+
+/** Downloads a whole file, or rejects with a `FetchError`. */
+export async function fetchFile(url: string | URL): Promise<Blob> {
+  const response = await fetch(url).catch(throwUnreachable);
+  if (isNotFound(response)) throw new FetchError('The site has been updated.', true);
+  if (!response.ok) throw new FetchError(`The server answered ${String(response.status)}.`);
+  return response.blob().catch(throwUnreachable);
+}
+
+/** Downloads one of the site's JSON files. `path` is relative to the site's base path. */
+export async function fetchSiteJson<T>(path: string): Promise<T> {
+  const file = await fetchFile(siteAddress(path));
+  return JSON.parse(await file.text()) as T;
+}
+
+function throwUnreachable(): never {
+  throw new FetchError('There is no connection to the site.');
 }

@@ -1,51 +1,48 @@
-import { askForNewPage } from './renewal.ts';
-import { isGone, notFetched, notImported } from './fetch-file.ts';
+import { FetchError } from './fetch-file.ts';
+import { showReloadBanner } from './reload-banner.ts';
 
-const [firstPauseMs, longestPauseMs] = [500, 10_000];
-const renews = 'The page will load itself again in a quiet moment.';
+const firstDelayMs = 500;
+const maxDelayMs = 10_000;
 
 /**
- * Calls `load` until its files have come. Meanwhile `say` hears that `what` ("The editor") is missing and why, each reason
- * once; while a file is gone from the host, a new page is asked for. Gives undefined if `signal` ends the waiting, or if `load`
- * fails in a way that waiting does not mend.
+ * Calls `load`, and retries with exponential backoff while a download fails for a transient reason. `onError` receives each
+ * new message about `subject` ("The editor"). Resolves to undefined if `signal` aborts or the failure is permanent: the file
+ * is gone from the host, or an `import()` failed, which Chromium remembers for the life of the page.
  */
-export async function whenLoaded<T>(
-  what: string,
+export async function loadWithRetry<T>(
+  subject: string,
   load: () => Promise<T>,
-  say: (trouble: string) => void,
+  onError: (message: string) => void,
   signal?: AbortSignal,
 ): Promise<T | undefined> {
-  const waiting = new AbortController();
-  let said: string | undefined;
-  try {
-    for (let pauseMs = firstPauseMs; !signal?.aborted; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
-      const outcome = await load().then(
-        (loaded) => ({ loaded }),
-        (error: Error) => ({ error }),
-      );
+  let lastReason: string | undefined;
+  for (let delayMs = firstDelayMs; !signal?.aborted; delayMs = Math.min(2 * delayMs, maxDelayMs)) {
+    try {
+      const loaded = await load();
+      return signal?.aborted ? undefined : loaded;
+    } catch (error) {
       if (signal?.aborted) break;
-      if ('loaded' in outcome) return outcome.loaded;
-      const { error } = outcome;
-      if (error.message !== said) say(troubleWith(what, error));
-      if (error.name !== notFetched) return void console.error(error);
-      if (error.message !== said && isGone(error)) askForNewPage(waiting.signal);
-      said = error.message;
-      await pause(pauseMs, signal);
+      if (!(error instanceof FetchError)) {
+        console.error(error);
+        onError(`${subject} could not be loaded. Reload the page to try again.`);
+        break;
+      }
+      if (error.isGone) {
+        onError(`${subject} could not be loaded. ${error.message} Reload the page to continue.`);
+        showReloadBanner();
+        break;
+      }
+      if (error.message !== lastReason)
+        onError(`${subject} could not be loaded yet. ${error.message} The page keeps trying.`);
+      lastReason = error.message;
     }
-    return undefined;
-  } finally {
-    waiting.abort();
+    await backOff(delayMs, signal);
   }
+  return undefined;
 }
 
-function troubleWith(what: string, error: Error): string {
-  if (error.name === notImported) return `${what} could not be loaded yet. ${renews}`;
-  if (error.name !== notFetched) return `${what} could not be loaded. Reload the page to try again.`;
-  return `${what} could not be loaded yet. ${error.message} ${isGone(error) ? renews : 'The page keeps trying.'}`;
-}
-
-/** Ends early when the browser says that the network is back. */
-function pause(ms: number, signal: AbortSignal | undefined): Promise<void> {
+/** Ends early when the browser comes back online. */
+function backOff(ms: number, signal: AbortSignal | undefined): Promise<void> {
   return new Promise((resolve) => {
     const end = (): void => {
       clearTimeout(timer);

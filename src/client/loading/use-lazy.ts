@@ -1,19 +1,21 @@
 import { useEffect, useState } from 'preact/hooks';
 import { loadWithRetry } from './load-with-retry.ts';
 
-/** What `load` gives, from the time that it is wanted; until it has come, why `what` ("The figure") is missing. */
+/** `loadWithRetry` as a hook. Loading starts once `isEnabled`; until it succeeds, `error` says why `subject` is missing. */
 export function useLazy<T>(
-  what: string,
+  subject: string,
   load: () => Promise<T>,
-  isWanted = true,
-): { loaded: T | undefined; trouble: string | undefined } {
+  isEnabled = true,
+): { loaded: T | undefined; error: string | undefined } {
   const [loaded, setLoaded] = useState<T>();
-  const [trouble, setTrouble] = useState<string>();
+  const [error, setError] = useState<string>();
   useEffect(() => {
-    if (!isWanted || loaded) return undefined;
-    const waiting = new AbortController();
-    void loadWithRetry(what, load, setTrouble, waiting.signal).then((found) => found && setLoaded(() => found));
-    return () => waiting.abort();
-  }, [isWanted]);
-  return { loaded, trouble: loaded ? undefined : trouble };
+    if (!isEnabled || loaded) return undefined;
+    const controller = new AbortController();
+    void loadWithRetry(subject, load, setError, controller.signal).then(
+      (value) => value && setLoaded(() => value),
+    );
+    return () => controller.abort();
+  }, [isEnabled]);
+  return { loaded, error: loaded ? undefined : error };
 }

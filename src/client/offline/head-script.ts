@@ -1,11 +1,21 @@
-/** Stands inline in every page, as it has to work before any other script, and when none has come. */
+/** Inlined in the head of every page: it must run before any other script, and even when no other script loads. */
+import { installReloadBanner } from '../loading/reload-banner.ts';
 import { followErasures } from '../storage/erasure.ts';
 import { migrateKeys } from '../storage/legacy-keys.ts';
-import { protectLegacyDatabase } from './legacy-worker.ts';
-import { watchHands } from './recovery/hands.ts';
-import { waitForIslands } from './recovery/islands.ts';
-import { carryPlace } from './recovery/place.ts';
-import { renewWhenNeeded } from './recovery/renew.ts';
+
+/**
+ * The service worker of storage format 1 deletes the learner's database when it creates Workbox's own, after it has cached
+ * its first file. If that file is the page that is loading now, creating Workbox's database first prevents the deletion.
+ */
+function protectLegacyDatabase(): void {
+  if (!navigator.serviceWorker?.controller) return;
+  const request = indexedDB.open('workbox-expiration');
+  request.onupgradeneeded = () => {
+    const entries = request.result.createObjectStore('cache-entries', { keyPath: 'id' });
+    for (const field of ['cacheName', 'timestamp']) entries.createIndex(field, field);
+  };
+  request.onsuccess = () => request.result.close();
+}
 
 const migrations = [
   protectLegacyDatabase,
@@ -16,11 +26,8 @@ for (const migrate of migrations) {
   try {
     migrate();
   } catch {
-    // Storage is forbidden or full: the next page tries again.
+    // Storage is blocked or full: the next page retries.
   }
 }
 followErasures();
-waitForIslands();
-watchHands();
-carryPlace();
-renewWhenNeeded();
+installReloadBanner();

@@ -1,6 +1,5 @@
 import { siteAddress } from '../../domain/address.ts';
 import { partOf } from '../reader/query-required.ts';
-import { holdPage } from '../loading/renewal.ts';
 import { courseSize, forgetCourse, isCourseKept, keepCourse, keptPages } from './course-download.ts';
 import { startWorker } from './start-worker.ts';
 
@@ -21,7 +20,6 @@ class KeepCourse extends HTMLElement {
       'click',
       () => void forgetCourse().then(() => this.#show()),
     );
-    holdPage(() => !partOf(this, '.keep-stop').hidden);
     void this.#show();
   }
 

@@ -1,5 +1,4 @@
 import { siteBase } from '../../domain/address.ts';
-import { giveWay } from '../loading/priority.ts';
 import { refreshCourse } from './course-download.ts';
 import { startWorker } from './start-worker.ts';
 import { isHashed } from './sweep.ts';
@@ -35,7 +34,6 @@ async function keepFile(url: string): Promise<void> {
   if (seen.has(url) || !url.startsWith(location.origin + siteBase)) return;
   seen.add(url);
   if (isHashed(url) && (await caches.match(url, { ignoreVary: true }))) return;
-  await giveWay();
   await (await fetch(url)).blob(); // The worker keeps what passes through it.
 }
 

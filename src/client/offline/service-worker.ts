@@ -9,7 +9,6 @@ import { registerRoute, setCatchHandler } from 'workbox-routing';
 import { CacheFirst, NetworkFirst } from 'workbox-strategies';
 import { siteBase } from '../../domain/address.ts';
 import { cacheName } from '../../domain/storage-names.ts';
-import { giveWayToPages } from '../loading/priority.ts';
 import { forEachLimit } from './for-each-limit.ts';
 import { isolate, withoutOrigin } from './isolate.ts';
 import { legacyEntries, migrateCache } from './legacy-cache.ts';
@@ -67,7 +66,7 @@ async function fetchParts(): Promise<void> {
   const kept = new Set((await cache.keys()).map(({ url }) => url));
   await forEachLimit(
     hashed.filter((url) => !kept.has(url)),
-    (url) => giveWayToPages().then(() => cache.add(url)),
+    (url) => cache.add(url),
   );
 }
 

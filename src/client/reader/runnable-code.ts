@@ -1,7 +1,6 @@
 import type { Failure } from '../../domain/report.ts';
 import { loadWithRetry } from '../loading/load-with-retry.ts';
 import { onErased } from '../storage/erasure.ts';
-import { holdPage } from '../loading/renewal.ts';
 import { Output } from './output.ts';
 import { partOf } from './query-required.ts';
 import { SnippetEditing } from './snippet-editing.ts';
@@ -11,8 +10,6 @@ import { loadRunner } from './tools.ts';
 class RunnableCode extends HTMLElement {
   #editing: SnippetEditing | undefined;
   #running: AbortController | undefined;
-  /** Runs under way; one that waits for its files is none, as it may be waiting for a new page. */
-  #executing = 0;
   #output: Output | undefined;
 
   connectedCallback(): void {
@@ -27,7 +24,7 @@ class RunnableCode extends HTMLElement {
     });
     this.addEventListener('keydown', (event) => this.#onRunKeys(event), { capture: true });
     onErased(() => this.#reset());
-    holdPage(() => this.#executing > 0 || editing.isLoose);
+    addEventListener('beforeunload', (event) => editing.isLoose && event.preventDefault());
   }
 
   #onRunKeys(event: KeyboardEvent): void {
@@ -66,13 +63,11 @@ class RunnableCode extends HTMLElement {
     const run = await loadWithRetry('What runs the code', loadRunner, say, signal);
     if (!run) return signal.aborted ? undefined : { kind: 'crash', message };
     if (message) this.#show('Running…', true);
-    this.#executing += 1;
     const result = await run(
       this.#editing?.text ?? '',
       (line) => signal.aborted || this.#output?.add(line),
       signal,
     );
-    this.#executing -= 1;
     return result.ok || signal.aborted ? undefined : result.failure;
   }
 

@@ -5,7 +5,7 @@ import { sessionItems } from '../storage/course-storage.ts';
 export interface SnippetDraft {
   read(): string | undefined;
   keep(text: string): void;
-  /** Its caret and its steps of undo. */
+  /** Its caret position. */
   left: LeftBehind;
 }
 

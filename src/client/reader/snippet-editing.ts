@@ -72,7 +72,7 @@ export class SnippetEditing {
     this.#snippet.dataset.editing = '';
     this.#hint(editingHint);
     if (isAwaited) editor.focus(click && { clientX: click.clientX, clientY });
-    const unfollow = this.#draft.left.follow(this.#snippet, editor.leave, editor.resume);
+    const unfollow = this.#draft.left.follow(editor.leave);
     this.#close = () => [unfollow, editor.dispose].forEach((end) => end());
   }
 

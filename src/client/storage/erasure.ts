@@ -1,5 +1,5 @@
 /**
- * No tab can reach the `sessionStorage` of another, with its drafts, steps of undo and notes that wait. So erasing leaves its
+ * No tab can reach the `sessionStorage` of another, with its drafts and notes that wait. So erasing leaves its
  * time in `localStorage`, and each tab empties its own when it finds a time that is new to it: at once, or when it wakes up.
  */
 import { keysIn, localItems, sessionItems } from './course-storage.ts';

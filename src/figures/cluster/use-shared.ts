@@ -1,7 +1,6 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
-import { carry } from '../../client/loading/carry.ts';
-import { fragmentOf, placeOf, stateIn } from '../parts/fragment.ts';
+import { fragmentOf, stateIn } from '../parts/fragment.ts';
 import type { Choices } from './choices.ts';
 import { clusterKnobs, type Shared } from './cluster-knobs.ts';
 
@@ -17,9 +16,7 @@ export function useShared(id: string, choices: Choices, start: Shared): Readonly
       if (shared) choices.take(shared);
     };
     const shown = new AbortController();
-    const untouched = link.peek();
-    const changed = (): string | undefined => (link.peek() === untouched ? undefined : link.peek());
-    take(carry(placeOf(id), changed, shown.signal) ?? location.hash);
+    take(location.hash);
     addEventListener('hashchange', () => take(location.hash), { signal: shown.signal });
     return () => shown.abort();
   }, [id]);

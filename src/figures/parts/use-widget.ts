@@ -1,7 +1,6 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { CourseError } from '../../domain/course-error.ts';
-import { carry } from '../../client/loading/carry.ts';
-import { fragmentOf, misfitsIn, placeOf, stateIn, type Knobs, type StateOf } from './fragment.ts';
+import { fragmentOf, misfitsIn, stateIn, type Knobs, type StateOf } from './fragment.ts';
 import type { NumberKnob } from './knobs.ts';
 
 /** What a lesson may say of a widget: its name in links, and the state to begin with. */
@@ -44,8 +43,6 @@ export function useWidget<K extends Knobs>(
   const [misfits, setMisfits] = useState<readonly string[]>([]);
   const set = (change: Partial<StateOf<K>>) => setState((now) => ({ ...now, ...change }));
   const link = fragmentOf(id, knobs, state);
-  const changed = useRef<string>();
-  changed.current = state === start ? undefined : link;
   useEffect(() => {
     const take = (fragment: string): void => {
       const found = stateIn(fragment, id, knobs, start);
@@ -55,7 +52,7 @@ export function useWidget<K extends Knobs>(
       onLink?.();
     };
     const shown = new AbortController();
-    take(carry(placeOf(id), () => changed.current, shown.signal) ?? location.hash);
+    take(location.hash);
     addEventListener('hashchange', () => take(location.hash), { signal: shown.signal });
     return () => shown.abort();
   }, [id]);

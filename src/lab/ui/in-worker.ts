@@ -7,7 +7,12 @@ const loadFile = workerFile(workerUrl);
 let address = workerUrl;
 
 /** From then on, Workers start without the host. */
-export const loadWorker = async (): Promise<void> => void (address = await loadFile());
+export const loadWorker = async (): Promise<string> => (address = await loadFile());
+
+/** The result of a run whose files are missing. */
+export const notLoaded = {
+  failure: { kind: 'error', message: 'The simulation could not be loaded.' },
+} as const;
 
 /** Nobody waits longer for a picture. */
 const longestMs = 15_000;
@@ -26,7 +31,7 @@ export function inWorker<Task, Answer>(tooLong: string): Extract<Source<Task, An
         };
         current.onerror = ({ message }) => {
           clearTimeout(timer);
-          stop(message || 'The simulation could not be loaded.');
+          stop(message || notLoaded.failure.message);
         };
         const stop = (why: string): void => {
           current.terminate();

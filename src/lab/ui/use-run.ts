@@ -1,11 +1,11 @@
-import { useMemo, useRef } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { loadWithRetry } from '../../client/loading/load-with-retry.ts';
 import { useScene } from '../../figures/live/use-scene.ts';
 import { bill } from '../model/prices.ts';
 import { playAndBlame } from './blame.ts';
 import type { ChangedPrice } from './knobs.ts';
 import { inSandbox, loadSandbox } from './in-sandbox.ts';
-import { inWorker, loadWorker } from './in-worker.ts';
-import { usePatience } from './use-patience.ts';
+import { inWorker, loadWorker, notLoaded } from './in-worker.ts';
 import { keyOf, remembered } from './remembered.ts';
 import type { Measured, Run } from '../model/play.ts';
 import type { Own } from './use-own.ts';
@@ -30,11 +30,13 @@ export function useRun({ own, prices, ...rest }: Wanted, first: Measured): Answe
   const begin = useMemo(() => ({ to: key, measured: first }), []);
   const files = useRef({});
   files.current = Object.assign({}, ...own.offered.map((kata) => kata.files)) as object;
-  const { trouble, waitFor } = usePatience();
+  const [loadError, setLoadError] = useState<string>();
   const source = useMemo(() => {
     const worker = inWorker<Run, Measured>('This takes too long to simulate here: lower the load.');
     const ask: typeof worker.ask = async (next, signal) => {
-      await waitFor(next.own?.length ? loadSandbox : loadWorker, signal);
+      const load = next.own?.length ? loadSandbox : loadWorker;
+      if (!(await loadWithRetry<unknown>('The simulation', load, setLoadError, signal))) return notLoaded;
+      setLoadError(undefined);
       return next.own?.length
         ? playAndBlame(next, (each) => inSandbox(each, files.current, signal))
         : worker.ask(next, signal);
@@ -48,7 +50,7 @@ export function useRun({ own, prices, ...rest }: Wanted, first: Measured): Answe
   );
   return {
     measured,
-    busy: !trouble && (busy || (trace.to !== key && !failure)),
-    failure: trouble ?? failure?.message,
+    busy: !loadError && (busy || (trace.to !== key && !failure)),
+    failure: loadError ?? failure?.message,
   };
 }

@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useWidget } from '../../figures/parts/use-widget.ts';
-import { carry } from '../../client/loading/carry.ts';
 import { retryDelayMs } from '../../client/storage/open.ts';
 import type { OwnKata } from '../model/own-kata.ts';
 import { keepSheet, listSheets } from './saved-sheets.ts';
@@ -78,12 +77,6 @@ export function useSheet(katas: readonly OwnKata[]): SheetEditor {
     setNote('');
     set({ sheet });
   };
-  const open = useRef<[id: string, sheet: Sheet]>();
-  open.current = current === undefined ? undefined : [current, state.sheet];
-  useEffect(() => {
-    const carried = carry('open-sheet', () => open.current);
-    if (carried) show(...carried);
-  }, []);
   return {
     widget,
     edit: (next, what, incident = state.incident) => {

@@ -4,7 +4,7 @@ import { siteBase } from '../../domain/address.ts';
 import { once } from '../../domain/once.ts';
 import { root } from '../root.ts';
 
-/** One of Lockstep's modules (`entry`, from its root) with all that it imports, as one script that needs no other file. */
+/** Bundles `entry` (relative to Lockstep's root) and its imports into one self-contained classic script. */
 export async function classicScript(entry: string, options: BuildOptions = {}): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [join(root, entry)],
@@ -18,12 +18,12 @@ export async function classicScript(entry: string, options: BuildOptions = {}): 
   return (outputFiles[0]?.text ?? '').trim();
 }
 
-/** What a script needs in `define` to know the site's base path, as Vite's modules do. */
+/** The `define` entries that give a script the site's base path, as Vite does for its modules. */
 export const defineBase = (base: string): Record<string, string> => ({
   'import.meta.env': JSON.stringify({ BASE_URL: base }),
 });
 
-/** Every page asks for it. */
-export const recoveryScript = once(() =>
+/** The inline script in the head of every page; bundled once per build. */
+export const headScript = once(() =>
   classicScript('src/client/offline/head-script.ts', { define: defineBase(siteBase) }),
 );

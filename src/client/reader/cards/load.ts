@@ -1,6 +1,5 @@
 import type { Card, LessonCards } from '../../../domain/card.ts';
-import { notFetched } from '../../loading/fetch-file.ts';
-import { fetchSiteJson } from '../../loading/fetch-json.ts';
+import { FetchError, fetchSiteJson } from '../../loading/fetch-file.ts';
 import type { CardIndex } from './queue.ts';
 
 /** A card with the lesson that it comes from. */
@@ -32,5 +31,5 @@ export async function loadCard(id: string): Promise<TaughtCard> {
   if (found) return found;
   // The index is from before a deployment.
   fetched.clear();
-  throw Object.assign(new Error(`There is no card ${id}.`), { name: notFetched });
+  throw new FetchError(`There is no card ${id}.`);
 }

@@ -1,6 +1,5 @@
 import { siteAddress } from '../../../domain/address.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import { carry } from '../../loading/carry.ts';
 import { partOf } from '../query-required.ts';
 import { isPageKey } from '../site-keys.ts';
 import type { Found } from './finder.ts';
@@ -22,11 +21,6 @@ class SiteSearch extends HTMLElement {
       // The backdrop belongs to the dialog; a link within this page leaves the dialog open by itself.
       if (target === this.#dialog || (target as Element).closest('a')) this.#dialog.close();
     });
-    const words = carry('search', () => (this.#dialog.open ? this.#input.value : undefined));
-    if (words === undefined) return;
-    this.#input.value = words;
-    this.#open();
-    this.#input.setSelectionRange(words.length, words.length);
   }
 
   #onSlash(event: KeyboardEvent): void {

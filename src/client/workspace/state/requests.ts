@@ -1,7 +1,8 @@
-import { computed } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import type { Kata } from '../../../domain/kata.ts';
-import { carry } from '../../loading/carry.ts';
+import { tabItem } from '../../storage/tab-item.ts';
 import type { PageData } from '../page-data.ts';
+import type { Draft } from '../requests/draft.ts';
 import { openRequestConsole, type RequestConsole } from '../requests/request-console.ts';
 import { gradedFiles } from '../verdict/submission.ts';
 import type { Runtimes } from './runtimes.ts';
@@ -10,7 +11,7 @@ import type { Text } from './text.ts';
 /** The console of a kata that is a server; it serves the text as it stands, without its tests. */
 export function openRequests(
   { code, requests }: NonNullable<PageData['server']>,
-  { limits }: Kata,
+  { slug, limits }: Kata,
   { session }: Text,
   runtimes: Runtimes,
 ): RequestConsole {
@@ -21,6 +22,9 @@ export function openRequests(
     placeOf: runtimes.place,
   });
   const { draft } = opened;
-  draft.value = carry('request', () => draft.value) ?? draft.value;
+  const untouched = draft.value;
+  const saved = tabItem<Draft>(`request:${slug}`);
+  draft.value = saved.read() ?? untouched;
+  effect(() => void saved.keep(draft.value === untouched ? undefined : draft.value));
   return opened;
 }

@@ -1,7 +1,6 @@
 import type { Files } from '../../../domain/files.ts';
 import { once } from '../../../domain/once.ts';
 import { fetchFile } from '../../loading/fetch-file.ts';
-import { carry } from '../../loading/carry.ts';
 import type { PageData } from '../page-data.ts';
 
 /** The kata's solution, which is fetched when the learner asks for it. */
@@ -13,7 +12,7 @@ export interface Solution {
 }
 
 export function openSolution({ url, built }: PageData['solution']): Solution {
-  let wasAskedFor: boolean = carry('solution', () => wasAskedFor) ?? false;
+  let wasAskedFor = false;
   return {
     built,
     wasAskedFor: () => wasAskedFor,

@@ -2,7 +2,6 @@ import { signal, type ReadonlySignal } from '@preact/signals';
 import type { Files } from '../../../domain/files.ts';
 import { filesWithoutBom } from '../../editor/text.ts';
 import { localItems } from '../../storage/course-storage.ts';
-import { holdPage } from '../../loading/renewal.ts';
 import { givenFiles, type PageData } from '../page-data.ts';
 import { createAutosave, type Autosave } from '../session/autosave.ts';
 import { recover } from '../session/recover.ts';
@@ -67,7 +66,6 @@ export function saveOnLeaving({ autosave, session }: Text, store: PatientStore):
     void (document.visibilityState === 'hidden' ? autosave.flush() : autosave.heard());
   });
   addEventListener('pagehide', () => autosave.leave());
-  holdPage(() => isDirty(session.value) || store.wouldLose());
   addEventListener('beforeunload', (event) => {
     const { trouble } = session.value;
     if ((trouble && isDirty(session.value)) || store.wouldLose()) event.preventDefault();

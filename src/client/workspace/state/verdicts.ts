@@ -1,7 +1,6 @@
 import { computed, signal, type ReadonlySignal } from '@preact/signals';
 import type { Files } from '../../../domain/files.ts';
 import type { Report } from '../../../domain/report.ts';
-import { goFirst } from '../../loading/priority.ts';
 import type { RunEvent } from '../../../grading/core/events.ts';
 import { mergeResults } from '../../storage/merge-results.ts';
 import type { ResultsRecord, Verdict } from '../../storage/records.ts';
@@ -110,7 +109,7 @@ export function openVerdicts(parts: VerdictsParts): Verdicts {
       latest = undefined;
       grading.value = { kind };
       try {
-        const verdict = await goFirst(grader.grade(kind, files, only));
+        const verdict = await grader.grade(kind, files, only);
         if (!verdict) return undefined;
         announce(reportSummary(verdict.report));
         await keep(kind, verdict);

@@ -5,7 +5,6 @@ import { openLeftBehind, type LeftBehind } from '../../editor/view-state.ts';
 import type { Problem } from '../../editor/problems.ts';
 import type { WorkspaceEditor } from '../../editor/workspace-editor.ts';
 import { grade } from '../../../grading/core/grade.ts';
-import { holdPage } from '../../loading/renewal.ts';
 import { openLayout, type Layout, type Pane } from '../layout/layout.ts';
 import { isBoolean, remembered } from '../layout/remembered.ts';
 import { tabOrder, type NextSteps, type PageData } from '../page-data.ts';
@@ -120,7 +119,6 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     titleOf: (stage) => titles.get(stage) ?? stage,
     onStored: () => channel.tell('results'),
   });
-  holdPage(() => verdicts.grading.value !== undefined);
   const derived = derive(kata, opened, verdicts);
   effect(() => {
     // Another tab may have deleted the file that is open here.

@@ -20,7 +20,7 @@ export function ComparedFiles({ id, files, names, first }: ComparedFilesProps) {
   const host = useRef<HTMLDivElement>(null);
   const [comparison, setComparison] = useState<Comparison>();
   const [problem, setProblem] = useState<string>();
-  const { loaded, trouble = problem } = useLazy('The editor', loadMonaco);
+  const { loaded, error: trouble = problem } = useLazy('The editor', loadMonaco);
   const [chosen, setChosen] = useState(first);
   const shown = files.find(({ path }) => path === chosen) ?? files[0];
   useEffect(() => {

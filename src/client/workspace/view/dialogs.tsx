@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
-import { carry } from '../../loading/carry.ts';
+import { useState } from 'preact/hooks';
 import type { Workspace } from '../state/workspace.ts';
 import { FilesDialog } from './files-dialog.tsx';
 import { HandIn } from './hand-in.tsx';
@@ -28,10 +27,6 @@ export const openDialog = (id: DialogId): void => element(id)?.showModal();
 /** All dialogs of the page, closed. */
 export function Dialogs({ workspace }: { workspace: Workspace }) {
   const { copies } = workspace;
-  useEffect(() => {
-    const open = carry('dialog', () => Object.values(dialogs).find((id) => element(id)?.open));
-    if (open) openDialog(open);
-  }, []);
   return (
     <>
       <Dialog id={dialogs.reset} title="Reset to the starter code?">

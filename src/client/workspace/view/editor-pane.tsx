@@ -1,6 +1,5 @@
 import { effect } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { EditorLeft } from '../../editor/view-state.ts';
 import { loadMonaco } from '../../editor/load.ts';
 import { watchChecker } from '../../editor/workers.ts';
 import { createWorkspaceEditor, type WorkspaceEditor } from '../../editor/workspace-editor.ts';
@@ -17,7 +16,7 @@ export function EditorPane({ workspace }: { workspace: Workspace }) {
   const printed = useRef<HTMLDivElement>(null);
   const pointed = useRef<Place>();
   const [problem, setProblem] = useState<string>();
-  const { loaded, trouble = problem } = useLazy('The editor', loadMonaco);
+  const { loaded, error: trouble = problem } = useLazy('The editor', loadMonaco);
   useEffect(() => watchChecker(setProblem), []);
   useEffect(() => {
     if (!loaded) return undefined;
@@ -77,10 +76,7 @@ async function attachEditor(host: HTMLElement, workspace: Workspace): Promise<()
     effect(() => markFailures(editor, workspace)),
   ];
   workspace.editor.value = editor;
-  // The steps of undo are whole texts: what was erased is not written down again.
-  const leave = (): EditorLeft | undefined =>
-    text.session.value.trouble === 'erased' ? undefined : editor.leave();
-  ends.push(leftBehind.follow(host, leave, editor.focus));
+  ends.push(leftBehind.follow(editor.leave));
   return () => {
     workspace.editor.value = undefined;
     for (const end of ends) end();

@@ -23,8 +23,8 @@ export function FigurePane({ workspace, live }: { workspace: Workspace; live: Li
     ]);
     return found;
   };
-  const { loaded: module, trouble } = useLazy('The figure', load, isShown);
-  if (trouble) return <p class="trouble">{trouble}</p>;
+  const { loaded: module, error } = useLazy('The figure', load, isShown);
+  if (error) return <p class="trouble">{error}</p>;
   if (!module) return <p class="soft">{isShown && 'Loading the figure…'}</p>;
   const { Figure, caption } = module;
   const failure = live.failure.value;

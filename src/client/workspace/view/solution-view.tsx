@@ -31,8 +31,8 @@ export function SolutionView({ workspace, onDone }: { workspace: Workspace; onDo
 }
 
 function Shown({ workspace: { kata, solution, text } }: { workspace: Workspace }) {
-  const { loaded: ours, trouble } = useLazy('The solution', solution.fetch);
-  if (trouble) return <p class="trouble">{trouble}</p>;
+  const { loaded: ours, error } = useLazy('The solution', solution.fetch);
+  if (error) return <p class="trouble">{error}</p>;
   if (!ours) return <p class="soft">Fetching it…</p>;
   const files = comparedFiles(gradedFiles('submit', text.session.value.files), ours);
   const notes = document.getElementById(solutionNotesId);

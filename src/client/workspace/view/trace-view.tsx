@@ -2,10 +2,10 @@ import { useLazy } from '../../loading/use-lazy.ts';
 
 /** The trace of a failed simulation as a timeline, which is only loaded where there is one to show. */
 export function TraceView({ json }: { json: string }) {
-  const { loaded, trouble } = useLazy(
+  const { loaded, error } = useLazy(
     'The timeline',
     () => import('../../../figures/timeline/trace-figure.tsx'),
   );
-  if (trouble) return <p class="soft">{trouble}</p>;
+  if (error) return <p class="soft">{error}</p>;
   return loaded ? <loaded.TraceOfJson json={json} /> : null;
 }

@@ -1,18 +1,19 @@
-import { askForNewPage, saysGone } from '../../../client/loading/renewal.ts';
+import { isNotFound } from '../../../client/loading/fetch-file.ts';
+import { showReloadBanner } from '../../../client/loading/reload-banner.ts';
 import { awakeTimeout } from '../../core/suspend-aware-timer.ts';
 import type { FromSandbox, ToSandbox } from './protocol.ts';
 
-/** A frame that has to load a page from the same server should take far less; in ms. */
+/** Generous: the frame loads one small page from the same server. */
 const loadMs = 10_000;
-/** How long a frame that has loaded may take to say so; in ms. */
-const silentMs = 2_000;
-/** How long the host has before the service worker is asked as well; in ms. */
+/** How long a loaded frame may take to send its `loaded` message. */
+const handshakeMs = 2_000;
+/** How long to wait for the host before also trying the service worker's copy. */
 const headStartMs = 1_000;
 
-/** The sandbox frame as the page sees it. `onBroken` listeners are told of Workers that ended by themselves. */
+/** The page's handle on the sandbox frame. */
 export interface SandboxFrame {
   send(message: ToSandbox, transfer?: Transferable[]): void;
-  /** Calls `listener` for every message; returns the function that ends it. */
+  /** Calls `listener` for every message; returns a function that unsubscribes. */
   listen(listener: (message: FromSandbox) => void): () => void;
   remove(): void;
 }
@@ -25,9 +26,8 @@ export async function openFrame(sandboxUrl: string, engineUrl: string): Promise<
   const [frame, code] = await Promise.all([loadFrame(sandboxUrl), fetchText(engineUrl)]).catch(
     async (cause: unknown) => {
       if (!(await Promise.all([sandboxUrl, engineUrl].map(isGone))).includes(true)) throw cause;
-      askForNewPage();
-      const message = 'The site has been updated, and the page will load itself again in a quiet moment.';
-      throw new Error(message, { cause });
+      showReloadBanner();
+      throw new Error('The site has been updated. Reload the page to continue.', { cause });
     },
   );
   frame.send({ type: 'engine', code });
@@ -35,25 +35,25 @@ export async function openFrame(sandboxUrl: string, engineUrl: string): Promise<
 }
 
 const isGone = (url: string): Promise<boolean> =>
-  fetch(url, { method: 'HEAD', signal: AbortSignal.timeout(silentMs) }).then(saysGone, () => false);
+  fetch(url, { method: 'HEAD', signal: AbortSignal.timeout(handshakeMs) }).then(isNotFound, () => false);
 
 /**
- * A service worker is not asked for the page of a sandboxed frame. Without a network the frame is an ordinary one, and
- * the worker's answer takes its origin away; the page in it does nothing as long as it has one.
+ * A sandboxed frame's request bypasses the service worker. So offline we use an ordinary frame, and the service worker
+ * makes its origin opaque with a response header. The sandbox page does nothing while it has an origin.
  */
 async function loadFrame(url: string): Promise<SandboxFrame> {
   if (!navigator.onLine) return insertFrame(url, {});
   const hosted = insertFrame(url, { sandbox: 'allow-scripts' });
-  if (await comesInTime(hosted)) return hosted;
-  const kept = insertFrame(url, {});
-  const first = await Promise.any([hosted, kept]).catch(() => kept);
-  for (const frame of [hosted, kept])
+  if (await loadsInTime(hosted)) return hosted;
+  const cached = insertFrame(url, {});
+  const first = await Promise.any([hosted, cached]).catch(() => cached);
+  for (const frame of [hosted, cached])
     frame.then((each) => each === first || each.remove()).catch(() => undefined);
   return first;
 }
 
-/** In a tunnel a request may hang, and Firefox does not tell when a frame's has failed. */
-function comesInTime(frame: Promise<SandboxFrame>): Promise<boolean> {
+/** On a dead connection a request may hang, and Firefox fires no event when a frame fails to load. */
+function loadsInTime(frame: Promise<SandboxFrame>): Promise<boolean> {
   return new Promise((resolve) => {
     if (navigator.serviceWorker?.controller) setTimeout(resolve, headStartMs, false);
     void frame.then(Boolean, () => false).then(resolve);
@@ -83,11 +83,11 @@ function insertFrame(url: string, attributes: { sandbox?: string }): Promise<San
     };
     let isLoaded = false;
     let stopTimer = awakeTimeout(fail, loadMs);
-    // A page in place of the sandbox, as browsers show one for a network that is gone, loads and says nothing.
+    // The browser's network error page also fires `load`, but sends no message.
     iframe.addEventListener('load', () => {
       if (isLoaded) return;
       stopTimer();
-      stopTimer = awakeTimeout(fail, silentMs);
+      stopTimer = awakeTimeout(fail, handshakeMs);
     });
     const done = frame.listen((message) => {
       if (message.type !== 'loaded') return;
@@ -107,7 +107,7 @@ function connect(iframe: HTMLIFrameElement): SandboxFrame {
   };
   addEventListener('message', receive);
   return {
-    // An opaque origin has no name to send to; the frame's own policy keeps what it is told inside.
+    // An opaque origin cannot be named as the target. The frame's own CSP stops it from leaking the message.
     send: (message, transfer = []) => iframe.contentWindow?.postMessage(message, '*', transfer),
     listen(listener) {
       listeners.add(listener);

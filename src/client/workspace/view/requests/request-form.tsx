@@ -17,7 +17,6 @@ export function RequestForm({ requests }: { requests: RequestConsole }) {
       class="request-form"
       aria-label="Request"
       data-own-keys
-      data-carried
       onKeyDown={press}
       onSubmit={(event) => {
         event.preventDefault();
