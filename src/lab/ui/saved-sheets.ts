@@ -11,6 +11,8 @@ const pathOf = (id: string): string => `${id}.json`;
 /** Where designs wait that could not be stored: those of this tab, and those that other tabs have left. */
 const journal = journalIn(() => localItems, slug, tabName);
 let unsaved: Files = {};
+/** The revision of the stored designs when this tab last read or wrote them. */
+let knownRevision = 0;
 
 /** The learner's designs by id, those changed last at the end. What is stored and cannot be read is left alone. */
 export async function listSheets(): Promise<[id: string, sheet: Sheet][]> {
@@ -39,7 +41,8 @@ async function withFound(found: readonly Unsaved[]): Promise<Files> {
     }
   }
   const stored = await openStore().readWorkspace(slug);
-  return join(stored?.files ?? {}, stored?.revision ?? 0);
+  knownRevision = stored?.revision ?? 0;
+  return join(stored?.files ?? {}, knownRevision);
 }
 
 /**
@@ -50,18 +53,21 @@ export async function keepSheet(id: string, sheet: Sheet | undefined): Promise<v
   const path = pathOf(id);
   const without = (files: Files): Files =>
     Object.fromEntries(Object.entries(files).filter(([each]) => each !== path));
-  unsaved = { ...without(unsaved), ...(sheet && { [path]: writeSheet(sheet) }) };
-  let base = 0;
+  const pending = (unsaved = { ...without(unsaved), ...(sheet && { [path]: writeSheet(sheet) }) });
   try {
-    await change((files, revision) => {
-      base = revision;
-      return { ...without(files), ...unsaved };
-    });
+    await change((files) => ({ ...(sheet ? files : without(files)), ...unsaved }));
   } catch (error) {
-    journal.write({ files: unsaved, base, kataVersion: 1 });
+    journalUnsavedSheets();
     throw error;
   }
-  forget();
+  // A later call may have added an edit that is not stored yet.
+  if (unsaved === pending) forget();
+}
+
+/** Synchronously records the designs whose write has not finished, for the next visit to store. */
+export function journalUnsavedSheets(): void {
+  if (Object.keys(unsaved).length > 0) journal.write({ files: unsaved, base: knownRevision, kataVersion: 1 });
+  else journal.clear();
 }
 
 function forget(): void {
@@ -74,10 +80,12 @@ async function change(how: (files: Files, revision: number) => Files): Promise<F
   const store = openStore();
   for (let tries = 0; tries < 5; tries += 1) {
     const before = await store.readWorkspace(slug);
-    const revision = before?.revision ?? 0;
+    const revision = (knownRevision = before?.revision ?? 0);
     const files = how(before?.files ?? {}, revision);
     const record = { slug, files, kataVersion: 1, revision: revision + 1, updatedAt: Date.now() };
-    if ((await store.saveWorkspace(record, revision)).saved) return files;
+    if (!(await store.saveWorkspace(record, revision)).saved) continue;
+    knownRevision = record.revision;
+    return files;
   }
   throw new Error('Another tab was faster.');
 }

@@ -11,6 +11,11 @@ export function SheetText({ sheet, onTake }: { sheet: Sheet; onTake: (sheet: She
   // Written only when the design changes: a text that is refused stays, to be mended.
   useLayoutEffect(() => {
     if (field.current) field.current.value = writeSheet(sheet);
+    const confirmLeaving = (event: Event): void => {
+      if (field.current && field.current.value !== writeSheet(sheet)) event.preventDefault();
+    };
+    addEventListener('beforeunload', confirmLeaving);
+    return () => removeEventListener('beforeunload', confirmLeaving);
   }, [sheet]);
   return (
     <details class="lab-text">

@@ -2,10 +2,12 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useWidget } from '../../figures/parts/use-widget.ts';
 import { retryDelayMs } from '../../client/storage/open.ts';
 import type { OwnKata } from '../model/own-kata.ts';
-import { keepSheet, listSheets } from './saved-sheets.ts';
+import { journalUnsavedSheets, keepSheet, listSheets } from './saved-sheets.ts';
 import { problemOf, sheetKnobs } from './sheet.ts';
 import type { Sheet } from './sheet-link.ts';
 import { useUndo, type Undoable } from './use-undo.ts';
+
+const saveDelayMs = 400;
 
 export interface SheetEditor {
   widget: Undoable<ReturnType<typeof sheetKnobs>>;
@@ -33,7 +35,11 @@ export function useSheet(katas: readonly OwnKata[]): SheetEditor {
   const stored = useRef('');
   const knobs = useMemo(() => sheetKnobs(katas), [katas]);
   // A design that comes by a link must not be stored over the one that was open.
-  const linked = useWidget('sheet', knobs, {}, () => (setCurrent(undefined), setNote('')));
+  const linked = useWidget('sheet', knobs, {}, () => {
+    flush.current();
+    setCurrent(undefined);
+    setNote('');
+  });
   const widget = useUndo(linked, () => setProblem(undefined));
   const { state, set } = widget;
 
@@ -57,19 +63,21 @@ export function useSheet(katas: readonly OwnKata[]): SheetEditor {
     );
   };
   // Whatever changes a stored design, undoing included, is stored.
-  useEffect(() => {
+  const flush = useRef((): void => undefined);
+  flush.current = () => {
     const text = JSON.stringify(state.sheet);
-    if (current === undefined || text === stored.current) return undefined;
-    const timer = setTimeout(() => {
-      stored.current = text;
-      keep(current, state.sheet);
-    }, 400);
-    return () => {
-      clearTimeout(timer);
-    };
+    if (current === undefined || text === stored.current) return;
+    stored.current = text;
+    keep(current, state.sheet);
+  };
+  useEffect(() => {
+    const timer = setTimeout(() => flush.current(), saveDelayMs);
+    return () => clearTimeout(timer);
   }, [current, state.sheet]);
+  useEffect(() => saveOnLeaving(() => flush.current()), []);
 
   const show = (id: string | undefined, sheet: Sheet): void => {
+    flush.current();
     stored.current = id === undefined ? '' : JSON.stringify(sheet);
     widget.forget();
     setProblem(undefined);
@@ -104,4 +112,20 @@ export function useSheet(katas: readonly OwnKata[]): SheetEditor {
     current,
     note,
   };
+}
+
+/** Calls `flush` when the page is hidden or unloaded. Returns a function that removes the listeners. */
+function saveOnLeaving(flush: () => void): () => void {
+  const controller = new AbortController();
+  const { signal } = controller;
+  // A field commits its text when it loses the focus.
+  const commitField = (): void => document.querySelector<HTMLElement>('input:focus')?.blur();
+  const onPageHide = (): void => {
+    flush();
+    journalUnsavedSheets(); // The page may be gone before IndexedDB commits.
+  };
+  addEventListener('beforeunload', commitField, { signal });
+  addEventListener('visibilitychange', flush, { signal });
+  addEventListener('pagehide', onPageHide, { signal });
+  return () => controller.abort();
 }
