@@ -73,7 +73,7 @@ test('Ctrl+S formats and saves, and a question mark lists all keys, but not wher
   await expect(page.getByRole('dialog', { name: 'Keys' })).toContainText('Format the file, and save');
 });
 
-test('after a reload, caret, undo, scroll and open hints are as they were; problems and failures are found by key', async ({
+test('after a reload, caret, scroll and open hints are as they were; problems and failures are found by key', async ({
   page,
 }) => {
   await openKata(page);
@@ -88,8 +88,6 @@ test('after a reload, caret, undo, scroll and open hints are as they were; probl
   await page.locator('.monaco-editor textarea, .monaco-editor .native-edit-context').first().focus();
   await page.keyboard.type('// here');
   await expect(page.locator('.monaco-editor .view-line').nth(2)).toHaveText(/2;\/\/\shere$/);
-  for (let step = 0; step < 3; step += 1) await page.keyboard.press('ControlOrMeta+Z');
-  await expect(page.locator('.monaco-editor').first()).toContainText('LruCache');
   await page.keyboard.press('ControlOrMeta+Enter');
   await page.locator('.verdict .outcome').waitFor();
   await page.keyboard.press('F9');

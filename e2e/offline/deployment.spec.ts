@@ -1,25 +1,22 @@
 import { expect, test, type Page } from '@playwright/test';
 import { cacheName } from '../../src/domain/storage-names.ts';
 import { everything, startChangingHost } from '../support/changing-host.ts';
-import { lesson, typeInSnippet } from '../support/lesson-page.ts';
+import { fillEditor, submit } from '../support/kata-page.ts';
+import { lesson } from '../support/lesson-page.ts';
+import { reloadBanner, reloadFromBanner } from '../support/reload-banner.ts';
 import { untilKept } from '../support/whole-journey.ts';
+
+const kata = '/katas/lru-cache/';
 
 async function run(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Run', exact: true }).first().click();
   await page.getByText(/It printed \d+ lines?/).waitFor();
 }
 
-/** Types into the snippet, which takes the editor, and runs what was typed. */
-async function editAndRun(page: Page): Promise<void> {
-  await typeInSnippet(page, 'console.log(6006 * 7);');
-  await run(page);
-  await expect(page.locator('.runnable-output')).toContainText('42042');
-}
-
-const isWaiting = (page: Page): Promise<boolean> =>
+const hasWaitingWorker = (page: Page): Promise<boolean> =>
   page.evaluate(async () => Boolean((await navigator.serviceWorker.ready).waiting));
 
-test('after a deployment an old tab goes on, a new one is new throughout, and what was read still opens', async ({
+test('after a deployment an old tab keeps working, a new tab is all new, and visited pages open offline', async ({
   page: old,
   context,
 }) => {
@@ -40,10 +37,13 @@ test('after a deployment an old tab goes on, a new one is new throughout, and wh
   await run(page);
   expect((await engine).url()).toContain('.new.js');
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-  await expect.poll(() => isWaiting(page), { timeout: 60_000 }).toBe(true);
+  await expect.poll(() => hasWaitingWorker(page), { timeout: 60_000 }).toBe(true);
 
-  // The host has none of the files that this needs.
-  await editAndRun(old);
+  // The host has none of the old files. The service worker has those for Run, but not the editor, which was never opened.
+  await run(old);
+  await old.locator('runnable-code .line').first().click();
+  await old.getByText('The editor could not be loaded').waitFor();
+  await expect(reloadBanner(old)).toBeVisible();
   await expect(old.locator('html')).not.toHaveAttribute('data-new');
 
   await Promise.all([old.close(), page.close()]);
@@ -54,24 +54,65 @@ test('after a deployment an old tab goes on, a new one is new throughout, and wh
   host.unreachable = everything;
   const later = await context.newPage();
   await later.goto(host.origin + lesson);
-  expect(await isWaiting(later)).toBe(false);
+  expect(await hasWaitingWorker(later)).toBe(false);
   await expect(later.locator('html')).not.toHaveAttribute('data-new');
   await run(later);
 });
 
-test.describe('without a service worker', () => {
-  // As over plain http, or in a browser that saves data.
-  test.use({ serviceWorkers: 'block' });
+test('an old kata tab still grades, offers a reload for a removed file, and keeps the code', async ({
+  page,
+}) => {
+  test.slow();
+  using host = await startChangingHost();
+  await page.goto(host.origin + kata);
+  await page.getByRole('button', { name: 'Do without it' }).click();
+  await fillEditor(page, 'export const mine = 1;\n');
+  await untilKept(page, kata, 'ts.worker');
+  host.deploy();
+  await submit(page);
+  await expect(page.locator('.verdict')).toContainText('0 of 5 stages');
 
-  test('an old tab takes the editor, Run and the search from the new version', async ({ page }) => {
-    using host = await startChangingHost();
-    await page.goto(host.origin + lesson);
-    await page.locator('.quiz-choice summary').first().click();
-    host.deploy();
-    await editAndRun(page);
-    await page.getByRole('button', { name: 'Search' }).click();
-    await page.keyboard.type('paxos');
-    await page.locator('.search-results a', { hasText: 'Paxos' }).first().waitFor();
-    await expect(page.locator('html')).not.toHaveAttribute('data-new');
-  });
+  // The new version's solution might not match this page's brief.
+  await page.getByText('Your work', { exact: true }).click();
+  await page.getByRole('button', { name: 'Our solution' }).click();
+  await page.getByRole('button', { name: 'Show the solution' }).click();
+  await page.getByText('The solution could not be loaded. The site has been updated.').waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await reloadFromBanner(page);
+  await expect(page.locator('html')).toHaveAttribute('data-new');
+  await expect(page.locator('#editor .view-lines')).toContainText('mine', { timeout: 30_000 });
+});
+
+test('a kata whose grader was removed before it loaded offers a reload, and grades after it', async ({
+  page,
+}) => {
+  test.slow();
+  using host = await startChangingHost();
+  host.unreachable = /sandbox/;
+  await page.goto(host.origin + kata);
+  await page.getByRole('button', { name: 'Do without it' }).click();
+  await page.locator('#editor .view-line').first().waitFor();
+  await submit(page);
+  host.deploy();
+  host.unreachable = undefined;
+  await page.getByRole('button', { name: 'Submit' }).click();
+  await reloadFromBanner(page);
+  await page.locator('#editor .view-line').first().waitFor({ state: 'attached' });
+  await page.getByRole('button', { name: 'Submit' }).click();
+  await expect(page.locator('.verdict')).toContainText('0 of 5 stages', { timeout: 30_000 });
+});
+
+test('cards that were reworded after their index was fetched are shown in the new wording', async ({
+  page,
+}) => {
+  using host = await startChangingHost();
+  await page.goto(`${host.origin}/cards/`);
+  await page.getByText('You have no cards yet').waitFor();
+  host.rewrite = (path, text) =>
+    path.endsWith('.json') ? text.replaceAll(/"(caching\/lru[^"]+)"/g, '"$1-new"') : text;
+  const other = await page.context().newPage();
+  await other.goto(host.origin + lesson);
+  await other.getByRole('button', { name: 'Mark as read' }).click();
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await expect(page.getByText('5 cards left today.')).toBeVisible();
 });

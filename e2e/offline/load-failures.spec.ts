@@ -1,111 +1,55 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, test, type Page } from '@playwright/test';
-import { staticImports } from '../../src/client/loading/fetch-modules.ts';
-import { everything, startChangingHost, type ChangingHost } from '../support/changing-host.ts';
+import { expect, test } from '@playwright/test';
+import { startChangingHost } from '../support/changing-host.ts';
 import { fillEditor } from '../support/kata-page.ts';
+import { lesson, typeInSnippet } from '../support/lesson-page.ts';
+import { reloadBanner, reloadFromBanner } from '../support/reload-banner.ts';
 import { siteFolder } from '../support/serve.ts';
 
-// No service worker helps here: so it is in the first seconds of a first visit, and over plain http.
-test.use({ serviceWorkers: 'block' });
+// Files are withheld from the first request on, so the service worker never has a copy that would hide the failure.
 
-async function reconnect(page: Page, host: ChangingHost, but?: RegExp): Promise<void> {
-  host.unreachable = but;
-  await page.evaluate(() => dispatchEvent(new Event('online')));
+const kata = '/katas/lru-cache/';
+const lessonWithFigures = '/lessons/performance/queues/';
+
+for (const [what, path, file, subject] of [
+  ['page script', lesson, /Runnable.*\.js/, 'Part of this page'],
+  ['style sheet', lesson, /\.css$/, 'Part of this page'],
+  ['island', kata, /\/tool\./, 'The interactive part of this page'],
+] as const) {
+  test(`a failed ${what} shows the banner, and Reload repairs the page`, async ({ page }) => {
+    using host = await startChangingHost();
+    host.unreachable = file;
+    await page.goto(host.origin + path);
+    await expect(reloadBanner(page)).toContainText(`${subject} could not be loaded`);
+    await expect(reloadBanner(page)).toBeInViewport();
+    host.unreachable = undefined;
+    await reloadFromBanner(page);
+    await page
+      .getByText(/or press Enter in it|then Tab/)
+      .first()
+      .waitFor({ state: 'attached' });
+    await expect(reloadBanner(page)).toHaveCount(0);
+  });
 }
 
-test('Run, the editor and the search say that they are missing, and come by themselves', async ({ page }) => {
-  test.slow();
+test('Run and the search report a failed download and retry it, without the banner', async ({ page }) => {
   using host = await startChangingHost();
-  await page.goto(`${host.origin}/lessons/caching/lru/`);
+  host.unreachable = /grading-engine|search\.json/;
+  await page.goto(host.origin + lesson);
   const snippet = page.locator('runnable-code');
-  await snippet.locator('.astro-code').hover({ position: { x: 20, y: 20 } });
-  await snippet.getByRole('button', { name: 'Run' }).hover();
-  host.unreachable = /snippet|finder|engine/;
   await snippet.getByRole('button', { name: 'Run' }).click();
-  await expect(snippet).toContainText('What runs the code could not be loaded yet. There is no connection');
-  expect(host.answered.join()).not.toContain('snippet-editor');
-
-  const line = snippet.locator('.line', { hasText: 'const luck' });
-  await line.click({ position: { x: 560, y: 8 } });
-  await expect(snippet).toContainText('The editor could not be loaded yet');
-  await reconnect(page, host, /finder|engine|ts\.worker/);
-  await snippet.getByText('Esc, then Tab to leave the editor').waitFor();
-  await expect(snippet).toContainText('The type checker could not be loaded yet');
-  await page.keyboard.insertText('console.log(42);');
-  await expect(snippet.locator('.view-lines')).toContainText('random(3);console.log(42);');
-
+  await expect(snippet).toContainText('could not be loaded yet. There is no connection');
   await page.getByRole('button', { name: 'Search' }).click();
   await page.keyboard.type('paxos');
   await expect(page.locator('.search-said')).toContainText('The search could not be loaded yet');
-  await reconnect(page, host, /ts\.worker/);
+  host.unreachable = undefined;
   await page.locator('.search-results a', { hasText: 'Paxos' }).first().waitFor();
-  await snippet.getByText('It printed 5 lines').waitFor();
-
-  await page.reload();
-  await snippet.locator('.view-lines', { hasText: 'console.log(42)' }).waitFor();
+  await snippet.getByText('It printed 4 lines').waitFor();
+  await expect(reloadBanner(page)).toHaveCount(0);
 });
 
-test('a kata’s editor, type checker, figure, export and solution come by themselves, and the text stays', async ({
-  page,
-}) => {
-  test.slow();
-  using host = await startChangingHost();
-  const missing = (what: string): Promise<void> =>
-    page.getByText(`${what} could not be loaded yet`).waitFor();
-  const choose = async (name: string): Promise<void> => {
-    await page.getByText('Your work', { exact: true }).click();
-    await page.getByRole('button', { name }).click();
-  };
-  host.unreachable = /\/tool\./;
-  await page.goto(`${host.origin}/katas/lru-cache/`);
-  await missing('The interactive part of this page');
-  await reconnect(page, host, /set-up/);
-  await missing('The editor');
-  await expect(page.locator('.printed')).toContainText('class LruCache');
-  await reconnect(page, host, /ts\.worker/);
-  await missing('The type checker');
-
-  host.unreachable = everything;
-  await page.getByRole('button', { name: 'Do without it' }).click();
-  await fillEditor(page, "export const mine: number = 'text';\n");
-  await page.getByRole('tab', { name: 'Figure' }).click();
-  await missing('The figure');
-  await choose('Export everything');
-  await missing('The export');
-  await choose('Our solution');
-  await page.getByRole('button', { name: 'Show the solution' }).click();
-  await missing('The solution');
-
-  const download = page.waitForEvent('download');
-  await reconnect(page, host);
-  expect(await readFile(await (await download).path(), 'utf8')).toContain('export const mine');
-  for (const part of ['.monaco-diff-editor', '#pane-figure figure', '#editor .squiggly-error'])
-    await page.locator(part).first().waitFor();
-  await expect(page.getByText('could not be loaded')).toHaveCount(0);
-});
-
-test('a figure says that it is missing, and comes by itself into a page that stays as it is', async ({
-  page,
-}) => {
-  using host = await startChangingHost();
-  await page.goto(`${host.origin}/lessons/performance/queues/`);
-  host.unreachable = /preact|hooks/; // Not the figure's own script, but what that imports.
-  await page.locator('.quiz-choice summary').last().click();
-  const figure = page.locator('astro-island').last();
-  const slider = figure.getByRole('slider').first();
-  await slider.scrollIntoViewIfNeeded();
-  await slider.fill('1');
-  const before = await figure.innerText();
-  await expect(page.getByRole('alert')).toContainText('A figure could not be loaded yet');
-  await reconnect(page, host);
-  await expect.poll(() => figure.innerText()).not.toBe(before);
-  await expect(slider).toHaveValue('1');
-  await expect(page.getByRole('alert')).toHaveCount(0);
-  await expect(page.locator('.quiz-choice[open]')).toHaveCount(1);
-});
-
-test('cards come by themselves, though the browser never knew that it was offline', async ({ page }) => {
+test('cards are retried, although the browser never noticed that it was offline', async ({ page }) => {
   using host = await startChangingHost();
   host.unreachable = /index\.json/;
   await page.goto(`${host.origin}/cards/`);
@@ -114,13 +58,104 @@ test('cards come by themselves, though the browser never knew that it was offlin
   await page.getByText('You have no cards yet').waitFor();
 });
 
-test('every file that a script fetches before an import is there, and what has to fit it has a hash', async () => {
-  const names = await readdir(join(siteFolder, '_astro'));
-  const scripts = await Promise.all(names.map((name) => readFile(join(siteFolder, '_astro', name), 'utf8')));
-  const lazy = scripts.flatMap((code) => code.match(/(?<=\.fetchThen\([`"])[^`"]+/g) ?? []);
-  const imported = scripts.flatMap((code) => [...code.matchAll(staticImports)].map(([, path = '']) => path));
-  expect(Math.min(lazy.length, imported.length)).toBeGreaterThan(10);
-  expect([...lazy, ...imported].filter((path) => !names.includes(path.slice(2)))).toEqual([]);
+test('each tool of a kata says what is missing, and Reload keeps the code', async ({ page }) => {
+  test.slow();
+  using host = await startChangingHost();
+  host.unreachable = /\/set-up\./;
+  await page.goto(host.origin + kata);
+  await page.getByText('The editor could not be loaded. Reload the page').waitFor();
+  await expect(page.locator('.printed')).toContainText('class LruCache');
+
+  host.unreachable = /ts\.worker|\/figure\.|\/transfer\./;
+  await reloadFromBanner(page);
+  await page.getByText('The type checker could not be loaded yet').waitFor();
+  await page.getByRole('button', { name: 'Do without it' }).click();
+  await page.getByRole('tab', { name: 'Figure' }).click();
+  await page.getByText('The figure could not be loaded. Reload the page').waitFor();
+  await page.getByText('Your work', { exact: true }).click();
+  await page.getByRole('button', { name: 'Export everything' }).click();
+  await page.getByText('The export could not be loaded. Reload the page').waitFor();
+
+  await fillEditor(page, "export const mine: number = 'text';\n");
+  host.unreachable = undefined;
+  await page.locator('#editor .squiggly-error').first().waitFor();
+  await page.keyboard.insertText('/*last*/');
+  await reloadFromBanner(page);
+  await expect(page.locator('#editor .view-lines')).toContainText('/*last*/export const mine', {
+    timeout: 30_000,
+  });
+});
+
+test('Reload keeps an edited snippet', async ({ page }) => {
+  using host = await startChangingHost();
+  host.unreachable = /SiteSearch/;
+  await page.goto(host.origin + lesson);
+  const lines = await typeInSnippet(page, '//mine');
+  host.unreachable = undefined;
+  await reloadFromBanner(page);
+  await expect(lines).toContainText('random(3);//mine', { timeout: 30_000 });
+});
+
+test('a reload keeps a request that is being written', async ({ page }) => {
+  await page.goto('/katas/url-shortener/');
+  await page.getByRole('button', { name: 'Do without it' }).click();
+  await page.getByRole('tab', { name: 'Requests' }).click();
+  const path = page.getByRole('form', { name: 'Request' }).getByLabel('Path');
+  await path.fill('/mine');
+  await page.reload();
+  await page.locator('.tool .code').waitFor();
+  await page.getByRole('tab', { name: 'Requests' }).click();
+  await expect(path).toHaveValue('/mine');
+});
+
+test('a lab design keeps an edit that is made just before a reload', async ({ page }) => {
+  await page.goto('/lab/sheet/');
+  const sheet = page.locator('astro-island:not([ssr]) #w-sheet');
+  const name = sheet.getByLabel('Name of this design');
+  const designs = sheet.getByLabel('Your designs').locator('option');
+  // The field still has the focus, so the edit has not even been committed.
+  await name.fill('First name');
+  await page.reload();
+  await expect(designs).toHaveText(['this one is not saved', 'First name']);
+
+  await sheet.getByLabel('Your designs').selectOption('First name');
+  await name.fill('Second name');
+  await name.press('Tab');
+  await page.reload();
+  await expect(designs).toHaveText(['this one is not saved', 'Second name']);
+});
+
+test('text typed before the lab’s editor has loaded is applied, and leaving earlier asks first', async ({
+  page,
+}) => {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  await page.context().route(/\/sheet-figure\..*js/, (route) => released.then(() => route.continue()));
+  await page.goto('/lab/sheet/', { waitUntil: 'domcontentloaded' });
+  const name = page.locator('#w-sheet').getByLabel('Name of this design');
+  await name.click();
+  await name.fill('Typed early');
+  const prompted = page.waitForEvent('dialog');
+  await page.evaluate(() => void setTimeout(() => location.reload()));
+  await (await prompted).dismiss();
+  release();
+  await expect(page.getByLabel('Your designs')).toContainText('Typed early');
+});
+
+test('a figure that fails to load is named in the banner, which can be closed', async ({ page }) => {
+  using host = await startChangingHost();
+  host.unreachable = /\/hooks\./;
+  await page.goto(host.origin + lessonWithFigures);
+  await page.locator('astro-island').last().getByRole('slider').first().scrollIntoViewIfNeeded();
+  await expect(reloadBanner(page)).toContainText('A figure could not be loaded');
+  await reloadBanner(page).getByRole('button', { name: 'Close' }).click();
+  await expect(reloadBanner(page)).toHaveCount(0);
+});
+
+test('scripts refer to the sandbox, engine, scene and type declarations only by hashed names', async () => {
+  const folder = join(siteFolder, '_astro');
+  const scripts = await Promise.all(
+    (await readdir(folder)).map((name) => readFile(join(folder, name), 'utf8')),
+  );
   expect(
     scripts.join().match(/\/(sandbox\.html|engine\/\w+\.m?js|lab\/scene\.js|editor\/types\.json)/g),
   ).toBeNull();

@@ -64,7 +64,7 @@ test('the whole course is kept at once or not at all, and then any kata is solve
   host.unreachable = undefined;
   await page.getByRole('button', { name: 'Keep the whole course' }).click();
   await expect(page.getByText('The whole course is on this device')).toBeVisible({ timeout: 120_000 });
-  expect(host.answered.filter((path) => path === lesson)).toHaveLength(1);
+  expect(host.served.filter((path) => path === lesson)).toHaveLength(1);
   host.unreachable = everything;
   await context.setOffline(true);
   await page.goto(`${host.origin}/katas/hash-ring/`);

@@ -2,7 +2,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { fillEditor, openKata } from '../support/kata-page.ts';
 import { lesson, typeInSnippet } from '../support/lesson-page.ts';
 
-test('a snippet keeps its caret and its steps of undo over a reload, until it is reset', async ({ page }) => {
+test('a snippet keeps its text and its caret over a reload, until it is reset', async ({ page }) => {
   await page.goto(lesson);
   const lines = await typeInSnippet(page, '//mine');
   await page.keyboard.press('ArrowLeft');
@@ -11,8 +11,6 @@ test('a snippet keeps its caret and its steps of undo over a reload, until it is
   await page.locator('.monaco-editor textarea, .monaco-editor .native-edit-context').first().focus();
   await page.keyboard.insertText('X');
   await expect(lines).toContainText('random(3);//minXe');
-  for (let step = 0; step < 2; step += 1) await page.keyboard.press('ControlOrMeta+Z');
-  await expect(lines).not.toContainText('//min');
 
   await page.keyboard.insertText('//again');
   await page.getByRole('button', { name: 'Reset to the original' }).click();
@@ -24,7 +22,7 @@ test('a snippet keeps its caret and its steps of undo over a reload, until it is
 const keptIn = (page: Page): Promise<string> =>
   page.evaluate(() => JSON.stringify(Object.values(sessionStorage)));
 
-test('erasing takes drafts and steps of undo from other tabs, also from one that is away from the site', async ({
+test('erasing takes drafts from other tabs, also from one that is away from the site', async ({
   page,
   context,
 }) => {

@@ -5,20 +5,18 @@ import { extname, join } from 'node:path';
 import { siteFolder } from './serve.ts';
 
 /**
- * The built site on a host that sends no headers for isolation, and to which things happen. The browser is not told of them:
- * as in a tunnel, it believes that it is online.
+ * Serves the built site without isolation headers, and can drop connections or deploy a new version. The browser is not
+ * notified, so `navigator.onLine` stays true.
  */
 export interface ChangingHost {
   origin: string;
   /** Requests for these paths lose their connection. */
   unreachable: RegExp | undefined;
-  /** The next request for one of these paths is answered, and from then on they are `unreachable`. */
-  answeredOnce: RegExp | undefined;
-  /** Changes what is in a text file, as a new version would. */
+  /** Rewrites text files, as a new version would. */
   rewrite: ((path: string, text: string) => string) | undefined;
-  /** The paths that were answered, in order. */
-  answered: string[];
-  /** Replaces the site: every file with a hash has a new name, the old ones are gone, and pages have `<html data-new>`. */
+  /** The paths that were served, in order. */
+  served: string[];
+  /** Replaces the site: every hashed file gets a new name, the old names return 404, and pages have `<html data-new>`. */
   deploy(): void;
   [Symbol.dispose](): void;
 }
@@ -32,33 +30,31 @@ export const textTypes: Record<string, string> = {
   '.json': 'application/json',
   '.svg': 'image/svg+xml',
 };
-const hashedEnd = /[\w-]{8}\.(?:m?js|css|html|json|bin)\b/g;
+const hashedSuffix = /[\w-]{8}\.(?:m?js|css|html|json|bin)\b/g;
 
 export async function startChangingHost(): Promise<ChangingHost> {
-  const ends = new Set((await readdir(join(siteFolder, '_astro'))).join(' ').match(hashedEnd));
-  const renew = (text: string): string =>
+  const suffixes = new Set((await readdir(join(siteFolder, '_astro'))).join(' ').match(hashedSuffix));
+  const toNewVersion = (text: string): string =>
     text
-      .replace(hashedEnd, (end) => (ends.has(end) ? end.replace('.', '.new.') : end))
+      .replace(hashedSuffix, (suffix) => (suffixes.has(suffix) ? suffix.replace('.', '.new.') : suffix))
       .replace(/("?revision"?:")/g, '$1new')
       .replace('<html lang', '<html data-new lang');
-  let isNew = false;
+  let isDeployed = false;
 
   async function read(file: string): Promise<Buffer | string | undefined> {
-    if (isNew && renew(file) !== file) return undefined;
+    if (isDeployed && toNewVersion(file) !== file) return undefined;
     const content = await readFile(join(siteFolder, file.replace('.new.', '.'))).catch(() => undefined);
-    return content && isNew && extname(file) in textTypes ? renew(content.toString()) : content;
+    return content && isDeployed && extname(file) in textTypes ? toNewVersion(content.toString()) : content;
   }
-  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname } = new URL(request.url ?? '', host.origin);
     if (host.unreachable?.test(pathname)) return void response.destroy();
-    host.answered.push(pathname);
+    host.served.push(pathname);
     const file = pathname.replace(/\/$/, '/index.html');
-    if (host.answeredOnce?.test(pathname))
-      [host.unreachable, host.answeredOnce] = [host.answeredOnce, undefined];
     const found = await read(file);
     const content =
       found && host.rewrite && extname(file) in textTypes ? host.rewrite(pathname, found.toString()) : found;
-    // Nothing is in the browser's own cache, where it would hide what the service worker lacks.
+    // The browser's HTTP cache would hide files that the service worker lacks.
     const headers = {
       'Cache-Control': 'no-store',
       'Content-Type': textTypes[extname(file)] ?? 'application/octet-stream',
@@ -66,15 +62,14 @@ export async function startChangingHost(): Promise<ChangingHost> {
     response.writeHead(content === undefined ? 404 : 200, headers).end(content);
   }
 
-  const server = createServer((request, response) => void answer(request, response));
+  const server = createServer((request, response) => void handle(request, response));
   await new Promise<void>((resolve) => server.listen(0, 'localhost', resolve));
   const host: ChangingHost = {
     origin: `http://localhost:${String((server.address() as AddressInfo).port)}`,
     unreachable: undefined,
-    answeredOnce: undefined,
     rewrite: undefined,
-    answered: [],
-    deploy: () => void (isNew = true),
+    served: [],
+    deploy: () => void (isDeployed = true),
     [Symbol.dispose]: () => server.close().closeAllConnections(),
   };
   return host;
