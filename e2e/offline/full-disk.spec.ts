@@ -3,35 +3,35 @@ import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { fillEditor, openKata, submit } from '../support/kata-page.ts';
 
 const { solution } = await loadKata(`${katasDir}/lru-cache`);
-const right = solution['lru-cache.ts'] ?? '';
+const solutionCode = solution['lru-cache.ts'] ?? '';
 
-/** Lets the browser's database refuse all that is written, as a full disk does, until `free`. */
+/** Makes IndexedDB reject every write, as on a full disk, until `freeDisk`. */
 async function fillDisk(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const { put, add } = IDBObjectStore.prototype;
-    const refusing = (work: typeof put): typeof put =>
-      function (this: IDBObjectStore, ...given) {
+    const rejecting = (write: typeof put): typeof put =>
+      function (this: IDBObjectStore, ...args) {
         if (sessionStorage.getItem('disk') !== 'free')
           throw new DOMException('The disk is full.', 'QuotaExceededError');
-        return work.apply(this, given);
+        return write.apply(this, args);
       };
-    IDBObjectStore.prototype.put = refusing(put);
-    IDBObjectStore.prototype.add = refusing(add);
+    IDBObjectStore.prototype.put = rejecting(put);
+    IDBObjectStore.prototype.add = rejecting(add);
   });
 }
-const free = (page: Page): Promise<void> =>
+const freeDisk = (page: Page): Promise<void> =>
   page.evaluate(() => {
     sessionStorage.setItem('disk', 'free');
   });
 
-test('what is written and passed while the disk is full outlives the tab, and is saved once there is room', async ({
+test('code and results from while the disk is full survive a reload, and are saved once there is space', async ({
   page,
   context,
 }) => {
   test.slow();
   await fillDisk(page);
   await openKata(page);
-  await fillEditor(page, right);
+  await fillEditor(page, solutionCode);
   await submit(page);
   await expect(page.locator('.banners')).toContainText('storage is full');
   await expect(page.locator('.save-state')).toHaveText('Not saved');
@@ -39,7 +39,7 @@ test('what is written and passed while the disk is full outlives the tab, and is
   await page.reload();
   await expect(page.locator('.verdict')).toContainText('All 5 stages passed');
   await expect(page.locator('.monaco-editor').first()).toContainText('export type EvictReason');
-  await free(page);
+  await freeDisk(page);
   await expect(page.locator('.save-state')).toHaveText('Saved');
   await expect(page.locator('.banners')).not.toContainText('storage is full');
   const other = await context.newPage();

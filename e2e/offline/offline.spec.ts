@@ -5,31 +5,31 @@ import { wholeJourney } from '../support/whole-journey.ts';
 
 const lesson = '/lessons/caching/lru/';
 
-/** Waits until the service worker has what it keeps, this page with it. */
-async function settle(page: Page): Promise<void> {
+/** Waits until the service worker is active and has cached the lesson. */
+async function untilLessonCached(page: Page): Promise<void> {
   await page.evaluate(() => navigator.serviceWorker.ready);
-  const isKept = (path: string) => caches.match(path).then(Boolean);
-  await expect.poll(() => page.evaluate(isKept, lesson), { timeout: 30_000 }).toBe(true);
+  const isCached = (path: string) => caches.match(path).then(Boolean);
+  await expect.poll(() => page.evaluate(isCached, lesson), { timeout: 30_000 }).toBe(true);
 }
 
-async function runFirst(page: Page): Promise<void> {
+async function runFirstSnippet(page: Page): Promise<void> {
   const code = page.locator('runnable-code').first();
   await code.getByRole('button', { name: 'Run' }).click();
   await expect(code).toContainText(/It printed \d+ lines?/, { timeout: 30_000 });
 }
 
-test('a lesson that was read opens in a tunnel, runs its code, and leads to what else is there', async ({
+test('a visited lesson opens offline and runs its code, and other pages list what is cached', async ({
   page,
   context,
 }) => {
   test.slow();
   await page.goto(lesson);
-  await settle(page);
+  await untilLessonCached(page);
   await context.setOffline(true);
-  await runFirst(page);
+  await runFirstSnippet(page);
   await page.reload();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Caching');
-  await runFirst(page);
+  await runFirstSnippet(page);
   await page.goto('/lessons/caching/gone-bad/');
   await expect(page.getByText('This page is not on this device')).toBeVisible();
   await page.getByRole('link', { name: /Caching and the LRU policy/ }).click();
@@ -50,10 +50,7 @@ test('first visit, read, run, solve, go offline, read on, come back, continue', 
   });
 });
 
-test('the whole course is kept at once or not at all, and then any kata is solved without a network', async ({
-  page,
-  context,
-}) => {
+test('the course download is atomic, and afterwards any kata works offline', async ({ page, context }) => {
   test.setTimeout(240_000);
   using host = await startChangingHost();
   await page.goto(`${host.origin}/offline/`);

@@ -28,8 +28,8 @@ const test = base.extend<{ restart: () => Promise<Page> }>({
   },
 });
 
-/** Chooses from the menu of all that can be done with one's work. */
-async function chooseWork(page: Page, entry: string): Promise<void> {
+/** Chooses an entry from the “Your work” menu. */
+async function chooseFromWorkMenu(page: Page, entry: string): Promise<void> {
   await page.getByText('Your work', { exact: true }).click();
   await page.getByRole('button', { name: entry }).click();
 }
@@ -51,7 +51,7 @@ async function expectWork(page: Page, expected: ReturnType<typeof expectedOf>): 
     await expect(page.locator('[data-stage-state][data-access=passed]')).toHaveCount(stagesPassed);
     const revealed = page.locator('details[data-hint] + details[data-hint]:not([hidden])');
     await expect(revealed).toHaveCount(hintsOpen > 0 ? 1 : 0);
-    await chooseWork(page, 'History…');
+    await chooseFromWorkMenu(page, 'History…');
     await expect(page.getByRole('dialog').getByRole('button', { name: 'Restore' })).toHaveCount(attempts);
   }
   for (const title of expected.designs ?? []) {
@@ -63,9 +63,9 @@ async function expectWork(page: Page, expected: ReturnType<typeof expectedOf>): 
     await expect(page.locator(`[data-lesson="${lesson}"]`)).toContainText('read Dec');
   if (expected.progress)
     await expect(page.locator('.progress-sum')).toContainText(summary(expected.progress));
-  const saving = page.waitForEvent('download');
+  const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Export everything' }).click();
-  const { notes } = JSON.parse(readFileSync(await (await saving).path(), 'utf8'));
+  const { notes } = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
   for (const card of expected.cardsRated ?? []) expect(Object.keys(notes)).toContain(`lockstep:card:${card}`);
 }
 
@@ -75,7 +75,7 @@ const summary = (sentence: string): RegExp => new RegExp(sentence.replaceAll(/of
 for (const release of releases) {
   const expected = expectedOf(release);
 
-  test(`what ${release} stored is all there after the service worker has started, and after a restart`, async ({
+  test(`data stored by ${release} survives the service worker’s start and a browser restart`, async ({
     restart,
   }) => {
     test.slow();
@@ -89,11 +89,11 @@ for (const release of releases) {
     await expectWork(page, expected);
     await expect(page.locator('html')).toHaveAttribute('data-theme', expected.theme ?? 'light');
     await openKata(page);
-    await chooseWork(page, 'Hand in…');
+    await chooseFromWorkMenu(page, 'Hand in…');
     await expect(page.getByLabel('Your name or student number')).toHaveValue(expected.handInName ?? '');
   });
 
-  test(`an export of ${release} is all there after the service worker has started, and after a restart`, async ({
+  test(`an imported backup from ${release} survives the service worker’s start and a browser restart`, async ({
     restart,
   }) => {
     test.slow();
@@ -117,7 +117,7 @@ for (const release of releases) {
 test('an import on a kata’s page shows the code from the file', async ({ page }) => {
   await openKata(page);
   const choosing = page.waitForEvent('filechooser');
-  await chooseWork(page, 'Import a file…');
+  await chooseFromWorkMenu(page, 'Import a file…');
   await (await choosing).setFiles(storedFile('939ed66', 'backup.json'));
   await expect(page.getByText('Imported your work on 2 katas.')).toBeVisible();
   await expect(page.locator('.monaco-editor .view-lines').first()).toContainText('My cache, so far');
@@ -137,29 +137,29 @@ test('erasing the only course of an origin also removes what an earlier release 
 
 test('one kata is handed in as a file with the learner’s name', async ({ page }) => {
   await openKata(page);
-  await chooseWork(page, 'Hand in…');
+  await chooseFromWorkMenu(page, 'Hand in…');
   await page.getByLabel('Your name or student number').fill('Ada Lovelace');
-  const saving = page.waitForEvent('download');
+  const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the file' }).click();
-  const file = await saving;
+  const file = await download;
   expect(file.suggestedFilename()).toBe('Ada-Lovelace-lru-cache.json');
   const { name, workspaces } = JSON.parse(readFileSync(await file.path(), 'utf8')) as Record<string, unknown>;
   expect({ name, workspaces }).toMatchObject({ name: 'Ada Lovelace', workspaces: [{ slug: 'lru-cache' }] });
 });
 
-test('the first edit asks the browser to keep it, and Safari’s users are offered the export', async ({
+test('the first edit requests persistent storage, and Safari’s users are offered the export', async ({
   page,
 }) => {
-  let asked = 0;
-  await page.exposeFunction('persist', () => (asked += 1));
+  let requests = 0;
+  await page.exposeFunction('persist', () => (requests += 1));
   await page.addInitScript(`
     Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' });
     navigator.storage.persist = () => persist();`);
   await openKata(page);
-  expect(asked).toBe(0);
+  expect(requests).toBe(0);
   await fillEditor(page, '// mine');
-  await expect.poll(() => asked).toBe(1);
-  const saving = page.waitForEvent('download');
+  await expect.poll(() => requests).toBe(1);
+  const download = page.waitForEvent('download');
   await page.getByText('Safari deletes it after 7 days').getByRole('button', { name: 'Export' }).click();
-  expect(readFileSync(await (await saving).path(), 'utf8')).toContain('// mine');
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('// mine');
 });

@@ -6,21 +6,21 @@ import { bundleLab } from '../loaders/bundles/lab-scene.ts';
 import { hashedName } from '../loaders/bundles/hashed-name.ts';
 import { sandboxPage } from '../loaders/bundles/sandbox-page.ts';
 
-/** What scripts fetch long after their page, and that has to fit them: the address that they write, and its name in a build. */
+/** Files that scripts fetch lazily and that must be of the same version: the address in the source, and the name in a build. */
 const files = [
-  { address: '/engine/worker.js', name: 'grading-engine.js', make: once(() => bundleEngine('worker')) },
-  { address: '/engine/node.mjs', name: 'node-engine.mjs', make: once(() => bundleEngine('node')) },
-  { address: '/sandbox.html', name: 'sandbox.html', make: once(sandboxPage) },
-  { address: '/lab/scene.js', name: 'lab-scene.js', make: once(bundleLab) },
-  { address: '/editor/types.json', name: 'editor-types.json', make: () => JSON.stringify(editorTypes()) },
+  { address: '/engine/worker.js', name: 'grading-engine.js', build: once(() => bundleEngine('worker')) },
+  { address: '/engine/node.mjs', name: 'node-engine.mjs', build: once(() => bundleEngine('node')) },
+  { address: '/sandbox.html', name: 'sandbox.html', build: once(sandboxPage) },
+  { address: '/lab/scene.js', name: 'lab-scene.js', build: once(bundleLab) },
+  { address: '/editor/types.json', name: 'editor-types.json', build: () => JSON.stringify(editorTypes()) },
 ];
 
 /**
- * Gives these files names with their hash in them, as Vite does for its own scripts. A page then gets those that it was built
- * with or none, whichever version the host or the service worker has by then.
+ * Gives these files content-hashed names, as Vite does for its own scripts. A page then gets the version that it was built
+ * with or a 404, whatever the host or the service worker has by then.
  */
 export function hashedFiles(): Plugin {
-  const made = new Map<string, string>();
+  const emitted = new Map<string, string>();
   return {
     name: 'lockstep:hashed-files',
     apply: 'build',
@@ -29,19 +29,19 @@ export function hashedFiles(): Plugin {
       filter: { code: files.map(({ address }) => address) },
       async handler(code) {
         let changed = code;
-        for (const { address, name, make } of files) {
-          const around = changed.split(new RegExp(`["']${address}["']`));
-          if (around.length === 1) continue;
-          const source = await make();
+        for (const { address, name, build } of files) {
+          const segments = changed.split(new RegExp(`["']${address}["']`));
+          if (segments.length === 1) continue;
+          const source = await build();
           const fileName = hashedName(name, source);
-          made.set(fileName, source);
-          changed = around.join(JSON.stringify(`/${fileName}`));
+          emitted.set(fileName, source);
+          changed = segments.join(JSON.stringify(`/${fileName}`));
         }
         return changed;
       },
     },
     generateBundle() {
-      for (const [fileName, source] of made) this.emitFile({ type: 'asset', fileName, source });
+      for (const [fileName, source] of emitted) this.emitFile({ type: 'asset', fileName, source });
     },
   };
 }

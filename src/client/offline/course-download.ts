@@ -4,84 +4,87 @@ import { cacheName } from '../../domain/storage-names.ts';
 import { forEachLimit } from './for-each-limit.ts';
 import { isHashed } from './sweep.ts';
 
-/** The list of the files that were kept when the whole course was: the sign that it is, and of what is old. */
-const keptList = 'kept.json';
+/** The cached file list of the last complete download. It marks the course as downloaded and records each file's revision. */
+const manifestName = 'kept.json';
 
-/** Where files wait until all of their version have come. */
+/** Files are staged here until all files of their version have arrived. */
 const stagingName = `lockstep-staging:${siteBase}`;
 const stagingKey = ({ url, revision }: SiteFile): string => `${url}?${revision}`;
 
-/** The host's own answer: the service worker, which might give an old one, lets `no-store` pass. */
-async function fetchNewest(url: string, signal?: AbortSignal): Promise<Response> {
+/** The service worker ignores `no-store` requests, so the response is never stale. */
+async function fetchFromHost(url: string, signal?: AbortSignal): Promise<Response> {
   const response = await fetch(url, { cache: 'no-store', ...(signal && { signal }) });
   if (!response.ok) throw new Error(`${url} answered ${String(response.status)}`);
   return response;
 }
 
-async function keptFiles(cache: Cache): Promise<SiteFile[] | undefined> {
-  const list = await cache.match(siteAddress(keptList));
+async function readManifest(cache: Cache): Promise<SiteFile[] | undefined> {
+  const list = await cache.match(siteAddress(manifestName));
   return list && ((await list.json()) as SiteFile[]);
 }
 
 /** Whether the whole course is on this device. */
-export async function isCourseKept(): Promise<boolean> {
-  return Boolean(await keptFiles(await caches.open(cacheName)));
+export async function isCourseDownloaded(): Promise<boolean> {
+  return Boolean(await readManifest(await caches.open(cacheName)));
 }
 
-/** How much there is to fetch for the whole course, in bytes before compression. */
-export async function courseSize(): Promise<number> {
-  return (await missing(await caches.open(cacheName))).files.reduce((sum, { bytes }) => sum + bytes, 0);
+/** The uncompressed size of the files that remain to be downloaded. */
+export async function remainingBytes(): Promise<number> {
+  return (await findOutdated(await caches.open(cacheName))).files.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-async function missing(cache: Cache): Promise<{ list: SiteFile[]; files: SiteFile[] }> {
-  const list = (await (await fetchNewest(siteAddress(listName))).json()) as SiteFile[];
-  const old = new Map((await keptFiles(cache))?.map(({ url, revision }) => [url, revision]));
-  return { list, files: list.filter(({ url, revision }) => old.get(url) !== revision) };
+async function findOutdated(cache: Cache): Promise<{ list: SiteFile[]; files: SiteFile[] }> {
+  const list = (await (await fetchFromHost(siteAddress(listName))).json()) as SiteFile[];
+  const revisions = new Map((await readManifest(cache))?.map(({ url, revision }) => [url, revision]));
+  return { list, files: list.filter(({ url, revision }) => revisions.get(url) !== revision) };
 }
 
 /**
- * Fetches every file of the site that is not here in its newest version. `onProgress` hears how much has come, from 0
- * to 1. Nothing is replaced before all has come; if it breaks off, the next call goes on from there.
+ * Downloads every file that is missing or outdated, and reports progress from 0 to 1. Nothing is replaced until all files
+ * have arrived. After an interruption, the next call resumes.
  */
-export async function keepCourse(onProgress: (share: number) => void, signal?: AbortSignal): Promise<void> {
+export async function downloadCourse(
+  onProgress: (fraction: number) => void,
+  signal?: AbortSignal,
+): Promise<void> {
   await navigator.locks.request(stagingName, { ...(signal && { signal }) }, async () => {
     const [cache, staging] = await Promise.all([caches.open(cacheName), caches.open(stagingName)]);
-    const { list, files } = await missing(cache);
+    const { list, files } = await findOutdated(cache);
     const total = files.reduce((sum, { bytes }) => sum + bytes, 0);
     let done = 0;
     await forEachLimit(files, async (file) => {
       await stage(file, staging, signal);
       onProgress((done += file.bytes) / total);
     });
-    // Scripts before the pages that name them, as the tab may be closed meanwhile.
+    // Scripts go before the pages that refer to them, because the tab may close at any time.
     const inOrder = files.toSorted((a, b) => Number(isHashed(b.url)) - Number(isHashed(a.url)));
     await forEachLimit(inOrder, async (file) => {
       const staged = await staging.match(stagingKey(file));
       if (staged) await cache.put(file.url, staged);
     });
-    await cache.put(siteAddress(keptList), Response.json(list));
+    await cache.put(siteAddress(manifestName), Response.json(list));
     await caches.delete(stagingName);
   });
 }
 
 async function stage(file: SiteFile, staging: Cache, signal: AbortSignal | undefined): Promise<void> {
-  const isHere = isHashed(file.url) && (await caches.match(file.url, { ignoreVary: true }));
-  if (isHere || (await staging.match(stagingKey(file)))) return;
-  await staging.put(stagingKey(file), await fetchNewest(file.url, signal));
+  const isCached = isHashed(file.url) && (await caches.match(file.url, { ignoreVary: true }));
+  if (isCached || (await staging.match(stagingKey(file)))) return;
+  await staging.put(stagingKey(file), await fetchFromHost(file.url, signal));
 }
 
-/** Brings a kept course up to date after the site has changed; does nothing where it is not kept. */
-export async function refreshCourse(): Promise<void> {
-  if (!(await isCourseKept())) return;
-  await keepCourse(() => undefined).catch(() => undefined); // without a network, the next page tries again
+/** Updates the downloaded course, if there is one. */
+export async function updateDownloadedCourse(): Promise<void> {
+  if (!(await isCourseDownloaded())) return;
+  await downloadCourse(() => undefined).catch(() => undefined); // If offline, the next page retries.
 }
 
-/** Takes all pages and files from this device. What the reader wrote is kept elsewhere, and stays. */
-export const forgetCourse = (): Promise<unknown> =>
+/** Deletes the cached pages and files. The learner's work is stored elsewhere and is not affected. */
+export const clearCachedCourse = (): Promise<unknown> =>
   Promise.all([caches.delete(cacheName), caches.delete(stagingName)]);
 
-/** The pages that open without a network, by title. */
-export async function keptPages(): Promise<{ path: string; title: string }[]> {
+/** The pages that are available offline, sorted by title. */
+export async function cachedPages(): Promise<{ path: string; title: string }[]> {
   const cache = await caches.open(cacheName);
   const urls = (await cache.keys()).map(({ url }) => url).filter((url) => url.endsWith('/'));
   const pages = urls.map(async (url) => {

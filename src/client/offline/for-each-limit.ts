@@ -1,11 +1,14 @@
-/** Of the six connections that a browser opens to a host, some stay free for the page. */
-const atOnce = 4;
+/** A browser opens six connections to a host; this leaves two for the page. */
+const concurrency = 4;
 
-/** Works on a few items at once; after a failure, rejects when all work has ended. */
-export async function forEachLimit<T>(items: readonly T[], act: (item: T) => Promise<void>): Promise<void> {
+/** Processes a few items concurrently. After a failure, it rejects only when all work has settled. */
+export async function forEachLimit<T>(
+  items: readonly T[],
+  action: (item: T) => Promise<void>,
+): Promise<void> {
   const queue = items.values();
-  const workers = Array.from({ length: atOnce }, async () => {
-    for (const item of queue) await act(item);
+  const workers = Array.from({ length: concurrency }, async () => {
+    for (const item of queue) await action(item);
   });
   await Promise.allSettled(workers);
   await Promise.all(workers);

@@ -1,82 +1,91 @@
 import { siteAddress } from '../../domain/address.ts';
 import { partOf } from '../reader/query-required.ts';
-import { courseSize, forgetCourse, isCourseKept, keepCourse, keptPages } from './course-download.ts';
-import { startWorker } from './start-worker.ts';
+import {
+  remainingBytes,
+  clearCachedCourse,
+  isCourseDownloaded,
+  downloadCourse,
+  cachedPages,
+} from './course-download.ts';
+import { startServiceWorker } from './start-worker.ts';
 
-const whole = 'The whole course is on this device. It is kept up to date when you are online.';
+const downloadedMessage = 'The whole course is on this device. It is kept up to date when you are online.';
 
-/** Fetches the whole course on request, and lists the pages that are here. Its markup is in `KeepCourse.astro`. */
+/** Downloads the whole course on request and lists the cached pages. Its markup is in `KeepCourse.astro`. */
 class KeepCourse extends HTMLElement {
-  #fetching: AbortController | undefined;
+  #controller: AbortController | undefined;
 
   connectedCallback(): void {
     if (!('caches' in globalThis)) {
-      this.#say('This browser keeps pages only if they come over https.');
+      this.#setStatus('This browser keeps pages only if they come over https.');
       return;
     }
-    partOf(this, '.keep-start').addEventListener('click', () => void this.#keep());
-    partOf(this, '.keep-stop').addEventListener('click', () => this.#fetching?.abort());
+    partOf(this, '.keep-start').addEventListener('click', () => void this.#download());
+    partOf(this, '.keep-stop').addEventListener('click', () => this.#controller?.abort());
     partOf(this, '.keep-forget').addEventListener(
       'click',
-      () => void forgetCourse().then(() => this.#show()),
+      () => void clearCachedCourse().then(() => this.#render()),
     );
-    void this.#show();
+    void this.#render();
   }
 
-  async #show(): Promise<void> {
-    // Without a network, this page answers for those that are not here.
-    const isHere = location.pathname === siteAddress('/offline/');
-    const [isKept, pages] = await Promise.all([isCourseKept(), keptPages()]);
-    // Without a network nobody knows the size, and nothing can be fetched.
-    const bytes = isKept ? 0 : await courseSize().catch(() => undefined);
+  async #render(): Promise<void> {
+    // Offline, the service worker serves this page in place of any page that is not cached.
+    const isOfflinePage = location.pathname === siteAddress('/offline/');
+    const [isDownloaded, pages] = await Promise.all([isCourseDownloaded(), cachedPages()]);
+    // Offline, the size is unknown and nothing can be downloaded.
+    const bytes = isDownloaded ? 0 : await remainingBytes().catch(() => undefined);
     partOf(this, '.keep-buttons').hidden = false;
-    partOf(this, '.keep-start').hidden = isKept || bytes === undefined;
+    partOf(this, '.keep-start').hidden = isDownloaded || bytes === undefined;
     partOf(this, '.keep-forget').hidden = pages.length === 0;
-    if (isKept) this.#say(whole);
+    if (isDownloaded) this.#setStatus(downloadedMessage);
     else if (bytes === undefined)
-      this.#say(`There is no network now. ${isHere ? '' : 'This page is not on this device. '}These are:`);
-    else this.#say(`The whole course, with its editor and every kata, takes ${megabytes(bytes)} MB here.`);
-    this.#list(isKept ? [] : pages);
+      this.#setStatus(
+        `There is no network now. ${isOfflinePage ? '' : 'This page is not on this device. '}These are:`,
+      );
+    else
+      this.#setStatus(`The whole course, with its editor and every kata, takes ${megabytes(bytes)} MB here.`);
+    this.#listPages(isDownloaded ? [] : pages);
   }
 
-  async #keep(): Promise<void> {
+  async #download(): Promise<void> {
     const bar = partOf<HTMLProgressElement>(this, 'progress');
     const [start, stop] = [partOf(this, '.keep-start'), partOf(this, '.keep-stop')];
-    this.#fetching = new AbortController();
+    this.#controller = new AbortController();
     bar.hidden = stop.hidden = false;
     start.hidden = true;
-    this.#say('Fetching the course. You can go on reading in another tab.');
+    this.#setStatus('Fetching the course. You can go on reading in another tab.');
     try {
-      await startWorker(); // it has not started by itself for those who save data
-      await keepCourse((share) => (bar.value = share), this.#fetching.signal);
-      await this.#show();
+      await startServiceWorker(); // It does not start automatically in data saver mode.
+      await downloadCourse((fraction) => (bar.value = fraction), this.#controller.signal);
+      await this.#render();
     } catch (error) {
-      this.#say(this.#fetching.signal.aborted ? 'Stopped.' : whyNotKept(error as Error));
+      this.#setStatus(this.#controller.signal.aborted ? 'Stopped.' : describeFailure(error as Error));
       start.hidden = false;
     } finally {
       bar.hidden = stop.hidden = true;
     }
   }
 
-  #list(pages: readonly { path: string; title: string }[]): void {
+  #listPages(pages: readonly { path: string; title: string }[]): void {
     const section = partOf(this, '.keep-pages');
     section.hidden = pages.length === 0;
-    const lines = pages.map(({ path, title }) => {
-      const line = document.createElement('li');
-      const link = line.appendChild(document.createElement('a'));
+    const items = pages.map(({ path, title }) => {
+      const item = document.createElement('li');
+      const link = item.appendChild(document.createElement('a'));
       link.href = path;
       link.textContent = title;
-      return line;
+      return item;
     });
-    partOf(section, 'ul').replaceChildren(...lines);
+    partOf(section, 'ul').replaceChildren(...items);
   }
 
-  #say(text: string): void {
+  #setStatus(text: string): void {
     partOf(this, '.keep-said').textContent = text;
   }
 }
 
-const whyNotKept = ({ name }: Error): string =>
+const describeFailure = ({ name }: Error): string =>
   name === 'QuotaExceededError'
     ? 'This browser has no room for the whole course.'
     : 'Not all of it could be fetched. Go on when the network is back.';

@@ -1,4 +1,4 @@
-/** In storage format 1, all courses of an origin kept their pages in one cache. */
+/** In storage format 1, all courses of an origin shared one cache. */
 import { siteBase } from '../../domain/address.ts';
 import { cacheName, legacyName } from '../../domain/storage-names.ts';
 
@@ -22,7 +22,7 @@ export async function legacyEntries(): Promise<Request[]> {
   });
 }
 
-/** Moves them to this course's own cache, so that visited pages still open offline. */
+/** Moves those entries to this course's own cache, so that visited pages still open offline. */
 export async function migrateCache(): Promise<void> {
   const requests = await legacyEntries();
   if (requests.length === 0) return;

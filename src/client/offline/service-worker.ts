@@ -1,6 +1,6 @@
 /**
- * The service worker: what was read or solved once opens without a network, and a tab that stays open for a week
- * finds the files it was built with. A new version waits until no page of the old one is open.
+ * The service worker. Visited pages open offline, and a long-lived tab still finds the files that it was built with. A new
+ * version waits until no page of the old one is open.
  */
 import { cacheNames, clientsClaim, type RouteHandlerCallback } from 'workbox-core';
 import { ExpirationPlugin } from 'workbox-expiration';
@@ -10,87 +10,117 @@ import { CacheFirst, NetworkFirst } from 'workbox-strategies';
 import { siteBase } from '../../domain/address.ts';
 import { cacheName } from '../../domain/storage-names.ts';
 import { forEachLimit } from './for-each-limit.ts';
-import { isolate, withoutOrigin } from './isolate.ts';
 import { legacyEntries, migrateCache } from './legacy-cache.ts';
 import { isHashed, sweep } from './sweep.ts';
 
-/** Written in by the build: how many files the site has, and the parts of pages that load only when they are needed. */
+/** Defined by the build: the number of files in the site, and the files to precache. */
 declare const fileCount: number;
-declare const parts: PrecacheEntry[];
+declare const precacheEntries: PrecacheEntry[];
 
 declare function skipWaiting(): Promise<void>;
 type LifecycleEvent = Event & { waitUntil(work: Promise<unknown>): void };
 
+const isolationHeaders = {
+  'Cross-Origin-Opener-Policy': 'same-origin',
+  'Cross-Origin-Embedder-Policy': 'require-corp',
+};
+
 const plugins = [
   {
-    // A host that is down is like a network that is gone.
+    // Treat a server error like a network failure.
     fetchDidSucceed: ({ response }: { response: Response }) =>
       response.status < 500 ? Promise.resolve(response) : Promise.reject(new Error(response.statusText)),
     cacheWillUpdate: ({ response }: { response: Response }) =>
       Promise.resolve(response.ok && !response.redirected ? response : null),
-    // No address of the site has a query that the server reads.
+    // The site is static, so a query string never changes the response.
     cacheKeyWillBeUsed: ({ request }: { request: Request }) =>
       Promise.resolve(request.url.replace(/[?#].*/, '')),
   },
-  // Versions of files add up: the least used go, and all of them before what the learner wrote has no room.
+  // Evict the least recently used files, and all of them if the quota that the learner's work shares is exhausted.
   new ExpirationPlugin({ maxEntries: 4 * fileCount, purgeOnQuotaError: true }),
 ];
 const matchOptions = { ignoreVary: true };
-const newest = new NetworkFirst({ cacheName, networkTimeoutSeconds: 4, plugins, matchOptions });
-const first = new CacheFirst({ cacheName, plugins, matchOptions });
+const networkFirst = new NetworkFirst({ cacheName, networkTimeoutSeconds: 4, plugins, matchOptions });
+const cacheFirst = new CacheFirst({ cacheName, plugins, matchOptions });
 
-const hashed = parts.map(({ url }) => new URL(url, location.href).href).filter(isHashed);
+const hashedUrls = precacheEntries.map(({ url }) => new URL(url, location.href).href).filter(isHashed);
 const precache = new PrecacheController();
-precache.addToCacheList(parts.filter(({ url }) => !isHashed(url)));
+precache.addToCacheList(precacheEntries.filter(({ url }) => !isHashed(url)));
 addEventListener('install', (event) => (event as LifecycleEvent).waitUntil(install(event as LifecycleEvent)));
 addEventListener('activate', (event) => {
-  const current = new Set([...hashed, ...precache.getURLsToCacheKeys().values()]);
+  const current = new Set([...hashedUrls, ...precache.getURLsToCacheKeys().values()]);
   const migrated = migrateCache();
   (event as LifecycleEvent).waitUntil(migrated);
-  // Workbox would delete all parts of the version before, though pages that were read then need theirs. No page waits for this.
+  // Workbox's own cleanup would delete files that cached pages of earlier versions need. Activation does not wait for this.
   void migrated.then(() => sweep([cacheNames.precache, cacheName], location.origin + siteBase, current));
 });
-// The first page, too, finds its parts in a tunnel.
+// Take control of the first page too, so that it works offline.
 clientsClaim();
 
 async function install(event: LifecycleEvent): Promise<void> {
-  await fetchParts();
+  await precacheHashedFiles();
   await precache.install(event);
   // A format 1 worker is replaced immediately: it cannot serve what new pages download for offline use.
   if ((await legacyEntries()).length > 0) await skipWaiting();
 }
 
-/** Workbox fetches one file after the other: on a train, half a minute in which nothing is kept. So it gets only those without a hash. */
-async function fetchParts(): Promise<void> {
+/** Workbox precaches sequentially, which takes half a minute on a slow connection, so it is given only the unhashed files. */
+async function precacheHashedFiles(): Promise<void> {
   const cache = await caches.open(cacheNames.precache);
-  const kept = new Set((await cache.keys()).map(({ url }) => url));
+  const cached = new Set((await cache.keys()).map(({ url }) => url));
   await forEachLimit(
-    hashed.filter((url) => !kept.has(url)),
+    hashedUrls.filter((url) => !cached.has(url)),
     (url) => cache.add(url),
   );
 }
 
-const answer: RouteHandlerCallback = async (asked) => {
-  if (!isHashed(asked.url.href)) return newest.handle(asked);
-  // In any cache: it may be a part of this version, of an earlier one, or of the one that waits.
-  return (await caches.match(asked.url, matchOptions)) ?? first.handle(asked);
+const respond: RouteHandlerCallback = async (options) => {
+  if (!isHashed(options.url.href)) return networkFirst.handle(options);
+  // Search every cache: the file may belong to this version, an earlier one or the waiting one.
+  return (await caches.match(options.url, matchOptions)) ?? cacheFirst.handle(options);
 };
 
-// Asked for only where the host's own cannot be used: see `src/grading/runtimes/worker/frame.ts`.
+// Requested only when the host's sandbox page is unavailable: see `src/grading/runtimes/worker/frame.ts`.
 registerRoute(
   ({ url, request }) => /\/sandbox\.[^/]*html$/.test(url.pathname) && request.mode === 'navigate',
-  async (asked) => withoutOrigin((await precache.matchPrecache(asked.url.pathname)) ?? (await answer(asked))),
+  async (options) =>
+    withOpaqueOrigin((await precache.matchPrecache(options.url.pathname)) ?? (await respond(options))),
 );
-// `no-store` asks for the host's answer and no other. An isolated page starts only Workers that are isolated, too.
+// `no-store` requests go straight to the host. An isolated page can only start Workers that are isolated too.
 registerRoute(
   ({ sameOrigin, request }) => sameOrigin && (request.cache !== 'no-store' || request.mode === 'navigate'),
-  async (asked) => {
-    const { mode, destination } = asked.request;
-    return mode === 'navigate' || destination === 'worker' ? isolate(await answer(asked)) : answer(asked);
+  async (options) => {
+    const { mode, destination } = options.request;
+    return mode === 'navigate' || destination === 'worker'
+      ? withIsolation(await respond(options))
+      : respond(options);
   },
 );
 
 setCatchHandler(async ({ request }) => {
   const page = request.mode === 'navigate' ? await precache.matchPrecache(`${siteBase}offline/`) : undefined;
-  return page ? isolate(page) : Response.error();
+  return page ? withIsolation(page) : Response.error();
 });
+
+/** Adds the headers that WebContainers need, for hosts that cannot send them. */
+function withIsolation(response: Response): Response {
+  if (response.headers.has('Cross-Origin-Embedder-Policy') || response.type === 'opaqueredirect')
+    return response;
+  return withHeaders(response, isolationHeaders);
+}
+
+/** Serves the sandbox page as if its frame had the attribute `sandbox="allow-scripts"`. */
+function withOpaqueOrigin(page: Response): Response {
+  return withHeaders(page, {
+    ...isolationHeaders,
+    'Cross-Origin-Resource-Policy': 'cross-origin',
+    'Content-Security-Policy': 'sandbox allow-scripts',
+  });
+}
+
+function withHeaders(response: Response, added: Readonly<Record<string, string>>): Response {
+  const headers = new Headers(response.headers);
+  for (const [name, value] of Object.entries(added)) headers.set(name, value);
+  const { status, statusText } = response;
+  return new Response(response.body, { status, statusText, headers });
+}

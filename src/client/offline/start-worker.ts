@@ -1,7 +1,7 @@
 import { siteBase } from '../../domain/address.ts';
 
-/** Resolves once the service worker answers for the site; rejects if it could not fetch its files. */
-export async function startWorker(): Promise<void> {
+/** Resolves once the service worker is active; rejects if its installation fails. */
+export async function startServiceWorker(): Promise<void> {
   const { active, installing } = await navigator.serviceWorker.register(`${siteBase}offline.js`, {
     scope: siteBase,
   });

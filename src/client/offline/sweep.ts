@@ -1,31 +1,37 @@
-/** A file on this device. */
-export interface KeptFile {
+/** A file in one of the service worker's caches. */
+export interface CachedFile {
   url: string;
   read(): Promise<string>;
 }
 
-/** Whether an address has a hash in it, and so always means the same file. */
+/** Whether a URL contains a content hash, and so never changes its content. */
 export const isHashed = (url: string): boolean => url.includes('/_astro/');
 
-const nameOf = (url: string): string => decodeURIComponent(url.replace(/\?.*/, '').replace(/.*\//, ''));
+const fileNameOf = (url: string): string => decodeURIComponent(url.replace(/\?.*/, '').replace(/.*\//, ''));
 
-/** Those of `others` that none of `roots` names, directly or through other files: mark and sweep. */
-export async function unreachable<File extends KeptFile>(
+/** Mark and sweep: returns the `candidates` whose names no root mentions, directly or through other candidates. */
+export async function findUnreachable<File extends CachedFile>(
   roots: readonly File[],
-  others: readonly File[],
+  candidates: readonly File[],
 ): Promise<File[]> {
-  const unmarked = new Set(others.map(({ url }) => nameOf(url)));
+  const unmarked = new Map(candidates.map((file) => [file, fileNameOf(file.url)]));
   const marked = [...roots];
   for (const file of marked) {
     if (unmarked.size === 0) break;
-    for (const word of new Set((await file.read()).split(/["'`/()?#]/))) {
-      if (unmarked.delete(word)) marked.push(...others.filter(({ url }) => nameOf(url) === word));
+    const text = await file.read();
+    for (const [candidate, name] of unmarked) {
+      if (!text.includes(name)) continue;
+      unmarked.delete(candidate);
+      marked.push(candidate);
     }
   }
-  return others.filter(({ url }) => unmarked.has(nameOf(url)));
+  return [...unmarked.keys()];
 }
 
-async function filesOf(name: string, scope: string): Promise<(KeptFile & { remove(): Promise<boolean> })[]> {
+async function listCache(
+  name: string,
+  scope: string,
+): Promise<(CachedFile & { remove(): Promise<boolean> })[]> {
   const cache = await caches.open(name);
   const own = (await cache.keys()).filter(({ url }) => url.startsWith(`${scope}_astro/`) || !isHashed(url));
   return own.map((request) => ({
@@ -36,21 +42,21 @@ async function filesOf(name: string, scope: string): Promise<(KeptFile & { remov
 }
 
 /**
- * Deletes from these caches what earlier versions of the site at `scope` have left, except what a kept page still needs.
- * `current` are the keys of this version's parts.
+ * Deletes the files of earlier versions of the site at `scope`, except those that a cached page still needs. Expiry by age
+ * or count cannot tell which those are. `precached` holds this version's cache keys.
  */
 export async function sweep(
-  names: readonly string[],
+  cacheNames: readonly string[],
   scope: string,
-  current: ReadonlySet<string>,
+  precached: ReadonlySet<string>,
 ): Promise<void> {
-  const files = (await Promise.all(names.map((name) => filesOf(name, scope)))).flat();
-  const roots = files.filter(({ url }) => current.has(url) || url.endsWith('/'));
-  const old = files.filter(({ url }) => !current.has(url));
-  const replaced = old.filter(({ url }) => url.includes('__WB_REVISION__') && !isHashed(url));
-  const unused = await unreachable(
+  const files = (await Promise.all(cacheNames.map((name) => listCache(name, scope)))).flat();
+  const roots = files.filter(({ url }) => precached.has(url) || url.endsWith('/'));
+  const others = files.filter(({ url }) => !precached.has(url));
+  const replaced = others.filter(({ url }) => url.includes('__WB_REVISION__') && !isHashed(url));
+  const unused = await findUnreachable(
     roots,
-    old.filter(({ url }) => isHashed(url)),
+    others.filter(({ url }) => isHashed(url)),
   );
   await Promise.all([...replaced, ...unused].map((file) => file.remove()));
 }
