@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { deferred } from '../../src/kit/promises.ts';
 import { startChangingHost } from '../support/changing-host.ts';
 import { fillEditor } from '../support/kata-page.ts';
 import { lesson, typeInSnippet } from '../support/lesson-page.ts';
@@ -128,8 +129,8 @@ test('a lab design keeps an edit that is made just before a reload', async ({ pa
 test('text typed before the lab’s editor has loaded is applied, and leaving earlier asks first', async ({
   page,
 }) => {
-  const { promise: released, resolve: release } = Promise.withResolvers<void>();
-  await page.context().route(/\/sheet-figure\..*js/, (route) => released.then(() => route.continue()));
+  const released = deferred();
+  await page.context().route(/\/sheet-figure\..*js/, (route) => released.promise.then(() => route.continue()));
   await page.goto('/lab/sheet/', { waitUntil: 'domcontentloaded' });
   const name = page.locator('#w-sheet').getByLabel('Name of this design');
   await name.click();
@@ -137,7 +138,7 @@ test('text typed before the lab’s editor has loaded is applied, and leaving ea
   const prompted = page.waitForEvent('dialog');
   await page.evaluate(() => void setTimeout(() => location.reload()));
   await (await prompted).dismiss();
-  release();
+  released.resolve();
   await expect(page.getByLabel('Your designs')).toContainText('Typed early');
 });
 
