@@ -16,7 +16,7 @@ const lessonWithFigures = '/lessons/performance/queues/';
 for (const [what, path, file, subject] of [
   ['page script', lesson, /Runnable.*\.js/, 'Part of this page'],
   ['style sheet', lesson, /\.css$/, 'Part of this page'],
-  ['island', kata, /\/tool\./, 'The interactive part of this page'],
+  ['island', kata, /\/workspace\..*js/, 'The interactive part of this page'],
 ] as const) {
   test(`a failed ${what} shows the banner, and Reload repairs the page`, async ({ page }) => {
     using host = await startChangingHost();
