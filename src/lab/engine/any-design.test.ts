@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { anyDesign } from '../model/design-fixture.ts';
+import { anyDesign } from './design-fixture.ts';
 import { checkDesign, simulate, type Design, type Result } from '../index.ts';
 
 const requests = 300;
 
 /** All numbers in a result that are none, or less than nothing, by where they stand. */
-function strange(value: unknown, place = ''): string[] {
-  if (typeof value === 'number') return value >= 0 && value < Infinity ? [] : [`${place} = ${String(value)}`];
+function invalidNumbers(value: unknown, path = ''): string[] {
+  if (typeof value === 'number') return value >= 0 && value < Infinity ? [] : [`${path} = ${String(value)}`];
   if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, inner]) => strange(inner, `${place}.${key}`));
+  return Object.entries(value).flatMap(([key, inner]) => invalidNumbers(inner, `${path}.${key}`));
 }
 
 /** As long as the requests take, whatever lasts longer. */
@@ -18,8 +18,8 @@ function secondsOf({ parts }: Design): number {
   return requests / rates.reduce((sum, rate) => sum + rate, 0);
 }
 
-function expectSound(result: Result): void {
-  expect(strange(result)).toEqual([]);
+function expectConsistent(result: Result): void {
+  expect(invalidNumbers(result)).toEqual([]);
   const failed = result.failures.reduce((sum, { count }) => sum + count, 0);
   expect(result.good + failed).toBe(result.sent);
 }
@@ -28,7 +28,7 @@ test('whatever is set and happens, requests are conserved and every number is on
   fc.assert(
     fc.property(anyDesign, (raw) => {
       const design = checkDesign(raw, 'any design');
-      expectSound(simulate(design, { seconds: secondsOf(design) }));
+      expectConsistent(simulate(design, { seconds: secondsOf(design) }));
     }),
     { numRuns: 50, seed: 1 },
   );
@@ -47,9 +47,14 @@ const overloaded = {
   jobs: { kind: 'queue', workers: 2, ms: 20, calls: [{ to: 'store', pool: 1 }] },
   store: { kind: 'database', replicas: 1, readMs: 10, writeMs: 20 },
 };
-const doings = [{ does: 'die' }, { does: 'vanish' }, { does: 'slow', times: 9 }, { does: 'err', share: 0.5 }];
+const faultKinds = [
+  { does: 'die' },
+  { does: 'vanish' },
+  { does: 'slow', times: 9 },
+  { does: 'err', share: 0.5 },
+];
 const faults = [
-  ...['site', 'cache', 'jobs', 'store'].flatMap((part) => doings.map((doing) => ({ ...doing, part }))),
+  ...['site', 'cache', 'jobs', 'store'].flatMap((part) => faultKinds.map((kind) => ({ ...kind, part }))),
   { does: 'surge', part: 'jobs', times: 50 },
 ];
 
@@ -57,6 +62,6 @@ test.each(faults)('so it is when parts have a backlog, and any fault joins $does
   for (const second of faults) {
     const both = [first, second].map((fault, index) => ({ ...fault, atMs: 300 + 100 * index, forMs: 200 }));
     const design = checkDesign({ parts: overloaded, faults: both }, 'a full design');
-    expectSound(simulate(design, { seconds: 1 }));
+    expectConsistent(simulate(design, { seconds: 1 }));
   }
 });

@@ -1,8 +1,8 @@
 import type { Design, Fault } from '../model/design.ts';
-import { run } from './run.ts';
+import { runEventLoop } from './core/event-loop.ts';
 import type { OwnPart } from '../model/own.ts';
 import type { Prices } from '../model/prices.ts';
-import { report } from '../model/report.ts';
+import { buildResult } from './metrics/build-result.ts';
 import type { Result } from '../model/result.ts';
 import { secondsFor, warmUpMsFor } from '../model/length.ts';
 
@@ -31,7 +31,7 @@ export interface Options {
 export function simulate(design: Design, options: Options = {}): Result {
   const { load = 1, seed = 1, own = {}, faults = design.faults, moments = 60, watch } = options;
   const ms = (options.seconds ?? secondsFor(design, { ...options, load, faults })) * 1_000;
-  const recorder = run(design, {
+  const recorder = runEventLoop(design, {
     load,
     seed,
     ms,
@@ -41,5 +41,5 @@ export function simulate(design: Design, options: Options = {}): Result {
     moments,
     watch,
   });
-  return report(design, recorder, { load, faults, prices: options.prices ?? {} });
+  return buildResult(design, recorder, { load, faults, prices: options.prices ?? {} });
 }

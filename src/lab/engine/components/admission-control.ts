@@ -1,0 +1,67 @@
+import type { PartOf } from '../../model/parts.ts';
+import type { OwnPart } from '../../model/own.ts';
+
+/** A part that may turn requests away before they cost anything. */
+export interface AdmissionControl {
+  admits: (now: number) => boolean;
+  /** Is told how each request that passed went. */
+  recordOutcome?: (now: number, failed: boolean) => void;
+}
+
+/** A token bucket, unless the learner’s own limiter decides. */
+export function rateLimiter({ perSecond, burst }: PartOf<'limiter'>, own?: OwnPart): AdmissionControl {
+  if (own?.limiter) {
+    const learnerLimiter = own.limiter({ perSecond, burst });
+    return { admits: (now) => Boolean(learnerLimiter.allow(now)) };
+  }
+  let tokens = burst;
+  let lastRefill = 0;
+  return {
+    admits: (now) => {
+      tokens = Math.min(burst, tokens + ((now - lastRefill) / 1_000) * perSecond);
+      lastRefill = now;
+      if (tokens < 1) return false;
+      tokens -= 1;
+      return true;
+    },
+  };
+}
+
+/** Opens when too many of the last calls failed; after a while lets one through, and closes if that goes well. */
+export function circuitBreaker(
+  { errors, window, openMs }: PartOf<'breaker'>,
+  log: (at: number, event: 'opens' | 'closes') => void,
+): AdmissionControl {
+  const outcomes = new Uint8Array(window);
+  let calls = 0;
+  let failures = 0;
+  let openUntil = 0;
+  let halfOpen = false;
+  const close = (now: number): void => {
+    log(now, 'closes');
+    outcomes.fill(0);
+    calls = failures = openUntil = 0;
+  };
+  return {
+    admits: (now) => {
+      if (openUntil === 0) return true;
+      if (now < openUntil || halfOpen) return false;
+      halfOpen = true;
+      return true;
+    },
+    recordOutcome: (now, failed) => {
+      if (halfOpen) {
+        halfOpen = false;
+        if (failed) openUntil = now + openMs;
+        else close(now);
+      } else if (openUntil === 0) {
+        const at = calls++ % window;
+        failures += Number(failed) - (outcomes[at] as number);
+        outcomes[at] = Number(failed);
+        if (calls < window || failures < errors * window) return;
+        openUntil = now + openMs;
+        log(now, 'opens');
+      }
+    },
+  };
+}

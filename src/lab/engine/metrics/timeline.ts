@@ -1,0 +1,118 @@
+import type { Design, Fault } from '../../model/design.ts';
+import type { LogEntry } from '../components/component-state.ts';
+import type { Happening, Result } from '../../model/result.ts';
+import { inCount, inNumber, inPercent, nameOf } from '../../model/words.ts';
+
+/** So much of its cores at work is a full part, and so little is one that has room again. */
+const [saturated, recovered] = [0.97, 0.85];
+/** So many requests fail in a stretch that is bad, and so few in one that is good again. */
+const [highErrorRate, good] = [0.1, 0.02];
+
+/** What a run says of itself: what it was like, what was done to it, and what its parts did. */
+interface TimelineInput {
+  moments: Result['moments'];
+  seconds: number;
+  faults: readonly Fault[];
+  log: readonly (LogEntry & { part: string })[];
+}
+
+/** What happened in a run, in order: faults, parts that filled up or gave way, and what clients noticed. */
+export function buildTimeline(design: Design, { moments, seconds, faults, log }: TimelineInput): Happening[] {
+  const intervalMs = (seconds * 1_000) / moments.length;
+  const faultTimes = faults.flatMap(({ atMs, forMs }) => [atMs, atMs + forMs]);
+  /** What is only known of a whole stretch did not come before the fault in it. */
+  const alignToFault = ({ atMs, ...rest }: Happening): Happening => {
+    const faultTime = faultTimes.find((at) => at > atMs && at < atMs + intervalMs);
+    return { ...rest, atMs: faultTime ?? atMs };
+  };
+  const timeline = [
+    ...faults.flatMap((fault) => faultEvents(design, fault)),
+    ...log.map(({ at, part, event }) => ({
+      atMs: at,
+      part,
+      text: describeLogEntry(nameOf(design, part), event),
+    })),
+    ...Object.keys(design.parts)
+      .flatMap((part) => saturationEvents(nameOf(design, part), part, moments))
+      .map(alignToFault),
+    ...errorRateEvents(design, moments).map(alignToFault),
+  ];
+  return timeline.filter(({ atMs }) => atMs >= 0 && atMs < seconds * 1_000).sort((a, b) => a.atMs - b.atMs);
+}
+
+function faultEvents(design: Design, { part, atMs, forMs, ...fault }: Fault): Happening[] {
+  const name = nameOf(design, part);
+  const isClient = design.parts[part]?.kind === 'clients';
+  const [begins, ends] = describeFault(name, fault, isClient);
+  const endEvents = ends === undefined ? [] : [{ atMs: atMs + forMs, part, text: ends }];
+  return [{ atMs, part, text: begins }, ...endEvents];
+}
+
+/** How a fault begins and ends. */
+function describeFault(
+  name: string,
+  { does, instances, times, share }: Omit<Fault, 'part' | 'atMs' | 'forMs'>,
+  isClient: boolean,
+): [begins: string, ends?: string] {
+  const subject = instances === undefined ? name : `${inCount(instances, 'instance')} of ${name}`;
+  switch (does) {
+    case 'die':
+      return [`${subject}: dead, with everything that was going on there.`, `${subject}: back.`];
+    case 'slow':
+      return [`${subject}: work takes ${inNumber(times)} times as long.`, `${subject}: as fast as before.`];
+    case 'err':
+      return [`${name} fails ${inPercent(share)} of what it is asked.`, `${name} fails no more than usual.`];
+    case 'vanish':
+      return [`${name} is cut off: no answers come back.`, `${name} can be reached again.`];
+    case 'surge':
+      if (!isClient) return [`${inCount(times, 'message')} come to ${name} at once.`];
+      return [`${name} ask ${inNumber(times)} times as often.`, `${name} ask as often as before.`];
+  }
+}
+
+function describeLogEntry(name: string, event: LogEntry['event']): string {
+  if (event === 'opens') return `${name} opens: too many calls failed.`;
+  if (event === 'closes') return `${name} lets calls pass again.`;
+  if (event === 'promotes') return `${name}: a replica takes over the writes.`;
+  return `${name}: your code threw ${event.threw}`;
+}
+
+function saturationEvents(name: string, part: string, moments: Result['moments']): Happening[] {
+  return thresholdCrossings(
+    moments,
+    ({ busy }) => busy[part] ?? 0,
+    [saturated, recovered],
+    ({ queue }) =>
+      `${name} is full: all its cores are at work, and ${inCount(queue[part] ?? 0, 'request')} wait.`,
+    `${name} has room again.`,
+  ).map((entry) => ({ ...entry, part }));
+}
+
+function errorRateEvents({ parts }: Design, moments: Result['moments']): Happening[] {
+  const part = Object.keys(parts).find((id) => parts[id]?.kind === 'clients') ?? '';
+  const failed = ({ sent, good }: Result['moments'][number]): number => (sent > 0 ? 1 - good / sent : 0);
+  return thresholdCrossings(
+    moments,
+    failed,
+    [highErrorRate, good],
+    (moment) => `${inPercent(failed(moment))} of the requests fail.`,
+    'Nearly all requests are answered again.',
+  ).map((entry) => ({ ...entry, part }));
+}
+
+/** Tells when a value rises to the first level, and when it has fallen below the second. */
+function thresholdCrossings(
+  moments: Result['moments'],
+  valueOf: (moment: Result['moments'][number]) => number,
+  [high, low]: readonly [number, number],
+  describeRise: (moment: Result['moments'][number]) => string,
+  fallText: string,
+): Omit<Happening, 'part'>[] {
+  let isHigh = false;
+  return moments.flatMap((moment) => {
+    const value = valueOf(moment);
+    if (isHigh ? value >= low : value < high) return [];
+    isHigh = !isHigh;
+    return [{ atMs: moment.atMs, text: isHigh ? describeRise(moment) : fallText }];
+  });
+}

@@ -1,9 +1,0 @@
-import { expect, test } from 'vitest';
-import { random, step } from '../../kit/random.ts';
-import { Luck } from './rng.ts';
-
-test('the bits are those of the kit’s generator', () => {
-  const [luck, { uint32 }] = [new Luck(random(7)), random(7)];
-  const state: Parameters<typeof step>[0] = [uint32(), uint32(), uint32(), uint32()];
-  for (let i = 0; i < 1_000; i += 1) expect(luck.bits()).toBe(step(state));
-});

@@ -1,0 +1,143 @@
+import type { Rng } from '../random/rng.ts';
+import type { Instance } from '../components/instance.ts';
+import type { ComponentState } from '../components/component-state.ts';
+import { nextInRotation } from '../core/routing.ts';
+import { connect, reconnecting, type Request } from '../core/request.ts';
+import type { Simulation } from '../core/simulation.ts';
+
+/** So many come back at a time; if there are more, each of them stands for several. */
+const maxRecords = 200_000;
+
+/** Whoever is not let in tries again: after up to so many ms at first, and up to so many in the end. */
+const [initialBackoffMs, maxBackoffMs] = [1_000, 32_000];
+
+/** Passed on the way to the service that holds the connections. */
+const intermediaries: readonly ComponentState['config']['kind'][] = [
+  'balancer',
+  'limiter',
+  'breaker',
+  'dns',
+  'cdn',
+];
+
+/** Connections that clients keep open at the first service that they come to, busy or not. */
+export class PersistentConnections {
+  /** Clients without a connection, as a share of all. */
+  #disconnectedShare = 0;
+  readonly service: ComponentState;
+  /** Index of the clients, by which their records are known. */
+  readonly #clientsIndex: number;
+  readonly #sim: Simulation;
+  readonly #rng: Rng;
+  readonly #total: number;
+  /** By machine of the service: those that it has let in, and how many of them are ready to be used. */
+  readonly #open: Float64Array;
+  readonly #ready: Float64Array;
+  /** How many clients a record stands for. */
+  #clientsPerRecord = 1;
+
+  constructor(sim: Simulation, clients: ComponentState, service: ComponentState, total: number, rng: Rng) {
+    this.#sim = sim;
+    this.#clientsIndex = clients.index;
+    this.service = service;
+    this.#total = total;
+    this.#rng = rng;
+    this.#open = new Float64Array(service.instances.length);
+    this.#ready = new Float64Array(service.instances.length);
+    const perInstance = total / service.instances.length;
+    for (const instance of service.instances) {
+      const held = Math.min(perInstance, this.#spareCapacity(instance));
+      this.#add(instance, held);
+      this.#ready[instance.index] = held;
+    }
+    this.#updateDisconnectedShare();
+  }
+
+  /** Whether the client who asks now happens to have no connection. */
+  sampleDisconnected(): boolean {
+    return this.#disconnectedShare > 0 && this.#rng.chance(this.#disconnectedShare);
+  }
+
+  /** A machine is dead: all its clients come back at once. */
+  disconnect(instance: Instance): void {
+    const { events, requests } = this.#sim;
+    const lost = this.#open[instance.index] ?? 0;
+    if (lost === 0) return;
+    this.#add(instance, -lost);
+    this.#ready[instance.index] = 0;
+    this.#updateDisconnectedShare();
+    this.#clientsPerRecord = Math.max(this.#clientsPerRecord, Math.ceil(lost / maxRecords));
+    for (let left = lost; left > 0; left -= this.#clientsPerRecord) {
+      const client = requests.allocate(this.service, events.now);
+      client.key = this.#clientsIndex;
+      client.op = connect;
+      client.state = reconnecting;
+      events.schedule(events.now, client.id);
+    }
+  }
+
+  /** A client asks the next machine that has room for a connection. */
+  reconnect(client: Request): void {
+    const instance = this.#nextWithCapacity();
+    client.serviceMs = this.service.serviceMs[connect] * this.#clientsPerRecord;
+    if (instance?.admit(client)) this.#add(instance, this.#clientsPerRecord);
+    else this.#backOff(client);
+  }
+
+  /** A client has its connection, or failed to get one and tries again. Then its record is not over. */
+  finishConnect(client: Request): boolean {
+    const { instance } = client;
+    if (!instance) return true; // the machine died meanwhile, and somebody else stands for those whom it lost
+    if (client.failure !== 0) {
+      this.#add(instance, -this.#clientsPerRecord);
+      this.#backOff(client);
+      return false;
+    }
+    this.#ready[instance.index] = Math.min(
+      this.#open[instance.index] as number,
+      (this.#ready[instance.index] as number) + this.#clientsPerRecord,
+    );
+    this.#updateDisconnectedShare();
+    return true;
+  }
+
+  #backOff(client: Request): void {
+    const { events } = this.#sim;
+    const attempt = client.attempt++;
+    const maxMs = Math.min(maxBackoffMs, initialBackoffMs * (1 << Math.min(attempt - 1, 5)));
+    client.state = reconnecting;
+    client.instance = undefined;
+    client.failure = 0;
+    events.schedule(events.now + this.#rng.fraction() * maxMs, client.id);
+  }
+
+  #nextWithCapacity(): Instance | undefined {
+    for (let left = this.service.instances.length; left > 0; left -= 1) {
+      const instance = nextInRotation(this.service);
+      if (instance.up && this.#spareCapacity(instance) >= this.#clientsPerRecord) return instance;
+    }
+    return undefined;
+  }
+
+  #spareCapacity({ connections }: Instance): number {
+    const { config: part } = this.service;
+    return (part.kind === 'service' ? part.connections : 0) - connections;
+  }
+
+  #add(instance: Instance, clients: number): void {
+    (this.#open[instance.index] as number) += clients;
+    instance.connections += clients;
+  }
+
+  #updateDisconnectedShare(): void {
+    const ready = this.#ready.reduce((sum, held) => sum + held, 0);
+    this.#disconnectedShare = Math.max(0, 1 - ready / this.#total);
+  }
+}
+
+/** The service that holds the connections of clients, if there is one. */
+export function firstService(clients: ComponentState): ComponentState | undefined {
+  let current: ComponentState | undefined = clients.calls[0]?.to;
+  while (current && intermediaries.includes(current.config.kind)) current = current.calls[0]?.to;
+  return current?.config.kind === 'service' ? current : undefined;
+}

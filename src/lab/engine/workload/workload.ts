@@ -1,0 +1,41 @@
+import type { Rng } from '../random/rng.ts';
+import { sampleKey, type KeyDistribution } from './key-distribution.ts';
+import { read, write, type Request } from '../core/request.ts';
+
+const batchSize = 256;
+
+/**
+ * What clients ask for. It is drawn ahead, many requests at a time: the table of popularity is too large for the processor’s
+ * nearest caches, and look-ups that follow each other wait for memory together.
+ */
+export class Workload {
+  readonly #keys = new Int32Array(batchSize);
+  readonly #ops = new Uint8Array(batchSize);
+  #used = batchSize;
+  readonly #keyDistribution: KeyDistribution;
+  readonly #writes: number;
+  readonly #rng: Rng;
+
+  /** `writes` is their share of all requests. */
+  constructor(keyDistribution: KeyDistribution, writes: number, rng: Rng) {
+    this.#keyDistribution = keyDistribution;
+    this.#writes = writes;
+    this.#rng = rng;
+  }
+
+  /** Gives a request its key and its operation. */
+  assign(request: Request): void {
+    if (this.#used === batchSize) this.#refill();
+    const next = this.#used++;
+    request.key = this.#keys[next] as number;
+    request.op = this.#ops[next] as number;
+  }
+
+  #refill(): void {
+    for (let i = 0; i < batchSize; i += 1) {
+      this.#keys[i] = sampleKey(this.#keyDistribution, this.#rng);
+      this.#ops[i] = this.#writes > 0 && this.#rng.chance(this.#writes) ? write : read;
+    }
+    this.#used = 0;
+  }
+}
