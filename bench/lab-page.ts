@@ -1,4 +1,4 @@
-/** The page of `lab.ts`: times runs from the question to the answer, and counts its own frames meanwhile. */
+/** The page for `lab.ts`: times each run from request to result, and counts the frames rendered meanwhile. */
 import type { Files } from '../src/domain/files.ts';
 import { inSandbox } from '../src/lab/ui/in-sandbox.ts';
 import type { Run } from '../src/lab/model/play.ts';
@@ -12,7 +12,7 @@ declare global {
 
 const rounds = 7;
 
-/** The first round, in which the code is compiled, counts like the others. `files` are the learner's. */
+/** The first round, which includes JIT compilation, counts like the others. `files` is the learner's code. */
 async function timeLab({ run, files }: { run: Run; files: Files }): Promise<Row> {
   const worker = run.own ? undefined : new Worker('/lab-worker.js');
   const times: number[] = [];

@@ -1,4 +1,7 @@
-/** The Worker of `lab.ts`: plays a run with our parts, and says how many requests it measured. */
+/**
+ * The Worker for `lab.ts`: simulates a run with the built-in components and posts the number of requests
+ * measured.
+ */
 import type { Run } from '../src/lab/model/play.ts';
 import { simulate } from '../src/lab/engine/simulate.ts';
 

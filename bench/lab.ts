@@ -1,6 +1,7 @@
 /**
- * How many requests a second the lab's engine plays through five parts, whose calls all have time limits and retries: in
- * Chromium, with our parts in a Worker and with a kata's in the grading sandbox, as on the site. Memory is read in Node, which can tell.
+ * Simulated requests per second through five components whose calls all have timeouts and retries. It runs in
+ * Chromium as on the site: built-in components in a Worker, a kata's code in the grading sandbox. Peak memory is
+ * measured in Node, which reports it.
  */
 import { execFileSync } from 'node:child_process';
 import { chromium, type Page } from '@playwright/test';
@@ -16,7 +17,7 @@ import type { Run } from '../src/lab/model/play.ts';
 import type { Row } from './main.ts';
 
 const slug = 'lru-cache';
-/** Nothing listens there: the page's requests are answered in the browser. */
+/** Nothing listens here: Playwright fulfils the page's requests. */
 const origin = 'http://localhost:4419';
 const call = { timeoutMs: 500, tries: 3 };
 
@@ -45,7 +46,7 @@ const runs: Record<string, Run> = {
   'a million requests': { design, load: 1, requests: 1_000_000 },
   'four million': { design, load: 1, requests: 4_000_000 },
   'a million, overloaded': { design, load: 2, requests: 1_000_000 },
-  // The sandbox stops a run after two seconds, and starts a new Worker for each: that is in the time.
+  // The sandbox stops a run after two seconds. The time includes starting a new Worker for each run.
   'own LRU cache, sandbox, half a million': { design, load: 1, requests: 500_000, own },
   'own LRU cache, sandbox, a figure’s run': { design, load: 1, own },
 };
@@ -69,7 +70,7 @@ export default async function benchLab(): Promise<Row[]> {
   }
 }
 
-/** Gives a page the site's files for the sandbox, with its headers, without building the rest of it. */
+/** Serves the sandbox's files with the site's headers, without building the rest of the site. */
 async function open(page: Page, worker: string): Promise<void> {
   const served = {
     '/index.html': '<script src="/lab-page.js"></script>',
@@ -93,7 +94,7 @@ async function bundle(name: string): Promise<string> {
   return outputFiles[0]?.text ?? '';
 }
 
-/** The most memory of a process that runs the Worker's code once. */
+/** The peak resident memory of a process that runs the Worker's code once. */
 function peakMb(code: string, run: Run): number {
   const input = `
     globalThis.addEventListener = (_, listen) => listen(${JSON.stringify({ data: run })});

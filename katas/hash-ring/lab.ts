@@ -1,4 +1,4 @@
 import { HashRing } from './solution/hash-ring.ts';
 
-/** Says which shard or node of the lab has a key. */
+/** Maps keys to the shards or cache nodes of a lab component. */
 export const ring = () => new HashRing();

@@ -1,5 +1,5 @@
 import { LruCache } from './solution/lru-cache.ts';
 
-/** Where a cache of the lab keeps its entries. */
+/** The storage of one cache node in the lab. */
 export const memory = (options: { capacity: number; ttlMs?: number; now: () => number }) =>
   new LruCache<number, true>(options);

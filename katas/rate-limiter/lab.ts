@@ -1,22 +1,25 @@
 import { createLimiter } from './solution/rate-limiter.ts';
 
-/** Moments of the lab are fractions of a ms, and limits have up to two decimals: in µs and hundredths all is whole. */
-const perMs = 1_000;
-const hundred = 100;
+/**
+ * The lab's times are fractional ms and its rates have up to two decimals. In µs and hundredths, both are
+ * integers.
+ */
+const microsPerMs = 1_000;
+const rateScale = 100;
 
-/** Says who may pass a rate limiter of the lab. */
+/** Decides which requests a rate limiter in the lab admits. */
 export const limiter = ({ perSecond, burst }: { perSecond: number; burst: number }) => {
   let time = 0;
-  const door = createLimiter({
-    limit: Math.round(perSecond * hundred),
-    perMs: hundred * 1_000 * perMs,
+  const rateLimiter = createLimiter({
+    limit: Math.round(perSecond * rateScale),
+    perMs: rateScale * 1_000 * microsPerMs,
     burst,
     now: () => time,
   });
   return {
     allow: (now: number): boolean => {
-      time = Math.floor(now * perMs);
-      return door.take('everybody').allowed;
+      time = Math.floor(now * microsPerMs);
+      return rateLimiter.take('everybody').allowed;
     },
   };
 };

@@ -1,4 +1,4 @@
-/** The lab's engine: designs as data, run without a page. `README.md` says what is simulated. */
+/** Entry point of the lab's simulator, which runs without a page. `README.md` is the reference. */
 export * from './model/design.ts';
 export * from './model/change.ts';
 export * from './model/parts.ts';

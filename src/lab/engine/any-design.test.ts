@@ -5,14 +5,14 @@ import { checkDesign, simulate, type Design, type Result } from '../index.ts';
 
 const requests = 300;
 
-/** All numbers in a result that are none, or less than nothing, by where they stand. */
+/** The paths and values of all numbers in a result that are negative, infinite or NaN. */
 function invalidNumbers(value: unknown, path = ''): string[] {
   if (typeof value === 'number') return value >= 0 && value < Infinity ? [] : [`${path} = ${String(value)}`];
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) => invalidNumbers(inner, `${path}.${key}`));
 }
 
-/** As long as the requests take, whatever lasts longer. */
+/** The time in which `requests` arrive, even if a fault lasts longer. */
 function secondsOf({ parts }: Design): number {
   const rates = Object.values(parts).map((part) => (part.kind === 'clients' ? part.perSecond : 0));
   return requests / rates.reduce((sum, rate) => sum + rate, 0);
@@ -24,7 +24,7 @@ function expectConsistent(result: Result): void {
   expect(result.good + failed).toBe(result.sent);
 }
 
-test('whatever is set and happens, requests are conserved and every number is one', () => {
+test('requests are conserved and every number is valid, for any design and faults', () => {
   fc.assert(
     fc.property(anyDesign, (raw) => {
       const design = checkDesign(raw, 'any design');
@@ -58,7 +58,7 @@ const faults = [
   { does: 'surge', part: 'jobs', times: 50 },
 ];
 
-test.each(faults)('so it is when parts have a backlog, and any fault joins $does of $part', (first) => {
+test.each(faults)('the same holds under a backlog, when any fault overlaps $does of $part', (first) => {
   for (const second of faults) {
     const both = [first, second].map((fault, index) => ({ ...fault, atMs: 300 + 100 * index, forMs: 200 }));
     const design = checkDesign({ parts: overloaded, faults: both }, 'a full design');

@@ -2,15 +2,16 @@ import fc from 'fast-check';
 import { z } from '../../domain/zod.ts';
 import { callSchema } from '../model/call.ts';
 import { faultSchema, objectiveSchema } from '../model/design.ts';
+import { isProxy } from '../model/kinds.ts';
 import { partSchemas, type Kind } from '../model/parts.ts';
 
 type Settings = Record<string, unknown>;
 type Schema = z.core.JSONSchema.BaseSchema;
 
-/** More would only take long: the table of keys is made anew for each design. */
+/** Larger values only slow the test down: the key table is rebuilt for each design. */
 const caps: Settings = { keys: 2_000, entries: 2_000, perSecond: 1_000, times: 3 };
 
-/** A number that a schema allows: often the least, the most or the usual, else of any size. */
+/** A number that a schema allows: often its minimum, maximum or default, otherwise of any magnitude. */
 function anyNumber(
   name: string,
   { type, minimum = 0, maximum = 0, default: defaultValue }: Schema,
@@ -29,7 +30,7 @@ function anyValue(name: string, schema: Schema): fc.Arbitrary<unknown> {
   return schema.type === 'boolean' ? fc.boolean() : anyNumber(name, schema);
 }
 
-/** Any settings for which a schema has numbers and choices; each may be left out. */
+/** Arbitrary values for a schema's numeric, boolean and enum fields. Optional ones may be omitted. */
 function anySettings(
   schema: z.ZodType,
   fixed: Record<string, fc.Arbitrary<unknown>>,
@@ -47,11 +48,9 @@ function anySettings(
   );
 }
 
-const proxyKinds: readonly Kind[] = ['balancer', 'limiter', 'breaker'];
-
 function anyComponent(kind: Kind, others: readonly (readonly [string, Kind])[]): fc.Arbitrary<Settings> {
   const to = fc.constantFrom(...others.map(([id]) => id), '');
-  const [minLength, maxLength] = proxyKinds.includes(kind) ? [1, 1] : [kind === 'clients' ? 1 : 0, 3];
+  const [minLength, maxLength] = isProxy(kind) ? [1, 1] : [kind === 'clients' ? 1 : 0, 3];
   const calls = fc.array(anySettings(callSchema, { to: to.filter((id) => id !== '') }), {
     minLength,
     maxLength,
@@ -67,11 +66,11 @@ function anyComponent(kind: Kind, others: readonly (readonly [string, Kind])[]):
 const kindOf = (parts: readonly (readonly [string, Kind])[], id: unknown): Kind | undefined =>
   parts.find(([other]) => other === id)?.[1];
 
-/** Only after a cache can a call be for what was missed. */
+/** `when: 'miss'` is valid only after a call to a cache. */
 const withValidWhen = (call: Settings, before: Kind | undefined): Settings =>
   call.when === 'miss' && before !== 'cache' ? { ...call, when: 'always' } : call;
 
-/** Designs of any parts with any settings, the least and the most among them, to which anything may happen. */
+/** Arbitrary valid designs, with any components, settings (including the extremes) and faults. */
 export const anyDesign: fc.Arbitrary<Settings> = fc
   .array(fc.constantFrom(...(Object.keys(partSchemas) as Kind[])), { maxLength: 5 })
   .chain((between) => {

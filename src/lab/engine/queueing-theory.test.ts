@@ -3,24 +3,23 @@ import { checkDesign, simulate, type Options, type Result } from '../index.ts';
 
 const unbounded = { slots: 1_000_000, queue: 10_000_000 };
 
-/** Who waits as long as it takes, and does not try again. */
+/** A call that never times out or retries. */
 const noTimeout = { timeoutMs: 600_000, tries: 1 };
 
-/** One part that works 10 ms on average, for people who come at random. */
+/** Poisson arrivals at one service whose mean service time is 10 ms. */
 function queue(perSecond: number, settings: object, options: Options = {}): Result {
   const clients = { kind: 'clients', perSecond, keys: 1, calls: [{ to: 'work', ...noTimeout }] };
   const work = { kind: 'service', ms: 10, cores: 1, ...unbounded, ...settings };
   return simulate(checkDesign({ parts: { clients, work } }, 'a queue'), { requests: 300_000, ...options });
 }
 
-/** Within so many percent. */
 const expectNear = (value: number | undefined, expected: number, percent: number): void => {
   expect(value).toBeGreaterThan(expected * (1 - percent / 100));
   expect(value).toBeLessThan(expected * (1 + percent / 100));
 };
 
-describe('a queue is as theory says', () => {
-  test('M/M/1 at 80 %: times, utilization and Little’s law', () => {
+describe('results match queueing theory', () => {
+  test('M/M/1 at 80 %: latency, utilisation and Little’s law', () => {
     const { latencyMs, parts, sent, seconds } = queue(80, {}, { requests: 400_000 });
     expectNear(latencyMs.mean, 50, 5);
     expectNear(latencyMs.p50, 34.7, 4);
@@ -37,7 +36,7 @@ describe('a queue is as theory says', () => {
   test.each([
     [0, 20],
     [2, 100],
-  ])('M/G/1 at 80 %, work spread by %d (Pollaczek and Khinchine)', (spread, waitMs) => {
+  ])('M/G/1 at 80 %, coefficient of variation %d (Pollaczek and Khinchine)', (spread, waitMs) => {
     expectNear(queue(80, { spread }).parts.work?.waitMs.mean, waitMs, 8);
   });
 
@@ -49,7 +48,7 @@ describe('a queue is as theory says', () => {
     expectNear(waitMs?.mean, (0.08 * meanSquare) / 2 / (1 - 0.08 * 9.95), 8);
   });
 
-  test('M/M/1/5 at 120 %: who finds no place is refused', () => {
+  test('M/M/1/5 at 120 %: a request that finds the system full is rejected', () => {
     const { failures, latencyMs } = queue(120, { slots: 5, queue: 0 });
     expect(failures).toMatchObject([{ cause: 'refused', part: 'work' }]);
     expectNear(failures[0]?.share, 0.251, 2);
@@ -59,7 +58,7 @@ describe('a queue is as theory says', () => {
   test.each([
     ['random', 100, 8],
     ['two-choices', 26.1, 4],
-  ])('a hundred servers, nine tenths busy, chosen by %s', (policy, latencyMs, percent) => {
+  ])('100 servers at 90 % utilisation with the %s policy', (policy, latencyMs, percent) => {
     const parts = {
       clients: { kind: 'clients', perSecond: 9_000, keys: 1, calls: [{ to: 'balancer', ...noTimeout }] },
       balancer: { kind: 'balancer', ms: 0, policy, calls: [{ to: 'work', ...noTimeout }] },
@@ -70,7 +69,7 @@ describe('a queue is as theory says', () => {
   });
 });
 
-test('an LRU cache for Zipf’s law hits as often as Che’s approximation says', () => {
+test('the hit ratio of an LRU cache with Zipf keys matches Che’s approximation', () => {
   const parts = {
     clients: { kind: 'clients', perSecond: 1_000, calls: [{ to: 'site' }] },
     site: { kind: 'service', cores: 8, calls: [{ to: 'cache' }, { to: 'store', when: 'miss' }] },
@@ -82,8 +81,8 @@ test('an LRU cache for Zipf’s law hits as often as Che’s approximation says'
   expectNear(store?.perSecond, (cache?.perSecond ?? 0) * 0.494, 2);
 });
 
-describe('tries multiply', () => {
-  test('three, of which half fail, are 1.75 calls, and 12.5 % fail in the end', () => {
+describe('retries amplify load', () => {
+  test('three attempts at a 50 % error rate make 1.75 calls, and 12.5 % of requests fail', () => {
     const parts = {
       clients: { kind: 'clients', perSecond: 1_000, calls: [{ to: 'other' }] },
       other: { kind: 'external', ms: 1, errors: 0.5 },
@@ -93,7 +92,7 @@ describe('tries multiply', () => {
     expectNear(errors, 0.125, 3);
   });
 
-  test('three in each of three layers are 27 calls', () => {
+  test('three attempts in each of three layers make 27 calls', () => {
     const call = { ...noTimeout, tries: 3, backoffMs: 1 };
     const parts = {
       clients: { kind: 'clients', perSecond: 10, calls: [{ to: 'site', ...call }] },
@@ -107,8 +106,8 @@ describe('tries multiply', () => {
   });
 });
 
-describe('a retry storm of ten seconds, at 2,000 requests a second and half a second of patience', () => {
-  /** Whether people are answered again, minutes later. */
+describe('a retry storm after a 10 s surge, with a capacity of 2,000/s and a 500 ms timeout', () => {
+  /** Whether goodput has recovered by the end of the run. */
   function recovers(perSecond: number, backlog: number, seconds: number): boolean {
     const parts = {
       clients: { kind: 'clients', perSecond, keys: 1, calls: [{ to: 'server', timeoutMs: 500 }] },
@@ -120,12 +119,12 @@ describe('a retry storm of ten seconds, at 2,000 requests a second and half a se
     return (last?.good ?? 0) > 0.9 * (last?.sent ?? 0);
   }
 
-  test('does not end if load × tries is above the capacity', () => {
+  test('persists if load × attempts exceeds the capacity', () => {
     expect(recovers(600, 10_000_000, 300)).toBe(true);
     expect(recovers(700, 10_000_000, 300)).toBe(false);
   });
 
-  test('ends all the same if the queue is shorter than capacity × time limit', () => {
+  test('still ends if the queue is shorter than capacity × timeout', () => {
     expect(recovers(1_200, 900, 60)).toBe(true);
     expect(recovers(1_200, 1_100, 60)).toBe(false);
   });

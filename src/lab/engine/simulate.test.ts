@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runEventLoop as runEngine } from './core/event-loop.ts';
+import { runEventLoop } from './core/event-loop.ts';
 import { checkDesign, simulate, type Options, type Result } from '../index.ts';
 
 const run = (parts: object, faults: object[] = [], options: Options = {}): Result =>
@@ -11,24 +12,26 @@ const clients = (perSecond: number, call: object, more: object = {}): object => 
   ...more,
 });
 
-test('the same seed gives the same run, another seed another one', () => {
+test('a run is determined by its seed', () => {
   const parts = { clients: clients(300, { to: 'store' }, { writes: 0.2 }), store: { kind: 'database' } };
   expect(run(parts, [], { seed: 7 })).toEqual(run(parts, [], { seed: 7 }));
   expect(run(parts, [], { seed: 7 }).latencyMs.mean).not.toBe(run(parts, [], { seed: 8 }).latencyMs.mean);
 });
 
-test('the engine uses no function of which browsers have different ones', () => {
-  const folder = new URL('../engine/', import.meta.url);
-  const code = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), 'utf8'));
+test('the engine uses no maths function that differs between browsers', () => {
+  const code = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /(?<!\.test|-fixture)\.ts$/.test(name))
+    .map((name) => readFileSync(join(import.meta.dirname, name), 'utf8'));
   const used = new Set(code.join('\n').match(/Math\.\w+(?=\()/g));
   const exact = ['abs', 'ceil', 'clz32', 'floor', 'imul', 'max', 'min', 'round'].map(
     (name) => `Math.${name}`,
   );
+  expect(used).toContain('Math.imul');
   expect([...used].filter((name) => !exact.includes(name))).toEqual([]);
   expect(/[\w)] \*\* [\w(]/.exec(code.join('\n'))).toBeNull();
 });
 
-test('replicas answer the reads, late by the way and the work of a write', () => {
+test('replication lag is the network delay plus the time to apply a write', () => {
   const store = {
     kind: 'database',
     replicas: 2,
@@ -42,7 +45,7 @@ test('replicas answer the reads, late by the way and the work of a write', () =>
   expect(result?.lagMs?.p50).toBeCloseTo(55, 0);
 });
 
-test('a shard without its primary takes no writes until a replica is promoted', () => {
+test('a shard without its primary rejects writes until a replica is promoted', () => {
   const parts = {
     clients: clients(100, { to: 'store', tries: 1 }, { writes: 1 }),
     store: { kind: 'database', replicas: 1, failoverMs: 4_000 },
@@ -54,7 +57,7 @@ test('a shard without its primary takes no writes until a replica is promoted', 
   expect(happenings.map(({ text }) => text)).toContain('Database: a replica takes over the writes.');
 });
 
-test('a rate limiter lets through what it allows, a breaker nothing while most of it fails', () => {
+test('a rate limiter admits its rate, and an open breaker admits only probes', () => {
   const limited = run({
     clients: clients(200, { to: 'door', tries: 1 }),
     door: { kind: 'limiter', perSecond: 50, burst: 10, calls: [{ to: 'site' }] },
@@ -71,7 +74,7 @@ test('a rate limiter lets through what it allows, a breaker nothing while most o
   expect(broken.failures[0]).toMatchObject({ cause: 'open', part: 'fuse' });
 });
 
-test('a breaker closes as soon as a try goes well, however many ask meanwhile', () => {
+test('a breaker closes as soon as a probe succeeds, however many requests arrive meanwhile', () => {
   const parts = {
     clients: clients(2_000, { to: 'fuse', tries: 1 }),
     fuse: { kind: 'breaker', openMs: 1_000, calls: [{ to: 'bank' }] },
@@ -84,7 +87,7 @@ test('a breaker closes as soon as a try goes well, however many ask meanwhile', 
   expect(bad.length).toBeGreaterThan(15);
 });
 
-test('work for nobody costs as much, unless callers cancel it', () => {
+test('timed-out requests waste capacity unless callers cancel them', () => {
   const wasted = (cancels: boolean): number => {
     const server = { kind: 'service', cores: 1, ms: 10, slots: 1_000 };
     const call = { to: 'server', timeoutMs: 100, tries: 1, cancels };
@@ -94,7 +97,7 @@ test('work for nobody costs as much, unless callers cancel it', () => {
   expect(wasted(true)).toBeLessThan(0.2);
 });
 
-test('people who wait for an answer before they ask again do not see how long a stall was', () => {
+test('a closed loop hides a stall from the latency percentiles (coordinated omission)', () => {
   const stalls = { part: 'server', does: 'slow', times: 1_000, atMs: 1_000, forMs: 2_000 };
   const p95 = (more: object): number => {
     const call = { to: 'server', timeoutMs: 60_000, tries: 1 };
@@ -105,7 +108,7 @@ test('people who wait for an answer before they ask again do not see how long a 
   expect(p95({ thinkMs: 100 })).toBeLessThan(50);
 });
 
-test('when a gateway dies, all who were connected to it come back at once', () => {
+test('when a gateway crashes, all its clients reconnect immediately', () => {
   const parts = {
     clients: clients(20, { to: 'gateways' }, { connected: 50_000 }),
     gateways: { kind: 'service', instances: 5 },
@@ -114,11 +117,11 @@ test('when a gateway dies, all who were connected to it come back at once', () =
   const { moments, parts: results } = run(parts, [dies], { seconds: 20 });
   const busy = moments.map((moment) => (moment.busy.gateways ?? 0) > 0.5);
   const ms = busy.filter(Boolean).length * (moments[1]?.atMs ?? 0);
-  expect(ms / 1_000).toBeCloseTo((10_000 * 0.005) / 8, -1); // 5 ms of a core each, on four instances with two cores
+  expect(ms / 1_000).toBeCloseTo((10_000 * 0.005) / 8, -1); // 5 ms of CPU each, on four instances with two cores
   expect(results.gateways?.connections).toBeCloseTo(50_000 / 250_000, 2);
 });
 
-test('DNS takes its time only for what is not known, and a CDN calls only for what it does not have', () => {
+test('DNS adds latency only on a miss, and a CDN calls its origin only on a miss', () => {
   const { latencyMs, parts, offered } = run({
     clients: clients(100, { to: 'dns' }),
     dns: { kind: 'dns', ms: 20, hitRatio: 0.9, calls: [{ to: 'cdn' }] },
@@ -129,14 +132,14 @@ test('DNS takes its time only for what is not known, and a CDN calls only for wh
   expect(latencyMs.mean).toBeCloseTo(0.1 * 20 + 10 + 0.4 * 30, 0);
 });
 
-test('a day has so much more at noon, and so much less at midnight', () => {
+test('the daily curve raises the rate at noon and lowers it at midnight', () => {
   const parts = { clients: clients(100, { to: 'site' }, { daily: 0.5 }), site: { kind: 'service' } };
   const sent = run(parts, [], { requests: 100_000, moments: 24 }).moments.map((moment) => moment.sent);
   expect(Math.max(...sent)).toBeCloseTo(150, -1);
   expect(Math.min(...sent)).toBeCloseTo(50, -1);
 });
 
-test('a pool allows so many calls at a time, and a budget so many retries', () => {
+test('a pool limits concurrent calls, and a budget limits retries', () => {
   const calls = (call: object, errors: number): number | undefined =>
     run({
       clients: clients(100, { to: 'site', tries: 1 }),
@@ -147,7 +150,7 @@ test('a pool allows so many calls at a time, and a budget so many retries', () =
   expect(calls({ tries: 3, budget: 0.1 }, 1)).toBeCloseTo(110, -1);
 });
 
-test('a part that is cut off costs its callers their time limit, which is told in order', () => {
+test('calls to a partitioned component time out, and the timeline lists the events in order', () => {
   const parts = { clients: clients(100, { to: 'site', tries: 1 }), site: { kind: 'service' } };
   const { failures, happenings } = run(parts, [{ part: 'site', does: 'vanish' }], { seconds: 30 });
   expect(failures[0]).toMatchObject({ cause: 'timeout', part: 'site' });
@@ -159,7 +162,7 @@ test('a part that is cut off costs its callers their time limit, which is told i
   ]);
 });
 
-test('a run keeps records of the requests in progress, not of all that were made', () => {
+test('memory grows with the requests in flight, not with the total', () => {
   const parts = { clients: clients(1_000, { to: 'site' }), site: { kind: 'service' } };
   const settings = {
     load: 1,
@@ -171,12 +174,12 @@ test('a run keeps records of the requests in progress, not of all that were made
     moments: 1,
     watch: undefined,
   };
-  const { sim, latency } = runEngine(checkDesign({ parts }, 'a long run'), settings);
+  const { sim, latency } = runEventLoop(checkDesign({ parts }, 'a long run'), settings);
   expect(latency.count).toBeGreaterThan(190_000);
   expect(sim.requests.all.length).toBeLessThan(200);
 });
 
-test('a machine that died with all its connections in use has them again when it is back', () => {
+test('an instance that crashes with an exhausted pool has a full pool after its restart', () => {
   const parts = {
     clients: clients(100, { to: 'site', timeoutMs: 1_000 }),
     site: { kind: 'service', instances: 2, calls: [{ to: 'store', pool: 1 }] },
@@ -191,7 +194,7 @@ test('a machine that died with all its connections in use has them again when it
   expect(last?.good).toBe(last?.sent);
 });
 
-test('a flood of messages spreads over the shards as requests do', () => {
+test('a burst of messages spreads over the shards as requests do', () => {
   const parts = {
     clients: clients(1, { to: 'jobs' }, { skew: 0 }),
     jobs: { kind: 'queue', ms: 1, calls: [{ to: 'store' }] },

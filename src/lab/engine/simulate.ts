@@ -7,27 +7,30 @@ import type { Result } from '../model/result.ts';
 import { secondsFor, warmUpMsFor } from '../model/length.ts';
 
 export interface Options {
-  /** In times of what the design's clients ask for. Default: 1. */
+  /** Multiplies the clients' request rate. Default: 1. */
   load?: number;
-  /** Same design, options and seed: same result, everywhere. Default: 1. */
+  /** The same design, options and seed give the same result on every platform. Default: 1. */
   seed?: number;
-  /** Length of the measured time. Default: as long as `requests` take, and as the faults last. */
+  /** The length of the measurement window. Default: long enough for `requests` and for the faults. */
   seconds?: number;
-  /** About how many requests are measured if `seconds` does not say it: 100,000, or fewer if each leads to many calls. */
+  /**
+   * Roughly how many requests to measure if `seconds` is not set. Default: 100,000; scaled down for a large
+   * fan-out.
+   */
   requests?: number;
-  /** In place of the design's own: `[...design.faults, ...incident.faults]` lets an incident happen. */
+  /** Replaces the design's faults. Pass `[...design.faults, ...incident.faults]` to run an incident. */
   faults?: readonly Fault[];
-  /** The learner's code, by the id of its part. */
+  /** The learner's code, by component ID. */
   own?: Readonly<Record<string, OwnPart>>;
-  /** Those that differ from the list. */
+  /** Overrides of the list prices. */
   prices?: Prices;
-  /** In how many stretches of equal length the run is told. Default: 60. */
+  /** The number of equal intervals in the time series. Default: 60. */
   moments?: number;
-  /** The id of a part: its machines are told one by one, in `present` of each moment. */
+  /** The ID of a component whose instances are reported individually, in `present` of each interval. */
   watch?: string;
 }
 
-/** Runs a design that `checkDesign` has accepted. Takes about a second for a million requests. */
+/** Simulates a design that `checkDesign` has accepted. A million requests take about a second. */
 export function simulate(design: Design, options: Options = {}): Result {
   const { load = 1, seed = 1, own = {}, faults = design.faults, moments = 60, watch } = options;
   const ms = (options.seconds ?? secondsFor(design, { ...options, load, faults })) * 1_000;

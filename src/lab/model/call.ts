@@ -50,13 +50,13 @@ const fields = {
 const timeoutMs = z.number().min(1).max(600_000).default(1_000).describe('the caller waits so long');
 const tries = z.int().min(1).max(20);
 
-/** One part asks another: how often, for how long it waits, and what it does if there is no answer. */
+/** A call from one component to another, with its fan-out, timeout and retry policy. */
 export const callSchema = z.strictObject({
   ...fields,
   timeoutMs,
   tries: tries.default(1).describe('1: no retries'),
 });
 
-/** Clients try three times, as the SDKs of large clouds do. */
+/** Clients default to three attempts, like the SDKs of the large cloud providers. */
 export const clientCallSchema = callSchema.extend({ tries: tries.default(3).describe('1: no retries') });
 export type Call = z.infer<typeof callSchema>;

@@ -4,10 +4,10 @@ import type { Change, Design, DesignFile } from './design.ts';
 
 const nothing = { parts: {} };
 
-/** What a design is before its defaults are filled in; steps and the reader's changes are made to this. */
+/** A design before validation and defaults. Steps and the reader's edits apply to this form. */
 export type Sketch = Omit<Change, 'parts'> & { parts: Record<string, Record<string, unknown>> };
 
-/** Makes a change to a sketch, and leaves the old one as it was. */
+/** Returns a new draft with the change applied. */
 export function change(sketch: Sketch, { parts, ...rest }: Partial<Change>): Sketch {
   const next = new Map(Object.entries(sketch.parts));
   for (const [id, settings] of Object.entries(parts ?? {})) {
@@ -17,7 +17,7 @@ export function change(sketch: Sketch, { parts, ...rest }: Partial<Change>): Ske
   return { ...sketch, ...rest, parts: Object.fromEntries(next) };
 }
 
-/** Another kind is another part: nothing is left of the old one. */
+/** Changing the kind replaces the component: none of its old settings remain. */
 function merge(
   old: Record<string, unknown> | undefined,
   settings: Record<string, unknown>,
@@ -27,12 +27,12 @@ function merge(
   return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== null));
 }
 
-/** The design as it is in a step (the first is 0), as a sketch. */
+/** The draft after all steps up to and including `step`, counted from 0. */
 export function sketchAt(file: Pick<DesignFile, 'steps'>, step: number): Sketch {
   return file.steps.slice(0, step + 1).reduce<Sketch>((sketch, next) => change(sketch, next.change), nothing);
 }
 
-/** The design as it is in a step, checked; `name` is its file, for errors. Throws a `CourseError`. */
+/** The validated design of a step. `name` names its file in errors. Throws a `CourseError`. */
 export function designAt(file: DesignFile, step: number, name: string): Design {
   const title = file.steps[step]?.title;
   if (title === undefined) {

@@ -11,7 +11,7 @@ const parts = {
   stock: { kind: 'database' },
 };
 
-/** Reads a course whose design has this change as its second step. */
+/** Loads a course whose design has `change` as its second step. */
 async function readWith(change: object): Promise<unknown> {
   const dir = await mkdtemp(join(tmpdir(), 'lockstep-designs-'));
   onTestFinished(() => rm(dir, { recursive: true }));
@@ -31,7 +31,7 @@ test.each([
     'the calls `shop → stock → shop` lead back: take one away, or split a part in two.',
   ],
   [
-    'a call to no part',
+    'a call to an unknown component',
     { stock: null },
     '`parts.shop.calls[0].to` is `stock`, which is no part: take one of `people`, `shop`.',
   ],
@@ -40,7 +40,7 @@ test.each([
     { stock: { kind: 'tape' } },
     '`parts.stock.kind` is `"tape"`: it must be one of `clients`, `dns`,',
   ],
-  ['a part without a kind', { till: {} }, '`parts.till.kind` is missing: it must be one of `clients`,'],
+  ['a component without a kind', { till: {} }, '`parts.till.kind` is missing: it must be one of `clients`,'],
   ['too small a number', { shop: { instances: 0 } }, '`parts.shop.instances` is `0`: it must be at least 1.'],
   ['too large a share', { people: { writes: 30 } }, '`parts.people.writes` is `30`: it must be at most 1.'],
   ['half a core', { shop: { cores: 1.5 } }, '`parts.shop.cores` is `1.5`: it must be a whole number.'],
@@ -49,13 +49,13 @@ test.each([
     { shop: { size: 1 } },
     '`parts.shop.size` is no field of this file: remove or rename.',
   ],
-])('%s is told with its file, its step and what to do', async (_, changed, words) => {
+])('reports %s with its file, step and fix', async (_, changed, words) => {
   await expect(readWith({ parts: changed })).rejects.toThrow(
     `shop.json\`, step \`Later\` has a problem:\n  - ${words}`,
   );
 });
 
-test('mistakes are told together', async () => {
+test('reports all problems in one error', async () => {
   const change = { parts: { people: null }, faults: [{ part: 'till', does: 'die' }] };
   await expect(readWith(change)).rejects.toThrow(
     /2 problems:\n.*add a part of the kind `clients`.\n.*a fault names `till`/,

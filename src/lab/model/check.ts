@@ -1,14 +1,15 @@
 import { CourseError } from '../../domain/course-error.ts';
 import { describeIssue } from '../../domain/issue.ts';
 import { designSchema, type Design } from './design.ts';
+import { isProxy } from './kinds.ts';
 import type { Part } from './parts.ts';
 
-/** So many parts can be drawn, and understood. */
+/** More components than this cannot be drawn legibly. */
 const most = 40;
 
 /**
- * Reads a design, and fills in its defaults; `place` says where it stands. Throws one `CourseError` that names every mistake,
- * each with what to do: a setting that is impossible, a part that is unknown, a call that leads back.
+ * Validates a design and fills in its defaults. `source` names it in errors. Throws one `CourseError` that lists
+ * every problem with its fix: invalid settings, unknown components and cycles.
  */
 export function checkDesign(raw: unknown, place: string): Design {
   const parsed = designSchema.safeParse(raw);
@@ -40,9 +41,6 @@ function problemsOf({ parts, faults, incidents }: Design): string[] {
   return problems;
 }
 
-/** These pass a request on, and have nobody else to pass it to. */
-const passing: readonly Part['kind'][] = ['balancer', 'limiter', 'breaker'];
-
 function problemsOfPart(id: string, { kind, calls }: Part, parts: Design['parts']): string[] {
   const problems = calls.flatMap((call, index): string[] => {
     const place = `\`parts.${id}.calls[${String(index)}]`;
@@ -55,7 +53,7 @@ function problemsOfPart(id: string, { kind, calls }: Part, parts: Design['parts'
     }
     return [];
   });
-  if (passing.includes(kind) && calls.length !== 1) {
+  if (isProxy(kind) && calls.length !== 1) {
     problems.push(`\`parts.${id}.calls\` has ${String(calls.length)}: a ${kind} calls one part.`);
   }
   return problems;
@@ -63,7 +61,7 @@ function problemsOfPart(id: string, { kind, calls }: Part, parts: Design['parts'
 
 const known = (parts: Design['parts']): string => `take one of \`${Object.keys(parts).join('`, `')}\``;
 
-/** The ids along the first circle of calls, its first part also at the end. */
+/** The IDs along the first cycle of calls, with the first repeated at the end. */
 function findCycle(parts: Design['parts']): string[] | undefined {
   const done = new Set<string>();
   const follow = (id: string, path: readonly string[]): string[] | undefined => {

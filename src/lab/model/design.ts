@@ -5,7 +5,7 @@ import { partSchema } from './parts.ts';
 const sentence = z.string().min(20).max(240).regex(/[.?]$/, 'must be a sentence');
 const title = z.string().min(3).max(60);
 
-/** Something goes wrong with a part, at a moment of the run and for a while. */
+/** A fault injected into one component for a period of the run. */
 export const faultSchema = z.strictObject({
   part: partId,
   does: z
@@ -21,7 +21,7 @@ export const faultSchema = z.strictObject({
 });
 export type Fault = z.infer<typeof faultSchema>;
 
-/** What the design has to hold: of a hundred requests, 99 are answered within `p99Ms`. */
+/** The service-level objective that a design must meet. */
 export const objectiveSchema = z.strictObject({
   p99Ms: z.number().min(0.1).max(600_000).default(200),
   errors: z.number().min(0).max(1).default(0.01).describe('share of the requests that may fail'),
@@ -34,7 +34,7 @@ export const objectiveSchema = z.strictObject({
 });
 export type Objective = z.infer<typeof objectiveSchema>;
 
-/** Something to ask about before it is shown: faults with a name. */
+/** A named set of faults. The reader predicts its effect before running it. */
 export const incidentSchema = z.strictObject({
   title,
   about: sentence,
@@ -42,7 +42,7 @@ export const incidentSchema = z.strictObject({
 });
 export type Incident = z.infer<typeof incidentSchema>;
 
-/** A system as data: what `simulate` runs. `parts` are by id; clients begin, and no call leads back. */
+/** The input of `simulate`. `parts` holds the components by ID. Calls start at clients and form no cycle. */
 export const designSchema = z.strictObject({
   objective: objectiveSchema.prefault({}),
   parts: z.record(partId, partSchema),
@@ -52,8 +52,8 @@ export const designSchema = z.strictObject({
 export type Design = z.infer<typeof designSchema>;
 
 /**
- * A change to a design. A part that is there gets the settings that are named, where `null` means the default; one that
- * is new needs its `kind`; `null` takes the part away. Everything else takes the place of what was there.
+ * A patch to a design. An existing component receives the named settings, where `null` restores the default. A
+ * new one needs its `kind`, and `null` removes one. Every other field replaces the old value.
  */
 export const changeSchema = z.strictObject({
   parts: z.record(partId, z.record(z.string(), z.unknown()).nullable()).default({}),
@@ -63,7 +63,7 @@ export const changeSchema = z.strictObject({
 });
 export type Change = z.infer<typeof changeSchema>;
 
-/** A stage in the life of a design: what is changed, and what then gives way, at about which load. */
+/** One step in a design's growth: the change, and in `gives` the next bottleneck with its approximate load. */
 export const stepSchema = z.strictObject({
   title: title.describe('as the reader chooses it: `A cache`'),
   about: sentence.describe('what is changed, and why'),
@@ -84,7 +84,7 @@ export const stepSchema = z.strictObject({
 });
 export type Step = z.infer<typeof stepSchema>;
 
-/** A file of `content/designs/`: a system that grows step by step, the first of which begins with nothing. */
+/** A file of `content/designs/`: a system that grows step by step from an empty design. */
 export const designFileSchema = z.strictObject({
   $schema: z.string().optional(),
   title,

@@ -1,21 +1,30 @@
 import type { Kind, Part } from './parts.ts';
 
 /*
- * What the engine has to know of parts as it runs. It stands apart from their schemas, which are large, so that a widget can run a
- * design without them.
+ * Facts about component kinds that the engine needs at run time. They are separate from the large schemas so
+ * that a widget can simulate a design without bundling those.
  */
 
-/** How a balancer chooses among the machines behind it. */
+/** Load-balancing policies. `engine/core/routing.ts` relies on their order. */
 export const policies = ['round-robin', 'random', 'two-choices', 'least-busy'] as const;
 
-/** How many machines a part is made of, each with cores of its own. */
+/** The number of machines that share a component's work. For a queue, these are its workers. */
 export function machineCount(part: Part): number {
   if (part.kind === 'service') return part.instances;
   if (part.kind === 'cache') return part.nodes;
-  return part.kind === 'database' ? part.shards * (1 + part.replicas) : 1;
+  if (part.kind === 'database') return part.shards * (1 + part.replicas);
+  return part.kind === 'queue' ? part.workers : 1;
 }
 
-/** What a part is called in the picture if its design gives it no name. */
+/** Whether a kind has a limited number of cores, and can therefore saturate. */
+export const hasCores = (kind: Kind): boolean =>
+  kind === 'service' || kind === 'cache' || kind === 'database' || kind === 'queue';
+
+/** Whether a kind forwards each request to exactly one callee. Accepts the unvalidated kind of a draft. */
+export const isProxy = (kind: unknown): boolean =>
+  kind === 'balancer' || kind === 'limiter' || kind === 'breaker';
+
+/** The default display name of each kind. */
 export const kindNames: Record<Kind, string> = {
   clients: 'Clients',
   dns: 'DNS',

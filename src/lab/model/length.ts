@@ -1,10 +1,13 @@
 import type { Design, Fault } from './design.ts';
 
-/** Requests a second at a load of so many times what the design says. */
+/** The total arrival rate at a load factor. */
 export const ratePerSecond = ({ parts }: Design, load: number): number =>
   Object.values(parts).reduce((sum, part) => sum + (part.kind === 'clients' ? part.perSecond : 0), 0) * load;
 
-/** How many calls one request leads to on average, if caches know nothing; of several clients, those with most. */
+/**
+ * The mean number of calls per request if every cache lookup misses. With several client components, the
+ * maximum.
+ */
 function callsOf({ parts }: Design): number {
   const below = (id: string, writes: number): number =>
     (parts[id]?.calls ?? []).reduce((sum, { to, times, when, as }) => {
@@ -17,16 +20,16 @@ function callsOf({ parts }: Design): number {
   );
 }
 
-/** A request that leads to more calls than this takes longer to play, so fewer of them are measured. */
+/** Above this many calls per request, fewer requests are measured, to bound the cost of a run. */
 const fewCalls = 12;
 
-/** So much of the wanted number of requests is measured. */
+/** The share of the requested sample size that is measured. */
 export const shareMeasured = (design: Design): number => Math.min(1, fewCalls / callsOf(design));
 
-/** After so many requests, queues are as long as they will be: a long run need not warm up for longer. */
+/** Queues reach their steady state within this many requests, so even a long run needs no longer warm-up. */
 const enoughToWarmUp = 20_000;
 
-/** How long a run goes on before it is measured: a tenth of it, or until those who came first are through the slowest part. */
+/** The warm-up: a tenth of the window, but long enough for the first requests to clear the slowest component. */
 export function warmUpMsFor(design: Design, { ms, load }: { ms: number; load: number }): number {
   const times = Object.values(design.parts).map((part) =>
     part.kind === 'service' && part.rare > 0 ? part.rareMs : 'ms' in part ? part.ms : 0,
@@ -35,7 +38,7 @@ export function warmUpMsFor(design: Design, { ms, load }: { ms: number; load: nu
   return Math.min(2 * ms, Math.max(Math.min(ms / 10, enough), 3 * Math.max(...times)));
 }
 
-/** How long a run is measured: until there are enough requests, and until well after the last fault. */
+/** The measurement window: long enough for `requests`, and extending well past the last fault. */
 export function secondsFor(
   design: Design,
   { load, faults, requests = 100_000 }: { load: number; faults: readonly Fault[]; requests?: number },

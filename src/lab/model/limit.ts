@@ -4,28 +4,28 @@ import { ratePerSecond } from './length.ts';
 import type { Limit, Result } from './result.ts';
 import { inPercent, inTime, nameOf } from './words.ts';
 
-/** The limit is found within 2 to the power of so many parts of an octave: 2 %. */
+/** Five bisections of a factor of two locate the limit to about 2 %. */
 const halvings = 5;
-/** A design that fails at less than this fails at any load. */
+/** A design that fails below this load is taken to fail at every load. */
 const lowest = 1e-3;
 
 /**
- * Searches the highest load at which the objective holds, up to `highest` (default: 1,000,000 times), with some eight runs.
- * Retries can bring down a design at a load that it holds without them, so this is the limit seen from above.
+ * Finds the highest load that meets the objective, up to `highest` (default: ×1,000,000), in about eight runs.
+ * Retries can collapse a design at a load that it would sustain without them, so the result is an upper bound.
  */
 export function findLimit(design: Design, options: Options & { highest?: number } = {}): Limit {
   const { highest = 1_000_000, ...rest } = options;
   const runAt = (load: number): Result => simulate(design, { ...rest, load });
   const quiet = quietRun(runAt, Math.min(rest.load ?? 1, highest));
   if (throwerIn(quiet)) return { ...none, gives: whoGives(design, quiet), held: quiet, broke: quiet };
-  // Work a request is the same at any load: cores divided by it are more than can ever hold.
+  // Work per request does not depend on the load, so the most loaded component gives an upper bound.
   const fullest = Math.max(...Object.values(quiet.parts).map(({ asked }) => asked));
   let broke = runAt(Math.min(highest, quiet.load / fullest));
   let held = quiet;
   while (broke.met) {
     held = broke;
     if (held.load === highest) return { load: highest, perSecond: ratePerSecond(design, highest), held };
-    broke = runAt(Math.min(highest, held.load * 1.2)); // a short run may hold for a while what is too much
+    broke = runAt(Math.min(highest, held.load * 1.2)); // a short run can survive overload
   }
   if (held === quiet) held = runAt(broke.load / 2);
   while (!held.met && held.load > lowest) {
@@ -43,12 +43,12 @@ export function findLimit(design: Design, options: Options & { highest?: number 
   return { load: held.load, perSecond, gives: whoGives(design, broke), held, broke };
 }
 
-/** So much of it at work is a part that can do no more. */
+/** The utilisation at which a component counts as saturated. */
 export const full = 0.97;
 
 const none = { load: 0, perSecond: 0 };
 
-/** A run in which hardly anybody has to try again, or one at the lowest load. */
+/** A run with hardly any retries, or else one at the minimum load. */
 function quietRun(runAt: (load: number) => Result, load: number): Result {
   const result = runAt(load);
   const fullest = Math.max(...Object.values(result.parts).map(({ asked }) => asked));
@@ -57,11 +57,14 @@ function quietRun(runAt: (load: number) => Result, load: number): Result {
   return quietRun(runAt, load / Math.max(2, fullest * 2));
 }
 
-/** The part whose code, the learner’s own, threw. */
+/** The ID of the component in which the learner's code threw. */
 const throwerIn = ({ parts }: Pick<Result, 'parts'>): string | undefined =>
   Object.keys(parts).find((id) => parts[id]?.threw !== undefined);
 
-/** The part whose cores are full, not the one that waits for it; failing that, the one that fails most, or is slowest. */
+/**
+ * Blames the saturated component, not those that wait for it. If none is saturated, blames the one with the most
+ * failures or the longest wait.
+ */
 export function whoGives(design: Design, { parts, failures }: Result): NonNullable<Limit['gives']> {
   const thrower = throwerIn({ parts });
   if (thrower !== undefined) {

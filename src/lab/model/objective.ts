@@ -5,7 +5,7 @@ import { inPercent, inTime, nameOf } from './words.ts';
 
 type Measures = 'seconds' | 'latencyMs' | 'errors' | 'parts' | 'moments';
 
-/** In words, what of the objective a run misses. */
+/** One sentence for each way in which a run violates the objective. */
 export function missesOf(
   { objective, parts }: Design,
   { seconds, latencyMs, errors, parts: results, moments }: Pick<Result, Measures>,
@@ -18,7 +18,7 @@ export function missesOf(
     const name = nameOf({ parts }, id);
     if (threw !== undefined) misses.push(`${name}: your code threw ${threw.replace(/\.?$/, '.')}`);
     const part = parts[id];
-    const calls = part ? (perSecond * seconds) / machineCount(part) : 0; // few calls may come unevenly by chance
+    const calls = part ? (perSecond * seconds) / machineCount(part) : 0; // few calls spread unevenly
     if (asked > 1) misses.push(`${name} gets ${inPercent(asked)} of the work that it can do.`);
     else if (askedMost > 1 + 5 / Math.sqrt(Math.max(1, calls))) {
       misses.push(`One machine of ${name} gets ${inPercent(askedMost)} of the work that it can do.`);
@@ -32,11 +32,11 @@ export function missesOf(
 }
 
 /**
- * By how much a queue grew in the second half of a run, as a share of the messages that came in it. A run may be over long before
- * the first of them has waited for too long.
+ * The growth of a queue's backlog in the second half of a run, as a share of the messages that arrived in that
+ * half. Delay alone is not enough: a run can end long before any message has waited too long.
  */
 function leftOver(id: string, messages: number, moments: Result['moments']): number {
   const queued = (index: number): number => moments[index]?.queue[id] ?? 0;
   const grown = queued(moments.length - 1) - queued(Math.floor(moments.length / 2));
-  return grown > 4 * Math.sqrt(messages) ? grown / (messages / 2) : 0; // a little growth is chance
+  return grown > 4 * Math.sqrt(messages) ? grown / (messages / 2) : 0; // ignores random fluctuation
 }

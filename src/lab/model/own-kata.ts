@@ -1,16 +1,16 @@
 import type { OwnPart } from './own.ts';
 import type { Part } from './parts.ts';
 
-/** A kata whose code can stand for a part of a design, and for what in it. */
+/** A kata whose solution can replace built-in code in the lab. */
 export interface OwnKata {
   slug: string;
   title: string;
-  /** The ids of its stages: all are passed before its code is offered. */
+  /** The IDs of its stages. The learner must pass all of them before the code is offered. */
   stages: readonly string[];
   gives: readonly (keyof OwnPart)[];
 }
 
-/** Whether a part works with what a kata gives: a cache remembers, and what has several machines looks for the right one. */
+/** Whether a component uses anything that the kata provides. A ring needs more than one node or shard. */
 export function fits({ gives }: Pick<OwnKata, 'gives'>, part: Part): boolean {
   const uses: Record<keyof OwnPart, boolean> = {
     memory: part.kind === 'cache',
@@ -21,7 +21,7 @@ export function fits({ gives }: Pick<OwnKata, 'gives'>, part: Part): boolean {
   return gives.some((name) => uses[name]);
 }
 
-/** What the learner's code does for a part, in words. */
+/** Describes each role that the learner's code can have. */
 export const jobs: Record<keyof OwnPart, string> = {
   memory: 'keeps the entries of caches',
   ring: 'finds the shard that has a key',

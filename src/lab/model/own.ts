@@ -1,4 +1,4 @@
-/** Where a cache keeps its entries: what `LruCache` of the kata offers. Keys are numbers, values are `true`. */
+/** The storage of one cache node, as the kata's `LruCache` implements it. Keys are numbers and values are `true`. */
 export interface Memory {
   get: (key: number) => unknown;
   set: (key: number, value: true) => void;
@@ -7,17 +7,17 @@ export interface Memory {
 export interface MemoryOptions {
   capacity: number;
   ttlMs?: number;
-  /** The clock of the run, in ms. */
+  /** The simulation clock, in ms. */
   now: () => number;
 }
 
-/** Says which shard or node has a key: what `HashRing` of the kata offers. Nodes are called `0`, `1`, … */
+/** Maps a key to a shard or node, as the kata's `HashRing` does. Nodes are named `0`, `1`, … */
 export interface Ring {
   add: (node: string) => void;
   get: (key: string) => string | undefined;
 }
 
-/** Says whether a request may pass, at a moment of the run in ms. */
+/** Decides whether to admit a request. `now` is the simulation time in ms. */
 export interface Limiter {
   allow: (now: number) => boolean;
 }
@@ -26,16 +26,16 @@ export interface LimiterOptions {
   burst: number;
 }
 
-/** Keeps messages, which are numbers, until a worker takes one; `take` returns undefined if there is none. */
+/** Holds messages, which are numbers, until a worker takes one. `take` returns undefined if the queue is empty. */
 export interface Queue {
   put: (message: number) => void;
   take: () => unknown;
 }
 
 /**
- * The learner's own code for a part: each makes what the part needs, anew for every node and every run. A cache
- * takes a `memory` and, with several nodes, a `ring`; a database with shards a `ring`; a rate limiter a `limiter`;
- * a queue a `queue`. What throws fails the request with the cause `own`.
+ * Factories for the learner's implementations, called once per node and run. A cache uses `memory` and, with
+ * several nodes, `ring`. A sharded database uses `ring`, a rate limiter `limiter`, and a queue `queue`. An
+ * exception fails the request with the cause `own`.
  */
 export interface OwnPart {
   memory?: (options: MemoryOptions) => Memory;

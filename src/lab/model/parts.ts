@@ -2,7 +2,7 @@ import { z } from '../../domain/zod.ts';
 import { callSchema, clientCallSchema } from './call.ts';
 import { policies } from './kinds.ts';
 
-/** A setting that the reader can change: `title` is its label, `unit` stands behind the number. */
+/** An editable setting. `title` is its label in the form, and `unit` follows the number. */
 const amount = (title: string, unit: string, low: number, high: number, standard: number) =>
   z.number().min(low).max(high).default(standard).meta({ title, unit });
 const count = (title: string, low: number, high: number, standard: number) =>
@@ -19,10 +19,10 @@ const common = {
   calls: z.array(callSchema).default([]).describe('what it asks of others for each request, in this order'),
 };
 
-/** Work differs from request to request: a gamma distribution by its mean and this spread. */
+/** The coefficient of variation of the service time, which follows a gamma distribution. */
 const spread = amount('spread of the work', 'deviations to a mean', 0, 4, 1);
 
-/** What an instance can do at once: it works on as many requests as it has cores, and holds as many as it has slots. */
+/** The capacity of an instance: it serves one request per core and holds one per slot. */
 const machine = (cores: number, slots: number, queue: number) => ({
   cores: count('cores', 1, 128, cores),
   slots: count('slots', 1, 1_000_000, slots).describe(
@@ -31,7 +31,7 @@ const machine = (cores: number, slots: number, queue: number) => ({
   queue: count('places in the queue', 0, 10_000_000, queue).describe('a request that finds none is refused'),
 });
 
-/** The parts that a design is made of, by kind, with everything that can be set. Shares are from 0 to 1. */
+/** The settings of each kind of component. Shares are from 0 to 1. */
 export const partSchemas = {
   clients: z.strictObject({
     ...common,

@@ -1,4 +1,4 @@
-/** Stands apart from `play.ts`, whose schemas are large: the sandbox loads this anew for every run. */
+/** Imports no schemas, which are large: the sandbox loads this module again for every run. */
 import type { Design, Fault } from './design.ts';
 import { simulate, type Options } from '../engine/simulate.ts';
 import { ratePerSecond, shareMeasured } from './length.ts';
@@ -7,42 +7,48 @@ import type { OwnPart } from './own.ts';
 import type { Limit, Result } from './result.ts';
 import type { OwnKata } from './own-kata.ts';
 
-/** What the reader has set up, as plain JSON. */
+/**
+ * The reader's settings, as plain JSON. They are sent to `/lab/scene.js`, which may be from another release: do
+ * not rename the fields.
+ */
 export interface Run {
   design: Design;
   load: number;
-  /** The place of an incident in the design's list; without it, nothing out of the ordinary happens. */
+  /** An index into the design's incidents. Undefined means no incident. */
   incident?: number | undefined;
-  /** About how many are measured. */
+  /** Roughly how many requests to measure. */
   requests?: number;
-  /** The learner's katas that do their part. */
+  /** The katas whose code replaces the built-in code. */
   own?: readonly (Pick<OwnKata, 'slug' | 'gives'> & { title?: string })[];
 }
 
-/** What a run measured; where the objective is missed, with the part that gave way. */
+/** A result and, if it misses the objective, the bottleneck in `gives`. */
 export type Measured = Result & { gives?: Limit['gives'] };
 
-/** A run goes on for so many times the moment at which the last fault is over: does the system find its way back? */
+/** The window is this multiple of the time at which the last fault ends, to show whether the system recovers. */
 const afterFaults = 2.5;
 
-/** Enough to tell p99 to two digits, and few enough to answer while a slider moves. */
+/** Enough for two digits of p99, and few enough to keep up with a moving slider. */
 const usual = 30_000;
 
 /**
- * A run of so many times the requests that are measured takes some 0.3 s. What is far too much fails alike, and a run of it
- * takes long.
+ * A run of this multiple of the measured requests takes about 0.3 s. Heavier overload fails in the same way and
+ * only takes longer to simulate.
  */
 const plenty = 8;
 
-/** How long the figure measures. What a fault does counts for less in a longer run, so a limit holds for one length only. */
+/**
+ * The measurement window of a figure. A longer run dilutes the effect of a fault, so a limit is valid for one
+ * length only.
+ */
 export function lengthOf(faults: readonly Fault[], requests = usual): Pick<Options, 'seconds' | 'requests'> {
   const lastMs = Math.max(0, ...faults.map(({ atMs, forMs }) => atMs + forMs));
   return lastMs > 0 ? { seconds: (lastMs / 1_000) * afterFaults } : { requests };
 }
 
 /**
- * Runs what is set up. Where that would take long, a lower load is tried first: if the design gives way there already, that is
- * the answer, and its `load` says so.
+ * Simulates the reader's settings. If that would be slow, tries a lower load first. If the design already fails
+ * there, returns that result, whose `load` is the lower one.
  */
 export function play(
   { design, load, incident, requests = usual }: Run,
@@ -60,14 +66,14 @@ export function play(
     });
     return result.met ? result : { ...result, gives: whoGives(design, result) };
   };
-  // A run goes on for about a second, until the last of its requests is answered.
+  // A run continues for about a second after the window, until the last request finishes.
   const measured = requests * shareMeasured(design);
   const seconds = 1 + (length.seconds ?? measured / ratePerSecond(design, load));
   const much = Number(((plenty * measured) / seconds / ratePerSecond(design, 1)).toPrecision(1));
   if (load <= much) return runAt(load);
   const early = runAt(much);
   if (!early.met) return early;
-  // Work grows with the load: a third more than the cores can do is too much, whatever else there is.
+  // Work is proportional to load, and a third above capacity fails in any design.
   const fullest = Math.max(...Object.values(early.parts).map(({ asked }) => asked));
   const tooMuch = Number(((much * 1.33) / fullest).toPrecision(2));
   const later = tooMuch < load ? runAt(tooMuch) : undefined;

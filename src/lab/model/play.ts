@@ -6,7 +6,7 @@ import { nameOf } from './words.ts';
 
 export { play, type Measured, type Run };
 
-/** The design of a sketch, in which every part has its name. Throws a `CourseError` if it cannot be. */
+/** Validates a draft and gives every component a title. Throws a `CourseError`. */
 export function designOf(sketch: Sketch): Design {
   const design = checkDesign(sketch, 'This design');
   const parts = Object.entries(design.parts).map(([id, part]) => [
@@ -16,7 +16,7 @@ export function designOf(sketch: Sketch): Design {
   return { ...design, parts: Object.fromEntries(parts) as Design['parts'] };
 }
 
-/** A run for a page's HTML: the course of the run stays out unless it is shown. */
+/** The measurement embedded in a page's HTML. It omits the time series unless the figure will plot it. */
 export function playFirst(run: Run): Measured {
   const measured = play(run);
   return run.design.faults.length > 0 ? measured : { ...measured, moments: [] };

@@ -23,12 +23,12 @@ test('machines cost their list price each', () => {
   });
 });
 
-test('an object store charges reads and writes apart', () => {
+test('an object store charges reads and writes separately', () => {
   const millions = (100 * 730 * 3_600) / 1e6;
   expect((run.parts.files?.cost ?? 0) / (millions * (0.8 * 0.4 + 0.2 * 5))).toBeCloseTo(1, 1);
 });
 
-test.each(priceNames)('the price `%s` counts, with or without another run', (name) => {
+test.each(priceNames)('the price `%s` affects the cost, with or without a new run', (name) => {
   const prices = { [name]: 0 };
   const { cost } = bill(design, run.parts, prices);
   expect(cost).toBeLessThan(run.cost);

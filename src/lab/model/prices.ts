@@ -7,7 +7,7 @@ export interface Price {
   title: string;
   dollars: number;
   per: string;
-  /** Where it was read, and of which month it is; without that, it is an estimate. */
+  /** The source and its month. A price without one is an estimate. */
   source?: { month: string; url: string };
 }
 
@@ -15,10 +15,10 @@ const ec2 = {
   month: 'June 2026',
   url: 'https://www.factualminds.com/blog/amazon-ec2-on-demand-pricing-instance-families-2026/',
 };
-/** $0.0225 an hour, and $0.008 for a unit of capacity, which is a GB an hour. */
+/** $0.0225 per hour, plus $0.008 per capacity unit, which is 1 GB per hour. */
 const elb = { month: 'September 2026', url: 'https://aws.amazon.com/elasticloadbalancing/pricing/' };
 
-/** The machines are EC2 m7g.large, ElastiCache r7g.large and RDS m7g.xlarge. Links name prices by these keys. */
+/** The machines are EC2 m7g.large, ElastiCache r7g.large and RDS m7g.xlarge. Figure URLs use these keys. */
 export const priceList = {
   service: { title: 'Server, 2 cores', dollars: 60, per: 'month', source: ec2 },
   cache: { title: 'Cache, 1 core', dollars: 160, per: 'month' },
@@ -33,14 +33,14 @@ export const priceList = {
 export type PriceName = keyof typeof priceList;
 export const priceNames = Object.keys(priceList) as PriceName[];
 
-/** Dollars, in the place of those of the list. */
+/** Overrides of the list prices, in dollars. */
 export type Prices = Readonly<Partial<Record<PriceName, number>>>;
 
 const secondsAMonth = 730 * 3_600;
-/** An answer that a balancer passes on. */
+/** The assumed size of a response through a load balancer. */
 const answerKb = 2;
 
-/** How much a part buys at each price, in a month in which it goes on as measured. Machines are paid by the core. */
+/** A component's monthly usage of each priced item, at the measured rate. Machines are charged per core. */
 export function usageOf(
   part: Part | undefined,
   { perSecond = 0, writes = 0 }: Partial<PartResult> = {},
@@ -71,7 +71,7 @@ export function usageOf(
   }
 }
 
-/** The measured parts with what each costs a month, and the sum: other prices need no other run. */
+/** Adds each component's monthly cost, and the total, to existing results. A price change needs no new run. */
 export function bill(
   design: Design,
   measured: Result['parts'],

@@ -3,7 +3,10 @@ import type { Measured } from './play.ts';
 import type { PartResult, Result } from './result.ts';
 import { nameOf } from './words.ts';
 
-/** What a lesson can quote of a run, by the names that the figure shows: times in ms, shares from 0 to 1. */
+/**
+ * The overall metrics that a lesson can quote, by their labels in the figure. Times are in ms, shares from 0 to
+ * 1.
+ */
 const ofAll: Readonly<Record<string, (result: Result) => number>> = {
   'answered in time': ({ goodput }) => goodput,
   median: ({ latencyMs }) => latencyMs.p50,
@@ -12,7 +15,7 @@ const ofAll: Readonly<Record<string, (result: Result) => number>> = {
   'a month': ({ cost }) => cost,
 };
 
-/** The same of a part, whose title comes first: `Posts: busy`. */
+/** The same per component. A lesson puts the component's title first: `Posts: busy`. */
 const ofPart: Readonly<Record<string, (result: PartResult) => number | undefined>> = {
   gets: ({ perSecond }) => perSecond,
   busy: ({ busy }) => busy,
@@ -28,7 +31,7 @@ const ofPart: Readonly<Record<string, (result: PartResult) => number | undefined
   costs: ({ cost }) => cost,
 };
 
-/** The number that a run has for a name; undefined if there is none. */
+/** The value of a named metric, or undefined if the run has none. */
 export function readOut(design: Design, measured: Measured, name: string): number | undefined {
   const [title = '', value] = name.split(': ');
   if (value === undefined) return ofAll[title]?.(measured);
@@ -37,7 +40,7 @@ export function readOut(design: Design, measured: Measured, name: string): numbe
   return result && ofPart[value]?.(result);
 }
 
-/** All names that `readOut` knows, for whoever has misspelt one. */
+/** All metric names, for error messages. */
 export const readOuts: readonly string[] = [
   ...Object.keys(ofAll),
   ...Object.keys(ofPart).map((name) => `<part>: ${name}`),

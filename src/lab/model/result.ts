@@ -1,14 +1,14 @@
-/** Why a request failed, as the part saw it that began the failure. */
+/** Why a request failed, at the component where the failure started. */
 export type Cause =
-  | 'timeout' // the caller no longer waited
+  | 'timeout' // the caller gave up
   | 'refused' // slots and queue were full
-  | 'limited' // by a rate limiter
+  | 'limited' // rejected by a rate limiter
   | 'open' // a circuit breaker was open
-  | 'down' // no instance was there
-  | 'error' // it answered with an error
+  | 'down' // no instance was up
+  | 'error' // the component returned an error
   | 'own'; // the learner's code threw
 
-/** Requests that failed for one cause at one part; `share` is of all that were sent. */
+/** The requests that failed for one cause at one component. `share` is relative to all requests sent. */
 export interface Failure {
   cause: Cause;
   part: string;
@@ -16,7 +16,7 @@ export interface Failure {
   share: number;
 }
 
-/** Milliseconds, over all that were measured: 0 if there were none. Within 0.4 %. */
+/** A summary of durations in ms, accurate to 0.4 % (1.6 % per component). All 0 if there are no samples. */
 export interface Times {
   p50: number;
   p95: number;
@@ -25,111 +25,120 @@ export interface Times {
   max: number;
 }
 
-/** A part over the measured time. Shares are from 0 to 1; what a kind does not have is left out. */
+/**
+ * One component's metrics over the measurement window. Shares are from 0 to 1. Metrics that its kind lacks are
+ * omitted.
+ */
 export interface PartResult {
-  /** Calls that arrived, retries included. */
+  /** The arrival rate, including retries. */
   perSecond: number;
-  /** Cores at work, on average over all instances; of clients and parts without cores 0. */
+  /** Mean CPU utilisation over all instances. 0 for kinds without cores. */
   busy: number;
-  /** The same of the busiest instance: much more than `busy` means that a key or a policy loads one of them. */
+  /**
+   * The utilisation of the busiest instance. A value far above `busy` indicates a hot key or poor load
+   * balancing.
+   */
   busiest: number;
-  /** Work that was let in, in times of what the cores can do: above 1 the part falls behind. */
+  /** Offered load: admitted work divided by capacity. Above 1, the backlog grows. */
   asked: number;
-  /** The same of the instance that got most of it. */
+  /** The offered load of the most loaded instance. */
   askedMost: number;
-  /** Slots taken, on average. */
+  /** The mean share of slots in use. */
   slots: number;
-  /** Waiting for a slot or a core: on average, and the most at any time. */
+  /** The mean and maximum backlog: requests that wait for a slot or a core. */
   queue: number;
   longestQueue: number;
-  /** Time from arrival to the beginning of the work. */
+  /** Queueing delay: from arrival to the start of service. */
   waitMs: Times;
-  /** From arrival to answer, calls to others included. */
+  /** Response time, including downstream calls. */
   tookMs: Times;
-  /** Calls that it refused or failed itself. */
+  /** Calls that this component itself rejected or failed. */
   failed: number;
-  /** Work that was done although nobody waited for it any more, as a share of all its work. */
+  /** The share of its work that was started after the caller had given up. */
   wasted: number;
-  /** Of object stores, where they cost more: the share of the calls that write. */
+  /** Object stores: the share of calls that are writes, which cost more. */
   writes?: number;
-  /** Of caches and the CDN. */
+  /** Caches and CDNs. */
   hitRatio?: number;
-  /** Of services whose clients stay connected: open connections, in times of what it can hold. */
+  /** Services with persistent connections: open connections divided by capacity. */
   connections?: number;
-  /** Of databases with replicas: from the write to its being readable there. */
+  /** Replicated databases: replication lag. */
   lagMs?: Times;
-  /** Of queues: from being accepted to being done. */
+  /** Queues: the time from enqueue to completion. */
   queuedMs?: Times;
-  /** What the learner's code threw first, if it did. */
+  /** The first error that the learner's code threw. */
   threw?: string;
-  /** Dollars a month at this load. */
+  /** Dollars per month at this load. */
   cost: number;
 }
 
-/** What a stretch of the run was like, for a curve. Rates are a second. */
+/** One interval of the time series. Rates are per second. */
 export interface Moment {
-  /** Its beginning, from that of the measured time. */
+  /** Its start, relative to the start of the measurement window. */
   atMs: number;
-  /** Requests that clients sent, retries not included, and those among them that were answered in time. */
+  /** Requests sent by clients, excluding retries, and those of them that succeeded in time. */
   sent: number;
   good: number;
-  /** Of the requests sent in this stretch. */
+  /** Of the requests sent in this interval. */
   p99Ms: number;
-  /** Share of the cores at work, by part. */
+  /** CPU utilisation, by component ID. */
   busy: Record<string, number>;
-  /** Waiting at its end, by part. */
+  /** The backlog at its end, by component ID. */
   queue: Record<string, number>;
-  /** Requests at each machine at its end, waiting or not, of the part that `watch` names. */
+  /** Requests in flight at its end, per instance of the component named in `watch`. */
   present?: number[];
 }
 
-/** Something that happened, as a sentence; `part` is the one that it happened to. */
+/** A timeline entry. `part` is the ID of the affected component. */
 export interface Happening {
   atMs: number;
   part: string;
   text: string;
 }
 
-/** What one run measured. Requests count that were sent in the measured time; each is followed to its end. */
+/**
+ * The metrics of one run, over the requests sent in the measurement window. Results come back from
+ * `/lab/scene.js`, which may be from another release: do not rename the fields.
+ */
 export interface Result {
-  /** In times of what the design states. */
+  /** The load factor. */
   load: number;
-  /** Length of the measured time. */
+  /** The length of the measurement window. */
   seconds: number;
   /** Requests: `sent` = `good` + all `failures`. */
   sent: number;
   good: number;
-  /** Requests sent a second, tries not counted twice. */
+  /** Requests sent per second, excluding retries. */
   offered: number;
-  /** Answers given a second, too late or not: what the system did. */
+  /** Successful responses per second, including those that arrived after the timeout. */
   throughput: number;
-  /** Requests a second that were answered in time: what it was good for. */
+  /** Requests per second that succeeded in time. */
   goodput: number;
-  /** Share of the requests that failed, and why; the most frequent first. */
+  /** The error rate, and its causes, the most frequent first. */
   errors: number;
   failures: Failure[];
-  /** From the moment a request was due to its answer, over all tries, of those that got one. */
+  /** End-to-end latency of successful requests, from the scheduled arrival and across all attempts. */
   latencyMs: Times;
-  /** Whether the objective holds, and in words what misses it. */
+  /** Whether the objective is met, and a sentence for each violation. */
   met: boolean;
   missed: string[];
   parts: Record<string, PartResult>;
-  /** Dollars a month for all parts. */
+  /** Dollars per month for all components. */
   cost: number;
-  /** Some 60 stretches of equal length, in order. */
+  /** The time series: equal intervals, 60 by default. */
   moments: Moment[];
-  /** What happened, in order. */
+  /** The timeline. */
   happenings: Happening[];
 }
 
-/** How far a design goes. */
+/** The capacity limit of a design. */
 export interface Limit {
-  /** The highest load at which the objective holds, in times and in requests a second: about, within some 5 %. */
+  /** The highest load that meets the objective, as a factor and in requests per second. Accurate to about 5 %. */
   load: number;
   perSecond: number;
-  /** The part that gives way first above it, and in words how; missing if no load up to the highest does. */
+  /** The bottleneck above that load, with an explanation. Undefined if the highest load tried still passes. */
   gives?: { part: string; how: string };
-  /** The runs on both sides. */
+  /** The runs just below and just above the limit. */
   held: Result;
   broke?: Result;
 }

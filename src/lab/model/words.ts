@@ -1,7 +1,8 @@
+import { plural } from '../../domain/text.ts';
 import type { Design } from './design.ts';
 import { kindNames } from './kinds.ts';
 
-/** Two digits are what a run is worth: `230 ms`, `1.2 s`. */
+/** A run is accurate to two significant digits: `230 ms`, `1.2 s`. */
 export function inTime(ms: number): string {
   if (ms >= 99_500) return `${inNumber(ms / 60_000)} min`;
   return ms >= 995 ? `${inNumber(ms / 1_000)} s` : `${inNumber(ms)} ms`;
@@ -10,14 +11,13 @@ export function inTime(ms: number): string {
 /** `0.4 %`, `12 %`, `170 %`. */
 export const inPercent = (share: number): string => `${inNumber(share * 100)} %`;
 
-/** Two digits, and thousands apart: `1,200`. */
+/** Two significant digits, with thousands separators: `1,200`. */
 export const inNumber = (value: number): string => Number(value.toPrecision(2)).toLocaleString('en');
 
 /** `1 request`, `1,200 requests`. */
-export const inCount = (count: number, one: string): string =>
-  `${inNumber(count)} ${one}${count === 1 ? '' : 's'}`;
+export const inCount = (count: number, one: string): string => plural(Number(count.toPrecision(2)), one);
 
-/** A part’s name as a sentence says it. */
+/** A component's title, or else the default name of its kind. */
 export const nameOf = ({ parts }: Pick<Design, 'parts'>, id: string): string => {
   const part = parts[id];
   return part ? (part.title ?? kindNames[part.kind]) : id;

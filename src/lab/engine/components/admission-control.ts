@@ -1,14 +1,14 @@
 import type { PartOf } from '../../model/parts.ts';
 import type { OwnPart } from '../../model/own.ts';
 
-/** A part that may turn requests away before they cost anything. */
+/** Rejects requests before they use any resources. */
 export interface AdmissionControl {
   admits: (now: number) => boolean;
-  /** Is told how each request that passed went. */
+  /** Receives the outcome of each admitted request. */
   recordOutcome?: (now: number, failed: boolean) => void;
 }
 
-/** A token bucket, unless the learner’s own limiter decides. */
+/** A token bucket, or the learner's limiter if there is one. */
 export function rateLimiter({ perSecond, burst }: PartOf<'limiter'>, own?: OwnPart): AdmissionControl {
   if (own?.limiter) {
     const learnerLimiter = own.limiter({ perSecond, burst });
@@ -27,7 +27,7 @@ export function rateLimiter({ perSecond, burst }: PartOf<'limiter'>, own?: OwnPa
   };
 }
 
-/** Opens when too many of the last calls failed; after a while lets one through, and closes if that goes well. */
+/** Opens when too many recent calls have failed. After `openMs` it admits one probe, and closes if that succeeds. */
 export function circuitBreaker(
   { errors, window, openMs }: PartOf<'breaker'>,
   log: (at: number, event: 'opens' | 'closes') => void,

@@ -1,13 +1,16 @@
 import type { OwnPart } from '../../model/own.ts';
-import { guard } from './cache.ts';
+import { guard } from './guard.ts';
 import { circuitBreaker, rateLimiter } from './admission-control.ts';
 import { LruStore, learnerStore } from './cache-store.ts';
 import type { ComponentState } from './component-state.ts';
 
-/** A breaker that opens and closes all the time is told so often. */
+/** Keeps a flapping circuit breaker from flooding the timeline. */
 const maxBreakerLogEntries = 8;
 
-/** Gives a part what it remembers and decides with: the learner’s own code where there is some, else ours. */
+/**
+ * Gives a component its sharding function, admission control and cache store. The learner's code replaces the
+ * built-in ones.
+ */
 export function attachBehaviour(component: ComponentState, own: OwnPart | undefined, keys: number): void {
   const { config, shards, now } = component;
   if (shards > 1)
@@ -27,7 +30,7 @@ export function attachBehaviour(component: ComponentState, own: OwnPart | undefi
   }
 }
 
-/** Stands where the learner’s code threw before it began: whoever asks it has the same answer. */
+/** Replaces learner code whose constructor threw, so that every later use fails too. */
 const fail = (): never => {
   throw new Error('it could not be made');
 };
@@ -48,7 +51,7 @@ function learnerRing(component: ComponentState, make: NonNullable<OwnPart['ring'
   return (key) => guard(component, () => nodeOf(key)) ?? -1;
 }
 
-/** Neighbouring keys share nothing: MurmurHash3’s finaliser. */
+/** MurmurHash3's finaliser, so that adjacent keys land on unrelated shards. */
 function hashKey(key: number): number {
   let h = Math.imul(key ^ (key >>> 16), 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);

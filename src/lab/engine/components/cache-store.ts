@@ -1,16 +1,19 @@
 import type { MemoryOptions, OwnPart } from '../../model/own.ts';
 
-/** What the nodes of a cache hold. Each key has its node, so `node` only says whose room is taken. */
+/**
+ * The entries of all nodes of a cache. A key always maps to the same node, so `node` only selects whose capacity
+ * it uses.
+ */
 export interface CacheStore {
-  /** Whether the key is there; it is then the most recently used. */
+  /** A hit also marks the key as most recently used. */
   has: (node: number, key: number) => boolean;
   put: (node: number, key: number) => void;
   delete: (node: number, key: number) => void;
-  /** A node that was down comes back empty. */
+  /** Empties a node that has crashed. */
   clear: (node: number) => void;
 }
 
-/** The learner’s own memories, one to a node. */
+/** One instance of the learner's cache per node. */
 export function learnerStore(
   make: NonNullable<OwnPart['memory']>,
   nodes: number,
@@ -33,8 +36,8 @@ export function learnerStore(
 }
 
 /**
- * The least recently used key goes first: one circle of keys for each node, linked in two arrays. Behind the last key, each
- * node has a link of its own, after which the most recent key comes, and before which the oldest.
+ * LRU eviction with one circular doubly linked list per node, stored in two arrays indexed by key. Each node has
+ * a sentinel at `keys + node`: its successor is the most recently used key, and its predecessor the least.
  */
 export class LruStore implements CacheStore {
   readonly #keys: number;
@@ -42,7 +45,7 @@ export class LruStore implements CacheStore {
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
   readonly #size: Int32Array;
-  /** When each entry ends, if entries end. */
+  /** Undefined if entries have no TTL. */
   readonly #expiresAt: Float64Array | undefined;
 
   constructor(keys: number, nodes: number, options: MemoryOptions) {

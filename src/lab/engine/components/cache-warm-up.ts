@@ -1,4 +1,4 @@
-import { guard } from './cache.ts';
+import { guard } from './guard.ts';
 import type { Rng } from '../random/rng.ts';
 import type { ComponentState } from './component-state.ts';
 import { sampleKey } from '../workload/key-distribution.ts';
@@ -7,8 +7,8 @@ import type { Simulation } from '../core/simulation.ts';
 const maxSamples = 500_000;
 
 /**
- * Fills caches with what they would hold by now: of an endless stream of requests, the last that differ. `perMs` requests come
- * in a ms, which matters where entries end.
+ * Brings caches to their steady state by replaying sampled keys. `perMs` is the arrival rate, which dates the
+ * entries of a cache with a TTL.
  */
 export function warmCaches(sim: Simulation, rng: Rng, perMs: number): void {
   for (const cache of sim.components) {
@@ -16,7 +16,7 @@ export function warmCaches(sim: Simulation, rng: Rng, perMs: number): void {
     const { entries, nodes, ttlMs } = cache.config;
     const requestsPerTtl = ttlMs === undefined ? Infinity : perMs * ttlMs;
     const freeEntries = new Int32Array(nodes).fill(entries);
-    const nodeOf = new Int32Array(sim.keyDistribution.keys).fill(-1); // a learner's ring is asked once for a key
+    const nodeOf = new Int32Array(sim.keyDistribution.keys).fill(-1); // memoises the learner's ring, which may be slow
     let nodesNotFull = nodes;
     const samples = Math.floor(Math.min(maxSamples, 1_000 + 20 * entries * nodes, requestsPerTtl));
     for (let i = samples; i > 0 && (nodesNotFull > 0 || ttlMs !== undefined) && !cache.threw; i -= 1) {
@@ -30,7 +30,7 @@ export function warmCaches(sim: Simulation, rng: Rng, perMs: number): void {
   sim.events.now = 0;
 }
 
-/** Returns the node that had to take in the key, or -1 if it was there. */
+/** Returns the node that stored the key, or -1 if the key was already cached. */
 function touch(cache: ComponentState, node: number, key: number): number {
   if (node < 0) return -1;
   const isNew = guard(cache, () => {

@@ -2,33 +2,12 @@ import { encodeFailure } from '../core/failure.ts';
 import type { CacheStore } from './cache-store.ts';
 import type { ComponentState } from './component-state.ts';
 import { read, type Request } from '../core/request.ts';
+import { guard, recordThrow } from './guard.ts';
 
-/** Runs the learner’s code, or ours in its place; undefined if it throws, which is noted. */
-export function guard<T>(component: ComponentState, action: () => T): T | undefined {
-  try {
-    return action();
-  } catch (error) {
-    recordThrow(component, error);
-    return undefined;
-  }
-}
-
-function recordThrow(component: ComponentState, error: unknown): void {
-  if (component.threw !== undefined) return;
-  component.threw = describeError(error);
-  component.log.push({ at: component.now(), event: { threw: component.threw } });
-}
-
-/** What is thrown may be anything, also what cannot be turned into text. */
-function describeError(error: unknown): string {
-  try {
-    return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  } catch {
-    return 'something that has no text';
-  }
-}
-
-/** Whether a visit can be answered without asking on: a cache or a CDN has what it wants, or has failed. */
+/**
+ * Looks the key up in a cache or CDN. Returns true if no downstream call is needed: on a hit, or if the lookup
+ * threw.
+ */
 export function answerFromCache(request: Request): boolean {
   const { component } = request;
   const { store } = component;
@@ -46,7 +25,7 @@ export function answerFromCache(request: Request): boolean {
   return found;
 }
 
-/** What is written is no longer what the cache remembers. */
+/** A write invalidates the cached entry. */
 function invalidate({ component, instance, key }: Request): void {
   guard(component, () => component.store?.delete(instance?.index ?? 0, key));
 }
@@ -60,12 +39,12 @@ function lookUp(store: CacheStore, { component, instance, key, parent, call }: R
     return undefined;
   }
   if (parent !== undefined) parent.cacheMisses = Math.max(0, parent.cacheMisses) + 1;
-  // Whoever fetches it later fills the cache then; otherwise it is as if it were there from now on.
+  // With a following `miss` call, the entry is stored when that call returns. Otherwise it is stored now.
   if (!call?.fillsCache) put(component, node, key);
   return false;
 }
 
-/** A visit has made the call with this index. If that fetched what a cache did not have, the cache gets it. */
+/** Cache-aside: if the call at `callIndex` fetched a value after a cache miss, stores the key in that cache. */
 export function fillCache({ component, key }: Request, callIndex: number): void {
   const cacheCall = callIndex > 0 ? component.calls[callIndex - 1] : undefined;
   if (!cacheCall?.fillsCache) return;

@@ -1,3 +1,4 @@
+import { hasCores, isProxy } from '../../model/kinds.ts';
 import type { Part } from '../../model/parts.ts';
 import type { AdmissionControl } from './admission-control.ts';
 import type { TimeoutList } from '../core/timeouts.ts';
@@ -9,102 +10,100 @@ import type { ConnectionPool } from '../core/connection-pool.ts';
 import { sample, gamma, type QuantileTable } from '../random/gamma.ts';
 import { replicaWrite } from '../core/request.ts';
 
-/** Something that a part did by itself, to be told later. */
+/** A state change of a component, recorded for the timeline. */
 export interface LogEntry {
   at: number;
   event: 'opens' | 'closes' | 'promotes' | { threw: string };
 }
 
-/** A part of the design as the engine sees it. */
+/** The runtime state of a component. */
 export interface ComponentState {
   index: number;
   id: string;
   config: Part;
   calls: CallState[];
   instances: Instance[];
-  /** Has cores that can all be at work. Others are as quick as they are, however much is asked: a balancer, the CDN. */
+  /** Whether it can saturate. Others, such as a balancer or a CDN, have the same latency at any load. */
   hasCores: boolean;
-  /** Stands for people who ask, or for a queue. */
   isClient: boolean;
   isQueue: boolean;
-  /** Passes requests on, and needs no core for it. */
+  /** Forwards requests without using a core. */
   isProxy: boolean;
-  /** May have the answer itself: in its memory, or else with the chance `hits`. */
+  /** May respond without a downstream call: from its `store` or, if it has none, with probability `hitRatio`. */
   isCache: boolean;
   hitRatio: number;
-  /** Writes go to replicas, which get them after so many ms. */
+  /** Whether writes go to replicas, which receive them after `lagMs`. */
   replicated: boolean;
   lagMs: number;
-  /** Work in ms for a read, a write, a write that is repeated and a new connection. */
+  /** Mean service time, indexed by operation: read, write, replica write, connect. */
   serviceMs: readonly [number, number, number, number];
-  /** Missing if all work is alike. */
+  /** Undefined if service times are constant. */
   distribution: QuantileTable | undefined;
-  /** The share of requests that take `rareMs`, whatever the others take. */
+  /** The share of requests whose mean service time is `rareMs`. */
   rareShare: number;
   rareMs: number;
-  /** The share of requests that cost nothing. */
+  /** The share of requests with no service time, such as cached DNS lookups. */
   freeShare: number;
-  /** Its own stream of random bits. */
   rng: Rng;
-  /** Another one for the choice of a machine: whatever the policy, requests are the same. */
+  /** A separate stream for load balancing, so that every policy sees the same requests. */
   routingRng: Rng;
-  /** The time of the run, in ms. */
+  /** The simulation clock, in ms. */
   now: () => number;
   metrics: ComponentMetrics;
-  /** Machines that are down. */
+  /** The number of crashed instances. */
   downCount: number;
-  /** The share of its answers that are errors, and whether answers are lost. */
   errorRate: number;
   partitioned: boolean;
-  /** The next machine in turn. */
+  /** The round-robin position. */
   cursor: number;
-  /** 0: any machine will do. Otherwise each key has its shard or node, which `shardOf` tells, or -1 if it cannot. */
+  /**
+   * 0 if any instance can serve any key. Otherwise `shardOf` maps a key to its shard or node, or to -1 on an
+   * error.
+   */
   shards: number;
   shardOf: (key: number) => number;
-  /** By shard, which of its machines takes the writes. */
+  /** Per shard: the offset of its primary among the shard's instances. */
   primary: Int32Array;
-  /** What a cache holds. */
   store: CacheStore | undefined;
-  /** What a rate limiter or a circuit breaker lets through. */
+  /** Set for rate limiters and circuit breakers. */
   admission: AdmissionControl | undefined;
-  /** What the learner’s code threw first. */
+  /** The first error that the learner's code threw. */
   threw: string | undefined;
   log: LogEntry[];
 }
 
-/** Values of `when` that are no `op`. */
+/** The values of `CallState.when` that are not operations. */
 export const always = -1;
 export const onMiss = -2;
 
-/** A call of the design as the engine sees it. */
+/** The runtime state of a call, an edge of the design. */
 export interface CallState {
   from: ComponentState;
   to: ComponentState;
-  /** Made for reads or for writes alone (as `op`), always, or for what was missed: numbers are quicker to compare than text. */
+  /** `read`, `write`, `always` or `onMiss`. Numbers compare faster than strings. */
   when: number;
-  /** What is asked for, or -1: the same as the caller was asked for. */
+  /** The operation to request, or -1 to inherit the caller's. */
   op: number;
-  /** How often: `times` for certain, and once more with the chance `more`. */
+  /** The call is made `times` times, and once more with probability `extraChance`. */
   times: number;
   extraChance: number;
   together: boolean;
   size: number;
-  /** The list of its time limits. */
   timeoutList: TimeoutList;
   tries: number;
   backoffMs: number;
-  /** Retries that it may still make, and what each call adds to them; -1: as many as it likes. */
+  /** A token bucket for retries. Each first attempt adds `retryBudget` tokens; -1 means unlimited retries. */
   retryTokens: number;
   retryBudget: number;
-  /** The connections of each machine of the caller, if they are limited. */
+  /** One pool per instance of the caller, if connections are limited. */
   pools: ConnectionPool[] | undefined;
-  /** Place of the caller’s policy in `policies`. */
+  /** The index of the caller's load-balancing policy in `policies`. */
   policy: number;
-  /** To a cache: the call after it fetches what is missing, and then the cache gets it. */
+  /** Whether this is a cache lookup whose misses the next call fetches and stores. */
   fillsCache: boolean;
 }
 
-/** A part at work, as far as its own settings say; its machines and calls are yet to come. */
+/** Creates the state that follows from a component's own settings. Instances and calls are added later. */
 export function createComponent(
   id: string,
   config: Part,
@@ -118,10 +117,10 @@ export function createComponent(
     config,
     calls: [],
     instances: [],
-    hasCores: kind === 'service' || kind === 'cache' || kind === 'database' || kind === 'queue',
+    hasCores: hasCores(kind),
     isClient: kind === 'clients',
     isQueue: kind === 'queue',
-    isProxy: kind === 'balancer' || kind === 'limiter' || kind === 'breaker',
+    isProxy: isProxy(kind),
     isCache: kind === 'cache' || kind === 'cdn',
     hitRatio: kind === 'cdn' ? config.hitRatio : 0,
     replicated: kind === 'database' && config.replicas > 0,
@@ -155,7 +154,6 @@ function meanServiceMs(config: Part): ComponentState['serviceMs'] {
   return [ms, ms, ms, config.kind === 'service' ? config.connectMs : 0];
 }
 
-/** The work of one request, in ms. */
 export function sampleServiceMs(
   { serviceMs, distribution, rareShare, rareMs, rng }: ComponentState,
   op: number,

@@ -14,7 +14,7 @@ import {
   type RequestPool,
 } from '../core/request.ts';
 
-/** What the machines of one part have in common. */
+/** What all instances of a component share. */
 export interface InstanceSpec {
   events: EventQueue;
   requests: RequestPool;
@@ -22,30 +22,32 @@ export interface InstanceSpec {
   cores: number;
   slots: number;
   maxBacklog: number;
-  /** Work that nobody waits for any more is not begun. */
+  /** Whether queued work is skipped when its caller has given up. */
   dropsAbandoned: boolean;
-  /** The learner's code at the front of its queue. */
   learnerQueue: LearnerQueue | undefined;
 }
 
 /**
- * One machine of a part. A visit takes a slot, waits for a core, works, and keeps the slot until it has its answer;
- * who finds no slot waits in the queue, and is refused if that is full.
+ * One server of a component. A request takes a slot, waits for a core, is served, and holds the slot until it
+ * responds. Without a free slot it joins the backlog, and it is rejected if that is full.
  */
 export class Instance {
-  /** Among the machines of its part. */
+  /** Its position in the component's `instances`. */
   readonly index: number;
   readonly spec: InstanceSpec;
   up = true;
-  /** Visits that are here, waiting or not: what a balancer can know. */
+  /** Requests at this instance, queued or not. Load balancers choose by it. */
   inFlight = 0;
-  /** Work in ms that was let in. */
+  /** The total service time of the admitted requests. */
   admittedMs = 0;
-  /** Clients that hold a connection, busy or not. */
+  /** Open client connections, idle or not. */
   connections = 0;
-  /** Work takes so many times as long. */
+  /** Multiplies service times during a `slow` fault. */
   slowdown = 1;
-  /** Time of cores at work: the end of each work less its beginning, and 0 for the end that is to come. */
+  /**
+   * The sum of service end times minus the sum of start times. `busyMs` adds the missing ends of work in
+   * progress.
+   */
   #busyMs = 0;
   #busyCores = 0;
   readonly #slotQueue = new Fifo();
@@ -56,12 +58,12 @@ export class Instance {
     this.spec = spec;
   }
 
-  /** Time of cores at work until now, since the beginning. */
+  /** Core time used since the start of the run. */
   get busyMs(): number {
     return this.#busyMs + this.#busyCores * this.spec.events.now;
   }
 
-  /** Lets a visit in, or returns false: it is refused. */
+  /** Returns false if the request is rejected. */
   admit(request: Request): boolean {
     const { events, metrics, slots, maxBacklog, learnerQueue } = this.spec;
     if (this.inFlight >= slots + maxBacklog) return false;
@@ -79,7 +81,7 @@ export class Instance {
     return true;
   }
 
-  /** Begins the work of a visit that has a slot or needs none, or lets it wait for a core. */
+  /** Starts serving a request that has a slot or needs none, or queues it for a core. */
   acquireCore(request: Request): void {
     const { spec } = this;
     if (this.#busyCores < spec.cores) {
@@ -91,21 +93,19 @@ export class Instance {
     }
   }
 
-  /** A visit’s work is done: its core takes up the next. */
   releaseCore(): void {
     this.#busyMs += this.spec.events.now;
     this.#busyCores--;
     if (!this.#coreQueue.isEmpty) this.#handOverCore();
   }
 
-  /** A visit has its answer: its slot goes to the next. */
   releaseSlot(): void {
     const { events, metrics, slots } = this.spec;
     if (--this.inFlight < slots) metrics.slots.decrement(events.now);
     else this.#handOverSlot();
   }
 
-  /** Loses everything that is here; those who were are the caller’s to see to. */
+  /** Empties the instance after a crash. The caller must fail the requests that were in it. */
   clear(): void {
     const { events, metrics, slots, learnerQueue } = this.spec;
     const { now } = events;

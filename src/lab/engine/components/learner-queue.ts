@@ -1,18 +1,21 @@
 import type { Queue } from '../../model/own.ts';
-import { guard } from './cache.ts';
+import { guard } from './guard.ts';
 import { encodeFailure } from '../core/failure.ts';
 import type { Fifo } from '../core/fifo.ts';
 import type { ComponentState } from './component-state.ts';
 import type { Request } from '../core/request.ts';
 
-/** The learner's queue gets so many messages at a time: one that searches all it has stands a backlog of a million, too. */
+/**
+ * The learner's queue holds at most this many messages, so that even a linear scan copes with a backlog of a
+ * million.
+ */
 const batchSize = 8;
 
-/** The front of a queue's line, where the learner's code says which message a worker gets. */
+/** The head of a queue's backlog, where the learner's code chooses the next message for a worker. */
 export class LearnerQueue {
   readonly #component: ComponentState;
   readonly #make: () => Queue;
-  /** What was put and not taken, oldest first. */
+  /** Messages that were put and not yet taken, oldest first. */
   readonly #held: Request[] = [];
   #queue: Queue | undefined;
 
@@ -21,13 +24,13 @@ export class LearnerQueue {
     this.#make = make;
   }
 
-  /** A message for which a worker is free goes in and out at once. */
+  /** With an idle worker, a message is put and taken immediately. */
   passThrough(message: Request): void {
     this.#put(message);
     this.#take();
   }
 
-  /** The next message for a worker. There must be one, here or in the line `behind`. */
+  /** The next message for a worker. There must be one, here or in `backlog`. */
   next(backlog: Fifo): Request {
     for (let left = this.#held.length === 0 ? batchSize : 0; left > 0; left -= 1) {
       const message = backlog.shift();
@@ -37,7 +40,7 @@ export class LearnerQueue {
     return this.#take();
   }
 
-  /** Loses everything, and says how many messages that was. */
+  /** Discards all messages and returns their number. */
   clear(): number {
     this.#queue = undefined;
     return this.#held.splice(0).length;
@@ -48,7 +51,7 @@ export class LearnerQueue {
     guard(this.#component, () => (this.#queue ??= this.#make()).put(message.id));
   }
 
-  /** If the code hands out nothing that waits, the oldest message fails in its place: none gets lost. */
+  /** If the learner's code returns no waiting message, the oldest one fails instead, so that none is lost. */
   #take(): Request {
     const at = guard(this.#component, () => {
       const taken = this.#queue?.take();

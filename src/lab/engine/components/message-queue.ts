@@ -4,10 +4,10 @@ import { sampleKey } from '../workload/key-distribution.ts';
 import { write, type Request } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 
-/** A flood has no more records than this, so that it fits into memory; if it is larger, each stands for several messages. */
+/** Caps the request records of a burst, to bound memory. Above it, one record stands for several messages. */
 const maxRecords = 2_000_000;
 
-/** A queue takes a message, which goes its own way from here. */
+/** Enqueues a message that is processed independently of the request. Returns false if the queue is full. */
 export function enqueueMessage(
   { events, requests }: Simulation,
   request: Request,
@@ -22,11 +22,11 @@ export function enqueueMessage(
   return false;
 }
 
-/** A message is done, or goes to the end of its queue if it failed. */
+/** Completes a message, or requeues it if it failed and has attempts left. */
 export function finishMessage({ events, requests }: Simulation, message: Request): void {
   const { config, metrics } = message.component;
   const failed = message.failure !== 0;
-  // What a dead queue held has no machine any more, and is lost.
+  // The messages of a crashed queue have no instance any more, and are lost.
   if (failed && message.instance && config.kind === 'queue' && message.attempt < config.tries) {
     message.attempt++;
     message.failure = message.callIndex = message.callsLeft = 0;
@@ -37,7 +37,7 @@ export function finishMessage({ events, requests }: Simulation, message: Request
   requests.release(message);
 }
 
-/** So many messages come to a queue at once. */
+/** Enqueues a burst of messages at the current time. */
 export function enqueueBurst(
   { events, requests, components, keyDistribution }: Simulation,
   component: ComponentState,

@@ -2,7 +2,7 @@ import { sampleServiceMs } from './component-state.ts';
 import { replicaWrite, replicating, type Request } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 
-/** A write is done on the primary, and goes to the replicas of its shard, each of which repeats it. */
+/** Sends a completed write from the primary to each live replica of its shard. */
 export function replicate({ events, requests }: Simulation, { component, instance: primary }: Request): void {
   const perShard = component.instances.length / component.shards;
   const first = Math.floor((primary?.index ?? 0) / perShard) * perShard;
@@ -20,7 +20,7 @@ export function replicate({ events, requests }: Simulation, { component, instanc
   }
 }
 
-/** A replica has repeated a write, which can now be read there. */
+/** A replica has applied a write, which is now readable there. */
 export function finishReplicaWrite({ events, requests }: Simulation, request: Request): void {
   request.component.metrics.delays.add(events.now - request.arrivedAt);
   requests.release(request);

@@ -1,11 +1,11 @@
 import type { Cause } from '../../model/result.ts';
-import { guard } from '../components/cache.ts';
+import { guard } from '../components/guard.ts';
 import { onMiss, type CallState, type ComponentState } from '../components/component-state.ts';
 import { sampleKey } from '../workload/key-distribution.ts';
 import { awaitingResponses, backingOff, type Request } from './request.ts';
 import type { Simulation } from './simulation.ts';
 
-/** How often a visit makes a call. */
+/** How many times a request makes this call. */
 export function callCount({ when, times, extraChance, from }: CallState, request: Request): number {
   if (when >= 0 && when !== request.op) return 0;
   const repeats = when === onMiss ? Math.abs(request.cacheMisses) : 1;
@@ -13,7 +13,7 @@ export function callCount({ when, times, extraChance, from }: CallState, request
   return repeats * (extraChance > 0 && from.rng.chance(extraChance) ? times + 1 : times);
 }
 
-/** The visit that a call leads to, ready to be sent. One of many has a key of its own. */
+/** Creates the child request of a call. Each call of a fan-out samples its own key. */
 export function firstAttempt(sim: Simulation, parent: Request, call: CallState): Request {
   const request = createChild(sim, parent, call);
   const isSingle = call.times + call.extraChance <= 1;
@@ -22,7 +22,10 @@ export function firstAttempt(sim: Simulation, parent: Request, call: CallState):
   return request;
 }
 
-/** Tries again, if it may, after a pause that is drawn from a range that doubles with each try. */
+/**
+ * Schedules a retry with exponential backoff and full jitter. Returns false if no attempts or retry budget are
+ * left.
+ */
 export function retry(sim: Simulation, { attempt, key }: Request, parent: Request, call: CallState): boolean {
   if (attempt >= call.tries || (call.retryBudget >= 0 && call.retryTokens < 1)) return false;
   if (call.retryBudget >= 0) call.retryTokens -= 1;
@@ -44,7 +47,7 @@ function createChild({ events, requests }: Simulation, parent: Request, call: Ca
   return request;
 }
 
-/** Where a visit waits: the part that its last call has led to. */
+/** The component that a request is blocked on: the end of its chain of most recent calls. */
 export function blockedOn(request: Request): ComponentState {
   let current = request;
   while (current.state === awaitingResponses) {
@@ -55,7 +58,7 @@ export function blockedOn(request: Request): ComponentState {
   return current.component;
 }
 
-/** Why a limiter or a breaker lets nobody pass, if so. */
+/** Why a rate limiter or circuit breaker rejects a request now, or undefined if it admits it. */
 export function rejectionCause(component: ComponentState): Cause | undefined {
   const admitted = guard(component, () => component.admission?.admits(component.now()));
   if (admitted === undefined) return 'own';

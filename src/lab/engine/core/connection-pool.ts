@@ -1,7 +1,7 @@
 import { Fifo } from './fifo.ts';
 import { zombie, waitingForConnection, type Request, type RequestPool } from './request.ts';
 
-/** The connections that a machine keeps open to a callee: a call takes one, and others wait for it. */
+/** One instance's connections to one callee. A call holds a connection until it ends. */
 export class ConnectionPool {
   #free = 0;
   readonly #waiting = new Fifo();
@@ -10,7 +10,7 @@ export class ConnectionPool {
     this.#free = connections;
   }
 
-  /** Whether a call has a connection now; otherwise it waits for one. */
+  /** Returns false if the request has to wait for a connection. */
   acquire(request: Request): boolean {
     if (this.#free > 0) {
       this.#free--;
@@ -21,7 +21,7 @@ export class ConnectionPool {
     return false;
   }
 
-  /** Gives a connection back; returns the call that has it now. Those who are gone are passed over. */
+  /** Returns the waiting request that receives the connection, if any. Skips requests that have timed out. */
   release(requests: RequestPool): Request | undefined {
     let next = this.#waiting.shift();
     for (; next?.state === zombie; next = this.#waiting.shift()) requests.release(next);

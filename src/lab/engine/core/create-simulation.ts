@@ -21,7 +21,7 @@ import { zipf, type KeyDistribution } from '../workload/key-distribution.ts';
 import { read, RequestPool, write } from './request.ts';
 import type { Simulation } from './simulation.ts';
 
-/** Makes the world of a run from a design: its parts, machines and calls, with nobody in it yet. */
+/** Builds the initial state of a run: components, instances and calls, without any requests. */
 export function createSimulation(
   design: Design,
   rng: Random,
@@ -76,24 +76,25 @@ export function createSimulation(
   };
 }
 
-/** All clients choose among the same keys. */
+/** All clients share one key distribution: that of the clients with the most keys. */
 function keyDistributionOf(configs: readonly Part[]): KeyDistribution {
   const clients = configs.filter((config) => config.kind === 'clients');
   const { keys, skew } = clients.reduce((one, other) => (other.keys > one.keys ? other : one));
   return zipf(keys, skew);
 }
 
-/** How many machines a part has, and what each can do at once. */
+/** The number of instances and the capacity of each. A queue is one instance, with a core for each worker. */
 function capacityOf(config: Part): Pick<InstanceSpec, 'cores' | 'slots' | 'maxBacklog'> & { count: number } {
-  if (config.kind === 'queue')
+  if (config.kind === 'queue') {
     return { count: 1, cores: config.workers, slots: config.workers, maxBacklog: config.places };
-  // What has no cores is never full: nobody asks for them.
+  }
+  // Placeholder values: a component without cores never uses them.
   if (!('cores' in config)) return { count: 1, cores: 1, slots: 1, maxBacklog: 0 };
   const { cores, slots, queue: maxBacklog } = config;
   return { count: machineCount(config), cores, slots, maxBacklog };
 }
 
-/** The calls of a part that has its machines. */
+/** `from` must already have its instances. */
 function createCalls(
   from: ComponentState,
   components: readonly ComponentState[],

@@ -28,8 +28,9 @@ import {
 import type { Simulation } from './simulation.ts';
 
 /**
- * How requests go from part to part and answers come back. An answer is given in a turn of its own, never while its
- * question is still being asked: however many calls a request makes, the stack stays as deep as the design.
+ * Moves requests between components and returns their responses. A response is always a separate event, never
+ * delivered while its request is being sent, so the stack depth depends on the design and not on the number of
+ * calls.
  */
 export class Dispatcher {
   readonly #sim: Simulation;
@@ -38,12 +39,11 @@ export class Dispatcher {
     this.#sim = sim;
   }
 
-  /** Makes the next call of a visit, or ends it if there is none. */
+  /** Makes a request's next call, or finishes the request if it has failed or has no calls left. */
   proceed(request: Request): void {
     if (request.failure !== 0 || !this.#callNext(request)) this.#finish(request);
   }
 
-  /** The agenda has come to a visit. */
   handleEvent(request: Request): void {
     const { state } = request;
     if (state === inService) this.#serviceDone(request);
@@ -52,10 +52,10 @@ export class Dispatcher {
     else if (state === replicating) request.instance?.acquireCore(request);
     else if (state === thinking) this.#sim.onThinkTimeOver(request);
     else if (state === reconnecting) this.#sim.onReconnect(request);
-    else this.#sim.requests.release(request); // it was gone
+    else this.#sim.requests.release(request); // a zombie
   }
 
-  /** The time limit of a visit is up: its caller goes on without it, and it goes on without a caller. */
+  /** The caller gives up on a request. The callee does not notice and keeps working on it. */
   timeOut(request: Request): void {
     const { requests } = this.#sim;
     const { state } = request;
@@ -66,14 +66,14 @@ export class Dispatcher {
     if (state === dropped) requests.release(request);
   }
 
-  /** A visit fails where it is, for instance because its machine is dead; it must be on no list. */
+  /** Fails a request at its current component. It must not be in any queue. */
   fail(request: Request, cause: Cause): void {
     request.component.metrics.failed++;
     request.failure = encodeFailure(cause, request.component.index);
     this.#respondNow(request);
   }
 
-  /** The machine of a visit is dead, and its callers notice. What is on its way elsewhere goes on. */
+  /** Fails a request whose instance has crashed. Its downstream calls continue. */
   abort(request: Request): void {
     const { state, component } = request;
     if (state > awaitingResponses && state !== responding && state !== replicating) return;
@@ -93,7 +93,7 @@ export class Dispatcher {
     if (parent) this.#respond(request, parent, failure, heldConnection);
   }
 
-  /** Makes the next call of a visit, or several at once; false if there is none. */
+  /** Makes a request's next call, or a batch of parallel calls. Returns false if none is left. */
   #callNext(request: Request): boolean {
     const { calls } = request.component;
     let { callIndex, callsLeft } = request;
@@ -114,7 +114,7 @@ export class Dispatcher {
     return true;
   }
 
-  /** Sends a call on its way, as soon as there is a connection. The time limit runs from now. */
+  /** Sends a call once it has a connection. The timeout includes the wait for the connection. */
   #send(request: Request, call: CallState): void {
     const { events, timeouts } = this.#sim;
     request.arrivedAt = events.now;
@@ -189,7 +189,7 @@ export class Dispatcher {
       return;
     }
     request.instance?.releaseSlot();
-    // Whom a breaker has turned away says nothing about those behind it.
+    // A breaker's own rejections say nothing about the health of its callee.
     if (component.admission?.recordOutcome && failure !== encodeFailure('open', component.index)) {
       component.admission.recordOutcome(sim.events.now, failure !== 0);
     }
@@ -204,7 +204,7 @@ export class Dispatcher {
     sim.requests.release(request);
   }
 
-  /** Tells the caller how a call went; `connected` if it held one of the caller’s connections. */
+  /** Delivers the outcome of a call to the caller, which may retry it. */
   #respond(request: Request, parent: Request, failure: number, heldConnection: boolean): void {
     const { requests, timeouts } = this.#sim;
     const call = request.call as CallState;

@@ -14,21 +14,21 @@ import type { Simulation } from './simulation.ts';
 export interface RunSettings {
   load: number;
   seed: number;
-  /** The measured time, in ms, and how long the run goes on before. */
+  /** The length of the measurement window and of the warm-up before it. */
   ms: number;
   warmUpMs: number;
   faults: readonly Fault[];
   own: Readonly<Record<string, OwnPart>>;
-  /** In how many stretches the measured time is told, and of which part each machine is. */
+  /** The number of intervals in the time series, and the component whose instances are sampled individually. */
   moments: number;
   watch: string | undefined;
 }
 
-/** More events than this would take longer than some ten seconds, and more visits at a time some 400 MB in a browser. */
+/** These limit a run to about 10 s and about 400 MB in a browser. */
 const maxEvents = 30_000_000;
 const maxRequestsInFlight = 3_000_000;
 
-/** Plays a design: before, during and after the measured time, until all that was asked in it is answered. */
+/** Simulates the warm-up and the measurement window, then continues until every measured request has finished. */
 export function runEventLoop(design: Design, settings: RunSettings): Recorder {
   const rng = random(settings.seed);
   const sim = createSimulation(design, rng, settings.own);
@@ -70,7 +70,7 @@ export function runEventLoop(design: Design, settings: RunSettings): Recorder {
   return recorder;
 }
 
-/** Everybody who asks for something, and who is told how it went. */
+/** Creates the request sources, connects them to the recorder, warms the caches and schedules the first arrivals. */
 function startClients(
   sim: Simulation,
   dispatcher: Dispatcher,

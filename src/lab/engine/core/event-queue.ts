@@ -1,20 +1,19 @@
-/** Entries that an agenda has room for at first. */
 const initialCapacity = 256;
 
 /**
- * What happens next: a heap in which every entry has four children. Half as deep as a binary one, and
- * four neighbours in memory are as quick to compare as two. The arrays are typed, like all that a request writes to: the
- * sandbox freezes `Array.prototype`, after which V8 takes several times as long to store into a plain one.
+ * The pending events, as a 4-ary min-heap by time. It is half as deep as a binary heap, and four adjacent
+ * children are as fast to compare as two. It uses typed arrays, like everything written per request: the sandbox
+ * freezes `Array.prototype`, which makes V8's stores into plain arrays several times slower.
  */
 export class EventQueue {
-  /** The time of the run, in ms. */
+  /** The simulation clock, in ms. */
   now = 0;
   size = 0;
-  /** Infinity behind the last entry, so that all four children can always be looked at. */
+  /** Padded with Infinity, so that all four children can be read without a bounds check. */
   #times = new Float64Array(initialCapacity + 4).fill(Infinity);
   #items = new Int32Array(initialCapacity);
 
-  /** The time of the first entry, or Infinity. */
+  /** The time of the earliest event, or Infinity. */
   get nextTime(): number {
     return this.#times[0] as number;
   }
@@ -36,7 +35,7 @@ export class EventQueue {
     items[at] = item;
   }
 
-  /** Takes out the first entry; there must be one. */
+  /** Removes the earliest event and returns its request ID. The queue must not be empty. */
   pop(): number {
     const times = this.#times;
     const items = this.#items;
@@ -47,7 +46,7 @@ export class EventQueue {
     if (size === 0) return first;
     let at = 0;
     for (let child = 1; child < size; child = at * 4 + 1) {
-      // Arithmetic in place of `if`: which child comes first is chance, and the processor would guess wrong.
+      // Branchless: which child is earliest is random, so the CPU would mispredict a branch.
       const one = child + +((times[child + 1] as number) < (times[child] as number));
       const other = child + 2 + +((times[child + 3] as number) < (times[child + 2] as number));
       const best = one + (other - one) * +((times[other] as number) < (times[one] as number));

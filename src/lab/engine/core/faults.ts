@@ -1,5 +1,5 @@
 import type { Fault } from '../../model/design.ts';
-import { guard } from '../components/cache.ts';
+import { guard } from '../components/guard.ts';
 import type { Clients } from '../workload/clients.ts';
 import type { Instance } from '../components/instance.ts';
 import { enqueueBurst } from '../components/message-queue.ts';
@@ -8,7 +8,7 @@ import { free, dropped } from './request.ts';
 import type { Dispatcher } from './dispatcher.ts';
 import type { Simulation } from './simulation.ts';
 
-/** Something to do at a moment of the run. */
+/** A callback that runs at a fixed simulation time. */
 export interface ScheduledAction {
   at: number;
   run: () => void;
@@ -20,7 +20,7 @@ interface FaultTargets {
   sources: readonly Clients[];
 }
 
-/** What a fault does and undoes; `from` is the beginning of the measured time. */
+/** The actions that start and end a fault. `from` is the start of the measurement window. */
 export function faultActions(
   { sim, dispatcher, sources }: FaultTargets,
   fault: Fault,
@@ -86,14 +86,14 @@ export function faultActions(
   }
 }
 
-/** A machine is gone, and with it everything that was there: callers notice at once. */
+/** Crashes an instance and loses its requests. Callers notice immediately. */
 function crash(
   { requests }: Simulation,
   dispatcher: Dispatcher,
   component: ComponentState,
   instance: Instance,
 ): void {
-  if (!instance.up) return; // another fault was first
+  if (!instance.up) return; // an overlapping fault has already crashed it
   instance.up = false;
   component.downCount += 1;
   instance.clear();
@@ -110,14 +110,14 @@ function restart(component: ComponentState, instance: Instance): void {
   component.downCount -= 1;
 }
 
-/** Answers that were lost are given up as soon as the callee is heard of again. */
+/** When a partition heals, the requests that it dropped fail without waiting for their timeouts. */
 function failDropped({ requests }: Simulation, dispatcher: Dispatcher, component: ComponentState): void {
   for (const request of requests.all) {
     if (request.state === dropped && request.component === component) dispatcher.fail(request, 'down');
   }
 }
 
-/** After a while without its primary, a shard writes to its next replica. */
+/** After `failoverMs`, each shard whose primary is down promotes its first live replica. */
 function failoverActions(component: ComponentState, at: number, end: number): ScheduledAction[] {
   const due = at + (component.config.kind === 'database' ? component.config.failoverMs : 0);
   const perShard = component.instances.length / component.shards;

@@ -1,6 +1,6 @@
 import type { Request } from './request.ts';
 
-/** First come, first served. Visits are linked by their `next`, so each stands in one line at most. */
+/** An intrusive FIFO queue. Requests are linked through `next`, so each can be in at most one queue. */
 export class Fifo {
   #first: Request | undefined;
   #last: Request | undefined;
@@ -16,7 +16,6 @@ export class Fifo {
     request.next = undefined;
   }
 
-  /** Takes the first out of the line. */
   shift(): Request | undefined {
     const request = this.#first;
     this.#first = request?.next;

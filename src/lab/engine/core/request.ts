@@ -2,76 +2,73 @@ import type { Instance } from '../components/instance.ts';
 import type { CallState, ComponentState } from '../components/component-state.ts';
 import type { ConnectionPool } from './connection-pool.ts';
 
-/** Where a visit is in its life. */
-export const free = 0; // no visit: the record waits for one
-export const waitingForSlot = 1; // for a slot
-export const waitingForCore = 2; // has a slot, waits for a core
-export const inService = 3; // on the agenda, until its work is done
-export const awaitingResponses = 4; // waits for the answers of others
-export const waitingForConnection = 5; // not sent yet: its caller has no free connection
-export const backingOff = 6; // on the agenda, until the next try
-export const responding = 7; // on the agenda, with an answer that needed no work
-export const dropped = 8; // nothing comes back
-export const zombie = 9; // over, but the agenda, a queue or a callee still knows of it
-export const replicating = 10; // on the agenda: a write on its way to a replica
-export const thinking = 11; // on the agenda: a client in a closed loop
-export const reconnecting = 12; // on the agenda: a client that has lost its connection
+/** Request states. `Dispatcher.abort` relies on their order. */
+export const free = 0; // the record is unused
+export const waitingForSlot = 1;
+export const waitingForCore = 2; // holds a slot
+export const inService = 3; // scheduled: the end of service
+export const awaitingResponses = 4; // of its downstream calls
+export const waitingForConnection = 5; // not sent yet: the caller's pool is exhausted
+export const backingOff = 6; // scheduled: the next attempt
+export const responding = 7; // scheduled: a response that needed no service time
+export const dropped = 8; // by a partition, so there will be no response
+export const zombie = 9; // finished, but still referenced by the event queue, a pool or a callee
+export const replicating = 10; // scheduled: the arrival of a write at a replica
+export const thinking = 11; // scheduled: the end of a closed-loop user's think time
+export const reconnecting = 12; // scheduled: a disconnected client's next attempt
 
-/** What is asked for. */
+/** Operations. */
 export const read = 0;
 export const write = 1;
-export const replicaWrite = 2; // a replica repeats a write
-export const connect = 3; // a client opens a connection
+export const replicaWrite = 2;
+export const connect = 3;
 
-/** A request at one part. */
+/** A request at one component. Each downstream call creates a child request. */
 export interface Request {
-  /** Its index in `Visits.all`. */
+  /** Its index in `RequestPool.all`. */
   readonly id: number;
   state: number;
   component: ComponentState;
-  /** Where it holds a slot, or waits for one. */
+  /** The instance at which it holds or awaits a slot. */
   instance: Instance | undefined;
-  /** The call that made it. Messages, and what clients begin, have none. */
+  /** The call that created it. Queued messages and clients' root requests have none. */
   call: CallState | undefined;
-  /** Of a call: where it has its connection from, or waits for one, if they are limited. */
+  /** The pool from which it holds or awaits a connection, if the call has one. */
   pool: ConnectionPool | undefined;
-  /** The visit that waits for it; `abandoned` if there was one that has given up. */
+  /** The request that waits for this one. When that gives up, `parent` is cleared and `abandoned` is set. */
   parent: Request | undefined;
   abandoned: boolean;
-  /** The last visit that it called. */
+  /** Its most recent downstream call. */
   child: Request | undefined;
   op: number;
   key: number;
-  /** Index of the next call of its part, and how often the one before is still to be made. */
+  /** The index of the component's next call, and the remaining repeats of the current one. */
   callIndex: number;
   callsLeft: number;
-  /** Calls without an answer. */
   pendingCalls: number;
   attempt: number;
-  /** 0, or why it failed and where. */
+  /** A code from `encodeFailure`, or 0. */
   failure: number;
-  /** How many keys a cache did not have, or -1 if it failed. */
+  /** The number of keys that the last cache call missed, or -1 if that call failed. */
   cacheMisses: number;
   arrivedAt: number;
-  /** In ms of a core. */
   serviceMs: number;
-  /** In a line, or among the free records. */
+  /** The link in a `Fifo` or in the free list. */
   next: Request | undefined;
-  /** Its neighbours among those with the same time limit. */
+  /** The links in its `TimeoutList`. */
   previousTimeout: Request | undefined;
   nextTimeout: Request | undefined;
 }
 
-/** All visits of a run. Their records are used again, so that a request leaves no garbage. */
+/** An object pool of request records, so that a request creates no garbage. */
 export class RequestPool {
   readonly all: Request[] = [];
-  /** Records in use. */
   inUse = 0;
-  /** Whether any caller has ever given up. */
+  /** Whether any call has timed out. Until then, the search for wasted work is skipped. */
   anyAbandoned = false;
   #free: Request | undefined;
 
-  /** A visit that nobody waits for so far. Its stage, operation, key and work are the caller’s to set. */
+  /** Returns a record without a parent. The caller must set its state, operation, key and service time. */
   allocate(component: ComponentState, now: number): Request {
     const request = this.#free ?? this.#add(component);
     this.#free = request.next;
@@ -122,7 +119,7 @@ export class RequestPool {
   }
 }
 
-/** Whether whoever began all this has given up. */
+/** Whether a caller up the chain has given up, so that nobody will use the result. */
 export function isOrphaned(request: Request): boolean {
   let first = request;
   while (first.parent !== undefined) first = first.parent;

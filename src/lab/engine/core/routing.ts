@@ -5,7 +5,7 @@ import { write, type Request } from './request.ts';
 
 const [roundRobin, random, twoChoices] = policies.keys();
 
-/** The machine that a call goes to, or why there is none: all are down, or the learner’s own ring threw. */
+/** Chooses the instance for a request. Returns `down` if none is up, and `own` if the learner's hash ring threw. */
 export function route({ to, policy }: CallState, request: Request): Instance | 'down' | 'own' {
   if (to.instances.length === 1) return ifUp(to.instances[0] as Instance);
   return to.shards > 0 ? byKey(to, request) : byPolicy(to, policy);
@@ -37,7 +37,6 @@ function byKey(component: ComponentState, { key, op }: Request): Instance | 'dow
 
 const ifUp = (instance: Instance): Instance | 'down' => (instance.up ? instance : 'down');
 
-/** The machine after the one that was chosen last. */
 export function nextInRotation(component: ComponentState): Instance {
   component.cursor = (component.cursor + 1) % component.instances.length;
   return component.instances[component.cursor] as Instance;
@@ -48,7 +47,7 @@ const pickRandom = ({ instances, routingRng }: ComponentState): Instance =>
 
 const lessBusy = (one: Instance, other: Instance): Instance => (other.inFlight < one.inFlight ? other : one);
 
-/** Begins with the next in turn, so that equals take turns, and takes the first that is idle. */
+/** Starts at the round-robin position, so that ties rotate, and stops at the first idle instance. */
 function leastBusy(component: ComponentState): Instance {
   const { instances } = component;
   let best = nextInRotation(component);
@@ -58,7 +57,7 @@ function leastBusy(component: ComponentState): Instance {
   return best;
 }
 
-/** While machines are down, whatever the policy: the next that is up. */
+/** While any instance is down, every policy falls back to round robin over the live ones. */
 function nextUp(component: ComponentState): Instance | 'down' {
   for (let left = component.instances.length; left > 0; left -= 1) {
     const instance = nextInRotation(component);

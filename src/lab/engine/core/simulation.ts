@@ -4,21 +4,23 @@ import type { ComponentState } from '../components/component-state.ts';
 import type { KeyDistribution } from '../workload/key-distribution.ts';
 import type { Request, RequestPool } from './request.ts';
 
-/** What all parts of a run share. */
+/** The state that all components of a run share. */
 export interface Simulation {
   events: EventQueue;
   requests: RequestPool;
   timeouts: Timeouts;
   components: readonly ComponentState[];
   keyDistribution: KeyDistribution;
-  /** Is told of each request that a client makes, and of each that is over, before its record is released. */
+  /** Called when a client sends a request, and when that finishes, before its record is released. */
   onRequestSent: () => void;
   onRequestFinished: (request: Request) => void;
-  /** Is told of each client that has thought enough. */
   onThinkTimeOver: (request: Request) => void;
-  /** Is told of each client that asks for a connection, and of each that has one; says whether its record is over. */
+  /**
+   * Called when a client tries to reconnect, and after the handshake. The latter returns whether to release the
+   * record.
+   */
   onReconnect: (request: Request) => void;
   onConnectFinished: (request: Request) => boolean;
-  /** Is told of each answer that a client no longer waited for. */
+  /** Called for a response that arrives after the client's timeout. */
   onLateResponse: () => void;
 }

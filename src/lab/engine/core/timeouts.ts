@@ -1,6 +1,9 @@
 import type { Request } from './request.ts';
 
-/** The calls that are waited for with a time limit of one length. They fall due in the order in which they were sent. */
+/**
+ * The pending calls that share one timeout duration. They expire in the order of sending, so a linked list needs
+ * no heap.
+ */
 export interface TimeoutList {
   readonly ms: number;
   first: Request | undefined;
@@ -10,20 +13,19 @@ export interface TimeoutList {
 const nextDeadline = ({ first, ms }: TimeoutList): number =>
   first === undefined ? Infinity : first.arrivedAt + ms;
 
-/** The time limits of all calls, by their length. */
+/** The timeouts of all pending calls, in one list per duration. */
 export class Timeouts {
-  /** No limit falls due before. */
+  /** A lower bound on the next deadline: cancelling a timeout does not update it. */
   nextTime = Infinity;
   readonly #lists: TimeoutList[] = [];
 
-  /** The list for limits of this length. */
   listFor(ms: number): TimeoutList {
     let list = this.#lists.find((other) => other.ms === ms);
     if (!list) this.#lists.push((list = { ms, first: undefined, last: undefined }));
     return list;
   }
 
-  /** The time of a visit runs, from when it `arrived`. */
+  /** Starts the timeout of a request, counted from its `arrivedAt`. */
   start(list: TimeoutList, request: Request): void {
     const { last } = list;
     request.previousTimeout = last;
@@ -36,7 +38,6 @@ export class Timeouts {
     }
   }
 
-  /** Its caller waits no longer. */
   cancel(list: TimeoutList, { previousTimeout, nextTimeout }: Request): void {
     if (previousTimeout === undefined) list.first = nextTimeout;
     else previousTimeout.nextTimeout = nextTimeout;
@@ -44,7 +45,7 @@ export class Timeouts {
     else nextTimeout.previousTimeout = previousTimeout;
   }
 
-  /** A visit whose limit is up now. If it was a false alarm, `next` says when to ask again. */
+  /** Returns a request whose deadline has passed. If there is none, updates `nextTime`. */
   findExpired(now: number): Request | undefined {
     let next = Infinity;
     for (const list of this.#lists) {

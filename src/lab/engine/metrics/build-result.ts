@@ -14,7 +14,6 @@ interface ReportOptions {
   prices: Prices;
 }
 
-/** What a run says of its design. */
 export function buildResult(
   design: Design,
   recorder: Recorder,
@@ -50,11 +49,11 @@ export function buildResult(
   return { ...measured, met: missed.length === 0, missed, happenings };
 }
 
-/** Code that threw before anything was measured did so at the beginning. */
+/** An error thrown during the warm-up is reported at time 0. */
 const logTime = (at: number, event: LogEntry['event']): number =>
   typeof event === 'object' ? Math.max(0, at) : at;
 
-/** Never below 0, to which what is next to nothing may round. */
+/** Clamped, because rounding can make a tiny value negative. */
 const rate = (count: number, per: number): number => (per > 0 ? Math.max(0, count / per) : 0);
 
 function failuresOf({ failures, sim }: Recorder): Failure[] {

@@ -1,10 +1,10 @@
 import { Histogram } from './histogram.ts';
 
-/** A number that goes up and down by one, and its average over time. */
+/** A counter that also tracks its maximum and its integral over time. */
 export class Gauge {
   value = 0;
   max = 0;
-  /** The area under the curve, less what the present height adds to it later. */
+  /** The integral, without the term `value × time` that `area` adds. */
   #area = 0;
 
   increment(time: number): void {
@@ -17,35 +17,33 @@ export class Gauge {
     this.value--;
   }
 
-  /** The area under the curve up to now. */
+  /** The integral since the last reset. */
   area(time: number): number {
-    return Math.max(0, this.#area + this.value * time); // what is next to nothing may round to less
+    return Math.max(0, this.#area + this.value * time); // rounding can make a tiny value negative
   }
 
-  /** Begins to measure anew at this time. */
   reset(time: number): void {
     this.max = this.value;
     this.#area = -this.value * time;
   }
 }
 
-/** What is measured at one part. */
 export class ComponentMetrics {
-  /** Visits that wait for a slot or a core, and those that have a slot. */
+  /** Requests that wait for a slot or a core, and requests that hold a slot. */
   readonly backlog = new Gauge();
   readonly slots = new Gauge();
   calls = 0;
   writes = 0;
-  /** Work in ms: all that was begun, and of that what nobody waited for. */
+  /** Service time started, and the share of it whose caller had already given up. */
   startedMs = 0;
   wastedMs = 0;
-  /** Calls that failed here, not at others. */
+  /** Calls that failed here, as opposed to downstream. */
   failed = 0;
   hits = 0;
   misses = 0;
   waitTimes = new Histogram(5);
   responseTimes = new Histogram(5);
-  /** Lag of replicas, or time that messages spent. */
+  /** Replication lag of a database, or the time from enqueue to completion in a queue. */
   delays = new Histogram(5);
 
   reset(time: number): void {

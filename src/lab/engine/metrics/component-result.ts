@@ -4,11 +4,11 @@ import type { ComponentState } from '../components/component-state.ts';
 interface MeasurementWindow {
   from: number;
   to: number;
-  /** By machine: the time that its cores had been at work before. */
+  /** Per instance: the core time used before the window. */
   busyMsAtStart: readonly number[];
 }
 
-/** What a part says about itself when the measured time is over; its cost is reckoned later. */
+/** A component's metrics over the measurement window. Its cost is filled in later. */
 export function componentResult(
   component: ComponentState,
   { from, to, busyMsAtStart }: MeasurementWindow,
@@ -50,7 +50,7 @@ export function componentResult(
   };
 }
 
-/** Work that was let in, by all machines and by the one that has most of it. */
+/** Admitted work relative to capacity, overall and for the most loaded instance. */
 function offeredLoad(admittedMs: readonly number[], max: number): Pick<PartResult, 'asked' | 'askedMost'> {
   return {
     asked: ratio(

@@ -7,8 +7,8 @@ const bits = new Uint32Array(float.buffer);
 const [minExponent, maxExponent] = [-14, 34];
 
 /**
- * Counts times by the exponent and the first bits of the mantissa of their floating-point form, so that each is known
- * within the same share of itself: 7 bits are 0.4 %, 5 bits 1.6 %.
+ * A log-linear histogram of durations. A bucket is the exponent and leading mantissa bits of a float, so the
+ * relative error is bounded: 0.4 % with 7 bits, 1.6 % with 5.
  */
 export class Histogram {
   count = 0;
@@ -27,7 +27,7 @@ export class Histogram {
   add(ms: number): void {
     this.count++;
     if (ms === 0) {
-      (this.#counts[0] as number)++; // most waits
+      (this.#counts[0] as number)++; // the common case for waiting times
       return;
     }
     float[0] = ms;
@@ -39,7 +39,6 @@ export class Histogram {
     if (ms > this.max) this.max = ms;
   }
 
-  /** The time that this share of them keeps within. */
   quantile(share: number): number {
     let remaining = share * this.count;
     for (const [bucket, count] of this.#counts.entries()) {
@@ -47,13 +46,6 @@ export class Histogram {
       if (count > 0 && remaining <= 0) return Math.min(this.max, this.#midpoint(bucket));
     }
     return this.max;
-  }
-
-  /** How many took longer. */
-  above(ms: number): number {
-    float[0] = ms;
-    const bucket = ((bits[0] as number) >>> this.#shift) - this.#first;
-    return this.#counts.slice(Math.max(0, bucket + 1)).reduce((sum, count) => sum + count, 0);
   }
 
   summary(): Times {
@@ -71,7 +63,6 @@ export class Histogram {
     return bucket === 0 ? 0 : (this.#lowerBound(bucket) + this.#lowerBound(bucket + 1)) / 2;
   }
 
-  /** The least time that is counted at a place. */
   #lowerBound(bucket: number): number {
     bits[0] = (bucket + this.#first) << this.#shift;
     return float[0] as number;

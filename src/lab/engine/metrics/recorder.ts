@@ -9,44 +9,42 @@ import type { Simulation } from '../core/simulation.ts';
 
 type RecorderOptions = 'warmUpMs' | 'ms' | 'moments' | 'watch';
 
-/** A part at one moment: the time that its cores were at work so far, and how many visits wait. */
+/** A component at one instant: its cumulative core time and its backlog. */
 export interface ComponentSample {
   busyMs: number;
   backlog: number;
 }
 
-/** What clients saw of the requests that they sent in one stretch of the run. */
+/** The outcome of the requests that clients sent in one interval of the run. */
 export interface Interval {
   sent: number;
   good: number;
   latency: Histogram;
-  /** At its end, by index of the part. */
+  /** Taken at the end of the interval, by component index. */
   samples: ComponentSample[];
-  /** At its end, by machine of the part that is watched. */
+  /** Taken at the end of the interval, per instance of the watched component. */
   inFlight: number[];
 }
 
-/** Counts what is asked in the measured time, from `from` to `to`, and follows it to its end. */
+/** Records the requests sent in the measurement window, `from` to `to`, and follows each to completion. */
 export class Recorder {
   from: number;
   to: number;
-  /** The length of a stretch. */
   readonly intervalMs: number;
   readonly sim: Simulation;
   readonly intervals: Interval[];
-  /** At the beginning, by index of the part. */
+  /** Taken at the start of the window, by component index. */
   initialSamples: ComponentSample[] = [];
-  /** By id; read when the measured time is over. */
+  /** By component ID. Set when the window ends. */
   results: Record<string, PartResult> = {};
   readonly latency = new Histogram(7);
   readonly failures: Float64Array;
-  sent = 0;
-  /** Answers in the measured time, in time and too late. */
+  /** Successful responses during the window, including late ones. */
   responses = 0;
-  /** Requests of the measured time that have no answer so far. */
+  /** Requests sent in the window that have not finished. */
   outstanding = 0;
   ended = false;
-  /** Whether the run was too large to be played to its end. */
+  /** Whether the run hit the limit on events or memory. */
   aborted = false;
   #busyMsAtStart: number[][] = [];
   readonly #watched: ComponentState | undefined;
@@ -67,7 +65,7 @@ export class Recorder {
     }));
   }
 
-  /** When it looks at the parts. */
+  /** Takes samples at the start of the window and at the end of each interval. */
   get actions(): ScheduledAction[] {
     const ends = this.intervals.map((interval, index) => ({
       at: index === this.intervals.length - 1 ? this.to : this.from + (index + 1) * this.intervalMs,
@@ -81,11 +79,10 @@ export class Recorder {
 
   recordSent(): void {
     if (!this.#isMeasuring()) return;
-    this.sent++;
     this.outstanding++;
   }
 
-  /** A request is over: it failed for this reason, or for none. */
+  /** `failure` is 0 for a success. */
   recordFinished(sentAt: number, failure: number): void {
     const { now } = this.sim.events;
     if (failure === 0 && this.#isMeasuring()) this.responses++;
@@ -105,7 +102,7 @@ export class Recorder {
     if (this.#isMeasuring()) this.responses++;
   }
 
-  /** The run ends before its time; what has no answer then is not counted. */
+  /** Ends the run early. Outstanding requests are not counted. */
   abort(): void {
     this.aborted = true;
     if (this.ended) return;
@@ -116,7 +113,7 @@ export class Recorder {
     this.end();
   }
 
-  /** The measured time is over. */
+  /** Closes the measurement window. */
   end(): void {
     const { now } = this.sim.events;
     this.ended = true;

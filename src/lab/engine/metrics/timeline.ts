@@ -3,12 +3,11 @@ import type { LogEntry } from '../components/component-state.ts';
 import type { Happening, Result } from '../../model/result.ts';
 import { inCount, inNumber, inPercent, nameOf } from '../../model/words.ts';
 
-/** So much of its cores at work is a full part, and so little is one that has room again. */
+/** Utilisation thresholds with hysteresis: a component saturates at the first and recovers below the second. */
 const [saturated, recovered] = [0.97, 0.85];
-/** So many requests fail in a stretch that is bad, and so few in one that is good again. */
-const [highErrorRate, good] = [0.1, 0.02];
+/** The same for the error rate of an interval. */
+const [highErrorRate, lowErrorRate] = [0.1, 0.02];
 
-/** What a run says of itself: what it was like, what was done to it, and what its parts did. */
 interface TimelineInput {
   moments: Result['moments'];
   seconds: number;
@@ -16,11 +15,11 @@ interface TimelineInput {
   log: readonly (LogEntry & { part: string })[];
 }
 
-/** What happened in a run, in order: faults, parts that filled up or gave way, and what clients noticed. */
+/** The events of a run in order: faults, state changes, saturation, and errors that clients saw. */
 export function buildTimeline(design: Design, { moments, seconds, faults, log }: TimelineInput): Happening[] {
   const intervalMs = (seconds * 1_000) / moments.length;
   const faultTimes = faults.flatMap(({ atMs, forMs }) => [atMs, atMs + forMs]);
-  /** What is only known of a whole stretch did not come before the fault in it. */
+  /** An event is only known to the nearest interval, so it must not be listed before a fault in that interval. */
   const alignToFault = ({ atMs, ...rest }: Happening): Happening => {
     const faultTime = faultTimes.find((at) => at > atMs && at < atMs + intervalMs);
     return { ...rest, atMs: faultTime ?? atMs };
@@ -48,7 +47,7 @@ function faultEvents(design: Design, { part, atMs, forMs, ...fault }: Fault): Ha
   return [{ atMs, part, text: begins }, ...endEvents];
 }
 
-/** How a fault begins and ends. */
+/** The sentences for the start and the end of a fault. */
 function describeFault(
   name: string,
   { does, instances, times, share }: Omit<Fault, 'part' | 'atMs' | 'forMs'>,
@@ -94,13 +93,13 @@ function errorRateEvents({ parts }: Design, moments: Result['moments']): Happeni
   return thresholdCrossings(
     moments,
     failed,
-    [highErrorRate, good],
+    [highErrorRate, lowErrorRate],
     (moment) => `${inPercent(failed(moment))} of the requests fail.`,
     'Nearly all requests are answered again.',
   ).map((entry) => ({ ...entry, part }));
 }
 
-/** Tells when a value rises to the first level, and when it has fallen below the second. */
+/** Emits an event when a value reaches `high`, and another when it then falls below `low`. */
 function thresholdCrossings(
   moments: Result['moments'],
   valueOf: (moment: Result['moments'][number]) => number,

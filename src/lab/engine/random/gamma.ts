@@ -1,17 +1,17 @@
 import { exp, ln } from './portable-math.ts';
 
-/** Edges to a halving of the upper tail: its last billionth is drawn as finely as its first half. */
+/** Table entries per halving of the tail probability, so that the far tail is resolved as finely as the body. */
 const perHalving = 64;
 const halvings = 32;
 const edges = halvings * perHalving;
 
 /**
- * A distribution with the mean 1, as a table of its upper quantiles: entry `i` is what a share q of all draws exceeds,
- * where q doubles every 64 entries up to 1, the last.
+ * A distribution with mean 1, as a table of upper quantiles. Entry `i` is exceeded with probability q, where q
+ * doubles every 64 entries and reaches 1 at the last.
  */
 export type QuantileTable = Float64Array;
 
-/** The value of a distribution at 32 random bits. */
+/** Inverse-transform sampling from 32 random bits. */
 export function sample(table: QuantileTable, bits: number): number {
   const q = bits === 0 ? 1 : bits;
   const zeros = Math.clz32(q);
@@ -23,9 +23,9 @@ export function sample(table: QuantileTable, bits: number): number {
 
 const tables = new Map<number, QuantileTable>();
 
-/** The gamma distribution with the mean 1 and this standard deviation: 0 is always 1, 1 is the exponential one. */
+/** The gamma distribution with mean 1 and standard deviation `spread`: 0 is constant, 1 is exponential. */
 export function gamma(spread: number): QuantileTable {
-  // Below 2 % the work is as good as constant, and the table too coarse to tell.
+  // Below 2 % the distribution is nearly constant, and the table is too coarse to resolve it.
   const key = spread < 0.02 ? 0 : spread;
   let table = tables.get(key);
   if (!table) {
@@ -36,10 +36,13 @@ export function gamma(spread: number): QuantileTable {
 }
 
 const steps = 8192;
-/** What is rarer than e to the power of this is never drawn from 32 bits. */
+/** Values with a relative density below e^-24 cannot be sampled from 32 bits. */
 const tailCutoff = 24;
 
-/** Integrates the density of ln x, which is smooth, from the top down, and notes where each share is reached. */
+/**
+ * Integrates the density of ln x, which is smooth, from the top down, and records where it reaches each tail
+ * probability.
+ */
 function buildGammaTable(shape: number): QuantileTable {
   const log = (y: number): number => shape * y - exp(y);
   const peak = ln(shape);
@@ -57,7 +60,7 @@ function buildGammaTable(shape: number): QuantileTable {
   for (let i = 1; i <= steps; i += 1) {
     above[i] = at(above, i - 1) + ((at(density, i - 1) + at(density, i)) / 2) * width;
   }
-  const total = at(above, steps) + at(density, steps) / shape; // below the bottom it falls by e to the shape
+  const total = at(above, steps) + at(density, steps) / shape; // below `bottom` the density decays as e^(shape × y)
   const table = new Float64Array(edges + 1);
   let i = 0;
   for (let edge = 0; edge < edges; edge += 1) {
@@ -72,14 +75,13 @@ function buildGammaTable(shape: number): QuantileTable {
 
 const at = (values: Float64Array, index: number): number => values[index] ?? 0;
 
-/** The share of all draws above an edge. */
 function tailProbability(edge: number): number {
   let share = 1 + (edge % perHalving) / perHalving;
   for (let halving = Math.floor(edge / perHalving); halving < halvings; halving += 1) share /= 2;
   return share;
 }
 
-/** The smallest value, which nothing else determines, is chosen such that the mean is 1. */
+/** The smallest value is otherwise unconstrained, so it is chosen to make the mean 1. */
 function lastEdge(table: QuantileTable): number {
   let mean = 0;
   for (let edge = 0; edge < edges - 1; edge += 1) {

@@ -1,6 +1,6 @@
 /**
- * Logarithm and exponential from the four operations alone. Those of `Math` may differ in their last digit from browser to
- * browser, and one digit changes a whole run. Both are within 1e-14 of the truth.
+ * Logarithm and exponential from basic arithmetic only. `Math.log` and `Math.exp` may differ between browsers in
+ * the last digit, and one digit changes a whole run. Both functions are accurate to 1e-14.
  */
 const ln2 = 0.6931471805599453;
 
@@ -22,7 +22,7 @@ export function ln(x: number): number {
   return twos * ln2 + 2 * sum;
 }
 
-/** e to the power of x; 0 far below, Infinity far above. */
+/** e^x. Underflows to 0 and overflows to Infinity. */
 export function exp(x: number): number {
   if (x < -745) return 0;
   if (x > 709) return Infinity;

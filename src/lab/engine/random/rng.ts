@@ -1,8 +1,8 @@
 import type { Random } from '../../../kit/random.ts';
 
 /**
- * A stream of random bits of the kit’s kind. As a class, whose code is the same for all streams: the compiler can put it in
- * place, where it would have to call a function that each stream has of its own.
+ * The kit's random generator as a class. All streams share its methods, so V8 can inline them, which it cannot
+ * do with a closure per stream.
  */
 export class Rng {
   readonly #state: Int32Array;
@@ -11,7 +11,7 @@ export class Rng {
     this.#state = Int32Array.of(uint32(), uint32(), uint32(), uint32());
   }
 
-  /** A whole number below 2^32: the kit's `step`, which is slow once it has seen a plain array (`agenda.ts` says why). */
+  /** A copy of the kit's `step`, which becomes slow once it has seen a plain array (see `EventQueue`). */
   uint32(): number {
     const state = this.#state;
     const a = state[0] as number;
@@ -26,7 +26,7 @@ export class Rng {
     return Math.imul((mixed << 7) | (mixed >>> 25), 9) >>> 0;
   }
 
-  /** A fraction from 0 up to 1. */
+  /** Uniform in [0, 1). */
   fraction(): number {
     return this.uint32() / 4294967296;
   }

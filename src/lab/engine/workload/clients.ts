@@ -12,32 +12,30 @@ import type { Simulation } from '../core/simulation.ts';
 
 const exponential = gamma(1);
 
-/** A closed loop has no more people than this, so that they fit into memory. */
+/** Caps the users of a closed loop, to bound memory. */
 const maxUsers = 1_000_000;
 
-/** How much is asked for. */
 export interface ClientOptions {
   load: number;
-  /** How long the day of the run is. */
+  /** The period of the daily traffic curve. */
   dayMs: number;
   rng: Random;
 }
 
 /**
- * People who ask for something. In an open loop, requests come at random and whatever becomes of those before; in a closed
- * one, so many people wait for an answer, think and ask again.
+ * A source of requests. In an open loop, arrivals are a Poisson process that ignores earlier responses. In a
+ * closed loop, a fixed number of users each wait for a response, think, and send the next request.
  */
 export class Clients {
   readonly component: ComponentState;
-  /** When the next request of an open loop comes. */
+  /** The time of the next open-loop arrival. */
   nextArrival = Infinity;
-  /** While it lasts, requests come so many times as often. */
+  /** Multiplies the arrival rate during a surge. */
   surge = 1;
   readonly #sim: Simulation;
   readonly #dispatcher: Dispatcher;
-  /** Requests that come in a ms, on average. */
+  /** Mean arrivals per ms. */
   readonly rate: number;
-  /** What they hold open, if they do. */
   readonly connections: PersistentConnections | undefined;
   readonly #config: PartOf<'clients'>;
   readonly #dayMs: number;
@@ -72,7 +70,7 @@ export class Clients {
     }
   }
 
-  /** Begins to ask: the next request of an open loop is due, or everybody in a closed one begins to think. */
+  /** Schedules the first open-loop arrival, or starts the think time of every closed-loop user. */
   start(): void {
     const { thinkMs } = this.#config;
     if (thinkMs === undefined) {
@@ -80,18 +78,17 @@ export class Clients {
       return;
     }
     const users = Math.min(maxUsers, Math.max(1, Math.round(this.rate * thinkMs)));
-    this.#thinkMs = users / this.rate; // so many people are a whole number, and yet ask as often as they should
+    this.#thinkMs = users / this.rate; // corrects for the rounding of `users`, to preserve the rate
     for (let i = 0; i < users; i += 1) this.#think();
   }
 
-  /** The next request of an open loop comes. */
+  /** Handles an open-loop arrival. */
   arrive(): void {
     const now = this.nextArrival;
     this.#scheduleArrival(now);
     this.send();
   }
 
-  /** Asks for something, now. */
   send(): void {
     const { events, requests } = this.#sim;
     this.#sim.onRequestSent();
@@ -102,12 +99,11 @@ export class Clients {
     this.#dispatcher.proceed(request);
   }
 
-  /** Whoever has an answer in a closed loop thinks about it. */
   onResponse(): void {
     if (this.#config.thinkMs !== undefined) this.#think();
   }
 
-  /** A surge begins or ends: what comes next comes at the new rate. */
+  /** Starts or ends a surge. The next arrival is resampled at the new rate. */
   setSurge(times: number): void {
     this.surge = times;
     if (this.#config.thinkMs === undefined) this.#scheduleArrival(this.#sim.events.now);
@@ -128,7 +124,10 @@ export class Clients {
   }
 }
 
-/** From -1 at midnight to 1 at noon, as round as a sine, of which browsers have different ones. */
+/**
+ * From -1 at midnight to 1 at noon. Approximates a sine with parabolas, because `Math.sin` differs between
+ * browsers.
+ */
 function dailyCurve(day: number): number {
   const timeOfDay = day - Math.floor(day);
   const fromNoon = Math.abs(timeOfDay - 0.5);

@@ -1,23 +1,23 @@
 import type { Rng } from '../random/rng.ts';
 import { exp, ln } from '../random/portable-math.ts';
 
-/** How often each key is asked for, ready to be drawn from (Vose’s alias method: one look-up a draw). */
+/** The popularity of keys, prepared for O(1) sampling with Vose's alias method. */
 export interface KeyDistribution {
   keys: number;
-  /** For each key a limit, up to which a random number means the key itself, and beside it its alias for the others. */
+  /** Two entries per key: the threshold up to which a random number selects the key itself, and its alias. */
   table: Uint32Array;
 }
 
-/** A key, the most popular being 0. */
+/** Key 0 is the most popular. */
 export function sampleKey({ keys, table }: KeyDistribution, rng: Rng): number {
   const key = Math.floor(rng.fraction() * keys);
-  const isAlias = +(rng.uint32() > (table[key * 2] as number)); // no `if`, for the reason given in `agenda.ts`
+  const isAlias = +(rng.uint32() > (table[key * 2] as number)); // branchless, as in `EventQueue.pop`
   return key ^ ((key ^ (table[key * 2 + 1] as number)) & (0 - isAlias));
 }
 
 let cached: (KeyDistribution & { skew: number }) | undefined;
 
-/** Zipf’s law: the k-th key is asked for in proportion to 1 / k to the power of `skew`. */
+/** Zipf's law: the k-th key is requested in proportion to 1 / k^skew. */
 export function zipf(keys: number, skew: number): KeyDistribution {
   if (cached?.keys !== keys || cached.skew !== skew)
     cached = { ...buildAliasTable(weights(keys, skew)), skew };
@@ -31,7 +31,7 @@ function weights(keys: number, skew: number): Float64Array {
   return values.map((weight) => (weight / sum) * keys);
 }
 
-/** Keys that are rarer than the average share their place with one that is more frequent. */
+/** Pairs each key of below-average weight with a more popular alias. */
 function buildAliasTable(weight: Float64Array): KeyDistribution {
   const keys = weight.length;
   const table = new Uint32Array(keys * 2).fill(0xffffffff);
@@ -40,7 +40,7 @@ function buildAliasTable(weight: Float64Array): KeyDistribution {
   weight.forEach((value, key) => (value < 1 ? rare : frequent).push(key));
   for (let key = rare.pop(); key !== undefined; key = rare.pop()) {
     const other = frequent.at(-1);
-    if (other === undefined) break; // rounding left it over: it has its place to itself
+    if (other === undefined) break; // left over by rounding, so it needs no alias
     const own = weight[key] ?? 1;
     table[key * 2] = Math.floor(own * 0xffffffff);
     table[key * 2 + 1] = other;

@@ -5,13 +5,13 @@ import { nextInRotation } from '../core/routing.ts';
 import { connect, reconnecting, type Request } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 
-/** So many come back at a time; if there are more, each of them stands for several. */
+/** Caps the request records of a reconnect storm. Above it, one record stands for several clients. */
 const maxRecords = 200_000;
 
-/** Whoever is not let in tries again: after up to so many ms at first, and up to so many in the end. */
+/** The range of the exponential backoff after a rejected connection. */
 const [initialBackoffMs, maxBackoffMs] = [1_000, 32_000];
 
-/** Passed on the way to the service that holds the connections. */
+/** The kinds that a connection passes through on its way to the service that holds it. */
 const intermediaries: readonly ComponentState['config']['kind'][] = [
   'balancer',
   'limiter',
@@ -20,20 +20,18 @@ const intermediaries: readonly ComponentState['config']['kind'][] = [
   'cdn',
 ];
 
-/** Connections that clients keep open at the first service that they come to, busy or not. */
+/** Long-lived connections, idle or not, between clients and the first service that they reach. */
 export class PersistentConnections {
-  /** Clients without a connection, as a share of all. */
   #disconnectedShare = 0;
   readonly service: ComponentState;
-  /** Index of the clients, by which their records are known. */
+  /** The component index of the clients. A reconnect request carries it as its `key`. */
   readonly #clientsIndex: number;
   readonly #sim: Simulation;
   readonly #rng: Rng;
   readonly #total: number;
-  /** By machine of the service: those that it has let in, and how many of them are ready to be used. */
+  /** Per instance: the accepted connections, and those whose handshake is complete. */
   readonly #open: Float64Array;
   readonly #ready: Float64Array;
-  /** How many clients a record stands for. */
   #clientsPerRecord = 1;
 
   constructor(sim: Simulation, clients: ComponentState, service: ComponentState, total: number, rng: Rng) {
@@ -53,12 +51,12 @@ export class PersistentConnections {
     this.#updateDisconnectedShare();
   }
 
-  /** Whether the client who asks now happens to have no connection. */
+  /** Samples whether the client that sends the current request is disconnected. */
   sampleDisconnected(): boolean {
     return this.#disconnectedShare > 0 && this.#rng.chance(this.#disconnectedShare);
   }
 
-  /** A machine is dead: all its clients come back at once. */
+  /** An instance has crashed: all its clients reconnect immediately. */
   disconnect(instance: Instance): void {
     const { events, requests } = this.#sim;
     const lost = this.#open[instance.index] ?? 0;
@@ -76,7 +74,7 @@ export class PersistentConnections {
     }
   }
 
-  /** A client asks the next machine that has room for a connection. */
+  /** Sends a client to the next instance with spare connection capacity. */
   reconnect(client: Request): void {
     const instance = this.#nextWithCapacity();
     client.serviceMs = this.service.serviceMs[connect] * this.#clientsPerRecord;
@@ -84,10 +82,10 @@ export class PersistentConnections {
     else this.#backOff(client);
   }
 
-  /** A client has its connection, or failed to get one and tries again. Then its record is not over. */
+  /** Completes a handshake. Returns false if it failed and the record is still needed for a retry. */
   finishConnect(client: Request): boolean {
     const { instance } = client;
-    if (!instance) return true; // the machine died meanwhile, and somebody else stands for those whom it lost
+    if (!instance) return true; // the instance crashed meanwhile; `disconnect` made new records for its clients
     if (client.failure !== 0) {
       this.#add(instance, -this.#clientsPerRecord);
       this.#backOff(client);

@@ -5,8 +5,8 @@ import { read, write, type Request } from '../core/request.ts';
 const batchSize = 256;
 
 /**
- * What clients ask for. It is drawn ahead, many requests at a time: the table of popularity is too large for the processor’s
- * nearest caches, and look-ups that follow each other wait for memory together.
+ * Generates the keys and operations of requests. They are sampled in batches: the alias table does not fit in
+ * the CPU's fastest caches, and consecutive lookups overlap their memory latency.
  */
 export class Workload {
   readonly #keys = new Int32Array(batchSize);
@@ -16,14 +16,13 @@ export class Workload {
   readonly #writes: number;
   readonly #rng: Rng;
 
-  /** `writes` is their share of all requests. */
+  /** `writes` is the share of requests that write. */
   constructor(keyDistribution: KeyDistribution, writes: number, rng: Rng) {
     this.#keyDistribution = keyDistribution;
     this.#writes = writes;
     this.#rng = rng;
   }
 
-  /** Gives a request its key and its operation. */
   assign(request: Request): void {
     if (this.#used === batchSize) this.#refill();
     const next = this.#used++;
