@@ -64,7 +64,8 @@ test('each tool of a kata says what is missing, and Reload keeps the code', asyn
   using host = await startChangingHost();
   host.unreachable = /\/set-up\./;
   await page.goto(host.origin + kata);
-  await page.getByText('The editor could not be loaded. Reload the page').waitFor();
+  // A trial click fails if the printed code covers the message.
+  await page.getByText('The editor could not be loaded. Reload the page').click({ trial: true });
   await expect(page.locator('.printed')).toContainText('class LruCache');
 
   host.unreachable = /ts\.worker|\/figure\.|\/transfer\./;
@@ -130,7 +131,9 @@ test('text typed before the lab’s editor has loaded is applied, and leaving ea
   page,
 }) => {
   const released = deferred();
-  await page.context().route(/\/sheet-figure\..*js/, (route) => released.promise.then(() => route.continue()));
+  await page
+    .context()
+    .route(/\/sheet-figure\..*js/, (route) => released.promise.then(() => route.continue()));
   await page.goto('/lab/sheet/', { waitUntil: 'domcontentloaded' });
   const name = page.locator('#w-sheet').getByLabel('Name of this design');
   await name.click();
