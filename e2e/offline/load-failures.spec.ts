@@ -141,7 +141,7 @@ test('text typed before the lab’s editor has loaded is applied, and leaving ea
   const prompted = page.waitForEvent('dialog');
   await page.evaluate(() => void setTimeout(() => location.reload()));
   await (await prompted).dismiss();
-  released.resolve();
+  released.resolve(undefined);
   await expect(page.getByLabel('Your designs')).toContainText('Typed early');
 });
 
