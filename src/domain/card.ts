@@ -16,11 +16,11 @@ export interface LessonCards {
 }
 
 /** A lesson has as many cards as one remembers it by, not as many as it could have. */
-export const mostCards = 5;
-const questionsFirst = 3;
+export const maxCards = 5;
+const leadingQuestions = 3;
 
 /** Which cards a lesson gets: three questions, then its terms, then what else was asked, until there are enough. */
 export function chooseCards(questions: readonly Card[], terms: readonly Card[]): Card[] {
-  const [first, rest] = [questions.slice(0, questionsFirst), questions.slice(questionsFirst)];
-  return [...first, ...terms, ...rest].slice(0, mostCards);
+  const [first, rest] = [questions.slice(0, leadingQuestions), questions.slice(leadingQuestions)];
+  return [...first, ...terms, ...rest].slice(0, maxCards);
 }

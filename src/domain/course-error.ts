@@ -36,8 +36,8 @@ export async function allRead<T>(promises: readonly Promise<T>[]): Promise<T[]> 
 function throwAll(errors: readonly unknown[]): void {
   const [first] = errors;
   if (first === undefined) return;
-  const mistakes = errors.filter((error) => error instanceof CourseError);
-  const unforeseen = errors.find((error) => !(error instanceof CourseError));
-  if (unforeseen !== undefined || errors.length === 1) throw unforeseen ?? first;
-  throw new CourseError(mistakes.map(({ message }) => message).join('\n'), 'Mend all that is listed.');
+  const courseErrors = errors.filter((error) => error instanceof CourseError);
+  const unexpected = errors.find((error) => !(error instanceof CourseError));
+  if (unexpected !== undefined || errors.length === 1) throw unexpected ?? first;
+  throw new CourseError(courseErrors.map(({ message }) => message).join('\n'), 'Mend all that is listed.');
 }

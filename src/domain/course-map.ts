@@ -4,29 +4,29 @@ import type { Place } from './places.ts';
 export const columns = 8;
 
 /** A lesson’s place in the picture of the course: rows and columns count from 0. */
-export interface Station {
+export interface MapNode {
   place: Place;
   row: number;
   column: number;
 }
 
 /** A line from a lesson to one that builds on it; both by their index, `path` in columns across and rows down. */
-export interface Way {
+export interface MapEdge {
   from: number;
   to: number;
   path: string;
 }
 
 export interface CourseMap {
-  stations: Station[];
-  ways: Way[];
+  stations: MapNode[];
+  ways: MapEdge[];
   /** How many rows each part takes, in the order of the course. */
   rowsOf: number[];
 }
 
 /** Lays the course out as parts below one another, with lines from each lesson down to what builds on it. */
 export function layOutMap(parts: readonly { id: string }[], places: readonly Place[]): CourseMap {
-  const stations: Station[] = [];
+  const stations: MapNode[] = [];
   const rowsOf = parts.map(({ id }) => {
     const row = stations.length === 0 ? 0 : Math.max(...stations.map((station) => station.row)) + 1;
     const inPart = places.filter(({ part }) => part.id === id);
@@ -40,21 +40,21 @@ export function layOutMap(parts: readonly { id: string }[], places: readonly Pla
     station.place.prerequisites.flatMap((id) => {
       const from = indexOf.get(id);
       const start = from === undefined ? undefined : stations[from];
-      return start && from !== undefined ? [{ from, to, path: draw(start, station) }] : [];
+      return start && from !== undefined ? [{ from, to, path: edgePath(start, station) }] : [];
     }),
   );
   return { stations, ways, rowsOf };
 }
 
 /** Straight to a neighbour, in a bow past what lies between, in an S to another row. */
-function draw(a: Station, b: Station): string {
+function edgePath(a: MapNode, b: MapNode): string {
   const [x1, y1, x2, y2] = [a.column + 0.5, a.row + 0.5, b.column + 0.5, b.row + 0.5];
-  const [across, down] = [x2 - x1, y2 - y1];
-  if (down === 0 && Math.abs(across) === 1) return `M${x1} ${y1}H${x2}`;
-  if (down === 0) return `M${x1} ${y1}Q${x1 + across / 2} ${y1 - 0.6} ${x2} ${y2}`;
-  if (across === 0 && down === 1) return `M${x1} ${y1}V${y2}`;
-  const bow = across === 0 ? 0.5 : 0;
-  return `M${x1} ${y1}C${x1 + bow} ${round(y1 + down * 0.45)} ${x2 + bow} ${round(y2 - down * 0.45)} ${x2} ${y2}`;
+  const [dx, dy] = [x2 - x1, y2 - y1];
+  if (dy === 0 && Math.abs(dx) === 1) return `M${x1} ${y1}H${x2}`;
+  if (dy === 0) return `M${x1} ${y1}Q${x1 + dx / 2} ${y1 - 0.6} ${x2} ${y2}`;
+  if (dx === 0 && dy === 1) return `M${x1} ${y1}V${y2}`;
+  const bow = dx === 0 ? 0.5 : 0;
+  return `M${x1} ${y1}C${x1 + bow} ${round(y1 + dy * 0.45)} ${x2 + bow} ${round(y2 - dy * 0.45)} ${x2} ${y2}`;
 }
 
 const round = (value: number): number => Math.round(value * 100) / 100;

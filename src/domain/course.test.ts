@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { lesson, part } from './course-fixture.ts';
-import { checkCourse, homelessSections, type Known } from './course.ts';
+import { checkCourse, homelessSections, type KnownIds } from './course.ts';
 import type { Lesson, PlannedLesson } from './lesson.ts';
 import { placeLessons } from './places.ts';
 
-const known: Known = {
+const known: KnownIds = {
   sections: [{ id: 'concepts#caching', title: 'Caching', level: 3, required: true }],
   katas: ['lru-cache'],
 };

@@ -4,13 +4,13 @@ import type { Section } from './lesson.ts';
 import type { Place } from './places.ts';
 
 /** What lessons may name, beside each other. */
-export interface Known {
+export interface KnownIds {
   sections: readonly Section[];
   katas: readonly string[];
 }
 
 /** Throws a `CourseError` at lessons, written or to come, that name something unknown, or need a later one. */
-export function checkCourse(places: readonly Place[], known: Known): void {
+export function checkCourse(places: readonly Place[], known: KnownIds): void {
   const sections = new Set(known.sections.map(({ id }) => id));
   const katas = new Set(known.katas);
   const ids = new Set(places.map(({ id }) => id));
@@ -41,10 +41,10 @@ export function checkKatas(katas: readonly Kata[], written: ReadonlySet<string>)
     katas.map(({ slug, lessons, stages }) => () => {
       const named = { lessons, stages: stages.flatMap(({ lesson }) => lesson ?? []) };
       for (const [field, ids] of Object.entries(named)) {
-        const stranger = ids.find((id) => !written.has(id));
-        if (stranger === undefined) continue;
+        const unknownName = ids.find((id) => !written.has(id));
+        if (unknownName === undefined) continue;
         throw new CourseError(
-          `\`katas/${slug}/kata.json\`: \`${field}\` names \`${stranger}\`, which is unknown`,
+          `\`katas/${slug}/kata.json\`: \`${field}\` names \`${unknownName}\`, which is unknown`,
           'Name a file of `content/lessons/`.',
         );
       }
@@ -74,9 +74,9 @@ function checkNames(
   known: ReadonlySet<string>,
   hint: string,
 ): void {
-  const says = `\`${file}\`: \`${field}\` of \`${id}\` names`;
+  const prefix = `\`${file}\`: \`${field}\` of \`${id}\` names`;
   const repeated = names.find((name, index) => names.indexOf(name) !== index);
-  if (repeated) throw new CourseError(`${says} \`${repeated}\` twice`, 'Name it once.');
-  const stranger = names.find((name) => !known.has(name));
-  if (stranger) throw new CourseError(`${says} \`${stranger}\`, which is unknown`, hint);
+  if (repeated) throw new CourseError(`${prefix} \`${repeated}\` twice`, 'Name it once.');
+  const unknownName = names.find((name) => !known.has(name));
+  if (unknownName) throw new CourseError(`${prefix} \`${unknownName}\`, which is unknown`, hint);
 }

@@ -35,17 +35,17 @@ export function checkGlossary(terms: readonly Term[], lessons: ReadonlySet<strin
     for (const name of namesOf(term)) {
       const other = names.get(name);
       if (other)
-        throw mistake(term, `\`${name}\` is also a name of \`${other.id}\``, 'Name each thing once.');
+        throw termError(term, `\`${name}\` is also a name of \`${other.id}\``, 'Name each thing once.');
       names.set(name, term);
     }
   }
   const ids = new Set(terms.map(({ id }) => id));
   for (const term of terms) {
-    const stranger = term.see.find((id) => !ids.has(id) || id === term.id);
-    if (stranger)
-      throw mistake(term, `\`see\` names \`${stranger}\`, which is no other term`, 'Name ids of terms.');
+    const unknownId = term.see.find((id) => !ids.has(id) || id === term.id);
+    if (unknownId)
+      throw termError(term, `\`see\` names \`${unknownId}\`, which is no other term`, 'Name ids of terms.');
     if (!lessons.has(term.lesson)) {
-      throw mistake(
+      throw termError(
         term,
         `\`lesson\` names \`${term.lesson}\`, which is unknown`,
         'Take one of `content/course.json`.',
@@ -56,7 +56,7 @@ export function checkGlossary(terms: readonly Term[], lessons: ReadonlySet<strin
 
 /** The term that these words name: by its id, its name or an alias, in the singular or the plural. */
 export function findTerm<T extends Term>(terms: readonly T[], words: string): T | undefined {
-  const wanted = plain(words);
+  const wanted = normalise(words);
   const forms = new Set([
     wanted,
     wanted.replace(/s$/, ''),
@@ -79,10 +79,10 @@ export function termIn<T extends Term>(terms: readonly T[], words: string, file:
   );
 }
 
-const plain = (words: string): string =>
+const normalise = (words: string): string =>
   words.toLowerCase().replaceAll('’', "'").replaceAll(/\s+/g, ' ').trim();
 
-const namesOf = ({ term, aliases }: Term): string[] => [...new Set([term, ...aliases].map(plain))];
+const namesOf = ({ term, aliases }: Term): string[] => [...new Set([term, ...aliases].map(normalise))];
 
-const mistake = ({ file, term }: Term, what: string, hint: string): CourseError =>
+const termError = ({ file, term }: Term, what: string, hint: string): CourseError =>
   new CourseError(`\`${file}\`, \`${term}\`: ${what}`, hint);

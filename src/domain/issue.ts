@@ -4,19 +4,19 @@ type Issue = z.core.$ZodIssue;
 
 /** A schema's complaint in words: where, what was found, what is allowed. */
 export function describeIssue(issue: Issue, raw: unknown): string {
-  const place = issue.path.reduce<string>(appendKey, '');
+  const path = issue.path.reduce<string>(appendKey, '');
   if (issue.code === 'unrecognized_keys') {
-    const keys = issue.keys.map((key) => `\`${appendKey(place, key)}\``);
+    const keys = issue.keys.map((key) => `\`${appendKey(path, key)}\``);
     return `${keys.join(', ')} ${keys.length === 1 ? 'is no field' : 'are no fields'} of this file: remove or rename`;
   }
-  const name = place === '' ? 'the file' : `\`${place}\``;
+  const name = path === '' ? 'the file' : `\`${path}\``;
   const found = issue.path.reduce<unknown>((value, key) => (value as Record<PropertyKey, unknown>)[key], raw);
   if (found === undefined) return `${name} is missing: it must be ${allowed(issue)}`;
   return `${name} is \`${clip(JSON.stringify(found))}\`: it must be ${allowed(issue)}`;
 }
 
-const appendKey = (place: string, key: PropertyKey): string =>
-  typeof key === 'number' ? `${place}[${String(key)}]` : `${place}${place === '' ? '' : '.'}${String(key)}`;
+const appendKey = (path: string, key: PropertyKey): string =>
+  typeof key === 'number' ? `${path}[${String(key)}]` : `${path}${path === '' ? '' : '.'}${String(key)}`;
 
 function allowed(issue: Issue): string {
   if (issue.code === 'invalid_type')

@@ -16,21 +16,21 @@ export function layOutPaths(
 ): KataPath[] {
   const partOf = ({ lessons: [first = ''] }: Kata): string => first.split('/')[0] ?? '';
   const paths = [...parts, undefined].map((part) => {
-    const known = (id: string): boolean => parts.some((other) => other.id === id);
-    const here = katas.filter((kata) => (part ? partOf(kata) === part.id : !known(partOf(kata))));
-    return { part, katas: inOrder(here) };
+    const isKnownPart = (id: string): boolean => parts.some((other) => other.id === id);
+    const inPart = katas.filter((kata) => (part ? partOf(kata) === part.id : !isKnownPart(partOf(kata))));
+    return { part, katas: inOrder(inPart) };
   });
   return paths.filter((path) => path.katas.length > 0);
 }
 
 function inOrder(katas: readonly Kata[]): Kata[] {
   const sorted = [...katas].sort((one, other) => ranks[one.difficulty] - ranks[other.difficulty]);
-  const after = (slug?: string): Kata[] =>
+  const sequelsOf = (slug?: string): Kata[] =>
     sorted
       .filter(
         ({ follows }) =>
           (katas.some((kata) => kata.slug === follows?.kata) ? follows?.kata : undefined) === slug,
       )
-      .flatMap((kata) => [kata, ...after(kata.slug)]);
-  return after();
+      .flatMap((kata) => [kata, ...sequelsOf(kata.slug)]);
+  return sequelsOf();
 }

@@ -6,7 +6,7 @@ export const runtimeNames = ['worker', 'webcontainer', 'node'] as const;
 export type RuntimeName = (typeof runtimeNames)[number];
 
 /** What a learner's code can be in a design of the lab. */
-export const labParts = ['memory', 'ring', 'limiter', 'queue'] as const;
+export const labRoles = ['memory', 'ring', 'limiter', 'queue'] as const;
 
 const slug = z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens');
 
@@ -72,7 +72,7 @@ export const kataSchema = z.strictObject({
     .optional()
     .describe('learners may take these files along from there: what they have passed with, or ours'),
   lab: z
-    .array(z.enum(labParts))
+    .array(z.enum(labRoles))
     .min(1)
     .optional()
     .describe('the parts that it can be in the lab; `lab.ts` exports each'),

@@ -8,10 +8,10 @@ export interface WrittenLesson {
   data: Lesson;
 }
 
-type Statement = Pick<Lesson, 'topic' | 'title' | 'promise' | 'covers' | 'prerequisites' | 'katas'>;
+type LessonSummary = Pick<Lesson, 'topic' | 'title' | 'promise' | 'covers' | 'prerequisites' | 'katas'>;
 
 /** A lesson in its place in the course: what is said of it by itself or, while it is to come, by the plan. */
-export interface Place<W extends WrittenLesson = WrittenLesson> extends Statement {
+export interface Place<W extends WrittenLesson = WrittenLesson> extends LessonSummary {
   id: string;
   part: Part;
   /** Where the statement stands, for error messages. */
@@ -30,13 +30,13 @@ export function placeLessons<W extends WrittenLesson>(
   parts: readonly Part[],
   lessons: readonly W[],
 ): Place<W>[] {
-  checkOnce(parts, lessons);
+  checkPlan(parts, lessons);
   return parts.flatMap((part) =>
     part.lessons.map((entry) => {
       const id = `${part.id}/${entry.slug}`;
       const written = lessons.find((lesson) => lesson.id === id);
-      if (!written) return { ...planned(id, entry), id, part, file: planFile, written };
-      refuseDouble(id, entry, written.file);
+      if (!written) return { ...plannedSummary(id, entry), id, part, file: planFile, written };
+      rejectDuplicateFields(id, entry, written.file);
       const { topic, title, promise, covers, prerequisites, katas } = written.data;
       return { topic, title, promise, covers, prerequisites, katas, id, part, file: written.file, written };
     }),
@@ -61,36 +61,36 @@ export function neighbours<W extends WrittenLesson>(places: readonly Place<W>[],
   };
 }
 
-function checkOnce(parts: readonly Part[], lessons: readonly WrittenLesson[]): void {
+function checkPlan(parts: readonly Part[], lessons: readonly WrittenLesson[]): void {
   const ids = parts.flatMap((part) => [part.id, ...part.lessons.map(({ slug }) => `${part.id}/${slug}`)]);
-  const twice = ids.find((id, index) => ids.indexOf(id) !== index);
-  if (twice)
-    throw new CourseError(`\`${planFile}\`: \`${twice}\` stands there twice`, 'Keep it in one place.');
-  const stray = lessons.find(({ id }) => !ids.includes(id));
-  if (!stray) return;
-  if (stray.id.split('/').length !== 2)
+  const duplicate = ids.find((id, index) => ids.indexOf(id) !== index);
+  if (duplicate)
+    throw new CourseError(`\`${planFile}\`: \`${duplicate}\` stands there twice`, 'Keep it in one place.');
+  const unlisted = lessons.find(({ id }) => !ids.includes(id));
+  if (!unlisted) return;
+  if (unlisted.id.split('/').length !== 2)
     throw new CourseError(
-      `\`${stray.file}\` is not in the folder of a part`,
+      `\`${unlisted.file}\` is not in the folder of a part`,
       'Move it to `content/lessons/<part>/<lesson>.mdx`.',
     );
-  if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(stray.id)) {
-    const name = stray.id.toLowerCase().replaceAll(/[^a-z0-9/]+/g, '-');
+  if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(unlisted.id)) {
+    const name = unlisted.id.toLowerCase().replaceAll(/[^a-z0-9/]+/g, '-');
     throw new CourseError(
-      `\`${stray.file}\`: \`${stray.id}\` cannot be an address`,
+      `\`${unlisted.file}\`: \`${unlisted.id}\` cannot be an address`,
       `Rename the file or its folder: \`${name}\`.`,
     );
   }
-  const [part = '', slug = ''] = stray.id.split('/');
+  const [part = '', slug = ''] = unlisted.id.split('/');
   throw new CourseError(
-    `\`${stray.file}\`: \`${stray.id}\` has no place in the course`,
+    `\`${unlisted.file}\`: \`${unlisted.id}\` has no place in the course`,
     `Add \`{ "slug": "${slug}" }\` to the part \`${part}\` of \`${planFile}\`.`,
   );
 }
 
-function planned(
+function plannedSummary(
   id: string,
   { topic, title, promise, covers, prerequisites = [], katas = [] }: PlannedLesson,
-): Statement {
+): LessonSummary {
   if (topic !== undefined && title !== undefined && promise !== undefined && covers !== undefined) {
     return { topic, title, promise, covers, prerequisites, katas };
   }
@@ -100,7 +100,7 @@ function planned(
   );
 }
 
-function refuseDouble(id: string, entry: PlannedLesson, file: string): void {
+function rejectDuplicateFields(id: string, entry: PlannedLesson, file: string): void {
   const fields = Object.keys(entry).filter((field) => field !== 'slug');
   if (fields.length === 0) return;
   throw new CourseError(

@@ -12,40 +12,40 @@ export interface RequestsFile {
  */
 export function parseRequestsFile(text: string): RequestsFile {
   const file: RequestsFile = { requests: [], problems: [] };
-  let part: { title: string; line: number; lines: string[] } | undefined;
-  const close = (): void => {
-    if (part) readPart(part, file);
+  let block: { title: string; line: number; lines: string[] } | undefined;
+  const flush = (): void => {
+    if (block) parseBlock(block, file);
   };
   text.split(/\r?\n/).forEach((content, index) => {
     const title = /^###(.*)$/.exec(content)?.[1];
     if (title !== undefined) {
-      close();
-      part = { title: title.trim(), line: index + 1, lines: [] };
-    } else if (part) part.lines.push(content);
+      flush();
+      block = { title: title.trim(), line: index + 1, lines: [] };
+    } else if (block) block.lines.push(content);
     else if (!isComment(content)) file.problems.push(`line ${String(index + 1)}: ${noTitle}`);
   });
-  close();
+  flush();
   return file;
 }
 
 const noTitle = 'a request begins with a line `### Title`';
 const isComment = (line: string): boolean => /^\s*(#|\/\/|$)/.test(line);
 
-function readPart(
+function parseBlock(
   { title, line, lines }: { title: string; line: number; lines: string[] },
   file: RequestsFile,
 ): void {
   const skipped = lines.findIndex((content) => !isComment(content));
-  const say = (at: number, what: string): void => void file.problems.push(`line ${String(at)}: ${what}`);
-  if (title === '') say(line, '`###` is followed by the title that the learner sees');
-  if (skipped < 0) return say(line, 'there is no request below this title: write `METHOD /path`');
+  const report = (at: number, what: string): void => void file.problems.push(`line ${String(at)}: ${what}`);
+  if (title === '') report(line, '`###` is followed by the title that the learner sees');
+  if (skipped < 0) return report(line, 'there is no request below this title: write `METHOD /path`');
   const first = /^([A-Za-z]+)\s+(\/\S*)(?:\s+HTTP\/[\d.]+)?\s*$/.exec(lines[skipped] ?? '');
   if (!first)
-    return say(line + 1 + skipped, 'write `METHOD /path`; the path begins with `/` and holds no space');
+    return report(line + 1 + skipped, 'write `METHOD /path`; the path begins with `/` and holds no space');
   const empty = lines.indexOf('', skipped);
   const end = empty < 0 ? lines.length : empty;
   const { headers, faults } = parseHeaders(lines.slice(skipped + 1, end));
-  for (const fault of faults) say(line + 2 + skipped + fault, 'a header is `Name: value`');
+  for (const fault of faults) report(line + 2 + skipped + fault, 'a header is `Name: value`');
   const [, method = '', target = ''] = first;
   const body = lines.slice(end).join('\n').trim();
   file.requests.push({ title, method: method.toUpperCase(), target, headers, body });
@@ -65,12 +65,13 @@ export function parseHeaders(lines: readonly string[]): { headers: HttpHeaders; 
 
 /** The names that a request holds as `{{name}}`. */
 export const blanksOf = ({ target, headers, body }: HttpRequest): string[] => [
-  ...new Set([...JSON.stringify([target, headers, body]).matchAll(blank)].map(([, name = '']) => name)),
+  ...new Set([...JSON.stringify([target, headers, body]).matchAll(placeholder)].map(([, name = '']) => name)),
 ];
 
 /** Puts values where a request holds `{{name}}`; what is not known stays as it is. */
 export function fillIn<T extends HttpRequest>(request: T, valueOf: (name: string) => string | undefined): T {
-  const fill = (text: string): string => text.replace(blank, (whole, name: string) => valueOf(name) ?? whole);
+  const fill = (text: string): string =>
+    text.replace(placeholder, (whole, name: string) => valueOf(name) ?? whole);
   return {
     ...request,
     target: fill(request.target),
@@ -79,7 +80,7 @@ export function fillIn<T extends HttpRequest>(request: T, valueOf: (name: string
   };
 }
 
-const blank = /\{\{\s*([A-Za-z_]\w*)\s*\}\}/g;
+const placeholder = /\{\{\s*([A-Za-z_]\w*)\s*\}\}/g;
 
 /** The value that the body of an answer, a JSON object, has under `name`, as text. */
 export function valueIn(body: string | undefined, name: string): string | undefined {

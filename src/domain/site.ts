@@ -2,15 +2,15 @@ import { z } from 'zod';
 import { contrast } from './contrast.ts';
 
 /** The grounds on which the accent has least contrast (`src/styles/tokens.css`). */
-const grounds = { light: '#f4f1e9', dark: '#25211d' };
+const backgrounds = { light: '#f4f1e9', dark: '#25211d' };
 
-const accentOn = (ground: string) =>
+const accentOn = (background: string) =>
   z
     .string()
     .regex(/^#[0-9a-f]{6}$/i, 'must be a colour such as `#a3321c`')
     .refine(
-      (colour) => contrast(colour, ground) >= 4.5,
-      `must be a colour that can be read on \`${ground}\`, with a contrast of 4.5 or more`,
+      (colour) => contrast(colour, background) >= 4.5,
+      `must be a colour that can be read on \`${background}\`, with a contrast of 4.5 or more`,
     );
 
 const link = z.strictObject({ name: z.string().min(2).max(40), url: z.url() });
@@ -30,7 +30,7 @@ export const siteSchema = z.strictObject({
     .max(240)
     .describe('one or two sentences, for search engines and for previews of links'),
   accent: z
-    .strictObject({ light: accentOn(grounds.light), dark: accentOn(grounds.dark) })
+    .strictObject({ light: accentOn(backgrounds.light), dark: accentOn(backgrounds.dark) })
     .optional()
     .describe('the colour of links and marks, on the light and on the dark ground'),
   links: z.array(link).default([]).describe('at the foot of every page'),

@@ -1,8 +1,8 @@
 import type { StaleTear, Tear } from './tears.ts';
 
 /** The bytes of a file in the pieces in which they came; the first `synced` bytes are safe. */
-export class Content {
-  #pieces: Uint8Array[] = [];
+export class FileContent {
+  #chunks: Uint8Array[] = [];
   length = 0;
   synced = 0;
   /** For each position, the byte that was last truncated away from it. */
@@ -11,15 +11,15 @@ export class Content {
   read(): Uint8Array {
     const all = new Uint8Array(this.length);
     let at = 0;
-    for (const piece of this.#pieces) {
-      all.set(piece, at);
-      at += piece.length;
+    for (const chunk of this.#chunks) {
+      all.set(chunk, at);
+      at += chunk.length;
     }
     return all;
   }
 
   append(bytes: Uint8Array): void {
-    this.#pieces.push(bytes);
+    this.#chunks.push(bytes);
     this.length += bytes.length;
   }
 
@@ -27,13 +27,13 @@ export class Content {
     const all = this.read();
     this.stale = this.#staleBytes(0, Math.max(this.stale.length, all.length));
     this.stale.set(all.subarray(length), length);
-    this.#pieces = [all.subarray(0, length)];
+    this.#chunks = [all.subarray(0, length)];
     this.length = length;
     this.synced = Math.min(this.synced, length);
   }
 
   /** What a power loss leaves of this file. */
-  torn(tear: Tear | StaleTear): Image {
+  afterPowerLoss(tear: Tear | StaleTear): FileImage {
     const all = this.read();
     const unsynced = all.subarray(this.synced);
     const tail =
@@ -54,7 +54,7 @@ export class Content {
 }
 
 /** A file as it is found when the power returns. */
-export interface Image {
+export interface FileImage {
   readonly bytes: Uint8Array;
   readonly stale: Uint8Array;
 }

@@ -28,16 +28,19 @@ const freezeBuiltIns = () => {
 
 it('works where the engine has frozen the built-ins', async () => {
   freezeBuiltIns();
-  const told = story('Because.', (s) => {
+  const storyTest = story('Because.', (s) => {
     s.create('map', Map<string, number>).set('a', 1);
     throw new TypeError('told');
   });
-  const drawn = property({ why: 'Because.', seed: 1, runs: 50, of: fc.array(fc.nat()) }, (list, s) => {
+  const propertyTest = property({ why: 'Because.', seed: 1, runs: 50, of: fc.array(fc.nat()) }, (list, s) => {
     s.say(print(list));
     if (list.length > 1) throw new RangeError('drawn');
   });
-  await expect(told()).rejects.toMatchObject({ story: ['const map = new Map()', "map.set('a', 1)"] });
-  await expect(drawn()).rejects.toMatchObject({ message: 'drawn', story: [expect.any(String), '[0, 0]'] });
+  await expect(storyTest()).rejects.toMatchObject({ story: ['const map = new Map()', "map.set('a', 1)"] });
+  await expect(propertyTest()).rejects.toMatchObject({
+    message: 'drawn',
+    story: [expect.any(String), '[0, 0]'],
+  });
   const set = { build: () => new Set(), fill: (s: Set<unknown>, i: number) => s.add(i) };
   expect(growth({ ...set, steps: { has: (s, i) => s.has(i) } })).toEqual({ has: 'flat' });
   expect(random(1).shuffle([1, 2, 3])).toHaveLength(3);
@@ -51,6 +54,6 @@ it('works where the engine has frozen the built-ins', async () => {
     }),
   };
   const draw = schedules({ clusters: [nodeNames(3)], until: 100 });
-  const tried = chaos({ why: '', cluster: late, schedules: draw, runs: 9, check: () => undefined });
-  await expect(tried()).rejects.toThrow('late');
+  const chaosTest = chaos({ why: '', cluster: late, schedules: draw, runs: 9, check: () => undefined });
+  await expect(chaosTest()).rejects.toThrow('late');
 });

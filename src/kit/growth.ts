@@ -39,32 +39,32 @@ export interface GrowthSubject<T, Step extends string> {
 }
 
 const SIZES = [100, 40_000] as const;
-const LIMIT = 15;
+const MAX_RATIO = 15;
 /** A ratio that no noise explains: it ends the turns early. */
 const CLEARLY_GROWING = 80;
 /** Above this, the turns go on: a scan looks ten times better while only its long loop has been compiled. */
 const CLEARLY_FLAT = 3;
 /** There are so many small structures, and the steps go to them in turn. */
-const SMALL_ONES = 64;
+const SMALL_INSTANCES = 64;
 /** At least so many turns (the first ones also wait for the compiler), and at most, as long as there is doubt. */
-const TURNS = [3, 12] as const;
+const ROUNDS = [3, 12] as const;
 /** The steps of a turn: in the large structure, and in the small ones, which take them until the clock has ticked on. */
 const LARGE_STEPS = 256;
 const SMALL_STEPS = [512, 4_096] as const;
-const MOST_STEPS = 5_000;
-const TICKS = 4;
+const STEP_INDEX_LIMIT = 5_000;
+const MIN_TICKS = 4;
 /** A turn ends early if its steps are slow: they need not take seconds to convict themselves. */
-const TURN_MS = 5;
+const ROUND_MS = 5;
 /** Adding is measured so many entries at a time; it grows if that is slow so many times on end. */
 const CHUNK = 250;
 const SLOW_CHUNKS = 4;
 const ATTEMPTS = 3;
 
-const grows = ([small, large]: readonly [number, number]): string =>
-  `over ${LIMIT} times dearer at ${large.toLocaleString('en')} than at ${small.toLocaleString('en')}`;
+const growthMessage = ([small, large]: readonly [number, number]): string =>
+  `over ${MAX_RATIO} times dearer at ${large.toLocaleString('en')} than at ${small.toLocaleString('en')}`;
 
 /** The smallest difference that the clock can tell: 1 ms in Firefox, 0.1 ms in Chromium's Workers, far less in Node. */
-const resolution = (): number => {
+const clockResolution = (): number => {
   let best = Infinity;
   for (let i = 0; i < 3; i++) {
     const start = now();
@@ -76,15 +76,15 @@ const resolution = (): number => {
 };
 
 /** Takes steps until `isEnough`, which is asked after 1, 2, 4, 8 … of them; returns how many it took, and how long. */
-const take = (
-  most: number,
+const timeSteps = (
+  maxSteps: number,
   step: (i: number) => unknown,
   isEnough: (done: number, ms: number) => boolean,
 ): { done: number; ms: number } => {
   const start = now();
   let done = 0;
   let ms = 0;
-  for (let next = 1; done < most && !isEnough(done, ms); next = min(2 * next, most)) {
+  for (let next = 1; done < maxSteps && !isEnough(done, ms); next = min(2 * next, maxSteps)) {
     while (done < next) step(done++);
     ms = now() - start;
   }
@@ -92,13 +92,17 @@ const take = (
 };
 
 /** The most that a step can have cost in a small structure, and the least in a large one, in ms. */
-const inSmall = (tick: number, step: (i: number) => unknown): number => {
-  const [least, most] = SMALL_STEPS;
-  const { done, ms } = take(most, step, (taken, passed) => taken >= least && passed >= TICKS * tick);
+const smallStepCost = (tick: number, step: (i: number) => unknown): number => {
+  const [minSteps, maxSteps] = SMALL_STEPS;
+  const { done, ms } = timeSteps(
+    maxSteps,
+    step,
+    (taken, elapsed) => taken >= minSteps && elapsed >= MIN_TICKS * tick,
+  );
   return (ms + tick) / done;
 };
-const inLarge = (tick: number, step: (i: number) => unknown): number => {
-  const { done, ms } = take(LARGE_STEPS, step, (_, passed) => passed > TURN_MS + TICKS * tick);
+const largeStepCost = (tick: number, step: (i: number) => unknown): number => {
+  const { done, ms } = timeSteps(LARGE_STEPS, step, (_, elapsed) => elapsed > ROUND_MS + MIN_TICKS * tick);
   return max(0, ms - tick) / done;
 };
 
@@ -106,70 +110,71 @@ const inLarge = (tick: number, step: (i: number) => unknown): number => {
  * Has the engine collect its short-lived garbage. In Firefox a Map knows every iterator on it that has not been
  * collected, and each `delete` visits them all: evicting gets slower until the next collection.
  */
-const tidyUp = (): number => {
-  let litter: number[] = [];
-  for (let i = 0; i < 10_000; i++) litter = new Array(100).fill(i);
-  return litter.length;
+const provokeMinorGc = (): number => {
+  let garbage: number[] = [];
+  for (let i = 0; i < 10_000; i++) garbage = new Array(100).fill(i);
+  return garbage.length;
 };
 
-interface Filled<T> {
+interface FilledStructures<T> {
   small: T[];
   large: T;
 }
 
 /** The structures, filled, or nothing if already that gets dearer. */
 const fillAll = <T>(
-  { build, fill, smallOnes = SMALL_ONES }: GrowthSubject<T, string>,
-  [few, many]: readonly [number, number],
+  { build, fill, smallOnes = SMALL_INSTANCES }: GrowthSubject<T, string>,
+  [smallSize, largeSize]: readonly [number, number],
   tick: number,
-): Filled<T> | undefined => {
-  const small = Array.from({ length: smallOnes }, () => build(few));
+): FilledStructures<T> | undefined => {
+  const small = Array.from({ length: smallOnes }, () => build(smallSize));
   const start = now();
   let best = Infinity;
-  for (const [place, each] of small.entries()) {
+  for (const [index, each] of small.entries()) {
     const before = now();
-    for (let i = 0; i < few; i++) fill(each, i);
+    for (let i = 0; i < smallSize; i++) fill(each, i);
     // The first ones are slow, and a tick may be long: what counts is the best one or all of them, whichever is less.
-    best = min(best, (now() - before + tick) / few, (now() - start + tick) / ((place + 1) * few));
+    best = min(best, (now() - before + tick) / smallSize, (now() - start + tick) / ((index + 1) * smallSize));
   }
-  const large = build(many);
+  const large = build(largeSize);
   let slow = 0;
-  for (let done = 0; done < many;) {
+  for (let done = 0; done < largeSize;) {
     const before = now();
-    const end = min(many, done + CHUNK);
+    const end = min(largeSize, done + CHUNK);
     while (done < end) fill(large, done++);
     const each = (now() - before - tick) / CHUNK;
     slow = each > CLEARLY_GROWING * best ? slow + 1 : 0; // What is less clear, the steps will show.
     if (slow === SLOW_CHUNKS) return undefined;
-    if (slow > 1) tidyUp(); // One alone is a table that grew, or a collection.
+    if (slow > 1) provokeMinorGc(); // One alone is a table that grew, or a collection.
   }
   return { small, large };
 };
 
 /** The least that a step has cost in any turn of any attempt, in ms. */
-interface Best {
+interface BestTimes {
   small: number;
   large: number;
 }
 
 const isFlat = <T>(
-  { step, best }: { step: GrowthSubject<T, string>['steps'][string]; best: Best },
-  { small, large }: Filled<T>,
-  [few, many]: readonly [number, number],
+  { step, best }: { step: GrowthSubject<T, string>['steps'][string]; best: BestTimes },
+  { small, large }: FilledStructures<T>,
+  [smallSize, largeSize]: readonly [number, number],
   tick: number,
 ): boolean => {
   let ratio = Infinity;
-  for (let turn = 0; turn < TURNS[1]; turn++) {
-    const first = turn * SMALL_STEPS[0];
-    const oneSmall = (i: number) => step(small[i % small.length] as T, (first + i) % MOST_STEPS, few);
-    best.small = min(best.small, inSmall(tick, oneSmall));
-    const oneLarge = (i: number) => step(large, turn * LARGE_STEPS + i, many);
-    best.large = min(best.large, inLarge(tick, oneLarge));
+  for (let round = 0; round < ROUNDS[1]; round++) {
+    const first = round * SMALL_STEPS[0];
+    const oneSmall = (i: number) =>
+      step(small[i % small.length] as T, (first + i) % STEP_INDEX_LIMIT, smallSize);
+    best.small = min(best.small, smallStepCost(tick, oneSmall));
+    const oneLarge = (i: number) => step(large, round * LARGE_STEPS + i, largeSize);
+    best.large = min(best.large, largeStepCost(tick, oneLarge));
     ratio = best.large / best.small;
-    if (turn + 1 >= TURNS[0] && (ratio < CLEARLY_FLAT || ratio > CLEARLY_GROWING)) break;
-    if (ratio >= LIMIT) tidyUp();
+    if (round + 1 >= ROUNDS[0] && (ratio < CLEARLY_FLAT || ratio > CLEARLY_GROWING)) break;
+    if (ratio >= MAX_RATIO) provokeMinorGc();
   }
-  return ratio < LIMIT;
+  return ratio < MAX_RATIO;
 };
 
 /**
@@ -177,19 +182,19 @@ const isFlat = <T>(
  * the large one; never a number of milliseconds.
  */
 export const growth = <T, Step extends string>(subject: GrowthSubject<T, Step>): Record<Step, string> => {
-  const tick = resolution();
+  const tick = clockResolution();
   const sizes = subject.sizes ?? SIZES;
   const steps = (Object.keys(subject.steps) as Step[]).map(
     (name) => [name, { step: subject.steps[name], best: { small: Infinity, large: Infinity } }] as const,
   );
   const verdicts = {} as Record<Step, string>;
   for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
-    const open = steps.filter(([name]) => verdicts[name] !== 'flat');
-    if (open.length === 0) break;
+    const undecided = steps.filter(([name]) => verdicts[name] !== 'flat');
+    if (undecided.length === 0) break;
     const filled = fillAll(subject, sizes, tick);
-    for (const [name, step] of open) {
-      if (filled) verdicts[name] = isFlat(step, filled, sizes, tick) ? 'flat' : grows(sizes);
-      else verdicts[name] ??= `adding an entry, already: ${grows(sizes)}`;
+    for (const [name, step] of undecided) {
+      if (filled) verdicts[name] = isFlat(step, filled, sizes, tick) ? 'flat' : growthMessage(sizes);
+      else verdicts[name] ??= `adding an entry, already: ${growthMessage(sizes)}`;
     }
     // Several slow chunks on end, twice: that is proof enough, and trying it is slow.
     if (!filled && attempt > 1) break;

@@ -1,75 +1,75 @@
 /** One line of a story. Its text may still change: a call is told when it begins, its result when it ends. */
-export interface Line {
+export interface StoryLine {
   text: string;
 }
 
 /** How many lines are kept of a long story: how it began, and what led to the end. */
-export interface LogSize {
+export interface StorySize {
   readonly first: number;
   readonly last: number;
 }
 
-interface Step extends Line {
+interface Entry extends StoryLine {
   readonly depth: number;
   /** Whether the story turns here: it is told even if what stands around it is not. */
-  readonly isTurn: boolean;
+  readonly isKeyLine: boolean;
 }
 
 /** Steps in a row that are not told. One alone would take no more room than the words for it. */
 interface Gap {
   readonly count: number;
-  readonly last?: Step;
+  readonly last?: Entry;
 }
 
 /** A step that is told though those before it are not. */
-interface Kept {
+interface RetainedEntry {
   readonly before: Gap;
-  readonly step: Step;
+  readonly entry: Entry;
 }
 
 /** How many turns are told between how a story began and how it ended. */
-const mostTurns = 12;
+const MAX_KEY_LINES = 12;
 /** Deeper calls are indented no further: code that calls itself without end would leave only blanks. */
-const deepest = 6;
+const MAX_INDENT = 6;
 
 const grouped = (n: number): string => String(n).replaceAll(/\B(?=(\d{3})+$)/g, ',');
 
-const none: Gap = { count: 0 };
-const oneMore = ({ count }: Gap, last: Step): Gap => ({ count: count + 1, last });
+const NO_GAP: Gap = { count: 0 };
+const extendGap = ({ count }: Gap, last: Entry): Gap => ({ count: count + 1, last });
 
-const tellGap = ({ count, last }: Gap): string[] =>
+const formatGap = ({ count, last }: Gap): string[] =>
   last ? [count === 1 ? last.text : `… ${grouped(count)} more steps …`] : [];
 
-const tellKept = ({ before, step }: Kept): string[] => [...tellGap(before), step.text];
+const formatRetained = ({ before, entry }: RetainedEntry): string[] => [...formatGap(before), entry.text];
 
 /** The lines of one story, in order; of the middle of a long one only the turns are kept, and the rest is counted. */
-export class Log {
-  readonly #first: Step[] = [];
-  readonly #last: Step[] = [];
-  readonly #size: LogSize;
-  #turns: readonly Kept[] = [];
+export class StoryLog {
+  readonly #first: Entry[] = [];
+  readonly #last: Entry[] = [];
+  readonly #size: StorySize;
+  #keyLines: readonly RetainedEntry[] = [];
   /** What was left out since the last turn. */
-  #gap = none;
+  #gap = NO_GAP;
   /** The last call in this gap that is inside no other, and what was left out inside it. */
-  #call: Kept | undefined;
-  #inside = none;
+  #outerCall: RetainedEntry | undefined;
+  #gapInCall = NO_GAP;
   #depth = 0;
 
-  constructor(size: LogSize = { first: 4, last: 15 }) {
+  constructor(size: StorySize = { first: 4, last: 15 }) {
     this.#size = size;
   }
 
-  add(text: string, isTurn = false): Line {
+  add(text: string, isKeyLine = false): StoryLine {
     const depth = this.#depth;
-    const step = { text: '  '.repeat(Math.min(depth, deepest)) + text, depth, isTurn };
-    if (this.#first.length < this.#size.first) this.#first.push(step);
-    else this.#last.push(step);
-    if (this.#last.length > this.#size.last) this.#leaveOut(this.#last.shift() as Step);
-    return step;
+    const entry = { text: '  '.repeat(Math.min(depth, MAX_INDENT)) + text, depth, isKeyLine };
+    if (this.#first.length < this.#size.first) this.#first.push(entry);
+    else this.#last.push(entry);
+    if (this.#last.length > this.#size.last) this.#omit(this.#last.shift() as Entry);
+    return entry;
   }
 
   /** What is said while `run` runs is indented: it happens inside the line before. */
-  inside<T>(run: () => T): T {
+  nested<T>(run: () => T): T {
     this.#depth++;
     try {
       return run();
@@ -79,30 +79,32 @@ export class Log {
   }
 
   lines(): string[] {
-    const text = ({ text }: Line) => text;
-    const middle = [...this.#turns.flatMap(tellKept), ...this.#tellGap()];
+    const text = ({ text }: StoryLine) => text;
+    const middle = [...this.#keyLines.flatMap(formatRetained), ...this.#formatLastGap()];
     return [...this.#first.map(text), ...middle, ...this.#last.map(text)];
   }
 
-  #leaveOut(step: Step): void {
-    if (step.isTurn) return this.#keep({ before: this.#gap, step });
-    if (step.depth === 0) [this.#call, this.#inside] = [{ before: this.#gap, step }, none];
-    else this.#inside = oneMore(this.#inside, step);
-    this.#gap = oneMore(this.#gap, step);
+  #omit(entry: Entry): void {
+    if (entry.isKeyLine) return this.#retain({ before: this.#gap, entry });
+    if (entry.depth === 0) [this.#outerCall, this.#gapInCall] = [{ before: this.#gap, entry }, NO_GAP];
+    else this.#gapInCall = extendGap(this.#gapInCall, entry);
+    this.#gap = extendGap(this.#gap, entry);
   }
 
-  #keep(turn: Kept): void {
-    [this.#gap, this.#call] = [none, undefined];
-    this.#turns = [...this.#turns, turn];
-    const [gone, next, ...others] = this.#turns;
-    if (this.#turns.length <= mostTurns || !gone || !next) return;
-    const count = gone.before.count + 1 + next.before.count;
-    this.#turns = [{ ...next, before: { count, last: next.before.last ?? gone.step } }, ...others];
+  #retain(keyLine: RetainedEntry): void {
+    [this.#gap, this.#outerCall] = [NO_GAP, undefined];
+    this.#keyLines = [...this.#keyLines, keyLine];
+    const [oldest, next, ...others] = this.#keyLines;
+    if (this.#keyLines.length <= MAX_KEY_LINES || !oldest || !next) return;
+    const count = oldest.before.count + 1 + next.before.count;
+    this.#keyLines = [{ ...next, before: { count, last: next.before.last ?? oldest.entry } }, ...others];
   }
 
   /** What the end begins with may happen inside a call that was left out: that one is told. */
-  #tellGap(): string[] {
+  #formatLastGap(): string[] {
     const isInside = this.#last[0] !== undefined && this.#last[0].depth > 0;
-    return isInside && this.#call ? [...tellKept(this.#call), ...tellGap(this.#inside)] : tellGap(this.#gap);
+    return isInside && this.#outerCall
+      ? [...formatRetained(this.#outerCall), ...formatGap(this.#gapInCall)]
+      : formatGap(this.#gap);
   }
 }

@@ -9,9 +9,9 @@ const { toISOString } = Date.prototype;
 const LIMITS = { depth: 3, items: 8, text: 60, line: 160 };
 
 const quote = (text: string): string => {
-  const cut = text.length > LIMITS.text ? `${text.slice(0, LIMITS.text)}…` : text;
-  if (/^[\w .-]*$/.test(cut)) return `'${cut}'`; // nothing to escape, as in most
-  return `'${JSON.stringify(cut).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
+  const truncated = text.length > LIMITS.text ? `${text.slice(0, LIMITS.text)}…` : text;
+  if (/^[\w .-]*$/.test(truncated)) return `'${truncated}'`; // nothing to escape, as in most
+  return `'${JSON.stringify(truncated).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
 };
 
 const className = (value: object): string => {
@@ -79,8 +79,8 @@ class Printer {
   }
 
   #array(value: readonly unknown[]): string {
-    const shown = value.slice(0, LIMITS.items).map((item) => this.print(item));
-    return join('[', shown, value.length, ']');
+    const printed = value.slice(0, LIMITS.items).map((item) => this.print(item));
+    return join('[', printed, value.length, ']');
   }
 
   #error(value: Error): string {
@@ -90,8 +90,8 @@ class Printer {
 
   #map(value: Map<unknown, unknown>): string {
     const all = [...(apply(entries, value, []) as Iterable<[unknown, unknown]>)];
-    const shown = all.slice(0, LIMITS.items).map(([k, v]) => `${this.print(k)} => ${this.print(v)}`);
-    return join(`Map(${all.length}) { `, shown, all.length, ' }');
+    const printed = all.slice(0, LIMITS.items).map(([k, v]) => `${this.print(k)} => ${this.print(v)}`);
+    return join(`Map(${all.length}) { `, printed, all.length, ' }');
   }
 
   #set(value: Set<unknown>): string {
@@ -106,12 +106,12 @@ class Printer {
 
   #plain(value: object): string {
     const keys = ownKeys(value);
-    const shown = keys.slice(0, LIMITS.items).map((key) => {
+    const printed = keys.slice(0, LIMITS.items).map((key) => {
       const [property, content] = [this.#key(key), this.#property(value, key)];
       return property === content ? property : `${property}: ${content}`;
     });
     const name = className(value);
-    return join(name ? `${name} { ` : '{ ', shown, keys.length, ' }');
+    return join(name ? `${name} { ` : '{ ', printed, keys.length, ' }');
   }
 
   #key(key: string | symbol): string {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { deferred, outcome, settle, withoutStrays } from './promises.ts';
+import { deferred, outcome, settle, failOnUnhandledRejection } from './promises.ts';
 
 it('tells a promise that waits from one that is decided', async () => {
   const { promise, resolve } = deferred<number>();
@@ -35,13 +35,13 @@ const withoutVitestListening = async (body: () => Promise<void>) => {
 
 it('fails a body that leaves a rejection behind, and only that body', async () => {
   await withoutVitestListening(async () => {
-    const stray = withoutStrays(() => void Promise.reject(new Error('stray')));
-    await expect(stray).rejects.toThrow('a promise was rejected and nobody handled it: Error: stray');
-    const both = withoutStrays(() => {
+    const unhandled = failOnUnhandledRejection(() => void Promise.reject(new Error('stray')));
+    await expect(unhandled).rejects.toThrow('a promise was rejected and nobody handled it: Error: stray');
+    const both = failOnUnhandledRejection(() => {
       void Promise.reject(new Error('stray'));
       throw new Error('first');
     });
     await expect(both).rejects.toThrow('first');
-    await withoutStrays(() => void Promise.reject(new Error('handled')).catch(() => {}));
+    await failOnUnhandledRejection(() => void Promise.reject(new Error('handled')).catch(() => {}));
   });
 });

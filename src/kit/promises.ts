@@ -15,16 +15,16 @@ export interface Deferred<T> {
 export const deferred = <T>(): Deferred<T> => {
   let resolve!: Deferred<T>['resolve'];
   let reject!: Deferred<T>['reject'];
-  const promise = new Promise<T>((yes, no) => {
-    resolve = yes;
-    reject = no;
+  const promise = new Promise<T>((resolvePromise, rejectPromise) => {
+    resolve = resolvePromise;
+    reject = rejectPromise;
   });
   return { promise, resolve, reject };
 };
 
 /** Lets everything that can go on without waiting go on: 50 turns of the microtask queue, and no timer. */
 export const settle = async (): Promise<void> => {
-  for (let turn = 0; turn < 50; turn++) await Promise.resolve();
+  for (let tick = 0; tick < 50; tick++) await Promise.resolve();
 };
 
 /** What has become of a promise, as plain data. */
@@ -58,29 +58,30 @@ const [event, on, off] = process?.on
   : ['unhandledrejection', host.addEventListener?.bind(host), host.removeEventListener?.bind(host)];
 
 /** Node tells of a stray rejection right after the microtasks; Chromium a few tasks later. */
-const TURNS = setImmediate ? 1 : 4;
+const TASKS_TO_WAIT = setImmediate ? 1 : 4;
 
 let nextTask: (() => Promise<void>) | undefined;
 
-const turn = (): Promise<void> =>
+const tick = (): Promise<void> =>
   setImmediate ? new Promise((done) => setImmediate(done)) : (nextTask ??= taskWaiter())();
 
 /**
  * Runs `body`, and throws if a promise was rejected meanwhile with nobody to handle it: a runner that sees
  * such a rejection late cannot say which test it belongs to.
  */
-export const withoutStrays = async (body: () => void | Promise<void>): Promise<void> => {
-  const strays: unknown[] = [];
-  const listener = (stray: unknown) =>
-    void strays.push(event === 'unhandledRejection' ? stray : reasonOf(stray));
+export const failOnUnhandledRejection = async (body: () => void | Promise<void>): Promise<void> => {
+  const rejections: unknown[] = [];
+  const listener = (rejection: unknown) =>
+    void rejections.push(event === 'unhandledRejection' ? rejection : reasonOf(rejection));
   on?.(event, listener);
   try {
     await body();
   } finally {
-    for (let turns = 0; turns < TURNS; turns++) await turn();
+    for (let ticks = 0; ticks < TASKS_TO_WAIT; ticks++) await tick();
     off?.(event, listener);
   }
-  if (strays.length > 0) throw new Error(`a promise was rejected and nobody handled it: ${print(strays[0])}`);
+  if (rejections.length > 0)
+    throw new Error(`a promise was rejected and nobody handled it: ${print(rejections[0])}`);
 };
 
 const reasonOf = (event: unknown): unknown => (event as { reason?: unknown }).reason;

@@ -6,10 +6,10 @@ import fastCheck, {
   type Arbitrary,
   type RunDetails,
 } from 'fast-check';
-import { inRun } from './found.ts';
-import { Log } from './log.ts';
-import { withoutStrays } from './promises.ts';
-import { tell, withStory, type Story } from './story.ts';
+import { runLabel } from './found.ts';
+import { StoryLog } from './log.ts';
+import { failOnUnhandledRejection } from './promises.ts';
+import { createStory, withStory, type Story } from './story.ts';
 import { witness } from './witness.ts';
 
 /**
@@ -30,39 +30,39 @@ export interface PropertyOptions<T> {
   of: Arbitrary<T>;
 }
 
-interface Failed {
+interface FailedCase {
   error: unknown;
-  log: Log;
+  log: StoryLog;
 }
 
 /** What is not a case is decided by arbitraries (`filter`), never from inside: the code under test runs there. */
 const asFailure = (error: unknown): unknown =>
   PreconditionFailure.isFailure(error) ? new Error('fc.pre cannot be used inside a property') : error;
 
-const foundBy = (
+const resultHeader = (
   { seed, numRuns, numShrinks }: Pick<RunDetails<unknown>, 'seed' | 'numRuns' | 'numShrinks'>,
   runs: number,
 ) =>
-  `(The smallest of the failing cases: seed ${seed}, ${inRun(numRuns, runs)}, shrunk ${numShrinks} times.)`;
+  `(The smallest of the failing cases: seed ${seed}, ${runLabel(numRuns, runs)}, shrunk ${numShrinks} times.)`;
 
-const soFar = (seed: number) =>
+const interimHeader = (seed: number) =>
   `(The smallest failing case that was found in time: seed ${seed}. The test ended while a smaller one was tried.)`;
 
 /**
  * Looking for stray rejections after each case takes Safari 10 ms, so it is done once, after all of them. Only if there
  * was one, the cases are tried again, one by one, to find whose it was.
  */
-const unlessStrays = async <Found extends { failed: boolean }>(
-  tryCases: (run: typeof withoutStrays) => Promise<Found>,
-): Promise<Found> => {
-  let found!: Found;
+const withRejectionCheck = async <Result extends { failed: boolean }>(
+  tryCases: (run: typeof failOnUnhandledRejection) => Promise<Result>,
+): Promise<Result> => {
+  let result!: Result;
   try {
-    await withoutStrays(async () => void (found = await tryCases(async (body) => body())));
-    return found;
-  } catch (stray) {
-    const again = await tryCases(withoutStrays);
-    if (again.failed) return again;
-    throw stray;
+    await failOnUnhandledRejection(async () => void (result = await tryCases(async (body) => body())));
+    return result;
+  } catch (rejection) {
+    const retried = await tryCases(failOnUnhandledRejection);
+    if (retried.failed) return retried;
+    throw rejection;
   }
 };
 
@@ -73,25 +73,29 @@ const unlessStrays = async <Found extends { failed: boolean }>(
 export const property =
   <T>(options: PropertyOptions<T>, body: (value: T, s: Story) => void | Promise<void>) =>
   async (): Promise<void> => {
-    let last: Failed | undefined;
+    let last: FailedCase | undefined;
     const { seed, runs: numRuns } = options;
-    const tryCases = (run: typeof withoutStrays): Promise<RunDetails<[T]>> => {
+    const tryCases = (run: typeof failOnUnhandledRejection): Promise<RunDetails<[T]>> => {
       const attempt = async (value: T): Promise<void> => {
-        const log = new Log();
+        const log = new StoryLog();
         try {
-          await run(() => body(value, tell(log)));
+          await run(() => body(value, createStory(log)));
         } catch (thrown) {
           last = { error: asFailure(thrown), log };
-          witness.see?.({ error: last.error, story: [soFar(seed), ...log.lines()], why: options.why });
+          witness.see?.({
+            error: last.error,
+            story: [interimHeader(seed), ...log.lines()],
+            why: options.why,
+          });
           throw last.error;
         }
       };
       return check(asyncProperty(options.of, attempt), { seed, numRuns });
     };
     resetConfigureGlobal();
-    const found = await unlessStrays(tryCases);
-    if (!found.failed && found.numRuns === numRuns) return;
+    const result = await withRejectionCheck(tryCases);
+    if (!result.failed && result.numRuns === numRuns) return;
     // Shrinking only ever moves on to a smaller case that fails too: the last failure is the smallest.
-    if (!last) throw new Error(`only ${found.numRuns} of ${numRuns} cases were tried`);
-    throw withStory(last.error, [foundBy(found, numRuns), ...last.log.lines()], options.why);
+    if (!last) throw new Error(`only ${result.numRuns} of ${numRuns} cases were tried`);
+    throw withStory(last.error, [resultHeader(result, numRuns), ...last.log.lines()], options.why);
   };

@@ -51,8 +51,8 @@ it('draws integers from the whole range, both ends included, and evenly', () => 
   const dice = random(3);
   const counts = new Map<number, number>();
   for (let i = 0; i < 6_000; i++) {
-    const eyes = dice.int(1, 6);
-    counts.set(eyes, (counts.get(eyes) ?? 0) + 1);
+    const roll = dice.int(1, 6);
+    counts.set(roll, (counts.get(roll) ?? 0) + 1);
   }
   expect([...counts.keys()].sort()).toEqual([1, 2, 3, 4, 5, 6]);
   expect(Math.min(...counts.values())).toBeGreaterThan(880);

@@ -63,27 +63,27 @@ const mix = (x: number): number => {
 };
 
 /** Four words from one seed, mixed out of a Weyl sequence: nearby seeds share nothing. */
-const spread = (seed: number): State => {
+const initialState = (seed: number): State => {
   let weyl = seed | 0;
   const word = () => mix((weyl = (weyl + 0x9e3779b9) | 0));
   return [word(), word(), word(), word()];
 };
 
 /** The seed of a name below a seed: FNV-1a over the name's UTF-16 code units, started from the seed. */
-const seedOf = (seed: number, name: string): number => {
+const childSeed = (seed: number, name: string): number => {
   let hash = mix(seed) ^ 0x811c9dc5;
   for (let i = 0; i < name.length; i++) hash = imul(hash ^ name.charCodeAt(i), 0x01000193);
   return mix(hash);
 };
 
-const from = (state: State, seed: number): Random => {
+const createGenerator = (state: State, seed: number): Random => {
   const uint32 = () => step(state);
   const float = () => ((uint32() >>> 5) * 2 ** 26 + (uint32() >>> 6)) / 2 ** 53;
   const below = (n: number): number => {
-    const fair = 2 ** 32 - (2 ** 32 % n);
+    const limit = 2 ** 32 - (2 ** 32 % n);
     for (;;) {
       const x = uint32();
-      if (x < fair) return x % n;
+      if (x < limit) return x % n;
     }
   };
   const int = (low: number, high: number) => {
@@ -110,11 +110,11 @@ const from = (state: State, seed: number): Random => {
     split: () => {
       const child: State = [...state];
       jump(state);
-      return from(child, mix(child[0]));
+      return createGenerator(child, mix(child[0]));
     },
-    fork: (name) => random(seedOf(seed, name)),
+    fork: (name) => random(childSeed(seed, name)),
   };
 };
 
 /** The generator for a seed (any whole number; its low 32 bits count). */
-export const random = (seed: number): Random => from(spread(seed), seed);
+export const random = (seed: number): Random => createGenerator(initialState(seed), seed);

@@ -36,12 +36,12 @@ it('accuses nobody where the collector is lazy', async () => {
 });
 
 it('goes on where there is no room for more garbage', async () => {
-  let pieces = 0;
+  let allocations = 0;
   const { ArrayBuffer } = globalThis;
   vi.stubGlobal('ArrayBuffer', function (size: number) {
-    if (pieces++ % 2 === 0) throw new RangeError('Array buffer allocation failed');
+    if (allocations++ % 2 === 0) throw new RangeError('Array buffer allocation failed');
     return new ArrayBuffer(size);
   });
   expect(await retention(lastTen(() => {}))).toEqual({ values: 'collected', labels: 'collected' });
-  expect(pieces).toBeGreaterThan(1);
+  expect(allocations).toBeGreaterThan(1);
 });

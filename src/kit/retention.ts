@@ -23,19 +23,19 @@ const { min } = Math;
 const now = performance.now.bind(performance);
 
 /** So many of the tracked objects may stay: a bounded structure still holds the last of them. */
-const MAY_STAY = 0.1;
-const TRIES = 3;
+const MAX_SURVIVING_FRACTION = 0.1;
+const ATTEMPTS = 3;
 /**
  * The garbage for one collection. V8 begins one in peace for 64 MB outside of its heap. For 128 MB, if its heap may have
  * 256, it drops everything to collect, gives memory back in haste, and has died of it on a busy machine.
  */
-const PIECES = 5;
-const PIECE_BYTES = 2 ** 24;
-const PATIENCE_MS = 250;
+const GARBAGE_BUFFERS = 5;
+const BUFFER_BYTES = 2 ** 24;
+const COLLECTION_WAIT_MS = 250;
 /** After so long the collector counts as lazy. */
-const MOST_MS = 3_500;
+const TIMEOUT_MS = 3_500;
 
-const nap = (): Promise<void> => new Promise((done) => setTimeout(done, 1));
+const sleep = (): Promise<void> => new Promise((done) => setTimeout(done, 1));
 
 /** Follows `object` under a name, and returns it. */
 export type Track<Name extends string> = <T extends object>(name: Name, object: T) => T;
@@ -46,29 +46,30 @@ interface Batch {
   reported: number;
 }
 
-const isGone = ({ refs }: Batch): boolean =>
-  refs.filter((ref) => ref.deref()).length <= MAY_STAY * refs.length;
+const isCollected = ({ refs }: Batch): boolean =>
+  refs.filter((ref) => ref.deref()).length <= MAX_SURVIVING_FRACTION * refs.length;
 /** May lag behind `isGone`, but keeps nothing alive by asking. */
-const isReported = ({ refs, reported }: Batch): boolean => refs.length - reported <= MAY_STAY * refs.length;
+const isReported = ({ refs, reported }: Batch): boolean =>
+  refs.length - reported <= MAX_SURVIVING_FRACTION * refs.length;
 
 /** A piece of garbage: zeros that nobody reads, so that most systems spend no memory on them. */
-const litter = (): unknown => {
+const allocateGarbage = (): unknown => {
   try {
-    return new ArrayBuffer(PIECE_BYTES);
+    return new ArrayBuffer(BUFFER_BYTES);
   } catch {
     return undefined; // No room for it: what there is must do.
   }
 };
 
 /** Makes garbage enough for one collection, and gives the engine time for it. */
-const provoke = async (end: number): Promise<number> => {
-  let isOver = false;
-  const registry = new Registry(() => (isOver = true));
+const provokeCollection = async (end: number): Promise<number> => {
+  let isDone = false;
+  const registry = new Registry(() => (isDone = true));
   registry.register({}, undefined);
-  const held = [registry, ...Array.from({ length: PIECES }, litter)];
-  const latest = min(end, now() + PATIENCE_MS);
-  while (!isOver && now() < latest) await nap();
-  await nap(); // Each registry is told in a task of its own.
+  const held = [registry, ...Array.from({ length: GARBAGE_BUFFERS }, allocateGarbage)];
+  const deadline = min(end, now() + COLLECTION_WAIT_MS);
+  while (!isDone && now() < deadline) await sleep();
+  await sleep(); // Each registry is told in a task of its own.
   return held.length;
 };
 
@@ -76,10 +77,10 @@ const provoke = async (end: number): Promise<number> => {
 type WaitFor = (hasHappened: () => boolean) => Promise<boolean>;
 
 /** Gives up when the collector counts as lazy, or as soon as nobody is left to accuse. */
-const patience = (isAcquitted: () => boolean): WaitFor => {
-  const end = now() + MOST_MS;
+const createWaiter = (isAllCollected: () => boolean): WaitFor => {
+  const end = now() + TIMEOUT_MS;
   return async (hasHappened) => {
-    while (!hasHappened() && !isAcquitted() && now() < end) await provoke(end);
+    while (!hasHappened() && !isAllCollected() && now() < end) await provokeCollection(end);
     return hasHappened();
   };
 };
@@ -89,40 +90,40 @@ interface Link {
 }
 
 /** A chain that grows by a link with every object that is tracked, and of which only the last link is held. */
-class Witnesses {
+class Sentinels {
   #links = 0;
-  #gone = 0;
-  #isOver = false;
+  #collected = 0;
+  #isDone = false;
   #last: Link = {};
-  readonly #elders: object[] = [{}, {}];
+  readonly #oldObjects: object[] = [{}, {}];
   /** Tells of a link that is gone. To ask a `WeakRef` again and again would keep it alive. */
   readonly #registry = new Registry((isLast: boolean) => {
-    this.#gone++;
-    this.#isOver ||= isLast;
+    this.#collected++;
+    this.#isDone ||= isLast;
   });
 
-  grow(isOver = false): void {
-    this.#registry.register(this.#last, isOver);
+  grow(isDone = false): void {
+    this.#registry.register(this.#last, isDone);
     this.#links++;
     this.#last = this.#last.next = {};
   }
 
   /** Waits until they are gone, the last one last; says whether they went in time. */
-  async leave(waitFor: WaitFor): Promise<boolean> {
-    const most = this.#links * (1 - MAY_STAY);
-    if (!(await waitFor(() => this.#gone >= most))) return false;
+  async awaitCollection(waitFor: WaitFor): Promise<boolean> {
+    const required = this.#links * (1 - MAX_SURVIVING_FRACTION);
+    if (!(await waitFor(() => this.#collected >= required))) return false;
     this.grow(true);
-    if (!(await waitFor(() => this.#isOver))) return false;
-    while (this.#dropElder()) if (!(await waitFor(() => this.#isOver))) return false;
+    if (!(await waitFor(() => this.#isDone))) return false;
+    while (this.#dropOldObject()) if (!(await waitFor(() => this.#isDone))) return false;
     return true;
   }
 
   /** A function of its own: one that waits keeps what it has touched. */
-  #dropElder(): boolean {
-    const elder = this.#elders.pop();
-    if (!elder) return false;
-    this.#isOver = false;
-    this.#registry.register(elder, true);
+  #dropOldObject(): boolean {
+    const oldObject = this.#oldObjects.pop();
+    if (!oldObject) return false;
+    this.#isDone = false;
+    this.#registry.register(oldObject, true);
     return true;
   }
 }
@@ -135,29 +136,29 @@ class Witnesses {
 export const retention = async <Name extends string>(
   use: (track: Track<Name>) => unknown,
 ): Promise<Record<Name, 'collected' | 'still in memory'>> => {
-  const witnesses = new Witnesses();
+  const sentinels = new Sentinels();
   const registry = new Registry((batch: Batch) => batch.reported++);
   const subjects: unknown[] = [registry];
   /** By name, the objects of each try. */
   const tracked = new Map<Name, Batch[]>();
-  for (let i = 0; i < TRIES; i++) {
+  for (let i = 0; i < ATTEMPTS; i++) {
     const track: Track<Name> = (name, object) => {
-      witnesses.grow();
-      const tries = tracked.get(name) ?? [];
-      tracked.set(name, tries);
-      const batch = (tries[i] ??= { refs: [], reported: 0 });
+      sentinels.grow();
+      const attempts = tracked.get(name) ?? [];
+      tracked.set(name, attempts);
+      const batch = (attempts[i] ??= { refs: [], reported: 0 });
       batch.refs.push(new Ref(object));
       registry.register(object, batch);
       return object;
     };
     subjects.push(await use(track));
   }
-  await nap(); // A new `WeakRef` holds its object until the task is over.
-  const isAcquitted = (): boolean => [...tracked.values()].every((tries) => tries.some(isReported));
-  const hasCollected = await witnesses.leave(patience(isAcquitted));
-  const verdicts = [...tracked].map(([name, tries]) => {
-    const isLeft = hasCollected && !tries.some(isGone);
-    return [name, isLeft ? 'still in memory' : 'collected'];
+  await sleep(); // A new `WeakRef` holds its object until the task is over.
+  const isAllCollected = (): boolean => [...tracked.values()].every((attempts) => attempts.some(isReported));
+  const hasCollected = await sentinels.awaitCollection(createWaiter(isAllCollected));
+  const verdicts = [...tracked].map(([name, attempts]) => {
+    const isRetained = hasCollected && !attempts.some(isCollected);
+    return [name, isRetained ? 'still in memory' : 'collected'];
   });
   subjects.length = 0; // They had to live until here, with all that they hold.
   return Object.fromEntries(verdicts) as Record<Name, 'collected' | 'still in memory'>;

@@ -45,14 +45,14 @@ it('keeps copies, compares by value, and forgets by its own clock', async () => 
 
 it('rejects calls in an outage; one whose answer is lost has happened', async () => {
   const time = virtualTime();
-  const told: string[] = [];
+  const lines: string[] = [];
   const outage = { kind: 'outage', at: 2, for: 2, client: 'a' } as const;
-  const store = sharedStore(time, { latency, faults: [outage], tell: (line) => void told.push(line) });
+  const store = sharedStore(time, { latency, faults: [outage], tell: (line) => void lines.push(line) });
   const [a, b] = [store.client('a'), store.client('b')];
   await expect(time.finish(a.compareAndSet('k', undefined, 1))).rejects.toThrow('does not answer');
   await expect(time.finish(a.compareAndSet('k', 1, 2))).rejects.toThrow('does not answer');
   expect(await time.finish(b.get('k'))).toEqual({ value: 1, now: 5 });
-  expect(told).toEqual([
+  expect(lines).toEqual([
     "1 ms: a: compareAndSet('k', undefined, 1) → true",
     "2 ms: a: compareAndSet('k', undefined, 1) is done, its answer is lost",
     "3 ms: a: compareAndSet('k', 1, 2) is lost",

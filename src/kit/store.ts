@@ -57,7 +57,7 @@ export interface SharedStore {
 
 interface Entry {
   value: Plain;
-  diesAt: number;
+  expiresAt: number;
 }
 
 /** The values themselves: every method is one moment. */
@@ -70,19 +70,19 @@ class Entries {
 
   get(key: string): Plain | undefined {
     const entry = this.#entries.get(key);
-    if (entry && this.#now() >= entry.diesAt) this.#entries.delete(key);
+    if (entry && this.#now() >= entry.expiresAt) this.#entries.delete(key);
     return this.#entries.get(key)?.value;
   }
 
   compareAndSet(key: string, expected: Plain | undefined, value: Plain, ttlMs: number): boolean {
     if (!samePlain(expected, this.get(key))) return false;
-    this.#entries.set(key, { value, diesAt: this.#now() + ttlMs });
+    this.#entries.set(key, { value, expiresAt: this.#now() + ttlMs });
     return true;
   }
 
   all(): Record<string, Plain> {
-    const living = [...this.#entries.keys()].map((key) => [key, this.get(key)] as const);
-    return Object.fromEntries(living.filter((entry): entry is [string, Plain] => entry[1] !== undefined));
+    const live = [...this.#entries.keys()].map((key) => [key, this.get(key)] as const);
+    return Object.fromEntries(live.filter((entry): entry is [string, Plain] => entry[1] !== undefined));
   }
 }
 
@@ -94,7 +94,7 @@ const requireTtl = (ttlMs: number): void => {
 };
 
 /** What meets one client's calls: it draws the same numbers for each, so that a fault changes nobody else's luck. */
-class Line {
+class ClientLink {
   readonly #time: VirtualTime;
   readonly #random: Random;
   readonly #latency: Latency;
@@ -107,19 +107,19 @@ class Line {
   }
 
   /** Carries something one way, and says whether it arrived. */
-  async carry(isAnswer: boolean): Promise<boolean> {
+  async transmit(isResponse: boolean): Promise<boolean> {
     const { float } = this.#random;
-    const [delay, luck] = [drawLatency(this.#latency, float()), float()];
-    const slow = isAnswer ? this.#sum((fault) => (fault.kind === 'slow' ? fault.by : 0)) : 0;
+    const [delay, roll] = [drawLatency(this.#latency, float()), float()];
+    const slow = isResponse ? this.#sum((fault) => (fault.kind === 'slow' ? fault.by : 0)) : 0;
     await this.#time.wait(delay + slow);
     const loss = this.#sum((fault) => (fault.kind === 'loss' ? fault.rate : Number(fault.kind === 'outage')));
-    return luck >= loss;
+    return roll >= loss;
   }
 
   #sum(of: (fault: StoreFault) => number): number {
     const now = this.#time.now();
-    const isOn = (fault: StoreFault) => fault.at <= now && now < fault.at + (fault.for ?? Infinity);
-    return this.#faults.reduce((sum, fault) => sum + (isOn(fault) ? of(fault) : 0), 0);
+    const isActive = (fault: StoreFault) => fault.at <= now && now < fault.at + (fault.for ?? Infinity);
+    return this.#faults.reduce((sum, fault) => sum + (isActive(fault) ? of(fault) : 0), 0);
   }
 }
 
@@ -132,16 +132,16 @@ export const sharedStore = (time: VirtualTime, options: StoreOptions = {}): Shar
   const entries = new Entries(now);
   let calls = 0;
   const client = (name: string): Store => {
-    const line = new Line(time, name, options);
+    const link = new ClientLink(time, name, options);
     const call = async <T>(text: string, run: () => T): Promise<T> => {
       calls++;
-      const tell = (what: string) => options.tell?.(`${time.now()} ms: ${name}: ${text}${what}`);
-      const hasArrived = await line.carry(false);
-      const answer = hasArrived ? run() : undefined;
-      tell(hasArrived ? ` → ${print(answer)}` : ' is lost');
-      const hasAnswer = await line.carry(true);
-      if (hasArrived && hasAnswer) return answer as T;
-      if (hasArrived) tell(' is done, its answer is lost');
+      const log = (what: string) => options.tell?.(`${time.now()} ms: ${name}: ${text}${what}`);
+      const hasArrived = await link.transmit(false);
+      const response = hasArrived ? run() : undefined;
+      log(hasArrived ? ` → ${print(response)}` : ' is lost');
+      const hasResponse = await link.transmit(true);
+      if (hasArrived && hasResponse) return response as T;
+      if (hasArrived) log(' is done, its answer is lost');
       throw new Error('the store does not answer');
     };
     return {

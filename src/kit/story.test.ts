@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { LogSize } from './log.ts';
+import type { StorySize } from './log.ts';
 import { story, type Story } from './story.ts';
 
 class Counter {
@@ -24,7 +24,7 @@ class Counter {
   }
 }
 
-const failing = async (body: (s: Story) => void | Promise<void>, size?: LogSize) => {
+const failing = async (body: (s: Story) => void | Promise<void>, size?: StorySize) => {
   const error = await story('Because.', body, size)().then(
     () => undefined,
     (thrown: unknown) => thrown,
@@ -138,18 +138,18 @@ it('says that a class is missing instead of failing inside', async () => {
 });
 
 it('tells as many lines of a long story as it is asked to', async () => {
-  const { story: told } = await failing(
+  const { story: lines } = await failing(
     (s) => {
       for (let line = 1; line <= 9; line++) s.say(`line ${line}`);
       throw new Error('told');
     },
     { first: 1, last: 2 },
   );
-  expect(told).toEqual(['line 1', '… 6 more steps …', 'line 8', 'line 9']);
+  expect(lines).toEqual(['line 1', '… 6 more steps …', 'line 8', 'line 9']);
 });
 
 it('tells of the middle of a long story where a node became another, and the call that its end is part of', async () => {
-  const { story: told } = await failing(
+  const { story: lines } = await failing(
     (s) => {
       s.say('n1, n2');
       for (let at = 0; at < 30; at++) s.say(`${at} ms  n1 ${at % 10 === 7 ? 'changes: term' : 'sends n2 1'}`);
@@ -160,7 +160,7 @@ it('tells of the middle of a long story where a node became another, and the cal
     },
     { first: 1, last: 2 },
   );
-  expect(told).toEqual([
+  expect(lines).toEqual([
     'n1, n2',
     '… 7 more steps …',
     '7 ms  n1 changes: term',
@@ -177,7 +177,7 @@ it('tells of the middle of a long story where a node became another, and the cal
 });
 
 it('keeps the latest turns of a story that has too many, and indents calls without end no further', async () => {
-  const { story: told } = await failing(
+  const { story: lines } = await failing(
     (s) => {
       for (let at = 0; at < 100; at++) s.say(`${at} ms  n1 changes: term`);
       const deep = s.watch('deep', { call: (n: number): unknown => n > 0 && deep.call(n - 1) });
@@ -186,6 +186,6 @@ it('keeps the latest turns of a story that has too many, and indents calls witho
     },
     { first: 0, last: 1 },
   );
-  expect(told.slice(0, 2)).toEqual(['… 88 more steps …', '88 ms  n1 changes: term']);
-  expect(told.at(-1)).toBe(`${'  '.repeat(6)}deep.call(0) → false`);
+  expect(lines.slice(0, 2)).toEqual(['… 88 more steps …', '88 ms  n1 changes: term']);
+  expect(lines.at(-1)).toBe(`${'  '.repeat(6)}deep.call(0) → false`);
 });

@@ -1,8 +1,8 @@
-import { Log, type LogSize } from './log.ts';
+import { StoryLog, type StorySize } from './log.ts';
 import { print } from './print.ts';
-import { withoutStrays } from './promises.ts';
-import { isTurn } from './sim/turns.ts';
-import { callText, tellCall, watch } from './watch.ts';
+import { failOnUnhandledRejection } from './promises.ts';
+import { isKeyLine } from './sim/turns.ts';
+import { formatCall, logCall, watch } from './watch.ts';
 
 const { apply, construct, defineProperty, isExtensible } = Reflect;
 const { hasOwn } = Object;
@@ -26,15 +26,15 @@ export interface Story {
   spy: <A extends unknown[], R = void>(name: string, body?: (...args: A) => R) => [(...args: A) => R, A[]];
 }
 
-const create: (log: Log) => Story['create'] =
+const create: (log: StoryLog) => Story['create'] =
   (log) =>
   (name, Class, ...args) => {
     if (typeof Class !== 'function') throw new TypeError(`the class for ${name} is missing: is it exported?`);
-    const text = `const ${name} = new ${callText(Class.name, args)}`;
+    const text = `const ${name} = new ${formatCall(Class.name, args)}`;
     return watch(
       log,
       name,
-      tellCall(
+      logCall(
         log,
         text,
         () => false,
@@ -43,19 +43,24 @@ const create: (log: Log) => Story['create'] =
     );
   };
 
-const spy: (log: Log) => Story['spy'] = (log) => (name, body) => {
+const spy: (log: StoryLog) => Story['spy'] = (log) => (name, body) => {
   const calls: Parameters<NonNullable<typeof body>>[] = [];
-  const told = (...args: Parameters<NonNullable<typeof body>>) => {
+  const spied = (...args: Parameters<NonNullable<typeof body>>) => {
     calls.push(args);
-    const shows = (result: unknown) => result !== undefined;
-    return tellCall(log, callText(name, args), shows, () => body && apply(body, undefined, args)) as never;
+    const showResult = (result: unknown) => result !== undefined;
+    return logCall(
+      log,
+      formatCall(name, args),
+      showResult,
+      () => body && apply(body, undefined, args),
+    ) as never;
   };
-  return [Object.defineProperty(told, 'name', { value: name }), calls];
+  return [Object.defineProperty(spied, 'name', { value: name }), calls];
 };
 
 /** The storyteller that writes into `log`. */
-export const tell = (log: Log): Story => ({
-  say: (line) => void log.add(line, isTurn(line)),
+export const createStory = (log: StoryLog): Story => ({
+  say: (line) => void log.add(line, isKeyLine(line)),
   watch: (name, target, opening) => {
     if (opening !== undefined) log.add(opening);
     return watch(log, name, target);
@@ -80,11 +85,11 @@ export const withStory = (
   thrown: unknown,
   story: string[],
   why: string,
-  more: Readonly<Record<string, unknown>> = {},
+  extra: Readonly<Record<string, unknown>> = {},
 ): object => {
   const error = isObject(thrown) ? thrown : new Error(`threw ${print(thrown)}, which is not an Error`);
   try {
-    for (const [key, value] of Object.entries({ story, why, ...more })) attach(error, key, value);
+    for (const [key, value] of Object.entries({ story, why, ...extra })) attach(error, key, value);
   } catch {
     // A hostile error (a Proxy that throws) goes out as it came: it fails the test all the same.
   }
@@ -97,10 +102,10 @@ export const withStory = (
  * `it('…', story('…', (s) => { … }))`. `size` says how many lines of a long story are told.
  */
 export const story =
-  (why: string, body: (s: Story) => void | Promise<void>, size?: LogSize) => async (): Promise<void> => {
-    const log = new Log(size);
+  (why: string, body: (s: Story) => void | Promise<void>, size?: StorySize) => async (): Promise<void> => {
+    const log = new StoryLog(size);
     try {
-      await withoutStrays(() => body(tell(log)));
+      await failOnUnhandledRejection(() => body(createStory(log)));
     } catch (error) {
       throw withStory(error, log.lines(), why);
     }

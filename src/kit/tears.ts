@@ -7,8 +7,8 @@ export interface StaleTear {
   readonly mix: (unsynced: Uint8Array, stale: Uint8Array) => Uint8Array;
 }
 
-const spoil = (bytes: Uint8Array, from: number, change: (byte: number, place: number) => number) =>
-  bytes.map((byte, place) => (place < from ? byte : change(byte, place)));
+const corruptFrom = (bytes: Uint8Array, from: number, change: (byte: number, index: number) => number) =>
+  bytes.map((byte, index) => (index < from ? byte : change(byte, index)));
 
 /** Ways to lose power, by what is left of the bytes that were not synced. */
 export const tears = {
@@ -17,13 +17,13 @@ export const tears = {
   'the first half': (bytes) => bytes.slice(0, bytes.length >> 1),
   'all but the last': (bytes) => bytes.slice(0, -1),
   'zeros, as many': (bytes) => new Uint8Array(bytes.length),
-  'the first half, then zeros': (bytes) => spoil(bytes, bytes.length >> 1, () => 0),
+  'the first half, then zeros': (bytes) => corruptFrom(bytes, bytes.length >> 1, () => 0),
   'all, one of them changed': (bytes) =>
-    spoil(bytes, 0, (byte, place) => (place === (bytes.length * 3) >> 2 ? byte ^ 1 : byte)),
+    corruptFrom(bytes, 0, (byte, index) => (index === (bytes.length * 3) >> 2 ? byte ^ 1 : byte)),
   'all, the second half in another order': (bytes) => {
     const middle = bytes.length >> 1;
     const rest = bytes.subarray(middle);
-    return spoil(bytes, middle, (_, place) => rest[(place - middle + 1) % rest.length] as number);
+    return corruptFrom(bytes, middle, (_, index) => rest[(index - middle + 1) % rest.length] as number);
   },
 } as const satisfies Readonly<Record<string, Tear>>;
 
@@ -31,9 +31,9 @@ export const tears = {
 export const staleTears = {
   'stale bytes, as many': { mix: (_, stale) => stale },
   'the first half, then stale bytes': {
-    mix: (bytes, stale) => spoil(bytes, bytes.length >> 1, (_, place) => stale[place] as number),
+    mix: (bytes, stale) => corruptFrom(bytes, bytes.length >> 1, (_, index) => stale[index] as number),
   },
   'stale bytes, then the second half': {
-    mix: (bytes, stale) => spoil(stale, bytes.length >> 1, (_, place) => bytes[place] as number),
+    mix: (bytes, stale) => corruptFrom(stale, bytes.length >> 1, (_, index) => bytes[index] as number),
   },
 } as const satisfies Readonly<Record<string, StaleTear>>;

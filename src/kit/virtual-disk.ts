@@ -1,4 +1,4 @@
-import { Content, type Image } from './file-content.ts';
+import { FileContent, type FileImage } from './file-content.ts';
 import type { StaleTear, Tear } from './tears.ts';
 
 /** A file that grows at its end, as a log needs it. */
@@ -18,10 +18,10 @@ export interface DiskFault {
   /** How many such operations succeed first: 0 by default. */
   skip?: number;
   /** How much it does before it throws: `'none'` by default. Only an append has a `'half'`; other operations do nothing then. */
-  effect?: Effect;
+  effect?: FaultEffect;
 }
 
-type Effect = 'none' | 'half' | 'all';
+type FaultEffect = 'none' | 'half' | 'all';
 
 /** Files that remember each step, so that the power can be lost after any of them. */
 export interface VirtualDisk {
@@ -41,21 +41,21 @@ export interface VirtualDisk {
   readonly failures: number;
 }
 
-interface Step {
+interface DiskStep {
   readonly name: string;
   readonly text: string;
-  readonly run: (content: Content) => void;
+  readonly run: (content: FileContent) => void;
 }
 
 class Disk {
-  readonly #files = new Map<string, Content>();
-  readonly #steps: Step[] = [];
+  readonly #files = new Map<string, FileContent>();
+  readonly #steps: DiskStep[] = [];
   /** What was there before the first step. */
-  readonly #start: ReadonlyMap<string, Image>;
+  readonly #start: ReadonlyMap<string, FileImage>;
   #fault: Required<DiskFault> | undefined;
   failures = 0;
 
-  constructor(start: ReadonlyMap<string, Image> = new Map()) {
+  constructor(start: ReadonlyMap<string, FileImage> = new Map()) {
     this.#start = start;
     for (const [name, { bytes, stale }] of start) {
       const content = this.#open(name);
@@ -80,9 +80,9 @@ class Disk {
 
   readonly file = (name: string): VirtualFile => {
     this.#open(name);
-    const take = (text: string, run: Step['run']) => this.#take({ name, text, run });
+    const record = (text: string, run: DiskStep['run']) => this.#apply({ name, text, run });
     const append = (copy: Uint8Array) =>
-      take(`append ${copy.length} bytes`, (content) => content.append(copy));
+      record(`append ${copy.length} bytes`, (content) => content.append(copy));
     return {
       read: () => {
         this.#throwIfDue(name, 'read', {});
@@ -95,15 +95,15 @@ class Disk {
         all();
       },
       sync: () => {
-        const all = () => take('sync', (content) => (content.synced = content.length));
+        const all = () => record('sync', (content) => (content.synced = content.length));
         this.#throwIfDue(name, 'sync', { all });
         all();
       },
       truncate: (length) => {
-        const most = this.#open(name).length;
-        if (!Number.isInteger(length) || length < 0 || length > most)
-          throw new RangeError(`truncate takes a length from 0 to ${most}, not ${String(length)}`);
-        const all = () => take(`truncate to ${length} bytes`, (content) => content.truncate(length));
+        const maxLength = this.#open(name).length;
+        if (!Number.isInteger(length) || length < 0 || length > maxLength)
+          throw new RangeError(`truncate takes a length from 0 to ${maxLength}, not ${String(length)}`);
+        const all = () => record(`truncate to ${length} bytes`, (content) => content.truncate(length));
         this.#throwIfDue(name, 'truncate', { all });
         all();
       },
@@ -115,15 +115,17 @@ class Disk {
   };
 
   readonly lostPower = (tear: Tear | StaleTear, after = this.#steps.length): VirtualDisk => {
-    const then = new Disk(this.#start);
-    for (const step of this.#steps.slice(0, after)) then.#take(step);
-    return new Disk(new Map([...then.#files].map(([name, content]) => [name, content.torn(tear)])));
+    const replayed = new Disk(this.#start);
+    for (const step of this.#steps.slice(0, after)) replayed.#apply(step);
+    return new Disk(
+      new Map([...replayed.#files].map(([name, content]) => [name, content.afterPowerLoss(tear)])),
+    );
   };
 
   #throwIfDue(
     name: string,
     operation: keyof VirtualFile,
-    effects: Partial<Record<Effect, () => void>>,
+    effects: Partial<Record<FaultEffect, () => void>>,
   ): void {
     const fault = this.#fault;
     if (fault?.operation !== operation || fault.skip-- > 0) return;
@@ -133,13 +135,13 @@ class Disk {
     throw new Error(`I/O error: ${operation} of ${name} failed`);
   }
 
-  #take(step: Step): void {
+  #apply(step: DiskStep): void {
     this.#steps.push(step);
     step.run(this.#open(step.name));
   }
 
-  #open(name: string): Content {
-    const content = this.#files.get(name) ?? new Content();
+  #open(name: string): FileContent {
+    const content = this.#files.get(name) ?? new FileContent();
     this.#files.set(name, content);
     return content;
   }

@@ -4,9 +4,9 @@ import { virtualTime } from './virtual-time.ts';
 it('wakes what waits in order, each at its own moment', async () => {
   const time = virtualTime(100);
   const woken: [string, number][] = [];
-  const sleep = async (name: string, ...naps: number[]) => {
-    for (const nap of naps) {
-      await time.wait(nap);
+  const sleep = async (name: string, ...delays: number[]) => {
+    for (const delay of delays) {
+      await time.wait(delay);
       woken.push([name, time.now()]);
     }
   };
@@ -35,10 +35,10 @@ it('passes until a promise is decided, and no further', async () => {
 it('says when a promise waits for nothing, or for ever', async () => {
   const time = virtualTime();
   await expect(time.finish(new Promise(() => {}))).rejects.toThrow('never decided');
-  const tryForEver = async () => {
+  const retryForever = async () => {
     for (;;) await time.wait(1);
   };
-  await expect(time.finish(tryForEver())).rejects.toThrow('not decided after 10000 steps');
+  await expect(time.finish(retryForever())).rejects.toThrow('not decided after 10000 steps');
   await expect(time.pass(-1)).rejects.toThrow(RangeError);
   await expect(time.wait(NaN)).rejects.toThrow(RangeError);
 });

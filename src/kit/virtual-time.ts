@@ -1,5 +1,5 @@
 import { settle } from './promises.ts';
-import { Queue, type Due } from './sim/queue.ts';
+import { EventQueue, type Scheduled } from './sim/queue.ts';
 
 /** Time for code that waits: as it passes, whatever is due goes on at its own moment. No real time passes. */
 export interface VirtualTime {
@@ -13,14 +13,14 @@ export interface VirtualTime {
   finish: <T>(promise: Promise<T>) => Promise<T>;
 }
 
-interface Waiting extends Due {
+interface Sleeper extends Scheduled {
   wake: () => void;
 }
 
 /** What ends a promise that tries for ever. */
-const mostSteps = 10_000;
+const MAX_STEPS = 10_000;
 /** Steps in a row with nothing due. An answer may still be on its way up through promises: a retry by recursion has one a try. */
-const mostIdle = 100;
+const MAX_IDLE_STEPS = 100;
 
 const requireMs = (ms: number): void => {
   if (!(ms >= 0)) throw new RangeError(`time passes forwards only, not by ${ms} ms`);
@@ -28,7 +28,7 @@ const requireMs = (ms: number): void => {
 
 /** Time that stands at `start` ms until it is told to pass. What is due at one moment goes on in the order of asking. */
 export const virtualTime = (start = 0): VirtualTime => {
-  const waiting = new Queue<Waiting>();
+  const waiting = new EventQueue<Sleeper>();
   let [time, order] = [start, 0];
   /** Goes to the next moment at which something is due, up to `until`; says whether there was one. */
   const step = async (until: number): Promise<boolean> => {
@@ -53,16 +53,16 @@ export const virtualTime = (start = 0): VirtualTime => {
       time = until;
     },
     finish: async (promise) => {
-      let isDecided = false;
-      const decide = () => void (isDecided = true);
-      Promise.resolve(promise).then(decide, decide);
-      for (let [steps, idle] = [0, 0]; steps < mostSteps; steps++) {
+      let isSettled = false;
+      const onSettled = () => void (isSettled = true);
+      Promise.resolve(promise).then(onSettled, onSettled);
+      for (let [steps, idle] = [0, 0]; steps < MAX_STEPS; steps++) {
         idle = (await step(Infinity)) ? 0 : idle + 1;
-        if (isDecided) return promise;
-        if (idle === mostIdle)
+        if (isSettled) return promise;
+        if (idle === MAX_IDLE_STEPS)
           throw new Error('a promise is never decided: nothing is left that it could wait for');
       }
-      throw new Error(`a promise is not decided after ${mostSteps} steps, ${time - start} ms`);
+      throw new Error(`a promise is not decided after ${MAX_STEPS} steps, ${time - start} ms`);
     },
   };
 };

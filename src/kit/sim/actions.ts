@@ -1,27 +1,28 @@
 import { print } from '../print.ts';
-import { exhaust } from './exhaust.ts';
+import { failOverBudget } from './exhaust.ts';
 import { crash } from './lifecycle.ts';
 import { copyPlain, type Plain } from './plain.ts';
-import type { Life, Process } from './process.ts';
-import { comes, processOf, type Simulation } from './simulation.ts';
+import type { Incarnation, NodeProcess } from './process.ts';
+import { enqueueTask, processOf, type Simulation } from './simulation.ts';
 import type { Effect } from './trace.ts';
 
 /** Thrown inside a node to stop it where a crash strikes, or where the budget ends. */
 const STOP: unknown = Object.freeze(new Error('the simulation ends here for this node'));
 
-const outOfTurn = (life: Life): Error => {
-  const { id } = life.process;
-  if (life.process.life !== life) return new Error(`${id} has crashed: what is left of it can do nothing`);
+const outOfTurnError = (incarnation: Incarnation): Error => {
+  const { id } = incarnation.process;
+  if (incarnation.process.incarnation !== incarnation)
+    return new Error(`${id} has crashed: what is left of it can do nothing`);
   return new Error(
     `${id} acts out of turn: a node acts before its method returns, without promises or timers`,
   );
 };
 
 /** Every action takes a step of the budget. */
-const act = (sim: Simulation, life: Life): void => {
-  if (sim.running !== life) throw outOfTurn(life);
-  if (sim.journal.spend()) return;
-  exhaust(sim);
+const beginAction = (sim: Simulation, incarnation: Incarnation): void => {
+  if (sim.running !== incarnation) throw outOfTurnError(incarnation);
+  if (sim.recorder.spendStep()) return;
+  failOverBudget(sim);
   stop(sim);
 };
 
@@ -31,98 +32,104 @@ const stop = (sim: Simulation): never => {
 };
 
 /** After each effect that outlives the node, a crash that lies in wait may strike. */
-const mayCrash = (sim: Simulation, { process }: Life, after: Effect): void => {
-  const { doom } = process;
-  if (!doom || --doom.effects > 0) return;
-  crash(sim, { process, ...doom, after });
+const crashIfDue = (sim: Simulation, { process }: Incarnation, after: Effect): void => {
+  const { pendingCrash } = process;
+  if (!pendingCrash || --pendingCrash.effects > 0) return;
+  crash(sim, { process, ...pendingCrash, after });
   stop(sim);
 };
 
-const nameOf = (what: string, name: unknown): string => {
+const requireName = (what: string, name: unknown): string => {
   if (typeof name !== 'string') throw new TypeError(`${what} is a string, not ${print(name)}`);
   return name;
 };
 
-const post = (sim: Simulation, from: Process, process: Process, data: Plain, cause: number): void => {
-  const { clock, journal, network } = sim;
+const transmit = (
+  sim: Simulation,
+  from: NodeProcess,
+  process: NodeProcess,
+  data: Plain,
+  cause: number,
+): void => {
+  const { clock, recorder, network } = sim;
   const at = clock.now();
   const link = network.link(from.index, process.index);
   const arrivals = network.arrivals(link, at);
-  if (link.cut) journal.trace?.add({ at, kind: 'drop', cause, reason: 'cut' });
-  else if (arrivals.length === 0) journal.trace?.add({ at, kind: 'drop', cause, reason: 'lost' });
-  else if (arrivals.length > 1) journal.trace?.add({ at, kind: 'duplicate', cause });
+  if (link.cut) recorder.trace?.add({ at, kind: 'drop', cause, reason: 'cut' });
+  else if (arrivals.length === 0) recorder.trace?.add({ at, kind: 'drop', cause, reason: 'lost' });
+  else if (arrivals.length > 1) recorder.trace?.add({ at, kind: 'duplicate', cause });
   if (link.cut) return;
   for (const [i, due] of arrivals.entries()) {
-    const own = i === 0 ? data : copyPlain(data, 'a message');
-    comes(sim, due, { kind: 'deliver', process, from, data: own, cause });
+    const copy = i === 0 ? data : copyPlain(data, 'a message');
+    enqueueTask(sim, due, { kind: 'deliver', process, from, data: copy, cause });
   }
 };
 
-export const send = (sim: Simulation, life: Life, to: string, message: unknown): void => {
+export const send = (sim: Simulation, incarnation: Incarnation, to: string, message: unknown): void => {
   const target = processOf(sim, to);
   const data = copyPlain(message, 'a message');
-  act(sim, life);
-  const [{ process }, { trace }, at] = [life, sim.journal, sim.clock.now()];
+  beginAction(sim, incarnation);
+  const [{ process }, { trace }, at] = [incarnation, sim.recorder, sim.clock.now()];
   process.sent++;
   const cause = trace?.add({ at, node: process.id, kind: 'send', to, message: copyPlain(data, 'a message') });
-  post(sim, process, target, data, cause ?? -1);
-  mayCrash(sim, life, 'send');
+  transmit(sim, process, target, data, cause ?? -1);
+  crashIfDue(sim, incarnation, 'send');
 };
 
-export const setTimer = (sim: Simulation, life: Life, timer: unknown, ms: unknown): void => {
-  const name = nameOf('the name of a timer', timer);
+export const setTimer = (sim: Simulation, incarnation: Incarnation, timer: unknown, ms: unknown): void => {
+  const name = requireName('the name of a timer', timer);
   if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity))
     throw new RangeError(`a timer is set to 0 ms or more, not to ${print(ms)}`);
-  act(sim, life);
-  const { process } = life;
+  beginAction(sim, incarnation);
+  const { process } = incarnation;
   const now = sim.clock.now();
   process.cancelTimer(name);
-  const cause = sim.journal.trace?.add({ at: now, node: process.id, kind: 'set-timer', name, ms });
+  const cause = sim.recorder.trace?.add({ at: now, node: process.id, kind: 'set-timer', name, ms });
   const due = now + process.clock.toVirtual(ms);
-  process.timers.set(name, comes(sim, due, { kind: 'timer', process, data: name, cause }));
+  process.timers.set(name, enqueueTask(sim, due, { kind: 'timer', process, data: name, cause }));
 };
 
-export const clearTimer = (sim: Simulation, life: Life, name: string): void => {
-  act(sim, life);
-  const { process } = life;
+export const clearTimer = (sim: Simulation, incarnation: Incarnation, name: string): void => {
+  beginAction(sim, incarnation);
+  const { process } = incarnation;
   if (!process.timers.has(name)) return;
   process.cancelTimer(name);
-  sim.journal.trace?.add({ at: sim.clock.now(), node: process.id, kind: 'clear-timer', name });
+  sim.recorder.trace?.add({ at: sim.clock.now(), node: process.id, kind: 'clear-timer', name });
 };
 
-export const write = (sim: Simulation, life: Life, name: unknown, value: unknown): void => {
-  const key = nameOf('a key of the storage', name);
+export const write = (sim: Simulation, incarnation: Incarnation, name: unknown, value: unknown): void => {
+  const key = requireName('a key of the storage', name);
   const data = value === undefined ? undefined : copyPlain(value, 'what is stored');
-  act(sim, life);
-  const { process } = life;
+  beginAction(sim, incarnation);
+  const { process } = incarnation;
   process.disk.set(key, data);
-  sim.journal.trace?.add({ at: sim.clock.now(), node: process.id, kind: 'write', key, value: data });
-  mayCrash(sim, life, 'write');
+  sim.recorder.trace?.add({ at: sim.clock.now(), node: process.id, kind: 'write', key, value: data });
+  crashIfDue(sim, incarnation, 'write');
 };
 
-export const sync = (sim: Simulation, life: Life): void => {
-  act(sim, life);
-  life.process.disk.sync();
-  sim.journal.trace?.add({ at: sim.clock.now(), node: life.process.id, kind: 'sync' });
-  mayCrash(sim, life, 'sync');
+export const sync = (sim: Simulation, incarnation: Incarnation): void => {
+  beginAction(sim, incarnation);
+  incarnation.process.disk.sync();
+  sim.recorder.trace?.add({ at: sim.clock.now(), node: incarnation.process.id, kind: 'sync' });
+  crashIfDue(sim, incarnation, 'sync');
 };
 
 /** Allowed between turns, too: a test may call a getter of a living node, and that may look at the disk. */
-export const read = (sim: Simulation, life: Life, key: string): unknown => {
-  if ((sim.running ?? life.process.life) !== life) throw outOfTurn(life);
-  const value = life.process.disk.get(key);
+export const read = (sim: Simulation, incarnation: Incarnation, key: string): unknown => {
+  if ((sim.running ?? incarnation.process.incarnation) !== incarnation) throw outOfTurnError(incarnation);
+  const value = incarnation.process.disk.get(key);
   return value === undefined ? undefined : copyPlain(value, 'what is stored');
 };
 
-export const reply = (sim: Simulation, life: Life, number: number, answer: unknown): void => {
-  const result = copyPlain(answer, 'a reply');
-  act(sim, life);
-  const { process } = life;
-  const operation = process.asked.get(number);
+export const reply = (sim: Simulation, incarnation: Incarnation, number: number, response: unknown): void => {
+  const result = copyPlain(response, 'a reply');
+  beginAction(sim, incarnation);
+  const { process } = incarnation;
+  const operation = process.pendingRequests.get(number);
   if (!operation) return;
-  process.asked.delete(number);
+  process.pendingRequests.delete(number);
   const at = sim.clock.now();
-  Object.assign(operation, { result, returnedAt: at, returned: sim.journal.moment() });
-  sim.journal.trace?.add({ at, node: process.id, kind: 'reply', result, number });
-  mayCrash(sim, life, 'reply');
+  Object.assign(operation, { result, returnedAt: at, returned: sim.recorder.nextSequenceNumber() });
+  sim.recorder.trace?.add({ at, node: process.id, kind: 'reply', result, number });
+  crashIfDue(sim, incarnation, 'reply');
 };

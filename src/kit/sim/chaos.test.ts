@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { chaos, findViolation, type Found } from './chaos.ts';
 import { forgetfulRaft, raft } from './examples/raft.ts';
-import { hastyRegister, majorityRegister } from './examples/register.ts';
+import { noQuorumRegister, majorityRegister } from './examples/register.ts';
 import type { FaultKind } from './fault.ts';
 import { leadershipAfterHealing } from './leadership.ts';
 import { linearizability } from './linearizability.ts';
@@ -80,11 +80,11 @@ const linearizable = { schedules: reads, check: linearizability(register()) };
 
 it('finds the stale read of a register that asks no quorum, and shrinks it to one write and one read', () => {
   expect(findViolation({ ...linearizable, cluster: majorityRegister, runs: 200 })).toBeUndefined();
-  const found = findViolation({ ...linearizable, cluster: hastyRegister, runs: 5 }) as Found;
+  const found = findViolation({ ...linearizable, cluster: noQuorumRegister, runs: 5 }) as Found;
   const { nodes, faults, requests = [] } = found.schedule;
   expect([nodes.length, faults, requests.length]).toEqual([2, [], 2]);
-  const asked = requests.map(({ request }) => (request as { op: string }).op);
-  expect(asked.sort()).toEqual(['read', 'write']);
+  const operations = requests.map(({ request }) => (request as { op: string }).op);
+  expect(operations.sort()).toEqual(['read', 'write']);
   expect(found.trace.events).toHaveLength(11);
 });
 
@@ -118,7 +118,7 @@ it('shrinks to nothing but what breaks the rule', () => {
 });
 
 it('tells the shortest failing run as the story of the error, with its trace', async () => {
-  const test = chaos({ ...linearizable, cluster: hastyRegister, runs: 5, why: 'Reads must be fresh.' });
+  const test = chaos({ ...linearizable, cluster: noQuorumRegister, runs: 5, why: 'Reads must be fresh.' });
   const thrown: unknown = await test().catch((error: unknown) => error);
   expect(thrown).toMatchObject({
     message: expect.stringMatching(/^no order of the operations explains/),
@@ -152,7 +152,7 @@ it('rethrows what a node threw, and says so if a schedule does not give the same
     story: expect.arrayContaining([expect.stringMatching(/throws TypeError: mine$/)]),
   });
   let creations = 0;
-  const moody: Cluster = {
+  const nondeterministic: Cluster = {
     create: (env) => ({
       start: () => env.setTimer('t', creations++ % 90),
       timer: () => {
@@ -161,14 +161,14 @@ it('rethrows what a node threw, and says so if a schedule does not give the same
       receive: () => {},
     }),
   };
-  const unsettled = chaos({ ...options, cluster: moody })();
-  await expect(unsettled).rejects.toThrow('the same schedule gave two different runs');
+  const result = chaos({ ...options, cluster: nondeterministic })();
+  await expect(result).rejects.toThrow('the same schedule gave two different runs');
 });
 
 it('tells a witness of the shortest failing schedule so far, while it looks for a shorter one', async () => {
   const seen: EarlyFailure[] = [];
   witness.see = (failure) => void seen.push(failure);
-  await chaos({ ...linearizable, cluster: hastyRegister, runs: 5, why: 'Reads must be fresh.' })().catch(
+  await chaos({ ...linearizable, cluster: noQuorumRegister, runs: 5, why: 'Reads must be fresh.' })().catch(
     () => undefined,
   );
   delete witness.see;

@@ -1,13 +1,13 @@
-import { inRun } from '../found.ts';
-import { withoutStrays } from '../promises.ts';
+import { runLabel } from '../found.ts';
+import { failOnUnhandledRejection } from '../promises.ts';
 import { withStory } from '../story.ts';
 import { witness } from '../witness.ts';
 import type { SimNode } from './node.ts';
 import type { Violation } from './run.ts';
 import { tellSchedule, type Schedule } from './schedule.ts';
-import { judge, shrink, type Failing, type Trial } from './shrink.ts';
+import { runTrial, shrink, type FailingRun, type Trial } from './shrink.ts';
 import { tellTrace } from './tell-trace.ts';
-import { errorOf, shorten, SHOWN } from './tell-violation.ts';
+import { violationError, abridge, STORY_SIZES } from './tell-violation.ts';
 import type { Trace } from './trace.ts';
 import { simulate } from './world.ts';
 
@@ -31,17 +31,19 @@ export interface Found {
   readonly passed: number;
 }
 
-const firstFailing = <N extends SimNode>(options: ChaosOptions<N>): [Failing, passed: number] | undefined => {
+const firstFailing = <N extends SimNode>(
+  options: ChaosOptions<N>,
+): [FailingRun, passed: number] | undefined => {
   const { schedules, runs, seed = 1 } = options;
   if (!(runs > 0)) throw new RangeError(`${runs} runs would prove nothing`);
   for (let passed = 0; passed < runs; passed++) {
-    const { failing } = judge(options, schedules(seed + passed));
+    const { failing } = runTrial(options, schedules(seed + passed));
     if (failing) return [failing, passed];
   }
   return undefined;
 };
 
-const unrepeatable = (at: number): Violation => ({
+const nondeterminism = (at: number): Violation => ({
   rule: 'determinism',
   at,
   message:
@@ -54,11 +56,11 @@ const unrepeatable = (at: number): Violation => ({
  * result is run with a trace, unless the check needs one.
  */
 export const findViolation = <N extends SimNode>(options: ChaosOptions<N>): Found | undefined =>
-  find(options, () => undefined);
+  search(options, () => undefined);
 
-const find = <N extends SimNode>(
+const search = <N extends SimNode>(
   options: ChaosOptions<N>,
-  onFailing: (failing: Failing) => void,
+  onFailing: (failing: FailingRun) => void,
 ): Found | undefined => {
   const { cluster, check } = options;
   const first = firstFailing(options);
@@ -67,22 +69,22 @@ const find = <N extends SimNode>(
   onFailing(failing);
   const { schedule, violation } = shrink(options, failing, onFailing);
   const run = simulate(cluster, schedule, { trace: true });
-  const again = run.failure ?? check(run);
-  const isSame = again?.rule === violation.rule && again.at === violation.at;
-  const broken = isSame ? again : unrepeatable(violation.at);
-  return { schedule, violation: broken, trace: run.trace as Trace, seed: failing.schedule.seed, passed };
+  const replayed = run.failure ?? check(run);
+  const isSame = replayed?.rule === violation.rule && replayed.at === violation.at;
+  const reported = isSame ? replayed : nondeterminism(violation.at);
+  return { schedule, violation: reported, trace: run.trace as Trace, seed: failing.schedule.seed, passed };
 };
 
-const tell = ({ schedule, trace, seed, passed }: Found, runs: number): string[] => [
-  `(The shortest failing schedule: found with seed ${seed}, ${inRun(passed + 1, runs)}.)`,
-  ...shorten(tellSchedule(schedule), SHOWN.schedule),
-  ...shorten(tellTrace(trace), SHOWN.trace),
+const storyOf = ({ schedule, trace, seed, passed }: Found, runs: number): string[] => [
+  `(The shortest failing schedule: found with seed ${seed}, ${runLabel(passed + 1, runs)}.)`,
+  ...abridge(tellSchedule(schedule), STORY_SIZES.schedule),
+  ...abridge(tellTrace(trace), STORY_SIZES.trace),
 ];
 
 /** What is known while a shorter schedule is still looked for: that may meet a loop that never ends. */
-const tellSoFar = ({ schedule }: Failing): string[] => [
+const interimStory = ({ schedule }: FailingRun): string[] => [
   '(The shortest failing schedule that was found in time. The test ended while a shorter one was tried.)',
-  ...shorten(tellSchedule(schedule), SHOWN.schedule),
+  ...abridge(tellSchedule(schedule), STORY_SIZES.schedule),
 ];
 
 /**
@@ -93,13 +95,13 @@ export const chaos =
   <N extends SimNode>(options: ChaosOptions<N> & { readonly why: string }) =>
   async (): Promise<void> => {
     const { why, runs } = options;
-    const onFailing = (failing: Failing): void =>
-      witness.see?.({ error: errorOf(failing), story: tellSoFar(failing), why });
+    const onFailing = (failing: FailingRun): void =>
+      witness.see?.({ error: violationError(failing), story: interimStory(failing), why });
     const attempt = (): void => {
-      const found = find(options, onFailing);
-      if (found) throw withStory(errorOf(found), tell(found, runs), why, { trace: found.trace });
+      const found = search(options, onFailing);
+      if (found) throw withStory(violationError(found), storyOf(found, runs), why, { trace: found.trace });
     };
-    await withoutStrays(attempt).catch((error: unknown) => {
+    await failOnUnhandledRejection(attempt).catch((error: unknown) => {
       throw withStory(error, [], why);
     });
   };

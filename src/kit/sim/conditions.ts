@@ -1,6 +1,6 @@
 import type { Fault } from './fault.ts';
 import type { LinkFaults, Network } from './network.ts';
-import type { Process } from './process.ts';
+import type { NodeProcess } from './process.ts';
 
 /** Whether a fault keeps what one node sends from another. */
 export const separates = (fault: Fault, from: string, to: string): boolean => {
@@ -17,7 +17,7 @@ const linkFaultsOf = (faults: readonly Fault[]): LinkFaults => {
   return linkFaults;
 };
 
-const settle = (process: Process, faults: readonly Fault[], now: number): void => {
+const applyToProcess = (process: NodeProcess, faults: readonly Fault[], now: number): void => {
   let [rate, lag, paused] = [1, 0, false];
   for (const fault of faults) {
     if (!('node' in fault) || fault.node !== process.id) continue;
@@ -34,14 +34,14 @@ const settle = (process: Process, faults: readonly Fault[], now: number): void =
  * Makes the network and the processes what the faults in force add up to. Computed from all of them whenever
  * one begins or ends, so that faults may overlap and end in any order.
  */
-export const settleConditions = (
+export const applyFaults = (
   faults: readonly Fault[],
   network: Network,
-  processes: readonly Process[],
+  processes: readonly NodeProcess[],
   now: number,
 ): void => {
   network.linkFaults = linkFaultsOf(faults);
-  for (const process of processes) settle(process, faults, now);
+  for (const process of processes) applyToProcess(process, faults, now);
   for (const from of processes)
     for (const to of processes)
       network.link(from.index, to.index).cut = faults.some((fault) => separates(fault, from.id, to.id));

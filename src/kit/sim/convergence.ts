@@ -1,6 +1,6 @@
 import { print } from '../print.ts';
 import { samePlain, type Plain } from './plain.ts';
-import { demandHistory, statesAt, type Check } from './run.ts';
+import { requireHistory, statesAt, type Check } from './run.ts';
 import { quietAt } from './schedule.ts';
 
 export interface ConvergenceOptions {
@@ -17,18 +17,18 @@ export interface ConvergenceOptions {
 export const convergence =
   ({ within, pick = (state) => state }: ConvergenceOptions): Check =>
   (run) => {
-    demandHistory(run, 'convergence');
+    requireHistory(run, 'convergence');
     const quiet = quietAt(run.schedule);
     const at = quiet + within;
     if (run.failure || run.schedule.until < at) return undefined;
     const [first, ...others] = [...statesAt(run, at)].map(([node, state]) => [node, pick(state)] as const);
-    const odd = first && others.find(([, value]) => !samePlain(value, first[1]));
-    if (!odd) return undefined;
+    const different = first && others.find(([, value]) => !samePlain(value, first[1]));
+    if (!different) return undefined;
     return {
       rule: 'convergence',
       at,
-      message: `${first[0]} and ${odd[0]} differ ${within} ms after the last request and fault, at ${quiet} ms`,
-      expected: `${odd[0]}: ${print(first[1])}`,
-      received: `${odd[0]}: ${print(odd[1])}`,
+      message: `${first[0]} and ${different[0]} differ ${within} ms after the last request and fault, at ${quiet} ms`,
+      expected: `${different[0]}: ${print(first[1])}`,
+      received: `${different[0]}: ${print(different[1])}`,
     };
   };

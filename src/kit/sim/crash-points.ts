@@ -9,7 +9,7 @@ interface CrashPointOptions {
 }
 
 /** What a node has done: so many `effects` in the ms `at`, and so many writes since its last sync. */
-interface Tally {
+interface EffectCount {
   at: number;
   effects: number;
   unsynced: number;
@@ -24,24 +24,24 @@ const effects: ReadonlySet<string> = new Set<Effect>(['write', 'sync', 'send', '
  */
 export const crashPoints = ({ events }: Trace, { downFor, isBuffered }: CrashPointOptions): Crash[] => {
   if (!(downFor >= 1)) throw new RangeError(`a node is down for 1 ms or more, not for ${downFor}`);
-  const tallies = new Map<string, Tally>();
+  const counts = new Map<string, EffectCount>();
   let points: Crash[] = [];
   for (const event of events) {
     const { at, node, kind } = event;
     if (node === undefined) continue;
-    if (kind === 'crash') tallies.delete(node);
+    if (kind === 'crash') counts.delete(node);
     if (kind === 'crash' && event.after) points = [];
     if (!effects.has(kind)) continue;
-    const tally = counted(tallies.get(node), at, kind);
-    tallies.set(node, tally);
-    const midway = { after: tally.effects, within: 1 };
-    for (let kept = 0; kept <= (isBuffered ? tally.unsynced : 0); kept++)
+    const count = countEffect(counts.get(node), at, kind);
+    counts.set(node, count);
+    const midway = { after: count.effects, within: 1 };
+    for (let kept = 0; kept <= (isBuffered ? count.unsynced : 0); kept++)
       points.push({ kind: 'crash', node, at, for: downFor, midway, kept });
   }
   return points;
 };
 
-const counted = (before: Tally | undefined, at: number, effect: string): Tally => ({
+const countEffect = (before: EffectCount | undefined, at: number, effect: string): EffectCount => ({
   at,
   effects: before?.at === at ? before.effects + 1 : 1,
   unsynced: effect === 'sync' ? 0 : (before?.unsynced ?? 0) + (effect === 'write' ? 1 : 0),

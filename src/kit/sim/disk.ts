@@ -1,10 +1,10 @@
 import type { Plain } from './plain.ts';
 
 /** A node's disk: what is written is seen at once, and survives a crash once it is synced. */
-export class Disk {
+export class NodeDisk {
   readonly #writesThrough: boolean;
   readonly #durable = new Map<string, Plain | undefined>();
-  #seen = new Map<string, Plain | undefined>();
+  #visible = new Map<string, Plain | undefined>();
   #unsynced: [key: string, value: Plain | undefined][] = [];
 
   constructor(writesThrough: boolean) {
@@ -12,11 +12,11 @@ export class Disk {
   }
 
   get(key: string): Plain | undefined {
-    return this.#seen.get(key);
+    return this.#visible.get(key);
   }
 
   set(key: string, value: Plain | undefined): void {
-    this.#seen.set(key, value);
+    this.#visible.set(key, value);
     if (this.#writesThrough) this.#durable.set(key, value);
     else this.#unsynced.push([key, value]);
   }
@@ -30,7 +30,7 @@ export class Disk {
   crash(kept: number): number {
     const lost = this.#unsynced.splice(kept).length;
     this.sync();
-    this.#seen = new Map(this.#durable);
+    this.#visible = new Map(this.#durable);
     return lost;
   }
 }

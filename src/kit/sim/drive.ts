@@ -1,88 +1,90 @@
-import { giveHeadline } from '../headline.ts';
+import { setHeadline } from '../headline.ts';
 import { print } from '../print.ts';
-import { envOf } from './env.ts';
+import { createEnv } from './env.ts';
 import type { SimNode } from './node.ts';
 import { copyPlain, samePlain } from './plain.ts';
-import type { Life, Process, Task } from './process.ts';
+import type { Incarnation, NodeProcess, Task } from './process.ts';
 import type { Simulation } from './simulation.ts';
 
 const { apply } = Reflect;
 const { then } = Promise.prototype;
 
-const has = (machine: SimNode, method: keyof SimNode): boolean => typeof machine[method] === 'function';
+const has = (instance: SimNode, method: keyof SimNode): boolean => typeof instance[method] === 'function';
 
-const demand = (machine: SimNode, method: keyof SimNode): Required<SimNode> => {
-  if (!has(machine, method)) throw new TypeError(`the node has no method \`${method}\``);
-  return machine as Required<SimNode>;
+const requireMethod = (instance: SimNode, method: keyof SimNode): Required<SimNode> => {
+  if (!has(instance, method)) throw new TypeError(`the node has no method \`${method}\``);
+  return instance as Required<SimNode>;
 };
 
-const begin = (sim: Simulation, life: Life): unknown => {
-  const machine = sim.cluster.create(envOf(sim, life));
-  if (typeof machine !== 'object' || machine === null) throw new TypeError(`${print(machine)} is not a node`);
-  life.machine = machine;
-  if (life.process.lives > 1 && has(machine, 'restart')) return demand(machine, 'restart').restart();
-  return has(machine, 'start') ? demand(machine, 'start').start() : undefined;
+const startNode = (sim: Simulation, incarnation: Incarnation): unknown => {
+  const instance = sim.cluster.create(createEnv(sim, incarnation));
+  if (typeof instance !== 'object' || instance === null)
+    throw new TypeError(`${print(instance)} is not a node`);
+  incarnation.instance = instance;
+  if (incarnation.process.incarnations > 1 && has(instance, 'restart'))
+    return requireMethod(instance, 'restart').restart();
+  return has(instance, 'start') ? requireMethod(instance, 'start').start() : undefined;
 };
 
-const handle = (sim: Simulation, life: Life, { kind, from, data, cause }: Task): unknown => {
-  const machine = life.machine as SimNode;
+const handle = (sim: Simulation, incarnation: Incarnation, { kind, from, data, cause }: Task): unknown => {
+  const instance = incarnation.instance as SimNode;
   switch (kind) {
     case 'start':
-      return begin(sim, life);
+      return startNode(sim, incarnation);
     case 'deliver':
-      return demand(machine, 'receive').receive((from as Process).id, data);
+      return requireMethod(instance, 'receive').receive((from as NodeProcess).id, data);
     case 'timer':
-      return demand(machine, 'timer').timer(data as string);
+      return requireMethod(instance, 'timer').timer(data as string);
     case 'request':
-      return demand(machine, 'request').request(data, cause);
+      return requireMethod(instance, 'request').request(data, cause);
   }
 };
 
 /** A promise goes on when it is not the node's turn, which no seed can repeat. */
-const refusePromise = (answer: unknown): void => {
-  if (!(answer instanceof Promise)) return;
-  void apply(then, answer, [undefined, () => {}]);
+const requireSynchronous = (result: unknown): void => {
+  if (!(result instanceof Promise)) return;
+  void apply(then, result, [undefined, () => {}]);
   throw new TypeError('the node answered with a promise: its methods must act before they return');
 };
 
-const look = ({ cluster, clock, journal }: Simulation, { process, machine }: Life): void => {
+const observeState = ({ cluster, clock, recorder }: Simulation, { process, instance }: Incarnation): void => {
   if (!cluster.observe) return;
-  const seen = cluster.observe(machine as SimNode);
-  if (samePlain(seen, process.state)) return;
-  const state = copyPlain(seen, 'what is seen of a node');
-  journal.changeState(clock.now(), process, state);
-  journal.trace?.add({ at: clock.now(), node: process.id, kind: 'state', state });
+  const observed = cluster.observe(instance as SimNode);
+  if (samePlain(observed, process.state)) return;
+  const state = copyPlain(observed, 'what is seen of a node');
+  recorder.changeState(clock.now(), process, state);
+  recorder.trace?.add({ at: clock.now(), node: process.id, kind: 'state', state });
 };
 
 /** A message by its type, if it says one: the story has the rest. */
-const nameOf = (message: unknown): string => {
+const describeMessage = (message: unknown): string => {
   const type: unknown = (message as { type?: unknown } | null)?.type;
   return typeof type === 'string' ? type : print(message);
 };
 
-const occasion = ({ kind, from, data, process }: Task): string => {
-  if (kind === 'start') return process.lives > 1 ? 'while restarting' : 'while starting';
+const describeTask = ({ kind, from, data, process }: Task): string => {
+  if (kind === 'start') return process.incarnations > 1 ? 'while restarting' : 'while starting';
   if (kind === 'timer') return `while handling timer ${print(data)}`;
-  return `while handling ${nameOf(data)} from ${from?.id ?? 'a client'}`;
+  return `while handling ${describeMessage(data)} from ${from?.id ?? 'a client'}`;
 };
 
-const fail = ({ journal, clock }: Simulation, { id }: Process, task: Task, error: unknown): void => {
+const fail = ({ recorder, clock }: Simulation, { id }: NodeProcess, task: Task, error: unknown): void => {
   const [at, thrown] = [clock.now(), print(error)];
-  const message = `${id} threw ${occasion(task)} at ${at} ms: ${thrown}`;
-  journal.trace?.add({ at, node: id, kind: 'throw', error: thrown });
-  journal.failure = { rule: 'exception', at, message, error };
-  giveHeadline(error, message);
+  const message = `${id} threw ${describeTask(task)} at ${at} ms: ${thrown}`;
+  recorder.trace?.add({ at, node: id, kind: 'throw', error: thrown });
+  recorder.failure = { rule: 'exception', at, message, error };
+  setHeadline(error, message);
 };
 
 /** Gives a life its turn: what comes to it, and a look at what it made of it. Whatever is thrown ends the run. */
-export const drive = (sim: Simulation, life: Life, task: Task): void => {
-  sim.running = life;
+export const runTask = (sim: Simulation, incarnation: Incarnation, task: Task): void => {
+  sim.running = incarnation;
   try {
-    refusePromise(handle(sim, life, task));
-    if (sim.running === life) look(sim, life);
+    requireSynchronous(handle(sim, incarnation, task));
+    if (sim.running === incarnation) observeState(sim, incarnation);
   } catch (error) {
     // A life whose turn has ended was struck by a crash, or by the end of the budget.
-    if (sim.running === life) fail(sim, life.process, task, error);
+    if (sim.running === incarnation) fail(sim, incarnation.process, task, error);
   }
   sim.running = undefined;
 };

@@ -23,8 +23,8 @@ const nothingIsLost: Check = ({ operations: [moved, audit] }) => {
 };
 
 const crash = (options: Partial<EveryCrashOptions>): Promise<void> => {
-  const usual = { why: 'It is money.', cluster: bank(), schedules: [transfer], downFor: 5, before: 50 };
-  return everyCrash({ ...usual, check: nothingIsLost, ...options })();
+  const defaults = { why: 'It is money.', cluster: bank(), schedules: [transfer], downFor: 5, before: 50 };
+  return everyCrash({ ...defaults, check: nothingIsLost, ...options })();
 };
 
 /** The crashes of each run that is tried: node, time, after what, and how many writes were lost. */

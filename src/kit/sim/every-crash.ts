@@ -1,11 +1,11 @@
-import { withoutStrays } from '../promises.ts';
+import { failOnUnhandledRejection } from '../promises.ts';
 import { withStory } from '../story.ts';
 import { crashPoints } from './crash-points.ts';
 import type { Cluster, SimNode } from './node.ts';
 import type { Check, Violation } from './run.ts';
 import { tellSchedule, type Schedule } from './schedule.ts';
 import { tellTrace } from './tell-trace.ts';
-import { errorOf, shorten, SHOWN } from './tell-violation.ts';
+import { violationError, abridge, STORY_SIZES } from './tell-violation.ts';
 import type { Trace } from './trace.ts';
 import { simulate } from './world.ts';
 
@@ -28,28 +28,28 @@ export interface EveryCrashOptions<N extends SimNode = SimNode> {
 }
 
 /** The error for a violation, with the run up to there. */
-const failureOf = ({ schedule, events }: Trace, violation: Violation, why: string): object => {
+const failureError = ({ schedule, events }: Trace, violation: Violation, why: string): object => {
   const { at: until } = violation;
   const trace = { schedule: { ...schedule, until }, events: events.filter(({ at }) => at <= until) };
   const story = [
-    ...shorten(tellSchedule(schedule), SHOWN.schedule),
-    ...shorten(tellTrace(trace), SHOWN.trace),
+    ...abridge(tellSchedule(schedule), STORY_SIZES.schedule),
+    ...abridge(tellTrace(trace), STORY_SIZES.trace),
   ];
-  return withStory(errorOf({ violation }), story, why, { trace });
+  return withStory(violationError({ violation }), story, why, { trace });
 };
 
 /** The trace of a schedule. Throws if it breaks a rule. */
-const tryOut = <N extends SimNode>(
+const runChecked = <N extends SimNode>(
   { cluster, check, why }: EveryCrashOptions<N>,
   schedule: Schedule,
 ): Trace => {
   const run = simulate(cluster, schedule, { trace: true });
   const violation = run.failure ?? check(run);
-  if (violation) throw failureOf(run.trace as Trace, violation, why);
+  if (violation) throw failureError(run.trace as Trace, violation, why);
   return run.trace as Trace;
 };
 
-const withOneMore = <N extends SimNode>(options: EveryCrashOptions<N>, trace: Trace): Schedule[] => {
+const withOneMoreCrash = <N extends SimNode>(options: EveryCrashOptions<N>, trace: Trace): Schedule[] => {
   const { schedule } = trace;
   const { cluster, downFor, nodes = schedule.nodes, before = Infinity } = options;
   return crashPoints(trace, { downFor, isBuffered: cluster.storage === 'buffered' })
@@ -58,14 +58,14 @@ const withOneMore = <N extends SimNode>(options: EveryCrashOptions<N>, trace: Tr
 };
 
 /** Breadth first, so that what fails has the fewest crashes. */
-const tryAll = <N extends SimNode>(options: EveryCrashOptions<N>): void => {
+const runAll = <N extends SimNode>(options: EveryCrashOptions<N>): void => {
   const { schedules, crashes = 1 } = options;
-  const further = (schedule: Schedule): Schedule[] => withOneMore(options, tryOut(options, schedule));
-  let crashed = schedules.flatMap(further);
+  const expand = (schedule: Schedule): Schedule[] => withOneMoreCrash(options, runChecked(options, schedule));
+  let crashed = schedules.flatMap(expand);
   if (crashed.length === 0 || !(crashes >= 1))
     throw new RangeError('there is no write or message to crash after: that would prove nothing');
-  for (let added = 1; added < crashes; added++) crashed = crashed.flatMap(further);
-  for (const schedule of crashed) tryOut(options, schedule);
+  for (let added = 1; added < crashes; added++) crashed = crashed.flatMap(expand);
+  for (const schedule of crashed) runChecked(options, schedule);
 };
 
 /**
@@ -75,7 +75,7 @@ const tryAll = <N extends SimNode>(options: EveryCrashOptions<N>): void => {
 export const everyCrash =
   <N extends SimNode>(options: EveryCrashOptions<N>) =>
   async (): Promise<void> => {
-    await withoutStrays(() => tryAll(options)).catch((error: unknown) => {
+    await failOnUnhandledRejection(() => runAll(options)).catch((error: unknown) => {
       throw withStory(error, [], options.why);
     });
   };

@@ -81,7 +81,7 @@ const ordinal = (n: number): string => `${n}${n > 3 ? 'th' : (['', 'st', 'nd', '
 const percent = (rate: number): string => `${Math.round(rate * 1_000) / 10}%`;
 const names = (ids: readonly string[]): string => ids.join(', ');
 
-const tellCrash = ({ node, midway }: Crash): string => {
+const describeCrash = ({ node, midway }: Crash): string => {
   if (!midway) return `${node} crashes`;
   const { after, within } = midway;
   return `${node} crashes right after its ${ordinal(after)} write or send, if that comes within ${within} ms`;
@@ -91,7 +91,7 @@ const tellCrash = ({ node, midway }: Crash): string => {
 export const tellWhat = (fault: Fault): string => {
   switch (fault.kind) {
     case 'crash':
-      return tellCrash(fault);
+      return describeCrash(fault);
     case 'pause':
       return `${fault.node} is paused`;
     case 'slow':
@@ -113,6 +113,6 @@ export const tellWhat = (fault: Fault): string => {
 
 /** The fault as a line of a story. */
 export const tellFault = (fault: Fault): string => {
-  const lasting = fault.for === undefined ? 'for good' : `for ${fault.for} ms`;
-  return `at ${fault.at} ms: ${tellWhat(fault)}, ${lasting}`;
+  const duration = fault.for === undefined ? 'for good' : `for ${fault.for} ms`;
+  return `at ${fault.at} ms: ${tellWhat(fault)}, ${duration}`;
 };

@@ -107,7 +107,7 @@ it('pauses a node, and lets it handle then what came meanwhile', () => {
   );
 });
 
-const heardBy = (node: string, events: readonly TraceEvent[]) =>
+const receivedBy = (node: string, events: readonly TraceEvent[]) =>
   events.flatMap((event) => {
     if (event.kind !== 'deliver' || event.node !== node) return [];
     const sending = events[event.cause] as TraceEvent & { kind: 'send' };
@@ -118,9 +118,9 @@ it('lets a paused node hear in the order of arrival, even what arrived before it
   const varying: Cluster = { ...greeters, network: { latency: { low: 1, high: 35 } } };
   const pause: Fault = { kind: 'pause', node: 'n2', at: 1, for: 89 };
   const cut: Fault = { kind: 'partition', side: ['n2'], at: 60 };
-  const heard = heardBy('n2', eventsUnder(varying, cut));
-  expect(heard).not.toEqual([...heard].sort());
-  expect(heardBy('n2', eventsUnder(varying, pause, cut))).toEqual(heard);
+  const received = receivedBy('n2', eventsUnder(varying, cut));
+  expect(received).not.toEqual([...received].sort());
+  expect(receivedBy('n2', eventsUnder(varying, pause, cut))).toEqual(received);
 });
 
 it('makes a node slow', () => {
@@ -158,27 +158,31 @@ it('lets the clock of a node drift, and its timers with it', () => {
 });
 
 /** Counts its lives on disk; keeps a tally of what it is told in memory only. */
-const counter = (storage: Cluster['storage'], told: unknown[], after?: (env: Env) => void): Cluster => ({
+const counter = (storage: Cluster['storage'], starts: unknown[], after?: (env: Env) => void): Cluster => ({
   storage,
   create: (env) => {
     if (env.id !== 'n1') return puppet(env);
     let tally = 0;
-    const rise = (how: string) => {
+    const recordStart = (how: string) => {
       const lives = (env.storage.get<number>('lives') ?? 0) + 1;
-      told.push({ how, lives, tally });
+      starts.push({ how, lives, tally });
       env.storage.set('lives', lives);
       env.storage.set('again', lives);
       after?.(env);
     };
-    return { start: () => rise('start'), restart: () => rise('restart'), receive: () => void tally++ };
+    return {
+      start: () => recordStart('start'),
+      restart: () => recordStart('restart'),
+      receive: () => void tally++,
+    };
   },
 });
 const crash: Fault = { kind: 'crash', node: 'n1', at: 20, for: 10 };
 
 it('crashes a node, which comes back without memory and with what is on disk', () => {
-  const told: unknown[] = [];
-  const events = eventsUnder(counter('durable', told), crash, { ...crash, at: 25 });
-  expect(told).toEqual([
+  const starts: unknown[] = [];
+  const events = eventsUnder(counter('durable', starts), crash, { ...crash, at: 25 });
+  expect(starts).toEqual([
     { how: 'start', lives: 1, tally: 0 },
     { how: 'restart', lives: 2, tally: 0 },
   ]);
@@ -204,15 +208,15 @@ it.each<[string, Partial<Fault>, (env: Env) => void, number]>([
   ['keeps what was', {}, (env) => env.storage.sync(), 2],
   ['may keep the first unsynced writes and lose the rest', { kept: 1 } as Partial<Fault>, () => {}, 2],
 ])('%s when a node with a buffered disk crashes', (_, kept, after, lives) => {
-  const told: { lives: number }[] = [];
-  eventsUnder(counter('buffered', told, after), { ...crash, ...kept } as Fault);
-  expect(told.at(-1)?.lives).toBe(lives);
+  const starts: { lives: number }[] = [];
+  eventsUnder(counter('buffered', starts, after), { ...crash, ...kept } as Fault);
+  expect(starts.at(-1)?.lives).toBe(lives);
 });
 
 it('can strike after each single write and send, and nothing of what comes next happens', () => {
   const done = [1, 2, 3, 4].map((after) => {
-    const told: unknown[] = [];
-    const writer = counter('durable', told, (env) => env.send('n2', 'up'));
+    const starts: unknown[] = [];
+    const writer = counter('durable', starts, (env) => env.send('n2', 'up'));
     const events = eventsUnder(writer, { ...crash, at: 0, midway: { after, within: 15 } } as Fault);
     return events
       .flatMap(({ kind, at }) => (at === 0 && /write|send|crash/.test(kind) ? [kind] : []))

@@ -3,7 +3,7 @@ import type { Trace } from './trace.ts';
 const { max } = Math;
 
 /** The places of a trace's nodes. */
-const places = ({ schedule }: Trace): ReadonlyMap<string, number> =>
+const nodeIndices = ({ schedule }: Trace): ReadonlyMap<string, number> =>
   new Map(schedule.nodes.map((node, i) => [node, i]));
 
 /**
@@ -12,16 +12,17 @@ const places = ({ schedule }: Trace): ReadonlyMap<string, number> =>
  * network depends on the sending. Takes time and memory in events times nodes.
  */
 export const vectorClocks = (trace: Trace): readonly Uint32Array[] => {
-  const place = places(trace);
-  const latest = trace.schedule.nodes.map(() => new Uint32Array(place.size));
+  const indices = nodeIndices(trace);
+  const latest = trace.schedule.nodes.map(() => new Uint32Array(indices.size));
   const clocks: Uint32Array[] = [];
   for (const event of trace.events) {
-    const own = event.node === undefined ? undefined : place.get(event.node);
-    const clock = own === undefined ? new Uint32Array(place.size) : Uint32Array.from(latest[own] ?? []);
+    const nodeIndex = event.node === undefined ? undefined : indices.get(event.node);
+    const clock =
+      nodeIndex === undefined ? new Uint32Array(indices.size) : Uint32Array.from(latest[nodeIndex] ?? []);
     if ('cause' in event) clocks[event.cause]?.forEach((count, i) => (clock[i] = max(clock[i] ?? 0, count)));
-    if (own !== undefined) {
-      clock[own] = (clock[own] ?? 0) + 1;
-      latest[own] = clock;
+    if (nodeIndex !== undefined) {
+      clock[nodeIndex] = (clock[nodeIndex] ?? 0) + 1;
+      latest[nodeIndex] = clock;
     }
     clocks.push(clock);
   }
@@ -34,12 +35,12 @@ export const vectorClocks = (trace: Trace): readonly Uint32Array[] => {
  * way, the two are concurrent: neither can have led to the other.
  */
 export const happensBefore = (trace: Trace): ((a: number, b: number) => boolean) => {
-  const place = places(trace);
+  const indices = nodeIndices(trace);
   const clocks = vectorClocks(trace);
   return (a, b) => {
     const node = trace.events[a]?.node;
-    const own = node === undefined ? undefined : place.get(node);
-    if (own === undefined || a === b) return false;
-    return (clocks[a]?.[own] ?? Infinity) <= (clocks[b]?.[own] ?? 0);
+    const nodeIndex = node === undefined ? undefined : indices.get(node);
+    if (nodeIndex === undefined || a === b) return false;
+    return (clocks[a]?.[nodeIndex] ?? Infinity) <= (clocks[b]?.[nodeIndex] ?? 0);
   };
 };

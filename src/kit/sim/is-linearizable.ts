@@ -11,29 +11,29 @@ export interface Specification {
 
 /** Some of the operations in some order: which have been answered, which had their effect unheard of, and the state. */
 interface Configuration {
-  readonly answered: bigint;
-  readonly unheard: bigint;
+  readonly completed: bigint;
+  readonly indeterminate: bigint;
   readonly state: Plain;
 }
 
 /** An operation as a step of the search, with a bit of its own. */
-interface Step extends Operation {
+interface SearchStep extends Operation {
   readonly bit: bigint;
 }
 
 /** Knows which configurations need no second look. */
-class Tried {
+class VisitedSet {
   readonly #seen = new Map<string, bigint[]>();
 
   /**
    * Whether one like it was tried that had spent no other unheard operations: whatever can follow this one, could
    * follow that. If not, it is remembered.
    */
-  covers({ answered, unheard, state }: Configuration): boolean {
-    const key = `${answered} ${JSON.stringify(state)}`;
-    const spent = this.#seen.get(key) ?? [];
-    if (spent.some((others) => (others & ~unheard) === 0n)) return true;
-    this.#seen.set(key, [...spent, unheard]);
+  covers({ completed, indeterminate, state }: Configuration): boolean {
+    const key = `${completed} ${JSON.stringify(state)}`;
+    const earlier = this.#seen.get(key) ?? [];
+    if (earlier.some((others) => (others & ~indeterminate) === 0n)) return true;
+    this.#seen.set(key, [...earlier, indeterminate]);
     return false;
   }
 }
@@ -41,35 +41,40 @@ class Tried {
 const compare = (a: number, b: number): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** The operations that can be next: all called before the first return that is still to come. */
-const candidates = (steps: readonly Step[], { answered, unheard }: Configuration): Step[] => {
-  const open = steps.filter(({ bit }) => ((answered | unheard) & bit) === 0n);
+const candidates = (
+  steps: readonly SearchStep[],
+  { completed, indeterminate }: Configuration,
+): SearchStep[] => {
+  const open = steps.filter(({ bit }) => ((completed | indeterminate) & bit) === 0n);
   const deadline = Math.min(...open.map(({ returned = Infinity }) => returned));
   return open.filter(({ called }) => called < deadline);
 };
 
 /** The configuration after one more operation, unless it answers otherwise than it did. */
-const after = (
-  { answered, unheard, state }: Configuration,
-  { bit, request, result, returned }: Step,
+const applyStep = (
+  { completed, indeterminate, state }: Configuration,
+  { bit, request, result, returned }: SearchStep,
   { apply }: Specification,
 ): Configuration | undefined => {
-  const [next, answer] = apply(state, request);
-  if (returned === undefined) return { answered, unheard: unheard | bit, state: next };
-  return samePlain(answer, result) ? { answered: answered | bit, unheard, state: next } : undefined;
+  const [next, specified] = apply(state, request);
+  if (returned === undefined) return { completed, indeterminate: indeterminate | bit, state: next };
+  return samePlain(specified, result)
+    ? { completed: completed | bit, indeterminate, state: next }
+    : undefined;
 };
 
 /** All configurations that can follow. A read that fits is taken at once: later it could do no more. */
 const successors = (
   at: Configuration,
-  steps: readonly Step[],
+  steps: readonly SearchStep[],
   specification: Specification,
 ): Configuration[] => {
   const next: Configuration[] = [];
   for (const step of candidates(steps, at)) {
     const isRead = specification.isRead?.(step.request) ?? false;
-    const follows = isRead && step.returned === undefined ? undefined : after(at, step, specification);
-    if (follows && isRead) return [follows];
-    if (follows) next.push(follows);
+    const successor = isRead && step.returned === undefined ? undefined : applyStep(at, step, specification);
+    if (successor && isRead) return [successor];
+    if (successor) next.push(successor);
   }
   return next;
 };
@@ -87,19 +92,19 @@ const successors = (
 export const isLinearizable = (operations: readonly Operation[], specification: Specification): boolean => {
   // What returns first is tried first: it comes last here, for the latest configuration is looked into next.
   const sorted = [...operations].sort((a, b) => compare(b.returned ?? Infinity, a.returned ?? Infinity));
-  const steps = sorted.map((operation, i): Step => ({ ...operation, bit: 1n << BigInt(i) }));
+  const steps = sorted.map((operation, i): SearchStep => ({ ...operation, bit: 1n << BigInt(i) }));
   const all = steps.reduce((bits, { bit, returned }) => (returned === undefined ? bits : bits | bit), 0n);
-  const tried = new Tried();
-  let round: Configuration[] = [{ answered: 0n, unheard: 0n, state: specification.initial }];
+  const visited = new VisitedSet();
+  let round: Configuration[] = [{ completed: 0n, indeterminate: 0n, state: specification.initial }];
   while (round.length > 0) {
-    const later: Configuration[] = [];
+    const nextRound: Configuration[] = [];
     for (let at = round.pop(); at; at = round.pop()) {
-      if (at.answered === all) return true;
-      if (tried.covers(at)) continue;
+      if (at.completed === all) return true;
+      if (visited.covers(at)) continue;
       for (const next of successors(at, steps, specification))
-        (next.unheard === at.unheard ? round : later).push(next);
+        (next.indeterminate === at.indeterminate ? round : nextRound).push(next);
     }
-    round = later;
+    round = nextRound;
   }
   return false;
 };

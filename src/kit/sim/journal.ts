@@ -1,5 +1,5 @@
 import type { Plain } from './plain.ts';
-import type { Process } from './process.ts';
+import type { NodeProcess } from './process.ts';
 import type { Operation, StateChange, Violation } from './run.ts';
 import type { TraceEvent } from './trace.ts';
 
@@ -14,7 +14,7 @@ export class Tracer {
 }
 
 /** What is written down about a run: always its history, and everything only where a trace was asked for. */
-export class Journal {
+export class Recorder {
   steps = 0;
   /** What ends the run before its time. */
   failure: Violation | undefined;
@@ -22,7 +22,7 @@ export class Journal {
   readonly operations: Operation[] = [];
   readonly trace: Tracer | undefined;
   readonly #budget: number;
-  #moments = 0;
+  #sequence = 0;
 
   constructor(traced: boolean, budget: number) {
     this.trace = traced ? new Tracer() : undefined;
@@ -30,17 +30,17 @@ export class Journal {
   }
 
   /** Counts a step; false if the budget is spent. */
-  spend(): boolean {
+  spendStep(): boolean {
     return ++this.steps <= this.#budget;
   }
 
   /** A number greater than all before: the order in which clients call and hear. */
-  moment(): number {
-    return ++this.#moments;
+  nextSequenceNumber(): number {
+    return ++this.#sequence;
   }
 
   /** The node looks like this from now on; without a state, it is down. */
-  changeState(at: number, process: Process, state: Plain | undefined): void {
+  changeState(at: number, process: NodeProcess, state: Plain | undefined): void {
     process.state = state;
     this.history.push({ at, node: process.id, ...(state !== undefined && { state }) });
   }

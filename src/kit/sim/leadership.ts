@@ -1,14 +1,14 @@
 import { ballotOf, type Ballot } from './raft-rules.ts';
-import { demandHistory, statesAt, type Check, type Run, type Violation } from './run.ts';
+import { requireHistory, statesAt, type Check, type Run, type Violation } from './run.ts';
 import { healedAt, type Schedule } from './schedule.ts';
 
 /** The nodes that can take part at the end; none if a fault of the network is never healed. */
 const survivors = ({ nodes, faults = [] }: Schedule): readonly string[] => {
-  const lasting = faults.filter((fault) => fault.for === undefined);
-  const gone = lasting.map((fault) =>
+  const permanent = faults.filter((fault) => fault.for === undefined);
+  const lost = permanent.map((fault) =>
     fault.kind === 'crash' || fault.kind === 'pause' ? fault.node : undefined,
   );
-  return gone.includes(undefined) ? [] : nodes.filter((node) => !gone.includes(node));
+  return lost.includes(undefined) ? [] : nodes.filter((node) => !lost.includes(node));
 };
 
 const ballotsAt = (run: Run, time: number, nodes: readonly string[]): ReadonlyMap<string, Ballot> => {
@@ -24,11 +24,11 @@ const ballotsAt = (run: Run, time: number, nodes: readonly string[]): ReadonlyMa
 const settledTerm = (ballots: readonly Ballot[], clusterSize: number): number | undefined => {
   const term = Math.max(...ballots.map((ballot) => ballot.term));
   const inTerm = ballots.filter((ballot) => ballot.term === term);
-  const isLed = inTerm.some(({ role }) => role === 'leader');
-  return isLed && inTerm.length > clusterSize / 2 ? term : undefined;
+  const hasLeader = inTerm.some(({ role }) => role === 'leader');
+  return hasLeader && inTerm.length > clusterSize / 2 ? term : undefined;
 };
 
-const tellBallots = (ballots: ReadonlyMap<string, Ballot>): string =>
+const formatBallots = (ballots: ReadonlyMap<string, Ballot>): string =>
   [...ballots].map(([node, { role, term }]) => `${node} ${role} in term ${term}`).join(', ') ||
   'no node is up';
 
@@ -39,7 +39,7 @@ const noLeader = (deadline: number, ballots: ReadonlyMap<string, Ballot>): Viola
   at: deadline,
   message: `no leader by ${deadline} ms, though nothing goes wrong any more`,
   expected: 'a leader, and a majority in its term',
-  received: tellBallots(ballots),
+  received: formatBallots(ballots),
 });
 
 const newTerm = (at: number, node: string, term: number): Violation => ({
@@ -58,7 +58,7 @@ const newTerm = (at: number, node: string, term: number): Violation => ({
 export const leadershipAfterHealing =
   (within: number): Check =>
   (run) => {
-    demandHistory(run, rule);
+    requireHistory(run, rule);
     const { schedule, history, failure } = run;
     const [deadline, alive] = [healedAt(schedule) + within, survivors(schedule)];
     const size = schedule.nodes.length;

@@ -1,26 +1,26 @@
-import { settleConditions } from './conditions.ts';
+import { applyFaults } from './conditions.ts';
 import { endOf, type Crash, type Fault } from './fault.ts';
-import type { Process } from './process.ts';
-import { comes, plan, processOf, type Simulation } from './simulation.ts';
+import type { NodeProcess } from './process.ts';
+import { enqueueTask, enqueueAction, processOf, type Simulation } from './simulation.ts';
 import type { Effect } from './trace.ts';
 
 /** Takes the node down, if it is up: its memory, its timers and what it did not sync are gone. */
-export const crash = (sim: Simulation, { process, fault, order, after }: Strike): void => {
+export const crash = (sim: Simulation, { process, fault, order, after }: CrashDetails): void => {
   const at = sim.clock.now();
-  process.doom = undefined;
-  process.downFor.add(fault);
-  plan(sim, at + (fault.for ?? Infinity), order, () => recover(sim, process, fault));
-  if (!process.life) return;
-  process.life = undefined;
-  process.asked.clear();
+  process.pendingCrash = undefined;
+  process.activeCrashes.add(fault);
+  enqueueAction(sim, at + (fault.for ?? Infinity), order, () => recover(sim, process, fault));
+  if (!process.incarnation) return;
+  process.incarnation = undefined;
+  process.pendingRequests.clear();
   process.cancelTimers();
   const lost = process.disk.crash(fault.kept ?? 0);
-  sim.journal.changeState(at, process, undefined);
-  sim.journal.trace?.add({ at, node: process.id, kind: 'crash', ...(after && { after }), lost });
+  sim.recorder.changeState(at, process, undefined);
+  sim.recorder.trace?.add({ at, node: process.id, kind: 'crash', ...(after && { after }), lost });
 };
 
-interface Strike {
-  readonly process: Process;
+interface CrashDetails {
+  readonly process: NodeProcess;
   readonly fault: Crash;
   /** The place of the recovery among what is due at the same time. */
   readonly order: number;
@@ -28,52 +28,57 @@ interface Strike {
   readonly after?: Effect;
 }
 
-const recover = (sim: Simulation, process: Process, fault: Crash): void => {
-  process.downFor.delete(fault);
-  if (!process.life) comes(sim, sim.clock.now(), { kind: 'start', process });
+const recover = (sim: Simulation, process: NodeProcess, fault: Crash): void => {
+  process.activeCrashes.delete(fault);
+  if (!process.incarnation) enqueueTask(sim, sim.clock.now(), { kind: 'start', process });
 };
 
 const beginCrash = (sim: Simulation, fault: Crash, order: number): void => {
   const process = processOf(sim, fault.node);
   if (!fault.midway) return crash(sim, { process, fault, order });
-  const doom = { fault, order, effects: fault.midway.after };
-  process.doom = doom;
-  plan(sim, fault.at + fault.midway.within, order + 1, () => {
-    if (process.doom === doom) process.doom = undefined;
+  const pendingCrash = { fault, order, effects: fault.midway.after };
+  process.pendingCrash = pendingCrash;
+  enqueueAction(sim, fault.at + fault.midway.within, order + 1, () => {
+    if (process.pendingCrash === pendingCrash) process.pendingCrash = undefined;
   });
 };
 
-const resume = (sim: Simulation, process: Process): void => {
+const resume = (sim: Simulation, process: NodeProcess): void => {
   const now = sim.clock.now();
-  sim.journal.trace?.add({ at: now, node: process.id, kind: 'resume' });
+  sim.recorder.trace?.add({ at: now, node: process.id, kind: 'resume' });
   for (const task of process.waiting.splice(0)) {
     task.at = now;
     task.order = sim.order++;
-    task.late = true;
+    task.deferred = true;
     sim.queue.push(task);
   }
 };
 
 /** Lets what holds now follow from the faults in force. */
-const settle = (sim: Simulation, faults: readonly Fault[], told: 'fault' | 'heal', changed: Fault): void => {
-  const { clock, journal, processes } = sim;
+const setActiveFaults = (
+  sim: Simulation,
+  faults: readonly Fault[],
+  eventKind: 'fault' | 'heal',
+  changed: Fault,
+): void => {
+  const { clock, recorder, processes } = sim;
   const paused = processes.map((process) => process.paused);
   sim.faults = faults;
-  settleConditions(faults, sim.network, processes, clock.now());
-  if (changed.kind !== 'pause') journal.trace?.add({ at: clock.now(), kind: told, fault: changed });
+  applyFaults(faults, sim.network, processes, clock.now());
+  if (changed.kind !== 'pause') recorder.trace?.add({ at: clock.now(), kind: eventKind, fault: changed });
   for (const process of processes) {
     if (process.paused === paused[process.index]) continue;
     if (!process.paused) resume(sim, process);
-    else journal.trace?.add({ at: clock.now(), node: process.id, kind: 'pause' });
+    else recorder.trace?.add({ at: clock.now(), node: process.id, kind: 'pause' });
   }
 };
 
 /** The fault is in force from now on, until it heals. Takes three places in the order of what is due at a time. */
-export const begin = (sim: Simulation, fault: Fault, order: number): void => {
+export const beginFault = (sim: Simulation, fault: Fault, order: number): void => {
   if (fault.kind === 'crash') return beginCrash(sim, fault, order);
-  settle(sim, [...sim.faults, fault], 'fault', fault);
-  plan(sim, endOf(fault), order, () => {
+  setActiveFaults(sim, [...sim.faults, fault], 'fault', fault);
+  enqueueAction(sim, endOf(fault), order, () => {
     const others = sim.faults.filter((other) => other !== fault);
-    settle(sim, others, 'heal', fault);
+    setActiveFaults(sim, others, 'heal', fault);
   });
 };

@@ -87,7 +87,7 @@ it.each<[string, boolean, Operation[]]>([
 });
 
 /** Two servers, each asked for the same at about the same time, in a world in which nothing fails. */
-const askTwice =
+const requestTwice =
   (...requests: Plain[]) =>
   (seed: number): Schedule => {
     const at = [1, random(seed).int(1, 30)];
@@ -102,14 +102,14 @@ it.each([
     object: 'register',
     bug: 'two clients that both win',
     specification: register(0),
-    schedules: askTwice({ op: 'cas', expected: 0, value: 1 }),
+    schedules: requestTwice({ op: 'cas', expected: 0, value: 1 }),
     received: /→ true.*\n.*→ true/,
   },
   {
     object: 'queue',
     bug: 'one thing that two clients take',
     specification: queue(['a', 'b']),
-    schedules: askTwice({ op: 'take' }),
+    schedules: requestTwice({ op: 'take' }),
     received: /→ 'a'.*\n.*→ 'a'/,
   },
 ])(
@@ -187,8 +187,8 @@ it('takes hundreds of operations, many of them unheard of', () => {
   ]).flat();
   expect(isLinearizable(operations, register(0))).toBe(true);
   expect(isLinearizable([...operations, read(3, 2_000, 2_001)], register(0))).toBe(false);
-  const unheard = Array.from({ length: 40 }, (_, i) => write(i, i));
-  expect(isLinearizable([...unheard, read(1, 50, 51), read(2, 52, 53), read(1, 54, 55)], register(0))).toBe(
-    false,
-  );
+  const indeterminate = Array.from({ length: 40 }, (_, i) => write(i, i));
+  expect(
+    isLinearizable([...indeterminate, read(1, 50, 51), read(2, 52, 53), read(1, 54, 55)], register(0)),
+  ).toBe(false);
 });

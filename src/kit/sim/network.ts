@@ -38,7 +38,7 @@ interface Link {
   readonly random: Random;
   cut: boolean;
   /** When the last message arrives. */
-  latest: number;
+  lastArrival: number;
 }
 
 /**
@@ -62,9 +62,9 @@ export class Network {
   readonly #links: (Link | undefined)[] = [];
 
   constructor(nodes: readonly string[], options: NetworkOptions, random: Random) {
-    const usual = { latency: { low: 1, high: 10 }, loss: 0, duplication: 0, ordered: false };
+    const defaults = { latency: { low: 1, high: 10 }, loss: 0, duplication: 0, ordered: false };
     this.#nodes = nodes;
-    this.#options = { ...usual, ...options };
+    this.#options = { ...defaults, ...options };
     this.#random = random;
   }
 
@@ -73,7 +73,7 @@ export class Network {
     return (this.#links[from * this.#nodes.length + to] ??= {
       random: this.#random.fork(`${this.#nodes[from]} to ${this.#nodes[to]}`),
       cut: false,
-      latest: 0,
+      lastArrival: 0,
     });
   }
 
@@ -82,25 +82,25 @@ export class Network {
     const { loss, duplication, latency } = this.#options;
     const { linkFaults } = this;
     const { uint32 } = link.random;
-    const luck = { loss: uint32() / 2 ** 32, twice: uint32() / 2 ** 32 };
+    const roll = { loss: uint32() / 2 ** 32, duplication: uint32() / 2 ** 32 };
     const [first, second] = [
       this.#delay(latency, uint32, linkFaults),
       this.#delay(latency, uint32, linkFaults),
     ];
-    if (luck.loss < loss + linkFaults.loss) return [];
+    if (roll.loss < loss + linkFaults.loss) return [];
     const arrival = this.#inOrder(link, now + first);
-    if (luck.twice >= duplication + linkFaults.duplication) return [arrival];
+    if (roll.duplication >= duplication + linkFaults.duplication) return [arrival];
     return [arrival, this.#inOrder(link, now + second)];
   }
 
   #delay(latency: Latency, uint32: () => number, { delay }: LinkFaults): number {
-    const luck = uint32() / 2 ** 32;
-    const more = uint32() / 2 ** 32;
-    return drawLatency(latency, luck) + floor(more * (delay + 1));
+    const roll = uint32() / 2 ** 32;
+    const extra = uint32() / 2 ** 32;
+    return drawLatency(latency, roll) + floor(extra * (delay + 1));
   }
 
   #inOrder(link: Link, arrival: number): number {
     if (!this.#options.ordered) return arrival;
-    return (link.latest = max(link.latest, arrival));
+    return (link.lastArrival = max(link.lastArrival, arrival));
   }
 }

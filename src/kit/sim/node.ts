@@ -70,8 +70,8 @@ export interface Cluster<N extends SimNode = SimNode> {
  */
 export const puppet = (env: Env): SimNode => ({
   receive: () => {},
-  request: (asked) => {
-    const { to, message } = asked as { to: string; message: unknown };
+  request: (request) => {
+    const { to, message } = request as { to: string; message: unknown };
     env.send(to, message);
   },
 });

@@ -2,18 +2,18 @@ import { expect, it } from 'vitest';
 import { random } from '../random.ts';
 import { drawLatency } from './network.ts';
 import { copyPlain, samePlain } from './plain.ts';
-import { Queue, type Due } from './queue.ts';
+import { EventQueue, type Scheduled } from './queue.ts';
 
 it('gives back what is due in order of time, and what is due at one time in the order given', () => {
-  const luck = random(1);
-  const queue = new Queue<Due>();
-  const waiting: Due[] = [];
-  const inOrder = (a: Due, b: Due) => a.at - b.at || a.order - b.order;
+  const rng = random(1);
+  const queue = new EventQueue<Scheduled>();
+  const waiting: Scheduled[] = [];
+  const inOrder = (a: Scheduled, b: Scheduled) => a.at - b.at || a.order - b.order;
   for (let order = 0; order < 2_000; order++) {
-    const due = { at: luck.int(0, 50), order };
+    const due = { at: rng.int(0, 50), order };
     queue.push(due);
     waiting.push(due);
-    if (luck.chance(0.6)) continue;
+    if (rng.chance(0.6)) continue;
     waiting.sort(inOrder);
     expect(queue.first).toBe(waiting[0]);
     expect(queue.pop()).toBe(waiting.shift());
@@ -24,9 +24,9 @@ it('gives back what is due in order of time, and what is due at one time in the 
 });
 
 it('draws latencies from low to high, a long tail mostly near low', () => {
-  const luck = random(1);
+  const rng = random(1);
   const draw = (shape: 'uniform' | 'long-tail') =>
-    Array.from({ length: 10_000 }, () => drawLatency({ low: 10, high: 1_000, shape }, luck.float())).sort(
+    Array.from({ length: 10_000 }, () => drawLatency({ low: 10, high: 1_000, shape }, rng.float())).sort(
       (a, b) => a - b,
     );
   const [even, tailed] = [draw('uniform'), draw('long-tail')];

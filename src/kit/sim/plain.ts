@@ -13,30 +13,30 @@ export type Plain =
 /** What cuts an endless value, cycles included. */
 const LIMITS = { values: 10_000, depth: 100 };
 
-interface Copying {
+interface CopyContext {
   /** What is copied, for the error: `a message`. */
   what: string;
   /** How many more values it may hold. */
-  allowance: number;
+  remaining: number;
 }
 
-const refuse = (what: string, value: unknown): never => {
-  const it = typeof value === 'function' ? `the function ${print(value)}` : print(value);
-  throw new TypeError(`${what} is plain data, as JSON can carry it, and cannot hold ${it}`);
+const reject = (what: string, value: unknown): never => {
+  const description = typeof value === 'function' ? `the function ${print(value)}` : print(value);
+  throw new TypeError(`${what} is plain data, as JSON can carry it, and cannot hold ${description}`);
 };
 
-const spend = (copying: Copying, values: number): void => {
-  copying.allowance -= values;
-  if (copying.allowance < 0)
+const spend = (context: CopyContext, values: number): void => {
+  context.remaining -= values;
+  if (context.remaining < 0)
     throw new RangeError(
-      `${copying.what} holds at most ${LIMITS.values} values, ${LIMITS.depth} deep, and never itself`,
+      `${context.what} holds at most ${LIMITS.values} values, ${LIMITS.depth} deep, and never itself`,
     );
 };
 
-const copyArray = (source: readonly unknown[], copying: Copying, depth: number): unknown[] => {
-  spend(copying, source.length);
+const copyArray = (source: readonly unknown[], context: CopyContext, depth: number): unknown[] => {
+  spend(context, source.length);
   const copy: unknown[] = [];
-  for (let i = 0; i < source.length; i++) copy.push(copyValue(source[i], copying, depth));
+  for (let i = 0; i < source.length; i++) copy.push(copyValue(source[i], context, depth));
   return copy;
 };
 
@@ -46,36 +46,36 @@ const isRecord = (value: object): boolean => {
   return from === prototype || from === null || apply(toString, value, []) === '[object Object]';
 };
 
-const copyObject = (source: object, copying: Copying, depth: number): object => {
-  if (!isRecord(source)) refuse(copying.what, source);
+const copyObject = (source: object, context: CopyContext, depth: number): object => {
+  if (!isRecord(source)) reject(context.what, source);
   const copy: Record<string, unknown> = { ...source };
-  if (getOwnPropertySymbols(copy).length > 0) refuse(copying.what, source);
+  if (getOwnPropertySymbols(copy).length > 0) reject(context.what, source);
   for (const key in copy) {
-    spend(copying, 1);
+    spend(context, 1);
     const value = copy[key];
     if (typeof value === 'string' || value === undefined) continue;
-    const copied = copyValue(value, copying, depth);
+    const copied = copyValue(value, context, depth);
     if (copied !== value) copy[key] = copied; // To write by a computed name is slow.
   }
   return copy;
 };
 
-const copyValue = (value: unknown, copying: Copying, depth: number): unknown => {
+const copyValue = (value: unknown, context: CopyContext, depth: number): unknown => {
   switch (typeof value) {
     case 'string':
     case 'boolean':
       return value;
     case 'number':
-      return isFinite(value) ? value : refuse(copying.what, value);
+      return isFinite(value) ? value : reject(context.what, value);
     case 'object':
       if (value === null) return null;
-      if (depth >= LIMITS.depth) spend(copying, Infinity);
-      return isArray(value) ? copyArray(value, copying, depth + 1) : copyObject(value, copying, depth + 1);
+      if (depth >= LIMITS.depth) spend(context, Infinity);
+      return isArray(value) ? copyArray(value, context, depth + 1) : copyObject(value, context, depth + 1);
     case 'bigint':
     case 'function':
     case 'symbol':
     case 'undefined':
-      return refuse(copying.what, value);
+      return reject(context.what, value);
   }
 };
 
@@ -84,7 +84,7 @@ const copyValue = (value: unknown, copying: Copying, depth: number): unknown => 
  * RangeError that begins with `what` if the value is not plain data, and whatever a hostile one throws when read.
  */
 export const copyPlain = (value: unknown, what: string): Plain =>
-  copyValue(value, { what, allowance: LIMITS.values }, 0) as Plain;
+  copyValue(value, { what, remaining: LIMITS.values }, 0) as Plain;
 
 /** Whether a value is the same as one of plain data; the order of fields does not matter. */
 export const samePlain = (value: unknown, plain: Plain | undefined): boolean => {

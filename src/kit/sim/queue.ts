@@ -1,13 +1,13 @@
 /** Something due at a time; `order` decides between what is due at the same time, and is unique. */
-export interface Due {
+export interface Scheduled {
   at: number;
   order: number;
 }
 
-const precedes = (a: Due, b: Due): boolean => a.at < b.at || (a.at === b.at && a.order < b.order);
+const precedes = (a: Scheduled, b: Scheduled): boolean => a.at < b.at || (a.at === b.at && a.order < b.order);
 
 /** What is due, earliest first: a binary heap, so that push and pop take a number of steps logarithmic in its size. */
-export class Queue<T extends Due> {
+export class EventQueue<T extends Scheduled> {
   readonly #heap: T[] = [];
 
   /** The earliest, left where it is. */
@@ -19,11 +19,11 @@ export class Queue<T extends Due> {
     const heap = this.#heap;
     let hole = heap.length;
     while (hole > 0) {
-      const above = (hole - 1) >> 1;
-      const parent = heap[above] as T;
+      const parentIndex = (hole - 1) >> 1;
+      const parent = heap[parentIndex] as T;
       if (!precedes(item, parent)) break;
       heap[hole] = parent;
-      hole = above;
+      hole = parentIndex;
     }
     heap[hole] = item;
   }
@@ -32,22 +32,22 @@ export class Queue<T extends Due> {
     const heap = this.#heap;
     const first = heap[0];
     const last = heap.pop();
-    if (last !== undefined && heap.length > 0) this.#sink(last);
+    if (last !== undefined && heap.length > 0) this.#siftDown(last);
     return first;
   }
 
-  #sink(item: T): void {
+  #siftDown(item: T): void {
     const heap = this.#heap;
     let hole = 0;
     for (;;) {
-      let below = 2 * hole + 1;
-      if (below >= heap.length) break;
-      const right = heap[below + 1];
-      if (right !== undefined && precedes(right, heap[below] as T)) below++;
-      const child = heap[below] as T;
+      let childIndex = 2 * hole + 1;
+      if (childIndex >= heap.length) break;
+      const right = heap[childIndex + 1];
+      if (right !== undefined && precedes(right, heap[childIndex] as T)) childIndex++;
+      const child = heap[childIndex] as T;
       if (!precedes(child, item)) break;
       heap[hole] = child;
-      hole = below;
+      hole = childIndex;
     }
     heap[hole] = item;
   }

@@ -1,5 +1,5 @@
 import type { Plain } from './plain.ts';
-import { demandHistory, type Check, type Violation } from './run.ts';
+import { requireHistory, type Check, type Violation } from './run.ts';
 
 /** What a cluster's `observe` must show for the rules of this file. */
 export interface Ballot {
@@ -20,7 +20,7 @@ export const ballotOf = (state: Plain | undefined): Ballot | undefined => {
  * 3). Takes time in the length of the history.
  */
 export const electionSafety: Check = (run) => {
-  demandHistory(run, 'election safety');
+  requireHistory(run, 'election safety');
   const leaders = new Map<number, string>();
   for (const { at, node, state } of run.history) {
     const ballot = ballotOf(state);
@@ -42,7 +42,7 @@ const twoLeaders = (at: number, term: number, one: string, other: string): Viola
 
 /** A node's term never falls, crashes included. */
 export const monotonicTerms: Check = (run) => {
-  demandHistory(run, 'monotonic terms');
+  requireHistory(run, 'monotonic terms');
   const terms = new Map<string, number>();
   for (const { at, node, state } of run.history) {
     const ballot = ballotOf(state);
@@ -68,7 +68,7 @@ const fallenTerm = (at: number, node: string, before: number, term: number): Vio
  * breaks election safety mostly breaks this first, and far more often.
  */
 export const oneVotePerTerm: Check = (run) => {
-  demandHistory(run, 'one vote per term');
+  requireHistory(run, 'one vote per term');
   const votes = new Map<string, string>();
   for (const { at, node, state } of run.history) {
     const { term, votedFor } = ballotOf(state) ?? {};

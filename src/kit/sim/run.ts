@@ -63,7 +63,7 @@ export const allOf =
   };
 
 /** Throws if nothing was ever seen of any node: a rule that has nothing to look at must not pass. */
-export const demandHistory = ({ history, steps, failure }: Run, rule: string): void => {
+export const requireHistory = ({ history, steps, failure }: Run, rule: string): void => {
   if (steps === 0 || history.length > 0 || failure) return;
   throw new TypeError(`the rule of ${rule} needs the cluster's \`observe\` to show what it looks at`);
 };

@@ -34,16 +34,16 @@ export const healedAt = ({ faults = [] }: Schedule): number =>
 export const quietAt = (schedule: Schedule): number =>
   Math.max(healedAt(schedule), ...(schedule.requests ?? []).map(({ at }) => at));
 
-const tellRequest = ({ at, node, request }: ClientRequest) =>
+const formatRequest = ({ at, node, request }: ClientRequest) =>
   `at ${at} ms: a client asks ${node} for ${print(request)}`;
 
 /** The schedule as a story: the cluster on the first line, then what happens to it, in order of time. */
 export const tellSchedule = ({ seed, nodes, until, faults = [], requests = [] }: Schedule): string[] => {
-  const happens = [
+  const entries = [
     ...faults.map((fault) => ({ at: fault.at, line: tellFault(fault) })),
-    ...requests.map((request) => ({ at: request.at, line: tellRequest(request) })),
+    ...requests.map((request) => ({ at: request.at, line: formatRequest(request) })),
   ];
-  happens.sort((a, b) => a.at - b.at);
-  const what = happens.length > 0 ? '' : ', and nothing goes wrong';
-  return [`${nodes.join(', ')} for ${until} ms, seed ${seed}${what}`, ...happens.map(({ line }) => line)];
+  entries.sort((a, b) => a.at - b.at);
+  const suffix = entries.length > 0 ? '' : ', and nothing goes wrong';
+  return [`${nodes.join(', ')} for ${until} ms, seed ${seed}${suffix}`, ...entries.map(({ line }) => line)];
 };

@@ -40,79 +40,79 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
 export const faultKinds: readonly FaultKind[] = Object.freeze(Object.keys(WEIGHTS) as FaultKind[]);
 
 /** What is settled for all faults of a schedule. */
-interface Setting {
-  readonly luck: Random;
+interface FaultContext {
+  readonly rng: Random;
   readonly nodes: readonly string[];
   readonly kinds: readonly FaultKind[];
   /** When all must be over, in ms. */
   readonly end: number;
   /** A blip, a spell and a long stretch, in ms: different mistakes show in each. */
-  readonly stretches: readonly number[];
+  readonly durations: readonly number[];
   /** Faults come in bursts, for most mistakes take two or three that meet. Often all is new and nothing settled. */
   readonly bursts: readonly number[];
 }
 
 /** Some of the nodes, but never all, and in the order in which they are named. */
-const someOf = (luck: Random, nodes: readonly string[]): string[] => {
-  const chosen = new Set(luck.shuffle(nodes).slice(0, luck.int(1, Math.max(1, nodes.length - 1))));
+const subsetOf = (rng: Random, nodes: readonly string[]): string[] => {
+  const chosen = new Set(rng.shuffle(nodes).slice(0, rng.int(1, Math.max(1, nodes.length - 1))));
   return nodes.filter((node) => chosen.has(node));
 };
 
-const percent = (luck: Random, low: number, high: number): number => luck.int(low, high) / 100;
+const percent = (rng: Random, low: number, high: number): number => rng.int(low, high) / 100;
 
-interface Time {
+interface Interval {
   readonly at: number;
   readonly for: number;
 }
 
-const drawTime = ({ luck, end, stretches, bursts }: Setting): Time => {
-  const at = Math.min(end - 1, luck.pick(bursts) + luck.int(0, luck.pick(stretches)));
-  return { at, for: luck.int(1, Math.min(luck.pick(stretches), end - at)) };
+const drawInterval = ({ rng, end, durations, bursts }: FaultContext): Interval => {
+  const at = Math.min(end - 1, rng.pick(bursts) + rng.int(0, rng.pick(durations)));
+  return { at, for: rng.int(1, Math.min(rng.pick(durations), end - at)) };
 };
 
 /** Half of the crashes strike in the middle of the node's work, if it comes to that before the end. */
-const drawCrash = ({ luck, end }: Setting, time: Time, node: string): Fault => {
-  const torn = luck.chance(0.5) ? { kept: luck.int(1, 3) } : {};
-  const within = end - time.at - time.for;
-  const after = luck.int(1, luck.pick([4, 40]));
-  const midway = luck.chance(0.5) && within > 0 ? { midway: { after, within } } : {};
-  return { ...time, kind: 'crash', node, ...midway, ...torn };
+const drawCrash = ({ rng, end }: FaultContext, interval: Interval, node: string): Fault => {
+  const torn = rng.chance(0.5) ? { kept: rng.int(1, 3) } : {};
+  const within = end - interval.at - interval.for;
+  const after = rng.int(1, rng.pick([4, 40]));
+  const midway = rng.chance(0.5) && within > 0 ? { midway: { after, within } } : {};
+  return { ...interval, kind: 'crash', node, ...midway, ...torn };
 };
 
 /** One node mostly; at times several at once: a rack loses power, a host freezes all of its guests. */
-const victims = ({ luck, nodes }: Setting): readonly string[] => {
-  if (luck.chance(0.6)) return [luck.pick(nodes)];
-  return luck.chance(0.5) ? nodes : someOf(luck, nodes);
+const victims = ({ rng, nodes }: FaultContext): readonly string[] => {
+  if (rng.chance(0.6)) return [rng.pick(nodes)];
+  return rng.chance(0.5) ? nodes : subsetOf(rng, nodes);
 };
 
 /** How late things may come, so that even what comes last comes before the calm. */
-const drawLag = ({ luck, stretches, end }: Setting, time: Time): number =>
-  luck.int(1, Math.max(1, Math.min(luck.pick(stretches), end - time.at - time.for)));
+const drawLag = ({ rng, durations, end }: FaultContext, interval: Interval): number =>
+  rng.int(1, Math.max(1, Math.min(rng.pick(durations), end - interval.at - interval.for)));
 
-const drawFault = (setting: Setting): Fault[] => {
-  const { luck, nodes, kinds } = setting;
-  const [kind, time, node] = [luck.pick(kinds), drawTime(setting), luck.pick(nodes)];
+const drawFault = (context: FaultContext): Fault[] => {
+  const { rng, nodes, kinds } = context;
+  const [kind, interval, node] = [rng.pick(kinds), drawInterval(context), rng.pick(nodes)];
   switch (kind) {
     case 'crash':
-      return victims(setting).map((victim) => drawCrash(setting, time, victim));
+      return victims(context).map((victim) => drawCrash(context, interval, victim));
     case 'pause':
-      return victims(setting).map((victim) => ({ ...time, kind, node: victim }));
+      return victims(context).map((victim) => ({ ...interval, kind, node: victim }));
     case 'slow':
-      return [{ ...time, kind, node, by: drawLag(setting, time) }];
+      return [{ ...interval, kind, node, by: drawLag(context, interval) }];
     case 'drift':
-      return [{ ...time, kind, node, rate: percent(luck, 70, 140) }];
+      return [{ ...interval, kind, node, rate: percent(rng, 70, 140) }];
     case 'partition':
-      return [{ ...time, kind, side: someOf(luck, nodes) }];
+      return [{ ...interval, kind, side: subsetOf(rng, nodes) }];
     case 'cut': {
-      const from = someOf(luck, nodes);
+      const from = subsetOf(rng, nodes);
       const others = nodes.filter((other) => !from.includes(other));
-      return [{ ...time, kind, from, to: luck.chance(0.5) ? others : someOf(luck, others) }];
+      return [{ ...interval, kind, from, to: rng.chance(0.5) ? others : subsetOf(rng, others) }];
     }
     case 'loss':
     case 'duplication':
-      return [{ ...time, kind, rate: percent(luck, 5, 60) }];
+      return [{ ...interval, kind, rate: percent(rng, 5, 60) }];
     case 'delay':
-      return [{ ...time, kind, upTo: drawLag(setting, time) }];
+      return [{ ...interval, kind, upTo: drawLag(context, interval) }];
   }
 };
 
@@ -120,29 +120,29 @@ const drawFault = (setting: Setting): Fault[] => {
  * Half of the kinds, by chance: what is left out cannot mask what the others bring to light (Groce et al., "Swarm
  * Testing", 2012).
  */
-const swarmOf = (luck: Random, kinds: readonly FaultKind[]): readonly FaultKind[] => {
-  const swarm = kinds.filter(() => luck.chance(0.5));
+const swarmOf = (rng: Random, kinds: readonly FaultKind[]): readonly FaultKind[] => {
+  const swarm = kinds.filter(() => rng.chance(0.5));
   const chosen = swarm.length > 0 ? swarm : kinds;
   return chosen.flatMap((kind) => Array.from({ length: WEIGHTS[kind] }, () => kind));
 };
 
-const drawFaults = (luck: Random, nodes: readonly string[], options: ScheduleOptions): Fault[] => {
+const drawFaults = (rng: Random, nodes: readonly string[], options: ScheduleOptions): Fault[] => {
   const { until, calm = 0, kinds = faultKinds, faults = 20, pace = 100 } = options;
   const end = until - calm;
   if (end <= 0 || kinds.length === 0) return [];
-  const bursts = [0, luck.int(0, end - 1), luck.int(0, end - 1)];
-  const stretches = [Math.ceil(pace / 10), pace, 10 * pace];
-  const setting = { luck, nodes, kinds: swarmOf(luck, kinds), end, bursts, stretches };
-  return Array.from({ length: luck.int(0, faults) }, () => drawFault(setting)).flat();
+  const bursts = [0, rng.int(0, end - 1), rng.int(0, end - 1)];
+  const durations = [Math.ceil(pace / 10), pace, 10 * pace];
+  const context = { rng, nodes, kinds: swarmOf(rng, kinds), end, bursts, durations };
+  return Array.from({ length: rng.int(0, faults) }, () => drawFault(context)).flat();
 };
 
 /** Random schedules: the same seed gives the same schedule, and with it the same run. */
 export const schedules =
   (options: ScheduleOptions) =>
   (seed: number): Schedule => {
-    const luck = random(seed).fork('schedule');
-    const nodes = luck.pick(options.clusters);
-    const requests = options.requests?.(luck.fork('requests'), nodes);
-    const faults = drawFaults(luck, nodes, options);
+    const rng = random(seed).fork('schedule');
+    const nodes = rng.pick(options.clusters);
+    const requests = options.requests?.(rng.fork('requests'), nodes);
+    const faults = drawFaults(rng, nodes, options);
     return { seed, nodes, until: options.until, faults, ...(requests && { requests }) };
   };

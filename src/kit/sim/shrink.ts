@@ -2,11 +2,11 @@ import { random } from '../random.ts';
 import type { Cluster, SimNode } from './node.ts';
 import type { Check, Violation } from './run.ts';
 import type { Schedule } from './schedule.ts';
-import { passes, type Pass } from './simpler.ts';
+import { shrinkPasses, type ShrinkPass } from './simpler.ts';
 import { simulate } from './world.ts';
 
 /** A schedule that breaks a rule, and how. */
-export interface Failing {
+export interface FailingRun {
   readonly schedule: Schedule;
   readonly violation: Violation;
   /** How many steps it takes to get there. */
@@ -14,11 +14,11 @@ export interface Failing {
 }
 
 /** How many steps of simulation all attempts together may take, about a second's worth; beginning a run costs some too. */
-const BUDGET = 3_000_000;
-const STEPS_TO_BEGIN = 200;
+const STEP_BUDGET = 3_000_000;
+const SETUP_STEPS = 200;
 
 /** What makes a story long to read, in this order: nodes, things that go on from outside, events, and how long faults last. */
-const costs = ({ schedule, steps }: Failing): number[] => {
+const costs = ({ schedule, steps }: FailingRun): number[] => {
   const { nodes, until, faults = [], requests = [] } = schedule;
   const details = faults.map((fault) => Object.keys(fault).length);
   const durations = faults.map((fault) => fault.for ?? until);
@@ -27,10 +27,10 @@ const costs = ({ schedule, steps }: Failing): number[] => {
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, n) => total + n, 0);
 
-const isCheaper = (one: Failing, other: Failing): boolean => {
+const isCheaper = (one: FailingRun, other: FailingRun): boolean => {
   const [a, b] = [costs(one), costs(other)];
-  const place = a.findIndex((cost, i) => cost !== b[i]);
-  return place >= 0 && (a[place] as number) < (b[place] as number);
+  const index = a.findIndex((cost, i) => cost !== b[i]);
+  return index >= 0 && (a[index] as number) < (b[index] as number);
 };
 
 /** What a schedule is tried on. */
@@ -44,10 +44,10 @@ export interface Trial<N extends SimNode = SimNode> {
 }
 
 /** What breaks the run of a schedule, if anything does, and how many steps the run took. */
-export const judge = <N extends SimNode>(
+export const runTrial = <N extends SimNode>(
   { cluster, check, trace = false }: Trial<N>,
   schedule: Schedule,
-): { failing: Failing | undefined; steps: number } => {
+): { failing: FailingRun | undefined; steps: number } => {
   const run = simulate(cluster, schedule, { trace });
   const violation = run.failure ?? check(run);
   return { failing: violation && { schedule, violation, steps: run.steps }, steps: run.steps };
@@ -61,31 +61,31 @@ export const judge = <N extends SimNode>(
  */
 export const shrink = <N extends SimNode>(
   trial: Trial<N>,
-  failing: Failing,
-  onSimpler: (failing: Failing) => void = () => undefined,
-): Failing => {
-  const luck = random(failing.schedule.seed).fork('shrinking');
-  const liberties = { luck, keep: trial.keep ?? [] };
-  let left = BUDGET;
-  const attempt = (schedule: Schedule): Failing | undefined => {
-    const { failing: found, steps } = judge(trial, schedule);
-    left -= steps + STEPS_TO_BEGIN;
+  failing: FailingRun,
+  onSimpler: (failing: FailingRun) => void = () => undefined,
+): FailingRun => {
+  const rng = random(failing.schedule.seed).fork('shrinking');
+  const options = { rng, keep: trial.keep ?? [] };
+  let remaining = STEP_BUDGET;
+  const attempt = (schedule: Schedule): FailingRun | undefined => {
+    const { failing: found, steps } = runTrial(trial, schedule);
+    remaining -= steps + SETUP_STEPS;
     return found?.violation.rule === failing.violation.rule ? found : undefined;
   };
-  const tighten = (found: Failing): Failing =>
+  const tighten = (found: FailingRun): FailingRun =>
     attempt({ ...found.schedule, until: found.violation.at }) ?? found;
-  const firstCheaper = (best: Failing, candidates: Iterable<Schedule>): Failing | undefined => {
+  const firstCheaper = (best: FailingRun, candidates: Iterable<Schedule>): FailingRun | undefined => {
     for (const schedule of candidates) {
-      if (left <= 0) return undefined;
+      if (remaining <= 0) return undefined;
       const found = attempt(schedule);
       const tight = found && tighten(found);
       if (tight && isCheaper(tight, best)) return tight;
     }
     return undefined;
   };
-  const improve = (best: Failing, pass: Pass): Failing => {
+  const improve = (best: FailingRun, pass: ShrinkPass): FailingRun => {
     for (;;) {
-      const better = firstCheaper(best, pass(best.schedule, liberties));
+      const better = firstCheaper(best, pass(best.schedule, options));
       if (!better) return best;
       best = better;
       onSimpler(best);
@@ -94,7 +94,7 @@ export const shrink = <N extends SimNode>(
   let [best, before] = [tighten(failing), failing];
   while (best !== before) {
     before = best;
-    best = passes.reduce(improve, best);
+    best = shrinkPasses.reduce(improve, best);
   }
   return best;
 };

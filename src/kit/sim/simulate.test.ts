@@ -6,19 +6,20 @@ import { schedules } from './schedules.ts';
 import { tellTrace } from './tell-trace.ts';
 import { simulate, startWorld } from './world.ts';
 
-const storms = schedules({ clusters: [3, 4, 5, 7].map(nodeNames), until: 1_000, pace: 300 });
+const randomSchedule = schedules({ clusters: [3, 4, 5, 7].map(nodeNames), until: 1_000, pace: 300 });
 
 it('gives the same trace for the same seed, byte for byte, and another for another', () => {
-  const traceOf = (seed: number) => JSON.stringify(simulate(raft, storms(seed), { trace: true }).trace);
+  const traceOf = (seed: number) =>
+    JSON.stringify(simulate(raft, randomSchedule(seed), { trace: true }).trace);
   for (let seed = 1; seed <= 20; seed++) expect(traceOf(seed)).toBe(traceOf(seed));
   expect(traceOf(1)).not.toBe(traceOf(2));
 });
 
 it('runs the same with a trace and without', () => {
   for (let seed = 1; seed <= 20; seed++) {
-    const { trace, ...traced } = simulate(raft, storms(seed), { trace: true });
+    const { trace, ...traced } = simulate(raft, randomSchedule(seed), { trace: true });
     expect(trace?.events.length).toBeGreaterThan(0);
-    expect(traced).toEqual({ ...simulate(raft, storms(seed)), trace: undefined });
+    expect(traced).toEqual({ ...simulate(raft, randomSchedule(seed)), trace: undefined });
   }
 });
 
@@ -236,8 +237,8 @@ it('shares nothing between nodes: what one does to a message, no other sees', ()
 });
 
 it('takes what is injected later the way it would have taken it from the start', () => {
-  const faults = storms(5).faults?.filter(({ at }) => at > 200) ?? [];
-  const planned: Schedule = { ...storms(5), faults };
+  const faults = randomSchedule(5).faults?.filter(({ at }) => at > 200) ?? [];
+  const planned: Schedule = { ...randomSchedule(5), faults };
   const world = startWorld(raft, { ...planned, faults: [] }, { trace: true });
   world.advance(200);
   for (const fault of faults) world.inject(fault);

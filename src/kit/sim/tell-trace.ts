@@ -9,7 +9,7 @@ const isFields = (state: Plain | undefined): state is Fields =>
   typeof state === 'object' && state !== null && !Array.isArray(state);
 
 /** What is new in a state, field by field where both are records. */
-const tellChange = (before: Plain | undefined, after: Plain): string => {
+const formatChange = (before: Plain | undefined, after: Plain): string => {
   if (!isFields(before) || !isFields(after)) return `is now ${print(after)}`;
   const changed = Object.keys({ ...before, ...after })
     .map((field) => [field, print(before[field]), print(after[field])] as const)
@@ -27,21 +27,21 @@ const dropReasons: Readonly<Record<DropReason, (to: string) => string>> = {
 const plural = (n: number, what: string): string => `${n} ${what}${n === 1 ? '' : 's'}`;
 
 /** Tells events one by one; remembers what each node looked like. */
-class Teller {
+class EventFormatter {
   readonly #trace: Trace;
-  readonly #seen = new Map<string, Plain>();
+  readonly #states = new Map<string, Plain>();
 
   constructor(trace: Trace) {
     this.#trace = trace;
   }
 
-  tell(event: TraceEvent): string {
-    if (event.node !== undefined) return `${event.node} ${this.#tellNode(event)}`;
+  format(event: TraceEvent): string {
+    if (event.node !== undefined) return `${event.node} ${this.#formatNodeEvent(event)}`;
     switch (event.kind) {
       case 'drop':
-        return this.#message(event, dropReasons[event.reason]);
+        return this.#formatMessage(event, dropReasons[event.reason]);
       case 'duplicate':
-        return this.#message(event, (to) => `will reach ${to} twice`);
+        return this.#formatMessage(event, (to) => `will reach ${to} twice`);
       case 'refuse':
         return `a client finds ${event.to} down: ${print(event.request)}`;
       case 'fault':
@@ -53,12 +53,12 @@ class Teller {
     }
   }
 
-  #message(about: { readonly cause: number }, fate: (to: string) => string): string {
+  #formatMessage(about: { readonly cause: number }, fate: (to: string) => string): string {
     const { node, to, message } = sendingOf(this.#trace, about);
     return `${print(message)} from ${node} ${fate(to)}`;
   }
 
-  #tellNode(event: Extract<TraceEvent, { node: string }>): string {
+  #formatNodeEvent(event: Extract<TraceEvent, { node: string }>): string {
     switch (event.kind) {
       case 'start':
       case 'restart':
@@ -67,12 +67,12 @@ class Teller {
       case 'sync':
         return `${event.kind}s`;
       case 'crash':
-        this.#seen.delete(event.node);
-        return tellCrash(event);
+        this.#states.delete(event.node);
+        return formatCrash(event);
       case 'send':
         return `sends ${event.to} ${print(event.message)}`;
       case 'deliver':
-        return this.#tellDelivery(event);
+        return this.#formatDelivery(event);
       case 'set-timer':
         return `sets timer ${print(event.name)} to ${print(event.ms)} ms`;
       case 'clear-timer':
@@ -82,7 +82,7 @@ class Teller {
       case 'write':
         return `writes ${event.key} = ${print(event.value)}`;
       case 'state':
-        return this.#tellState(event);
+        return this.#formatState(event);
       case 'request':
         return `is asked by client ${event.number}: ${print(event.request)}`;
       case 'reply':
@@ -92,35 +92,35 @@ class Teller {
     }
   }
 
-  #tellDelivery(event: { readonly cause: number }): string {
+  #formatDelivery(event: { readonly cause: number }): string {
     const { at, node, message } = sendingOf(this.#trace, event);
     return `receives ${print(message)} from ${node}, sent at ${at} ms`;
   }
 
-  #tellState({ node, state }: { readonly node: string; readonly state: Plain }): string {
-    const before = this.#seen.get(node);
-    this.#seen.set(node, state);
-    return tellChange(before, state);
+  #formatState({ node, state }: { readonly node: string; readonly state: Plain }): string {
+    const before = this.#states.get(node);
+    this.#states.set(node, state);
+    return formatChange(before, state);
   }
 }
 
-const tellCrash = ({ after, lost }: Extract<TraceEvent, { kind: 'crash' }>): string => {
+const formatCrash = ({ after, lost }: Extract<TraceEvent, { kind: 'crash' }>): string => {
   const when = after ? ` right after this ${after}` : '';
   return `crashes${when}${lost > 0 ? ` and loses ${plural(lost, 'unsynced write')}` : ''}`;
 };
 
 /** Timers are set and cleared at every turn, and say little when they do not fire. */
-const isTold = ({ kind }: TraceEvent): boolean => kind !== 'set-timer' && kind !== 'clear-timer';
+const isFormatted = ({ kind }: TraceEvent): boolean => kind !== 'set-timer' && kind !== 'clear-timer';
 
 /** The places of the events that `tellTrace` has a line for. */
 export const toldPlaces = ({ events }: Trace): number[] =>
-  events.flatMap((event, place) => (isTold(event) ? [place] : []));
+  events.flatMap((event, index) => (isFormatted(event) ? [index] : []));
 
 /** The trace as a person can follow it: a line for each event, with its time, but for the setting of timers. */
 export const tellTrace = (trace: Trace): string[] => {
-  const teller = new Teller(trace);
+  const formatter = new EventFormatter(trace);
   const width = String(trace.schedule.until).length;
   return trace.events
-    .filter(isTold)
-    .map((event) => `${String(event.at).padStart(width)} ms  ${teller.tell(event)}`);
+    .filter(isFormatted)
+    .map((event) => `${String(event.at).padStart(width)} ms  ${formatter.format(event)}`);
 };

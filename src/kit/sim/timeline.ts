@@ -71,7 +71,7 @@ const marksOf = (events: readonly TraceEvent[], node: string): Mark[] =>
   );
 
 /** What a span turns into when the node does something; undefined if it stays as it is. */
-const next = (span: Span, event: NodeEvent): Pick<Span, 'kind' | 'state'> | undefined => {
+const nextSpan = (span: Span, event: NodeEvent): Pick<Span, 'kind' | 'state'> | undefined => {
   const { kind, state } = span;
   if (event.kind === 'crash') return { kind: 'down' };
   if (event.kind === 'start' || event.kind === 'restart') return { kind: 'up' };
@@ -85,7 +85,7 @@ const spansOf = (events: readonly NodeEvent[], until: number): Span[] => {
   const spans: Span[] = [];
   let open: Span = { from: 0, to: until, kind: 'down' };
   for (const event of events) {
-    const changed = next(open, event);
+    const changed = nextSpan(open, event);
     if (!changed) continue;
     if (event.at > open.from) spans.push({ ...open, to: event.at });
     open = { from: event.at, to: until, ...changed };
@@ -95,21 +95,21 @@ const spansOf = (events: readonly NodeEvent[], until: number): Span[] => {
 
 const arrowsOf = ({ schedule, events }: Trace): Arrow[] => {
   const arrows: Arrow[] = [];
-  const flying = new Map<number, Arrow[]>();
+  const inFlight = new Map<number, Arrow[]>();
   const launch = (place: number) => {
     const sending = events[place];
     if (sending?.kind !== 'send') return;
     const { at: sentAt, node: from, to, message } = sending;
-    const under = { sending: place, sentAt, endsAt: schedule.until, fate: 'under way' } as const;
-    const arrow: Arrow = { from, to, message, ...under };
+    const fields = { sending: place, sentAt, endsAt: schedule.until, fate: 'under way' } as const;
+    const arrow: Arrow = { from, to, message, ...fields };
     arrows.push(arrow);
-    flying.set(place, [...(flying.get(place) ?? []), arrow]);
+    inFlight.set(place, [...(inFlight.get(place) ?? []), arrow]);
   };
   events.forEach((event, place) => {
     if (event.kind === 'send') launch(place);
     if (event.kind === 'duplicate') launch(event.cause);
     if (event.kind !== 'deliver' && event.kind !== 'drop') return;
-    const arrow = flying.get(event.cause)?.shift();
+    const arrow = inFlight.get(event.cause)?.shift();
     const fate = event.kind === 'drop' ? event.reason : 'arrived';
     if (arrow) Object.assign(arrow, { ending: place, endsAt: event.at, fate });
   });

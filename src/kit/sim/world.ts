@@ -1,10 +1,10 @@
 import { dispatch } from './dispatch.ts';
 import { nodesOf, type Fault } from './fault.ts';
-import { begin } from './lifecycle.ts';
+import { beginFault } from './lifecycle.ts';
 import type { Cluster, SimNode } from './node.ts';
 import type { Run } from './run.ts';
 import type { ClientRequest, Schedule } from './schedule.ts';
-import { comes, newSimulation, plan, processOf, type Simulation } from './simulation.ts';
+import { enqueueTask, createSimulation, enqueueAction, processOf, type Simulation } from './simulation.ts';
 
 export interface RunOptions {
   /** Whether everything is written down: memory for every event (no, if not said). */
@@ -36,40 +36,46 @@ export interface World<N extends SimNode = SimNode> {
  */
 const ORDER = { fault: -2e9, request: -1e9 };
 
-const planFault = (sim: Simulation, fault: Fault, place: number): void => {
+const scheduleFault = (sim: Simulation, fault: Fault, index: number): void => {
   for (const id of nodesOf(fault)) processOf(sim, id);
-  const order = ORDER.fault + 3 * place;
-  plan(sim, fault.at, order, () => begin(sim, fault, order + 1));
+  const order = ORDER.fault + 3 * index;
+  enqueueAction(sim, fault.at, order, () => beginFault(sim, fault, order + 1));
 };
 
-const planRequest = (sim: Simulation, { at, node, request }: ClientRequest, number: number): void => {
+const scheduleRequest = (sim: Simulation, { at, node, request }: ClientRequest, number: number): void => {
   const process = processOf(sim, node);
-  comes(sim, at, { kind: 'request', process, data: request, cause: number, order: ORDER.request + number });
+  enqueueTask(sim, at, {
+    kind: 'request',
+    process,
+    data: request,
+    cause: number,
+    order: ORDER.request + number,
+  });
 };
 
 const advance = (sim: Simulation, until: number): void => {
-  const { clock, journal, queue } = sim;
-  for (let due = queue.first; due && due.at <= until && !journal.failure; due = queue.first) {
+  const { clock, recorder, queue } = sim;
+  for (let due = queue.first; due && due.at <= until && !recorder.failure; due = queue.first) {
     queue.pop();
     clock.advance(due.at - clock.now());
     if (due.kind === 'planned') due.act();
     else dispatch(sim, due);
   }
-  if (!journal.failure && until > clock.now()) clock.advance(until - clock.now());
+  if (!recorder.failure && until > clock.now()) clock.advance(until - clock.now());
 };
 
-const mustComeLater = ({ clock, journal }: Simulation, at: number): void => {
-  if (at > clock.now() || journal.steps === 0) return;
+const requireFuture = ({ clock, recorder }: Simulation, at: number): void => {
+  if (at > clock.now() || recorder.steps === 0) return;
   throw new RangeError(`${at} ms has passed: it is ${clock.now()} ms, and what is added must come later`);
 };
 
 /** The schedule with what was added to it, up to now. */
-type Lived = Schedule & { readonly faults: Fault[]; readonly requests: ClientRequest[] };
+type LiveSchedule = Schedule & { readonly faults: Fault[]; readonly requests: ClientRequest[] };
 
-const runOf = ({ clock, journal }: Simulation, lived: Lived): Run => {
-  const { history, operations, steps, failure, trace } = journal;
-  const { faults, requests } = lived;
-  const schedule = { ...lived, until: clock.now(), faults: [...faults], requests: [...requests] };
+const runOf = ({ clock, recorder }: Simulation, live: LiveSchedule): Run => {
+  const { history, operations, steps, failure, trace } = recorder;
+  const { faults, requests } = live;
+  const schedule = { ...live, until: clock.now(), faults: [...faults], requests: [...requests] };
   return {
     schedule,
     history,
@@ -86,28 +92,28 @@ export const startWorld = <N extends SimNode>(
   schedule: Schedule,
   { trace = false }: RunOptions = {},
 ): World<N> => {
-  const sim = newSimulation(cluster, schedule, trace);
-  const lived: Lived = { ...schedule, faults: [], requests: [] };
+  const sim = createSimulation(cluster, schedule, trace);
+  const live: LiveSchedule = { ...schedule, faults: [], requests: [] };
   const inject = (fault: Fault): void => {
-    mustComeLater(sim, fault.at);
-    planFault(sim, fault, lived.faults.length);
-    lived.faults.push(fault);
+    requireFuture(sim, fault.at);
+    scheduleFault(sim, fault, live.faults.length);
+    live.faults.push(fault);
   };
-  const request = (asked: ClientRequest): void => {
-    mustComeLater(sim, asked.at);
-    planRequest(sim, asked, lived.requests.length);
-    lived.requests.push(asked);
+  const request = (clientRequest: ClientRequest): void => {
+    requireFuture(sim, clientRequest.at);
+    scheduleRequest(sim, clientRequest, live.requests.length);
+    live.requests.push(clientRequest);
   };
   for (const fault of schedule.faults ?? []) inject(fault);
-  for (const asked of schedule.requests ?? []) request(asked);
-  for (const process of sim.processes) comes(sim, 0, { kind: 'start', process });
+  for (const clientRequest of schedule.requests ?? []) request(clientRequest);
+  for (const process of sim.processes) enqueueTask(sim, 0, { kind: 'start', process });
   return {
     now: sim.clock.now,
     advance: (until) => advance(sim, until),
     inject,
     request,
-    node: (id) => processOf(sim, id).life?.machine as N | undefined,
-    run: () => runOf(sim, lived),
+    node: (id) => processOf(sim, id).incarnation?.instance as N | undefined,
+    run: () => runOf(sim, live),
   };
 };
 

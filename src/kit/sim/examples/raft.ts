@@ -26,20 +26,20 @@ class RaftNode implements SimNode {
   start(): void {
     const saved = this.#env.storage.get<{ term: number; votedFor: string | null }>('vote');
     if (saved) Object.assign(this, saved);
-    this.#awaitLeader();
+    this.#resetElectionTimer();
   }
 
   timer(): void {
-    if (this.role === 'leader') this.#beat();
-    else this.#stand();
+    if (this.role === 'leader') this.#sendHeartbeats();
+    else this.#startElection();
   }
 
   receive(from: string, message: Message): void {
-    if (message.term > this.term) this.#follow(message.term);
-    if (message.type === 'request-vote') this.#answer(from, message.term);
+    if (message.term > this.term) this.#stepDown(message.term);
+    if (message.type === 'request-vote') this.#handleVoteRequest(from, message.term);
     else if (message.term < this.term) return;
-    else if (message.type === 'vote') this.#count(from, message.granted);
-    else this.#obey();
+    else if (message.type === 'vote') this.#countVote(from, message.granted);
+    else this.#acceptLeader();
   }
 
   /** Before anyone hears of a vote it must be on disk. */
@@ -47,52 +47,52 @@ class RaftNode implements SimNode {
     this.#env.storage.set('vote', { term: this.term, votedFor: this.votedFor });
   }
 
-  #awaitLeader(): void {
+  #resetElectionTimer(): void {
     this.#env.setTimer('election', this.#env.random.int(ELECTION_MS, 2 * ELECTION_MS - 1));
   }
 
-  #follow(term: number): void {
-    if (this.role === 'leader') this.#awaitLeader();
+  #stepDown(term: number): void {
+    if (this.role === 'leader') this.#resetElectionTimer();
     this.#env.clearTimer('heartbeat');
     [this.role, this.term, this.votedFor] = ['follower', term, null];
     this.save();
   }
 
-  #stand(): void {
+  #startElection(): void {
     const { id } = this.#env;
     [this.role, this.term, this.votedFor] = ['candidate', this.term + 1, id];
     this.save();
     this.#votes.clear();
-    this.#count(id, true);
-    this.#awaitLeader();
+    this.#countVote(id, true);
+    this.#resetElectionTimer();
     this.#broadcast({ type: 'request-vote', term: this.term });
   }
 
-  #answer(candidate: string, term: number): void {
+  #handleVoteRequest(candidate: string, term: number): void {
     const granted = term === this.term && (this.votedFor ?? candidate) === candidate;
     if (granted) {
       this.votedFor = candidate;
       this.save();
-      this.#awaitLeader();
+      this.#resetElectionTimer();
     }
     this.#env.send(candidate, { type: 'vote', term: this.term, granted });
   }
 
-  #count(voter: string, granted: boolean): void {
+  #countVote(voter: string, granted: boolean): void {
     if (this.role !== 'candidate' || !granted) return;
     this.#votes.add(voter);
     if (this.#votes.size <= (this.#env.peers.length + 1) / 2) return;
     this.role = 'leader';
     this.#env.clearTimer('election');
-    this.#beat();
+    this.#sendHeartbeats();
   }
 
-  #obey(): void {
+  #acceptLeader(): void {
     this.role = 'follower';
-    this.#awaitLeader();
+    this.#resetElectionTimer();
   }
 
-  #beat(): void {
+  #sendHeartbeats(): void {
     this.#env.setTimer('heartbeat', HEARTBEAT_MS);
     this.#broadcast({ type: 'heartbeat', term: this.term });
   }

@@ -15,10 +15,10 @@ type Message = { number: number } & (
   | { type: 'stored' }
 );
 
-interface Task {
+interface PendingOperation {
   request: { op: 'read' } | { op: 'write'; value: number };
   phase: 'version' | 'stored';
-  answers: Set<string>;
+  responders: Set<string>;
   newest: Version;
 }
 
@@ -33,18 +33,18 @@ const isNewer = (a: Version, b: Version): boolean =>
 class RegisterNode implements SimNode {
   readonly #env: Env;
   readonly #quorum: number;
-  readonly #tasks = new Map<number, Task>();
+  readonly #pending = new Map<number, PendingOperation>();
 
   constructor(env: Env, quorum: number) {
     this.#env = env;
     this.#quorum = quorum;
   }
 
-  request(request: Task['request'], number: number): void {
+  request(request: PendingOperation['request'], number: number): void {
     const newest = this.#stored();
-    this.#tasks.set(number, { request, phase: 'version', answers: new Set(), newest });
+    this.#pending.set(number, { request, phase: 'version', responders: new Set(), newest });
     this.#broadcast({ type: 'query', number });
-    this.#hear(this.#env.id, { type: 'version', number, version: newest });
+    this.#handleResponse(this.#env.id, { type: 'version', number, version: newest });
   }
 
   receive(from: string, message: Message): void {
@@ -53,7 +53,7 @@ class RegisterNode implements SimNode {
     else if (message.type === 'store') {
       this.#store(message.version);
       this.#env.send(from, { type: 'stored', number });
-    } else this.#hear(from, message);
+    } else this.#handleResponse(from, message);
   }
 
   #stored(): Version {
@@ -64,28 +64,29 @@ class RegisterNode implements SimNode {
     if (isNewer(version, this.#stored())) this.#env.storage.set('version', version);
   }
 
-  #hear(from: string, message: Message & { type: 'version' | 'stored' }): void {
-    const task = this.#tasks.get(message.number);
-    if (!task || task.phase !== message.type) return;
-    if (message.type === 'version' && isNewer(message.version, task.newest)) task.newest = message.version;
-    task.answers.add(from);
-    if (task.answers.size < this.#quorum) return;
-    if (task.phase === 'version') this.#settle(task, message.number);
-    else this.#finish(task, message.number);
+  #handleResponse(from: string, message: Message & { type: 'version' | 'stored' }): void {
+    const operation = this.#pending.get(message.number);
+    if (!operation || operation.phase !== message.type) return;
+    if (message.type === 'version' && isNewer(message.version, operation.newest))
+      operation.newest = message.version;
+    operation.responders.add(from);
+    if (operation.responders.size < this.#quorum) return;
+    if (operation.phase === 'version') this.#startStorePhase(operation, message.number);
+    else this.#finish(operation, message.number);
   }
 
-  #settle(task: Task, number: number): void {
-    const { request, newest } = task;
-    if (request.op === 'write') task.newest = { count: newest.count + 1, number, value: request.value };
-    task.phase = 'stored';
-    task.answers.clear();
-    this.#store(task.newest);
-    this.#broadcast({ type: 'store', number, version: task.newest });
-    this.#hear(this.#env.id, { type: 'stored', number });
+  #startStorePhase(operation: PendingOperation, number: number): void {
+    const { request, newest } = operation;
+    if (request.op === 'write') operation.newest = { count: newest.count + 1, number, value: request.value };
+    operation.phase = 'stored';
+    operation.responders.clear();
+    this.#store(operation.newest);
+    this.#broadcast({ type: 'store', number, version: operation.newest });
+    this.#handleResponse(this.#env.id, { type: 'stored', number });
   }
 
-  #finish({ request, newest }: Task, number: number): void {
-    this.#tasks.delete(number);
+  #finish({ request, newest }: PendingOperation, number: number): void {
+    this.#pending.delete(number);
     this.#env.reply(number, request.op === 'read' ? newest.value : null);
   }
 
@@ -100,4 +101,4 @@ export const majorityRegister: Cluster = {
 };
 
 /** Every operation is content with the first answer, its own: reads may be stale. */
-export const hastyRegister: Cluster = { create: (env) => new RegisterNode(env, 1) };
+export const noQuorumRegister: Cluster = { create: (env) => new RegisterNode(env, 1) };

@@ -16,7 +16,7 @@ class ObjectNode implements SimNode {
   readonly #env: Env;
   readonly #object: Specification;
   readonly #isAtomic: boolean;
-  readonly #asked = new Map<number, Plain>();
+  readonly #requests = new Map<number, Plain>();
   #state: Plain;
 
   constructor(env: Env, object: Specification, isAtomic: boolean) {
@@ -27,7 +27,7 @@ class ObjectNode implements SimNode {
   }
 
   request(request: Plain, number: number): void {
-    this.#asked.set(number, request);
+    this.#requests.set(number, request);
     this.#env.send(
       'store',
       this.#isAtomic ? { type: 'carry-out', number, request } : { type: 'get', number },
@@ -45,7 +45,7 @@ class ObjectNode implements SimNode {
     if (type === 'put') this.#state = message.state;
     if (type === 'done') this.#env.reply(number, message.result);
     if (type === 'got') {
-      const [state, result] = this.#object.apply(message.state, this.#asked.get(number) as Plain);
+      const [state, result] = this.#object.apply(message.state, this.#requests.get(number) as Plain);
       this.#env.send('store', { type: 'put', number, state });
       this.#env.reply(number, result);
     }
