@@ -1,18 +1,23 @@
 import { print } from './print.ts';
 import { random, type Random } from './random.ts';
 import { drawLatency, type Latency } from './sim/network.ts';
-import { copyPlain, samePlain, type Plain } from './sim/plain.ts';
+import { copyPlain, samePlain, type PlainData } from './sim/plain.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
 /** What a program sees of a store that others share. A call that rejects may have happened all the same. */
 export interface Store {
   /** A copy of what is stored under `key`, undefined if nothing is, and the time by the store's own clock, in ms. */
-  get: (key: string) => Promise<{ value: Plain | undefined; now: number }>;
+  get: (key: string) => Promise<{ value: PlainData | undefined; now: number }>;
   /**
    * Stores a copy of `value` if what is there is still the same as `expected` (undefined: nothing), and says whether it
    * did. The key is gone `ttlMs` later; without `ttlMs` it stays.
    */
-  compareAndSet: (key: string, expected: Plain | undefined, value: Plain, ttlMs?: number) => Promise<boolean>;
+  compareAndSet: (
+    key: string,
+    expected: PlainData | undefined,
+    value: PlainData,
+    ttlMs?: number,
+  ) => Promise<boolean>;
 }
 
 /** What goes wrong from `at` on, in ms of virtual time, for `for` ms or for good: for one client, or for all. */
@@ -50,13 +55,13 @@ export interface SharedStore {
   /** The store as the client of that name reaches it. */
   client: (name: string) => Store;
   /** All that is stored now. */
-  contents: () => Record<string, Plain>;
+  contents: () => Record<string, PlainData>;
   /** How many calls have been made so far, lost ones included. */
   calls: () => number;
 }
 
 interface Entry {
-  value: Plain;
+  value: PlainData;
   expiresAt: number;
 }
 
@@ -68,25 +73,25 @@ class Entries {
     this.#now = now;
   }
 
-  get(key: string): Plain | undefined {
+  get(key: string): PlainData | undefined {
     const entry = this.#entries.get(key);
     if (entry && this.#now() >= entry.expiresAt) this.#entries.delete(key);
     return this.#entries.get(key)?.value;
   }
 
-  compareAndSet(key: string, expected: Plain | undefined, value: Plain, ttlMs: number): boolean {
+  compareAndSet(key: string, expected: PlainData | undefined, value: PlainData, ttlMs: number): boolean {
     if (!samePlain(expected, this.get(key))) return false;
     this.#entries.set(key, { value, expiresAt: this.#now() + ttlMs });
     return true;
   }
 
-  all(): Record<string, Plain> {
+  all(): Record<string, PlainData> {
     const live = [...this.#entries.keys()].map((key) => [key, this.get(key)] as const);
-    return Object.fromEntries(live.filter((entry): entry is [string, Plain] => entry[1] !== undefined));
+    return Object.fromEntries(live.filter((entry): entry is [string, PlainData] => entry[1] !== undefined));
   }
 }
 
-const copyOf = (value: Plain | undefined): Plain | undefined =>
+const copyOf = (value: PlainData | undefined): PlainData | undefined =>
   value === undefined ? undefined : copyPlain(value, 'a store');
 
 const requireTtl = (ttlMs: number): void => {

@@ -1,7 +1,7 @@
 import { print } from '../print.ts';
 import { failOverBudget } from './exhaust.ts';
 import { crash } from './lifecycle.ts';
-import { copyPlain, type Plain } from './plain.ts';
+import { copyPlain, type PlainData } from './plain.ts';
 import type { Incarnation, NodeProcess } from './process.ts';
 import { enqueueTask, processOf, type Simulation } from './simulation.ts';
 import type { Effect } from './trace.ts';
@@ -48,7 +48,7 @@ const transmit = (
   sim: Simulation,
   from: NodeProcess,
   process: NodeProcess,
-  data: Plain,
+  data: PlainData,
   cause: number,
 ): void => {
   const { clock, recorder, network } = sim;

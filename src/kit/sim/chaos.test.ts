@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chaos, findViolation, type Found } from './chaos.ts';
+import { chaos, findViolation, type Counterexample } from './chaos.ts';
 import { forgetfulRaft, raft } from './examples/raft.ts';
 import { noQuorumRegister, majorityRegister } from './examples/register.ts';
 import type { FaultKind } from './fault.ts';
@@ -7,7 +7,7 @@ import { leadershipAfterHealing } from './leadership.ts';
 import { linearizability } from './linearizability.ts';
 import type { Cluster } from './node.ts';
 import { electionSafety, monotonicTerms } from './raft-rules.ts';
-import { allOf, type Check } from './run.ts';
+import { allOf, type RunCheck } from './run.ts';
 import { nodeNames } from './schedule.ts';
 import { register } from './register.ts';
 import { faultKinds, schedules } from './schedules.ts';
@@ -53,7 +53,7 @@ it('finds the two leaders of a Raft that forgets its votes, and shrinks them to 
     schedules: schedules({ clusters: [nodeNames(3)], until: 5_000, pace: 300, kinds: ['crash'] }),
     runs: 50,
     check: electionSafety,
-  }) as Found;
+  }) as Counterexample;
   expect(found.violation).toMatchObject({
     rule: 'election safety',
     expected: 'at most one leader in term 1',
@@ -62,7 +62,7 @@ it('finds the two leaders of a Raft that forgets its votes, and shrinks them to 
   expect(found.trace.events.length).toBeLessThanOrEqual(100);
   expect(found.schedule.until).toBe(found.violation.at);
   // What is told is a whole run: anyone can replay it from the schedule alone.
-  const schedule = JSON.parse(JSON.stringify(found.schedule)) as Found['schedule'];
+  const schedule = JSON.parse(JSON.stringify(found.schedule)) as Counterexample['schedule'];
   expect(simulate(forgetfulRaft, schedule, { trace: true }).trace).toEqual(found.trace);
 });
 
@@ -80,7 +80,7 @@ const linearizable = { schedules: reads, check: linearizability(register()) };
 
 it('finds the stale read of a register that asks no quorum, and shrinks it to one write and one read', () => {
   expect(findViolation({ ...linearizable, cluster: majorityRegister, runs: 200 })).toBeUndefined();
-  const found = findViolation({ ...linearizable, cluster: noQuorumRegister, runs: 5 }) as Found;
+  const found = findViolation({ ...linearizable, cluster: noQuorumRegister, runs: 5 }) as Counterexample;
   const { nodes, faults, requests = [] } = found.schedule;
   expect([nodes.length, faults, requests.length]).toEqual([2, [], 2]);
   const operations = requests.map(({ request }) => (request as { op: string }).op);
@@ -89,7 +89,7 @@ it('finds the stale read of a register that asks no quorum, and shrinks it to on
 });
 
 /** Fails if one node is paused while another is down, whatever else goes on. */
-const bothAtOnce: Check = ({ schedule: { faults = [] } }) => {
+const bothAtOnce: RunCheck = ({ schedule: { faults = [] } }) => {
   for (const { kind, at } of faults) {
     const meets = (other: FaultKind) =>
       faults.some(
@@ -108,7 +108,7 @@ it('shrinks to nothing but what breaks the rule', () => {
     runs: 50,
     check: bothAtOnce,
     keep: ['n2'],
-  }) as Found;
+  }) as Counterexample;
   const { faults = [], nodes, until } = found.schedule;
   expect(faults.map(({ kind }) => kind).sort()).toEqual(['crash', 'pause']);
   expect(nodes).toEqual(

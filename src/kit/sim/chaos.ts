@@ -4,9 +4,9 @@ import { withStory } from '../story.ts';
 import { witness } from '../witness.ts';
 import type { SimNode } from './node.ts';
 import type { Violation } from './run.ts';
-import { tellSchedule, type Schedule } from './schedule.ts';
+import { formatSchedule, type Schedule } from './schedule.ts';
 import { runTrial, shrink, type FailingRun, type Trial } from './shrink.ts';
-import { tellTrace } from './tell-trace.ts';
+import { formatTrace } from './tell-trace.ts';
 import { violationError, abridge, STORY_SIZES } from './tell-violation.ts';
 import type { Trace } from './trace.ts';
 import { simulate } from './world.ts';
@@ -22,7 +22,7 @@ export interface ChaosOptions<N extends SimNode = SimNode> extends Trial<N> {
 }
 
 /** The shortest failing schedule that was found, and everything that happens in it. */
-export interface Found {
+export interface Counterexample {
   readonly schedule: Schedule;
   readonly violation: Violation;
   readonly trace: Trace;
@@ -55,13 +55,13 @@ const nondeterminism = (at: number): Violation => ({
  * Runs one random schedule after the other until one breaks a rule, and shrinks that one. Only the
  * result is run with a trace, unless the check needs one.
  */
-export const findViolation = <N extends SimNode>(options: ChaosOptions<N>): Found | undefined =>
+export const findViolation = <N extends SimNode>(options: ChaosOptions<N>): Counterexample | undefined =>
   search(options, () => undefined);
 
 const search = <N extends SimNode>(
   options: ChaosOptions<N>,
   onFailing: (failing: FailingRun) => void,
-): Found | undefined => {
+): Counterexample | undefined => {
   const { cluster, check } = options;
   const first = firstFailing(options);
   if (!first) return undefined;
@@ -75,16 +75,16 @@ const search = <N extends SimNode>(
   return { schedule, violation: reported, trace: run.trace as Trace, seed: failing.schedule.seed, passed };
 };
 
-const storyOf = ({ schedule, trace, seed, passed }: Found, runs: number): string[] => [
+const storyOf = ({ schedule, trace, seed, passed }: Counterexample, runs: number): string[] => [
   `(The shortest failing schedule: found with seed ${seed}, ${runLabel(passed + 1, runs)}.)`,
-  ...abridge(tellSchedule(schedule), STORY_SIZES.schedule),
-  ...abridge(tellTrace(trace), STORY_SIZES.trace),
+  ...abridge(formatSchedule(schedule), STORY_SIZES.schedule),
+  ...abridge(formatTrace(trace), STORY_SIZES.trace),
 ];
 
 /** What is known while a shorter schedule is still looked for: that may meet a loop that never ends. */
 const interimStory = ({ schedule }: FailingRun): string[] => [
   '(The shortest failing schedule that was found in time. The test ended while a shorter one was tried.)',
-  ...abridge(tellSchedule(schedule), STORY_SIZES.schedule),
+  ...abridge(formatSchedule(schedule), STORY_SIZES.schedule),
 ];
 
 /**

@@ -1,13 +1,13 @@
 import { print } from '../print.ts';
-import { samePlain, type Plain } from './plain.ts';
-import { requireHistory, statesAt, type Check } from './run.ts';
+import { samePlain, type PlainData } from './plain.ts';
+import { requireHistory, statesAt, type RunCheck } from './run.ts';
 import { quietAt } from './schedule.ts';
 
 export interface ConvergenceOptions {
   /** How long the nodes may take to agree, in ms of virtual time. */
   readonly within: number;
   /** What must be the same: of all that is seen of a node, unless said. */
-  readonly pick?: (state: Plain) => Plain | undefined;
+  readonly pick?: (state: PlainData) => PlainData | undefined;
 }
 
 /**
@@ -15,7 +15,7 @@ export interface ConvergenceOptions {
  * the same. Says nothing of runs that end sooner.
  */
 export const convergence =
-  ({ within, pick = (state) => state }: ConvergenceOptions): Check =>
+  ({ within, pick = (state) => state }: ConvergenceOptions): RunCheck =>
   (run) => {
     requireHistory(run, 'convergence');
     const quiet = quietAt(run.schedule);

@@ -1,21 +1,21 @@
-import type { Plain } from './plain.ts';
+import type { PlainData } from './plain.ts';
 
 /** A node's disk: what is written is seen at once, and survives a crash once it is synced. */
 export class NodeDisk {
   readonly #writesThrough: boolean;
-  readonly #durable = new Map<string, Plain | undefined>();
-  #visible = new Map<string, Plain | undefined>();
-  #unsynced: [key: string, value: Plain | undefined][] = [];
+  readonly #durable = new Map<string, PlainData | undefined>();
+  #visible = new Map<string, PlainData | undefined>();
+  #unsynced: [key: string, value: PlainData | undefined][] = [];
 
   constructor(writesThrough: boolean) {
     this.#writesThrough = writesThrough;
   }
 
-  get(key: string): Plain | undefined {
+  get(key: string): PlainData | undefined {
     return this.#visible.get(key);
   }
 
-  set(key: string, value: Plain | undefined): void {
+  set(key: string, value: PlainData | undefined): void {
     this.#visible.set(key, value);
     if (this.#writesThrough) this.#durable.set(key, value);
     else this.#unsynced.push([key, value]);

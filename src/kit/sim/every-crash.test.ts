@@ -3,7 +3,7 @@ import { findViolation } from './chaos.ts';
 import { everyCrash, type EveryCrashOptions } from './every-crash.ts';
 import { bank, type Bug } from './examples/bank.ts';
 import { puppet } from './node.ts';
-import type { Check } from './run.ts';
+import type { RunCheck } from './run.ts';
 import type { Schedule } from './schedule.ts';
 
 const transfer: Schedule = {
@@ -16,7 +16,7 @@ const transfer: Schedule = {
   ],
 };
 
-const nothingIsLost: Check = ({ operations: [moved, audit] }) => {
+const nothingIsLost: RunCheck = ({ operations: [moved, audit] }) => {
   const found = JSON.stringify(audit?.result);
   const isRight = found === '[0,10]' || (found === '[10,0]' && moved?.result === undefined);
   return isRight ? undefined : { rule: 'atomicity', at: 90, message: `the audit finds ${found}` };
@@ -30,7 +30,7 @@ const crash = (options: Partial<EveryCrashOptions>): Promise<void> => {
 /** The crashes of each run that is tried: node, time, after what, and how many writes were lost. */
 const tried = async (options: Partial<EveryCrashOptions>): Promise<string[]> => {
   const runs: string[] = [];
-  const check: Check = ({ trace }) => {
+  const check: RunCheck = ({ trace }) => {
     const crashes = trace?.events.filter((event) => event.kind === 'crash') ?? [];
     runs.push(crashes.map(({ node, at, after, lost }) => `${node} ${at} ${after} -${lost}`).join(', '));
     return undefined;
@@ -103,7 +103,7 @@ it.each([{ before: 10 }, { nodes: ['nobody'] }, { schedules: [] }, { crashes: 0 
 );
 
 it('shares a check that reads the trace with chaos', () => {
-  const check: Check = ({ trace }) => {
+  const check: RunCheck = ({ trace }) => {
     const sync = trace?.events.find(({ kind }) => kind === 'sync');
     return sync && { rule: 'no sync', at: sync.at, message: 'it syncs' };
   };

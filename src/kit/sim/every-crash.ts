@@ -2,9 +2,9 @@ import { failOnUnhandledRejection } from '../promises.ts';
 import { withStory } from '../story.ts';
 import { crashPoints } from './crash-points.ts';
 import type { Cluster, SimNode } from './node.ts';
-import type { Check, Violation } from './run.ts';
-import { tellSchedule, type Schedule } from './schedule.ts';
-import { tellTrace } from './tell-trace.ts';
+import type { RunCheck, Violation } from './run.ts';
+import { formatSchedule, type Schedule } from './schedule.ts';
+import { formatTrace } from './tell-trace.ts';
 import { violationError, abridge, STORY_SIZES } from './tell-violation.ts';
 import type { Trace } from './trace.ts';
 import { simulate } from './world.ts';
@@ -16,7 +16,7 @@ export interface EveryCrashOptions<N extends SimNode = SimNode> {
   /** The runs to which crashes are added. */
   readonly schedules: readonly Schedule[];
   /** Gets each run with its trace. */
-  readonly check: Check;
+  readonly check: RunCheck;
   /** How long a crashed node stays down, in ms: 1 or more. */
   readonly downFor: number;
   /** The nodes that crash (all, if not said). */
@@ -32,8 +32,8 @@ const failureError = ({ schedule, events }: Trace, violation: Violation, why: st
   const { at: until } = violation;
   const trace = { schedule: { ...schedule, until }, events: events.filter(({ at }) => at <= until) };
   const story = [
-    ...abridge(tellSchedule(schedule), STORY_SIZES.schedule),
-    ...abridge(tellTrace(trace), STORY_SIZES.trace),
+    ...abridge(formatSchedule(schedule), STORY_SIZES.schedule),
+    ...abridge(formatTrace(trace), STORY_SIZES.trace),
   ];
   return withStory(violationError({ violation }), story, why, { trace });
 };

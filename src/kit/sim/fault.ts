@@ -65,7 +65,7 @@ export const endOf = (fault: Fault): number => {
 };
 
 /** When it has made itself felt for the last time: what it delayed may still be on its way when it ends. */
-export const lastFeltOf = (fault: Fault): number => {
+export const lastEffectAt = (fault: Fault): number => {
   if (fault.kind === 'delay') return endOf(fault) + fault.upTo;
   return endOf(fault) + (fault.kind === 'slow' ? fault.by : 0);
 };
@@ -88,7 +88,7 @@ const describeCrash = ({ node, midway }: Crash): string => {
 };
 
 /** What the fault does, without its time. */
-export const tellWhat = (fault: Fault): string => {
+export const describeFault = (fault: Fault): string => {
   switch (fault.kind) {
     case 'crash':
       return describeCrash(fault);
@@ -112,7 +112,14 @@ export const tellWhat = (fault: Fault): string => {
 };
 
 /** The fault as a line of a story. */
-export const tellFault = (fault: Fault): string => {
+export const formatFault = (fault: Fault): string => {
   const duration = fault.for === undefined ? 'for good' : `for ${fault.for} ms`;
-  return `at ${fault.at} ms: ${tellWhat(fault)}, ${duration}`;
+  return `at ${fault.at} ms: ${describeFault(fault)}, ${duration}`;
 };
+
+/** @deprecated Use `describeFault`. */
+export const tellWhat = describeFault;
+/** @deprecated Use `formatFault`. */
+export const tellFault = formatFault;
+/** @deprecated Use `lastEffectAt`. */
+export const lastFeltOf = lastEffectAt;

@@ -1,19 +1,19 @@
-import { samePlain, type Plain } from './plain.ts';
+import { samePlain, type PlainData } from './plain.ts';
 import type { Operation } from './run.ts';
 
 /** What an object does when operations come one at a time: for any request, the state after it and the answer. */
 export interface Specification {
-  readonly initial: Plain;
-  readonly apply: (state: Plain, request: Plain) => readonly [state: Plain, result: Plain];
+  readonly initial: PlainData;
+  readonly apply: (state: PlainData, request: PlainData) => readonly [state: PlainData, result: PlainData];
   /** True for requests that never change the state (none, if not said). It makes the check much faster. */
-  readonly isRead?: (request: Plain) => boolean;
+  readonly isRead?: (request: PlainData) => boolean;
 }
 
 /** Some of the operations in some order: which have been answered, which had their effect unheard of, and the state. */
 interface Configuration {
   readonly completed: bigint;
   readonly indeterminate: bigint;
-  readonly state: Plain;
+  readonly state: PlainData;
 }
 
 /** An operation as a step of the search, with a bit of its own. */

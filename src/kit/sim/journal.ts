@@ -1,4 +1,4 @@
-import type { Plain } from './plain.ts';
+import type { PlainData } from './plain.ts';
 import type { NodeProcess } from './process.ts';
 import type { Operation, StateChange, Violation } from './run.ts';
 import type { TraceEvent } from './trace.ts';
@@ -40,7 +40,7 @@ export class Recorder {
   }
 
   /** The node looks like this from now on; without a state, it is down. */
-  changeState(at: number, process: NodeProcess, state: Plain | undefined): void {
+  changeState(at: number, process: NodeProcess, state: PlainData | undefined): void {
     process.state = state;
     this.history.push({ at, node: process.id, ...(state !== undefined && { state }) });
   }

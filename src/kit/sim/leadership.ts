@@ -1,5 +1,5 @@
 import { ballotOf, type Ballot } from './raft-rules.ts';
-import { requireHistory, statesAt, type Check, type Run, type Violation } from './run.ts';
+import { requireHistory, statesAt, type RunCheck, type Run, type Violation } from './run.ts';
 import { healedAt, type Schedule } from './schedule.ts';
 
 /** The nodes that can take part at the end; none if a fault of the network is never healed. */
@@ -56,7 +56,7 @@ const newTerm = (at: number, node: string, term: number): Violation => ({
  * leave no majority.
  */
 export const leadershipAfterHealing =
-  (within: number): Check =>
+  (within: number): RunCheck =>
   (run) => {
     requireHistory(run, rule);
     const { schedule, history, failure } = run;

@@ -6,13 +6,13 @@ import { readThenWrite, sharedObject } from './examples/shared-object.ts';
 import { queue } from './fifo.ts';
 import { isLinearizable, type Specification } from './is-linearizable.ts';
 import { linearizability } from './linearizability.ts';
-import { samePlain, type Plain } from './plain.ts';
+import { samePlain, type PlainData } from './plain.ts';
 import { register } from './register.ts';
 import type { Operation, Run } from './run.ts';
 import type { Schedule } from './schedule.ts';
 
 /** `write 1   [0, 4]`: called at moment 0, answered at 4; without an end, never answered. */
-const op = (request: Plain, result: Plain, called: number, returned?: number): Operation => ({
+const op = (request: PlainData, result: PlainData, called: number, returned?: number): Operation => ({
   node: 'n1',
   request,
   calledAt: called,
@@ -21,7 +21,7 @@ const op = (request: Plain, result: Plain, called: number, returned?: number): O
 });
 const write = (value: number, called: number, returned?: number) =>
   op({ op: 'write', value }, null, called, returned);
-const read = (result: Plain, called: number, returned?: number) =>
+const read = (result: PlainData, called: number, returned?: number) =>
   op({ op: 'read' }, result, called, returned);
 const cas = (expected: number, value: number, result: boolean, called: number, returned?: number) =>
   op({ op: 'cas', expected, value }, result, called, returned);
@@ -88,7 +88,7 @@ it.each<[string, boolean, Operation[]]>([
 
 /** Two servers, each asked for the same at about the same time, in a world in which nothing fails. */
 const requestTwice =
-  (...requests: Plain[]) =>
+  (...requests: PlainData[]) =>
   (seed: number): Schedule => {
     const at = [1, random(seed).int(1, 30)];
     const asked = at.flatMap((time, i) =>
@@ -126,7 +126,7 @@ it.each([
 
 /** By definition: some order of the answered and some of the other operations. */
 const bruteForce = (operations: readonly Operation[], { initial, apply }: Specification): boolean => {
-  const explore = (rest: readonly Operation[], state: Plain): boolean =>
+  const explore = (rest: readonly Operation[], state: PlainData): boolean =>
     rest.every(({ returned }) => returned === undefined) ||
     rest.some((next) => {
       if (rest.some(({ returned = Infinity }) => returned < next.called)) return false;

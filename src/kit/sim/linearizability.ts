@@ -1,6 +1,6 @@
 import { print } from '../print.ts';
 import { isLinearizable, type Specification } from './is-linearizable.ts';
-import type { Check, Operation } from './run.ts';
+import type { RunCheck, Operation } from './run.ts';
 
 /** What had happened by the time an operation returned: later returns are not known yet. */
 const prefixAt = (operations: readonly Operation[], time: number): Operation[] =>
@@ -20,7 +20,7 @@ const formatOperation = ({ node, request, result, calledAt, returnedAt }: Operat
  * the operations explains.
  */
 export const linearizability =
-  (specification: Specification): Check =>
+  (specification: Specification): RunCheck =>
   ({ operations }) => {
     if (isLinearizable(operations, specification)) return undefined;
     const completed = operations.filter(({ returned }) => returned !== undefined);

@@ -7,8 +7,13 @@ const { getOwnPropertySymbols, getPrototypeOf, hasOwn, keys, prototype } = Objec
 const { toString } = prototype;
 
 /** Plain data: what JSON can carry, and so what a wire and a disk can. A field may be `undefined`, which is to be absent. */
-export type Plain =
-  null | boolean | number | string | readonly Plain[] | { readonly [field: string]: Plain | undefined };
+export type PlainData =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly PlainData[]
+  | { readonly [field: string]: PlainData | undefined };
 
 /** What cuts an endless value, cycles included. */
 const LIMITS = { values: 10_000, depth: 100 };
@@ -83,11 +88,11 @@ const copyValue = (value: unknown, context: CopyContext, depth: number): unknown
  * A copy that shares nothing with `value`: its own fields and items, without prototypes. Throws a TypeError or
  * RangeError that begins with `what` if the value is not plain data, and whatever a hostile one throws when read.
  */
-export const copyPlain = (value: unknown, what: string): Plain =>
-  copyValue(value, { what, remaining: LIMITS.values }, 0) as Plain;
+export const copyPlain = (value: unknown, what: string): PlainData =>
+  copyValue(value, { what, remaining: LIMITS.values }, 0) as PlainData;
 
 /** Whether a value is the same as one of plain data; the order of fields does not matter. */
-export const samePlain = (value: unknown, plain: Plain | undefined): boolean => {
+export const samePlain = (value: unknown, plain: PlainData | undefined): boolean => {
   if (value === plain) return true;
   if (typeof value !== 'object' || typeof plain !== 'object' || value === null || plain === null)
     return false;
@@ -98,3 +103,6 @@ export const samePlain = (value: unknown, plain: Plain | undefined): boolean => 
     if (!hasOwn(plain, field) || !samePlain(value[field as never], plain[field as never])) return false;
   return true;
 };
+
+/** @deprecated Use `PlainData`. */
+export type Plain = PlainData;

@@ -3,7 +3,7 @@ import { NodeDisk } from './disk.ts';
 import type { Crash, Fault } from './fault.ts';
 import { LocalClock } from './local-clock.ts';
 import type { SimNode } from './node.ts';
-import type { Plain } from './plain.ts';
+import type { PlainData } from './plain.ts';
 import type { Scheduled } from './queue.ts';
 import type { Operation } from './run.ts';
 
@@ -40,7 +40,7 @@ export class NodeProcess {
   incarnation: Incarnation | undefined;
   incarnations = 0;
   /** What was seen of it last. */
-  state: Plain | undefined;
+  state: PlainData | undefined;
   readonly timers = new Map<string, Task>();
   /** What clients wait to hear, by the number of their request. */
   readonly pendingRequests = new Map<number, Operation>();

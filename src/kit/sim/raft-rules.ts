@@ -1,5 +1,5 @@
-import type { Plain } from './plain.ts';
-import { requireHistory, type Check, type Violation } from './run.ts';
+import type { PlainData } from './plain.ts';
+import { requireHistory, type RunCheck, type Violation } from './run.ts';
 
 /** What a cluster's `observe` must show for the rules of this file. */
 export interface Ballot {
@@ -10,7 +10,7 @@ export interface Ballot {
 }
 
 /** The ballot in what is seen of a node, if it has one. Its fields are the node's own word. */
-export const ballotOf = (state: Plain | undefined): Ballot | undefined => {
+export const ballotOf = (state: PlainData | undefined): Ballot | undefined => {
   if (typeof state !== 'object' || state === null || !('role' in state)) return undefined;
   return state as unknown as Ballot;
 };
@@ -19,7 +19,7 @@ export const ballotOf = (state: Plain | undefined): Ballot | undefined => {
  * Raft's election safety: at most one leader in a term, in the whole history (Ongaro and Ousterhout, 2014, figure
  * 3). Takes time in the length of the history.
  */
-export const electionSafety: Check = (run) => {
+export const electionSafety: RunCheck = (run) => {
   requireHistory(run, 'election safety');
   const leaders = new Map<number, string>();
   for (const { at, node, state } of run.history) {
@@ -41,7 +41,7 @@ const twoLeaders = (at: number, term: number, one: string, other: string): Viola
 });
 
 /** A node's term never falls, crashes included. */
-export const monotonicTerms: Check = (run) => {
+export const monotonicTerms: RunCheck = (run) => {
   requireHistory(run, 'monotonic terms');
   const terms = new Map<string, number>();
   for (const { at, node, state } of run.history) {
@@ -67,7 +67,7 @@ const fallenTerm = (at: number, node: string, before: number, term: number): Vio
  * A node votes for one candidate in a term at most, crashes included (Ongaro and Ousterhout, 2014, section 5.2). What
  * breaks election safety mostly breaks this first, and far more often.
  */
-export const oneVotePerTerm: Check = (run) => {
+export const oneVotePerTerm: RunCheck = (run) => {
   requireHistory(run, 'one vote per term');
   const votes = new Map<string, string>();
   for (const { at, node, state } of run.history) {

@@ -3,12 +3,12 @@ import { raft } from './examples/raft.ts';
 import { convergence } from './convergence.ts';
 import type { Fault } from './fault.ts';
 import { leadershipAfterHealing } from './leadership.ts';
-import type { Plain } from './plain.ts';
+import type { PlainData } from './plain.ts';
 import { electionSafety, monotonicTerms, oneVotePerTerm } from './raft-rules.ts';
 import { allOf, type Run } from './run.ts';
 import { simulate } from './world.ts';
 
-type Change = [at: number, node: string, state?: Plain];
+type Change = [at: number, node: string, state?: PlainData];
 
 const run = (changes: Change[], faults: Fault[] = [], until = 1_000): Run => ({
   schedule: { seed: 1, nodes: ['n1', 'n2', 'n3'], until, faults },
@@ -135,7 +135,7 @@ it('finds nodes that still differ when all has been quiet for long enough', () =
     [500, 'n3', { text: 'b' }],
     [600, 'n3'],
   ];
-  const pick = (state: Plain) => (state as { text: Plain }).text;
+  const pick = (state: PlainData) => (state as { text: PlainData }).text;
   expect(convergence({ within: 400, pick })(run(texts, [outage]))).toBeUndefined();
   expect(convergence({ within: 400 })(run(texts, [outage]))).toMatchObject({
     at: 600,

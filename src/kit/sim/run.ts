@@ -1,4 +1,4 @@
-import type { Plain } from './plain.ts';
+import type { PlainData } from './plain.ts';
 import type { Schedule } from './schedule.ts';
 import type { Trace } from './trace.ts';
 
@@ -6,7 +6,7 @@ import type { Trace } from './trace.ts';
 export interface StateChange {
   readonly at: number;
   readonly node: string;
-  readonly state?: Plain;
+  readonly state?: PlainData;
 }
 
 /**
@@ -15,10 +15,10 @@ export interface StateChange {
  */
 export interface Operation {
   readonly node: string;
-  readonly request: Plain;
+  readonly request: PlainData;
   readonly calledAt: number;
   readonly called: number;
-  result?: Plain;
+  result?: PlainData;
   returnedAt?: number;
   returned?: number;
 }
@@ -48,11 +48,11 @@ export interface Run {
 }
 
 /** A rule for whole runs: what broke it, if anything did. */
-export type Check = (run: Run) => Violation | undefined;
+export type RunCheck = (run: Run) => Violation | undefined;
 
 /** All of the rules: the violation is the earliest. */
 export const allOf =
-  (...checks: readonly Check[]): Check =>
+  (...checks: readonly RunCheck[]): RunCheck =>
   (run) => {
     let first: Violation | undefined;
     for (const check of checks) {
@@ -69,8 +69,8 @@ export const requireHistory = ({ history, steps, failure }: Run, rule: string): 
 };
 
 /** What could be seen of each node at a time, after all that happened then; nodes that were down are missing. */
-export const statesAt = ({ history }: Run, time: number): ReadonlyMap<string, Plain> => {
-  const states = new Map<string, Plain>();
+export const statesAt = ({ history }: Run, time: number): ReadonlyMap<string, PlainData> => {
+  const states = new Map<string, PlainData>();
   for (const { at, node, state } of history) {
     if (at > time) break;
     if (state === undefined) states.delete(node);

@@ -1,12 +1,12 @@
 import { print } from '../print.ts';
-import { lastFeltOf, tellFault, type Fault } from './fault.ts';
-import type { Plain } from './plain.ts';
+import { lastEffectAt, formatFault, type Fault } from './fault.ts';
+import type { PlainData } from './plain.ts';
 
 /** What a client asks of a node, and when, in ms of virtual time. */
 export interface ClientRequest {
   readonly at: number;
   readonly node: string;
-  readonly request: Plain;
+  readonly request: PlainData;
 }
 
 /**
@@ -28,7 +28,7 @@ export const nodeNames = (count: number): string[] => Array.from({ length: count
 
 /** When the last fault that ends is over, in ms of virtual time, with all that it delayed: nothing more goes wrong. */
 export const healedAt = ({ faults = [] }: Schedule): number =>
-  Math.max(0, ...faults.map(lastFeltOf).filter((time) => time < Infinity));
+  Math.max(0, ...faults.map(lastEffectAt).filter((time) => time < Infinity));
 
 /** When in addition the last request has been made. */
 export const quietAt = (schedule: Schedule): number =>
@@ -38,12 +38,15 @@ const formatRequest = ({ at, node, request }: ClientRequest) =>
   `at ${at} ms: a client asks ${node} for ${print(request)}`;
 
 /** The schedule as a story: the cluster on the first line, then what happens to it, in order of time. */
-export const tellSchedule = ({ seed, nodes, until, faults = [], requests = [] }: Schedule): string[] => {
+export const formatSchedule = ({ seed, nodes, until, faults = [], requests = [] }: Schedule): string[] => {
   const entries = [
-    ...faults.map((fault) => ({ at: fault.at, line: tellFault(fault) })),
+    ...faults.map((fault) => ({ at: fault.at, line: formatFault(fault) })),
     ...requests.map((request) => ({ at: request.at, line: formatRequest(request) })),
   ];
   entries.sort((a, b) => a.at - b.at);
   const suffix = entries.length > 0 ? '' : ', and nothing goes wrong';
   return [`${nodes.join(', ')} for ${until} ms, seed ${seed}${suffix}`, ...entries.map(({ line }) => line)];
 };
+
+/** @deprecated Use `formatSchedule`. */
+export const tellSchedule = formatSchedule;

@@ -1,6 +1,6 @@
 import { random } from '../random.ts';
 import type { Cluster, SimNode } from './node.ts';
-import type { Check, Violation } from './run.ts';
+import type { RunCheck, Violation } from './run.ts';
 import type { Schedule } from './schedule.ts';
 import { shrinkPasses, type ShrinkPass } from './simpler.ts';
 import { simulate } from './world.ts';
@@ -36,7 +36,7 @@ const isCheaper = (one: FailingRun, other: FailingRun): boolean => {
 /** What a schedule is tried on. */
 export interface Trial<N extends SimNode = SimNode> {
   readonly cluster: Cluster<N>;
-  readonly check: Check;
+  readonly check: RunCheck;
   /** Nodes without which the cluster makes no sense: shrinking leaves them (it may drop any, if not said). */
   readonly keep?: readonly string[];
   /** Whether `check` reads the run's `trace` (no, if not said). */

@@ -3,7 +3,7 @@ import { raft } from './examples/raft.ts';
 import { puppet, type Cluster, type Env, type SimNode } from './node.ts';
 import { nodeNames, type Schedule } from './schedule.ts';
 import { schedules } from './schedules.ts';
-import { tellTrace } from './tell-trace.ts';
+import { formatTrace } from './tell-trace.ts';
 import { simulate, startWorld } from './world.ts';
 
 const randomSchedule = schedules({ clusters: [3, 4, 5, 7].map(nodeNames), until: 1_000, pace: 300 });
@@ -25,7 +25,7 @@ it('runs the same with a trace and without', () => {
 
 it('tells an election the way it was told when this was written, in every engine', () => {
   const { trace } = simulate(raft, { seed: 3, nodes: nodeNames(3), until: 215 }, { trace: true });
-  expect(trace && tellTrace(trace)).toMatchInlineSnapshot(`
+  expect(trace && formatTrace(trace)).toMatchInlineSnapshot(`
     [
       "  0 ms  n1 starts",
       "  0 ms  n1 is now { role: 'follower', term: 0 }",

@@ -1,15 +1,15 @@
 import { print } from '../print.ts';
-import { tellWhat } from './fault.ts';
-import type { Plain } from './plain.ts';
-import { sendingOf, type DropReason, type Trace, type TraceEvent } from './trace.ts';
+import { describeFault } from './fault.ts';
+import type { PlainData } from './plain.ts';
+import { sendEventOf, type DropReason, type Trace, type TraceEvent } from './trace.ts';
 
-type Fields = Readonly<Record<string, Plain | undefined>>;
+type Fields = Readonly<Record<string, PlainData | undefined>>;
 
-const isFields = (state: Plain | undefined): state is Fields =>
+const isFields = (state: PlainData | undefined): state is Fields =>
   typeof state === 'object' && state !== null && !Array.isArray(state);
 
 /** What is new in a state, field by field where both are records. */
-const formatChange = (before: Plain | undefined, after: Plain): string => {
+const formatChange = (before: PlainData | undefined, after: PlainData): string => {
   if (!isFields(before) || !isFields(after)) return `is now ${print(after)}`;
   const changed = Object.keys({ ...before, ...after })
     .map((field) => [field, print(before[field]), print(after[field])] as const)
@@ -29,7 +29,7 @@ const plural = (n: number, what: string): string => `${n} ${what}${n === 1 ? '' 
 /** Tells events one by one; remembers what each node looked like. */
 class EventFormatter {
   readonly #trace: Trace;
-  readonly #states = new Map<string, Plain>();
+  readonly #states = new Map<string, PlainData>();
 
   constructor(trace: Trace) {
     this.#trace = trace;
@@ -45,16 +45,16 @@ class EventFormatter {
       case 'refuse':
         return `a client finds ${event.to} down: ${print(event.request)}`;
       case 'fault':
-        return `from now on: ${tellWhat(event.fault)}`;
+        return `from now on: ${describeFault(event.fault)}`;
       case 'heal':
-        return `no longer: ${tellWhat(event.fault)}`;
+        return `no longer: ${describeFault(event.fault)}`;
       case 'exhausted':
         return event.reason;
     }
   }
 
   #formatMessage(about: { readonly cause: number }, fate: (to: string) => string): string {
-    const { node, to, message } = sendingOf(this.#trace, about);
+    const { node, to, message } = sendEventOf(this.#trace, about);
     return `${print(message)} from ${node} ${fate(to)}`;
   }
 
@@ -93,11 +93,11 @@ class EventFormatter {
   }
 
   #formatDelivery(event: { readonly cause: number }): string {
-    const { at, node, message } = sendingOf(this.#trace, event);
+    const { at, node, message } = sendEventOf(this.#trace, event);
     return `receives ${print(message)} from ${node}, sent at ${at} ms`;
   }
 
-  #formatState({ node, state }: { readonly node: string; readonly state: Plain }): string {
+  #formatState({ node, state }: { readonly node: string; readonly state: PlainData }): string {
     const before = this.#states.get(node);
     this.#states.set(node, state);
     return formatChange(before, state);
@@ -113,14 +113,16 @@ const formatCrash = ({ after, lost }: Extract<TraceEvent, { kind: 'crash' }>): s
 const isFormatted = ({ kind }: TraceEvent): boolean => kind !== 'set-timer' && kind !== 'clear-timer';
 
 /** The places of the events that `tellTrace` has a line for. */
-export const toldPlaces = ({ events }: Trace): number[] =>
+export const formattedEventIndices = ({ events }: Trace): number[] =>
   events.flatMap((event, index) => (isFormatted(event) ? [index] : []));
 
 /** The trace as a person can follow it: a line for each event, with its time, but for the setting of timers. */
-export const tellTrace = (trace: Trace): string[] => {
+export const formatTrace = (trace: Trace): string[] => {
   const formatter = new EventFormatter(trace);
   const width = String(trace.schedule.until).length;
   return trace.events
     .filter(isFormatted)
     .map((event) => `${String(event.at).padStart(width)} ms  ${formatter.format(event)}`);
 };
+
+export { formatTrace as tellTrace, formattedEventIndices as toldPlaces };

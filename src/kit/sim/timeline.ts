@@ -1,5 +1,5 @@
-import { endOf, tellWhat, type Fault } from './fault.ts';
-import type { Plain } from './plain.ts';
+import { endOf, describeFault, type Fault } from './fault.ts';
+import type { PlainData } from './plain.ts';
 import type { DropReason, NodeEvent, Trace, TraceEvent } from './trace.ts';
 
 /** A stretch of a node's row, in ms of virtual time. */
@@ -8,11 +8,11 @@ export interface Span {
   readonly to: number;
   readonly kind: 'up' | 'down' | 'paused';
   /** What could be seen of the node all that time. */
-  readonly state?: Plain;
+  readonly state?: PlainData;
 }
 
 /** What a node did or what came to it, apart from messages: a mark on its row. `place` is where in the trace. */
-export type Mark = NodeEvent & {
+export type TimelineMark = NodeEvent & {
   readonly kind: 'crash' | 'restart' | 'timer' | 'write' | 'sync' | 'request' | 'reply' | 'throw';
   readonly place: number;
 };
@@ -21,7 +21,7 @@ export type Mark = NodeEvent & {
 export interface Arrow {
   readonly from: string;
   readonly to: string;
-  readonly message: Plain;
+  readonly message: PlainData;
   /** The place of its sending in the trace. */
   readonly sending: number;
   /** The place of its arrival or loss, unless it was still under way. */
@@ -43,15 +43,15 @@ export interface Band {
 /** A trace as a figure draws it: time goes one way, and each node has a row. */
 export interface Timeline {
   readonly until: number;
-  readonly rows: readonly Row[];
+  readonly rows: readonly TimelineRow[];
   readonly arrows: readonly Arrow[];
   readonly bands: readonly Band[];
 }
 
-export interface Row {
+export interface TimelineRow {
   readonly node: string;
   readonly spans: readonly Span[];
-  readonly marks: readonly Mark[];
+  readonly marks: readonly TimelineMark[];
 }
 
 const markKinds: readonly string[] = [
@@ -63,11 +63,11 @@ const markKinds: readonly string[] = [
   'request',
   'reply',
   'throw',
-] satisfies Mark['kind'][];
+] satisfies TimelineMark['kind'][];
 
-const marksOf = (events: readonly TraceEvent[], node: string): Mark[] =>
+const marksOf = (events: readonly TraceEvent[], node: string): TimelineMark[] =>
   events.flatMap((event, place) =>
-    event.node === node && markKinds.includes(event.kind) ? [{ ...event, place } as Mark] : [],
+    event.node === node && markKinds.includes(event.kind) ? [{ ...event, place } as TimelineMark] : [],
   );
 
 /** What a span turns into when the node does something; undefined if it stays as it is. */
@@ -123,7 +123,7 @@ const bandsOf = ({ faults = [], until }: Trace['schedule']): Band[] =>
       from: fault.at,
       to: Math.min(endOf(fault), until),
       fault,
-      text: tellWhat(fault),
+      text: describeFault(fault),
     }));
 
 /** What a figure needs to draw a trace, as plain data. */
@@ -135,3 +135,5 @@ export const timeline = (trace: Trace): Timeline => {
   });
   return { until, rows, arrows: arrowsOf(trace), bands: bandsOf(trace.schedule) };
 };
+
+export type { TimelineMark as Mark, TimelineRow as Row };

@@ -1,5 +1,5 @@
 import type { Fault } from './fault.ts';
-import type { Plain } from './plain.ts';
+import type { PlainData } from './plain.ts';
 import type { Schedule } from './schedule.ts';
 
 /** Why a message, or a request, did not arrive. */
@@ -13,18 +13,18 @@ export type NodeEvent = { readonly at: number; readonly node: string } & (
   | { readonly kind: 'start' | 'restart' | 'pause' | 'resume' | 'sync' }
   /** `after` says what the node had just done, if it was at work; `lost`, how many unsynced writes went with it. */
   | { readonly kind: 'crash'; readonly after?: Effect; readonly lost: number }
-  | { readonly kind: 'send'; readonly to: string; readonly message: Plain }
+  | { readonly kind: 'send'; readonly to: string; readonly message: PlainData }
   /** `cause` is the send. */
   | { readonly kind: 'deliver'; readonly cause: number }
   | { readonly kind: 'set-timer'; readonly name: string; readonly ms: number }
   | { readonly kind: 'clear-timer'; readonly name: string }
   /** `cause` is the setting. */
   | { readonly kind: 'timer'; readonly name: string; readonly cause: number }
-  | { readonly kind: 'write'; readonly key: string; readonly value: Plain | undefined }
+  | { readonly kind: 'write'; readonly key: string; readonly value: PlainData | undefined }
   /** What can be seen of the node has changed. */
-  | { readonly kind: 'state'; readonly state: Plain }
-  | { readonly kind: 'request'; readonly request: Plain; readonly number: number }
-  | { readonly kind: 'reply'; readonly result: Plain; readonly number: number }
+  | { readonly kind: 'state'; readonly state: PlainData }
+  | { readonly kind: 'request'; readonly request: PlainData; readonly number: number }
+  | { readonly kind: 'reply'; readonly result: PlainData; readonly number: number }
   /** The node has failed the run. */
   | { readonly kind: 'throw'; readonly error: string }
 );
@@ -33,7 +33,7 @@ export type NodeEvent = { readonly at: number; readonly node: string } & (
 export type WorldEvent = { readonly at: number; readonly node?: undefined } & (
   | { readonly kind: 'duplicate'; readonly cause: number }
   | { readonly kind: 'drop'; readonly cause: number; readonly reason: DropReason }
-  | { readonly kind: 'refuse'; readonly to: string; readonly request: Plain }
+  | { readonly kind: 'refuse'; readonly to: string; readonly request: PlainData }
   | { readonly kind: 'fault' | 'heal'; readonly fault: Fault }
   /** The run was cut: it took more steps than its budget. */
   | { readonly kind: 'exhausted'; readonly reason: string }
@@ -52,8 +52,11 @@ export interface Trace {
 }
 
 /** The sending of the message that an event (a `deliver`, `drop` or `duplicate`) is about. */
-export const sendingOf = (trace: Trace, { cause }: { readonly cause: number }) => {
+export const sendEventOf = (trace: Trace, { cause }: { readonly cause: number }) => {
   const sending = trace.events[cause];
   if (sending?.kind !== 'send') throw new RangeError(`event ${cause} is not a sending`);
   return sending;
 };
+
+/** @deprecated Use `sendEventOf`. */
+export const sendingOf = sendEventOf;

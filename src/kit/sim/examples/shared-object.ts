@@ -1,14 +1,14 @@
 import type { Specification } from '../is-linearizable.ts';
 import type { Cluster, Env, SimNode } from '../node.ts';
-import type { Plain } from '../plain.ts';
+import type { PlainData } from '../plain.ts';
 
 /** What servers and the store say to each other; `number` is that of the client's request. */
 type Message = { number: number } & (
-  | { type: 'carry-out'; request: Plain }
-  | { type: 'done'; result: Plain }
+  | { type: 'carry-out'; request: PlainData }
+  | { type: 'done'; result: PlainData }
   | { type: 'get' }
-  | { type: 'got'; state: Plain }
-  | { type: 'put'; state: Plain }
+  | { type: 'got'; state: PlainData }
+  | { type: 'put'; state: PlainData }
 );
 
 /** The first node keeps an object; the others answer clients, and ask it. */
@@ -16,8 +16,8 @@ class ObjectNode implements SimNode {
   readonly #env: Env;
   readonly #object: Specification;
   readonly #isAtomic: boolean;
-  readonly #requests = new Map<number, Plain>();
-  #state: Plain;
+  readonly #requests = new Map<number, PlainData>();
+  #state: PlainData;
 
   constructor(env: Env, object: Specification, isAtomic: boolean) {
     this.#env = env;
@@ -26,7 +26,7 @@ class ObjectNode implements SimNode {
     this.#state = object.initial;
   }
 
-  request(request: Plain, number: number): void {
+  request(request: PlainData, number: number): void {
     this.#requests.set(number, request);
     this.#env.send(
       'store',
@@ -45,7 +45,7 @@ class ObjectNode implements SimNode {
     if (type === 'put') this.#state = message.state;
     if (type === 'done') this.#env.reply(number, message.result);
     if (type === 'got') {
-      const [state, result] = this.#object.apply(message.state, this.#requests.get(number) as Plain);
+      const [state, result] = this.#object.apply(message.state, this.#requests.get(number) as PlainData);
       this.#env.send('store', { type: 'put', number, state });
       this.#env.reply(number, result);
     }
