@@ -1,5 +1,5 @@
 /** Former names of the exports of `lockstep/kit`. They were released, so they keep working. */
-import type { Counterexample } from './sim/chaos.ts';
+import type { Counterexample } from './sim/search/chaos.ts';
 import type { RunCheck } from './sim/run.ts';
 import { formatTrace, formattedEventIndices } from './sim/tell-trace.ts';
 import type { TimelineMark, TimelineRow } from './sim/timeline.ts';

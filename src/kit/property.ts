@@ -7,7 +7,7 @@ import fastCheck, {
   type RunDetails,
 } from 'fast-check';
 import { runLabel } from './found.ts';
-import { StoryLog } from './log.ts';
+import { StoryLog } from './story-log.ts';
 import { failOnUnhandledRejection } from './promises.ts';
 import { createStory, withStory, type Story } from './story.ts';
 import { witness } from './witness.ts';

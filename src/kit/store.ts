@@ -1,6 +1,6 @@
 import { print } from './print.ts';
 import { random, type Random } from './random.ts';
-import { drawLatency, type Latency } from './sim/network.ts';
+import { drawLatency, type Latency } from './sim/engine/network.ts';
 import { copyPlain, samePlain, type PlainData } from './sim/plain.ts';
 import type { VirtualTime } from './virtual-time.ts';
 

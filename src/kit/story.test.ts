@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { StorySize } from './log.ts';
+import type { StorySize } from './story-log.ts';
 import { story, type Story } from './story.ts';
 
 class Counter {

@@ -1,4 +1,4 @@
-import { StoryLog, type StorySize } from './log.ts';
+import { StoryLog, type StorySize } from './story-log.ts';
 import { print } from './print.ts';
 import { failOnUnhandledRejection } from './promises.ts';
 import { isKeyLine } from './sim/turns.ts';

@@ -1,5 +1,5 @@
 import { settle } from './promises.ts';
-import { EventQueue, type Scheduled } from './sim/queue.ts';
+import { EventQueue, type Scheduled } from './sim/engine/event-queue.ts';
 
 /** Time for code that waits: as it passes, whatever is due goes on at its own moment. No real time passes. */
 export interface VirtualTime {

@@ -1,4 +1,4 @@
-import type { StoryLine, StoryLog } from './log.ts';
+import type { StoryLine, StoryLog } from './story-log.ts';
 import { print } from './print.ts';
 
 const { apply, get, getOwnPropertyDescriptor, getPrototypeOf, has, set } = Reflect;

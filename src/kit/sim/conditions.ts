@@ -1,6 +1,6 @@
 import type { Fault } from './fault.ts';
-import type { LinkFaults, Network } from './network.ts';
-import type { NodeProcess } from './process.ts';
+import type { LinkFaults, Network } from './engine/network.ts';
+import type { NodeProcess } from './engine/node-process.ts';
 
 /** Whether a fault keeps what one node sends from another. */
 export const separates = (fault: Fault, from: string, to: string): boolean => {

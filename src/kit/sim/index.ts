@@ -1,19 +1,19 @@
 /** The simulator: a cluster of nodes in a world of virtual time in which everything that can go wrong does. */
-export { chaos, findViolation, type ChaosOptions, type Counterexample } from './chaos.ts';
-export { convergence, type ConvergenceOptions } from './convergence.ts';
-export { crashPoints } from './crash-points.ts';
-export { everyCrash, type EveryCrashOptions } from './every-crash.ts';
+export { chaos, findViolation, type ChaosOptions, type Counterexample } from './search/chaos.ts';
+export { convergence, type ConvergenceOptions } from './checks/convergence.ts';
+export { crashPoints } from './search/crash-points.ts';
+export { everyCrash, type EveryCrashOptions } from './search/every-crash.ts';
 export type { Fault, FaultKind } from './fault.ts';
-export { queue } from './fifo.ts';
+export { queue } from './checks/fifo.ts';
 export { happensBefore, vectorClocks } from './happens-before.ts';
-export { isLinearizable, type Specification } from './is-linearizable.ts';
-export { leadershipAfterHealing } from './leadership.ts';
-export { linearizability } from './linearizability.ts';
-export type { Latency, NetworkOptions } from './network.ts';
+export { isLinearizable, type Specification } from './checks/is-linearizable.ts';
+export { leadershipAfterHealing } from './checks/raft-liveness.ts';
+export { linearizability } from './checks/linearizability.ts';
+export type { Latency, NetworkOptions } from './engine/network.ts';
 export { puppet, type Cluster, type Env, type NodeStorage, type SimNode } from './node.ts';
 export type { PlainData } from './plain.ts';
-export { electionSafety, monotonicTerms, oneVotePerTerm, type Ballot } from './raft-rules.ts';
-export { register } from './register.ts';
+export { electionSafety, monotonicTerms, oneVotePerTerm, type Ballot } from './checks/raft-safety.ts';
+export { register } from './checks/specifications.ts';
 export {
   allOf,
   statesAt,

@@ -1,5 +1,5 @@
 import type { Random } from '../random.ts';
-import type { NetworkOptions } from './network.ts';
+import type { NetworkOptions } from './engine/network.ts';
 
 /** What a node keeps through a crash. Values are plain data, copied on the way in and on the way out. */
 export interface NodeStorage {

@@ -1,10 +1,16 @@
-import { dispatch } from './dispatch.ts';
+import { dispatch } from './engine/dispatch.ts';
 import { nodesOf, type Fault } from './fault.ts';
-import { beginFault } from './lifecycle.ts';
+import { beginFault } from './engine/fault-injection.ts';
 import type { Cluster, SimNode } from './node.ts';
 import type { Run } from './run.ts';
 import type { ClientRequest, Schedule } from './schedule.ts';
-import { enqueueTask, createSimulation, enqueueAction, processOf, type Simulation } from './simulation.ts';
+import {
+  enqueueTask,
+  createSimulation,
+  enqueueAction,
+  processOf,
+  type Simulation,
+} from './engine/simulation.ts';
 
 export interface RunOptions {
   /** Whether everything is written down: memory for every event (no, if not said). */

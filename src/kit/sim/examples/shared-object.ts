@@ -1,4 +1,4 @@
-import type { Specification } from '../is-linearizable.ts';
+import type { Specification } from '../checks/is-linearizable.ts';
 import type { Cluster, Env, SimNode } from '../node.ts';
 import type { PlainData } from '../plain.ts';
 

@@ -1,5 +1,5 @@
-import { samePlain, type PlainData } from './plain.ts';
-import type { Operation } from './run.ts';
+import { samePlain, type PlainData } from '../plain.ts';
+import type { Operation } from '../run.ts';
 
 /** What an object does when operations come one at a time: for any request, the state after it and the answer. */
 export interface Specification {

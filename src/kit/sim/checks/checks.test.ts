@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { raft } from './examples/raft.ts';
+import { raft } from '../examples/raft.ts';
 import { convergence } from './convergence.ts';
-import type { Fault } from './fault.ts';
-import { leadershipAfterHealing } from './leadership.ts';
-import type { PlainData } from './plain.ts';
-import { electionSafety, monotonicTerms, oneVotePerTerm } from './raft-rules.ts';
-import { allOf, type Run } from './run.ts';
-import { simulate } from './world.ts';
+import type { Fault } from '../fault.ts';
+import { leadershipAfterHealing } from './raft-liveness.ts';
+import type { PlainData } from '../plain.ts';
+import { electionSafety, monotonicTerms, oneVotePerTerm } from './raft-safety.ts';
+import { allOf, type Run } from '../run.ts';
+import { simulate } from '../world.ts';
 
 type Change = [at: number, node: string, state?: PlainData];
 

@@ -1,13 +1,13 @@
-import { virtualClock, type VirtualClock } from '../clock.ts';
-import { print } from '../print.ts';
-import { random } from '../random.ts';
-import type { Fault } from './fault.ts';
-import { Recorder } from './journal.ts';
+import { virtualClock, type VirtualClock } from '../../clock.ts';
+import { print } from '../../print.ts';
+import { random } from '../../random.ts';
+import type { Fault } from '../fault.ts';
+import { Recorder } from './recorder.ts';
 import { Network } from './network.ts';
-import type { Cluster } from './node.ts';
-import { NodeProcess, type Incarnation, type Task } from './process.ts';
-import { EventQueue, type Scheduled } from './queue.ts';
-import type { Schedule } from './schedule.ts';
+import type { Cluster } from '../node.ts';
+import { NodeProcess, type Incarnation, type Task } from './node-process.ts';
+import { EventQueue, type Scheduled } from './event-queue.ts';
+import type { Schedule } from '../schedule.ts';
 
 /** What the schedule brings about, beside what the nodes bring about themselves. */
 export interface ScheduledAction extends Scheduled {

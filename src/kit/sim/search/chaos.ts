@@ -1,15 +1,15 @@
-import { runLabel } from '../found.ts';
-import { failOnUnhandledRejection } from '../promises.ts';
-import { withStory } from '../story.ts';
-import { witness } from '../witness.ts';
-import type { SimNode } from './node.ts';
-import type { Violation } from './run.ts';
-import { formatSchedule, type Schedule } from './schedule.ts';
+import { runLabel } from '../../found.ts';
+import { failOnUnhandledRejection } from '../../promises.ts';
+import { withStory } from '../../story.ts';
+import { witness } from '../../witness.ts';
+import type { SimNode } from '../node.ts';
+import type { Violation } from '../run.ts';
+import { formatSchedule, type Schedule } from '../schedule.ts';
 import { runTrial, shrink, type FailingRun, type Trial } from './shrink.ts';
-import { formatTrace } from './tell-trace.ts';
-import { violationError, abridge, STORY_SIZES } from './tell-violation.ts';
-import type { Trace } from './trace.ts';
-import { simulate } from './world.ts';
+import { formatTrace } from '../tell-trace.ts';
+import { violationError, abridge, STORY_SIZES } from './report-violation.ts';
+import type { Trace } from '../trace.ts';
+import { simulate } from '../world.ts';
 
 /** What is tried, how often, and what must hold. */
 export interface ChaosOptions<N extends SimNode = SimNode> extends Trial<N> {

@@ -1,7 +1,7 @@
-import { print } from '../print.ts';
-import { samePlain, type PlainData } from './plain.ts';
-import { requireHistory, statesAt, type RunCheck } from './run.ts';
-import { quietAt } from './schedule.ts';
+import { print } from '../../print.ts';
+import { samePlain, type PlainData } from '../plain.ts';
+import { requireHistory, statesAt, type RunCheck } from '../run.ts';
+import { quietAt } from '../schedule.ts';
 
 export interface ConvergenceOptions {
   /** How long the nodes may take to agree, in ms of virtual time. */

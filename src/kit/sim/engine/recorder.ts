@@ -1,7 +1,7 @@
-import type { PlainData } from './plain.ts';
-import type { NodeProcess } from './process.ts';
-import type { Operation, StateChange, Violation } from './run.ts';
-import type { TraceEvent } from './trace.ts';
+import type { PlainData } from '../plain.ts';
+import type { NodeProcess } from './node-process.ts';
+import type { Operation, StateChange, Violation } from '../run.ts';
+import type { TraceEvent } from '../trace.ts';
 
 /** The events of a run, in order. */
 export class Tracer {

@@ -1,5 +1,5 @@
-import type { Crash } from './fault.ts';
-import type { Effect, Trace } from './trace.ts';
+import type { Crash } from '../fault.ts';
+import type { Effect, Trace } from '../trace.ts';
 
 interface CrashPointOptions {
   /** How long the node stays down, in ms: 1 or more. */

@@ -1,11 +1,11 @@
-import type { Random } from '../random.ts';
+import type { Random } from '../../random.ts';
 import { NodeDisk } from './disk.ts';
-import type { Crash, Fault } from './fault.ts';
+import type { Crash, Fault } from '../fault.ts';
 import { LocalClock } from './local-clock.ts';
-import type { SimNode } from './node.ts';
-import type { PlainData } from './plain.ts';
-import type { Scheduled } from './queue.ts';
-import type { Operation } from './run.ts';
+import type { SimNode } from '../node.ts';
+import type { PlainData } from '../plain.ts';
+import type { Scheduled } from './event-queue.ts';
+import type { Operation } from '../run.ts';
 
 /** Something that will come to a process. One shape for all kinds: the loop over them is where time goes. */
 export interface Task extends Scheduled {

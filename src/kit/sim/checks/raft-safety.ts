@@ -1,5 +1,5 @@
-import type { PlainData } from './plain.ts';
-import { requireHistory, type RunCheck, type Violation } from './run.ts';
+import type { PlainData } from '../plain.ts';
+import { requireHistory, type RunCheck, type Violation } from '../run.ts';
 
 /** What a cluster's `observe` must show for the rules of this file. */
 export interface Ballot {

@@ -1,9 +1,9 @@
-import { setHeadline } from '../headline.ts';
-import { print } from '../print.ts';
+import { setHeadline } from '../../headline.ts';
+import { print } from '../../print.ts';
 import { createEnv } from './env.ts';
-import type { SimNode } from './node.ts';
-import { copyPlain, samePlain } from './plain.ts';
-import type { Incarnation, NodeProcess, Task } from './process.ts';
+import type { SimNode } from '../node.ts';
+import { copyPlain, samePlain } from '../plain.ts';
+import type { Incarnation, NodeProcess, Task } from './node-process.ts';
 import type { Simulation } from './simulation.ts';
 
 const { apply } = Reflect;

@@ -1,9 +1,9 @@
-import { random } from '../random.ts';
-import type { Cluster, SimNode } from './node.ts';
-import type { RunCheck, Violation } from './run.ts';
-import type { Schedule } from './schedule.ts';
-import { shrinkPasses, type ShrinkPass } from './simpler.ts';
-import { simulate } from './world.ts';
+import { random } from '../../random.ts';
+import type { Cluster, SimNode } from '../node.ts';
+import type { RunCheck, Violation } from '../run.ts';
+import type { Schedule } from '../schedule.ts';
+import { shrinkPasses, type ShrinkPass } from './shrink-candidates.ts';
+import { simulate } from '../world.ts';
 
 /** A schedule that breaks a rule, and how. */
 export interface FailingRun {

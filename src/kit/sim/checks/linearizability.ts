@@ -1,6 +1,6 @@
-import { print } from '../print.ts';
+import { print } from '../../print.ts';
 import { isLinearizable, type Specification } from './is-linearizable.ts';
-import type { RunCheck, Operation } from './run.ts';
+import type { RunCheck, Operation } from '../run.ts';
 
 /** What had happened by the time an operation returned: later returns are not known yet. */
 const prefixAt = (operations: readonly Operation[], time: number): Operation[] =>

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { random } from '../random.ts';
-import { drawLatency } from './network.ts';
+import { drawLatency } from './engine/network.ts';
 import { copyPlain, samePlain } from './plain.ts';
-import { EventQueue, type Scheduled } from './queue.ts';
+import { EventQueue, type Scheduled } from './engine/event-queue.ts';
 
 it('gives back what is due in order of time, and what is due at one time in the order given', () => {
   const rng = random(1);

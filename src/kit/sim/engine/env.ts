@@ -1,6 +1,6 @@
 import * as actions from './actions.ts';
-import type { Env } from './node.ts';
-import type { Incarnation } from './process.ts';
+import type { Env } from '../node.ts';
+import type { Incarnation } from './node-process.ts';
 import type { Simulation } from './simulation.ts';
 
 const { freeze } = Object;

@@ -1,8 +1,8 @@
-import { applyFaults } from './conditions.ts';
-import { endOf, type Crash, type Fault } from './fault.ts';
-import type { NodeProcess } from './process.ts';
+import { applyFaults } from '../conditions.ts';
+import { endOf, type Crash, type Fault } from '../fault.ts';
+import type { NodeProcess } from './node-process.ts';
 import { enqueueTask, enqueueAction, processOf, type Simulation } from './simulation.ts';
-import type { Effect } from './trace.ts';
+import type { Effect } from '../trace.ts';
 
 /** Takes the node down, if it is up: its memory, its timers and what it did not sync are gone. */
 export const crash = (sim: Simulation, { process, fault, order, after }: CrashDetails): void => {

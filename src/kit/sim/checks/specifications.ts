@@ -1,5 +1,5 @@
 import type { Specification } from './is-linearizable.ts';
-import { samePlain, type PlainData } from './plain.ts';
+import { samePlain, type PlainData } from '../plain.ts';
 
 /**
  * A register that clients `read`, `write` and `cas` (compare and set: write if it holds what they expect), as in

@@ -1,13 +1,13 @@
-import { failOnUnhandledRejection } from '../promises.ts';
-import { withStory } from '../story.ts';
+import { failOnUnhandledRejection } from '../../promises.ts';
+import { withStory } from '../../story.ts';
 import { crashPoints } from './crash-points.ts';
-import type { Cluster, SimNode } from './node.ts';
-import type { RunCheck, Violation } from './run.ts';
-import { formatSchedule, type Schedule } from './schedule.ts';
-import { formatTrace } from './tell-trace.ts';
-import { violationError, abridge, STORY_SIZES } from './tell-violation.ts';
-import type { Trace } from './trace.ts';
-import { simulate } from './world.ts';
+import type { Cluster, SimNode } from '../node.ts';
+import type { RunCheck, Violation } from '../run.ts';
+import { formatSchedule, type Schedule } from '../schedule.ts';
+import { formatTrace } from '../tell-trace.ts';
+import { violationError, abridge, STORY_SIZES } from './report-violation.ts';
+import type { Trace } from '../trace.ts';
+import { simulate } from '../world.ts';
 
 /** Which runs are crashed, where, and what must hold. */
 export interface EveryCrashOptions<N extends SimNode = SimNode> {

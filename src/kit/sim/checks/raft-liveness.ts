@@ -1,6 +1,6 @@
-import { ballotOf, type Ballot } from './raft-rules.ts';
-import { requireHistory, statesAt, type RunCheck, type Run, type Violation } from './run.ts';
-import { healedAt, type Schedule } from './schedule.ts';
+import { ballotOf, type Ballot } from './raft-safety.ts';
+import { requireHistory, statesAt, type RunCheck, type Run, type Violation } from '../run.ts';
+import { healedAt, type Schedule } from '../schedule.ts';
 
 /** The nodes that can take part at the end; none if a fault of the network is never healed. */
 const survivors = ({ nodes, faults = [] }: Schedule): readonly string[] => {

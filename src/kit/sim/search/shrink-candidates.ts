@@ -1,6 +1,6 @@
-import type { Random } from '../random.ts';
-import { nodesOf, type Crash, type Fault } from './fault.ts';
-import type { Schedule } from './schedule.ts';
+import type { Random } from '../../random.ts';
+import { nodesOf, type Crash, type Fault } from '../fault.ts';
+import type { Schedule } from '../schedule.ts';
 
 const { ceil, floor, max } = Math;
 

@@ -1,9 +1,9 @@
-import { runTask } from './drive.ts';
+import { runTask } from './run-task.ts';
 import { failOverBudget } from './exhaust.ts';
-import { copyPlain } from './plain.ts';
-import type { Incarnation, NodeProcess, Task } from './process.ts';
+import { copyPlain } from '../plain.ts';
+import type { Incarnation, NodeProcess, Task } from './node-process.ts';
 import type { Simulation } from './simulation.ts';
-import type { DropReason } from './trace.ts';
+import type { DropReason } from '../trace.ts';
 
 const drop = ({ clock, recorder }: Simulation, task: Task, reason: DropReason): void => {
   const at = clock.now();

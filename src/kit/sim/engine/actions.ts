@@ -1,10 +1,10 @@
-import { print } from '../print.ts';
+import { print } from '../../print.ts';
 import { failOverBudget } from './exhaust.ts';
-import { crash } from './lifecycle.ts';
-import { copyPlain, type PlainData } from './plain.ts';
-import type { Incarnation, NodeProcess } from './process.ts';
+import { crash } from './fault-injection.ts';
+import { copyPlain, type PlainData } from '../plain.ts';
+import type { Incarnation, NodeProcess } from './node-process.ts';
 import { enqueueTask, processOf, type Simulation } from './simulation.ts';
-import type { Effect } from './trace.ts';
+import type { Effect } from '../trace.ts';
 
 /** Thrown inside a node to stop it where a crash strikes, or where the budget ends. */
 const STOP: unknown = Object.freeze(new Error('the simulation ends here for this node'));

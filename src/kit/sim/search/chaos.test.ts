@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
 import { chaos, findViolation, type Counterexample } from './chaos.ts';
-import { forgetfulRaft, raft } from './examples/raft.ts';
-import { noQuorumRegister, majorityRegister } from './examples/register.ts';
-import type { FaultKind } from './fault.ts';
-import { leadershipAfterHealing } from './leadership.ts';
-import { linearizability } from './linearizability.ts';
-import type { Cluster } from './node.ts';
-import { electionSafety, monotonicTerms } from './raft-rules.ts';
-import { allOf, type RunCheck } from './run.ts';
-import { nodeNames } from './schedule.ts';
-import { register } from './register.ts';
-import { faultKinds, schedules } from './schedules.ts';
-import { simulate } from './world.ts';
-import { witness, type EarlyFailure } from '../witness.ts';
+import { forgetfulRaft, raft } from '../examples/raft.ts';
+import { noQuorumRegister, majorityRegister } from '../examples/register.ts';
+import type { FaultKind } from '../fault.ts';
+import { leadershipAfterHealing } from '../checks/raft-liveness.ts';
+import { linearizability } from '../checks/linearizability.ts';
+import type { Cluster } from '../node.ts';
+import { electionSafety, monotonicTerms } from '../checks/raft-safety.ts';
+import { allOf, type RunCheck } from '../run.ts';
+import { nodeNames } from '../schedule.ts';
+import { register } from '../checks/specifications.ts';
+import { faultKinds, schedules } from '../schedules.ts';
+import { simulate } from '../world.ts';
+import { witness, type EarlyFailure } from '../../witness.ts';
 
 const clusters = [3, 4, 5, 7].map(nodeNames);
 

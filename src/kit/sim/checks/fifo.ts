@@ -1,5 +1,5 @@
 import type { Specification } from './is-linearizable.ts';
-import type { PlainData } from './plain.ts';
+import type { PlainData } from '../plain.ts';
 
 /**
  * A queue, first in, first out: `{ op: 'put', value }` answers `null`, and `{ op: 'take' }` the value that was put first of

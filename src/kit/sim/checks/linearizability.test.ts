@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { fc } from '../property.ts';
-import { random } from '../random.ts';
-import { findViolation } from './chaos.ts';
-import { readThenWrite, sharedObject } from './examples/shared-object.ts';
+import { fc } from '../../property.ts';
+import { random } from '../../random.ts';
+import { findViolation } from '../search/chaos.ts';
+import { readThenWrite, sharedObject } from '../examples/shared-object.ts';
 import { queue } from './fifo.ts';
 import { isLinearizable, type Specification } from './is-linearizable.ts';
 import { linearizability } from './linearizability.ts';
-import { samePlain, type PlainData } from './plain.ts';
-import { register } from './register.ts';
-import type { Operation, Run } from './run.ts';
-import type { Schedule } from './schedule.ts';
+import { samePlain, type PlainData } from '../plain.ts';
+import { register } from './specifications.ts';
+import type { Operation, Run } from '../run.ts';
+import type { Schedule } from '../schedule.ts';
 
 /** `write 1   [0, 4]`: called at moment 0, answered at 4; without an end, never answered. */
 const op = (request: PlainData, result: PlainData, called: number, returned?: number): Operation => ({

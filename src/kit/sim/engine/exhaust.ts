@@ -1,4 +1,4 @@
-import type { NodeProcess } from './process.ts';
+import type { NodeProcess } from './node-process.ts';
 import type { Simulation } from './simulation.ts';
 
 /** Ends the run: it took more steps than it may. Names the node that had most to do with it. */

@@ -1,4 +1,4 @@
-import type { PlainData } from './plain.ts';
+import type { PlainData } from '../plain.ts';
 
 /** A node's disk: what is written is seen at once, and survives a crash once it is synced. */
 export class NodeDisk {
