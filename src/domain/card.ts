@@ -16,7 +16,7 @@ export interface LessonCards {
 }
 
 /** A lesson has as many cards as one remembers it by, not as many as it could have. */
-export const maxCards = 5;
+const maxCards = 5;
 const leadingQuestions = 3;
 
 /** Which cards a lesson gets: three questions, then its terms, then what else was asked, until there are enough. */

@@ -6,7 +6,7 @@ export const runtimeNames = ['worker', 'webcontainer', 'node'] as const;
 export type RuntimeName = (typeof runtimeNames)[number];
 
 /** What a learner's code can be in a design of the lab. */
-export const labRoles = ['memory', 'ring', 'limiter', 'queue'] as const;
+const labRoles = ['memory', 'ring', 'limiter', 'queue'] as const;
 
 const slug = z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens');
 
@@ -15,7 +15,7 @@ const lessonRef = z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'must be `<part>/
 const sourceFile = z.string().regex(/^[\w-]+(\/[\w-]+)*\.ts$/, 'must be a `.ts` file name');
 
 /** What a submission may use before the grader ends it: milliseconds in which something ran, mebibytes of memory. */
-export const limitsSchema = z.strictObject({
+const limitsSchema = z.strictObject({
   testMs: z.number().int().min(100).max(60_000).default(2_000).describe('longest time for one test, in ms'),
   suiteMs: z
     .number()
@@ -35,7 +35,7 @@ export const limitsSchema = z.strictObject({
 export type Limits = z.infer<typeof limitsSchema>;
 
 /** One step of a kata: `suite` is a file in `hidden/`; `lesson` is `<part>/<lesson>`. */
-export const stageSchema = z.strictObject({
+const stageSchema = z.strictObject({
   id: slug,
   formerIds: z
     .array(slug)
@@ -88,7 +88,7 @@ export const kataSchema = z.strictObject({
 export type Kata = z.infer<typeof kataSchema>;
 
 /** A change to a file of the solution: `find` is there exactly once, and `put` takes its place. */
-export const editSchema = z.strictObject({
+const editSchema = z.strictObject({
   find: z
     .string()
     .min(1)

@@ -55,7 +55,7 @@ export const plannedLessonSchema = z.strictObject({
 export type PlannedLesson = z.infer<typeof plannedLessonSchema>;
 
 /** A part of the course, with its lessons in reading order. */
-export const partSchema = z.strictObject({
+const partSchema = z.strictObject({
   id: slug.describe('also the folder of its lessons'),
   title: z.string(),
   about: z.string().min(40).max(240),

@@ -1,7 +1,7 @@
 import { z } from './zod.ts';
 
 /** A change to the solution that no hidden test noticed, and why that is so. */
-export const survivorSchema = z.strictObject({
+const survivorSchema = z.strictObject({
   file: z.string(),
   line: z.number().int().min(1),
   code: z.string().describe('the line that was changed'),

@@ -1,3 +1,5 @@
+import { plural } from '../domain/text.ts';
+
 /** One line of a story. Its text may still change: a call is told when it begins, its result when it ends. */
 export interface StoryLine {
   text: string;
@@ -12,7 +14,7 @@ export interface StorySize {
 interface Entry extends StoryLine {
   readonly depth: number;
   /** Whether the story turns here: it is told even if what stands around it is not. */
-  readonly isKeyLine: boolean;
+  readonly isKey: boolean;
 }
 
 /** Steps in a row that are not told. One alone would take no more room than the words for it. */
@@ -32,13 +34,17 @@ const MAX_KEY_LINES = 12;
 /** Deeper calls are indented no further: code that calls itself without end would leave only blanks. */
 const MAX_INDENT = 6;
 
-const grouped = (n: number): string => String(n).replaceAll(/\B(?=(\d{3})+$)/g, ',');
+/**
+ * Whether a line that `tellTrace` wrote, as it is or trimmed, says that a node has become another: messages come by the
+ * hundred, and it is these few that decide.
+ */
+export const isKeyLine = (line: string): boolean => /^ *\d+ ms {2}\S+ (?:changes:|crashes|throws)/.test(line);
 
 const NO_GAP: Gap = { count: 0 };
 const extendGap = ({ count }: Gap, last: Entry): Gap => ({ count: count + 1, last });
 
 const formatGap = ({ count, last }: Gap): string[] =>
-  last ? [count === 1 ? last.text : `… ${grouped(count)} more steps …`] : [];
+  last ? [count === 1 ? last.text : `… ${plural(count, 'more step')} …`] : [];
 
 const formatRetained = ({ before, entry }: RetainedEntry): string[] => [...formatGap(before), entry.text];
 
@@ -59,9 +65,9 @@ export class StoryLog {
     this.#size = size;
   }
 
-  add(text: string, isKeyLine = false): StoryLine {
+  add(text: string, isKey = false): StoryLine {
     const depth = this.#depth;
-    const entry = { text: '  '.repeat(Math.min(depth, MAX_INDENT)) + text, depth, isKeyLine };
+    const entry = { text: '  '.repeat(Math.min(depth, MAX_INDENT)) + text, depth, isKey };
     if (this.#first.length < this.#size.first) this.#first.push(entry);
     else this.#last.push(entry);
     if (this.#last.length > this.#size.last) this.#omit(this.#last.shift() as Entry);
@@ -85,7 +91,7 @@ export class StoryLog {
   }
 
   #omit(entry: Entry): void {
-    if (entry.isKeyLine) return this.#retain({ before: this.#gap, entry });
+    if (entry.isKey) return this.#retain({ before: this.#gap, entry });
     if (entry.depth === 0) [this.#outerCall, this.#gapInCall] = [{ before: this.#gap, entry }, NO_GAP];
     else this.#gapInCall = extendGap(this.#gapInCall, entry);
     this.#gap = extendGap(this.#gap, entry);

@@ -1,7 +1,6 @@
-import { StoryLog, type StorySize } from './story-log.ts';
+import { isKeyLine, StoryLog, type StorySize } from './story-log.ts';
 import { print } from './print.ts';
 import { failOnUnhandledRejection } from './promises.ts';
-import { isKeyLine } from './sim/turns.ts';
 import { formatCall, logCall, watch } from './watch.ts';
 
 const { apply, construct, defineProperty, isExtensible } = Reflect;

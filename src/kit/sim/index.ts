@@ -4,7 +4,6 @@ export { convergence, type ConvergenceOptions } from './checks/convergence.ts';
 export { crashPoints } from './search/crash-points.ts';
 export { everyCrash, type EveryCrashOptions } from './search/every-crash.ts';
 export type { Fault, FaultKind } from './fault.ts';
-export { queue } from './checks/fifo.ts';
 export { happensBefore, vectorClocks } from './happens-before.ts';
 export { isLinearizable, type Specification } from './checks/is-linearizable.ts';
 export { leadershipAfterHealing } from './checks/raft-liveness.ts';
@@ -13,7 +12,7 @@ export type { Latency, NetworkOptions } from './engine/network.ts';
 export { puppet, type Cluster, type Env, type NodeStorage, type SimNode } from './node.ts';
 export type { PlainData } from './plain.ts';
 export { electionSafety, monotonicTerms, oneVotePerTerm, type Ballot } from './checks/raft-safety.ts';
-export { register } from './checks/specifications.ts';
+export { queue, register } from './checks/specifications.ts';
 export {
   allOf,
   statesAt,

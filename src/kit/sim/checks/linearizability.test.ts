@@ -3,11 +3,10 @@ import { fc } from '../../property.ts';
 import { random } from '../../random.ts';
 import { findViolation } from '../search/chaos.ts';
 import { readThenWrite, sharedObject } from '../examples/shared-object.ts';
-import { queue } from './fifo.ts';
 import { isLinearizable, type Specification } from './is-linearizable.ts';
 import { linearizability } from './linearizability.ts';
 import { samePlain, type PlainData } from '../plain.ts';
-import { register } from './specifications.ts';
+import { queue, register } from './specifications.ts';
 import type { Operation, Run } from '../run.ts';
 import type { Schedule } from '../schedule.ts';
 

@@ -1,8 +1,7 @@
 import { runTask } from './run-task.ts';
-import { failOverBudget } from './exhaust.ts';
 import { copyPlain } from '../plain.ts';
 import type { Incarnation, NodeProcess, Task } from './node-process.ts';
-import type { Simulation } from './simulation.ts';
+import { failOverBudget, type Simulation } from './simulation.ts';
 import type { DropReason } from '../trace.ts';
 
 const drop = ({ clock, recorder }: Simulation, task: Task, reason: DropReason): void => {

@@ -1,9 +1,140 @@
-import * as actions from './actions.ts';
+import { print } from '../../print.ts';
+import { crash } from './fault-injection.ts';
 import type { Env } from '../node.ts';
-import type { Incarnation } from './node-process.ts';
-import type { Simulation } from './simulation.ts';
+import { copyPlain, type PlainData } from '../plain.ts';
+import type { Incarnation, NodeProcess } from './node-process.ts';
+import { enqueueTask, failOverBudget, processOf, type Simulation } from './simulation.ts';
+import type { Effect } from '../trace.ts';
 
 const { freeze } = Object;
+
+/** Thrown inside a node to stop it where a crash strikes, or where the budget ends. */
+const STOP: unknown = Object.freeze(new Error('the simulation ends here for this node'));
+
+const outOfTurnError = (incarnation: Incarnation): Error => {
+  const { id } = incarnation.process;
+  if (incarnation.process.incarnation !== incarnation)
+    return new Error(`${id} has crashed: what is left of it can do nothing`);
+  return new Error(
+    `${id} acts out of turn: a node acts before its method returns, without promises or timers`,
+  );
+};
+
+/** Every action takes a step of the budget. */
+const beginAction = (sim: Simulation, incarnation: Incarnation): void => {
+  if (sim.running !== incarnation) throw outOfTurnError(incarnation);
+  if (sim.recorder.spendStep()) return;
+  failOverBudget(sim);
+  stop(sim);
+};
+
+const stop = (sim: Simulation): never => {
+  sim.running = undefined;
+  throw STOP;
+};
+
+/** After each effect that outlives the node, a crash that lies in wait may strike. */
+const crashIfDue = (sim: Simulation, { process }: Incarnation, after: Effect): void => {
+  const { pendingCrash } = process;
+  if (!pendingCrash || --pendingCrash.effects > 0) return;
+  crash(sim, { process, ...pendingCrash, after });
+  stop(sim);
+};
+
+const requireName = (what: string, name: unknown): string => {
+  if (typeof name !== 'string') throw new TypeError(`${what} is a string, not ${print(name)}`);
+  return name;
+};
+
+const transmit = (
+  sim: Simulation,
+  from: NodeProcess,
+  process: NodeProcess,
+  data: PlainData,
+  cause: number,
+): void => {
+  const { clock, recorder, network } = sim;
+  const at = clock.now();
+  const link = network.link(from.index, process.index);
+  const arrivals = network.arrivals(link, at);
+  if (link.cut) recorder.trace?.add({ at, kind: 'drop', cause, reason: 'cut' });
+  else if (arrivals.length === 0) recorder.trace?.add({ at, kind: 'drop', cause, reason: 'lost' });
+  else if (arrivals.length > 1) recorder.trace?.add({ at, kind: 'duplicate', cause });
+  if (link.cut) return;
+  for (const [i, due] of arrivals.entries()) {
+    const copy = i === 0 ? data : copyPlain(data, 'a message');
+    enqueueTask(sim, due, { kind: 'deliver', process, from, data: copy, cause });
+  }
+};
+
+const send = (sim: Simulation, incarnation: Incarnation, to: string, message: unknown): void => {
+  const target = processOf(sim, to);
+  const data = copyPlain(message, 'a message');
+  beginAction(sim, incarnation);
+  const [{ process }, { trace }, at] = [incarnation, sim.recorder, sim.clock.now()];
+  process.sent++;
+  const cause = trace?.add({ at, node: process.id, kind: 'send', to, message: copyPlain(data, 'a message') });
+  transmit(sim, process, target, data, cause ?? -1);
+  crashIfDue(sim, incarnation, 'send');
+};
+
+const setTimer = (sim: Simulation, incarnation: Incarnation, timer: unknown, ms: unknown): void => {
+  const name = requireName('the name of a timer', timer);
+  if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity))
+    throw new RangeError(`a timer is set to 0 ms or more, not to ${print(ms)}`);
+  beginAction(sim, incarnation);
+  const { process } = incarnation;
+  const now = sim.clock.now();
+  process.cancelTimer(name);
+  const cause = sim.recorder.trace?.add({ at: now, node: process.id, kind: 'set-timer', name, ms });
+  const due = now + process.clock.toVirtual(ms);
+  process.timers.set(name, enqueueTask(sim, due, { kind: 'timer', process, data: name, cause }));
+};
+
+const clearTimer = (sim: Simulation, incarnation: Incarnation, name: string): void => {
+  beginAction(sim, incarnation);
+  const { process } = incarnation;
+  if (!process.timers.has(name)) return;
+  process.cancelTimer(name);
+  sim.recorder.trace?.add({ at: sim.clock.now(), node: process.id, kind: 'clear-timer', name });
+};
+
+const write = (sim: Simulation, incarnation: Incarnation, name: unknown, value: unknown): void => {
+  const key = requireName('a key of the storage', name);
+  const data = value === undefined ? undefined : copyPlain(value, 'what is stored');
+  beginAction(sim, incarnation);
+  const { process } = incarnation;
+  process.disk.set(key, data);
+  sim.recorder.trace?.add({ at: sim.clock.now(), node: process.id, kind: 'write', key, value: data });
+  crashIfDue(sim, incarnation, 'write');
+};
+
+const sync = (sim: Simulation, incarnation: Incarnation): void => {
+  beginAction(sim, incarnation);
+  incarnation.process.disk.sync();
+  sim.recorder.trace?.add({ at: sim.clock.now(), node: incarnation.process.id, kind: 'sync' });
+  crashIfDue(sim, incarnation, 'sync');
+};
+
+/** Allowed between turns, too: a test may call a getter of a living node, and that may look at the disk. */
+const read = (sim: Simulation, incarnation: Incarnation, key: string): unknown => {
+  if ((sim.running ?? incarnation.process.incarnation) !== incarnation) throw outOfTurnError(incarnation);
+  const value = incarnation.process.disk.get(key);
+  return value === undefined ? undefined : copyPlain(value, 'what is stored');
+};
+
+const reply = (sim: Simulation, incarnation: Incarnation, number: number, response: unknown): void => {
+  const result = copyPlain(response, 'a reply');
+  beginAction(sim, incarnation);
+  const { process } = incarnation;
+  const operation = process.pendingRequests.get(number);
+  if (!operation) return;
+  process.pendingRequests.delete(number);
+  const at = sim.clock.now();
+  Object.assign(operation, { result, returnedAt: at, returned: sim.recorder.nextSequenceNumber() });
+  sim.recorder.trace?.add({ at, node: process.id, kind: 'reply', result, number });
+  crashIfDue(sim, incarnation, 'reply');
+};
 
 /** What a life acts through: frozen functions that reveal nothing of what is behind them. */
 export const createEnv = (sim: Simulation, incarnation: Incarnation): Env => {
@@ -14,14 +145,14 @@ export const createEnv = (sim: Simulation, incarnation: Incarnation): Env => {
     peers: freeze(peers),
     random: freeze(process.random),
     storage: freeze({
-      get: <T>(key: string) => actions.read(sim, incarnation, key) as T | undefined,
-      set: (key: string, value: unknown) => actions.write(sim, incarnation, key, value),
-      sync: () => actions.sync(sim, incarnation),
+      get: <T>(key: string) => read(sim, incarnation, key) as T | undefined,
+      set: (key: string, value: unknown) => write(sim, incarnation, key, value),
+      sync: () => sync(sim, incarnation),
     }),
     now: () => process.clock.read(sim.clock.now()),
-    send: (to: string, message: unknown) => actions.send(sim, incarnation, to, message),
-    setTimer: (name: string, ms: number) => actions.setTimer(sim, incarnation, name, ms),
-    clearTimer: (name: string) => actions.clearTimer(sim, incarnation, name),
-    reply: (request: number, result: unknown) => actions.reply(sim, incarnation, request, result),
+    send: (to: string, message: unknown) => send(sim, incarnation, to, message),
+    setTimer: (name: string, ms: number) => setTimer(sim, incarnation, name, ms),
+    clearTimer: (name: string) => clearTimer(sim, incarnation, name),
+    reply: (request: number, result: unknown) => reply(sim, incarnation, request, result),
   });
 };

@@ -1,11 +1,70 @@
 import type { Random } from '../../random.ts';
-import { NodeDisk } from './disk.ts';
 import type { Crash, Fault } from '../fault.ts';
-import { LocalClock } from './local-clock.ts';
 import type { SimNode } from '../node.ts';
 import type { PlainData } from '../plain.ts';
 import type { Scheduled } from './event-queue.ts';
 import type { Operation } from '../run.ts';
+
+const { ceil, floor } = Math;
+
+/** A node's own clock, in whole ms: it may run faster or slower than virtual time, and never goes back. */
+class LocalClock {
+  #rate = 1;
+  #base = 0;
+  #since = 0;
+
+  /** What the clock shows at a virtual time. */
+  read(now: number): number {
+    return floor(this.#base + (now - this.#since) * this.#rate);
+  }
+
+  /** From `now` on the clock runs `rate` times as fast as virtual time. */
+  setRate(rate: number, now: number): void {
+    this.#base += (now - this.#since) * this.#rate;
+    this.#since = now;
+    this.#rate = rate;
+  }
+
+  /** How much virtual time passes in `ms` by this clock, rounded up to whole ms. */
+  toVirtual(ms: number): number {
+    return ceil(ms / this.#rate);
+  }
+}
+
+/** A node's disk: what is written is seen at once, and survives a crash once it is synced. */
+class NodeDisk {
+  readonly #writesThrough: boolean;
+  readonly #durable = new Map<string, PlainData | undefined>();
+  #visible = new Map<string, PlainData | undefined>();
+  #unsynced: [key: string, value: PlainData | undefined][] = [];
+
+  constructor(writesThrough: boolean) {
+    this.#writesThrough = writesThrough;
+  }
+
+  get(key: string): PlainData | undefined {
+    return this.#visible.get(key);
+  }
+
+  set(key: string, value: PlainData | undefined): void {
+    this.#visible.set(key, value);
+    if (this.#writesThrough) this.#durable.set(key, value);
+    else this.#unsynced.push([key, value]);
+  }
+
+  sync(): void {
+    for (const [key, value] of this.#unsynced) this.#durable.set(key, value);
+    this.#unsynced = [];
+  }
+
+  /** Loses what is not synced but for the oldest `kept` writes, and returns how many writes were lost. */
+  crash(kept: number): number {
+    const lost = this.#unsynced.splice(kept).length;
+    this.sync();
+    this.#visible = new Map(this.#durable);
+    return lost;
+  }
+}
 
 /** Something that will come to a process. One shape for all kinds: the loop over them is where time goes. */
 export interface Task extends Scheduled {

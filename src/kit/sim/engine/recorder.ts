@@ -4,7 +4,7 @@ import type { Operation, StateChange, Violation } from '../run.ts';
 import type { TraceEvent } from '../trace.ts';
 
 /** The events of a run, in order. */
-export class Tracer {
+class Tracer {
   readonly events: TraceEvent[] = [];
 
   /** Adds an event and returns its place. */

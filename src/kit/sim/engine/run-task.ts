@@ -1,4 +1,3 @@
-import { setHeadline } from '../../headline.ts';
 import { print } from '../../print.ts';
 import { createEnv } from './env.ts';
 import type { SimNode } from '../node.ts';
@@ -6,7 +5,7 @@ import { copyPlain, samePlain } from '../plain.ts';
 import type { Incarnation, NodeProcess, Task } from './node-process.ts';
 import type { Simulation } from './simulation.ts';
 
-const { apply } = Reflect;
+const { apply, defineProperty } = Reflect;
 const { then } = Promise.prototype;
 
 const has = (instance: SimNode, method: keyof SimNode): boolean => typeof instance[method] === 'function';
@@ -66,6 +65,24 @@ const describeTask = ({ kind, from, data, process }: Task): string => {
   if (kind === 'start') return process.incarnations > 1 ? 'while restarting' : 'while starting';
   if (kind === 'timer') return `while handling timer ${print(data)}`;
   return `while handling ${describeMessage(data)} from ${from?.id ?? 'a client'}`;
+};
+
+/**
+ * Says in one line what an error means to whoever reads of the failed test, where its message alone does not: a runner
+ * may show the error's `headline` in place of its message. The error itself stays what was thrown.
+ */
+const setHeadline = (error: unknown, headline: string): void => {
+  if (typeof error !== 'object' || error === null) return;
+  try {
+    defineProperty(error, 'headline', {
+      value: headline,
+      enumerable: true,
+      configurable: true,
+      writable: true,
+    });
+  } catch {
+    // A hostile error (a Proxy that throws) stays as it is.
+  }
 };
 
 const fail = ({ recorder, clock }: Simulation, { id }: NodeProcess, task: Task, error: unknown): void => {

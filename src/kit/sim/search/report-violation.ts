@@ -1,6 +1,5 @@
-import { StoryLog, type StorySize } from '../../story-log.ts';
+import { isKeyLine, StoryLog, type StorySize } from '../../story-log.ts';
 import type { Violation } from '../run.ts';
-import { isKeyLine } from '../turns.ts';
 
 /** How much is told of what is long: how it begins, and what leads to the end. */
 export const STORY_SIZES = { schedule: { first: 8, last: 2 }, trace: { first: 8, last: 30 } };
