@@ -11,7 +11,7 @@ it('moves only when advanced, and never backwards', () => {
   expect(() => advance(NaN)).toThrow(RangeError);
 });
 
-it('lets both clocks of the computer move on, also under fake timers', () => {
+it('advances both system clocks, even under fake timers', () => {
   const [date, running] = [Date.now(), performance.now()];
   vi.useFakeTimers();
   passRealTime(3);

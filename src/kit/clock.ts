@@ -1,12 +1,12 @@
-/** Time as an argument: it moves when it is told to, never by itself. */
+/** A clock that moves only when the test advances it. */
 export interface VirtualClock {
-  /** The time in ms. Needs no `this`: pass it on as `now: clock.now`. */
+  /** The current time in ms. It does not use `this`, so you can pass it as `now: clock.now`. */
   now: () => number;
-  /** Moves the clock on by `ms` (0 or more; RangeError otherwise). */
+  /** Moves the clock forward by `ms`. Throws a RangeError if `ms` is negative. */
   advance: (ms: number) => void;
 }
 
-/** A clock that stands at `start` ms until it is advanced. */
+/** Creates a clock that stays at `start` ms until it is advanced. */
 export const virtualClock = (start = 0): VirtualClock => {
   let time = start;
   return {
@@ -18,12 +18,12 @@ export const virtualClock = (start = 0): VirtualClock => {
   };
 };
 
-/** Taken before any fake timers are installed. */
+/** Captured at load time, before a test can install fake timers. */
 const realClocks = [Date.now, performance.now.bind(performance)];
 
 /**
- * Returns when the computer’s clocks have moved on by `ms` or more, for code that is given no clock. It may be far more:
- * assert what must have happened by then, and never what must not have.
+ * Busy-waits until the system clocks have advanced by at least `ms`, for testing code that falls back on
+ * them. Much more time may pass, so assert only what must have happened by then, never what must not have.
  */
 export const passRealTime = (ms: number): void => {
   const ends = realClocks.map((now) => ({ now, end: now() + ms }));

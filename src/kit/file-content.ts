@@ -1,11 +1,11 @@
 import type { StaleTear, Tear } from './tears.ts';
 
-/** The bytes of a file in the pieces in which they came; the first `synced` bytes are safe. */
+/** The bytes of a file, in the chunks in which they were appended. The first `synced` bytes are durable. */
 export class FileContent {
   #chunks: Uint8Array[] = [];
   length = 0;
   synced = 0;
-  /** For each position, the byte that was last truncated away from it. */
+  /** For each offset, the byte that a truncation last removed from it. */
   stale: Uint8Array = new Uint8Array();
 
   read(): Uint8Array {
@@ -32,7 +32,6 @@ export class FileContent {
     this.synced = Math.min(this.synced, length);
   }
 
-  /** What a power loss leaves of this file. */
   afterPowerLoss(tear: Tear | StaleTear): FileImage {
     const all = this.read();
     const unsynced = all.subarray(this.synced);
@@ -53,7 +52,7 @@ export class FileContent {
   }
 }
 
-/** A file as it is found when the power returns. */
+/** The state of a file after a power loss. */
 export interface FileImage {
   readonly bytes: Uint8Array;
   readonly stale: Uint8Array;

@@ -26,7 +26,7 @@ const freezeBuiltIns = () => {
   }
 };
 
-it('works where the engine has frozen the built-ins', async () => {
+it('works when the built-ins are frozen', async () => {
   freezeBuiltIns();
   const storyTest = story('Because.', (s) => {
     s.create('map', Map<string, number>).set('a', 1);

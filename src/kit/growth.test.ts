@@ -6,7 +6,7 @@ const numbers = {
   fill: (set: Set<number>, i: number) => set.add(i),
 };
 
-it('finds a look-up by hash flat, and a step that scans growing', () => {
+it('reports a hash lookup as flat and a scan as growing', () => {
   const steps = {
     'look up': (set: Set<number>, i: number, size: number) => set.has((size / 2 + i) % size),
     scan: (set: Set<number>) => [...set].length,
@@ -17,14 +17,14 @@ it('finds a look-up by hash flat, and a step that scans growing', () => {
   });
 });
 
-it('stops filling when that is what scans', () => {
+it('stops early when filling is what scans', () => {
   const build = (): number[] => [];
   const fill = (list: number[], i: number) => list.includes(-1) || list.push(i);
   const { read } = growth({ build, fill, steps: { read: (list) => list[0] } });
   expect(read).toMatch(/^adding an entry, already: over 15 times/);
 });
 
-/** The verdict on a step that takes what `cost` says, in ms, by a clock that nothing else moves. */
+/** The verdict on a step that takes `cost` ms on a fake clock. */
 async function verdictOn(cost: (isLarge: boolean, attempt: number) => number) {
   let [time, attempt] = [0, 0];
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (time += 1e-6));
@@ -38,19 +38,19 @@ async function verdictOn(cost: (isLarge: boolean, attempt: number) => number) {
   return step;
 }
 
-it('is not taken in by a scan that the compiler speeds up in the large structure first', async () => {
+it('detects a scan that the JIT optimises in the large structure first', async () => {
   let smallSteps = 0;
   expect(await verdictOn((isLarge) => (isLarge ? 0.23 : smallSteps++ < 2_500 ? 0.02 : 0.002))).toMatch(
     /^over 15/,
   );
 });
 
-it('nor by small structures that are slow at a later attempt', async () => {
+it('detects a scan when the small structures are slow in a later attempt', async () => {
   expect(await verdictOn((isLarge, attempt) => (isLarge ? 0.01 : attempt < 3 ? 0.0001 : 0.0025))).toMatch(
     /^over 15/,
   );
 });
 
-it('forgives a large structure that was slow twice', async () => {
+it('passes a large structure that is slow in only two attempts', async () => {
   expect(await verdictOn((isLarge, attempt) => (isLarge && attempt < 3 ? 0.1 : 0.001))).toBe('flat');
 });

@@ -1,61 +1,70 @@
 /**
- * Growth: does one step cost the same however much there is?
+ * Tests whether an operation takes constant time.
  *
- * Nothing can count the steps of a learner's own code from outside. Keys and values as Proxies see nothing:
- * a Map hashes and `indexOf` compares identities, without a trap; and the built-ins that scan
- * (`indexOf`, `splice`, spread, `for…of`) cannot be instrumented while a plain loop goes by uncounted. What
- * every scan has in common is that it takes longer the more there is. So time is measured, but no amount of
- * it is ever judged: only the ratio between two sizes, a hundred times apart or more, in the same run.
+ * The steps of a learner's code cannot be counted from outside. Proxies as keys or values see nothing,
+ * because a Map hashes and `indexOf` compares by identity. Instrumenting the built-ins that scan (`indexOf`,
+ * `splice`, spread, `for…of`) would miss a plain loop. But every scan takes longer on more data, so this
+ * module measures time. It never checks an absolute time, only the ratio between two sizes that are at least
+ * 100× apart, in one run.
  *
- * A scan makes a step 40 to 1,000 times dearer. A constant step would get up to 20 times dearer where others
- * use the same processor, because a bigger structure fits less well into its caches. So there are many small
- * structures, which do not fit well either, and 1 to 5 times are left. The line is drawn at 15. What keeps it steady
- * on a busy machine with a coarse clock (1 ms in Firefox):
- * - both sizes are measured in turns, several hundred steps at a time, and the best turn counts: noise only adds time;
- * - of what the clock leaves open, the learner has the benefit: the small ones took a tick more than was read,
- *   the large one a tick less. The small ones take more steps, until a tick is little;
- * - only a verdict that repeats, in fresh structures, counts against the learner.
+ * A scan makes a step 40 to 1,000 times slower. On a shared CPU, a constant-time step can get up to 20 times
+ * slower just because the large structure fits the caches less well. Using many small structures, which fit
+ * badly too, reduces that to 1 to 5 times. The threshold is 15. These rules keep the result stable on a busy
+ * machine with a coarse clock (1 ms in Firefox):
+ * - The two sizes are measured in alternating rounds of several hundred steps. The best round counts, because
+ *   noise only adds time.
+ * - Clock resolution counts in the learner's favour: one tick is added to the small structures' time and
+ *   subtracted from the large one's. The small structures run more steps, until one tick is negligible.
+ * - A step fails only if the result repeats on fresh structures.
  *
- * The large structure takes few steps for another reason: the Maps of today's engines leave a hole where an entry was
- * deleted and look for the first key past the holes, so a Map that evicts for long enough without a pause gets slower
- * for reasons that are not its user's. A few hundred evictions do not show it.
+ * The large structure runs few steps for another reason. Current engines leave a hole in a Map for each
+ * deleted entry and skip the holes to find the first key, so a Map that evicts continuously gets slower
+ * through no fault of its user. A few hundred evictions do not show this.
  */
 
 const { min, max } = Math;
 const now = performance.now.bind(performance);
 
-/** What grows, and what is done to it. `T` is the structure under test. */
+/** The data structure that `growth` measures, of type `T`, and the operations to measure. */
 export interface GrowthSubject<T, Step extends string> {
-  /** How many entries the small structure and the large one have; 100 and 40,000 if not given. */
+  /** The number of entries in a small structure and in the large one. Default: 100 and 40,000. */
   sizes?: readonly [small: number, large: number];
-  /** How many small ones there are; 64 if not given. A few will do if the large one needs no more memory than they. */
+  /** The number of small structures. Default: 64. A few are enough if memory use does not grow with size. */
   smallOnes?: number;
-  /** An empty structure for up to `size` entries. Of the small ones there are several. */
+  /** Creates an empty structure for up to `size` entries. Called once for each structure. */
   build: (size: number) => T;
-  /** Adds entry `i`, from 0 to `size - 1`. Adding must not get dearer either. */
+  /** Adds entry `i`, from 0 to `size - 1`. This must take constant time too. */
   fill: (subject: T, i: number) => unknown;
-  /** The steps in question, measured one after the other; `i` counts on from 0 and stays under 5,000. */
+  /** The operations to measure, by name, one after another. `i` counts up from 0 and stays below 5,000. */
   steps: Record<Step, (subject: T, i: number, size: number) => unknown>;
 }
 
 const SIZES = [100, 40_000] as const;
 const MAX_RATIO = 15;
-/** A ratio that no noise explains: it ends the turns early. */
+/** A ratio too high to be noise. It ends the rounds early. */
 const CLEARLY_GROWING = 80;
-/** Above this, the turns go on: a scan looks ten times better while only its long loop has been compiled. */
+/**
+ * Above this ratio the rounds continue: a scan looks ten times better while only its long loop is
+ * JIT-compiled.
+ */
 const CLEARLY_FLAT = 3;
-/** There are so many small structures, and the steps go to them in turn. */
+/** Steps are spread round-robin over the small structures. */
 const SMALL_INSTANCES = 64;
-/** At least so many turns (the first ones also wait for the compiler), and at most, as long as there is doubt. */
+/**
+ * The minimum number of rounds (the first ones warm up the JIT), and the maximum if the result is unclear.
+ */
 const ROUNDS = [3, 12] as const;
-/** The steps of a turn: in the large structure, and in the small ones, which take them until the clock has ticked on. */
+/**
+ * Steps per round. The small structures continue past their minimum until `MIN_TICKS` clock ticks have
+ * passed.
+ */
 const LARGE_STEPS = 256;
 const SMALL_STEPS = [512, 4_096] as const;
 const STEP_INDEX_LIMIT = 5_000;
 const MIN_TICKS = 4;
-/** A turn ends early if its steps are slow: they need not take seconds to convict themselves. */
+/** A round of slow steps ends after this long: the result is already clear. */
 const ROUND_MS = 5;
-/** Adding is measured so many entries at a time; it grows if that is slow so many times on end. */
+/** Filling is timed in chunks of `CHUNK` entries, and fails after `SLOW_CHUNKS` slow chunks in a row. */
 const CHUNK = 250;
 const SLOW_CHUNKS = 4;
 const ATTEMPTS = 3;
@@ -63,7 +72,7 @@ const ATTEMPTS = 3;
 const growthMessage = ([small, large]: readonly [number, number]): string =>
   `over ${MAX_RATIO} times dearer at ${large.toLocaleString('en')} than at ${small.toLocaleString('en')}`;
 
-/** The smallest difference that the clock can tell: 1 ms in Firefox, 0.1 ms in Chromium's Workers, far less in Node. */
+/** In ms: 1 in Firefox, 0.1 in Chromium's Workers, far less in Node. */
 const clockResolution = (): number => {
   let best = Infinity;
   for (let i = 0; i < 3; i++) {
@@ -75,7 +84,9 @@ const clockResolution = (): number => {
   return best;
 };
 
-/** Takes steps until `isEnough`, which is asked after 1, 2, 4, 8 … of them; returns how many it took, and how long. */
+/**
+ * Runs steps until `isEnough`, which is called after 1, 2, 4, 8 … steps. Returns the count and the duration.
+ */
 const timeSteps = (
   maxSteps: number,
   step: (i: number) => unknown,
@@ -91,7 +102,7 @@ const timeSteps = (
   return { done, ms };
 };
 
-/** The most that a step can have cost in a small structure, and the least in a large one, in ms. */
+/** An upper bound on a step's cost in a small structure, and a lower bound in the large one, in ms. */
 const smallStepCost = (tick: number, step: (i: number) => unknown): number => {
   const [minSteps, maxSteps] = SMALL_STEPS;
   const { done, ms } = timeSteps(
@@ -107,8 +118,8 @@ const largeStepCost = (tick: number, step: (i: number) => unknown): number => {
 };
 
 /**
- * Has the engine collect its short-lived garbage. In Firefox a Map knows every iterator on it that has not been
- * collected, and each `delete` visits them all: evicting gets slower until the next collection.
+ * In Firefox, a Map tracks each of its iterators until that is collected, and every `delete` visits them all.
+ * Eviction therefore gets slower until the next minor garbage collection.
  */
 const provokeMinorGc = (): number => {
   let garbage: number[] = [];
@@ -121,7 +132,7 @@ interface FilledStructures<T> {
   large: T;
 }
 
-/** The structures, filled, or nothing if already that gets dearer. */
+/** Builds and fills the structures. Returns undefined if filling already gets slower with size. */
 const fillAll = <T>(
   { build, fill, smallOnes = SMALL_INSTANCES }: GrowthSubject<T, string>,
   [smallSize, largeSize]: readonly [number, number],
@@ -133,7 +144,7 @@ const fillAll = <T>(
   for (const [index, each] of small.entries()) {
     const before = now();
     for (let i = 0; i < smallSize; i++) fill(each, i);
-    // The first ones are slow, and a tick may be long: what counts is the best one or all of them, whichever is less.
+    // The first fills are slow and a tick may be long: take the best fill or the mean, whichever is lower.
     best = min(best, (now() - before + tick) / smallSize, (now() - start + tick) / ((index + 1) * smallSize));
   }
   const large = build(largeSize);
@@ -143,14 +154,14 @@ const fillAll = <T>(
     const end = min(largeSize, done + CHUNK);
     while (done < end) fill(large, done++);
     const each = (now() - before - tick) / CHUNK;
-    slow = each > CLEARLY_GROWING * best ? slow + 1 : 0; // What is less clear, the steps will show.
+    slow = each > CLEARLY_GROWING * best ? slow + 1 : 0; // The steps will reveal less obvious growth.
     if (slow === SLOW_CHUNKS) return undefined;
-    if (slow > 1) provokeMinorGc(); // One alone is a table that grew, or a collection.
+    if (slow > 1) provokeMinorGc(); // A single slow chunk is a table resize or a GC pause.
   }
   return { small, large };
 };
 
-/** The least that a step has cost in any turn of any attempt, in ms. */
+/** The lowest cost of a step in any round of any attempt, in ms. */
 interface BestTimes {
   small: number;
   large: number;
@@ -178,8 +189,9 @@ const isFlat = <T>(
 };
 
 /**
- * For each step `'flat'`, or in words how it (or already adding the entries) gets dearer from the small size to
- * the large one; never a number of milliseconds.
+ * Checks that operations take constant time, by comparing their speed in a small and a large structure.
+ * Returns `'flat'` for each step that does, and otherwise a sentence that says that the step (or `fill`) gets
+ * slower. It measures real time, but checks only the ratio, never a number of milliseconds.
  */
 export const growth = <T, Step extends string>(subject: GrowthSubject<T, Step>): Record<Step, string> => {
   const tick = clockResolution();
@@ -196,7 +208,7 @@ export const growth = <T, Step extends string>(subject: GrowthSubject<T, Step>):
       if (filled) verdicts[name] = isFlat(step, filled, sizes, tick) ? 'flat' : growthMessage(sizes);
       else verdicts[name] ??= `adding an entry, already: ${growthMessage(sizes)}`;
     }
-    // Several slow chunks on end, twice: that is proof enough, and trying it is slow.
+    // A run of slow chunks in two attempts is proof enough, and each attempt is slow.
     if (!filled && attempt > 1) break;
   }
   return verdicts;

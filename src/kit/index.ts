@@ -1,7 +1,8 @@
 /**
- * What katas may import, as `lockstep/kit`: stories that explain a failure, seeded properties, a clock, a disk and
- * randomness that are arguments, promises without waiting, a store with faults, growth in place of milliseconds, memory that is given
- * back, and a simulator of clusters. It needs no test runner and runs in browsers, Workers and Node. README.md shows each at work.
+ * `lockstep/kit`: test utilities for katas. It provides stories that explain a failure, property-based tests,
+ * seeded randomness, virtual time, a disk and a shared store with fault injection, checks for constant time
+ * and memory leaks, and a deterministic cluster simulator. It needs no test runner and runs in browsers,
+ * Workers and Node. The reference, with examples, is `content/guide/the-kit.md`.
  */
 export { passRealTime, virtualClock, type VirtualClock } from './clock.ts';
 export { growth, type GrowthSubject } from './growth.ts';

@@ -11,7 +11,7 @@ const conversions: Record<string, (name: string) => unknown> = {
   'parsing numbers': (name) => Number(name) || name,
 };
 
-it('has no name twice', () => {
+it('has no duplicates', () => {
   expect(new Set(lookalikes).size).toBe(lookalikes.length);
 });
 

@@ -1,4 +1,7 @@
-/** Distinct strings that become equal when they are folded, trimmed, normalised, parsed, split or looked up in a plain object. */
+/**
+ * Distinct strings that collide when code case-folds, trims, normalises, parses or splits them, or uses them
+ * as keys of a plain object.
+ */
 export const lookalikes: readonly string[] = Object.freeze([
   'ann',
   'Ann',

@@ -1,6 +1,7 @@
 /**
- * Returns a function that waits for the event loop’s next task, without a timer. All its waits share one channel: to open one
- * costs more than most tests do. It goes on working if `MessagePort` is changed later.
+ * Returns a function that waits for the event loop's next task, without a timer. All its waits share one
+ * channel, because opening a channel costs more than most tests. It keeps working if `MessagePort` is patched
+ * later.
  */
 export function taskWaiter(): () => Promise<void> {
   const { port1, port2 } = new MessageChannel();

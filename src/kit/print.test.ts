@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { print } from './print.ts';
 
-it('prints values the way one writes them in JavaScript', () => {
+it('prints values as they are written in JavaScript', () => {
   const cases: [unknown, string][] = [
     ['a', "'a'"],
     ['it\'s "so"\n', String.raw`'it\'s "so"\n'`],

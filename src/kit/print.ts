@@ -5,12 +5,12 @@ const { entries } = Map.prototype;
 const { values } = Set.prototype;
 const { toISOString } = Date.prototype;
 
-/** How much of a value is shown: a line of a story is read at a glance. */
+/** Keeps a printed value short enough to read at a glance. */
 const LIMITS = { depth: 3, items: 8, text: 60, line: 160 };
 
 const quote = (text: string): string => {
   const truncated = text.length > LIMITS.text ? `${text.slice(0, LIMITS.text)}…` : text;
-  if (/^[\w .-]*$/.test(truncated)) return `'${truncated}'`; // nothing to escape, as in most
+  if (/^[\w .-]*$/.test(truncated)) return `'${truncated}'`; // The common case: nothing to escape.
   return `'${JSON.stringify(truncated).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
 };
 
@@ -31,7 +31,7 @@ const join = (before: string, parts: string[], total: number, after: string): st
   return `${before}${all.join(', ')}${after}`;
 };
 
-/** Prints values on one line, each container once: what is on `path` already is a cycle. */
+/** Prints a value on one line. `#path` holds the enclosing containers, to detect cycles. */
 class Printer {
   readonly #path: object[] = [];
 
@@ -119,14 +119,14 @@ class Printer {
     return /^[\w$]+$/.test(key) ? key : quote(key);
   }
 
-  /** Reads the descriptor, not the property: printing must not run anyone's getter. */
+  /** Reads the descriptor, because printing must not run getters. */
   #property(value: object, key: string | symbol): string {
     const property = getOwnPropertyDescriptor(value, key);
     return property && 'value' in property ? this.print(property.value) : '[getter]';
   }
 }
 
-/** A value on one short line, the way one would write it in JavaScript. Never throws, whatever it is given. */
+/** Formats any value as one short line of JavaScript-like text. It never throws and runs no getters. */
 export const print = (value: unknown): string => {
   const text = new Printer().print(value);
   return text.length > LIMITS.line ? `${text.slice(0, LIMITS.line)}…` : text;

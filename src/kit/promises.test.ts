@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { deferred, outcome, settle, failOnUnhandledRejection } from './promises.ts';
 
-it('tells a promise that waits from one that is decided', async () => {
+it('reports whether a promise is pending, resolved or rejected', async () => {
   const { promise, resolve } = deferred<number>();
   expect(await outcome(promise)).toEqual({ state: 'pending' });
   resolve(1);
@@ -22,7 +22,7 @@ it('settles chains of promises without a timer', async () => {
   expect(steps).toBe(20);
 });
 
-/** Vitest counts stray rejections too, and would fail the run for one that is made on purpose. */
+/** Vitest also listens for unhandled rejections, and would fail the run for a deliberate one. */
 const withoutVitestListening = async (body: () => Promise<void>) => {
   const others = process.listeners('unhandledRejection');
   process.removeAllListeners('unhandledRejection');
@@ -33,7 +33,7 @@ const withoutVitestListening = async (body: () => Promise<void>) => {
   }
 };
 
-it('fails a body that leaves a rejection behind, and only that body', async () => {
+it('fails only a body that causes an unhandled rejection', async () => {
   await withoutVitestListening(async () => {
     const unhandled = failOnUnhandledRejection(() => void Promise.reject(new Error('stray')));
     await expect(unhandled).rejects.toThrow('a promise was rejected and nobody handled it: Error: stray');

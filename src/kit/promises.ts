@@ -4,14 +4,14 @@ import { print } from './print.ts';
 const { apply } = Reflect;
 const { then } = Promise.prototype;
 
-/** A promise that someone else decides. */
+/** A promise together with the functions that settle it. */
 export interface Deferred<T> {
   promise: Promise<T>;
   resolve: (value: T) => void;
   reject: (error: unknown) => void;
 }
 
-/** A promise with its two ends: the test says when, and how, the work behind it ends. */
+/** Creates a promise that the test resolves or rejects when it chooses. */
 export const deferred = <T>(): Deferred<T> => {
   let resolve!: Deferred<T>['resolve'];
   let reject!: Deferred<T>['reject'];
@@ -22,16 +22,19 @@ export const deferred = <T>(): Deferred<T> => {
   return { promise, resolve, reject };
 };
 
-/** Lets everything that can go on without waiting go on: 50 turns of the microtask queue, and no timer. */
+/** Lets pending promise chains run, by yielding to the microtask queue 50 times. It uses no timer. */
 export const settle = async (): Promise<void> => {
   for (let tick = 0; tick < 50; tick++) await Promise.resolve();
 };
 
-/** What has become of a promise, as plain data. */
+/** The state of a promise, as a value that a test can compare. */
 export type Outcome<T> =
   { state: 'pending' } | { state: 'resolved'; value: T } | { state: 'rejected'; error: unknown };
 
-/** What becomes of a promise once everything has settled; a promise that waits for ever is `pending`, not a hang. */
+/**
+ * Calls `settle` and returns the promise's state. A promise that never settles is reported as `pending`, so
+ * the test does not hang.
+ */
 export const outcome = async <T>(promise: Promise<T>): Promise<Outcome<T>> => {
   let result: Outcome<T> = { state: 'pending' };
   apply(then, Promise.resolve(promise), [
@@ -50,14 +53,14 @@ interface Host {
   setImmediate?: (done: () => void) => void;
 }
 
-/** Where a host tells of rejections that nobody handled: Node's `process`, or a window's or Worker's global. */
+/** Unhandled rejections are reported on Node's `process`, or on the global object of a window or Worker. */
 const host = globalThis as Host;
 const { process, setImmediate } = host;
 const [event, on, off] = process?.on
   ? ['unhandledRejection', process.on.bind(process), process.off?.bind(process)]
   : ['unhandledrejection', host.addEventListener?.bind(host), host.removeEventListener?.bind(host)];
 
-/** Node tells of a stray rejection right after the microtasks; Chromium a few tasks later. */
+/** Node reports an unhandled rejection right after the microtasks, Chromium a few tasks later. */
 const TASKS_TO_WAIT = setImmediate ? 1 : 4;
 
 let nextTask: (() => Promise<void>) | undefined;
@@ -66,8 +69,8 @@ const tick = (): Promise<void> =>
   setImmediate ? new Promise((done) => setImmediate(done)) : (nextTask ??= taskWaiter())();
 
 /**
- * Runs `body`, and throws if a promise was rejected meanwhile with nobody to handle it: a runner that sees
- * such a rejection late cannot say which test it belongs to.
+ * Runs `body` and throws if it caused an unhandled rejection. A test runner would see the rejection too late
+ * to know which test caused it.
  */
 export const failOnUnhandledRejection = async (body: () => void | Promise<void>): Promise<void> => {
   const rejections: unknown[] = [];

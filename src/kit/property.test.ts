@@ -42,7 +42,7 @@ it('waits for asynchronous bodies', async () => {
   expect(error?.message).toBe('failed at 3');
 });
 
-it('cannot be talked out of trying its cases by the code under test', async () => {
+it('runs all cases even if the code under test tampers with fast-check', async () => {
   const options = { why: '', seed: 1, runs: 10, of: fc.nat() };
   fc.configureGlobal({ interruptAfterTimeLimit: 0, markInterruptAsFailure: false });
   let tried = 0;

@@ -12,21 +12,21 @@ import { failOnUnhandledRejection } from './promises.ts';
 import { createStory, withStory, type Story } from './story.ts';
 import { witness } from './witness.ts';
 
-/**
- * fast-check, for its arbitraries. The kit may be imported by the code under test as well, so it is frozen; in a
- * call that is said to be pure, so that a page whose figure needs only the simulator does not load it.
- */
+// Frozen because the code under test may import the kit too. The pure annotation lets a bundler drop
+// fast-check from pages that need only the simulator.
+/** fast-check, for its arbitraries (value generators): `fc.nat()`, `fc.array(…)` and so on. */
 export const fc: Readonly<typeof fastCheck> = /* @__PURE__ */ (() => Object.freeze({ ...fastCheck }))();
 export type { Arbitrary };
 
+/** The cases that `property` generates. */
 export interface PropertyOptions<T> {
-  /** Why it matters, for the learner. */
+  /** Why the property matters. The learner sees this when the test fails. */
   why: string;
-  /** The same seed gives the same cases, everywhere and always. */
+  /** The same seed generates the same cases in every runtime. */
   seed: number;
-  /** How many cases are tried. There is no time limit: the runner has one. */
+  /** The number of cases. Only the test runner limits the time. */
   runs: number;
-  /** What the cases are made of. */
+  /** The fast-check arbitrary that generates the cases. */
   of: Arbitrary<T>;
 }
 
@@ -35,7 +35,7 @@ interface FailedCase {
   log: StoryLog;
 }
 
-/** What is not a case is decided by arbitraries (`filter`), never from inside: the code under test runs there. */
+/** Only arbitraries (`filter`) may skip a case. Otherwise the code under test could skip its own failures. */
 const asFailure = (error: unknown): unknown =>
   PreconditionFailure.isFailure(error) ? new Error('fc.pre cannot be used inside a property') : error;
 
@@ -49,8 +49,8 @@ const interimHeader = (seed: number) =>
   `(The smallest failing case that was found in time: seed ${seed}. The test ended while a smaller one was tried.)`;
 
 /**
- * Looking for stray rejections after each case takes Safari 10 ms, so it is done once, after all of them. Only if there
- * was one, the cases are tried again, one by one, to find whose it was.
+ * Waiting for unhandled rejections takes 10 ms in Safari, so it is done once, after all cases. If there was
+ * one, the cases run again with a wait after each, to find the case that caused it.
  */
 const withRejectionCheck = async <Result extends { failed: boolean }>(
   tryCases: (run: typeof failOnUnhandledRejection) => Promise<Result>,
@@ -67,8 +67,8 @@ const withRejectionCheck = async <Result extends { failed: boolean }>(
 };
 
 /**
- * A test's body that tries seeded random cases. If one fails it is shrunk, and the error thrown is the one
- * that the smallest failing case threw, with that case's story.
+ * Creates the body of a property-based test, which runs `body` on seeded random cases. A failing case is
+ * shrunk, and the test throws the error of the smallest failing case, with that case's story.
  */
 export const property =
   <T>(options: PropertyOptions<T>, body: (value: T, s: Story) => void | Promise<void>) =>
@@ -95,7 +95,7 @@ export const property =
     resetConfigureGlobal();
     const result = await withRejectionCheck(tryCases);
     if (!result.failed && result.numRuns === numRuns) return;
-    // Shrinking only ever moves on to a smaller case that fails too: the last failure is the smallest.
+    // Shrinking only moves to smaller failing cases, so the last failure is the smallest.
     if (!last) throw new Error(`only ${result.numRuns} of ${numRuns} cases were tried`);
     throw withStory(last.error, [resultHeader(result, numRuns), ...last.log.lines()], options.why);
   };

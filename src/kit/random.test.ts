@@ -13,13 +13,13 @@ it('gives the numbers of the reference implementation', () => {
   expect(outputs).toEqual([0xf1391922, 0x6fe53806, 0xa5be2840, 0xf510ee70]);
 });
 
-it('jumps where the reference implementation jumps', () => {
+it('jumps to the same state as the reference implementation', () => {
   const state = seeded();
   jump(state);
   expect(unsigned(state)).toEqual([0x2a6dd50d, 0x01177499, 0xd7eb7d01, 0xddc48284]);
 });
 
-it('repeats itself for a seed and differs between neighbouring seeds', () => {
+it('gives the same sequence for a seed, and different ones for adjacent seeds', () => {
   const draw = (seed: number) => Array.from({ length: 4 }, random(seed).uint32);
   expect(draw(1)).toEqual(draw(1));
   expect(draw(1)).not.toEqual(draw(2));
@@ -33,7 +33,7 @@ it('splits off a child whose numbers do not depend on what the parent draws late
   expect(random(5).split().uint32()).not.toBe(one.uint32());
 });
 
-it('forks generators by name, whatever has been drawn before', () => {
+it('forks generators by name, independently of earlier draws', () => {
   const one = random(5);
   const early = one.fork('network').uint32();
   one.float();
@@ -47,7 +47,7 @@ it('forks generators by name, whatever has been drawn before', () => {
   expect(new Set([early, ...others.map(({ uint32 }) => uint32())]).size).toBe(5);
 });
 
-it('draws integers from the whole range, both ends included, and evenly', () => {
+it('draws integers uniformly from an inclusive range', () => {
   const dice = random(3);
   const counts = new Map<number, number>();
   for (let i = 0; i < 6_000; i++) {
@@ -59,7 +59,7 @@ it('draws integers from the whole range, both ends included, and evenly', () => 
   expect(() => dice.int(2, 1)).toThrow(RangeError);
 });
 
-it('shuffles a copy and picks from what is there', () => {
+it('shuffles a copy, and picks only from a non-empty array', () => {
   const items = [1, 2, 3, 4, 5, 6, 7, 8];
   const shuffled = random(1).shuffle(items);
   expect(shuffled).not.toEqual(items);

@@ -1,24 +1,27 @@
 const { imul } = Math;
 
-/** A reproducible stream of random numbers: one seed, one sequence, on every machine. */
+/** A seeded pseudorandom number generator. A seed produces the same sequence on every machine. */
 export interface Random {
-  /** A whole number in [0, 2^32). */
+  /** An integer in [0, 2^32). */
   uint32: () => number;
-  /** A fraction in [0, 1) with 53 random bits: what `Math.random` gives. Needs no `this`. */
+  /** A number in [0, 1) with 53 random bits, like `Math.random`. It does not use `this`. */
   float: () => number;
-  /** A whole number from `low` to `high`, both included, without bias (0 <= high - low < 2^32; RangeError). */
+  /**
+   * A uniformly distributed integer from `low` to `high`, inclusive. Throws a RangeError if `low > high`.
+   * `high - low` must be below 2^32.
+   */
   int: (low: number, high: number) => number;
   /** True with probability `p`. */
   chance: (p: number) => boolean;
-  /** One of `items`, which must not be empty (RangeError). */
+  /** A random element. Throws a RangeError if `items` is empty. */
   pick: <T>(items: readonly T[]) => T;
-  /** The items in a random order, as a new array. */
+  /** A new array with the items in random order. */
   shuffle: <T>(items: readonly T[]) => T[];
-  /** A generator of its own: the streams of parent and child do not overlap for 2^64 numbers. */
+  /** An independent generator. Its sequence does not overlap with this one's for 2^64 numbers. */
   split: () => Random;
   /**
-   * The generator of that name below this one. It depends on the seed and the names alone, never on what has
-   * been drawn: one part of a program can draw more without changing the luck of another.
+   * A child generator that depends only on the seed and the name, not on the numbers drawn so far. Give each
+   * component its own fork, so that extra draws in one do not change the sequence of another.
    */
   fork: (name: string) => Random;
 }
@@ -43,7 +46,7 @@ export const step = (s: State): number => {
   return result;
 };
 
-/** Moves the state on by 2^64 steps at once, with the polynomial that the authors publish. */
+/** Advances the state by 2^64 steps, using the authors' jump polynomial. */
 export const jump = (s: State): void => {
   const sum: State = [0, 0, 0, 0];
   for (const word of [0x8764000b, 0xf542d2d3, 0x6fa035c3, 0x77f2db5b]) {
@@ -55,21 +58,21 @@ export const jump = (s: State): void => {
   for (let i = 0; i < 4; i++) s[i as 0] = sum[i as 0];
 };
 
-/** MurmurHash3's finaliser: every bit of the input decides over every bit of the result. */
+/** MurmurHash3's finaliser: every input bit affects every output bit. */
 const mix = (x: number): number => {
   let h = imul(x ^ (x >>> 16), 0x85ebca6b);
   h = imul(h ^ (h >>> 13), 0xc2b2ae35);
   return h ^ (h >>> 16);
 };
 
-/** Four words from one seed, mixed out of a Weyl sequence: nearby seeds share nothing. */
+/** Expands a seed to four words through a Weyl sequence, so that nearby seeds give unrelated states. */
 const initialState = (seed: number): State => {
   let weyl = seed | 0;
   const word = () => mix((weyl = (weyl + 0x9e3779b9) | 0));
   return [word(), word(), word(), word()];
 };
 
-/** The seed of a name below a seed: FNV-1a over the name's UTF-16 code units, started from the seed. */
+/** FNV-1a over the name's UTF-16 code units, starting from the parent's seed. */
 const childSeed = (seed: number, name: string): number => {
   let hash = mix(seed) ^ 0x811c9dc5;
   for (let i = 0; i < name.length; i++) hash = imul(hash ^ name.charCodeAt(i), 0x01000193);
@@ -116,5 +119,5 @@ const createGenerator = (state: State, seed: number): Random => {
   };
 };
 
-/** The generator for a seed (any whole number; its low 32 bits count). */
+/** Creates a seeded random number generator. Only the low 32 bits of the integer `seed` are used. */
 export const random = (seed: number): Random => createGenerator(initialState(seed), seed);

@@ -3,7 +3,7 @@ import { retention, type Track } from './retention.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** A list of the last ten objects; what comes before them is dropped, or only looks as if it were. */
+/** Keeps the last ten objects and passes older ones to `drop`, which may leak them. */
 const lastTen = (drop: (gone: object) => void) => (track: Track<'values' | 'labels'>) => {
   const list: object[] = [];
   for (let i = 0; i < 500; i++) {
@@ -14,14 +14,14 @@ const lastTen = (drop: (gone: object) => void) => (track: Track<'values' | 'labe
   return list;
 };
 
-it('tells objects that nobody holds from those that something still holds', async () => {
+it('distinguishes collected objects from retained ones', async () => {
   expect(await retention(lastTen(() => {}))).toEqual({ values: 'collected', labels: 'collected' });
   const statistics: object[] = [];
   const kept = lastTen((gone) => void statistics.push(gone));
   expect(await retention(kept)).toEqual({ values: 'still in memory', labels: 'collected' });
 });
 
-it('counts what the returned structure holds, also when it comes by a promise', async () => {
+it('keeps the returned structure alive, even if it is returned asynchronously', async () => {
   const fill = async (track: Track<'entries'>) => {
     await Promise.resolve();
     return Array.from({ length: 100 }, (_, i) => track('entries', { i }));
@@ -29,13 +29,13 @@ it('counts what the returned structure holds, also when it comes by a promise', 
   expect(await retention(fill)).toEqual({ entries: 'still in memory' });
 });
 
-it('accuses nobody where the collector is lazy', async () => {
-  vi.stubGlobal('ArrayBuffer', Object); // So there is next to no garbage, and no reason to collect.
+it('reports no leak if the collector never runs', async () => {
+  vi.stubGlobal('ArrayBuffer', Object); // Almost no garbage, so no collection.
   const kept: object[] = [];
   expect(await retention((track) => void kept.push(track('values', {})))).toEqual({ values: 'collected' });
 });
 
-it('goes on where there is no room for more garbage', async () => {
+it('continues when allocating garbage fails', async () => {
   let allocations = 0;
   const { ArrayBuffer } = globalThis;
   vi.stubGlobal('ArrayBuffer', function (size: number) {

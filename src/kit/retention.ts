@@ -1,46 +1,50 @@
 /**
- * Retention: does something still hold what was thrown away?
+ * Detects memory leaks: objects that a data structure still references after it has removed them.
  *
- * Nobody outside can look into the learner's structures, but a collector looks everywhere: what a `WeakRef` no longer
- * finds was held by nobody. No program can order a collection, and engines differ in when they collect. So garbage is
- * made until witnesses are gone, objects of which it is known that nobody holds them; only then does it count against
- * the learner that other objects are still there. If the witnesses outlive all the garbage, the collector was lazy,
- * and nobody is accused. Objects that are gone need no witnesses: code that holds nothing is done after one collection.
+ * A test cannot inspect a learner's structures, but the garbage collector can: a cleared `WeakRef` proves
+ * that nothing referenced its target. A program cannot force a collection, and engines differ in when they
+ * collect. So this module allocates garbage until some sentinels, objects known to be unreachable, have been
+ * collected. Only then does a surviving object count as a leak. If the sentinels survive until the timeout,
+ * the test passes. Collected objects need no sentinels, so code without leaks is done after one collection.
  *
- * What keeps it just:
- * - the witnesses are a chain as old as the objects. Engines seldom collect what is old, and until they do, a dead old
- *   link keeps alive whatever it leads to: in a linked list of the learner's, and in the chain just so;
- * - the chain's end is held until the rest has gone: a collection that began too early to count is over by then;
- * - two elders go last, one after the other. An engine may collect the witnesses as young objects, and leave alone what
- *   dead old ones lead to; what has outlived two collections is old, and goes only when everything is looked at;
- * - an object that a `WeakRef` is asked for lives on for a while: each is asked once, when the witnesses have gone;
- * - some engines take any number on the stack for a pointer, and one such number can hold a whole list. (Safari's: one
- *   try in a hundred, with a right cache.) So there are three tries, and only what is left of each counts.
+ * These rules prevent false positives:
+ * - The sentinels form a linked list as old as the tracked objects. Engines rarely collect the old
+ *   generation, and until they do, a dead old link keeps its successors alive, in the learner's list and in
+ *   this one alike.
+ * - The end of the list is held until the rest is collected. By then, any collection that started too early
+ *   to count has finished.
+ * - Two old objects are released last, one after the other. A minor collection may free the sentinels and
+ *   leave whatever dead old objects point to. An object that has survived two collections is in the old
+ *   generation, so only a full collection frees it.
+ * - `deref` keeps its target alive for a while, so each `WeakRef` is read once, after the sentinels are gone.
+ * - Some engines scan the stack conservatively, and one number that looks like a pointer can retain a whole
+ *   list (in Safari, about one attempt in a hundred with a correct cache). So there are three attempts, and a
+ *   leak must show in all of them.
  */
 
 const { FinalizationRegistry: Registry, WeakRef: Ref, setTimeout } = globalThis;
 const { min } = Math;
 const now = performance.now.bind(performance);
 
-/** So many of the tracked objects may stay: a bounded structure still holds the last of them. */
+/** A bounded structure rightly keeps the most recent of the tracked objects. */
 const MAX_SURVIVING_FRACTION = 0.1;
 const ATTEMPTS = 3;
 /**
- * The garbage for one collection. V8 begins one in peace for 64 MB outside of its heap. For 128 MB, if its heap may have
- * 256, it drops everything to collect, gives memory back in haste, and has died of it on a busy machine.
+ * The garbage that triggers one collection. V8 starts a normal collection after 64 MB of external memory. At
+ * 128 MB with a 256 MB heap limit it starts an emergency collection, which has crashed it on a busy machine.
  */
 const GARBAGE_BUFFERS = 5;
 const BUFFER_BYTES = 2 ** 24;
 const COLLECTION_WAIT_MS = 250;
-/** After so long the collector counts as lazy. */
+/** If the collector has not run by then, the test passes. */
 const TIMEOUT_MS = 3_500;
 
 const sleep = (): Promise<void> => new Promise((done) => setTimeout(done, 1));
 
-/** Follows `object` under a name, and returns it. */
+/** Tracks `object` under a name and returns it. */
 export type Track<Name extends string> = <T extends object>(name: Name, object: T) => T;
 
-/** The objects of one name in one try, and how many of them the engine has reported as gone. */
+/** The objects tracked under one name in one attempt, and how many the engine has reported as collected. */
 interface Batch {
   refs: WeakRef<object>[];
   reported: number;
@@ -48,20 +52,20 @@ interface Batch {
 
 const isCollected = ({ refs }: Batch): boolean =>
   refs.filter((ref) => ref.deref()).length <= MAX_SURVIVING_FRACTION * refs.length;
-/** May lag behind `isGone`, but keeps nothing alive by asking. */
+/** May lag behind `isCollected`, but does not call `deref`, which would keep the objects alive. */
 const isReported = ({ refs, reported }: Batch): boolean =>
   refs.length - reported <= MAX_SURVIVING_FRACTION * refs.length;
 
-/** A piece of garbage: zeros that nobody reads, so that most systems spend no memory on them. */
+/** The zeros are never read, so most systems commit no memory for them. */
 const allocateGarbage = (): unknown => {
   try {
     return new ArrayBuffer(BUFFER_BYTES);
   } catch {
-    return undefined; // No room for it: what there is must do.
+    return undefined; // Out of memory: the garbage allocated so far has to do.
   }
 };
 
-/** Makes garbage enough for one collection, and gives the engine time for it. */
+/** Allocates enough garbage for one collection and waits for it. */
 const provokeCollection = async (end: number): Promise<number> => {
   let isDone = false;
   const registry = new Registry(() => (isDone = true));
@@ -69,14 +73,14 @@ const provokeCollection = async (end: number): Promise<number> => {
   const held = [registry, ...Array.from({ length: GARBAGE_BUFFERS }, allocateGarbage)];
   const deadline = min(end, now() + COLLECTION_WAIT_MS);
   while (!isDone && now() < deadline) await sleep();
-  await sleep(); // Each registry is told in a task of its own.
+  await sleep(); // Each registry's callbacks run in a separate task.
   return held.length;
 };
 
-/** Provokes collections until something has happened; false if it was given up before. */
+/** Provokes collections until a condition holds. Returns false if it gave up first. */
 type WaitFor = (hasHappened: () => boolean) => Promise<boolean>;
 
-/** Gives up when the collector counts as lazy, or as soon as nobody is left to accuse. */
+/** Gives up at the timeout, or as soon as all tracked objects are collected. */
 const createWaiter = (isAllCollected: () => boolean): WaitFor => {
   const end = now() + TIMEOUT_MS;
   return async (hasHappened) => {
@@ -89,14 +93,14 @@ interface Link {
   next?: Link;
 }
 
-/** A chain that grows by a link with every object that is tracked, and of which only the last link is held. */
+/** A linked list that grows by one link for each tracked object. Only its last link is referenced. */
 class Sentinels {
   #links = 0;
   #collected = 0;
   #isDone = false;
   #last: Link = {};
   readonly #oldObjects: object[] = [{}, {}];
-  /** Tells of a link that is gone. To ask a `WeakRef` again and again would keep it alive. */
+  /** Reports collected links. Polling a `WeakRef` would keep them alive. */
   readonly #registry = new Registry((isLast: boolean) => {
     this.#collected++;
     this.#isDone ||= isLast;
@@ -108,7 +112,7 @@ class Sentinels {
     this.#last = this.#last.next = {};
   }
 
-  /** Waits until they are gone, the last one last; says whether they went in time. */
+  /** Waits for the sentinels to be collected, the last link last. Returns false if the waiter gave up. */
   async awaitCollection(waitFor: WaitFor): Promise<boolean> {
     const required = this.#links * (1 - MAX_SURVIVING_FRACTION);
     if (!(await waitFor(() => this.#collected >= required))) return false;
@@ -118,7 +122,7 @@ class Sentinels {
     return true;
   }
 
-  /** A function of its own: one that waits keeps what it has touched. */
+  /** A separate method, because a suspended async function keeps its local values alive. */
   #dropOldObject(): boolean {
     const oldObject = this.#oldObjects.pop();
     if (!oldObject) return false;
@@ -129,9 +133,10 @@ class Sentinels {
 }
 
 /**
- * Runs `use`, which tracks objects and throws them away, and says of each name whether nearly all of its objects are
- * `'collected'` or `'still in memory'`. What `use` returns stays in use meanwhile. `use` runs three times, so it builds
- * what it tries itself. On a machine so slow that no collection ends in time, all is `'collected'`.
+ * Checks for memory leaks. `use` builds a structure, tracks objects by name and lets the structure discard
+ * them. The result says for each name whether its objects are `'collected'` (at least 90 % of them) or
+ * `'still in memory'`. Return the structure from `use` to keep it alive during the check. `use` runs three
+ * times. If the engine does not collect garbage within 3.5 seconds, everything counts as `'collected'`.
  */
 export const retention = async <Name extends string>(
   use: (track: Track<Name>) => unknown,
@@ -139,7 +144,7 @@ export const retention = async <Name extends string>(
   const sentinels = new Sentinels();
   const registry = new Registry((batch: Batch) => batch.reported++);
   const subjects: unknown[] = [registry];
-  /** By name, the objects of each try. */
+  /** For each name, one batch per attempt. */
   const tracked = new Map<Name, Batch[]>();
   for (let i = 0; i < ATTEMPTS; i++) {
     const track: Track<Name> = (name, object) => {
@@ -153,13 +158,13 @@ export const retention = async <Name extends string>(
     };
     subjects.push(await use(track));
   }
-  await sleep(); // A new `WeakRef` holds its object until the task is over.
+  await sleep(); // A new `WeakRef` keeps its target alive until the current task ends.
   const isAllCollected = (): boolean => [...tracked.values()].every((attempts) => attempts.some(isReported));
   const hasCollected = await sentinels.awaitCollection(createWaiter(isAllCollected));
   const verdicts = [...tracked].map(([name, attempts]) => {
     const isRetained = hasCollected && !attempts.some(isCollected);
     return [name, isRetained ? 'still in memory' : 'collected'];
   });
-  subjects.length = 0; // They had to live until here, with all that they hold.
+  subjects.length = 0; // This use keeps the structures alive until here.
   return Object.fromEntries(verdicts) as Record<Name, 'collected' | 'still in memory'>;
 };

@@ -5,7 +5,7 @@ import { virtualTime } from './virtual-time.ts';
 
 const latency = { low: 1, high: 1 };
 
-/** Adds one to a shared number; `compares` says whether it minds that somebody else was faster. */
+/** Increments a shared counter. `compares` says whether it retries after a failed compare-and-set. */
 const addOne = async (store: Store, compares: boolean): Promise<void> => {
   const { value } = await store.get('count');
   const hasStored = await store.compareAndSet('count', value, Number(value ?? 0) + 1);
@@ -15,7 +15,7 @@ const addOne = async (store: Store, compares: boolean): Promise<void> => {
 it.each([
   [true, 20],
   [false, 13],
-])('finds who reads, then writes without comparing (compares: %s)', async (compares, sum) => {
+])('loses updates unless clients retry a failed compare-and-set (retries: %s)', async (compares, sum) => {
   const time = virtualTime();
   const store = sharedStore(time, { seed: 7 });
   const ten = async (client: Store) => {
@@ -25,7 +25,7 @@ it.each([
   expect(store.contents()).toEqual({ count: sum });
 });
 
-it('keeps copies, compares by value, and forgets by its own clock', async () => {
+it('stores copies, compares by value, and expires keys on its own clock', async () => {
   const time = virtualTime();
   const store = sharedStore(time, { latency, now: () => time.now() + 1_000 });
   const { get, compareAndSet } = store.client('a');
@@ -43,7 +43,7 @@ it('keeps copies, compares by value, and forgets by its own clock', async () => 
   await expect(compareAndSet('k', undefined, 1, 0)).rejects.toThrow(RangeError);
 });
 
-it('rejects calls in an outage; one whose answer is lost has happened', async () => {
+it('rejects calls during an outage, but applies a call whose response is lost', async () => {
   const time = virtualTime();
   const lines: string[] = [];
   const outage = { kind: 'outage', at: 2, for: 2, client: 'a' } as const;
@@ -62,7 +62,7 @@ it('rejects calls in an outage; one whose answer is lost has happened', async ()
   expect(store.calls()).toBe(4);
 });
 
-it('is slow, or loses some calls and some answers, while a fault lasts', async () => {
+it('delays responses, or loses requests and responses, while a fault is active', async () => {
   const time = virtualTime();
   const faults = [
     { kind: 'slow', at: 0, for: 50, by: 100 },

@@ -4,13 +4,13 @@ import { drawLatency, type Latency } from './sim/engine/network.ts';
 import { copyPlain, samePlain, type PlainData } from './sim/plain.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
-/** What a program sees of a store that others share. A call that rejects may have happened all the same. */
+/** A client's view of a shared key-value store. A call that rejects may still have taken effect. */
 export interface Store {
-  /** A copy of what is stored under `key`, undefined if nothing is, and the time by the store's own clock, in ms. */
+  /** Returns a copy of the value (undefined if there is none) and the time on the store's clock, in ms. */
   get: (key: string) => Promise<{ value: PlainData | undefined; now: number }>;
   /**
-   * Stores a copy of `value` if what is there is still the same as `expected` (undefined: nothing), and says whether it
-   * did. The key is gone `ttlMs` later; without `ttlMs` it stays.
+   * Atomically stores a copy of `value` if the current value deeply equals `expected` (undefined: the key is
+   * absent). Returns whether it did. The key expires after `ttlMs`, or never if that is omitted.
    */
   compareAndSet: (
     key: string,
@@ -20,43 +20,47 @@ export interface Store {
   ) => Promise<boolean>;
 }
 
-/** What goes wrong from `at` on, in ms of virtual time, for `for` ms or for good: for one client, or for all. */
+/**
+ * A fault that starts at `at` ms of virtual time and lasts `for` ms (default: forever). It affects `client`
+ * (default: all clients).
+ */
 export type StoreFault = { readonly at: number; readonly for?: number; readonly client?: string } & (
   | {
-      /** No call that arrives is done, and no answer gets through: calls reject. */
+      /** All requests and responses are lost, so calls reject. */
       readonly kind: 'outage';
     }
   | {
-      /** Answers come `by` ms late. */
+      /** Responses are delayed by `by` ms. */
       readonly kind: 'slow';
       readonly by: number;
     }
   | {
-      /** With this probability a call is lost on its way, and as often its answer. */
+      /** Each request, and each response, is lost with probability `rate`. */
       readonly kind: 'loss';
       readonly rate: number;
     }
 );
 
+/** The latency, faults and clock of a shared store. */
 export interface StoreOptions {
-  /** How long a call takes to arrive, and its answer to come back: from 1 to 10 ms each, if not said. */
+  /** The one-way latency of a request or response. Default: 1 to 10 ms. */
   readonly latency?: Latency;
   readonly faults?: readonly StoreFault[];
-  /** Decides over latencies and losses (1 if not said). */
+  /** The seed for latencies and losses. Default: 1. */
   readonly seed?: number;
-  /** The store's own clock, in ms (that of virtual time, if not said). */
+  /** The store's clock, in ms. Default: virtual time. */
   readonly now?: () => number;
-  /** Is told each call when it has happened or is lost: `s.say` of a story, for example. */
+  /** Receives a log line for each call that is executed or lost. Pass a story's `s.say`. */
   readonly tell?: (line: string) => void;
 }
 
-/** A store, and what a test sees of it. */
+/** The test's view of a shared store. */
 export interface SharedStore {
-  /** The store as the client of that name reaches it. */
+  /** Creates a client with this name, to pass to the code under test. */
   client: (name: string) => Store;
-  /** All that is stored now. */
+  /** All entries that have not expired. */
   contents: () => Record<string, PlainData>;
-  /** How many calls have been made so far, lost ones included. */
+  /** The number of calls so far, including lost ones. */
   calls: () => number;
 }
 
@@ -65,7 +69,7 @@ interface Entry {
   expiresAt: number;
 }
 
-/** The values themselves: every method is one moment. */
+/** The stored data. Each method is atomic. */
 class Entries {
   readonly #entries = new Map<string, Entry>();
   readonly #now: () => number;
@@ -98,7 +102,10 @@ const requireTtl = (ttlMs: number): void => {
   if (!(ttlMs > 0)) throw new RangeError(`a key lives for more than 0 ms, not for ${print(ttlMs)}`);
 };
 
-/** What meets one client's calls: it draws the same numbers for each, so that a fault changes nobody else's luck. */
+/**
+ * One client's connection. Every transmission draws the same amount of random numbers, so a fault does not
+ * change what happens to other calls.
+ */
 class ClientLink {
   readonly #time: VirtualTime;
   readonly #random: Random;
@@ -111,7 +118,7 @@ class ClientLink {
     this.#faults = (options.faults ?? []).filter((fault) => (fault.client ?? client) === client);
   }
 
-  /** Carries something one way, and says whether it arrived. */
+  /** Waits for a one-way transmission and returns whether it arrived. */
   async transmit(isResponse: boolean): Promise<boolean> {
     const { float } = this.#random;
     const [delay, roll] = [drawLatency(this.#latency, float()), float()];
@@ -129,8 +136,9 @@ class ClientLink {
 }
 
 /**
- * A store that several clients share over a network: calls take time, overlap, and fail as `faults` say. Each is done at
- * one moment between its beginning and its end. The same options and calls give the same answers.
+ * Creates a key-value store that several clients share over a simulated network. Calls take virtual time,
+ * overlap, and fail as `faults` specifies. Each takes effect atomically between its start and its end. The
+ * same options and calls give the same results.
  */
 export const sharedStore = (time: VirtualTime, options: StoreOptions = {}): SharedStore => {
   const now = options.now ?? time.now;

@@ -1,11 +1,11 @@
 import { plural } from '../domain/text.ts';
 
-/** One line of a story. Its text may still change: a call is told when it begins, its result when it ends. */
+/** One line of a story. It is mutable because a call is logged when it starts and its result when it ends. */
 export interface StoryLine {
   text: string;
 }
 
-/** How many lines are kept of a long story: how it began, and what led to the end. */
+/** How many lines to keep from the start and from the end of a long story. */
 export interface StorySize {
   readonly first: number;
   readonly last: number;
@@ -13,30 +13,30 @@ export interface StorySize {
 
 interface Entry extends StoryLine {
   readonly depth: number;
-  /** Whether the story turns here: it is told even if what stands around it is not. */
+  /** A key line is kept even if the lines around it are omitted. */
   readonly isKey: boolean;
 }
 
-/** Steps in a row that are not told. One alone would take no more room than the words for it. */
+/** A run of omitted lines. A run of one is shown as that line, which is no longer than a placeholder. */
 interface Gap {
   readonly count: number;
   readonly last?: Entry;
 }
 
-/** A step that is told though those before it are not. */
+/** An entry that is shown although the entries before it are omitted. */
 interface RetainedEntry {
   readonly before: Gap;
   readonly entry: Entry;
 }
 
-/** How many turns are told between how a story began and how it ended. */
+/** The limit for the omitted middle of a story. The latest key lines are kept. */
 const MAX_KEY_LINES = 12;
-/** Deeper calls are indented no further: code that calls itself without end would leave only blanks. */
+/** Deeper calls are not indented further, or infinite recursion would fill the lines with spaces. */
 const MAX_INDENT = 6;
 
 /**
- * Whether a line that `tellTrace` wrote, as it is or trimmed, says that a node has become another: messages come by the
- * hundred, and it is these few that decide.
+ * Whether a line from `formatTrace`, trimmed or not, reports a state change, crash or exception. These few
+ * lines explain a failure better than the hundreds of messages around them.
  */
 export const isKeyLine = (line: string): boolean => /^ *\d+ ms {2}\S+ (?:changes:|crashes|throws)/.test(line);
 
@@ -48,15 +48,17 @@ const formatGap = ({ count, last }: Gap): string[] =>
 
 const formatRetained = ({ before, entry }: RetainedEntry): string[] => [...formatGap(before), entry.text];
 
-/** The lines of one story, in order; of the middle of a long one only the turns are kept, and the rest is counted. */
+/**
+ * Collects the lines of a story. In the middle of a long story it keeps only key lines and counts the rest.
+ */
 export class StoryLog {
   readonly #first: Entry[] = [];
   readonly #last: Entry[] = [];
   readonly #size: StorySize;
   #keyLines: readonly RetainedEntry[] = [];
-  /** What was left out since the last turn. */
+  /** The lines omitted since the last key line. */
   #gap = NO_GAP;
-  /** The last call in this gap that is inside no other, and what was left out inside it. */
+  /** The last top-level call in this gap, and the lines omitted inside that call. */
   #outerCall: RetainedEntry | undefined;
   #gapInCall = NO_GAP;
   #depth = 0;
@@ -74,7 +76,7 @@ export class StoryLog {
     return entry;
   }
 
-  /** What is said while `run` runs is indented: it happens inside the line before. */
+  /** Indents the lines that are added during `run`, to show that they belong to the previous line. */
   nested<T>(run: () => T): T {
     this.#depth++;
     try {
@@ -106,7 +108,7 @@ export class StoryLog {
     this.#keyLines = [{ ...next, before: { count, last: next.before.last ?? oldest.entry } }, ...others];
   }
 
-  /** What the end begins with may happen inside a call that was left out: that one is told. */
+  /** If the final lines start inside an omitted call, that call is shown too. */
   #formatLastGap(): string[] {
     const isInside = this.#last[0] !== undefined && this.#last[0].depth > 0;
     return isInside && this.#outerCall

@@ -42,11 +42,11 @@ it('rethrows the same error with the story and the reason', async () => {
   expect({ ...error }).toEqual({ story: ['the clock moves to 1000 ms'], why: 'Because.' });
 });
 
-it('says nothing when the body passes', async () => {
+it('resolves when the body passes', async () => {
   await expect(story('Because.', (s) => s.say('a line'))()).resolves.toBeUndefined();
 });
 
-it('never overwrites what an error already has, and wraps what is no object', async () => {
+it('never overwrites a property of the error, and wraps a thrown primitive', async () => {
   const own = Object.assign(new Error('x'), { story: 'mine' });
   expect((await failing(() => Promise.reject(own))).story).toBe('mine');
   const wrapped = await failing(() => {
@@ -55,7 +55,7 @@ it('never overwrites what an error already has, and wraps what is no object', as
   expect(wrapped).toMatchObject({ message: "threw 'text', which is not an Error", why: 'Because.' });
 });
 
-it('lets a frozen or hostile error through as it is', async () => {
+it('rethrows a frozen or hostile error unchanged', async () => {
   const frozen = Object.freeze(new Error('frozen'));
   expect(await failing(() => Promise.reject(frozen))).toBe(frozen);
   const hostile = new Proxy(new Error('x'), {
@@ -66,7 +66,7 @@ it('lets a frozen or hostile error through as it is', async () => {
   expect(await failing(() => Promise.reject(hostile))).toBe(hostile);
 });
 
-it('tells each call made through a watched object, and none that the object makes itself', async () => {
+it('logs calls made through a watched object, but not its internal calls', async () => {
   const error = await failing((s) => {
     const counter = s.create('counter', Counter);
     expect(counter.add(2).add(3)).toBe(counter);
@@ -86,7 +86,7 @@ it('tells each call made through a watched object, and none that the object make
   ]);
 });
 
-it('hands out what a frozen object holds, as a Proxy must', async () => {
+it('returns the real properties of a frozen object, as a Proxy must', async () => {
   const error = await failing((s) => {
     const fixed = s.watch('fixed', Object.freeze({ answer: () => 42 }));
     throw new Error(String(fixed.answer()));
@@ -110,7 +110,7 @@ it('completes the line of a promise when it settles', async () => {
   ]);
 });
 
-it('indents what happens inside a call, and hands the calls of a spy to the test', async () => {
+it('indents nested calls, and records the arguments of a spy', async () => {
   const error = await failing((s) => {
     const [onAdd, calls] = s.spy('onAdd', (n: number) => n * 2);
     const adder = s.watch('adder', { add: (n: number) => void onAdd(n) });
@@ -130,14 +130,14 @@ it('keeps the beginning and the end of a long story', async () => {
   expect(error.story.slice(3, 6)).toEqual(['step 3', '… 1,204 more steps …', 'step 1208']);
 });
 
-it('says that a class is missing instead of failing inside', async () => {
+it('reports a missing class clearly', async () => {
   const missing = undefined as unknown as typeof Counter;
   expect((await failing((s) => void s.create('counter', missing))).message).toBe(
     'the class for counter is missing: is it exported?',
   );
 });
 
-it('tells as many lines of a long story as it is asked to', async () => {
+it('truncates a long story to the requested size', async () => {
   const { story: lines } = await failing(
     (s) => {
       for (let line = 1; line <= 9; line++) s.say(`line ${line}`);
@@ -148,7 +148,7 @@ it('tells as many lines of a long story as it is asked to', async () => {
   expect(lines).toEqual(['line 1', '… 6 more steps …', 'line 8', 'line 9']);
 });
 
-it('tells of the middle of a long story where a node became another, and the call that its end is part of', async () => {
+it('keeps the state changes in the middle of a long story, and the call that encloses its end', async () => {
   const { story: lines } = await failing(
     (s) => {
       s.say('n1, n2');
@@ -176,7 +176,7 @@ it('tells of the middle of a long story where a node became another, and the cal
   ]);
 });
 
-it('keeps the latest turns of a story that has too many, and indents calls without end no further', async () => {
+it('keeps only the latest key lines, and limits the indentation of deep recursion', async () => {
   const { story: lines } = await failing(
     (s) => {
       for (let at = 0; at < 100; at++) s.say(`${at} ms  n1 changes: term`);

@@ -6,22 +6,22 @@ import { formatCall, logCall, watch } from './watch.ts';
 const { apply, construct, defineProperty, isExtensible } = Reflect;
 const { hasOwn } = Object;
 
-/** What a test's body tells its story with. */
+/** Records what a test does, so that a failure can show the steps that led to it. */
 export interface Story {
-  /** Adds a line. */
+  /** Adds a line to the story. */
   say: (line: string) => void;
   /**
-   * A stand-in for `target`: each call and read made through it becomes a line with its result. `opening` is
-   * a line that introduces it.
+   * Returns a proxy for `target` that logs every method call and property read, with its result. `opening` is
+   * an optional line that introduces the object.
    */
   watch: <T extends object>(name: string, target: T, opening?: string) => T;
-  /** `new Class(...args)` as the first line, and the watched instance. Throws what the constructor throws. */
+  /** Runs and logs `new Class(...args)`, and returns the instance wrapped by `watch`. Errors propagate. */
   create: <A extends unknown[], T extends object>(
     name: string,
     Class: new (...args: A) => T,
     ...args: A
   ) => T;
-  /** A function to hand out: each call becomes a line, and its arguments an item of the array beside it. */
+  /** Returns a callback that logs its calls, and an array that collects the arguments of each call. */
   spy: <A extends unknown[], R = void>(name: string, body?: (...args: A) => R) => [(...args: A) => R, A[]];
 }
 
@@ -57,7 +57,6 @@ const spy: (log: StoryLog) => Story['spy'] = (log) => (name, body) => {
   return [Object.defineProperty(spied, 'name', { value: name }), calls];
 };
 
-/** The storyteller that writes into `log`. */
 export const createStory = (log: StoryLog): Story => ({
   say: (line) => void log.add(line, isKeyLine(line)),
   watch: (name, target, opening) => {
@@ -77,7 +76,7 @@ const attach = (error: object, key: string, value: unknown): void => {
 };
 
 /**
- * The same error with `story`, `why` and whatever `more` holds as properties of its own; what is no object is
+ * Adds `story`, `why` and the fields of `extra` to a thrown value as own properties. A primitive is first
  * wrapped in an Error.
  */
 export const withStory = (
@@ -90,15 +89,16 @@ export const withStory = (
   try {
     for (const [key, value] of Object.entries({ story, why, ...extra })) attach(error, key, value);
   } catch {
-    // A hostile error (a Proxy that throws) goes out as it came: it fails the test all the same.
+    // A Proxy whose trap throws is returned unchanged. It still fails the test.
   }
   return error;
 };
 
 /**
- * A test's body that tells a story: if it throws, the error carries what was done (`story: string[]`) and
- * why it matters (`why`). A rejected promise that nobody handles fails it too. Works under any runner:
- * `it('…', story('…', (s) => { … }))`. `size` says how many lines of a long story are told.
+ * Creates a test body that records its steps: `it('…', story('…', (s) => { … }))`. If `body` throws, the
+ * error carries the steps (`story: string[]`) and why the behaviour matters (`why`). An unhandled rejection
+ * also fails the test. `size` limits a long story; the default is its first 4 and last 15 lines. It works
+ * with any test runner.
  */
 export const story =
   (why: string, body: (s: Story) => void | Promise<void>, size?: StorySize) => async (): Promise<void> => {

@@ -1,16 +1,18 @@
-/** What a loss of power leaves of the bytes that a file had not synced. */
+/** A torn write: given a file's unsynced bytes, returns the bytes that a power loss leaves in their place. */
 export type Tear = (unsynced: Uint8Array) => Uint8Array;
 
-/** A power loss that can expose stale bytes: those that a file held at the same positions before it was truncated. */
+/**
+ * A torn write that can expose stale bytes: those that the file held at the same offsets before a truncation.
+ */
 export interface StaleTear {
-  /** Both arrays have the same length. `stale` has zeros where the file never held anything. */
+  /** Both arrays have the same length. `stale` has zeros at offsets that the file never used. */
   readonly mix: (unsynced: Uint8Array, stale: Uint8Array) => Uint8Array;
 }
 
 const corruptFrom = (bytes: Uint8Array, from: number, change: (byte: number, index: number) => number) =>
   bytes.map((byte, index) => (index < from ? byte : change(byte, index)));
 
-/** Ways to lose power, by what is left of the bytes that were not synced. */
+/** Torn writes for `lostPower`, each named after what remains of the unsynced bytes. */
 export const tears = {
   none: () => new Uint8Array(),
   all: (bytes) => bytes.slice(),
@@ -27,7 +29,7 @@ export const tears = {
   },
 } as const satisfies Readonly<Record<string, Tear>>;
 
-/** Ways to lose power in which the file has its new length, but some of its blocks were never written. */
+/** Torn writes for `lostPower` in which the file has its new length, but some blocks were never written. */
 export const staleTears = {
   'stale bytes, as many': { mix: (_, stale) => stale },
   'the first half, then stale bytes': {

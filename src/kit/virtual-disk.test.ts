@@ -5,7 +5,7 @@ import { virtualDisk, type VirtualDisk } from './virtual-disk.ts';
 const bytes = (text: string) => new TextEncoder().encode(text);
 const text = (disk: VirtualDisk, name = 'a') => new TextDecoder().decode(disk.file(name).read());
 
-it('keeps what was synced, and of the rest what the tear leaves', () => {
+it('keeps synced bytes, and applies the tear to the rest', () => {
   const disk = virtualDisk();
   const file = disk.file('a');
   file.append(bytes('safe '));
@@ -28,7 +28,7 @@ it('keeps what was synced, and of the rest what the tear leaves', () => {
   expect(text(disk.lostPower(tears.none), 'b')).toBe('');
 });
 
-it('loses power after any step, again and again, and stays as it is itself', () => {
+it('simulates a power loss after any step without changing the original disk', () => {
   const disk = virtualDisk();
   const file = disk.file('a');
   for (const word of ['one ', 'two ', 'three ']) {
@@ -55,7 +55,7 @@ it('loses power after any step, again and again, and stays as it is itself', () 
   expect(text(again.lostPower(tears.all, 0))).toBe('one two ');
 });
 
-it('takes and gives copies, and refuses what no file can do', () => {
+it('copies bytes in and out, and rejects invalid arguments', () => {
   const disk = virtualDisk();
   const file = disk.file('a');
   const word = bytes('word');

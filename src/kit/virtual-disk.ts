@@ -1,43 +1,52 @@
 import { FileContent, type FileImage } from './file-content.ts';
 import type { StaleTear, Tear } from './tears.ts';
 
-/** A file that grows at its end, as a log needs it. */
+/** An append-only file, such as a log needs. */
 export interface VirtualFile {
-  /** All bytes that the file has, in a new array. */
+  /** Returns a copy of the file's bytes, synced or not. */
   read: () => Uint8Array;
+  /** Appends a copy of `bytes`. They are readable immediately, and durable after `sync`. */
   append: (bytes: Uint8Array) => void;
-  /** Returns when all that was appended is sure to survive a loss of power. */
+  /** Makes all appended bytes durable, like `fsync`. */
   sync: () => void;
-  /** Cuts the file to its first `length` bytes, for good. */
+  /** Shortens the file to `length` bytes. This is durable immediately. */
   truncate: (length: number) => void;
 }
 
-/** One operation that will throw, on whichever file it is called. */
+/** Makes one operation throw an I/O error, on whichever file it is called. */
 export interface DiskFault {
   operation: keyof VirtualFile;
-  /** How many such operations succeed first: 0 by default. */
+  /** How many operations of this kind succeed first. Default: 0. */
   skip?: number;
-  /** How much it does before it throws: `'none'` by default. Only an append has a `'half'`; other operations do nothing then. */
+  /**
+   * How much of the operation happens before it throws. Default: `'none'`. `'half'` applies only to an
+   * append; for other operations it means `'none'`.
+   */
   effect?: FaultEffect;
 }
 
 type FaultEffect = 'none' | 'half' | 'all';
 
-/** Files that remember each step, so that the power can be lost after any of them. */
+/** An in-memory disk that records every step, so that a test can simulate a power loss after any of them. */
 export interface VirtualDisk {
-  /** The file of this name, empty if it is new. Needs no `this`: pass it on as `file: disk.file`. */
+  /**
+   * Opens a file, creating it if necessary. It does not use `this`, so you can pass it as `file: disk.file`.
+   */
   file: (name: string) => VirtualFile;
-  /** How many bytes the files have together. */
+  /** The total size of all files, in bytes. */
   readonly size: number;
-  /** How often anything was appended, synced or truncated. */
+  /** The number of appends, syncs and truncations so far. */
   readonly steps: number;
-  /** The step with this number, counted from 1, in words. */
+  /** Describes a step, for a story. Steps count from 1. */
   tell: (step: number) => string;
-  /** The disk as it is found after the power was lost: right after the last step, or after step `after`. */
+  /**
+   * Returns a new disk in the state that a power loss after step `after` (default: the last step) would
+   * leave. `tear` decides what remains of the unsynced bytes. This disk does not change.
+   */
   lostPower: (tear: Tear | StaleTear, after?: number) => VirtualDisk;
   /** Makes one operation throw. It replaces a fault that has not occurred yet. */
   fail: (fault: DiskFault) => void;
-  /** How many operations have thrown because of `fail`. */
+  /** The number of operations that have thrown because of `fail`. */
   readonly failures: number;
 }
 
@@ -50,7 +59,7 @@ interface DiskStep {
 class Disk {
   readonly #files = new Map<string, FileContent>();
   readonly #steps: DiskStep[] = [];
-  /** What was there before the first step. */
+  /** The files before the first step. */
   readonly #start: ReadonlyMap<string, FileImage>;
   #fault: Required<DiskFault> | undefined;
   failures = 0;
@@ -147,5 +156,5 @@ class Disk {
   }
 }
 
-/** An empty disk whose power can be lost at any moment. */
+/** Creates an empty in-memory disk that can simulate power losses and I/O errors. */
 export const virtualDisk = (): VirtualDisk => new Disk();

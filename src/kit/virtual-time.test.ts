@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { virtualTime } from './virtual-time.ts';
 
-it('wakes what waits in order, each at its own moment', async () => {
+it('resolves waits in order, each at its scheduled time', async () => {
   const time = virtualTime(100);
   const woken: [string, number][] = [];
   const sleep = async (name: string, ...delays: number[]) => {
@@ -24,7 +24,7 @@ it('wakes what waits in order, each at its own moment', async () => {
   expect(time.now()).toBe(135);
 });
 
-it('passes until a promise is decided, and no further', async () => {
+it('advances until a promise settles, and no further', async () => {
   const time = virtualTime();
   const late = async () => (await time.wait(50), time.now());
   void time.wait(80);
@@ -32,7 +32,7 @@ it('passes until a promise is decided, and no further', async () => {
   await expect(time.finish(late().then(() => Promise.reject(new Error('no'))))).rejects.toThrow('no');
 });
 
-it('says when a promise waits for nothing, or for ever', async () => {
+it('rejects when a promise has nothing to wait for, or retries forever', async () => {
   const time = virtualTime();
   await expect(time.finish(new Promise(() => {}))).rejects.toThrow('never decided');
   const retryForever = async () => {
@@ -43,7 +43,7 @@ it('says when a promise waits for nothing, or for ever', async () => {
   await expect(time.wait(NaN)).rejects.toThrow(RangeError);
 });
 
-it('waits for an answer that comes up through a thousand promises', async () => {
+it('waits for a result that propagates through a thousand promises', async () => {
   const time = virtualTime();
   const retry = async (left: number): Promise<number> => {
     await time.wait(1);

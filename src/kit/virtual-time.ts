@@ -1,15 +1,21 @@
 import { settle } from './promises.ts';
 import { EventQueue, type Scheduled } from './sim/engine/event-queue.ts';
 
-/** Time for code that waits: as it passes, whatever is due goes on at its own moment. No real time passes. */
+/** Virtual time for asynchronous code. Each wait resolves at its scheduled time, and no real time passes. */
 export interface VirtualTime {
-  /** The time in ms. Needs no `this`: pass it on as `now: time.now`. */
+  /** The current time in ms. It does not use `this`, so you can pass it as `now: time.now`. */
   now: () => number;
-  /** A promise for the moment `ms` from now (0 or more; RangeError otherwise). */
+  /** Resolves after `ms` of virtual time. Rejects with a RangeError if `ms` is negative. */
   wait: (ms: number) => Promise<void>;
-  /** Lets `ms` pass (0 or more; RangeError otherwise). */
+  /**
+   * Advances time by `ms`, resolving the waits that become due. Rejects with a RangeError if `ms` is
+   * negative.
+   */
   pass: (ms: number) => Promise<void>;
-  /** Lets time pass until `promise` is decided, and is decided like it; rejects if that is never going to be. */
+  /**
+   * Advances time until `promise` settles, and returns its result. Rejects if it has nothing left to wait
+   * for, or is still pending after 10,000 steps.
+   */
   finish: <T>(promise: Promise<T>) => Promise<T>;
 }
 
@@ -17,20 +23,26 @@ interface Sleeper extends Scheduled {
   wake: () => void;
 }
 
-/** What ends a promise that tries for ever. */
+/** Stops code that retries forever. */
 const MAX_STEPS = 10_000;
-/** Steps in a row with nothing due. An answer may still be on its way up through promises: a retry by recursion has one a try. */
+/**
+ * The limit on consecutive steps with nothing due. A result may still be propagating through a long promise
+ * chain: a recursive retry adds a promise for each attempt.
+ */
 const MAX_IDLE_STEPS = 100;
 
 const requireMs = (ms: number): void => {
   if (!(ms >= 0)) throw new RangeError(`time passes forwards only, not by ${ms} ms`);
 };
 
-/** Time that stands at `start` ms until it is told to pass. What is due at one moment goes on in the order of asking. */
+/**
+ * Creates virtual time that stays at `start` ms until it is advanced. Waits that are due at the same time
+ * resolve in the order in which they were made.
+ */
 export const virtualTime = (start = 0): VirtualTime => {
   const waiting = new EventQueue<Sleeper>();
   let [time, order] = [start, 0];
-  /** Goes to the next moment at which something is due, up to `until`; says whether there was one. */
+  /** Advances to the next wait that is due by `until`. Returns whether there was one. */
   const step = async (until: number): Promise<boolean> => {
     await settle();
     const next = waiting.first;

@@ -5,7 +5,7 @@ const { apply, get, getOwnPropertyDescriptor, getPrototypeOf, has, set } = Refle
 const { defineProperty } = Object;
 const { then } = Promise.prototype;
 
-/** A method that asks something answers `undefined` when there is nothing; one that commands says nothing. */
+/** For a query, a result of `undefined` means "not found" and is worth showing. For a command it is noise. */
 const QUERY_METHOD = /^(get|has|is|peek|find|read|first|last|next|at|keys|values|size|length)/;
 
 const logPromise = (line: StoryLine, promise: object, showResult: (result: never) => boolean): void => {
@@ -17,7 +17,7 @@ const logPromise = (line: StoryLine, promise: object, showResult: (result: never
   ]);
 };
 
-/** Tells a call while it happens: the line first, then what happens inside it, then the result. */
+/** Logs a call before running it, so that nested calls appear below it, and then adds the result. */
 export const logCall = <T>(
   log: StoryLog,
   text: string,
@@ -38,7 +38,6 @@ export const logCall = <T>(
 
 const printAll = (args: readonly unknown[]): string => args.map(print).join(', ');
 
-/** `name(…)` as a line. */
 export const formatCall = (name: string, args: readonly unknown[]): string => `${name}(${printAll(args)})`;
 
 const findProperty = (target: object, key: string): PropertyDescriptor | undefined => {
@@ -49,15 +48,15 @@ const findProperty = (target: object, key: string): PropertyDescriptor | undefin
   return undefined;
 };
 
-/** A Proxy may not disguise a property that is fixed on the target itself (on its prototype it may be). */
+/** A Proxy must return the real value of a non-configurable, non-writable own property. */
 const isImmutable = (target: object, key: string): boolean => {
   const own = getOwnPropertyDescriptor(target, key);
   return own !== undefined && !own.configurable && !own.writable;
 };
 
 /**
- * A stand-in for `target` that tells the log of every call and read made through it. Methods run on the real
- * target, so `#private` members work and what the target does to itself is not told.
+ * A proxy for `target` that logs every method call and property read. Methods run on the real target, so
+ * `#private` members work and the target's internal calls are not logged.
  */
 export const watch = <T extends object>(log: StoryLog, name: string, target: T): T => {
   const method = (key: string, body: (...args: never[]) => unknown) => {
@@ -71,7 +70,7 @@ export const watch = <T extends object>(log: StoryLog, name: string, target: T):
     };
     return defineProperty(wrapper, 'name', { value: `${name}.${key}` });
   };
-  /** To name a function is slow, and a story may call one thousands of times. */
+  /** Cached because setting a function's name is slow, and a test may call a method thousands of times. */
   const wrappers = new Map<string, { body: unknown; wrapper: unknown }>();
   const read = (key: string): unknown => {
     const property = findProperty(target, key);

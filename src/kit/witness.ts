@@ -1,4 +1,4 @@
-/** A failure that a test has met and not thrown yet, with what it will be told with. */
+/** A failure that a test has found but not yet thrown, because it is still shrinking it. */
 export interface EarlyFailure {
   error: unknown;
   story: string[];
@@ -6,7 +6,7 @@ export interface EarlyFailure {
 }
 
 /**
- * Told of a failing case while a smaller one is still looked for: the search may meet a loop that never ends. A runner
- * that can make use of it puts itself here. Not exported by the kit, so the code under test cannot reach it.
+ * Lets a test runner hear of a failure before shrinking ends, because a smaller case may hit an infinite
+ * loop. `lockstep/kit` does not export it, so the code under test cannot reach it.
  */
 export const witness: { see?: (failure: EarlyFailure) => void } = {};

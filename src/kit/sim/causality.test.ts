@@ -11,7 +11,7 @@ const traceOf = (seed: number, until = 400): Trace =>
   simulate(raft, schedules({ clusters: [nodeNames(3)], until, pace: 300 })(seed), { trace: true })
     .trace as Trace;
 
-/** By definition: the order on each node, sending before arriving, and whatever follows from those two. */
+/** Happens-before by definition: the transitive closure of program order and send before delivery. */
 const closure = ({ events }: Trace): boolean[][] => {
   const before = events.map(() => events.map(() => false));
   const row = (i: number) => before[i] as boolean[];
@@ -28,7 +28,7 @@ const closure = ({ events }: Trace): boolean[][] => {
   return before;
 };
 
-it('orders events as the nodes and their messages do, and no others', () => {
+it('orders exactly the events that program order and messages order', () => {
   for (const seed of [1, 2, 3]) {
     const trace = traceOf(seed);
     const [before, expected] = [happensBefore(trace), closure(trace)];
@@ -36,7 +36,7 @@ it('orders events as the nodes and their messages do, and no others', () => {
     expect(size).toBeGreaterThan(20);
     const actual = expected.map((row, a) => row.map((_, b) => before(a, b)));
     expect(actual).toEqual(expected);
-    // Nothing comes before itself or before what led to it; so the relation is a partial order.
+    // No event precedes itself or an earlier event, so the relation is a strict partial order.
     for (let a = 0; a < size; a++) for (let b = 0; b <= a; b++) expect(before(a, b)).toBe(false);
   }
 });
@@ -61,7 +61,7 @@ it('draws every message as an arrow that ends where it arrives or is lost', () =
   }
 });
 
-it('divides the row of each node into what it was and when', () => {
+it('divides each row into spans of constant status and state', () => {
   const faults = [
     { kind: 'crash', node: 'n1', at: 50, for: 20 },
     { kind: 'pause', node: 'n2', at: 30, for: 40 },

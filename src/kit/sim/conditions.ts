@@ -2,7 +2,7 @@ import type { Fault } from './fault.ts';
 import type { LinkFaults, Network } from './engine/network.ts';
 import type { NodeProcess } from './engine/node-process.ts';
 
-/** Whether a fault keeps what one node sends from another. */
+/** Whether a fault blocks messages from one node to another. */
 export const separates = (fault: Fault, from: string, to: string): boolean => {
   if (fault.kind === 'cut') return fault.from.includes(from) && fault.to.includes(to);
   return fault.kind === 'partition' && fault.side.includes(from) !== fault.side.includes(to);
@@ -31,8 +31,8 @@ const applyToProcess = (process: NodeProcess, faults: readonly Fault[], now: num
 };
 
 /**
- * Makes the network and the processes what the faults in force add up to. Computed from all of them whenever
- * one begins or ends, so that faults may overlap and end in any order.
+ * Sets the state of the network and the nodes from the active faults. It is recomputed from all of them
+ * whenever one starts or ends, so faults may overlap and end in any order.
  */
 export const applyFaults = (
   faults: readonly Fault[],

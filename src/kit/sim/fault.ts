@@ -1,6 +1,6 @@
 /**
- * Something that goes wrong from `at` on, in ms of virtual time, for `for` ms; without `for`, until the end of
- * the run. Faults may overlap and end in any order: what holds at a time is what the faults in force add up to.
+ * A fault that starts at `at` ms of virtual time and lasts `for` ms (default: until the run ends). Faults may
+ * overlap and end in any order; their effects add up.
  */
 export type Fault = { readonly at: number; readonly for?: number } & (
   | {
@@ -8,48 +8,49 @@ export type Fault = { readonly at: number; readonly for?: number } & (
       readonly kind: 'crash';
       readonly node: string;
       /**
-       * Strikes not at once but in the middle of the node's work: right after so many more (1 or more) of its
-       * writes, syncs, sends and replies. If it does not get to them `within` so many ms, it is spared.
+       * Delays the crash until right after the node's next `after` (at least 1) writes, syncs, sends and
+       * replies, so that it interrupts a handler. If the node does not get that far `within` this many ms, it
+       * does not crash.
        */
       readonly midway?: { readonly after: number; readonly within: number };
-      /** How many of its unsynced writes had reached the disk all the same, oldest first (0 if not said). */
+      /** How many of its unsynced writes still reached the disk, oldest first. Default: 0. */
       readonly kept?: number;
     }
   | {
-      /** The node does nothing; all that comes for it waits. */
+      /** The node stalls, as in a long GC pause. Its messages, timers and requests wait until it resumes. */
       readonly kind: 'pause';
       readonly node: string;
     }
   | {
-      /** Whatever comes for the node is handled `by` ms late. */
+      /** The node handles every message, timer and request `by` ms late. */
       readonly kind: 'slow';
       readonly node: string;
       readonly by: number;
     }
   | {
-      /** The node's clock runs `rate` times as fast as it should; so do the timers that it sets. */
+      /** The node's clock, and the timers that it sets, run at `rate` times the normal speed. */
       readonly kind: 'drift';
       readonly node: string;
       readonly rate: number;
     }
   | {
-      /** Nothing passes between `side` and the other nodes. */
+      /** A network partition: no messages pass between `side` and the other nodes. */
       readonly kind: 'partition';
       readonly side: readonly string[];
     }
   | {
-      /** One way only: nothing passes from `from` to `to`. */
+      /** A one-way partition: no messages pass from `from` to `to`. */
       readonly kind: 'cut';
       readonly from: readonly string[];
       readonly to: readonly string[];
     }
   | {
-      /** A message is lost, or arrives twice, with this probability more. */
+      /** Adds `rate` to the probability that a message is lost, or delivered twice. */
       readonly kind: 'loss' | 'duplication';
       readonly rate: number;
     }
   | {
-      /** Each message takes up to `upTo` ms more, so that later ones overtake it. */
+      /** Each message takes up to `upTo` ms longer, which reorders messages. */
       readonly kind: 'delay';
       readonly upTo: number;
     }
@@ -58,13 +59,13 @@ export type Fault = { readonly at: number; readonly for?: number } & (
 export type FaultKind = Fault['kind'];
 export type Crash = Fault & { readonly kind: 'crash' };
 
-/** When the fault has ended at the latest, in ms of virtual time: Infinity if it does not. */
+/** The latest time at which the fault ends, in ms of virtual time. Infinity if it is permanent. */
 export const endOf = (fault: Fault): number => {
   const wait = fault.kind === 'crash' ? (fault.midway?.within ?? 0) : 0;
   return fault.at + wait + (fault.for ?? Infinity);
 };
 
-/** When it has made itself felt for the last time: what it delayed may still be on its way when it ends. */
+/** The time of the fault's last effect. Messages that it delayed may still be in flight when it ends. */
 export const lastEffectAt = (fault: Fault): number => {
   if (fault.kind === 'delay') return endOf(fault) + fault.upTo;
   return endOf(fault) + (fault.kind === 'slow' ? fault.by : 0);
@@ -87,7 +88,7 @@ const describeCrash = ({ node, midway }: Crash): string => {
   return `${node} crashes right after its ${ordinal(after)} write or send, if that comes within ${within} ms`;
 };
 
-/** What the fault does, without its time. */
+/** Describes what the fault does, without its timing. */
 export const describeFault = (fault: Fault): string => {
   switch (fault.kind) {
     case 'crash':
@@ -111,7 +112,7 @@ export const describeFault = (fault: Fault): string => {
   }
 };
 
-/** The fault as a line of a story. */
+/** Formats the fault with its timing, as a line of a story. */
 export const formatFault = (fault: Fault): string => {
   const duration = fault.for === undefined ? 'for good' : `for ${fault.for} ms`;
   return `at ${fault.at} ms: ${describeFault(fault)}, ${duration}`;

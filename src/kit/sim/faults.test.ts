@@ -32,7 +32,7 @@ const dropsUnder = (...faults: Fault[]) => {
   });
 };
 
-it('does nothing to a cluster by itself', () => {
+it('injects no faults by default', () => {
   const events = eventsUnder(greeters);
   const kinds = new Set(events.map(({ kind }) => kind));
   expect([...kinds].sort()).toEqual(['deliver', 'send', 'set-timer', 'start', 'timer']);
@@ -40,7 +40,7 @@ it('does nothing to a cluster by itself', () => {
   expect(count(events, 'deliver')).toBe(60);
 });
 
-it('cuts a partition both ways, what is on its way included, and heals it', () => {
+it('partitions in both directions, drops messages in flight, and heals', () => {
   expect(dropsUnder({ kind: 'partition', side: ['n1'], at: 11, for: 10 })).toEqual([
     'cut n1 to n2 at 12',
     'cut n1 to n3 at 12',
@@ -69,7 +69,7 @@ it('keeps a link cut until the last fault on it has ended', () => {
   expect(drops.filter((drop) => drop.startsWith('cut n2 to n1'))).toHaveLength(1);
 });
 
-it('loses and doubles messages at the rate it is told, while it is told', () => {
+it('loses and duplicates messages at the given rate while the fault is active', () => {
   expect(dropsUnder({ kind: 'loss', rate: 1, at: 0, for: 10 })).toHaveLength(6);
   expect(dropsUnder({ kind: 'loss', rate: 0.5, at: 0 }).length).toBeGreaterThan(20);
   const twice = eventsUnder(greeters, { kind: 'duplication', rate: 1, at: 0 });
@@ -82,7 +82,7 @@ const arrivals = (cluster: Cluster, ...faults: Fault[]) =>
 const overtaken = (causes: readonly number[]) =>
   causes.filter((cause, i) => cause < (causes[i - 1] ?? 0)).length;
 
-it('delays messages so that they overtake each other, unless the network keeps their order', () => {
+it('reorders delayed messages, unless the network is ordered', () => {
   const delay: Fault = { kind: 'delay', upTo: 40, at: 0 };
   expect(overtaken(arrivals(greeters))).toBe(0);
   expect(overtaken(arrivals(greeters, delay))).toBeGreaterThan(10);
@@ -99,7 +99,7 @@ it('delays messages so that they overtake each other, unless the network keeps t
 const handledBy = (node: string, events: readonly TraceEvent[]) =>
   events.filter((event) => event.node === node && (event.kind === 'timer' || event.kind === 'deliver'));
 
-it('pauses a node, and lets it handle then what came meanwhile', () => {
+it('pauses a node, which handles the queued events when it resumes', () => {
   const events = eventsUnder(greeters, { kind: 'pause', node: 'n2', at: 15, for: 30 });
   const late = handledBy('n2', events).filter(({ at }) => at >= 15 && at <= 45);
   expect(late.map(({ at, kind }) => `${kind} ${at}`)).toEqual(
@@ -114,7 +114,7 @@ const receivedBy = (node: string, events: readonly TraceEvent[]) =>
     return [`${sending.node} ${sending.at}`];
   });
 
-it('lets a paused node hear in the order of arrival, even what arrived before its links were cut', () => {
+it('delivers queued messages in arrival order after a pause, even if the links were cut meanwhile', () => {
   const varying: Cluster = { ...greeters, network: { latency: { low: 1, high: 35 } } };
   const pause: Fault = { kind: 'pause', node: 'n2', at: 1, for: 89 };
   const cut: Fault = { kind: 'partition', side: ['n2'], at: 60 };
@@ -129,7 +129,7 @@ it('makes a node slow', () => {
   expect(times.filter((at) => at > 12 && at < 40)).toEqual([25, 27, 27, 32, 32, 35]);
 });
 
-it('lets the clock of a node drift, and its timers with it', () => {
+it('applies clock drift to a node and its timers', () => {
   const seen: number[] = [];
   const clock: Cluster = {
     create: (env) => ({
@@ -157,7 +157,7 @@ it('lets the clock of a node drift, and its timers with it', () => {
   expect(seen).toEqual(Array.from({ length: 15 }, (_, i) => 10 * (i + 1)));
 });
 
-/** Counts its lives on disk; keeps a tally of what it is told in memory only. */
+/** Counts its starts on disk, and the messages that it receives in memory. */
 const counter = (storage: Cluster['storage'], starts: unknown[], after?: (env: Env) => void): Cluster => ({
   storage,
   create: (env) => {
@@ -179,7 +179,7 @@ const counter = (storage: Cluster['storage'], starts: unknown[], after?: (env: E
 });
 const crash: Fault = { kind: 'crash', node: 'n1', at: 20, for: 10 };
 
-it('crashes a node, which comes back without memory and with what is on disk', () => {
+it('restarts a crashed node with its storage but without its memory', () => {
   const starts: unknown[] = [];
   const events = eventsUnder(counter('durable', starts), crash, { ...crash, at: 25 });
   expect(starts).toEqual([
@@ -190,7 +190,7 @@ it('crashes a node, which comes back without memory and with what is on disk', (
   expect(own).toEqual(['start 0', 'write 0', 'write 0', 'crash 20', 'restart 35', 'write 35', 'write 35']);
 });
 
-it('takes the timers of a node with it when it crashes', () => {
+it('cancels the timers of a node that crashes', () => {
   const forgetful: Cluster = {
     create: (env) => ({
       start: () => env.setTimer('t', 40),
@@ -205,7 +205,7 @@ it('takes the timers of a node with it when it crashes', () => {
 
 it.each<[string, Partial<Fault>, (env: Env) => void, number]>([
   ['loses what was not synced', {}, () => {}, 1],
-  ['keeps what was', {}, (env) => env.storage.sync(), 2],
+  ['keeps what was synced', {}, (env) => env.storage.sync(), 2],
   ['may keep the first unsynced writes and lose the rest', { kept: 1 } as Partial<Fault>, () => {}, 2],
 ])('%s when a node with a buffered disk crashes', (_, kept, after, lives) => {
   const starts: { lives: number }[] = [];
@@ -213,7 +213,7 @@ it.each<[string, Partial<Fault>, (env: Env) => void, number]>([
   expect(starts.at(-1)?.lives).toBe(lives);
 });
 
-it('can strike after each single write and send, and nothing of what comes next happens', () => {
+it('can crash after each write and send, and stops the handler there', () => {
   const done = [1, 2, 3, 4].map((after) => {
     const starts: unknown[] = [];
     const writer = counter('durable', starts, (env) => env.send('n2', 'up'));
@@ -230,7 +230,7 @@ it('can strike after each single write and send, and nothing of what comes next 
   ]);
 });
 
-it('stops a node that goes on after its crash', () => {
+it('rejects actions of a node that catches its own crash', () => {
   let swallowed: unknown;
   const attempt = (act: () => void) => {
     try {
@@ -256,7 +256,7 @@ it('stops a node that goes on after its crash', () => {
   expect(swallowed).toMatchObject({ message: 'n1 has crashed: what is left of it can do nothing' });
 });
 
-it('drops what comes for a node that is down', () => {
+it('drops messages to a node that is down', () => {
   const drops = dropsUnder({ ...crash, node: 'n3', at: 15, for: 10 } as Fault);
   expect(drops).toEqual(['down n1 to n3 at 22', 'down n2 to n3 at 22']);
 });

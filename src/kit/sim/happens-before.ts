@@ -2,14 +2,13 @@ import type { Trace } from './trace.ts';
 
 const { max } = Math;
 
-/** The places of a trace's nodes. */
 const nodeIndices = ({ schedule }: Trace): ReadonlyMap<string, number> =>
   new Map(schedule.nodes.map((node, i) => [node, i]));
 
 /**
- * For each event of a trace its vector clock: how many events of each node it may depend on, itself included
- * (Mattern, "Virtual Time and Global States of Distributed Systems", 1989; Fidge, 1988). What happens in the
- * network depends on the sending. Takes time and memory in events times nodes.
+ * Returns the vector clock of each event in a trace: for each node, how many of its events this event may
+ * depend on, including itself (Mattern, "Virtual Time and Global States of Distributed Systems", 1989; Fidge,
+ * 1988). A network event depends on its send event. Time and memory are O(events × nodes).
  */
 export const vectorClocks = (trace: Trace): readonly Uint32Array[] => {
   const indices = nodeIndices(trace);
@@ -30,9 +29,9 @@ export const vectorClocks = (trace: Trace): readonly Uint32Array[] => {
 };
 
 /**
- * Lamport's happens-before ("Time, Clocks, and the Ordering of Events in a Distributed System", 1978) over the
- * places of events in a trace: the order on each node, and sending before arriving. Where it holds neither
- * way, the two are concurrent: neither can have led to the other.
+ * Returns Lamport's happens-before relation over indices into `trace.events` ("Time, Clocks, and the Ordering
+ * of Events in a Distributed System", 1978): program order on each node, and each send before its delivery.
+ * If it holds in neither direction, the two events are concurrent.
  */
 export const happensBefore = (trace: Trace): ((a: number, b: number) => boolean) => {
   const indices = nodeIndices(trace);

@@ -1,4 +1,4 @@
-/** The simulator: a cluster of nodes in a world of virtual time in which everything that can go wrong does. */
+/** The deterministic cluster simulator: nodes in virtual time, with network, clock and crash faults. */
 export { chaos, findViolation, type ChaosOptions, type Counterexample } from './search/chaos.ts';
 export { convergence, type ConvergenceOptions } from './checks/convergence.ts';
 export { crashPoints } from './search/crash-points.ts';

@@ -1,72 +1,88 @@
 import type { Random } from '../random.ts';
 import type { NetworkOptions } from './engine/network.ts';
 
-/** What a node keeps through a crash. Values are plain data, copied on the way in and on the way out. */
+/**
+ * A node's persistent storage, which survives crashes. Values must be plain data and are copied in and out.
+ */
 export interface NodeStorage {
   /** The value last set, or `undefined`. */
   readonly get: <T = unknown>(key: string) => T | undefined;
-  /** Writes a value. Whether it is on disk when this returns depends on the cluster's `storage`. */
+  /** Writes a value. If the cluster's `storage` is `'buffered'`, it is durable only after `sync`. */
   readonly set: (key: string, value: unknown) => void;
-  /** Returns when all that was written is on disk. */
+  /** Makes all earlier writes durable, like `fsync`. */
   readonly sync: () => void;
 }
 
 /**
- * All that a node has of the world. It works only while the node handles what it is told: a call made later
- * (from a promise, a real timer, another node) throws. A crash may strike inside `send` and inside any write.
+ * A node's interface to the outside world. Use it only while one of the node's handlers is running: sending,
+ * writing, replying or changing a timer at any other time (from a promise, a real timer or another node)
+ * throws. The node may crash inside any `send`, `reply`, `storage.set` or `storage.sync`.
  */
 export interface Env {
+  /** This node's ID. */
   readonly id: string;
-  /** The ids of all other nodes. */
+  /** The IDs of all other nodes. */
   readonly peers: readonly string[];
+  /** The only state that survives a crash. */
   readonly storage: NodeStorage;
-  /** The node's own random numbers. They go on, and do not repeat, after a crash. */
+  /** The node's seeded random number generator. Its sequence continues after a crash instead of repeating. */
   readonly random: Random;
-  /** The node's own clock in ms. It may run fast or slow. */
+  /** The node's local clock, in ms. It may drift. */
   readonly now: () => number;
-  /** Hands a copy of `message`, which is plain data, to the network. It may arrive late, twice, or never. */
+  /**
+   * Sends a copy of `message`, which must be plain data. It may be delayed, reordered, duplicated or lost.
+   */
   readonly send: (to: string, message: unknown) => void;
-  /** Tells the node `timer(name)` once, `ms` from now by its own clock. Setting a timer again moves it. */
+  /** Calls the node's `timer(name)` once, after `ms` on its local clock. Setting a timer again resets it. */
   readonly setTimer: (name: string, ms: number) => void;
+  /** Cancels a timer. It does nothing if the timer is not set. */
   readonly clearTimer: (name: string) => void;
-  /** Answers the client's request of that number. Only the first answer counts. */
+  /** Responds to the client request with this number. Only the first response counts. */
   readonly reply: (request: number, result: unknown) => void;
 }
 
 /**
- * A node: a state machine that is driven by calls and acts through its `Env` before it returns. None of its
- * methods may be asynchronous. All but `receive` may be missing as long as nothing calls for them.
+ * A node is a state machine: the simulator calls its handlers, and it acts through its `Env` before they
+ * return. Handlers must be synchronous. Only `receive` is required; `timer` and `request` are needed if the
+ * node sets timers or gets requests.
  */
 export interface SimNode {
-  /** The first thing a new cluster tells it. */
+  /** Called when the run starts. */
   start?(): void;
-  /** What it is told instead of `start` when it comes back after a crash; without it, `start`. */
+  /** Called instead of `start` when the node restarts after a crash. If it is missing, `start` is called. */
   restart?(): void;
+  /** Called with a copy of a message that the node `from` sent. */
   receive(from: string, message: unknown): void;
+  /** Called when a timer set with `env.setTimer` fires. */
   timer?(name: string): void;
-  /** What a client asks of it; `number` goes with the reply. */
+  /** Called with a client's request. Pass `number` to `env.reply`. */
   request?(request: unknown, number: number): void;
 }
 
-/** What is simulated, apart from what happens to it: a schedule says that. */
+/** The system under test: its nodes, network and storage. A `Schedule` says what happens to it. */
 export interface Cluster<N extends SimNode = SimNode> {
-  /** Makes the node of `env.id`, when the run begins and after each of its crashes. */
+  /** Creates the node `env.id`, at the start of the run and after each crash. */
   create: (env: Env) => N;
   /**
-   * What can be seen of a node, as plain data: asked after everything that it handles, so that the history
-   * misses no state that a node was ever left in.
+   * Returns the node's state as plain data, for checks and figures. It is called after every handler, so the
+   * history contains every state that a node was left in.
    */
   observe?(node: N): unknown;
   network?: NetworkOptions;
-  /** `durable`: what is set is on disk. `buffered`: only `sync` puts it there; a crash may lose what it did not. */
+  /**
+   * With `durable` (the default), every write survives a crash. With `buffered`, a crash may lose writes that
+   * were not followed by `sync`.
+   */
   storage?: 'durable' | 'buffered';
-  /** How many events, sends, writes and timers a run may take before it is cut (100,000 if not said). */
+  /**
+   * The maximum number of steps (events, sends, writes and timers) before the run fails. Default: 100,000.
+   */
   budget?: number;
 }
 
 /**
- * A node that does nothing by itself: asked for `{ to, message }` it sends that message. In its place a test
- * says, message by message, what the peers of the node under test do.
+ * A scripted node: on the request `{ to, message }` it sends that message, and it does nothing else. Use
+ * puppets as the peers of the node under test to control every message that it receives.
  */
 export const puppet = (env: Env): SimNode => ({
   receive: () => {},

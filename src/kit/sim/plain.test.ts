@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { copyPlain, samePlain } from './plain.ts';
 
-it('copies plain data to the last item, and refuses anything else', () => {
+it('deep-copies plain data, and rejects anything else', () => {
   const value = JSON.parse(
     '{ "a": [1, { "b": null }], "__proto__": { "c": "x" }, "constructor": true }',
   ) as object;

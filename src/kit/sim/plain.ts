@@ -6,7 +6,10 @@ const { apply } = Reflect;
 const { getOwnPropertySymbols, getPrototypeOf, hasOwn, keys, prototype } = Object;
 const { toString } = prototype;
 
-/** Plain data: what JSON can carry, and so what a wire and a disk can. A field may be `undefined`, which is to be absent. */
+/**
+ * Data that JSON can represent, and that can therefore be sent or stored. A field that is `undefined` counts
+ * as absent.
+ */
 export type PlainData =
   | null
   | boolean
@@ -15,13 +18,13 @@ export type PlainData =
   | readonly PlainData[]
   | { readonly [field: string]: PlainData | undefined };
 
-/** What cuts an endless value, cycles included. */
+/** Stops the copying of huge or cyclic values. */
 const LIMITS = { values: 10_000, depth: 100 };
 
 interface CopyContext {
-  /** What is copied, for the error: `a message`. */
+  /** The subject of error messages, such as `a message`. */
   what: string;
-  /** How many more values it may hold. */
+  /** How many more values may be copied. */
   remaining: number;
 }
 
@@ -45,7 +48,9 @@ const copyArray = (source: readonly unknown[], context: CopyContext, depth: numb
   return copy;
 };
 
-/** An instance of a class is copied as its fields. A Map or a Date has none, and would arrive empty. */
+/**
+ * A class instance is copied as its fields. A Map or Date has none and would arrive empty, so it is rejected.
+ */
 const isRecord = (value: object): boolean => {
   const from = getPrototypeOf(value) as unknown;
   return from === prototype || from === null || apply(toString, value, []) === '[object Object]';
@@ -60,7 +65,7 @@ const copyObject = (source: object, context: CopyContext, depth: number): object
     const value = copy[key];
     if (typeof value === 'string' || value === undefined) continue;
     const copied = copyValue(value, context, depth);
-    if (copied !== value) copy[key] = copied; // To write by a computed name is slow.
+    if (copied !== value) copy[key] = copied; // Writing to a computed key is slow.
   }
   return copy;
 };
@@ -85,13 +90,14 @@ const copyValue = (value: unknown, context: CopyContext, depth: number): unknown
 };
 
 /**
- * A copy that shares nothing with `value`: its own fields and items, without prototypes. Throws a TypeError or
- * RangeError that begins with `what` if the value is not plain data, and whatever a hostile one throws when read.
+ * A deep copy of `value`'s own fields and items, without prototypes. If the value is not plain data, it
+ * throws a TypeError or RangeError whose message starts with `what`. Errors from getters and Proxies
+ * propagate.
  */
 export const copyPlain = (value: unknown, what: string): PlainData =>
   copyValue(value, { what, remaining: LIMITS.values }, 0) as PlainData;
 
-/** Whether a value is the same as one of plain data; the order of fields does not matter. */
+/** Deep equality with plain data, ignoring the order of fields. */
 export const samePlain = (value: unknown, plain: PlainData | undefined): boolean => {
   if (value === plain) return true;
   if (typeof value !== 'object' || typeof plain !== 'object' || value === null || plain === null)

@@ -2,7 +2,7 @@ import type { PlainData } from './plain.ts';
 import type { Schedule } from './schedule.ts';
 import type { Trace } from './trace.ts';
 
-/** A node looks different from now on; it is down where `state` is absent. */
+/** A change in a node's observed state. `state` is absent if the node has crashed. */
 export interface StateChange {
   readonly at: number;
   readonly node: string;
@@ -10,8 +10,9 @@ export interface StateChange {
 }
 
 /**
- * What a client asked for and was told. `called` and `returned` number the moments when clients call
- * and hear, so that no two are the same; without `returned`, the client never heard whether the operation took effect.
+ * A client's request and its response. `calledAt` and `returnedAt` are in ms; `called` and `returned` are
+ * unique sequence numbers that order all calls and returns. Without `returned` there was no response, and the
+ * operation may or may not have taken effect.
  */
 export interface Operation {
   readonly node: string;
@@ -23,7 +24,7 @@ export interface Operation {
   returned?: number;
 }
 
-/** A rule that was broken, when (in ms of virtual time) and how. `error` is what a node threw. */
+/** Which rule was violated, when (in ms of virtual time) and how. `error` is set if a node threw. */
 export interface Violation {
   readonly rule: string;
   readonly at: number;
@@ -33,24 +34,24 @@ export interface Violation {
   readonly error?: unknown;
 }
 
-/** What came of a schedule. */
+/** The result of simulating a schedule. */
 export interface Run {
   readonly schedule: Schedule;
-  /** Every state that any node was left in, in order. */
+  /** Every change in a node's observed state, in order. */
   readonly history: readonly StateChange[];
   readonly operations: readonly Operation[];
-  /** How many events, sends, writes and timers it took. */
+  /** The number of events, sends, writes and timers. */
   readonly steps: number;
-  /** What ended the run before its time: a node threw, or the budget was spent. */
+  /** Set if the run ended early, because a node threw or the step budget ran out. */
   readonly failure?: Violation;
-  /** Only if it was asked for. */
+  /** Present only if the run was started with `trace: true`. */
   readonly trace?: Trace;
 }
 
-/** A rule for whole runs: what broke it, if anything did. */
+/** Checks a rule over a whole run. Returns the violation, or undefined if the rule holds. */
 export type RunCheck = (run: Run) => Violation | undefined;
 
-/** All of the rules: the violation is the earliest. */
+/** Combines checks into one, which reports the earliest violation. */
 export const allOf =
   (...checks: readonly RunCheck[]): RunCheck =>
   (run) => {
@@ -62,13 +63,13 @@ export const allOf =
     return first;
   };
 
-/** Throws if nothing was ever seen of any node: a rule that has nothing to look at must not pass. */
+/** Throws if no state was observed, so that a check cannot pass just because `observe` is missing. */
 export const requireHistory = ({ history, steps, failure }: Run, rule: string): void => {
   if (steps === 0 || history.length > 0 || failure) return;
   throw new TypeError(`the rule of ${rule} needs the cluster's \`observe\` to show what it looks at`);
 };
 
-/** What could be seen of each node at a time, after all that happened then; nodes that were down are missing. */
+/** Each running node's observed state after all events up to and including `time`. */
 export const statesAt = ({ history }: Run, time: number): ReadonlyMap<string, PlainData> => {
   const states = new Map<string, PlainData>();
   for (const { at, node, state } of history) {

@@ -2,7 +2,7 @@ import { print } from '../print.ts';
 import { lastEffectAt, formatFault, type Fault } from './fault.ts';
 import type { PlainData } from './plain.ts';
 
-/** What a client asks of a node, and when, in ms of virtual time. */
+/** A client's request to a node, at `at` ms of virtual time. */
 export interface ClientRequest {
   readonly at: number;
   readonly node: string;
@@ -10,34 +10,34 @@ export interface ClientRequest {
 }
 
 /**
- * All that happens to a cluster, as plain data: together with the cluster's code it determines the run, to the
- * last byte of its trace. JSON carries it through a URL or into a bug report.
+ * Everything that happens to a cluster, as plain data. The schedule and the nodes' code fully determine the
+ * run and its trace, so a schedule's JSON reproduces a failure from a URL or a bug report.
  */
 export interface Schedule {
-  /** For the luck of the network and the random numbers of the nodes (any whole number). */
+  /** Any integer. It seeds the network and each node's `random`. */
   readonly seed: number;
   readonly nodes: readonly string[];
-  /** When the run ends, in ms of virtual time. What is due at that time still happens. */
+  /** When the run ends, in ms of virtual time. Events due at exactly this time still happen. */
   readonly until: number;
   readonly faults?: readonly Fault[];
   readonly requests?: readonly ClientRequest[];
 }
 
-/** `n1`, `n2` … */
+/** Returns `['n1', 'n2', …]`. */
 export const nodeNames = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);
 
-/** When the last fault that ends is over, in ms of virtual time, with all that it delayed: nothing more goes wrong. */
+/** The time, in ms, at which all temporary faults have ended and everything that they delayed has arrived. */
 export const healedAt = ({ faults = [] }: Schedule): number =>
   Math.max(0, ...faults.map(lastEffectAt).filter((time) => time < Infinity));
 
-/** When in addition the last request has been made. */
+/** The later of `healedAt` and the time of the last client request. */
 export const quietAt = (schedule: Schedule): number =>
   Math.max(healedAt(schedule), ...(schedule.requests ?? []).map(({ at }) => at));
 
 const formatRequest = ({ at, node, request }: ClientRequest) =>
   `at ${at} ms: a client asks ${node} for ${print(request)}`;
 
-/** The schedule as a story: the cluster on the first line, then what happens to it, in order of time. */
+/** Formats a schedule as lines of a story: the cluster first, then its faults and requests in time order. */
 export const formatSchedule = ({ seed, nodes, until, faults = [], requests = [] }: Schedule): string[] => {
   const entries = [
     ...faults.map((fault) => ({ at: fault.at, line: formatFault(fault) })),

@@ -2,28 +2,28 @@ import { random, type Random } from '../random.ts';
 import type { Fault, FaultKind } from './fault.ts';
 import type { ClientRequest, Schedule } from './schedule.ts';
 
-/** What random schedules are made of. */
+/** The parameters of random schedules. */
 export interface ScheduleOptions {
-  /** The clusters to choose from, as names of nodes: `[3, 5].map(nodeNames)`. */
+  /** The clusters to choose from, as lists of node IDs: `[3, 5].map(nodeNames)`. */
   readonly clusters: readonly (readonly string[])[];
-  /** How long a run takes, in ms of virtual time. */
+  /** The length of a run, in ms of virtual time. */
   readonly until: number;
-  /** How long at the end of it nothing goes wrong, in ms (0 if not said). */
+  /** The length of the fault-free period at the end of the run, in ms. Default: 0. */
   readonly calm?: number;
-  /** What may go wrong (everything, if not said). */
+  /** The kinds of fault to inject. Default: all. */
   readonly kinds?: readonly FaultKind[];
-  /** At most how many faults (20 if not said). */
+  /** The maximum number of faults to draw. A crash or pause of several nodes counts once. Default: 20. */
   readonly faults?: number;
   /**
-   * About how long the cluster takes to notice that a node is gone, in ms (100 if not said): a third of the
-   * faults are over in a tenth of it, a third last up to ten times as long.
+   * Roughly how long the cluster takes to detect a failed node, in ms. Default: 100. A fault lasts up to a
+   * tenth of this, up to this, or up to ten times this, with equal probability.
    */
   readonly pace?: number;
-  /** What clients ask for. */
+  /** Generates the clients' requests. */
   readonly requests?: (random: Random, nodes: readonly string[]) => readonly ClientRequest[];
 }
 
-/** All that can go wrong, and how often beside the others: what makes nodes forget and disagree comes most. */
+/** Relative frequencies. The faults that make nodes lose state or disagree are the most frequent. */
 const WEIGHTS: Readonly<Record<FaultKind, number>> = {
   crash: 6,
   partition: 2,
@@ -36,23 +36,26 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
   duplication: 1,
 };
 
-/** Every kind of fault there is. */
+/** All kinds of fault. */
 export const faultKinds: readonly FaultKind[] = Object.freeze(Object.keys(WEIGHTS) as FaultKind[]);
 
-/** What is settled for all faults of a schedule. */
+/** The values that all faults of one schedule share. */
 interface FaultContext {
   readonly rng: Random;
   readonly nodes: readonly string[];
   readonly kinds: readonly FaultKind[];
-  /** When all must be over, in ms. */
+  /** The time by which all faults must have ended, in ms. */
   readonly end: number;
-  /** A blip, a spell and a long stretch, in ms: different mistakes show in each. */
+  /** A short, a medium and a long duration, in ms. Each exposes different bugs. */
   readonly durations: readonly number[];
-  /** Faults come in bursts, for most mistakes take two or three that meet. Often all is new and nothing settled. */
+  /**
+   * The start times of bursts of faults, because most bugs need two or three faults that overlap. One burst
+   * starts at 0, before the cluster has stabilised.
+   */
   readonly bursts: readonly number[];
 }
 
-/** Some of the nodes, but never all, and in the order in which they are named. */
+/** A non-empty subset of the nodes in their original order; a proper subset if there are at least two. */
 const subsetOf = (rng: Random, nodes: readonly string[]): string[] => {
   const chosen = new Set(rng.shuffle(nodes).slice(0, rng.int(1, Math.max(1, nodes.length - 1))));
   return nodes.filter((node) => chosen.has(node));
@@ -70,7 +73,7 @@ const drawInterval = ({ rng, end, durations, bursts }: FaultContext): Interval =
   return { at, for: rng.int(1, Math.min(rng.pick(durations), end - at)) };
 };
 
-/** Half of the crashes strike in the middle of the node's work, if it comes to that before the end. */
+/** Half of the crashes interrupt a handler, provided that there is time for it before `end`. */
 const drawCrash = ({ rng, end }: FaultContext, interval: Interval, node: string): Fault => {
   const torn = rng.chance(0.5) ? { kept: rng.int(1, 3) } : {};
   const within = end - interval.at - interval.for;
@@ -79,13 +82,13 @@ const drawCrash = ({ rng, end }: FaultContext, interval: Interval, node: string)
   return { ...interval, kind: 'crash', node, ...midway, ...torn };
 };
 
-/** One node mostly; at times several at once: a rack loses power, a host freezes all of its guests. */
+/** Usually one node, but sometimes several: a rack loses power, or a host freezes all its VMs. */
 const victims = ({ rng, nodes }: FaultContext): readonly string[] => {
   if (rng.chance(0.6)) return [rng.pick(nodes)];
   return rng.chance(0.5) ? nodes : subsetOf(rng, nodes);
 };
 
-/** How late things may come, so that even what comes last comes before the calm. */
+/** An extra delay that is short enough for everything to arrive before the fault-free period. */
 const drawLag = ({ rng, durations, end }: FaultContext, interval: Interval): number =>
   rng.int(1, Math.max(1, Math.min(rng.pick(durations), end - interval.at - interval.for)));
 
@@ -117,8 +120,8 @@ const drawFault = (context: FaultContext): Fault[] => {
 };
 
 /**
- * Half of the kinds, by chance: what is left out cannot mask what the others bring to light (Groce et al., "Swarm
- * Testing", 2012).
+ * A random half of the kinds, so that omitted kinds cannot mask the bugs that the others expose (Groce et
+ * al., "Swarm Testing", 2012).
  */
 const swarmOf = (rng: Random, kinds: readonly FaultKind[]): readonly FaultKind[] => {
   const swarm = kinds.filter(() => rng.chance(0.5));
@@ -136,7 +139,7 @@ const drawFaults = (rng: Random, nodes: readonly string[], options: ScheduleOpti
   return Array.from({ length: rng.int(0, faults) }, () => drawFault(context)).flat();
 };
 
-/** Random schedules: the same seed gives the same schedule, and with it the same run. */
+/** Returns a generator of random schedules, for `chaos`. The same seed always gives the same schedule. */
 export const schedules =
   (options: ScheduleOptions) =>
   (seed: number): Schedule => {

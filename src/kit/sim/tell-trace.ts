@@ -8,7 +8,7 @@ type Fields = Readonly<Record<string, PlainData | undefined>>;
 const isFields = (state: PlainData | undefined): state is Fields =>
   typeof state === 'object' && state !== null && !Array.isArray(state);
 
-/** What is new in a state, field by field where both are records. */
+/** Describes a state change, field by field if both states are objects. */
 const formatChange = (before: PlainData | undefined, after: PlainData): string => {
   if (!isFields(before) || !isFields(after)) return `is now ${print(after)}`;
   const changed = Object.keys({ ...before, ...after })
@@ -26,7 +26,7 @@ const dropReasons: Readonly<Record<DropReason, (to: string) => string>> = {
 
 const plural = (n: number, what: string): string => `${n} ${what}${n === 1 ? '' : 's'}`;
 
-/** Tells events one by one; remembers what each node looked like. */
+/** Formats events in order. It remembers each node's last state, to show only what changed. */
 class EventFormatter {
   readonly #trace: Trace;
   readonly #states = new Map<string, PlainData>();
@@ -109,14 +109,14 @@ const formatCrash = ({ after, lost }: Extract<TraceEvent, { kind: 'crash' }>): s
   return `crashes${when}${lost > 0 ? ` and loses ${plural(lost, 'unsynced write')}` : ''}`;
 };
 
-/** Timers are set and cleared at every turn, and say little when they do not fire. */
+/** Timers are reset all the time, and are of little interest unless they fire. */
 const isFormatted = ({ kind }: TraceEvent): boolean => kind !== 'set-timer' && kind !== 'clear-timer';
 
-/** The places of the events that `tellTrace` has a line for. */
+/** For each line of `formatTrace(trace)`, the index of its event in `trace.events`. */
 export const formattedEventIndices = ({ events }: Trace): number[] =>
   events.flatMap((event, index) => (isFormatted(event) ? [index] : []));
 
-/** The trace as a person can follow it: a line for each event, with its time, but for the setting of timers. */
+/** Formats a trace as one timestamped line per event. It omits the setting and clearing of timers. */
 export const formatTrace = (trace: Trace): string[] => {
   const formatter = new EventFormatter(trace);
   const width = String(trace.schedule.until).length;

@@ -2,37 +2,37 @@ import { endOf, describeFault, type Fault } from './fault.ts';
 import type { PlainData } from './plain.ts';
 import type { DropReason, NodeEvent, Trace, TraceEvent } from './trace.ts';
 
-/** A stretch of a node's row, in ms of virtual time. */
+/** An interval in which a node's status and state do not change, in ms of virtual time. */
 export interface Span {
   readonly from: number;
   readonly to: number;
   readonly kind: 'up' | 'down' | 'paused';
-  /** What could be seen of the node all that time. */
+  /** The node's observed state during the interval. */
   readonly state?: PlainData;
 }
 
-/** What a node did or what came to it, apart from messages: a mark on its row. `place` is where in the trace. */
+/** An event to draw as a mark on a node's row. `place` is its index in `trace.events`. */
 export type TimelineMark = NodeEvent & {
   readonly kind: 'crash' | 'restart' | 'timer' | 'write' | 'sync' | 'request' | 'reply' | 'throw';
   readonly place: number;
 };
 
-/** A message: an arrow from the sender's row to the receiver's. A message that arrives twice is two arrows. */
+/** A message, drawn from the sender's row to the receiver's. A duplicated message has two arrows. */
 export interface Arrow {
   readonly from: string;
   readonly to: string;
   readonly message: PlainData;
-  /** The place of its sending in the trace. */
+  /** The index of the send event in `trace.events`. */
   readonly sending: number;
-  /** The place of its arrival or loss, unless it was still under way. */
+  /** The index of the deliver or drop event. Absent if the message is still in flight. */
   ending?: number;
   readonly sentAt: number;
-  /** When it arrived, or was dropped; the end of the trace if it was still under way. */
+  /** When it was delivered or dropped, or the end of the trace if it is still in flight. */
   endsAt: number;
   fate: 'arrived' | 'under way' | DropReason;
 }
 
-/** A fault that rows do not show: a band across the figure. */
+/** A fault other than a crash or pause, drawn as a band across the figure. */
 export interface Band {
   readonly from: number;
   readonly to: number;
@@ -40,7 +40,7 @@ export interface Band {
   readonly text: string;
 }
 
-/** A trace as a figure draws it: time goes one way, and each node has a row. */
+/** A trace as a space-time diagram, with one row for each node. */
 export interface Timeline {
   readonly until: number;
   readonly rows: readonly TimelineRow[];
@@ -48,6 +48,7 @@ export interface Timeline {
   readonly bands: readonly Band[];
 }
 
+/** One node's row in a timeline. */
 export interface TimelineRow {
   readonly node: string;
   readonly spans: readonly Span[];
@@ -70,7 +71,7 @@ const marksOf = (events: readonly TraceEvent[], node: string): TimelineMark[] =>
     event.node === node && markKinds.includes(event.kind) ? [{ ...event, place } as TimelineMark] : [],
   );
 
-/** What a span turns into when the node does something; undefined if it stays as it is. */
+/** The status and state after an event, or undefined if the event does not change them. */
 const nextSpan = (span: Span, event: NodeEvent): Pick<Span, 'kind' | 'state'> | undefined => {
   const { kind, state } = span;
   if (event.kind === 'crash') return { kind: 'down' };
@@ -126,7 +127,7 @@ const bandsOf = ({ faults = [], until }: Trace['schedule']): Band[] =>
       text: describeFault(fault),
     }));
 
-/** What a figure needs to draw a trace, as plain data. */
+/** Converts a trace to the plain data of a space-time diagram. */
 export const timeline = (trace: Trace): Timeline => {
   const { nodes, until } = trace.schedule;
   const rows = nodes.map((node) => {

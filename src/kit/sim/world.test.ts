@@ -8,7 +8,7 @@ import { simulate, startWorld } from './world.ts';
 
 const randomSchedule = schedules({ clusters: [3, 4, 5, 7].map(nodeNames), until: 1_000, pace: 300 });
 
-it('gives the same trace for the same seed, byte for byte, and another for another', () => {
+it('gives identical traces for one seed, and different traces for different seeds', () => {
   const traceOf = (seed: number) =>
     JSON.stringify(simulate(raft, randomSchedule(seed), { trace: true }).trace);
   for (let seed = 1; seed <= 20; seed++) expect(traceOf(seed)).toBe(traceOf(seed));
@@ -23,7 +23,7 @@ it('runs the same with a trace and without', () => {
   }
 });
 
-it('tells an election the way it was told when this was written, in every engine', () => {
+it('reproduces the recorded trace of an election', () => {
   const { trace } = simulate(raft, { seed: 3, nodes: nodeNames(3), until: 215 }, { trace: true });
   expect(trace && formatTrace(trace)).toMatchInlineSnapshot(`
     [
@@ -63,7 +63,7 @@ it('tells an election the way it was told when this was written, in every engine
   `);
 });
 
-/** One node of our own making at `n1`, and a puppet at `n2` that sends it what it is asked to. */
+/** A custom node at `n1` and a puppet at `n2`. */
 const alone = (make: (env: Env) => Partial<SimNode>): Cluster => ({
   create: (env) => (env.id === 'n1' ? { receive: () => {}, ...make(env) } : puppet(env)),
   network: { latency: { low: 1, high: 1 } },
@@ -76,7 +76,7 @@ const sending = (message: unknown): Schedule => ({
   requests: [{ at: 1, node: 'n2', request: { to: 'n1', message } as never }],
 });
 
-it('ends the run where a node throws, says when and why, and keeps the error itself', () => {
+it('ends the run when a node throws, and reports the time, the context and the original error', () => {
   const error = new RangeError('no such term');
   const cluster = alone(() => ({
     receive: () => {
@@ -101,28 +101,24 @@ it.each<[string, (env: Env) => Partial<SimNode>, string]>([
     () => ({ start: () => Promise.reject(new Error('late')) }) as never,
     'answered with a promise',
   ],
-  ['no method for what it is told', (env) => ({ start: () => env.setTimer('t', 1) }), 'no method `timer`'],
-  ['a message to nobody', (env) => ({ start: () => env.send('n9', 1) }), "no node 'n9'"],
+  ['a missing handler', (env) => ({ start: () => env.setTimer('t', 1) }), 'no method `timer`'],
+  ['a message to an unknown node', (env) => ({ start: () => env.send('n9', 1) }), "no node 'n9'"],
   ['a timer in the past', (env) => ({ start: () => env.setTimer('t', -1) }), '0 ms or more, not to -1'],
-  ['a timer at no time', (env) => ({ start: () => env.setTimer('t', NaN) }), '0 ms or more, not to NaN'],
+  ['a timer of NaN ms', (env) => ({ start: () => env.setTimer('t', NaN) }), '0 ms or more, not to NaN'],
   [
     'a function in a message',
     (env) => ({ start: () => env.send('n2', { then: () => 1 }) }),
     'cannot hold the function then',
   ],
-  ['a message in itself', (env) => ({ start: () => env.send('n2', endless()) }), 'and never itself'],
+  ['a cyclic message', (env) => ({ start: () => env.send('n2', endless()) }), 'and never itself'],
   ['a Map on disk', (env) => ({ start: () => env.storage.set('k', new Map()) }), 'cannot hold Map(0) {}'],
+  ['a thrown null', () => ({ start: () => thrower(null) }), 'n1 threw while starting at 0 ms: null'],
   [
-    'something that is no error',
-    () => ({ start: () => thrower(null) }),
-    'n1 threw while starting at 0 ms: null',
-  ],
-  [
-    'something hostile',
+    'a thrown hostile Proxy',
     () => ({ start: () => thrower(hostile()) }),
     'n1 threw while starting at 0 ms: [unprintable]',
   ],
-])('turns %s into a failure that says so', (_, make, message) => {
+])('reports %s as a failure', (_, make, message) => {
   const { failure } = simulate(alone(make), two);
   expect(failure).toMatchObject({ rule: 'exception', message: expect.stringContaining(message) });
 });
@@ -144,7 +140,7 @@ const hostile = () =>
     },
   );
 
-it('cuts loops without end, and says which node is in them', () => {
+it('stops infinite loops of events, and names the busiest node', () => {
   const timers = alone((env) => ({ start: () => env.setTimer('t', 0), timer: () => env.setTimer('t', 0) }));
   const storm = alone((env) => ({
     start: () => env.send('n1', 'echo'),
@@ -164,7 +160,7 @@ it('cuts loops without end, and says which node is in them', () => {
   }
 });
 
-it('lets a node act in its own turn only', async () => {
+it('lets a node act only while its own handler runs', async () => {
   const caught: string[] = [];
   const attempt = (act: () => void) => {
     try {
@@ -198,7 +194,7 @@ it('lets a node act in its own turn only', async () => {
   ]);
 });
 
-it('lets a getter read its node’s storage between turns, until the node has crashed', () => {
+it('lets a getter read storage outside a handler, until the node crashes', () => {
   const create = (env: Env) => ({
     start: () => env.storage.set('term', 7),
     receive: () => {},
@@ -214,7 +210,7 @@ it('lets a getter read its node’s storage between turns, until the node has cr
   expect(() => node?.term).toThrow('n1 has crashed');
 });
 
-it('shares nothing between nodes: what one does to a message, no other sees', () => {
+it('copies messages, so that nodes share no state', () => {
   const seen: unknown[] = [];
   const cluster: Cluster = {
     create: (env) => ({
@@ -236,7 +232,7 @@ it('shares nothing between nodes: what one does to a message, no other sees', ()
   expect(trace?.events).toContainEqual(expect.objectContaining({ kind: 'send', message: { entries: [1] } }));
 });
 
-it('takes what is injected later the way it would have taken it from the start', () => {
+it('gives the same run whether faults are injected later or scheduled from the start', () => {
   const faults = randomSchedule(5).faults?.filter(({ at }) => at > 200) ?? [];
   const planned: Schedule = { ...randomSchedule(5), faults };
   const world = startWorld(raft, { ...planned, faults: [] }, { trace: true });

@@ -13,32 +13,32 @@ import {
 } from './engine/simulation.ts';
 
 export interface RunOptions {
-  /** Whether everything is written down: memory for every event (no, if not said). */
+  /** Whether to record every event, which takes memory for each. Default: false. */
   readonly trace?: boolean;
 }
 
 /**
- * A simulation to look into and to meddle with while it runs. What is done to it is added to its schedule: the
- * schedule of `run()` gives the same run again.
+ * A running simulation that a test can advance, inspect and inject faults into. Injected faults and requests
+ * are added to its schedule, so `run().schedule` reproduces the run.
  */
 export interface World<N extends SimNode = SimNode> {
   /** The virtual time in ms. */
   readonly now: () => number;
-  /** Lets everything happen that is due up to and at a time, unless a node fails the run. */
+  /** Processes all events up to and including time `until`. It stops early if the run fails. */
   readonly advance: (until: number) => void;
-  /** Adds a fault that begins later than now, or at time 0 before anything has happened. */
+  /** Adds a fault. It must start later than now, unless the run has not started. */
   readonly inject: (fault: Fault) => void;
-  /** Adds a request that is made later than now. */
+  /** Adds a client request. It must be later than now, unless the run has not started. */
   readonly request: (request: ClientRequest) => void;
-  /** The node as it is now; `undefined` while it is down. For looking only. */
+  /** The node's current instance, or `undefined` while it is down. Read it, but do not change it. */
   readonly node: (id: string) => N | undefined;
-  /** What has come of it so far. */
+  /** The result so far. */
   readonly run: () => Run;
 }
 
 /**
- * At the same time faults come first, then requests, then the rest in the order in which it came about: so that
- * what is added later takes the same place as if it had been there from the start.
+ * At equal times, faults come first, then requests, then other events in order of creation. An event that is
+ * injected later thus gets the same position as if it had been in the schedule from the start.
  */
 const ORDER = { fault: -2e9, request: -1e9 };
 
@@ -75,7 +75,7 @@ const requireFuture = ({ clock, recorder }: Simulation, at: number): void => {
   throw new RangeError(`${at} ms has passed: it is ${clock.now()} ms, and what is added must come later`);
 };
 
-/** The schedule with what was added to it, up to now. */
+/** The schedule, including everything injected so far. */
 type LiveSchedule = Schedule & { readonly faults: Fault[]; readonly requests: ClientRequest[] };
 
 const runOf = ({ clock, recorder }: Simulation, live: LiveSchedule): Run => {
@@ -92,7 +92,10 @@ const runOf = ({ clock, recorder }: Simulation, live: LiveSchedule): Run => {
   };
 };
 
-/** Begins a run, at time 0 and with nothing done yet. RangeError if the schedule names a node that is not there. */
+/**
+ * Starts a simulation at time 0, to be advanced step by step. Throws a RangeError if the schedule names an
+ * unknown node.
+ */
 export const startWorld = <N extends SimNode>(
   cluster: Cluster<N>,
   schedule: Schedule,
@@ -123,7 +126,9 @@ export const startWorld = <N extends SimNode>(
   };
 };
 
-/** Runs a cluster through a schedule. The same code and schedule give the same run, in every engine. */
+/**
+ * Runs a cluster through a schedule. The same code and schedule give the same run in every JavaScript engine.
+ */
 export const simulate = <N extends SimNode>(
   cluster: Cluster<N>,
   schedule: Schedule,

@@ -35,7 +35,7 @@ it('finds two leaders of one term, however far apart in time', () => {
   });
 });
 
-it('finds a term that falls, through a crash too, and a term that is none', () => {
+it('finds a term that decreases, even across a crash, or is not a number', () => {
   const fallen: Change[] = [
     [0, 'n1', is('follower', 5)],
     [1, 'n2', is('follower', 4)],
@@ -47,7 +47,7 @@ it('finds a term that falls, through a crash too, and a term that is none', () =
   expect(monotonicTerms(run([[0, 'n1', { role: 'follower', term: 'one' }]]))).toMatchObject({ at: 0 });
 });
 
-it('finds a node that votes for two in one term, through a crash too', () => {
+it('finds a node that votes for two candidates in one term, even across a crash', () => {
   const voted = (term: number, votedFor: string | null) => ({ role: 'follower', term, votedFor });
   const votes: Change[] = [
     [0, 'n1', voted(4, null)],
@@ -66,7 +66,7 @@ it('finds a node that votes for two in one term, through a crash too', () => {
   });
 });
 
-it('refuses to judge nodes of which nothing is seen', () => {
+it('throws if the cluster has no `observe`', () => {
   for (const check of [
     electionSafety,
     monotonicTerms,
@@ -77,7 +77,7 @@ it('refuses to judge nodes of which nothing is seen', () => {
     expect(() => check({ ...run([]), steps: 1 })).toThrow('needs the cluster');
 });
 
-it('has nothing against nodes that are never up to be seen', () => {
+it('passes a run in which no node ever starts', () => {
   const nodes = ['n1', 'n2'];
   const faults = nodes.map((node): Fault => ({ kind: 'crash', node, at: 0 }));
   const down = simulate(raft, { seed: 1, nodes, until: 500, faults });
@@ -101,7 +101,7 @@ const elected: Change[] = [
 ];
 const outage: Fault = { kind: 'loss', rate: 1, at: 0, for: 200 };
 
-it('wants a leader with a majority soon after the last fault, and no new term after that', () => {
+it('requires a leader with a majority soon after the last fault, and no new term afterwards', () => {
   const within = (ms: number, changes: Change[], ...faults: Fault[]) =>
     leadershipAfterHealing(ms)(run(changes, faults));
   expect(within(100, elected, outage)).toBeUndefined();
@@ -116,7 +116,7 @@ it('wants a leader with a majority soon after the last fault, and no new term af
   expect(within(100, ahead, outage)).toMatchObject({ at: 300 });
 });
 
-it('asks for no leader where there can be none, or not yet', () => {
+it('requires no leader without a majority, or before the deadline', () => {
   const check = leadershipAfterHealing(500);
   expect(check(run([], [{ kind: 'partition', side: ['n1'], at: 0 }]))).toBeUndefined();
   const down = (node: string): Fault => ({ kind: 'crash', node, at: 0 });
@@ -127,7 +127,7 @@ it('asks for no leader where there can be none, or not yet', () => {
   expect(check(run([], [outage], 699))).toBeUndefined();
 });
 
-it('finds nodes that still differ when all has been quiet for long enough', () => {
+it('finds nodes that still differ after the quiet period', () => {
   const texts: Change[] = [
     [0, 'n1', { text: 'ab', cursor: 1 }],
     [0, 'n2', { text: 'a', cursor: 2 }],

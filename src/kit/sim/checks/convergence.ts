@@ -4,15 +4,15 @@ import { requireHistory, statesAt, type RunCheck } from '../run.ts';
 import { quietAt } from '../schedule.ts';
 
 export interface ConvergenceOptions {
-  /** How long the nodes may take to agree, in ms of virtual time. */
+  /** How long the nodes may take to converge, in ms of virtual time. */
   readonly within: number;
-  /** What must be the same: of all that is seen of a node, unless said. */
+  /** Selects the part of the observed state that must be equal. Default: all of it. */
   readonly pick?: (state: PlainData) => PlainData | undefined;
 }
 
 /**
- * Convergence: some time after the last fault has ended and the last request was made, all nodes that are up look
- * the same. Says nothing of runs that end sooner.
+ * Checks that all running nodes have the same observed state `within` ms after the last fault has ended and
+ * the last request was made. A run that ends sooner passes.
  */
 export const convergence =
   ({ within, pick = (state) => state }: ConvergenceOptions): RunCheck =>

@@ -1,33 +1,38 @@
 import { samePlain, type PlainData } from '../plain.ts';
 import type { Operation } from '../run.ts';
 
-/** What an object does when operations come one at a time: for any request, the state after it and the answer. */
+/**
+ * The sequential specification of an object. `apply` is a pure function that returns the next state and the
+ * result of a request.
+ */
 export interface Specification {
   readonly initial: PlainData;
   readonly apply: (state: PlainData, request: PlainData) => readonly [state: PlainData, result: PlainData];
-  /** True for requests that never change the state (none, if not said). It makes the check much faster. */
+  /** Identifies read-only requests, which makes the check much faster. Default: none is read-only. */
   readonly isRead?: (request: PlainData) => boolean;
 }
 
-/** Some of the operations in some order: which have been answered, which had their effect unheard of, and the state. */
+/**
+ * A search state: the operations linearized so far, as two bit sets, and the object's state after them.
+ * `completed` operations have a response; `indeterminate` ones took effect without one.
+ */
 interface Configuration {
   readonly completed: bigint;
   readonly indeterminate: bigint;
   readonly state: PlainData;
 }
 
-/** An operation as a step of the search, with a bit of its own. */
+/** An operation with its bit in those sets. */
 interface SearchStep extends Operation {
   readonly bit: bigint;
 }
 
-/** Knows which configurations need no second look. */
 class VisitedSet {
   readonly #seen = new Map<string, bigint[]>();
 
   /**
-   * Whether one like it was tried that had spent no other unheard operations: whatever can follow this one, could
-   * follow that. If not, it is remembered.
+   * Whether an equal configuration was visited that used a subset of these indeterminate operations. That one
+   * has every continuation that this one has. If there is none, this one is recorded.
    */
   covers({ completed, indeterminate, state }: Configuration): boolean {
     const key = `${completed} ${JSON.stringify(state)}`;
@@ -40,7 +45,7 @@ class VisitedSet {
 
 const compare = (a: number, b: number): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** The operations that can be next: all called before the first return that is still to come. */
+/** The operations that can come next: those called before the earliest remaining return. */
 const candidates = (
   steps: readonly SearchStep[],
   { completed, indeterminate }: Configuration,
@@ -50,7 +55,7 @@ const candidates = (
   return open.filter(({ called }) => called < deadline);
 };
 
-/** The configuration after one more operation, unless it answers otherwise than it did. */
+/** The configuration after one more operation, or undefined if its result contradicts the specification. */
 const applyStep = (
   { completed, indeterminate, state }: Configuration,
   { bit, request, result, returned }: SearchStep,
@@ -63,7 +68,7 @@ const applyStep = (
     : undefined;
 };
 
-/** All configurations that can follow. A read that fits is taken at once: later it could do no more. */
+/** A matching read is taken greedily: it does not change the state, so postponing it gains nothing. */
 const successors = (
   at: Configuration,
   steps: readonly SearchStep[],
@@ -80,17 +85,17 @@ const successors = (
 };
 
 /**
- * Whether there is an order of the operations in which each takes effect between its call and its return, and
- * answers as specified. One without a return may take effect at any time after its call, or never.
+ * Whether the operations can be ordered so that each takes effect between its call and its return, with the
+ * specified result. An operation without a return may take effect at any time after its call, or never.
  *
- * This is the search of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with the memory of Lowe
- * ("Testing for Linearizability", 2017): what has taken effect, and the state it led to, is looked into once.
- * Operations without a return are spent sparingly, in rounds of one more. The problem is NP-complete (Gibbons and
- * Korach, "Testing Shared Memories", 1997): n operations, of which c overlap at a time, can take n · 2^c looks at
- * each state that they can lead to. Histories of real systems take little more than n.
+ * This is the search of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with Lowe's
+ * memoisation ("Testing for Linearizability", 2017). Each round allows one more operation without a return to
+ * take effect. The problem is NP-complete (Gibbons and Korach, "Testing Shared Memories", 1997): n
+ * operations, of which c overlap at a time, can take n · 2^c visits per reachable state. Realistic histories
+ * take little more than n.
  */
 export const isLinearizable = (operations: readonly Operation[], specification: Specification): boolean => {
-  // What returns first is tried first: it comes last here, for the latest configuration is looked into next.
+  // Sorted by descending return time: the search is depth first, so the earliest return is tried first.
   const sorted = [...operations].sort((a, b) => compare(b.returned ?? Infinity, a.returned ?? Infinity));
   const steps = sorted.map((operation, i): SearchStep => ({ ...operation, bit: 1n << BigInt(i) }));
   const all = steps.reduce((bits, { bit, returned }) => (returned === undefined ? bits : bits | bit), 0n);

@@ -10,7 +10,7 @@ import { queue, register } from './specifications.ts';
 import type { Operation, Run } from '../run.ts';
 import type { Schedule } from '../schedule.ts';
 
-/** `write 1   [0, 4]`: called at moment 0, answered at 4; without an end, never answered. */
+/** An operation from `called` to `returned`. Without `returned`, it never got a response. */
 const op = (request: PlainData, result: PlainData, called: number, returned?: number): Operation => ({
   node: 'n1',
   request,
@@ -50,13 +50,13 @@ it.each<[string, boolean, Operation[]]>([
     [write(1, 0, 1), write(2, 0.5, 9), read(2, 2, 3), read(1, 4, 5), read(2, 6, 7)],
   ],
   [
-    'a compare-and-set that came first, told later',
+    'a compare-and-set that took effect first but returned later',
     true,
     [write(1, 0, 9), cas(0, 2, true, 1, 8), read(1, 10, 11)],
   ],
   ['two compare-and-sets that both won', false, [cas(0, 1, true, 0, 9), cas(0, 2, true, 1, 8)]],
   ['the same by its other name', false, [op({ op: 'swap', expected: 0, value: 1 }, false, 0, 1)]],
-])('judges %s', (_, expected, history) => {
+])('checks a register: %s', (_, expected, history) => {
   expect(isLinearizable(history, register(0))).toBe(expected);
 });
 
@@ -81,11 +81,11 @@ it.each<[string, boolean, Operation[]]>([
   ['what is taken twice', false, [put('x', 0, 1), put('y', 0.5, 9), take('y', 2, 5), take('y', 3, 6)]],
   ['nothing found while nothing is there', true, [take(null, 0, 1), put('x', 2, 3), take('x', 4, 5)]],
   ['nothing found where something is', false, [put('x', 0, 1), take(null, 2, 3)]],
-])('judges a queue: %s', (_, expected, history) => {
+])('checks a queue: %s', (_, expected, history) => {
   expect(isLinearizable(history, queue())).toBe(expected);
 });
 
-/** Two servers, each asked for the same at about the same time, in a world in which nothing fails. */
+/** Two servers receive the same requests at about the same time, without faults. */
 const requestTwice =
   (...requests: PlainData[]) =>
   (seed: number): Schedule => {
@@ -123,7 +123,7 @@ it.each([
   },
 );
 
-/** By definition: some order of the answered and some of the other operations. */
+/** Linearizability by definition: tries every order of all completed and any indeterminate operations. */
 const bruteForce = (operations: readonly Operation[], { initial, apply }: Specification): boolean => {
   const explore = (rest: readonly Operation[], state: PlainData): boolean =>
     rest.every(({ returned }) => returned === undefined) ||
@@ -158,7 +158,7 @@ it('agrees with the definition on random histories', () => {
     fc.property(histories, (drawn) => {
       const history = drawn.map(({ request, result, won, from, takes }, i) => {
         const answer = request.op === 'read' ? result : request.op === 'swap' ? won : null;
-        // No two moments are the same.
+        // Sequence numbers must be unique.
         const [called, returned] = [10 * from + i, takes && 10 * (from + takes) + i];
         return op(request, answer, called, returned);
       });
@@ -171,7 +171,7 @@ it('agrees with the definition on random histories', () => {
   expect(Math.min(verdicts.true, verdicts.false)).toBeGreaterThan(300);
 });
 
-it('names the first answer that nothing explains', () => {
+it('names the first response that no order explains', () => {
   const operations = [write(1, 0, 1), read(1, 2, 3), read(0, 4, 5), read(1, 6, 7), read(0, 8, 9)];
   expect(linearizability(register(0))({ operations } as unknown as Run)).toMatchObject({
     at: 5,
@@ -179,7 +179,7 @@ it('names the first answer that nothing explains', () => {
   });
 });
 
-it('takes hundreds of operations, many of them unheard of', () => {
+it('handles hundreds of operations, many without a response', () => {
   const operations = Array.from({ length: 150 }, (_, i) => [
     write(i, 10 * i, i % 3 === 0 ? undefined : 10 * i + 15),
     read(i, 10 * i + 12, 10 * i + 19),

@@ -2,7 +2,7 @@ import { print } from '../../print.ts';
 import { isLinearizable, type Specification } from './is-linearizable.ts';
 import type { RunCheck, Operation } from '../run.ts';
 
-/** What had happened by the time an operation returned: later returns are not known yet. */
+/** The history as of `time`: operations that return later count as still pending. */
 const prefixAt = (operations: readonly Operation[], time: number): Operation[] =>
   operations
     .filter(({ called }) => called <= time)
@@ -16,8 +16,8 @@ const formatOperation = ({ node, request, result, calledAt, returnedAt }: Operat
 };
 
 /**
- * Linearizability of what clients asked for and were told. The violation names the first answer that no order of
- * the operations explains.
+ * Checks that the clients' operations are linearizable with respect to a specification, such as `register()`.
+ * The violation names the first response that no order of the operations explains.
  */
 export const linearizability =
   (specification: Specification): RunCheck =>
@@ -25,7 +25,7 @@ export const linearizability =
     if (isLinearizable(operations, specification)) return undefined;
     const completed = operations.filter(({ returned }) => returned !== undefined);
     completed.sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0));
-    // What is linearizable is so up to every earlier time: the first answer that breaks it can be bisected.
+    // Every prefix of a linearizable history is linearizable, so binary search finds the first bad response.
     let [low, high] = [0, completed.length - 1];
     while (low < high) {
       const middle = (low + high) >> 1;

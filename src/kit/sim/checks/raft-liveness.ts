@@ -2,7 +2,9 @@ import { ballotOf, type Ballot } from './raft-safety.ts';
 import { requireHistory, statesAt, type RunCheck, type Run, type Violation } from '../run.ts';
 import { healedAt, type Schedule } from '../schedule.ts';
 
-/** The nodes that can take part at the end; none if a fault of the network is never healed. */
+/**
+ * The nodes that are available at the end. Empty if there is a permanent fault other than a crash or pause.
+ */
 const survivors = ({ nodes, faults = [] }: Schedule): readonly string[] => {
   const permanent = faults.filter((fault) => fault.for === undefined);
   const lost = permanent.map((fault) =>
@@ -20,7 +22,7 @@ const ballotsAt = (run: Run, time: number, nodes: readonly string[]): ReadonlyMa
   return ballots;
 };
 
-/** The term that has a leader and a majority of the cluster, if there is one above which no survivor is. */
+/** The survivors' highest term, if it has a leader and a majority of the cluster. */
 const settledTerm = (ballots: readonly Ballot[], clusterSize: number): number | undefined => {
   const term = Math.max(...ballots.map((ballot) => ballot.term));
   const inTerm = ballots.filter((ballot) => ballot.term === term);
@@ -51,9 +53,9 @@ const newTerm = (at: number, node: string, term: number): Violation => ({
 });
 
 /**
- * Leadership is live: `within` ms of virtual time after the last fault has ended, a leader is followed by a
- * majority, and no new term begins after that. Says nothing of runs that end sooner, or whose lasting faults
- * leave no majority.
+ * Checks the liveness of leader election: `within` ms of virtual time after the last fault has ended, a
+ * leader and a majority are in the same term, and no new term starts afterwards. A run passes if it ends
+ * sooner or if its permanent faults leave no majority.
  */
 export const leadershipAfterHealing =
   (within: number): RunCheck =>

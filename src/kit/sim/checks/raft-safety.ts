@@ -1,23 +1,26 @@
 import type { PlainData } from '../plain.ts';
 import { requireHistory, type RunCheck, type Violation } from '../run.ts';
 
-/** What a cluster's `observe` must show for the rules of this file. */
+/** The fields that a cluster's `observe` must return for the Raft checks. */
 export interface Ballot {
   readonly role: string;
   readonly term: number;
-  /** For whom the node has voted in this term. */
+  /** The candidate that the node voted for in this term. */
   readonly votedFor?: string | null;
 }
 
-/** The ballot in what is seen of a node, if it has one. Its fields are the node's own word. */
+/**
+ * The ballot in a node's observed state, if there is one. Its fields come from the node and are not
+ * validated.
+ */
 export const ballotOf = (state: PlainData | undefined): Ballot | undefined => {
   if (typeof state !== 'object' || state === null || !('role' in state)) return undefined;
   return state as unknown as Ballot;
 };
 
 /**
- * Raft's election safety: at most one leader in a term, in the whole history (Ongaro and Ousterhout, 2014, figure
- * 3). Takes time in the length of the history.
+ * Checks Raft's election safety: each term has at most one leader over the whole history (Ongaro and
+ * Ousterhout, 2014, figure 3). It takes time linear in the history.
  */
 export const electionSafety: RunCheck = (run) => {
   requireHistory(run, 'election safety');
@@ -40,7 +43,7 @@ const twoLeaders = (at: number, term: number, one: string, other: string): Viola
   received: `${one} and ${other}`,
 });
 
-/** A node's term never falls, crashes included. */
+/** Checks that no node's term ever decreases, even across crashes. */
 export const monotonicTerms: RunCheck = (run) => {
   requireHistory(run, 'monotonic terms');
   const terms = new Map<string, number>();
@@ -48,7 +51,7 @@ export const monotonicTerms: RunCheck = (run) => {
     const ballot = ballotOf(state);
     if (!ballot) continue;
     const before = terms.get(node) ?? 0;
-    // Put this way round, it also holds what is no number against the node.
+    // The negated comparison also catches a term that is not a number.
     if (!(ballot.term >= before)) return fallenTerm(at, node, before, ballot.term);
     terms.set(node, ballot.term);
   }
@@ -64,8 +67,9 @@ const fallenTerm = (at: number, node: string, before: number, term: number): Vio
 });
 
 /**
- * A node votes for one candidate in a term at most, crashes included (Ongaro and Ousterhout, 2014, section 5.2). What
- * breaks election safety mostly breaks this first, and far more often.
+ * Checks that a node votes for at most one candidate in each term, even across crashes (Ongaro and
+ * Ousterhout, 2014, section 5.2). Most bugs that violate election safety violate this first, and far more
+ * often.
  */
 export const oneVotePerTerm: RunCheck = (run) => {
   requireHistory(run, 'one vote per term');

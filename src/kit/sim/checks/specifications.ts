@@ -2,8 +2,9 @@ import type { Specification } from './is-linearizable.ts';
 import { samePlain, type PlainData } from '../plain.ts';
 
 /**
- * A register that clients `read`, `write` and `cas` (compare and set: write if it holds what they expect), as in
- * `{ op: 'cas', expected: 1, value: 2 }`. A `cas` answers whether it has written; it may also be called `swap`.
+ * The specification of a register, for `linearizability`. `{ op: 'read' }` returns the value,
+ * `{ op: 'write', value }` returns `null`, and `{ op: 'cas', expected, value }` (compare-and-set, also called
+ * `swap`) returns whether it wrote.
  */
 export const register = (initial: PlainData = null): Specification => ({
   initial,
@@ -18,8 +19,8 @@ export const register = (initial: PlainData = null): Specification => ({
 });
 
 /**
- * A queue, first in, first out: `{ op: 'put', value }` answers `null`, and `{ op: 'take' }` the value that was put first of
- * those that are left, or `null` if none is.
+ * The specification of a FIFO queue, for `linearizability`. `{ op: 'put', value }` returns `null`.
+ * `{ op: 'take' }` removes and returns the oldest value, or `null` if the queue is empty.
  */
 export const queue = (initial: readonly PlainData[] = []): Specification => ({
   initial,

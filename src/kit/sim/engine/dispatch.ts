@@ -16,7 +16,7 @@ const drop = ({ clock, recorder }: Simulation, task: Task, reason: DropReason): 
     });
 };
 
-/** The client waits from here on, however late the node gets to it. */
+/** The client's operation starts now, even if the node handles it later. */
 const recordRequest = ({ clock, recorder }: Simulation, { process, data, cause }: Task): void => {
   const request = copyPlain(data, 'a request');
   const operation = {
@@ -30,7 +30,7 @@ const recordRequest = ({ clock, recorder }: Simulation, { process, data, cause }
   recorder.trace?.add({ at: clock.now(), node: process.id, kind: 'request', request, number: cause });
 };
 
-/** Whether what has come gets as far as the node: over the link, and to a node that is up. */
+/** Drops the task and returns false if its link is cut or its node is down. */
 const admit = (sim: Simulation, task: Task): boolean => {
   const { kind, from, process } = task;
   if (from && !task.deferred && sim.network.link(from.index, process.index).cut) drop(sim, task, 'cut');
@@ -39,7 +39,7 @@ const admit = (sim: Simulation, task: Task): boolean => {
   return false;
 };
 
-/** Whether it has to wait: for a paused node until it goes on, for a slow one its lag. */
+/** Defers the task and returns true if its node is paused or slow. */
 const deferIfNeeded = (sim: Simulation, task: Task): boolean => {
   const { process } = task;
   if (process.paused) process.waiting.push(task);
@@ -65,7 +65,7 @@ const traceTask = ({ clock, recorder }: Simulation, { kind, process, data, cause
   if (kind === 'timer') recorder.trace?.add({ at, node, kind, name: data as string, cause });
 };
 
-/** Brings a task to its process: it is lost, has to wait, or is handled now. */
+/** Drops, defers or runs a task that is due. */
 export const dispatch = (sim: Simulation, task: Task): void => {
   const { process, kind } = task;
   if (task.cancelled || !admit(sim, task)) return;

@@ -8,7 +8,7 @@ import type { Effect } from '../trace.ts';
 
 const { freeze } = Object;
 
-/** Thrown inside a node to stop it where a crash strikes, or where the budget ends. */
+/** Thrown inside a node to unwind its handler when it crashes or the step budget runs out. */
 const STOP: unknown = Object.freeze(new Error('the simulation ends here for this node'));
 
 const outOfTurnError = (incarnation: Incarnation): Error => {
@@ -20,7 +20,7 @@ const outOfTurnError = (incarnation: Incarnation): Error => {
   );
 };
 
-/** Every action takes a step of the budget. */
+/** Checks that the node is the one running, and charges one step to the budget. */
 const beginAction = (sim: Simulation, incarnation: Incarnation): void => {
   if (sim.running !== incarnation) throw outOfTurnError(incarnation);
   if (sim.recorder.spendStep()) return;
@@ -33,7 +33,7 @@ const stop = (sim: Simulation): never => {
   throw STOP;
 };
 
-/** After each effect that outlives the node, a crash that lies in wait may strike. */
+/** Counts an externally visible effect towards a pending `midway` crash. */
 const crashIfDue = (sim: Simulation, { process }: Incarnation, after: Effect): void => {
   const { pendingCrash } = process;
   if (!pendingCrash || --pendingCrash.effects > 0) return;
@@ -116,7 +116,9 @@ const sync = (sim: Simulation, incarnation: Incarnation): void => {
   crashIfDue(sim, incarnation, 'sync');
 };
 
-/** Allowed between turns, too: a test may call a getter of a living node, and that may look at the disk. */
+/**
+ * Also allowed outside handlers: a test may call a getter of a running node, and the getter may read storage.
+ */
 const read = (sim: Simulation, incarnation: Incarnation, key: string): unknown => {
   if ((sim.running ?? incarnation.process.incarnation) !== incarnation) throw outOfTurnError(incarnation);
   const value = incarnation.process.disk.get(key);
@@ -136,7 +138,7 @@ const reply = (sim: Simulation, incarnation: Incarnation, number: number, respon
   crashIfDue(sim, incarnation, 'reply');
 };
 
-/** What a life acts through: frozen functions that reveal nothing of what is behind them. */
+/** Creates a node's only interface to the simulation. It is frozen and exposes no internal state. */
 export const createEnv = (sim: Simulation, incarnation: Incarnation): Env => {
   const { process } = incarnation;
   const peers = sim.processes.filter((other) => other !== process).map(({ id }) => id);

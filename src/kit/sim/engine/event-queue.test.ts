@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { random } from '../../random.ts';
 import { EventQueue, type Scheduled } from './event-queue.ts';
 
-it('gives back what is due in order of time, and what is due at one time in the order given', () => {
+it('pops items by time, and by order at equal times', () => {
   const rng = random(1);
   const queue = new EventQueue<Scheduled>();
   const waiting: Scheduled[] = [];

@@ -1,4 +1,4 @@
-/** Something due at a time; `order` decides between what is due at the same time, and is unique. */
+/** An item that is due at time `at`. `order` is unique and breaks ties. */
 export interface Scheduled {
   at: number;
   order: number;
@@ -6,11 +6,11 @@ export interface Scheduled {
 
 const precedes = (a: Scheduled, b: Scheduled): boolean => a.at < b.at || (a.at === b.at && a.order < b.order);
 
-/** What is due, earliest first: a binary heap, so that push and pop take a number of steps logarithmic in its size. */
+/** A priority queue of scheduled items, earliest first. It is a binary heap: push and pop take O(log n). */
 export class EventQueue<T extends Scheduled> {
   readonly #heap: T[] = [];
 
-  /** The earliest, left where it is. */
+  /** The earliest item, without removing it. */
   get first(): T | undefined {
     return this.#heap[0];
   }

@@ -4,7 +4,7 @@ import type { NodeProcess } from './node-process.ts';
 import { enqueueTask, enqueueAction, processOf, type Simulation } from './simulation.ts';
 import type { Effect } from '../trace.ts';
 
-/** Takes the node down, if it is up: its memory, its timers and what it did not sync are gone. */
+/** Crashes the node if it is running. It loses its memory, timers and unsynced writes. */
 export const crash = (sim: Simulation, { process, fault, order, after }: CrashDetails): void => {
   const at = sim.clock.now();
   process.pendingCrash = undefined;
@@ -22,9 +22,9 @@ export const crash = (sim: Simulation, { process, fault, order, after }: CrashDe
 interface CrashDetails {
   readonly process: NodeProcess;
   readonly fault: Crash;
-  /** The place of the recovery among what is due at the same time. */
+  /** The tie-breaker of the recovery among events at the same time. */
   readonly order: number;
-  /** What the node had just done. */
+  /** The effect that triggered a `midway` crash. */
   readonly after?: Effect;
 }
 
@@ -54,7 +54,6 @@ const resume = (sim: Simulation, process: NodeProcess): void => {
   }
 };
 
-/** Lets what holds now follow from the faults in force. */
 const setActiveFaults = (
   sim: Simulation,
   faults: readonly Fault[],
@@ -73,7 +72,7 @@ const setActiveFaults = (
   }
 };
 
-/** The fault is in force from now on, until it heals. Takes three places in the order of what is due at a time. */
+/** Activates a fault and schedules its end. Each fault reserves three consecutive `order` values. */
 export const beginFault = (sim: Simulation, fault: Fault, order: number): void => {
   if (fault.kind === 'crash') return beginCrash(sim, fault, order);
   setActiveFaults(sim, [...sim.faults, fault], 'fault', fault);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { random } from '../../random.ts';
 import { drawLatency } from './network.ts';
 
-it('draws latencies from low to high, a long tail mostly near low', () => {
+it('draws latencies within bounds, and mostly near the minimum for a long tail', () => {
   const rng = random(1);
   const draw = (shape: 'uniform' | 'long-tail') =>
     Array.from({ length: 10_000 }, () => drawLatency({ low: 10, high: 1_000, shape }, rng.float())).sort(

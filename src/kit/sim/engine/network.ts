@@ -2,34 +2,36 @@ import type { Random } from '../../random.ts';
 
 const { floor, max } = Math;
 
-/** How long messages take, in whole ms, from `low` to `high`. */
+/** A distribution of one-way latencies, in whole ms from `low` to `high`. */
 export interface Latency {
   readonly low: number;
   readonly high: number;
   /**
-   * `uniform` if not said. `long-tail`: most take little over `low`, one in k takes over k times that (a Pareto
-   * distribution of exponent 1, bounded by `high`).
+   * Default: `uniform`. With `long-tail`, most latencies are close to `low`, and about one in k exceeds k
+   * times `low` (a Pareto distribution with exponent 1, bounded by `high`).
    */
   readonly shape?: 'uniform' | 'long-tail';
 }
 
-/** What the network is like when nothing goes wrong. */
+/** The network's behaviour when no fault is active. */
 export interface NetworkOptions {
-  /** From 1 to 10 ms, uniformly, if not said. */
+  /** Default: uniform from 1 to 10 ms. */
   readonly latency?: Latency;
-  /** The probability that a message is lost (0 if not said). */
+  /** The probability that a message is lost. Default: 0. */
   readonly loss?: number;
-  /** The probability that a message arrives twice (0 if not said). */
+  /** The probability that a message is delivered twice. Default: 0. */
   readonly duplication?: number;
-  /** Whether what one node sends another arrives in the order sent, as over one connection (if not said: no). */
+  /**
+   * Whether messages between two nodes arrive in the order sent, as over one TCP connection. Default: false.
+   */
   readonly ordered?: boolean;
 }
 
-/** What faults add to the network. */
+/** The combined effect of the active faults on every link. */
 export interface LinkFaults {
   loss: number;
   duplication: number;
-  /** Up to so many ms are added to each message's latency. */
+  /** The maximum extra latency of a message, in ms. */
   delay: number;
 }
 
@@ -37,13 +39,12 @@ export interface LinkFaults {
 interface Link {
   readonly random: Random;
   cut: boolean;
-  /** When the last message arrives. */
   lastArrival: number;
 }
 
 /**
- * `u`, evenly from [0, 1), as a latency. Only the basic operations are used: unlike `Math.log` or `Math.pow`
- * they are exact by the standard, and so the same in every engine.
+ * Maps `u`, uniform in [0, 1), to a latency. It uses only basic arithmetic, which is identical in every
+ * engine, unlike `Math.log` and `Math.pow`.
  */
 export const drawLatency = ({ low, high, shape }: Latency, u: number): number => {
   if (shape === 'long-tail') return floor((low + 1) / (1 - u * (1 - (low + 1) / (high + 1)))) - 1;
@@ -51,8 +52,9 @@ export const drawLatency = ({ low, high, shape }: Latency, u: number): number =>
 };
 
 /**
- * Decides what becomes of each message. Every link has its own random numbers, and every message draws the same
- * number of them, so that taking a fault out of a schedule leaves the luck of all other messages as it was.
+ * Decides whether and when each message arrives. Every link has its own generator, and every message draws
+ * the same amount of numbers, so removing a fault from a schedule does not change what happens to other
+ * messages.
  */
 export class Network {
   linkFaults: LinkFaults = { loss: 0, duplication: 0, delay: 0 };
@@ -68,7 +70,7 @@ export class Network {
     this.#random = random;
   }
 
-  /** The link from one node to another, by their places in the list of nodes. */
+  /** The link between two nodes, given as indices into the list of nodes. */
   link(from: number, to: number): Link {
     return (this.#links[from * this.#nodes.length + to] ??= {
       random: this.#random.fork(`${this.#nodes[from]} to ${this.#nodes[to]}`),
@@ -77,7 +79,7 @@ export class Network {
     });
   }
 
-  /** When a message sent now arrives: not at all if the array is empty, twice if it has two times. */
+  /** The arrival times of a message sent now: none if it is lost, two if it is duplicated. */
   arrivals(link: Link, now: number): number[] {
     const { loss, duplication, latency } = this.#options;
     const { linkFaults } = this;

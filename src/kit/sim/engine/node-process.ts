@@ -7,31 +7,31 @@ import type { Operation } from '../run.ts';
 
 const { ceil, floor } = Math;
 
-/** A node's own clock, in whole ms: it may run faster or slower than virtual time, and never goes back. */
+/** A node's clock, in whole ms. It may run faster or slower than virtual time, and is monotonic. */
 class LocalClock {
   #rate = 1;
   #base = 0;
   #since = 0;
 
-  /** What the clock shows at a virtual time. */
+  /** The clock's reading at virtual time `now`. */
   read(now: number): number {
     return floor(this.#base + (now - this.#since) * this.#rate);
   }
 
-  /** From `now` on the clock runs `rate` times as fast as virtual time. */
+  /** From `now` on, the clock runs at `rate` times the speed of virtual time. */
   setRate(rate: number, now: number): void {
     this.#base += (now - this.#since) * this.#rate;
     this.#since = now;
     this.#rate = rate;
   }
 
-  /** How much virtual time passes in `ms` by this clock, rounded up to whole ms. */
+  /** Converts a duration on this clock to virtual time, rounded up to whole ms. */
   toVirtual(ms: number): number {
     return ceil(ms / this.#rate);
   }
 }
 
-/** A node's disk: what is written is seen at once, and survives a crash once it is synced. */
+/** A node's disk. A write is visible immediately, and survives a crash once it is synced. */
 class NodeDisk {
   readonly #writesThrough: boolean;
   readonly #durable = new Map<string, PlainData | undefined>();
@@ -57,7 +57,7 @@ class NodeDisk {
     this.#unsynced = [];
   }
 
-  /** Loses what is not synced but for the oldest `kept` writes, and returns how many writes were lost. */
+  /** Discards all unsynced writes except the oldest `kept`, and returns how many were lost. */
   crash(kept: number): number {
     const lost = this.#unsynced.splice(kept).length;
     this.sync();
@@ -66,31 +66,31 @@ class NodeDisk {
   }
 }
 
-/** Something that will come to a process. One shape for all kinds: the loop over them is where time goes. */
+/** An event for a node to handle. All kinds have the same shape, to keep the hot event loop monomorphic. */
 export interface Task extends Scheduled {
   readonly kind: 'start' | 'deliver' | 'timer' | 'request';
   readonly process: NodeProcess;
-  /** Of a message, its sender. */
+  /** The sender of a message. */
   readonly from: NodeProcess | undefined;
-  /** The message or request; the timer's name. */
+  /** The message, the request, or the timer's name. */
   readonly data: unknown;
-  /** The event that it goes back to in the trace; a request's number. */
+  /** The trace index of the event that caused it, or a request's number. */
   readonly cause: number;
-  /** It has arrived already, and had to wait. */
+  /** The task has already arrived, but its node was paused or slow. */
   deferred: boolean;
   cancelled: boolean;
 }
 
-/** A node's life from a start to a crash. What it does counts only while it is the one that runs. */
+/** A node from one start to the next crash. It can act only while it is `Simulation.running`. */
 export interface Incarnation {
   readonly process: NodeProcess;
   instance: SimNode | undefined;
 }
 
-/** What remains of a node through all its lives, and what faults do to it. */
+/** The state of a node that outlasts its incarnations, and the effects of the active faults on it. */
 export class NodeProcess {
   readonly id: string;
-  /** The place in the list of nodes. */
+  /** The index in the schedule's list of nodes. */
   readonly index: number;
   readonly disk: NodeDisk;
   readonly random: Random;
@@ -98,17 +98,17 @@ export class NodeProcess {
   /** Absent while the node is down. */
   incarnation: Incarnation | undefined;
   incarnations = 0;
-  /** What was seen of it last. */
+  /** The last observed state. */
   state: PlainData | undefined;
   readonly timers = new Map<string, Task>();
-  /** What clients wait to hear, by the number of their request. */
+  /** Client operations that await a response, by request number. */
   readonly pendingRequests = new Map<number, Operation>();
-  /** The crashes that keep it down. */
+  /** The node restarts when all of these have ended. */
   readonly activeCrashes = new Set<Fault>();
-  /** A crash that strikes in the middle of its work, after so many more effects. */
+  /** A `midway` crash that happens after `effects` more effects. */
   pendingCrash: { readonly fault: Crash; readonly order: number; effects: number } | undefined;
   paused = false;
-  /** What came while it was paused. */
+  /** The tasks that arrived while the node was paused. */
   waiting: Task[] = [];
   lag = 0;
   handled = 0;

@@ -7,16 +7,16 @@ import type { TraceEvent } from '../trace.ts';
 class Tracer {
   readonly events: TraceEvent[] = [];
 
-  /** Adds an event and returns its place. */
+  /** Adds an event and returns its index. */
   add(event: TraceEvent): number {
     return this.events.push(event) - 1;
   }
 }
 
-/** What is written down about a run: always its history, and everything only where a trace was asked for. */
+/** Records a run: always its history, and every event if a trace was requested. */
 export class Recorder {
   steps = 0;
-  /** What ends the run before its time. */
+  /** Set when the run ends early. */
   failure: Violation | undefined;
   readonly history: StateChange[] = [];
   readonly operations: Operation[] = [];
@@ -29,17 +29,17 @@ export class Recorder {
     this.#budget = budget;
   }
 
-  /** Counts a step; false if the budget is spent. */
+  /** Counts a step. Returns false if that exceeds the budget. */
   spendStep(): boolean {
     return ++this.steps <= this.#budget;
   }
 
-  /** A number greater than all before: the order in which clients call and hear. */
+  /** Puts the calls and returns of clients in a total order, also within one millisecond. */
   nextSequenceNumber(): number {
     return ++this.#sequence;
   }
 
-  /** The node looks like this from now on; without a state, it is down. */
+  /** Records a node's observed state. Undefined means that the node is down. */
   changeState(at: number, process: NodeProcess, state: PlainData | undefined): void {
     process.state = state;
     this.history.push({ at, node: process.id, ...(state !== undefined && { state }) });

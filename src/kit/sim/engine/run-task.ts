@@ -39,7 +39,7 @@ const handle = (sim: Simulation, incarnation: Incarnation, { kind, from, data, c
   }
 };
 
-/** A promise goes on when it is not the node's turn, which no seed can repeat. */
+/** An asynchronous handler would continue outside the simulator's control, which breaks determinism. */
 const requireSynchronous = (result: unknown): void => {
   if (!(result instanceof Promise)) return;
   void apply(then, result, [undefined, () => {}]);
@@ -55,7 +55,7 @@ const observeState = ({ cluster, clock, recorder }: Simulation, { process, insta
   recorder.trace?.add({ at: clock.now(), node: process.id, kind: 'state', state });
 };
 
-/** A message by its type, if it says one: the story has the rest. */
+/** A message's `type` is enough if it has one, because the story shows the rest. */
 const describeMessage = (message: unknown): string => {
   const type: unknown = (message as { type?: unknown } | null)?.type;
   return typeof type === 'string' ? type : print(message);
@@ -68,8 +68,8 @@ const describeTask = ({ kind, from, data, process }: Task): string => {
 };
 
 /**
- * Says in one line what an error means to whoever reads of the failed test, where its message alone does not: a runner
- * may show the error's `headline` in place of its message. The error itself stays what was thrown.
+ * Attaches a one-line summary that a test runner may show instead of the error's message. The error is not
+ * wrapped, so it keeps its identity and stack.
  */
 const setHeadline = (error: unknown, headline: string): void => {
   if (typeof error !== 'object' || error === null) return;
@@ -81,7 +81,7 @@ const setHeadline = (error: unknown, headline: string): void => {
       writable: true,
     });
   } catch {
-    // A hostile error (a Proxy that throws) stays as it is.
+    // A Proxy whose trap throws gets no headline.
   }
 };
 
@@ -93,14 +93,14 @@ const fail = ({ recorder, clock }: Simulation, { id }: NodeProcess, task: Task, 
   setHeadline(error, message);
 };
 
-/** Gives a life its turn: what comes to it, and a look at what it made of it. Whatever is thrown ends the run. */
+/** Runs a node's handler for a task and records the resulting state. An exception fails the run. */
 export const runTask = (sim: Simulation, incarnation: Incarnation, task: Task): void => {
   sim.running = incarnation;
   try {
     requireSynchronous(handle(sim, incarnation, task));
     if (sim.running === incarnation) observeState(sim, incarnation);
   } catch (error) {
-    // A life whose turn has ended was struck by a crash, or by the end of the budget.
+    // If the node is no longer running, the exception is from a crash or the budget, not from its code.
     if (sim.running === incarnation) fail(sim, incarnation.process, task, error);
   }
   sim.running = undefined;

@@ -9,13 +9,13 @@ import { NodeProcess, type Incarnation, type Task } from './node-process.ts';
 import { EventQueue, type Scheduled } from './event-queue.ts';
 import type { Schedule } from '../schedule.ts';
 
-/** What the schedule brings about, beside what the nodes bring about themselves. */
+/** An action that the schedule causes, such as the start or end of a fault. */
 export interface ScheduledAction extends Scheduled {
   readonly kind: 'planned';
   readonly act: () => void;
 }
 
-/** The parts of a running simulation, for the functions in the files around this one. */
+/** The mutable state that the engine's functions share. */
 export interface Simulation {
   readonly cluster: Cluster;
   readonly clock: VirtualClock;
@@ -24,17 +24,17 @@ export interface Simulation {
   readonly processes: readonly NodeProcess[];
   readonly byId: ReadonlyMap<string, NodeProcess>;
   readonly recorder: Recorder;
-  /** The faults in force, crashes apart. */
+  /** The active faults, except crashes. */
   faults: readonly Fault[];
-  /** Whose turn it is. */
+  /** The node whose handler is running. */
   running: Incarnation | undefined;
-  /** Counts what comes about, to order what is due at the same time. */
+  /** The next tie-breaker: events due at the same time run in the order in which they were created. */
   order: number;
 }
 
 const DEFAULT_BUDGET = 100_000;
 
-/** A simulation at time 0 in which nothing is due yet. */
+/** Creates a simulation at time 0 with an empty event queue. */
 export const createSimulation = (
   cluster: Cluster,
   { seed, nodes }: Schedule,
@@ -57,21 +57,20 @@ export const createSimulation = (
   };
 };
 
-/** The process of that name; RangeError if there is none. */
+/** Throws a RangeError if there is no such node. */
 export const processOf = ({ byId }: Simulation, id: unknown): NodeProcess => {
   const process = typeof id === 'string' ? byId.get(id) : undefined;
   if (!process) throw new RangeError(`there is no node ${print(id)}`);
   return process;
 };
 
-/** Plans what a schedule brings about; `order` decides between what is due at the same time. */
+/** `order` breaks ties between events at the same time. An action at Infinity never happens. */
 export const enqueueAction = ({ queue }: Simulation, at: number, order: number, act: () => void): void => {
   if (at < Infinity) queue.push({ kind: 'planned', at, order, act });
 };
 
 type NewTask = Pick<Task, 'kind' | 'process'> & Partial<Pick<Task, 'from' | 'data' | 'cause' | 'order'>>;
 
-/** Lets something come to a process at a time. */
 export const enqueueTask = (sim: Simulation, at: number, task: NewTask): Task => {
   const { kind, process, from, data, cause = -1, order = sim.order++ } = task;
   const due = { at, order, kind, process, from, data, cause, deferred: false, cancelled: false };
@@ -79,7 +78,7 @@ export const enqueueTask = (sim: Simulation, at: number, task: NewTask): Task =>
   return due;
 };
 
-/** Ends the run: it took more steps than it may. Names the node that had most to do with it. */
+/** Fails a run that has exceeded its step budget, naming the busiest node. */
 export const failOverBudget = ({ clock, recorder, processes }: Simulation): void => {
   const at = clock.now();
   const work = ({ handled, sent }: NodeProcess) => handled + sent;

@@ -1,11 +1,11 @@
 import type { Cluster, Env, SimNode } from '../node.ts';
 
-/** What a bank can get wrong about crashes. */
+/** The crash-recovery bugs that the bank can be given. */
 export type Bug = 'has no log' | 'answers before it syncs' | 'clears its log before it recovers';
 
 type Balances = Record<'ann' | 'bob', number>;
 
-/** Moves Ann's 10 to Bob, by way of a write-ahead log. Asked for `'audit'`, it answers both balances. */
+/** Transfers Ann's 10 to Bob through a write-ahead log. The request `'audit'` returns both balances. */
 class Bank implements SimNode {
   readonly #env: Env;
   readonly #bug: Bug | undefined;
@@ -43,5 +43,5 @@ class Bank implements SimNode {
   }
 }
 
-/** A bank on a disk that keeps what is synced: right, or with one bug. */
+/** A bank on buffered storage, either correct or with one bug. */
 export const bank = (bug?: Bug): Cluster => ({ create: (env) => new Bank(env, bug), storage: 'buffered' });

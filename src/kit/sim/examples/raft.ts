@@ -9,8 +9,8 @@ const ELECTION_MS = 150;
 const HEARTBEAT_MS = 50;
 
 /**
- * Raft's leader election without a log (Ongaro and Ousterhout, "In Search of an Understandable Consensus
- * Algorithm", 2014, section 5.2): what the simulator is tried on.
+ * Raft leader election without a log, for testing the simulator (Ongaro and Ousterhout, "In Search of an
+ * Understandable Consensus Algorithm", 2014, section 5.2).
  */
 class RaftNode implements SimNode {
   role: 'follower' | 'candidate' | 'leader' = 'follower';
@@ -42,7 +42,7 @@ class RaftNode implements SimNode {
     else this.#acceptLeader();
   }
 
-  /** Before anyone hears of a vote it must be on disk. */
+  /** A vote must be on disk before it is sent. */
   protected save(): void {
     this.#env.storage.set('vote', { term: this.term, votedFor: this.votedFor });
   }
@@ -102,7 +102,7 @@ class RaftNode implements SimNode {
   }
 }
 
-/** It remembers its term through a crash, and forgets whom it voted for. */
+/** Persists its term but not its vote. */
 class ForgetfulNode extends RaftNode {
   protected override save(): void {
     const { votedFor } = this;
@@ -116,5 +116,5 @@ const observe = ({ role, term }: RaftNode) => ({ role, term });
 
 export const raft: Cluster<RaftNode> = { create: (env) => new RaftNode(env), observe };
 
-/** With the bug that it grants its vote again after a restart: two leaders in one term. */
+/** Votes again after a restart, which allows two leaders in one term. */
 export const forgetfulRaft: Cluster<RaftNode> = { create: (env) => new ForgetfulNode(env), observe };

@@ -1,13 +1,13 @@
 import type { Cluster, Env, SimNode } from '../node.ts';
 
-/** A value with the write that it comes from: later writes have a greater count, or among equals a greater number. */
+/** A value with its version. Versions are ordered by `count`, then by the request `number`. */
 interface Version {
   count: number;
   number: number;
   value: number | null;
 }
 
-/** `number` is that of the client's request that a message serves. */
+/** `number` identifies the client request that a message belongs to. */
 type Message = { number: number } & (
   | { type: 'query' }
   | { type: 'store'; version: Version }
@@ -26,9 +26,9 @@ const isNewer = (a: Version, b: Version): boolean =>
   a.count > b.count || (a.count === b.count && a.number > b.number);
 
 /**
- * A replicated register: ask a quorum for its newest version, then store that, or a newer one, at a quorum (Attiya,
- * Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995; Lynch and Shvartsman, 1997). It is
- * linearizable if any two quorums share a node.
+ * The ABD replicated register: read the newest version from a quorum, then write that version, or a newer
+ * one, to a quorum (Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995;
+ * Lynch and Shvartsman, 1997). It is linearizable if any two quorums intersect.
  */
 class RegisterNode implements SimNode {
   readonly #env: Env;
@@ -95,10 +95,10 @@ class RegisterNode implements SimNode {
   }
 }
 
-/** Every operation asks a majority. */
+/** Every operation waits for a majority. */
 export const majorityRegister: Cluster = {
   create: (env) => new RegisterNode(env, Math.floor((env.peers.length + 1) / 2) + 1),
 };
 
-/** Every operation is content with the first answer, its own: reads may be stale. */
+/** Every operation waits only for the local replica, so reads may be stale. */
 export const noQuorumRegister: Cluster = { create: (env) => new RegisterNode(env, 1) };

@@ -2,7 +2,7 @@ import type { Specification } from '../checks/is-linearizable.ts';
 import type { Cluster, Env, SimNode } from '../node.ts';
 import type { PlainData } from '../plain.ts';
 
-/** What servers and the store say to each other; `number` is that of the client's request. */
+/** Messages between the servers and the store. `number` identifies the client request. */
 type Message = { number: number } & (
   | { type: 'carry-out'; request: PlainData }
   | { type: 'done'; result: PlainData }
@@ -11,7 +11,7 @@ type Message = { number: number } & (
   | { type: 'put'; state: PlainData }
 );
 
-/** The first node keeps an object; the others answer clients, and ask it. */
+/** The node `store` holds an object. The other nodes are servers that call it on behalf of clients. */
 class ObjectNode implements SimNode {
   readonly #env: Env;
   readonly #object: Specification;
@@ -52,12 +52,12 @@ class ObjectNode implements SimNode {
   }
 }
 
-/** The store does all that a request asks in one step. */
+/** The store executes each request atomically. */
 export const sharedObject = (object: Specification): Cluster => ({
   create: (env) => new ObjectNode(env, object, true),
 });
 
-/** A server reads, decides, and writes back: what another has written between is lost. */
+/** A server does a read-modify-write without a lock, so concurrent updates are lost. */
 export const readThenWrite = (object: Specification): Cluster => ({
   create: (env) => new ObjectNode(env, object, false),
 });

@@ -16,7 +16,7 @@ import { witness, type EarlyFailure } from '../../witness.ts';
 
 const clusters = [3, 4, 5, 7].map(nodeNames);
 
-it('draws the same schedule for the same seed, ends every fault in time, and leaves out what it is told to', () => {
+it('generates reproducible schedules whose faults end in time and are of the requested kinds', () => {
   const draw = schedules({ clusters, until: 2_000, calm: 500 });
   const drawn = Array.from({ length: 300 }, (_, seed) => draw(seed));
   expect(draw(7)).toEqual(drawn[7]);
@@ -37,7 +37,7 @@ it('draws the same schedule for the same seed, ends every fault in time, and lea
 
 const isFault = (kind: string) => ['crash', 'restart', 'pause', 'resume', 'fault', 'heal'].includes(kind);
 
-it('finds nothing wrong with Raft', () => {
+it('finds no violation in a correct Raft', () => {
   const found = findViolation({
     cluster: raft,
     schedules: schedules({ clusters, until: 4_000, calm: 2_000, pace: 300 }),
@@ -61,7 +61,7 @@ it('finds the two leaders of a Raft that forgets its votes, and shrinks them to 
   expect(found.schedule.faults?.length).toBeLessThanOrEqual(2);
   expect(found.trace.events.length).toBeLessThanOrEqual(100);
   expect(found.schedule.until).toBe(found.violation.at);
-  // What is told is a whole run: anyone can replay it from the schedule alone.
+  // The trace is a complete run, which the schedule alone reproduces.
   const schedule = JSON.parse(JSON.stringify(found.schedule)) as Counterexample['schedule'];
   expect(simulate(forgetfulRaft, schedule, { trace: true }).trace).toEqual(found.trace);
 });
@@ -78,7 +78,7 @@ const reads = schedules({
 });
 const linearizable = { schedules: reads, check: linearizability(register()) };
 
-it('finds the stale read of a register that asks no quorum, and shrinks it to one write and one read', () => {
+it('finds a stale read in a register without quorums, and shrinks it to one write and one read', () => {
   expect(findViolation({ ...linearizable, cluster: majorityRegister, runs: 200 })).toBeUndefined();
   const found = findViolation({ ...linearizable, cluster: noQuorumRegister, runs: 5 }) as Counterexample;
   const { nodes, faults, requests = [] } = found.schedule;
@@ -88,7 +88,7 @@ it('finds the stale read of a register that asks no quorum, and shrinks it to on
   expect(found.trace.events).toHaveLength(11);
 });
 
-/** Fails if one node is paused while another is down, whatever else goes on. */
+/** Fails if a pause starts during a crash, regardless of other faults. */
 const bothAtOnce: RunCheck = ({ schedule: { faults = [] } }) => {
   for (const { kind, at } of faults) {
     const meets = (other: FaultKind) =>
@@ -101,7 +101,7 @@ const bothAtOnce: RunCheck = ({ schedule: { faults = [] } }) => {
 };
 const idle: Cluster = { create: () => ({ receive: () => {} }) };
 
-it('shrinks to nothing but what breaks the rule', () => {
+it('shrinks to only the faults that violate the rule', () => {
   const found = findViolation({
     cluster: idle,
     schedules: schedules({ clusters, until: 2_000 }),
@@ -117,7 +117,7 @@ it('shrinks to nothing but what breaks the rule', () => {
   expect(until).toBeLessThan(50);
 });
 
-it('tells the shortest failing run as the story of the error, with its trace', async () => {
+it('reports the shortest failing run as the story of the error, with its trace', async () => {
   const test = chaos({ ...linearizable, cluster: noQuorumRegister, runs: 5, why: 'Reads must be fresh.' });
   const thrown: unknown = await test().catch((error: unknown) => error);
   expect(thrown).toMatchObject({
@@ -131,7 +131,7 @@ it('tells the shortest failing run as the story of the error, with its trace', a
   expect(story.at(-1)).toMatch(/n\d answers client \d+: null$/);
 });
 
-it('rethrows what a node threw, and says so if a schedule does not give the same run twice', async () => {
+it('rethrows the error of a node, and reports a nondeterministic cluster', async () => {
   const error = new TypeError('mine');
   const throwing: Cluster = {
     create: () => ({
@@ -165,7 +165,7 @@ it('rethrows what a node threw, and says so if a schedule does not give the same
   await expect(result).rejects.toThrow('the same schedule gave two different runs');
 });
 
-it('tells a witness of the shortest failing schedule so far, while it looks for a shorter one', async () => {
+it('reports the shortest failing schedule so far while it is still shrinking', async () => {
   const seen: EarlyFailure[] = [];
   witness.see = (failure) => void seen.push(failure);
   await chaos({ ...linearizable, cluster: noQuorumRegister, runs: 5, why: 'Reads must be fresh.' })().catch(

@@ -11,22 +11,22 @@ import { violationError, abridge, STORY_SIZES } from './report-violation.ts';
 import type { Trace } from '../trace.ts';
 import { simulate } from '../world.ts';
 
-/** What is tried, how often, and what must hold. */
+/** The cluster to test, the schedules to run it on, and the check that every run must pass. */
 export interface ChaosOptions<N extends SimNode = SimNode> extends Trial<N> {
-  /** The schedule for a seed: what `schedules` returns. */
+  /** Generates the schedule for a seed. Create it with `schedules(…)`. */
   readonly schedules: (seed: number) => Schedule;
-  /** How many seeds are tried. */
+  /** The number of seeds to try. */
   readonly runs: number;
-  /** The first seed (1 if not said). */
+  /** The first seed. Default: 1. */
   readonly seed?: number;
 }
 
-/** The shortest failing schedule that was found, and everything that happens in it. */
+/** The smallest failing schedule that the search found, with its violation and its trace. */
 export interface Counterexample {
   readonly schedule: Schedule;
   readonly violation: Violation;
   readonly trace: Trace;
-  /** The seed that failed first, and how many were tried before it. */
+  /** The first seed that failed. `passed` counts the seeds that passed before it. */
   readonly seed: number;
   readonly passed: number;
 }
@@ -52,8 +52,8 @@ const nondeterminism = (at: number): Violation => ({
 });
 
 /**
- * Runs one random schedule after the other until one breaks a rule, and shrinks that one. Only the
- * result is run with a trace, unless the check needs one.
+ * Runs random schedules until one violates the check, and shrinks that one. Returns undefined if all pass.
+ * Only the result is traced, unless `trace` is set.
  */
 export const findViolation = <N extends SimNode>(options: ChaosOptions<N>): Counterexample | undefined =>
   search(options, () => undefined);
@@ -81,15 +81,15 @@ const storyOf = ({ schedule, trace, seed, passed }: Counterexample, runs: number
   ...abridge(formatTrace(trace), STORY_SIZES.trace),
 ];
 
-/** What is known while a shorter schedule is still looked for: that may meet a loop that never ends. */
+/** The story to report if shrinking never ends, because a smaller schedule hits an infinite loop. */
 const interimStory = ({ schedule }: FailingRun): string[] => [
   '(The shortest failing schedule that was found in time. The test ended while a shorter one was tried.)',
   ...abridge(formatSchedule(schedule), STORY_SIZES.schedule),
 ];
 
 /**
- * A test's body that tries random schedules. If one breaks a rule, the error carries the shortest such schedule
- * as its story, `why` it matters, and the `trace` for a figure to replay.
+ * Creates a test body that runs the cluster on random fault schedules. If one violates the check, the error
+ * carries the smallest failing schedule as its `story`, your `why`, and a `trace` that a figure can replay.
  */
 export const chaos =
   <N extends SimNode>(options: ChaosOptions<N> & { readonly why: string }) =>

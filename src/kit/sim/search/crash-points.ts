@@ -2,13 +2,13 @@ import type { Crash } from '../fault.ts';
 import type { Effect, Trace } from '../trace.ts';
 
 interface CrashPointOptions {
-  /** How long the node stays down, in ms: 1 or more. */
+  /** How long the node stays down, in ms. At least 1. */
   readonly downFor: number;
   /** Whether the cluster's storage is `buffered`, so that a crash may lose writes. */
   readonly isBuffered: boolean;
 }
 
-/** What a node has done: so many `effects` in the ms `at`, and so many writes since its last sync. */
+/** A node's number of `effects` in the millisecond `at`, and its number of writes since the last sync. */
 interface EffectCount {
   at: number;
   effects: number;
@@ -18,9 +18,9 @@ interface EffectCount {
 const effects: ReadonlySet<string> = new Set<Effect>(['write', 'sync', 'send', 'reply']);
 
 /**
- * A crash right after each write, sync, send and reply of a run, once for each number of unsynced writes that may
- * have reached the disk. With one of them added, the schedule gives the same run up to that point. If the run has
- * `midway` crashes already, the points begin after the last of them.
+ * Lists a crash after each write, sync, send and reply of a run, once for each number of unsynced writes that
+ * may have reached the disk. Adding one of them to the schedule reproduces the run up to that crash. If the
+ * run already has `midway` crashes, the list starts after the last one.
  */
 export const crashPoints = ({ events }: Trace, { downFor, isBuffered }: CrashPointOptions): Crash[] => {
   if (!(downFor >= 1)) throw new RangeError(`a node is down for 1 ms or more, not for ${downFor}`);

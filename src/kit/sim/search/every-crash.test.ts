@@ -27,7 +27,7 @@ const crash = (options: Partial<EveryCrashOptions>): Promise<void> => {
   return everyCrash({ ...defaults, check: nothingIsLost, ...options })();
 };
 
-/** The crashes of each run that is tried: node, time, after what, and how many writes were lost. */
+/** The crashes of each run: node, time, preceding effect, and number of lost writes. */
 const tried = async (options: Partial<EveryCrashOptions>): Promise<string[]> => {
   const runs: string[] = [];
   const check: RunCheck = ({ trace }) => {
@@ -65,7 +65,7 @@ it('crashes once after each effect where storage is durable', async () => {
   expect(await tried({ cluster: { ...bank(), storage: 'durable' } })).toHaveLength(1 + 6);
 });
 
-it('tries each pair of crashes once, and only the nodes that are named', async () => {
+it('tries each pair of crashes once, and only on the listed nodes', async () => {
   const requests = ['a', 'b', 'a'].map((node, i) => ({
     at: 10 * (i + 1),
     node,
@@ -98,7 +98,7 @@ it('fails with what a node throws while it recovers', async () => {
 });
 
 it.each([{ before: 10 }, { nodes: ['nobody'] }, { schedules: [] }, { crashes: 0 }, { downFor: 0 }])(
-  'refuses %o',
+  'rejects %o',
   (options) => expect(crash(options)).rejects.toThrow(RangeError),
 );
 

@@ -9,25 +9,26 @@ import { violationError, abridge, STORY_SIZES } from './report-violation.ts';
 import type { Trace } from '../trace.ts';
 import { simulate } from '../world.ts';
 
-/** Which runs are crashed, where, and what must hold. */
+/** The runs to add crashes to, and the check that every run must pass. */
 export interface EveryCrashOptions<N extends SimNode = SimNode> {
+  /** Why the rule matters. The learner sees this when the test fails. */
   readonly why: string;
   readonly cluster: Cluster<N>;
-  /** The runs to which crashes are added. */
+  /** The schedules to add crashes to. */
   readonly schedules: readonly Schedule[];
-  /** Gets each run with its trace. */
+  /** Receives every run with its trace. */
   readonly check: RunCheck;
-  /** How long a crashed node stays down, in ms: 1 or more. */
+  /** How long a crashed node stays down, in ms. At least 1. */
   readonly downFor: number;
-  /** The nodes that crash (all, if not said). */
+  /** The nodes that may crash. Default: all. */
   readonly nodes?: readonly string[];
-  /** Crashes strike only before this time, in ms (at any time, if not said). */
+  /** Crashes happen only before this time, in ms. Default: no limit. */
   readonly before?: number;
-  /** At most how many crashes are added to one run (1 if not said). */
+  /** The maximum number of crashes added to one run. Default: 1. */
   readonly crashes?: number;
 }
 
-/** The error for a violation, with the run up to there. */
+/** The error for a violation, with the trace up to that point. */
 const failureError = ({ schedule, events }: Trace, violation: Violation, why: string): object => {
   const { at: until } = violation;
   const trace = { schedule: { ...schedule, until }, events: events.filter(({ at }) => at <= until) };
@@ -38,7 +39,7 @@ const failureError = ({ schedule, events }: Trace, violation: Violation, why: st
   return withStory(violationError({ violation }), story, why, { trace });
 };
 
-/** The trace of a schedule. Throws if it breaks a rule. */
+/** Returns the schedule's trace, or throws if the run violates the check. */
 const runChecked = <N extends SimNode>(
   { cluster, check, why }: EveryCrashOptions<N>,
   schedule: Schedule,
@@ -57,7 +58,7 @@ const withOneMoreCrash = <N extends SimNode>(options: EveryCrashOptions<N>, trac
     .map((crash) => ({ ...schedule, faults: [...(schedule.faults ?? []), crash] }));
 };
 
-/** Breadth first, so that what fails has the fewest crashes. */
+/** Searches breadth first, so that the reported failure has the fewest crashes. */
 const runAll = <N extends SimNode>(options: EveryCrashOptions<N>): void => {
   const { schedules, crashes = 1 } = options;
   const expand = (schedule: Schedule): Schedule[] => withOneMoreCrash(options, runChecked(options, schedule));
@@ -69,8 +70,9 @@ const runAll = <N extends SimNode>(options: EveryCrashOptions<N>): void => {
 };
 
 /**
- * A test's body that runs each schedule as it is, and with a crash after each write, sync, send and reply in turn. If
- * a run breaks a rule, the error carries it as its story, `why` it matters, and the `trace` for a figure to replay.
+ * Creates a test body that runs each schedule unchanged, and then with a crash after each write, sync, send
+ * and reply in turn. If a run violates the check, the error carries that run as its `story`, your `why`, and
+ * a `trace` that a figure can replay.
  */
 export const everyCrash =
   <N extends SimNode>(options: EveryCrashOptions<N>) =>

@@ -4,26 +4,27 @@ import type { Schedule } from '../schedule.ts';
 
 const { ceil, floor, max } = Math;
 
-/** What shrinking may draw on, and what it must leave alone. */
 export interface ShrinkOptions {
   readonly rng: Random;
-  /** Nodes without which the cluster makes no sense. */
+  /** Nodes that must not be removed. */
   readonly keep: readonly string[];
 }
 
-/** How many variations are tried before giving up. */
+/** The number of random variations to try before giving up. */
 const VARIATIONS = 3_000;
-/** The shortest stretch of time that is cut out, as a part of the whole. */
+/** The shortest interval to remove, as a fraction of the run. */
 const SHORTEST_CUT = 1 / 16;
 
-/** The list without one stretch of it: first without all, then without either half, and so on down to single items. */
+/**
+ * Yields the list with one range removed: first everything, then each half, and so on down to single items.
+ */
 function* withoutRanges<T>(items: readonly T[]): Generator<readonly T[]> {
   for (let size = items.length; size > 0; size = floor(size / 2))
     for (let from = 0; from < items.length; from += size)
       yield [...items.slice(0, from), ...items.slice(from + size)];
 }
 
-/** The fault, if nodes are left to suffer it. */
+/** Restricts a fault to the remaining nodes. Returns no fault if it no longer affects any. */
 const restrictTo = (fault: Fault, nodes: readonly string[]): Fault[] => {
   const left = (ids: readonly string[]) => ids.filter((id) => nodes.includes(id));
   const kept = left(nodesOf(fault));
@@ -46,7 +47,7 @@ function* simplifyMidway(fault: Crash, { after, within }: NonNullable<Crash['mid
   if (within > 1) yield { ...fault, midway: { after, within: ceil(within / 2) } };
 }
 
-/** Shorter and plainer versions of a fault. */
+/** Yields shorter and simpler versions of a fault. */
 function* simplifyFault(fault: Fault): Generator<Fault> {
   if (fault.kind === 'crash') {
     const { kept, midway, ...plain } = fault;
@@ -59,7 +60,7 @@ function* simplifyFault(fault: Fault): Generator<Fault> {
     for (const part of [1 / 8, 1 / 2, 3 / 4]) yield { ...fault, for: ceil(fault.for * part) };
 }
 
-/** The schedule with a stretch of time cut out: what lay in it shrinks to nothing, what came after comes sooner. */
+/** Removes an interval of time. Events inside it move to its start, and later events move earlier. */
 const withoutInterval = (schedule: Schedule, from: number, length: number): Schedule => {
   const moved = (time: number) => (time <= from ? time : max(from, time - length));
   const cut = (fault: Fault): Fault => {
@@ -113,7 +114,7 @@ const withoutRandomNodes = (schedule: Schedule, { rng, keep }: ShrinkOptions): S
   return removed.reduce(withoutNode, schedule);
 };
 
-/** A schedule of the same kind, with other luck: smaller, shorter, and with some of the faults, mostly at other times. */
+/** A similar schedule with another seed: fewer nodes, a shorter run, and some of the faults, mostly moved. */
 const randomVariation = (schedule: Schedule, options: ShrinkOptions): Schedule => {
   const { rng } = options;
   const { nodes, faults = [], requests = [], ...rest } = withoutRandomNodes(schedule, options);
@@ -141,10 +142,10 @@ function* variations(schedule: Schedule, options: ShrinkOptions): Generator<Sche
   for (let i = 0; i < VARIATIONS; i++) yield randomVariation(schedule, options);
 }
 
-/** One way to make a schedule simpler: all that it can make of it, what is simpler by most first. */
+/** One way to simplify a schedule. It yields candidates, the biggest simplification first. */
 export type ShrinkPass = (schedule: Schedule, options: ShrinkOptions) => Iterable<Schedule>;
 
-/** All ways, in the order in which they are tried. */
+/** In the order in which they are tried. */
 export const shrinkPasses: readonly ShrinkPass[] = [
   fewerFaults,
   fewerRequests,

@@ -5,19 +5,25 @@ import type { Schedule } from '../schedule.ts';
 import { shrinkPasses, type ShrinkPass } from './shrink-candidates.ts';
 import { simulate } from '../world.ts';
 
-/** A schedule that breaks a rule, and how. */
+/** A schedule together with the violation that it causes. */
 export interface FailingRun {
   readonly schedule: Schedule;
   readonly violation: Violation;
-  /** How many steps it takes to get there. */
+  /** The number of steps in the run. */
   readonly steps: number;
 }
 
-/** How many steps of simulation all attempts together may take, about a second's worth; beginning a run costs some too. */
+/**
+ * The simulation steps for all attempts together, about a second's worth. Each run is also charged for its
+ * setup.
+ */
 const STEP_BUDGET = 3_000_000;
 const SETUP_STEPS = 200;
 
-/** What makes a story long to read, in this order: nodes, things that go on from outside, events, and how long faults last. */
+/**
+ * What makes a failure hard to read, most important first: nodes, faults and requests, steps, the number of
+ * fault options, and fault durations.
+ */
 const costs = ({ schedule, steps }: FailingRun): number[] => {
   const { nodes, until, faults = [], requests = [] } = schedule;
   const details = faults.map((fault) => Object.keys(fault).length);
@@ -33,17 +39,17 @@ const isCheaper = (one: FailingRun, other: FailingRun): boolean => {
   return index >= 0 && (a[index] as number) < (b[index] as number);
 };
 
-/** What a schedule is tried on. */
+/** The cluster to run and the check to apply. */
 export interface Trial<N extends SimNode = SimNode> {
   readonly cluster: Cluster<N>;
   readonly check: RunCheck;
-  /** Nodes without which the cluster makes no sense: shrinking leaves them (it may drop any, if not said). */
+  /** Nodes that shrinking must not remove. Default: none. */
   readonly keep?: readonly string[];
-  /** Whether `check` reads the run's `trace` (no, if not said). */
+  /** Set this if `check` reads the run's `trace`. Default: false. */
   readonly trace?: boolean;
 }
 
-/** What breaks the run of a schedule, if anything does, and how many steps the run took. */
+/** Runs and checks one schedule. */
 export const runTrial = <N extends SimNode>(
   { cluster, check, trace = false }: Trial<N>,
   schedule: Schedule,
@@ -54,10 +60,10 @@ export const runTrial = <N extends SimNode>(
 };
 
 /**
- * The simplest schedule found that breaks the same rule, ending where the rule is broken: delta debugging
+ * Finds a simpler schedule that violates the same rule and ends at the violation. It uses delta debugging
  * (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002) over faults, requests,
- * nodes and time, then a search for shorter runs with the same faults elsewhere. Deterministic: it stops after a
- * number of steps, not of seconds. `onSimpler` is told of each that is simpler than those before.
+ * nodes and time, and then tries shorter runs with the same faults at other times. Its budget is in steps
+ * rather than seconds, so the result is deterministic. `onSimpler` is called with each improvement.
  */
 export const shrink = <N extends SimNode>(
   trial: Trial<N>,
