@@ -1,8 +1,8 @@
-/** The path below which the site is served, with a slash at its end. Tools that run without Vite know of none. */
+/** The site's base path, with a trailing slash. It is `/` in tools that run without Vite. */
 export const siteBase = ((import.meta.env as ImportMetaEnv | undefined)?.BASE_URL ?? '/').replace(
   /\/?$/,
   '/',
 );
 
-/** The address of one of the site's own files or pages, for scripts; `path` is as pages write it: `/katas/lru-cache/`. */
+/** Prefixes a site-relative path, such as `/katas/lru-cache/`, with the base path. */
 export const siteAddress = (path: string): string => siteBase + path.replace(/^\//, '');

@@ -1,25 +1,26 @@
-/** A card to remember a lesson by. Its `id` begins with the lesson's and holds what the card asks, so a reworded card is a new one. */
+/**
+ * A flashcard. Its `id` is made of the lesson's ID and the question, so rewording a card creates a new one.
+ */
 export interface Card {
   id: string;
-  /** HTML, as `answer` is. */
+  /** The question. Both `ask` and `answer` are HTML. */
   ask: string;
-  /** What a quiz lets one choose from, as text, in its order; of a term there is none. */
+  /** A quiz question's options in order, as plain text. Absent for a glossary term. */
   choices?: string[];
   answer: string;
 }
 
-/** The cards of a lesson. */
 export interface LessonCards {
   lesson: string;
   topic: string;
   cards: Card[];
 }
 
-/** A lesson has as many cards as one remembers it by, not as many as it could have. */
+/** Enough to recall a lesson, and few enough to review. */
 const maxCards = 5;
 const leadingQuestions = 3;
 
-/** Which cards a lesson gets: three questions, then its terms, then what else was asked, until there are enough. */
+/** Selects a lesson's cards: three questions, then its terms, then the other questions, up to the limit. */
 export function chooseCards(questions: readonly Card[], terms: readonly Card[]): Card[] {
   const [first, rest] = [questions.slice(0, leadingQuestions), questions.slice(leadingQuestions)];
   return [...first, ...terms, ...rest].slice(0, maxCards);

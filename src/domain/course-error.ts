@@ -1,6 +1,6 @@
 /**
- * A mistake in the course itself (a kata, a lesson), said to its author: `message` names the path and the
- * offender in backticks, `hint` says what to do or run next. Learners never see one.
+ * An error in a course's content, for its author; learners never see one. `message` names the file and the
+ * offending value in backticks, and `hint` says how to fix it.
  */
 export class CourseError extends Error {
   override readonly name = 'CourseError';
@@ -12,7 +12,7 @@ export class CourseError extends Error {
   }
 }
 
-/** Makes every check, and throws what they throw: one `CourseError` for all mistakes, so that they are mended in one go. */
+/** Runs all checks and throws their `CourseError`s as one, so that the author can fix them all at once. */
 export function checkAll(checks: readonly (() => void)[]): void {
   throwAll(
     checks.flatMap((check) => {
@@ -26,7 +26,7 @@ export function checkAll(checks: readonly (() => void)[]): void {
   );
 }
 
-/** What all promises resolve to. Throws like `checkAll`. */
+/** Like `Promise.all`, but waits for every promise and combines the errors as `checkAll` does. */
 export async function allRead<T>(promises: readonly Promise<T>[]): Promise<T[]> {
   const results = await Promise.allSettled(promises);
   throwAll(results.flatMap((result) => (result.status === 'rejected' ? [result.reason as unknown] : [])));
@@ -39,5 +39,5 @@ function throwAll(errors: readonly unknown[]): void {
   const courseErrors = errors.filter((error) => error instanceof CourseError);
   const unexpected = errors.find((error) => !(error instanceof CourseError));
   if (unexpected !== undefined || errors.length === 1) throw unexpected ?? first;
-  throw new CourseError(courseErrors.map(({ message }) => message).join('\n'), 'Mend all that is listed.');
+  throw new CourseError(courseErrors.map(({ message }) => message).join('\n'), 'Fix all of the above.');
 }

@@ -19,7 +19,7 @@ export const lesson = (id: string, data: Partial<Lesson> = {}): WrittenLesson =>
   },
 });
 
-/** A part for tests, with its lessons as the plan has them. */
+/** A part for tests, with its entries in the course plan. */
 export const part = (id: string, ...lessons: Part['lessons']): Part => ({
   id,
   title: id,

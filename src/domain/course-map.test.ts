@@ -12,7 +12,7 @@ const planned = (slug: string, ...prerequisites: string[]) => ({
   prerequisites,
 });
 
-test('each part begins a row, and a long one goes on in the next', () => {
+test('each part starts a new row, and a long part wraps', () => {
   const long = Array.from({ length: columns + 1 }, (_, index) => planned(`l${index}`));
   const parts = [part('a', ...long), part('b', planned('x'))];
   const { stations, rowsOf } = layOutMap(parts, placeLessons(parts, []));
@@ -21,7 +21,7 @@ test('each part begins a row, and a long one goes on in the next', () => {
   expect(stations.at(-1)).toMatchObject({ row: 2, column: 0, place: { id: 'b/x' } });
 });
 
-test('a line leads from each lesson to those that build on it', () => {
+test('an edge leads from each lesson to the lessons that require it', () => {
   const parts = [part('a', planned('p'), planned('q', 'a/p')), part('b', planned('r', 'a/q', 'a/p'))];
   const { ways } = layOutMap(parts, placeLessons(parts, []));
   expect(ways.map(({ from, to }) => [from, to])).toEqual([

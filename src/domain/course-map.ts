@@ -1,16 +1,16 @@
 import type { Place } from './places.ts';
 
-/** So many lessons stand side by side; a longer part goes on in the next row. */
+/** Lessons per row. A longer part wraps. */
 export const columns = 8;
 
-/** A lesson’s place in the picture of the course: rows and columns count from 0. */
+/** A lesson's position in the course map. Rows and columns count from 0. */
 export interface MapNode {
   place: Place;
   row: number;
   column: number;
 }
 
-/** A line from a lesson to one that builds on it; both by their index, `path` in columns across and rows down. */
+/** An edge from a prerequisite to a lesson, as node indices. `path` is SVG path data in grid units. */
 export interface MapEdge {
   from: number;
   to: number;
@@ -20,11 +20,13 @@ export interface MapEdge {
 export interface CourseMap {
   stations: MapNode[];
   ways: MapEdge[];
-  /** How many rows each part takes, in the order of the course. */
+  /** The number of rows of each part, in course order. */
   rowsOf: number[];
 }
 
-/** Lays the course out as parts below one another, with lines from each lesson down to what builds on it. */
+/**
+ * Lays out the parts from top to bottom, with an edge from each prerequisite to the lesson that requires it.
+ */
 export function layOutMap(parts: readonly { id: string }[], places: readonly Place[]): CourseMap {
   const stations: MapNode[] = [];
   const rowsOf = parts.map(({ id }) => {
@@ -46,7 +48,7 @@ export function layOutMap(parts: readonly { id: string }[], places: readonly Pla
   return { stations, ways, rowsOf };
 }
 
-/** Straight to a neighbour, in a bow past what lies between, in an S to another row. */
+/** A straight line to a neighbour, an arc over other lessons, or an S-curve to another row. */
 function edgePath(a: MapNode, b: MapNode): string {
   const [x1, y1, x2, y2] = [a.column + 0.5, a.row + 0.5, b.column + 0.5, b.row + 0.5];
   const [dx, dy] = [x2 - x1, y2 - y1];

@@ -34,7 +34,7 @@ const plan = (entry: Partial<PlannedLesson>) =>
     [],
   );
 
-test('the plan of a lesson to come names only sections that exist, and may name a kata to come', () => {
+test('a planned lesson must name existing sections, but may name a future kata', () => {
   expect(() => checkCourse(plan({ covers: ['concepts#cashing'] }), known)).toThrow(
     '`content/course.json`: `covers` of `caching/lru` names `concepts#cashing`, which is unknown',
   );
@@ -46,13 +46,13 @@ test('a section named twice by one lesson stops the build', () => {
   expect(() => checkCourse(twice, known)).toThrow('names `concepts#caching` twice');
 });
 
-test('a lesson needs only lessons that come before it', () => {
+test('prerequisites must come earlier in the course', () => {
   expect(() => checkCourse(placed({ prerequisites: ['consensus/raft'] }), known)).toThrow(
     '`content/lessons/caching/lru.mdx`: `caching/lru` needs `consensus/raft`, which does not come before it',
   );
 });
 
-test('a required section has a home once any lesson, written or to come, covers it', () => {
+test('a required section is covered by a written or a planned lesson', () => {
   expect(homelessSections(placed({}), known.sections)).toEqual(known.sections);
   expect(homelessSections(placed({ covers: ['concepts#caching'] }), known.sections)).toEqual([]);
   expect(homelessSections(plan({ covers: ['concepts#caching'] }), known.sections)).toEqual([]);

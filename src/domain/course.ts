@@ -3,20 +3,22 @@ import type { Kata } from './kata.ts';
 import type { Section } from './lesson.ts';
 import type { Place } from './places.ts';
 
-/** What lessons may name, beside each other. */
+/** What lessons may refer to, apart from other lessons. */
 export interface KnownIds {
   sections: readonly Section[];
   katas: readonly string[];
 }
 
-/** Throws a `CourseError` at lessons, written or to come, that name something unknown, or need a later one. */
+/**
+ * Throws a `CourseError` if a written or planned lesson has an unknown reference or requires a later lesson.
+ */
 export function checkCourse(places: readonly Place[], known: KnownIds): void {
   const sections = new Set(known.sections.map(({ id }) => id));
   const katas = new Set(known.katas);
   const ids = new Set(places.map(({ id }) => id));
   const earlier = new Set<string>();
   const check = (place: Place): void => {
-    checkNames(place, 'covers', place.covers, sections, 'Take section ids from `content/outline.json`.');
+    checkNames(place, 'covers', place.covers, sections, 'Use section IDs from `content/outline.json`.');
     checkNames(place, 'prerequisites', place.prerequisites, ids, 'Name lessons as `<part>/<lesson>`.');
     checkEarlier(place, earlier);
     if (place.written) {
@@ -35,7 +37,7 @@ export function checkCourse(places: readonly Place[], known: KnownIds): void {
   );
 }
 
-/** Throws a `CourseError` at katas that name a lesson that is not among `written`. */
+/** Throws a `CourseError` if a kata refers to a lesson that is not in `written`. */
 export function checkKatas(katas: readonly Kata[], written: ReadonlySet<string>): void {
   checkAll(
     katas.map(({ slug, lessons, stages }) => () => {
@@ -63,7 +65,7 @@ function checkEarlier({ id, file, prerequisites }: Place, earlier: ReadonlySet<s
   if (later === undefined) return;
   throw new CourseError(
     `\`${file}\`: \`${id}\` needs \`${later}\`, which does not come before it`,
-    'Take it out of `prerequisites`, or change the order in `content/course.json`.',
+    'Remove it from `prerequisites`, or change the order in `content/course.json`.',
   );
 }
 
@@ -76,7 +78,7 @@ function checkNames(
 ): void {
   const prefix = `\`${file}\`: \`${field}\` of \`${id}\` names`;
   const repeated = names.find((name, index) => names.indexOf(name) !== index);
-  if (repeated) throw new CourseError(`${prefix} \`${repeated}\` twice`, 'Name it once.');
+  if (repeated) throw new CourseError(`${prefix} \`${repeated}\` twice`, 'Remove the duplicate.');
   const unknownName = names.find((name) => !known.has(name));
   if (unknownName) throw new CourseError(`${prefix} \`${unknownName}\`, which is unknown`, hint);
 }

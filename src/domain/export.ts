@@ -1,11 +1,11 @@
 import { z } from './zod.ts';
 
-/** Raised when an export of an older layout can no longer be read as it is. */
+/** Increment this when older exports can no longer be read without a migration. */
 export const exportVersion = 1;
 
 /**
- * What every export of the site begins with. `name` is the learner's, as they gave it when they handed in: a file that
- * is handed in is an export of one kata.
+ * The fields that every export has. A file that is handed in to a class is an export of one kata, and `name`
+ * is the name that the learner entered for it.
  */
 export const exportHeadSchema = z.object({
   format: z.literal('lockstep'),
@@ -13,7 +13,7 @@ export const exportHeadSchema = z.object({
   name: z.string().optional(),
 });
 
-/** A learner's files for one kata. `revision` counts the saves from 1; `updatedAt` is in ms since 1970. */
+/** A learner's files for one kata. `revision` counts saves from 1; `updatedAt` is a Unix time in ms. */
 export const workspaceSchema = z.object({
   slug: z.string().min(1),
   files: z.record(z.string(), z.string()),

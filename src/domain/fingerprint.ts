@@ -1,8 +1,8 @@
 import type { Files } from './files.ts';
 
 /**
- * A short name for a text (53 bits of a cyclic multiply-xor hash): two texts with one name do not happen by
- * chance, and that is all that is asked of it.
+ * A 53-bit multiply-xor hash of a set of files. It makes accidental collisions unlikely, but is not
+ * cryptographic.
  */
 export function fingerprint(files: Files): string {
   let high = 0xdeadbeef;

@@ -26,7 +26,7 @@ test.each([
   expect(findTerm(terms, words)?.id).toBe(id);
 });
 
-test('words that the glossary lacks are no term', () => {
+test('a word that is not in the glossary has no term', () => {
   expect(findTerm(terms, 'replicate')).toBeUndefined();
 });
 
@@ -36,10 +36,10 @@ test('a glossary whose terms name only what exists is accepted', () => {
 
 test.each([
   [[term('lock'), term('mutex', { aliases: ['Lock'] })], '`mutex`: `lock` is also a name of `lock`'],
-  [[term('lock', { see: ['mutexes'] })], '`see` names `mutexes`, which is no other term'],
-  [[term('lock', { see: ['lock'] })], '`see` names `lock`, which is no other term'],
+  [[term('lock', { see: ['mutexes'] })], '`see` names `mutexes`, which is not another term'],
+  [[term('lock', { see: ['lock'] })], '`see` names `lock`, which is not another term'],
   [[term('lock', { lesson: 'a/c' })], '`lesson` names `a/c`, which is unknown'],
-])('a mistake stops the build with file and offender', (given, message) => {
+])('an error stops the build and names the offending value', (given, message) => {
   expect(() => checkGlossary(given, lessons)).toThrow(message);
 });
 

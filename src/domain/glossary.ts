@@ -8,19 +8,19 @@ const sentence = z
   .regex(/\.$/, 'must end with a full stop')
   .refine((text) => !/[.!?] \p{Lu}/u.test(text), 'must be one sentence');
 
-/** A term of the field as `content/glossary/*.json` says it. */
+/** A glossary entry in `content/glossary/*.json`. */
 export const termSchema = z.strictObject({
   term: z.string().min(2),
-  aliases: z.array(z.string()).default([]).describe('other names, and forms that a plural -s does not make'),
-  means: sentence.describe('one sentence, with a number or an example where it can have one'),
-  lesson: z.string().describe('the lesson that teaches it, written or to come, as `<part>/<lesson>`'),
-  see: z.array(z.string()).default([]).describe('ids of related terms: `read-repair`'),
+  aliases: z.array(z.string()).default([]).describe('other names, and irregular plurals'),
+  means: sentence.describe('a one-sentence definition, with a number or an example if possible'),
+  lesson: z.string().describe('the written or planned lesson that teaches it, as `<part>/<lesson>`'),
+  see: z.array(z.string()).default([]).describe('IDs of related terms, such as `read-repair`'),
 });
 
-/** A term with the id that links use, and the file that it stands in. */
+/** A term with its link ID and its source file. */
 export type Term = z.infer<typeof termSchema> & { id: string; file: string };
 
-/** The id of a term: its words in lower case, joined by hyphens. */
+/** A term's ID: its words in lower case, joined by hyphens. */
 export const termId = (term: string): string =>
   term
     .toLowerCase()
@@ -28,14 +28,18 @@ export const termId = (term: string): string =>
     .replaceAll(/[^a-z0-9]+/g, '-')
     .replaceAll(/^-|-$/g, '');
 
-/** Throws a `CourseError` at the first name that two terms share, and at terms or lessons that do not exist. */
+/** Throws a `CourseError` for the first duplicate name, or reference to an unknown term or lesson. */
 export function checkGlossary(terms: readonly Term[], lessons: ReadonlySet<string>): void {
   const names = new Map<string, Term>();
   for (const term of terms) {
     for (const name of namesOf(term)) {
       const other = names.get(name);
       if (other)
-        throw termError(term, `\`${name}\` is also a name of \`${other.id}\``, 'Name each thing once.');
+        throw termError(
+          term,
+          `\`${name}\` is also a name of \`${other.id}\``,
+          'Remove the name or alias from one of the two terms.',
+        );
       names.set(name, term);
     }
   }
@@ -43,18 +47,22 @@ export function checkGlossary(terms: readonly Term[], lessons: ReadonlySet<strin
   for (const term of terms) {
     const unknownId = term.see.find((id) => !ids.has(id) || id === term.id);
     if (unknownId)
-      throw termError(term, `\`see\` names \`${unknownId}\`, which is no other term`, 'Name ids of terms.');
+      throw termError(
+        term,
+        `\`see\` names \`${unknownId}\`, which is not another term`,
+        'Use the IDs of other terms.',
+      );
     if (!lessons.has(term.lesson)) {
       throw termError(
         term,
         `\`lesson\` names \`${term.lesson}\`, which is unknown`,
-        'Take one of `content/course.json`.',
+        'Use a lesson from `content/course.json`.',
       );
     }
   }
 }
 
-/** The term that these words name: by its id, its name or an alias, in the singular or the plural. */
+/** Finds a term by its ID, name or alias, in the singular or plural. */
 export function findTerm<T extends Term>(terms: readonly T[], words: string): T | undefined {
   const wanted = normalise(words);
   const forms = new Set([
@@ -69,7 +77,7 @@ export function findTerm<T extends Term>(terms: readonly T[], words: string): T 
   );
 }
 
-/** The term that `words` name in `file`; throws a `CourseError` if the glossary has none. */
+/** Like `findTerm`, but throws a `CourseError` that names `file` if there is no such term. */
 export function termIn<T extends Term>(terms: readonly T[], words: string, file: string): T {
   const term = findTerm(terms, words);
   if (term) return term;

@@ -1,4 +1,4 @@
-/** Names and values in the order in which they are sent; a name may occur more than once. */
+/** Headers in the order in which they are sent. A name may occur more than once. */
 export type HttpHeaders = readonly (readonly [name: string, value: string])[];
 
 /** A request as plain data. `target` is a path with its query, as in `/a?b=c`. */
@@ -14,16 +14,16 @@ export interface HttpResponse {
   status: number;
   statusText: string;
   headers: HttpHeaders;
-  /** Undefined where the bytes are not UTF-8. */
+  /** Undefined if the body is not valid UTF-8. */
   body?: string;
   bytes: number;
 }
 
-/** The first value of a header; names are compared without case. */
+/** The first value of a header. Names are case-insensitive. */
 export const headerOf = (headers: HttpHeaders, name: string): string | undefined =>
   headers.find(([found]) => found.toLowerCase() === name.toLowerCase())?.[1];
 
-/** A request that a kata prepares; it may hold `{{name}}` where an earlier answer's value goes. */
+/** An example request of a kata. A `{{name}}` placeholder stands for a value from an earlier response. */
 export interface PreparedRequest extends HttpRequest {
   title: string;
 }

@@ -2,7 +2,7 @@ import type { z } from './zod.ts';
 
 type Issue = z.core.$ZodIssue;
 
-/** A schema's complaint in words: where, what was found, what is allowed. */
+/** Describes a validation issue: the field, its value, and what is allowed. */
 export function describeIssue(issue: Issue, raw: unknown): string {
   const path = issue.path.reduce<string>(appendKey, '');
   if (issue.code === 'unrecognized_keys') {

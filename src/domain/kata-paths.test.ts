@@ -10,7 +10,7 @@ const kata = (slug: string, difficulty: Kata['difficulty'], lesson?: string, fol
     ...(follows && { follows: { kata: follows, files: [`${follows}.ts`] } }),
   }) as unknown as Kata;
 
-it('puts katas on one subject behind one another, and what goes on from one right behind it', () => {
+it('groups katas by part, from easy to hard, with each sequel right after its predecessor', () => {
   const parts = ['roads', 'cars', 'ships'].map((id) => ({ id, title: id }));
   const katas = [
     kata('race', 'hard', 'cars/fast'),

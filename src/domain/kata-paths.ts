@@ -1,15 +1,15 @@
 import type { Kata } from './kata.ts';
 
-/** Katas on one subject, from the easiest on; what goes on from another stands right behind it. */
+/** The katas of one part, from easy to hard. A sequel comes right after the kata that it follows. */
 export interface KataPath {
-  /** A part of the course; undefined for katas that no lesson leads to. */
+  /** Undefined for katas that no lesson leads to. */
   part: { id: string; title: string } | undefined;
   katas: Kata[];
 }
 
 const ranks: Readonly<Record<Kata['difficulty'], number>> = { easy: 0, medium: 1, hard: 2 };
 
-/** Orders katas by the part of the first lesson that leads to each, in the order of the course. */
+/** Groups katas by the part of their first lesson, in course order. */
 export function layOutPaths(
   katas: readonly Kata[],
   parts: readonly { id: string; title: string }[],

@@ -5,7 +5,7 @@ import { z } from './zod.ts';
 export const runtimeNames = ['worker', 'webcontainer', 'node'] as const;
 export type RuntimeName = (typeof runtimeNames)[number];
 
-/** What a learner's code can be in a design of the lab. */
+/** The components of a lab design that a learner's code can implement. */
 const labRoles = ['memory', 'ring', 'limiter', 'queue'] as const;
 
 const slug = z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens');
@@ -14,23 +14,25 @@ const lessonRef = z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'must be `<part>/
 
 const sourceFile = z.string().regex(/^[\w-]+(\/[\w-]+)*\.ts$/, 'must be a `.ts` file name');
 
-/** What a submission may use before the grader ends it: milliseconds in which something ran, mebibytes of memory. */
+/**
+ * The resource limits of a submission. Time limits count only time in which the runtime was not suspended.
+ */
 const limitsSchema = z.strictObject({
-  testMs: z.number().int().min(100).max(60_000).default(2_000).describe('longest time for one test, in ms'),
+  testMs: z.number().int().min(100).max(60_000).default(2_000).describe('time limit for one test, in ms'),
   suiteMs: z
     .number()
     .int()
     .min(1_000)
     .max(300_000)
     .default(30_000)
-    .describe('longest time for one stage, in ms'),
+    .describe('time limit for one stage, in ms'),
   memoryMb: z
     .number()
     .int()
     .min(64)
     .max(4_096)
     .default(256)
-    .describe('memory of the `node` runtime, in MiB: heap, buffers and WebAssembly'),
+    .describe('memory limit of the `node` runtime, in MiB: heap, buffers and WebAssembly'),
 });
 export type Limits = z.infer<typeof limitsSchema>;
 
@@ -50,11 +52,11 @@ const stageSchema = z.strictObject({
     .min(0)
     .max(1_000)
     .optional()
-    .describe('what passing this stage is worth in a class; without, 100 points are shared out equally'),
+    .describe('points for passing this stage in a class; by default, the stages share 100 points equally'),
 });
 export type Stage = z.infer<typeof stageSchema>;
 
-/** The whole of `kata.json`. The slug is the folder's name, the id and the URL. */
+/** The schema of `kata.json`. The slug is also the folder name, the ID and the URL segment. */
 export const kataSchema = z.strictObject({
   $schema: z.string().optional(),
   slug,
@@ -66,54 +68,56 @@ export const kataSchema = z.strictObject({
   entry: sourceFile.describe('the file that the learner opens first'),
   follows: z
     .strictObject({
-      kata: slug.describe('the kata that this one goes on from'),
-      files: z.array(sourceFile).min(1).describe('files of its solution, which the starter has as well'),
+      kata: slug.describe('the kata that this one continues'),
+      files: z.array(sourceFile).min(1).describe('files of its solution that this starter also contains'),
     })
     .optional()
-    .describe('learners may take these files along from there: what they have passed with, or ours'),
+    .describe(
+      'learners can carry these files over from that kata: their own passing version, or the reference solution',
+    ),
   lab: z
     .array(z.enum(labRoles))
     .min(1)
     .optional()
-    .describe('the parts that it can be in the lab; `lab.ts` exports each'),
+    .describe('the lab components that this kata can implement; `lab.ts` exports each'),
   stages: z.array(stageSchema).min(1),
   limits: limitsSchema.prefault({}),
   runtimes: z.array(z.enum(runtimeNames)).min(1).default(['worker', 'webcontainer', 'node']),
-  version: z.number().int().min(1).describe('raise it when the starter or a suite changes'),
+  version: z.number().int().min(1).describe('increment it when the starter or a suite changes'),
   draft: z
     .boolean()
     .optional()
-    .describe('while it is true, `check` only reminds of stories and impostors that are missing'),
+    .describe('if true, missing stories and impostors are reminders in `check`, not errors'),
 });
 export type Kata = z.infer<typeof kataSchema>;
 
-/** A change to a file of the solution: `find` is there exactly once, and `put` takes its place. */
+/** A change to a solution file: `find` must occur exactly once and is replaced by `put`. */
 const editSchema = z.strictObject({
   find: z
     .string()
     .min(1)
-    .describe('part of one line, or whole lines; indentation of the block does not matter'),
-  put: z.string().describe('what stands there instead; empty takes the lines away'),
+    .describe('the text to replace: part of one line, or whole lines at any indentation'),
+  put: z.string().describe('the replacement; an empty string deletes the lines'),
 });
 export type Edit = z.infer<typeof editSchema>;
 
-/** A known-wrong solution, who must catch it, and how it differs from the solution. */
+/** A known-wrong solution: the test that must catch it, and how it differs from the solution. */
 export const impostorSchema = z.strictObject({
   $schema: z.string().optional(),
-  stage: slug.describe('id of the first stage that the impostor does not pass'),
+  stage: slug.describe('ID of the first stage that the impostor fails'),
   test: z.string().min(1).describe('the test of that stage that must fail, as `describe › test title`'),
-  belief: z.string().min(10).describe('what someone who writes this believes, in one sentence'),
+  belief: z.string().min(10).describe('the misconception behind this solution, in one sentence'),
   edits: z
     .record(sourceFile, z.array(editSchema).min(1))
     .optional()
-    .describe('by file of the solution; without any, `impostors/<name>/` holds whole files'),
+    .describe('edits by solution file; if omitted, `impostors/<name>/` holds whole files'),
 });
 export type Impostor = z.infer<typeof impostorSchema>;
 
-/** The whole of `impostors.yaml`: known-wrong solutions by name. */
+/** The schema of `impostors.yaml`: known-wrong solutions by name. */
 export const impostorsSchema = z.record(slug, impostorSchema);
 
-/** The kata that a `<KataLink>` in `file` leads to; throws a `CourseError` if there is none. */
+/** The kata that a `<KataLink>` in `file` refers to. Throws a `CourseError` if there is none. */
 export function kataNamed(katas: readonly Kata[], slug: string, file: string): Kata {
   const kata = katas.find((known) => known.slug === slug);
   if (kata) return kata;

@@ -1,9 +1,9 @@
-/** Keys, and what they do. */
+/** Keyboard shortcuts with their descriptions. */
 export type KeyList = readonly (readonly [keys: string, what: string])[];
 
 const leaveEditor = ['Esc, then Tab', 'Leave the editor'] as const;
 
-/** The keys of each kind of page, as they are named away from Apple's machines. */
+/** The shortcuts of each kind of page, with Windows and Linux key names. */
 export const pageKeys = {
   lesson: [
     ['←', 'The lesson before'],
@@ -29,13 +29,13 @@ export const pageKeys = {
   ],
 } as const satisfies Record<string, KeyList>;
 
-/** Those of every page. */
+/** The shortcuts that work on every page. */
 export const siteKeys: KeyList = [
   ['/', 'Search the site'],
   ['?', 'This list'],
 ];
 
-/** `Ctrl + Shift + Enter` as a Mac prints it: `⇧ ⌘ ↩`. */
+/** Converts a shortcut to macOS notation: `Ctrl + Shift + Enter` becomes `⇧ ⌘ ↩`. */
 export const onMac = (keys: string): string =>
   keys.startsWith('Ctrl')
     ? keys.replace('Ctrl + Shift +', '⇧ ⌘').replace('Ctrl +', '⌘').replace('Enter', '↩')

@@ -3,9 +3,9 @@ import { z } from './zod.ts';
 const slug = z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens');
 const lessonId = z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'must be `<part>/<lesson>`');
 
-/** The front matter of a lesson. Its part is its folder; its place in the part is that in `content/course.json`. */
+/** A lesson's front matter. Its folder gives its part, and `content/course.json` its position. */
 export const lessonSchema = z.strictObject({
-  topic: z.string().min(2).max(32).describe('the field’s own name for it, as lists and links say it'),
+  topic: z.string().min(2).max(32).describe('the standard term for the topic, shown in lists and links'),
   title: z.string().min(3).max(80),
   promise: z
     .string()
@@ -18,7 +18,7 @@ export const lessonSchema = z.strictObject({
     .regex(/^20\d\d-(0[1-9]|1[0-2])$/, 'must be a month, such as 2026-12')
     .optional()
     .describe('the month in which its facts were last checked'),
-  covers: z.array(z.string()).describe('section ids of `content/outline.json`'),
+  covers: z.array(z.string()).describe('section IDs from `content/outline.json`'),
   prerequisites: z.array(lessonId).default([]),
   katas: z.array(slug).default([]),
   related: z.array(lessonId).default([]),
@@ -27,7 +27,7 @@ export const lessonSchema = z.strictObject({
       z.strictObject({
         title: z.string(),
         by: z.string(),
-        year: z.number().int().min(1930).max(2100).optional().describe('left out for an undated page'),
+        year: z.number().int().min(1930).max(2100).optional().describe('omit it for an undated page'),
         url: z.url().optional(),
       }),
     )
@@ -35,13 +35,16 @@ export const lessonSchema = z.strictObject({
   formerAnchors: z
     .record(z.string(), z.string())
     .optional()
-    .describe('for each anchor that a reworded heading had, the one that it has now'),
+    .describe('maps the old anchor of each reworded heading to its current anchor'),
 });
 export type Lesson = z.infer<typeof lessonSchema>;
 
 const fields = lessonSchema.shape;
 
-/** A lesson in the plan: once it is written, nothing but its slug; until then, what its front matter will say. */
+/**
+ * An entry in the course plan: only a slug for a written lesson, and the future front matter for a planned
+ * one.
+ */
 export const plannedLessonSchema = z.strictObject({
   slug,
   topic: fields.topic.optional(),
@@ -50,7 +53,7 @@ export const plannedLessonSchema = z.strictObject({
   covers: fields.covers.optional(),
   prerequisites: z.array(lessonId).optional(),
   katas: z.array(slug).optional(),
-  widgets: z.array(slug).optional().describe('interactive pictures that the lesson will use'),
+  widgets: z.array(slug).optional().describe('widgets that the lesson will use'),
 });
 export type PlannedLesson = z.infer<typeof plannedLessonSchema>;
 
@@ -63,12 +66,12 @@ const partSchema = z.strictObject({
 });
 export type Part = z.infer<typeof partSchema>;
 
-/** `content/course.json`: the whole course, written and to come, in reading order. */
+/** The schema of `content/course.json`: all written and planned lessons, in reading order. */
 export const courseSchema = z.array(partSchema);
 
 /**
- * One section of the documents that the course follows, with the level of its heading, or a system that one
- * of them lists. What is `required` must be covered by some lesson.
+ * A section of the source documents that the course follows, with its heading level, or a system that they
+ * list. Some lesson must cover every `required` section.
  */
 export const sectionSchema = z.strictObject({
   id: z.string(),

@@ -1,30 +1,30 @@
 import { z } from './zod.ts';
 
-/** A change to the solution that no hidden test noticed, and why that is so. */
+/** A mutant that no hidden test killed, with the reason. */
 const survivorSchema = z.strictObject({
   file: z.string(),
   line: z.number().int().min(1),
   code: z.string().describe('the line that was changed'),
-  change: z.string().describe('what became what'),
+  change: z.string().describe('the original and the mutated code'),
   reason: z
     .string()
     .describe(
-      '`Equivalent: …` if no test could notice it, `Accepted: …` if none needs to; empty until you say',
+      '`Equivalent: …` if no test could detect it, `Accepted: …` if none needs to; empty until reviewed',
     ),
 });
 export type Survivor = z.infer<typeof survivorSchema>;
 
-/** The whole of `mutation.json`: how strong the hidden suites are. `npm run kata -- mutate` writes it. */
+/** The schema of `mutation.json`, the results of `npm run kata -- mutate`. */
 export const mutationSchema = z.strictObject({
-  fingerprint: z.string().describe('of the solution and suites that were measured'),
+  fingerprint: z.string().describe('hash of the solution and suites that were measured'),
   mutants: z.number().int().min(1),
   killed: z.number().int().min(0),
   survivors: z.array(survivorSchema),
 });
 export type Mutation = z.infer<typeof mutationSchema>;
 
-/** The share of mutants that the suites must kill, in percent. */
+/** The percentage of mutants that the hidden suites must kill. */
 export const leastScore = 90;
 
-/** The share of mutants that the suites killed, in whole percent, rounded down. */
+/** The percentage of mutants killed, rounded down. */
 export const mutationScore = ({ killed, mutants }: Mutation): number => Math.floor((killed / mutants) * 100);

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { once } from './once.ts';
 
-it('loads once for all who ask, and again only after a failure', async () => {
+it('loads once for all callers, and again only after a failure', async () => {
   const load = vi.fn(() => Promise.resolve('here'));
   load.mockRejectedValueOnce(new Error('no network'));
   const get = once(load);

@@ -1,4 +1,4 @@
-/** A function that calls `load` at its first call, and gives everybody the same promise; after a failure the next call tries again. */
+/** Memoises `load`, so that all callers share one promise. After a rejection, the next call retries. */
 export function once<T>(load: () => Promise<T>): () => Promise<T> {
   let loaded: Promise<T> | undefined;
   return () => {

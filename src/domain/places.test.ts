@@ -10,7 +10,7 @@ const toCome = {
   covers: ['concepts#raft'],
 };
 
-test('lessons stand in the order of the plan, written or to come, and say the same things', () => {
+test('written and planned lessons are in the order of the plan and have the same fields', () => {
   const parts = [part('caching', { slug: 'lru' }, { slug: 'expiry' }), part('consensus', toCome)];
   const written = [lesson('caching/expiry', { title: 'Expiry' }), lesson('caching/lru', { title: 'LRU' })];
   const places = placeLessons(parts, written);
@@ -23,26 +23,26 @@ test('lessons stand in the order of the plan, written or to come, and say the sa
   expect(places[2]).toMatchObject({ covers: ['concepts#raft'], prerequisites: [], katas: [] });
 });
 
-test('a written lesson that the plan does not name stops the build, and is told its line', () => {
+test('a lesson that is missing from the plan stops the build, with the entry to add', () => {
   expect(() => placeLessons([part('caching')], [lesson('caching/lru')])).toThrow(
-    '`content/lessons/caching/lru.mdx`: `caching/lru` has no place in the course\n' +
+    '`content/lessons/caching/lru.mdx`: `caching/lru` is not in the course plan\n' +
       '  Add `{ "slug": "lru" }` to the part `caching`',
   );
 });
 
-test('a lesson in a folder with a blank in its name is told what to rename', () => {
+test('a folder name with a space is rejected, with a name to use instead', () => {
   expect(() => placeLessons([part('my-part')], [lesson('My part/lru')])).toThrow(
-    '`My part/lru` cannot be an address\n  Rename the file or its folder: `my-part/lru`.',
+    '`My part/lru` is not valid in a URL\n  Rename the file or its folder: `my-part/lru`.',
   );
 });
 
-test('what a written lesson says, the plan does not say again', () => {
+test('the plan may not repeat the front matter of a written lesson', () => {
   expect(() => placeLessons([part('consensus', toCome)], [lesson('consensus/raft')])).toThrow(
     '`consensus/raft` states `topic`, `title`, `promise`, `covers`, but the lesson is written',
   );
 });
 
-test('a lesson that is to come has a title, a promise and sections', () => {
+test('a planned lesson needs a topic, a title, a promise and sections', () => {
   expect(() => placeLessons([part('caching', { slug: 'lru' })], [])).toThrow(
     '`caching/lru` is neither written nor planned',
   );
@@ -51,11 +51,11 @@ test('a lesson that is to come has a title, a promise and sections', () => {
 test.each([
   ['`caching/lru`', [part('caching', { slug: 'lru' }, { slug: 'lru' })]],
   ['`caching`', [part('caching'), part('caching')]],
-])('%s has one place in the plan', (id, parts) => {
-  expect(() => placeLessons(parts, [])).toThrow(`\`content/course.json\`: ${id} stands there twice`);
+])('%s may be listed only once in the plan', (id, parts) => {
+  expect(() => placeLessons(parts, [])).toThrow(`\`content/course.json\`: ${id} is listed twice`);
 });
 
-test('the ways on lead to written lessons, over what is to come and over the ends of parts', () => {
+test('the previous and next lessons are written ones, across planned lessons and parts', () => {
   const parts = [part('caching', { slug: 'lru' }), part('consensus', toCome, { slug: 'paxos' })];
   const places = placeLessons(parts, [lesson('caching/lru'), lesson('consensus/paxos')]);
   const [lru, raft, paxos] = places;

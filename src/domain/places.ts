@@ -1,7 +1,7 @@
 import { CourseError } from './course-error.ts';
 import type { Lesson, Part, PlannedLesson } from './lesson.ts';
 
-/** A lesson that is written: `id` is `<part>/<lesson>`, `file` the path an author edits. */
+/** A lesson that has a file. `id` is `<part>/<lesson>`, and `file` is the path that an author edits. */
 export interface WrittenLesson {
   id: string;
   file: string;
@@ -10,21 +10,21 @@ export interface WrittenLesson {
 
 type LessonSummary = Pick<Lesson, 'topic' | 'title' | 'promise' | 'covers' | 'prerequisites' | 'katas'>;
 
-/** A lesson in its place in the course: what is said of it by itself or, while it is to come, by the plan. */
+/** A lesson in the course. Its fields come from its front matter or, if it is only planned, from the plan. */
 export interface Place<W extends WrittenLesson = WrittenLesson> extends LessonSummary {
   id: string;
   part: Part;
-  /** Where the statement stands, for error messages. */
+  /** The file that defines these fields, for error messages. */
   file: string;
-  /** The lesson, unless it is to come. */
+  /** Undefined if the lesson is only planned. */
   written: W | undefined;
 }
 
 const planFile = 'content/course.json';
 
 /**
- * Puts written lessons into their places of the plan, in reading order. Throws a `CourseError` if one has no
- * place, if two share one, or if something is said in both or in neither.
+ * Merges the written lessons into the plan, in reading order. Throws a `CourseError` if a lesson is not in
+ * the plan, is listed twice, or is described in both places or in neither.
  */
 export function placeLessons<W extends WrittenLesson>(
   parts: readonly Part[],
@@ -43,14 +43,16 @@ export function placeLessons<W extends WrittenLesson>(
   );
 }
 
-/** What stands before and after a lesson: the nearest written ones, and the very next one if it is to come. */
+/**
+ * The nearest written lessons before and after a lesson. `toCome` is the next lesson if that is only planned.
+ */
 export interface Neighbours<W extends WrittenLesson = WrittenLesson> {
   before: Place<W> | undefined;
   after: Place<W> | undefined;
   toCome: Place<W> | undefined;
 }
 
-/** The neighbours of the lesson `id` over the whole course. */
+/** The neighbours of the lesson `id`, across parts. */
 export function neighbours<W extends WrittenLesson>(places: readonly Place<W>[], id: string): Neighbours<W> {
   const index = places.findIndex((place) => place.id === id);
   const next = places[index + 1];
@@ -65,7 +67,7 @@ function checkPlan(parts: readonly Part[], lessons: readonly WrittenLesson[]): v
   const ids = parts.flatMap((part) => [part.id, ...part.lessons.map(({ slug }) => `${part.id}/${slug}`)]);
   const duplicate = ids.find((id, index) => ids.indexOf(id) !== index);
   if (duplicate)
-    throw new CourseError(`\`${planFile}\`: \`${duplicate}\` stands there twice`, 'Keep it in one place.');
+    throw new CourseError(`\`${planFile}\`: \`${duplicate}\` is listed twice`, 'Remove the duplicate.');
   const unlisted = lessons.find(({ id }) => !ids.includes(id));
   if (!unlisted) return;
   if (unlisted.id.split('/').length !== 2)
@@ -76,13 +78,13 @@ function checkPlan(parts: readonly Part[], lessons: readonly WrittenLesson[]): v
   if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(unlisted.id)) {
     const name = unlisted.id.toLowerCase().replaceAll(/[^a-z0-9/]+/g, '-');
     throw new CourseError(
-      `\`${unlisted.file}\`: \`${unlisted.id}\` cannot be an address`,
+      `\`${unlisted.file}\`: \`${unlisted.id}\` is not valid in a URL`,
       `Rename the file or its folder: \`${name}\`.`,
     );
   }
   const [part = '', slug = ''] = unlisted.id.split('/');
   throw new CourseError(
-    `\`${unlisted.file}\`: \`${unlisted.id}\` has no place in the course`,
+    `\`${unlisted.file}\`: \`${unlisted.id}\` is not in the course plan`,
     `Add \`{ "slug": "${slug}" }\` to the part \`${part}\` of \`${planFile}\`.`,
   );
 }
@@ -105,6 +107,6 @@ function rejectDuplicateFields(id: string, entry: PlannedLesson, file: string): 
   if (fields.length === 0) return;
   throw new CourseError(
     `\`${planFile}\`: \`${id}\` states ${fields.map((field) => `\`${field}\``).join(', ')}, but the lesson is written`,
-    `Leave only its \`slug\`; \`${file}\` speaks for itself.`,
+    `Keep only its \`slug\`: the other fields come from \`${file}\`.`,
   );
 }

@@ -2,23 +2,23 @@ import { z } from './zod.ts';
 import { runtimeNames } from './kata.ts';
 
 /**
- * A report as it is kept and exported: schema and types in one, so that nothing is lost on the way. Engines and pages
- * import the types alone, which costs them nothing.
+ * The report as it is stored and exported. The types are inferred from the schemas, so parsing cannot drop a
+ * field. Engines and pages import only the types, which keeps zod out of their bundles.
  */
 
-/** A place in one of the learner's own files; lines and columns count from 1. */
+/** A position in one of the learner's files. Lines and columns count from 1. */
 const locationSchema = z.object({
   file: z.string(),
   line: z.number(),
   column: z.number(),
-  /** Set where nothing was thrown in the learner's code: this is the method that the test called last. */
+  /** Set if the learner's code did not throw. The location is then the last method that the test called. */
   method: z.string().optional(),
 });
 export type Location = z.infer<typeof locationSchema>;
 
 /**
- * What went wrong, in words that suffice alone: what was done (`story`), what was expected, what came
- * back, and why it matters. Values are already printed, so that a failure is plain JSON.
+ * A self-contained account of a failure: the steps (`story`), the expected and received values, and why it
+ * matters. Values are already formatted, so a failure is plain JSON.
  */
 const failureSchema = z.object({
   kind: z.enum(['assertion', 'error', 'timeout', 'unhandled', 'crash', 'syntax', 'tampering']),
@@ -29,18 +29,18 @@ const failureSchema = z.object({
   why: z.string().optional(),
   location: locationSchema.optional(),
   /**
-   * The trace of the simulation that failed, as JSON text. It is what the test's error carried, so anything may be in it:
-   * whoever shows it reads it with care (`src/figures/timeline/read-trace.ts`).
+   * The trace of the failed simulation, as JSON text. It comes from the test's error and is untrusted, so it
+   * must be validated before use (`src/figures/timeline/read-trace.ts`).
    */
   trace: z.string().optional(),
 });
 export type Failure = z.infer<typeof failureSchema>;
 
-/** Names one test: `id` is unique in a run, `path` holds the titles from the outermost `describe` inwards. */
+/** Identifies a test. `id` is unique in a run; `path` lists the titles, outermost `describe` first. */
 const testRefSchema = z.object({ id: z.string(), stage: z.string(), path: z.array(z.string()) });
 export type TestRef = z.infer<typeof testRefSchema>;
 
-/** How a test ended. `lost` is a test that never got its turn: the run ended before it. */
+/** How a test ended. `lost` means that the run ended before the test started. */
 const outcomes = ['passed', 'failed', 'timeout', 'crashed', 'skipped', 'lost'] as const;
 export type Outcome = (typeof outcomes)[number];
 
@@ -57,7 +57,7 @@ const testReportSchema = testRefSchema.extend({
   durationMs: z.number().optional(),
   failures: z.array(failureSchema),
   console: z.array(consoleLineSchema),
-  /** What the test handed over, as JSON: only scenes do (`grading/scene.ts`). */
+  /** The value that the test returned, as JSON. Only the scenes of live figures return one. */
   value: z.string().optional(),
 });
 export type TestReport = z.infer<typeof testReportSchema>;
@@ -66,21 +66,23 @@ const stageReportSchema = z.object({
   id: z.string(),
   state: z.enum(['pending', 'running', 'passed', 'failed']),
   tests: z.array(testReportSchema),
-  /** What went wrong outside any test: a file that cannot be loaded, a hook that throws, an empty suite. */
+  /** Failures outside any test: a file that does not load, a hook that throws, an empty suite. */
   failures: z.array(failureSchema),
-  /** What was printed outside any test. */
+  /** Console output outside any test. */
   console: z.array(consoleLineSchema),
   durationMs: z.number().optional(),
 });
 export type StageReport = z.infer<typeof stageReportSchema>;
 
-/** The verdict on one submission. `passed` only if every stage passed, and there was at least one. */
+/**
+ * The verdict on one submission. It is `passed` only if there is at least one stage and all stages passed.
+ */
 export const reportSchema = z.object({
   run: z.string(),
   runtime: z.enum(runtimeNames).optional(),
   state: z.enum(['waiting', 'running', 'passed', 'failed']),
   stages: z.array(stageReportSchema),
-  /** What ended the run before any stage could be judged. */
+  /** The failure that ended the run before any stage was graded. */
   death: failureSchema.optional(),
   durationMs: z.number().optional(),
 });

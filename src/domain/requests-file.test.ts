@@ -45,7 +45,7 @@ it.each([
     'line 3: write `METHOD /path`; the path begins with `/` and holds no space',
   ],
   ['### A\nGET /\nAccept: a\nno header', 'line 4: a header is `Name: value`'],
-])('tells what is wrong with %j by its line', (wrong, problem) => {
+])('reports the problem in %j with its line number', (wrong, problem) => {
   expect(parseRequestsFile(wrong).problems).toEqual([problem]);
 });
 
@@ -56,7 +56,7 @@ const request = {
   body: '{"a":"{{other}}"}',
 };
 
-it('finds what is left blank, and fills in what is known', () => {
+it('lists placeholders, and fills in those with a known value', () => {
   expect(blanksOf(request)).toEqual(['code', 'tag', 'other']);
   const known = new Map([
     ['code', 'a1'],
@@ -72,7 +72,7 @@ it('finds what is left blank, and fills in what is known', () => {
   expect(blanksOf(filled)).toEqual(['other']);
 });
 
-it('takes texts and numbers from a JSON object, and nothing else', () => {
+it('reads only strings and numbers from a JSON object', () => {
   expect(valueIn('{"code":"a1","count":3}', 'code')).toBe('a1');
   expect(valueIn('{"code":"a1","count":3}', 'count')).toBe('3');
   for (const body of ['{"code":{}}', '{}', '[1]', 'null', 'code', undefined]) {

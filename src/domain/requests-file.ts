@@ -1,14 +1,14 @@
 import type { HttpHeaders, HttpRequest, PreparedRequest } from './http.ts';
 
-/** What a `requests.http` holds, and what in it cannot be read, each with its line. */
+/** The requests in a `requests.http` file, and its syntax errors with their line numbers. */
 export interface RequestsFile {
   requests: PreparedRequest[];
   problems: string[];
 }
 
 /**
- * Reads the format that editors know as `.http`: each request begins with `### Title`, then `METHOD /target`,
- * headers, an empty line and the body. Lines that begin with `#` or `//` above the method are comments.
+ * Parses the `.http` format: each request has `### Title`, `METHOD /target`, headers, an empty line and a
+ * body. Lines above the method that start with `#` or `//` are comments.
  */
 export function parseRequestsFile(text: string): RequestsFile {
   const file: RequestsFile = { requests: [], problems: [] };
@@ -51,7 +51,7 @@ function parseBlock(
   file.requests.push({ title, method: method.toUpperCase(), target, headers, body });
 }
 
-/** Reads header lines; `faults` are the indices of those that are none. */
+/** Parses header lines. `faults` are the indices of malformed lines. */
 export function parseHeaders(lines: readonly string[]): { headers: HttpHeaders; faults: number[] } {
   const headers: [string, string][] = [];
   const faults: number[] = [];
@@ -63,12 +63,12 @@ export function parseHeaders(lines: readonly string[]): { headers: HttpHeaders; 
   return { headers, faults };
 }
 
-/** The names that a request holds as `{{name}}`. */
+/** The names of a request's `{{name}}` placeholders. */
 export const blanksOf = ({ target, headers, body }: HttpRequest): string[] => [
   ...new Set([...JSON.stringify([target, headers, body]).matchAll(placeholder)].map(([, name = '']) => name)),
 ];
 
-/** Puts values where a request holds `{{name}}`; what is not known stays as it is. */
+/** Replaces a request's `{{name}}` placeholders. Those without a value stay unchanged. */
 export function fillIn<T extends HttpRequest>(request: T, valueOf: (name: string) => string | undefined): T {
   const fill = (text: string): string =>
     text.replace(placeholder, (whole, name: string) => valueOf(name) ?? whole);
@@ -82,7 +82,7 @@ export function fillIn<T extends HttpRequest>(request: T, valueOf: (name: string
 
 const placeholder = /\{\{\s*([A-Za-z_]\w*)\s*\}\}/g;
 
-/** The value that the body of an answer, a JSON object, has under `name`, as text. */
+/** The string or number under `name` in a JSON response body, as text. */
 export function valueIn(body: string | undefined, name: string): string | undefined {
   try {
     const json: unknown = JSON.parse(body ?? '');

@@ -1,12 +1,12 @@
-/** What the search knows of a page, or of one of its sections. */
+/** A search index entry for a page or one of its sections. */
 export interface SearchRecord {
   url: string;
   kind: 'Lesson' | 'Kata' | 'Glossary';
-  /** The field's own name for what the page is about. */
+  /** The standard term for the page's topic. */
   name: string;
-  /** The heading of a section; none for the page's own record. */
+  /** The section's heading. Absent in the record of the whole page. */
   section?: string;
-  /** What people may call it, though the page shows it elsewhere or not at all. */
+  /** Other names that people may search for. */
   also?: string;
   text: string;
 }

@@ -1,10 +1,10 @@
-/** A file of the site, as a build left it. */
+/** A file in the built site. */
 export interface SiteFile {
   url: string;
-  /** Changes with what is in it. */
+  /** A hash of the content. */
   revision: string;
   bytes: number;
 }
 
-/** The list of all files of a build. */
+/** The name of the file that lists all files of a build. */
 export const listName = 'files.json';

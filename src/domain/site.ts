@@ -1,6 +1,6 @@
 import { z } from './zod.ts';
 
-/** The grounds on which the accent has least contrast (`src/styles/tokens.css`). */
+/** The backgrounds on which the accent has the least contrast (`src/styles/tokens.css`). */
 const backgrounds = { light: '#f4f1e9', dark: '#25211d' };
 
 const accentOn = (background: string) =>
@@ -14,30 +14,26 @@ const accentOn = (background: string) =>
 
 const link = z.strictObject({ name: z.string().min(2).max(40), url: z.url() });
 
-/** `content/site.json`: what the site says of itself. */
+/** The schema of `content/site.json`. */
 export const siteSchema = z.strictObject({
   $schema: z.string().optional(),
   name: z
     .string()
     .min(2)
     .max(40)
-    .describe('of the course: in the header, in titles, and for an installed app'),
+    .describe('the name of the course, shown in the header, in titles and for an installed app'),
   tagline: z.string().min(3).max(80).describe('the title of the home page'),
-  about: z
-    .string()
-    .min(20)
-    .max(240)
-    .describe('one or two sentences, for search engines and for previews of links'),
+  about: z.string().min(20).max(240).describe('one or two sentences, for search engines and link previews'),
   accent: z
     .strictObject({ light: accentOn(backgrounds.light), dark: accentOn(backgrounds.dark) })
     .optional()
-    .describe('the colour of links and marks, on the light and on the dark ground'),
-  links: z.array(link).default([]).describe('at the foot of every page'),
-  licence: link.optional().describe('of the texts, at the foot of every page'),
+    .describe('the colour of links and marks, for the light and the dark theme'),
+  links: z.array(link).default([]).describe('shown in the footer of every page'),
+  licence: link.optional().describe('the licence of the content, shown in the footer of every page'),
 });
 export type Site = z.infer<typeof siteSchema>;
 
-/** The contrast of two colours, written as `#rrggbb`: from 1 to 21 (https://www.w3.org/TR/WCAG22/#dfn-contrast-ratio). */
+/** The WCAG contrast ratio of two `#rrggbb` colours: https://www.w3.org/TR/WCAG22/#dfn-contrast-ratio */
 function contrast(one: string, other: string): number {
   const [darker = 0, lighter = 0] = [luminance(one), luminance(other)].sort((a, b) => a - b);
   return (lighter + 0.05) / (darker + 0.05);

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-// zod would otherwise try to compile code for each schema, which the policy of a page forbids.
+// zod would otherwise compile each schema with `new Function`, which the content security policy forbids.
 z.config({ jitless: true });
 
 export { z };
