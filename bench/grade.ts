@@ -22,48 +22,52 @@ import type { LoadedKata } from '../src/loaders/katas/katas.ts';
 import { root } from '../src/loaders/root.ts';
 import { createNodeRuntime } from '../src/grading/runtimes/node/runtime.ts';
 import type { Row } from './main.ts';
-import { makeUp, writeClass } from './made-class.ts';
-import type { MadeUp } from './made-class.ts';
+import { generateSubmissions, writeClass } from './synthetic-class.ts';
+import type { SyntheticSubmission } from './synthetic-class.ts';
 
 const slug = 'lru-cache';
 /** So many are graded both ways, and one by one: half of a small class. */
-const mostCompared = 100;
+const maxCompared = 100;
 const lanes = availableParallelism();
 
 export default async function benchGrade(count = 1_000): Promise<Row[]> {
   const kata = await loadKata(join(katasDir, slug));
   await mkdir(join(root, '.cache'), { recursive: true });
   const dir = await mkdtemp(join(root, '.cache', 'bench-'));
-  const all = makeUp(kata, count);
-  const some = all.filter(({ what }) => what !== 'loop').slice(0, Math.min(mostCompared, count / 2));
-  const [few, many] = [join(dir, 'some'), join(dir, 'all')];
+  const all = generateSubmissions(kata, count);
+  const sample = all.filter(({ kind }) => kind !== 'loop').slice(0, Math.min(maxCompared, count / 2));
+  const [sampleDir, classDir] = [join(dir, 'some'), join(dir, 'all')];
   try {
-    await writeClass(few, some);
-    await writeClass(many, all);
-    const theirs = await measure(some.length, () => runVitest(few, some));
-    const ours = await measure(some.length, () => gradeAll(kata, few, () => undefined));
+    await writeClass(sampleDir, sample);
+    await writeClass(classDir, all);
+    const vitestCost = await measure(sample.length, () => runVitest(sampleDir, sample));
+    const graderCost = await measure(sample.length, () => gradeAll(kata, sampleDir, () => undefined));
     const verdicts = new Map<string, Verdict>();
     const memory: number[] = [];
-    const whole = await measure(count, () =>
-      gradeAll(kata, many, (row) => {
+    const classCost = await measure(count, () =>
+      gradeAll(kata, classDir, (row) => {
         verdicts.set(basename(row.submission), row);
         // Four times on the way: it must not grow with the class.
         if (verdicts.size % Math.ceil(count / 4) === 0) memory.push(process.memoryUsage().rss / 1_048_576);
       }),
     );
-    const different = await countDifferent(kata, some, verdicts);
-    const unforeseen = all.filter(
-      ({ name, what }) => (verdicts.get(name)?.state === 'passed') !== (what === 'solution'),
+    const different = await countDifferent(kata, sample, verdicts);
+    const unexpected = all.filter(
+      ({ name, kind }) => (verdicts.get(name)?.state === 'passed') !== (kind === 'solution'),
     );
     return [
-      { what: 'vitest run', ...theirs },
-      { what: 'kata -- grade', ...ours, 'times cheaper': Number((theirs[cost] / ours[cost]).toFixed(1)) },
+      { what: 'vitest run', ...vitestCost },
+      {
+        what: 'kata -- grade',
+        ...graderCost,
+        'times cheaper': Number((vitestCost[cpuColumn] / graderCost[cpuColumn]).toFixed(1)),
+      },
       {
         what: 'a class with loops',
-        ...whole,
+        ...classCost,
         'MB on the way': memory.map((mb) => mb.toFixed(0)).join(' '),
         'not as alone': different,
-        'not as foreseen': unforeseen.length,
+        'not as foreseen': unexpected.length,
       },
     ];
   } finally {
@@ -71,7 +75,7 @@ export default async function benchGrade(count = 1_000): Promise<Row[]> {
   }
 }
 
-const cost = 'processor s each';
+const cpuColumn = 'processor s each';
 
 async function measure(submissions: number, work: () => Promise<unknown>) {
   const [start, before = NaN] = [performance.now(), await processorTime()];
@@ -80,48 +84,48 @@ async function measure(submissions: number, work: () => Promise<unknown>) {
   return {
     submissions,
     'a second': Number((submissions / seconds).toFixed(2)),
-    [cost]: Number(((after - before) / submissions).toFixed(2)),
+    [cpuColumn]: Number(((after - before) / submissions).toFixed(2)),
   };
 }
 
-async function gradeAll(kata: LoadedKata, folder: string, tell: (row: Verdict) => void): Promise<void> {
+async function gradeAll(kata: LoadedKata, folder: string, onRow: (row: Verdict) => void): Promise<void> {
   const ledger = await openLedger(`${folder}-results`);
-  await gradeClass({ paths: [folder], katas: [kata], known: [slug], lanes }, ledger, tell);
+  await gradeClass({ paths: [folder], katas: [kata], known: [slug], lanes }, ledger, onRow);
   await ledger.close();
 }
 
 /** Runs the hidden suites on each as an author would. */
-function runVitest(folder: string, some: readonly MadeUp[]): Promise<void> {
-  const run = ({ name }: MadeUp): Promise<boolean> =>
+function runVitest(folder: string, sample: readonly SyntheticSubmission[]): Promise<void> {
+  const run = ({ name }: SyntheticSubmission): Promise<boolean> =>
     new Promise((resolve) => {
       const env = { ...process.env, KATA_TARGET: relative(join(katasDir, slug), join(folder, name)) };
       const args = ['run', '--project', 'katas', `katas/${slug}/hidden`];
       execFile('vitest', args, { cwd: root, env }, () => resolve(true)); // It fails where a test does.
     });
-  return inLanes(one(some), lanes, run);
+  return inLanes(toAsyncIterable(sample), lanes, run);
 }
 
-async function* one<T>(items: readonly T[]): AsyncGenerator<T> {
+async function* toAsyncIterable<T>(items: readonly T[]): AsyncGenerator<T> {
   yield* items;
 }
 
 /** Grades these one by one, with nothing beside them, and counts verdicts that are others than in the class. */
 async function countDifferent(
   kata: LoadedKata,
-  some: readonly MadeUp[],
+  sample: readonly SyntheticSubmission[],
   verdicts: ReadonlyMap<string, Verdict>,
 ): Promise<number> {
   const engine = await writeNodeEngine();
   const judge = await openJudge(kata, createNodeRuntime(engine), engine);
   let different = 0;
-  for (const { name, files } of some) {
+  for (const { name, files } of sample) {
     const report = await judge.judge(files, () => false);
     const entry = { submission: name, source: name, kata: slug, files, notes: [], ...(report && { report }) };
-    if (essence(toRow(entry, kata.kata)) !== essence(verdicts.get(name))) different += 1;
+    if (verdictKey(toRow(entry, kata.kata)) !== verdictKey(verdicts.get(name))) different += 1;
   }
   return different;
 }
 
 /** What must be the same each time: how long a loop was let run hangs on the machine. */
-const essence = (row?: Verdict): string =>
+const verdictKey = (row?: Verdict): string =>
   JSON.stringify([row?.state, row?.stages, row?.firstFailure?.stage, row?.firstFailure?.test]);

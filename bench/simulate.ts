@@ -12,12 +12,12 @@ export default function benchSimulate(): Promise<Row[]> {
 }
 
 function measure(nodes: number, count: number): Row {
-  const draw = schedules({ clusters: [nodeNames(nodes)], until: 5_000, calm: 1_000 });
+  const scheduleFor = schedules({ clusters: [nodeNames(nodes)], until: 5_000, calm: 1_000 });
   let steps = 0;
   let violations = 0;
   const start = performance.now();
   for (let seed = 1; seed <= count; seed += 1) {
-    const run = simulate(raft, draw(seed));
+    const run = simulate(raft, scheduleFor(seed));
     steps += run.steps;
     if (electionSafety(run)) violations += 1;
   }

@@ -43,7 +43,7 @@ export default async function benchVerdict(): Promise<Row[]> {
     const runtime = createNodeRuntime(await writeNodeEngine());
     const stages = await bundleSuites(kata);
     const request = { files: kata.solution, stages, limits: kata.kata.limits, stopAtFailure: true };
-    const ways: Record<string, () => Promise<number>> = {
+    const methods: Record<string, () => Promise<number>> = {
       'vitest run': () => time(() => runVitest()),
       'node runtime, whole process': () => time(() => grade(request, runtime)),
       'Submit, Worker, warm': () => submit(warm),
@@ -55,9 +55,9 @@ export default async function benchVerdict(): Promise<Row[]> {
       },
       'Submit, WebContainer on the local test host, warm': () => submit(container),
     };
-    const times = Object.fromEntries(Object.keys(ways).map((name) => [name, [] as number[]]));
+    const times = Object.fromEntries(Object.keys(methods).map((name) => [name, [] as number[]]));
     for (let round = 0; round < rounds; round += 1) {
-      for (const [name, measure] of Object.entries(ways)) times[name]?.push(await measure());
+      for (const [name, measure] of Object.entries(methods)) times[name]?.push(await measure());
     }
     return rowsOf(times);
   } finally {

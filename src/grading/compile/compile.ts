@@ -5,10 +5,10 @@ import { findErrorLine } from './error-line.ts';
 import { withPlainArrows } from './generic-arrows.ts';
 import { rewriteModuleSyntax } from './module-syntax.ts';
 import { findRefused } from './unsupported-syntax.ts';
-import type { Refusal } from './unsupported-syntax.ts';
+import type { UnsupportedSyntax } from './unsupported-syntax.ts';
 
 /** Learner files compiled for the engine, or the first file that cannot be. */
-export type Compiled = { modules: Record<string, string> } | { failure: Failure };
+export type CompileResult = { modules: Record<string, string> } | { failure: Failure };
 
 /**
  * Compiles TypeScript to CommonJS for the engine's loader, for every runtime alike. Types are erased in place, so lines keep their
@@ -33,12 +33,12 @@ const aliasUses = (text: string): string =>
     .join('');
 
 /** Compiles all files of a workspace; a file that is not TypeScript is left out. */
-export function compileFiles(files: Files): Compiled {
+export function compileFiles(files: Files): CompileResult {
   const modules: Record<string, string> = {};
   for (const [path, text] of Object.entries(files)) {
     if (!/\.[cm]?[jt]s$/.test(path)) continue;
-    const [refused] = findRefused(text);
-    if (refused) return { failure: refusal(path, refused) };
+    const [unsupported] = findRefused(text);
+    if (unsupported) return { failure: unsupportedFailure(path, unsupported) };
     try {
       modules[path] = compileModule(text, path);
     } catch (error) {
@@ -48,12 +48,12 @@ export function compileFiles(files: Files): Compiled {
   return { modules };
 }
 
-const unread = 'Nothing was run: the file has to be readable before it can be graded.';
+const notRunNote = 'Nothing was run: the file has to be readable before it can be graded.';
 
-const refusal = (file: string, { line, column, message }: Refusal): Failure => ({
+const unsupportedFailure = (file: string, { line, column, message }: UnsupportedSyntax): Failure => ({
   kind: 'syntax',
   message,
-  why: unread,
+  why: notRunNote,
   location: { file, line, column },
 });
 
@@ -67,7 +67,7 @@ function syntaxFailure(file: string, text: string, error: unknown): Failure {
   return {
     kind: 'syntax',
     message: `\`${file}\` is not valid TypeScript: ${reason}`,
-    why: unread,
+    why: notRunNote,
     location: { file, line, column: loc?.column ?? 1 },
   };
 }

@@ -9,7 +9,7 @@ export function findErrorLine(source: string, message: string, parse: (source: s
   const use = lines.findIndex((line) => line.match(/#[\w$]+/g)?.some((name) => name === privateName));
   if (use >= 0) return use + 1;
 
-  const failsAlike = (text: string): boolean => {
+  const failsWithSameMessage = (text: string): boolean => {
     try {
       parse(text);
       return false;
@@ -22,7 +22,7 @@ export function findErrorLine(source: string, message: string, parse: (source: s
     const middle = Math.floor((low + high) / 2);
     const prefix = lines.slice(0, middle).join('\n');
     // The cut causes an error too, maybe with the same message; but that one depends on what follows.
-    if (failsAlike(prefix) && failsAlike(`${prefix}\n*/`)) high = middle;
+    if (failsWithSameMessage(prefix) && failsWithSameMessage(`${prefix}\n*/`)) high = middle;
     else low = middle + 1;
   }
   return low;

@@ -1,4 +1,4 @@
-import { overwrite, tokensOf } from './tokens.ts';
+import { overwrite, tokenize } from './tokens.ts';
 
 /**
  * Turns `async <T>(x) => …` into `async (   x) => …`. Sucrase does not see a function in the first, and would take its
@@ -6,7 +6,7 @@ import { overwrite, tokensOf } from './tokens.ts';
  */
 export function withPlainArrows(source: string): string {
   if (!/\basync\s*</.test(source)) return source;
-  const tokens = tokensOf(source);
+  const tokens = tokenize(source);
   let code = source;
   for (const [index, { text, start, isType }] of tokens.entries()) {
     const before = tokens[index - 1];

@@ -5,8 +5,8 @@ import type { World } from '../engine/modules.ts';
 
 function exportsOf(source: string): Record<string, unknown> {
   const compile: World['compile'] = (code, _, params) => new Function(...params, code) as () => unknown;
-  const world = { modules: {}, forSuite: {}, forCode: {}, compile };
-  const namespace = evaluate(world, 'code.ts', compileModule(source, 'code.ts'));
+  const environment = { modules: {}, forSuite: {}, forCode: {}, compile };
+  const namespace = evaluate(environment, 'code.ts', compileModule(source, 'code.ts'));
   return namespace as Record<string, unknown>;
 }
 

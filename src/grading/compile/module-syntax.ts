@@ -3,7 +3,7 @@
  * stands. So it is left with only one job, rewriting imported names; the rest of ES modules becomes calls of `__loader`
  * (`engine/modules.ts`). Every statement that can throw keeps its line, but for imports that follow other code.
  */
-import { tokensOf } from './tokens.ts';
+import { tokenize } from './tokens.ts';
 import type { Token } from './tokens.ts';
 
 /** What becomes of the tokens from an `import` or `export` up to, and without, the one at index `end`. */
@@ -18,7 +18,7 @@ interface Rewrite {
 
 /** Rewrites JavaScript without types. Throws a `SyntaxError` with a `loc` for a name that is exported twice. */
 export function rewriteModuleSyntax(source: string): string {
-  const tokens = tokensOf(source, 'javascript');
+  const tokens = tokenize(source, 'javascript');
   const exported = new Map<string, string>();
   let [head, body, copied, headEnd] = ['', '', 0, 0];
   for (const [index, { text, start, isKeyword }] of tokens.entries()) {
@@ -74,8 +74,8 @@ function rewriteImport(tokens: readonly Token[], start: number): Rewrite {
   const { from, clause, end } = readSource(tokens, start);
   const [names = '', namespace] = clause.split(/(?: , )?\* as /);
   const named = names === '' ? `import ${from};` : `import ${names} from ${from};`;
-  const whole = namespace === undefined ? '' : `const ${namespace} = __loader.namespace(${from});`;
-  return { end, code: named + whole, isImport: true };
+  const namespaceCode = namespace === undefined ? '' : `const ${namespace} = __loader.namespace(${from});`;
+  return { end, code: named + namespaceCode, isImport: true };
 }
 
 function rewriteExport(tokens: readonly Token[], start: number): Rewrite {
@@ -83,25 +83,25 @@ function rewriteExport(tokens: readonly Token[], start: number): Rewrite {
   if (next === 'default') return rewriteDefault(tokens, start);
   if (next === '*' || next === '{') return rewriteList(tokens, start);
   const isVariable = /^(?:const|let|var)$/.test(next);
-  const names = isVariable ? variablesFrom(tokens, start + 2) : [at(tokens, namePlace(tokens, start + 1))];
+  const names = isVariable ? variablesFrom(tokens, start + 2) : [at(tokens, nameIndex(tokens, start + 1))];
   return { end: start + 1, code: '', exports: names.map((name) => [name, name]) };
 }
 
 /** Where the name of the function or class that begins at `start` stands, or would; -1 if none begins there. */
-function namePlace(tokens: readonly Token[], start: number): number {
+function nameIndex(tokens: readonly Token[], start: number): number {
   const keyword = at(tokens, start) === 'async' ? start + 1 : start;
   if (!/^(?:function|class)$/.test(at(tokens, keyword))) return -1;
   return keyword + (at(tokens, keyword + 1) === '*' ? 2 : 1);
 }
 
 function rewriteDefault(tokens: readonly Token[], start: number): Rewrite {
-  const place = namePlace(tokens, start + 2);
+  const position = nameIndex(tokens, start + 2);
   const exports: Rewrite['exports'] = [['default', '__default']];
-  if (place < 0) return { end: start + 2, code: 'const __default =', exports };
-  const name = at(tokens, place);
+  if (position < 0) return { end: start + 2, code: 'const __default =', exports };
+  const name = at(tokens, position);
   if (!/^(?:\(|\{|extends)$/.test(name)) return { end: start + 2, code: '', exports: [['default', name]] };
-  const keywords = tokens.slice(start + 2, place).map(({ text }) => text);
-  return { end: place, code: `${keywords.join(' ')} __default`, exports };
+  const keywords = tokens.slice(start + 2, position).map(({ text }) => text);
+  return { end: position, code: `${keywords.join(' ')} __default`, exports };
 }
 
 /** `export *`, `export * as name` and `export { … }`, with or without `from`. */

@@ -2,7 +2,7 @@ import type { Token } from './tokens.ts';
 
 const gap = String.raw`(?:\s|/\*(?:[^*]|\*(?!/))*\*/|//[^\n]*\n)`;
 // The lookahead keeps the lookbehind from scanning every run of spaces again and again.
-const header = new RegExp(
+const namespaceHeader = new RegExp(
   String.raw`(?=export|namespace|module)(?<![\w$.]|\bdeclare\s+)(?:export\s+)?(?:namespace|module)[ \t]+[\p{ID_Continue}$]+(?:\s*\.\s*[\p{ID_Continue}$]+)*${gap}*\{`,
   'gu',
 );
@@ -12,20 +12,20 @@ const header = new RegExp(
  * the values in it without a word, or rejects them as invalid.
  */
 export const withNamespacesAsBlocks = (code: string): string =>
-  code.replaceAll(header, (text) => `;${text.slice(1, -1).replaceAll(/[^\r\n]/g, ' ')}{`);
+  code.replaceAll(namespaceHeader, (text) => `;${text.slice(1, -1).replaceAll(/[^\r\n]/g, ' ')}{`);
 
 /** Where the namespaces of `code` that hold more than types begin; `tokens` are those of `withNamespacesAsBlocks`. */
 export function findValueNamespaces(
   code: string,
   tokens: readonly Token[],
 ): { start: number; end: number }[] {
-  return [...code.matchAll(header)].flatMap(({ index: start, 0: text }) => {
+  return [...code.matchAll(namespaceHeader)].flatMap(({ index: start, 0: text }) => {
     const open = tokens.findIndex((token) => token.start === start + text.length - 1 && token.text === '{');
-    return open >= 0 && holdsValues(tokens.slice(open)) ? [{ start, end: start + text.search(/\s/) }] : [];
+    return open >= 0 && containsValues(tokens.slice(open)) ? [{ start, end: start + text.search(/\s/) }] : [];
   });
 }
 
-function holdsValues(block: readonly Token[]): boolean {
+function containsValues(block: readonly Token[]): boolean {
   let depth = 0;
   for (const { text, isType } of block) {
     if (text === '{') depth += 1;

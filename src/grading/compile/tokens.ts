@@ -22,15 +22,15 @@ export interface Token {
 }
 
 /** The tokens of a file; none if it cannot be read, and the transform says why. */
-export function tokensOf(code: string, language: 'typescript' | 'javascript' = 'typescript'): Token[] {
+export function tokenize(code: string, language: 'typescript' | 'javascript' = 'typescript'): Token[] {
   try {
-    return describe(code, parse(code, false, language === 'typescript', false));
+    return toTokens(code, parse(code, false, language === 'typescript', false));
   } catch {
     return [];
   }
 }
 
-function describe(code: string, { tokens, scopes }: ReturnType<typeof parse>): Token[] {
+function toTokens(code: string, { tokens, scopes }: ReturnType<typeof parse>): Token[] {
   const inFunction = new Uint8Array(tokens.length);
   // The last scope is the file.
   for (const { isFunctionScope, startTokenIndex, endTokenIndex } of scopes.slice(0, -1))

@@ -25,7 +25,7 @@ const accepted = [
   'function require(a: boolean) {} export const f = (module: 1) => { const exports = require(true); };',
 ];
 
-const refused: [code: string, line: number, says: RegExp][] = [
+const rejected: [code: string, line: number, says: RegExp][] = [
   ['export class A {\n  accessor x = 1;\n}', 2, /`accessor`.*plain field/],
   ['const log = (..._: unknown[]) => {};\n@log\nexport class A {}', 2, /Decorators.*call the function/],
   ["const a = 1;\nexport { a as 'x y' };", 2, /without quotes/],
@@ -57,7 +57,7 @@ const refused: [code: string, line: number, says: RegExp][] = [
 ];
 
 /** What the editor's compiler says to each file, by its name. */
-function check(files: string[]): string[][] {
+function diagnosticsOf(files: string[]): string[][] {
   const names = files.map((_, i) => `/f${String(i)}.ts`);
   const options = {
     ...compilerOptions,
@@ -80,7 +80,7 @@ function check(files: string[]): string[][] {
 }
 
 it('lets the editor and the grader accept the same', () => {
-  expect(check(accepted)).toEqual(accepted.map(() => []));
+  expect(diagnosticsOf(accepted)).toEqual(accepted.map(() => []));
   for (const code of accepted) {
     expect(findRefused(code), code).toEqual([]);
     const compiled = compileFiles({ 'a.ts': code });
@@ -90,7 +90,7 @@ it('lets the editor and the grader accept the same', () => {
 });
 
 it('has the editor know what a Worker has, and not what only a page has', () => {
-  const [worker, page] = check([
+  const [worker, page] = diagnosticsOf([
     'setTimeout(() => console.log([...new Headers()]));',
     'window.setTimeout(() => 1);',
   ]);
@@ -98,14 +98,14 @@ it('has the editor know what a Worker has, and not what only a page has', () => 
   expect(page).toEqual([expect.stringContaining("Cannot find name 'window'")]);
 });
 
-it.each(refused)('marks and refuses %j with its line', (code, line, says) => {
+it.each(rejected)('marks and refuses %j with its line', (code, line, message) => {
   expect(findRefused(code)).toEqual([
-    expect.objectContaining({ line, message: expect.stringMatching(says) as string }),
+    expect.objectContaining({ line, message: expect.stringMatching(message) as string }),
   ]);
   expect(compileFiles({ 'a.ts': code })).toMatchObject({
     failure: {
       kind: 'syntax',
-      message: expect.stringMatching(says) as string,
+      message: expect.stringMatching(message) as string,
       location: { file: 'a.ts', line },
     },
   });

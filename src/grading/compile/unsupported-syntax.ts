@@ -1,60 +1,60 @@
 import { withPlainArrows } from './generic-arrows.ts';
 import { findValueNamespaces, withNamespacesAsBlocks } from './namespaces.ts';
-import { tokensOf } from './tokens.ts';
+import { tokenize } from './tokens.ts';
 import type { Token } from './tokens.ts';
 
 /** TypeScript that cannot be run here, where it stands, and what to write instead. */
-export interface Refusal {
+export interface UnsupportedSyntax {
   line: number;
   column: number;
   endColumn: number;
   message: string;
 }
 
-interface Rule {
+interface SyntaxRule {
   /** The text of the token with which it begins. */
-  word: RegExp;
+  firstToken: RegExp;
   /** Whether such a token, at `index`, begins what is refused. */
-  finds: (tokens: readonly Token[], index: number, code: string) => boolean;
+  matches: (tokens: readonly Token[], index: number, code: string) => boolean;
   message: string;
 }
 
 const at = (tokens: readonly Token[], index: number): string => tokens[index]?.text ?? '';
 
 /** The one list for the editor, which marks these, and for the grader, which refuses to run them. */
-const rules: Rule[] = [
+const rules: SyntaxRule[] = [
   {
-    word: /^@/,
-    finds: () => true,
+    firstToken: /^@/,
+    matches: () => true,
     message: 'Decorators cannot be run here: call the function yourself, on the class or in the method.',
   },
   {
-    word: /^accessor$/,
-    finds: (tokens, i, code) =>
+    firstToken: /^accessor$/,
+    matches: (tokens, i, code) =>
       /^accessor[ \t]+(?!(?:as|of|in|instanceof|satisfies|from)\s+[^\s=])[\w$#['"]/.test(
         code.slice(tokens[i]?.start),
       ),
     message: 'An `accessor` field cannot be run here: write a plain field, or a `get` and a `set`.',
   },
   {
-    word: /^['"]/,
-    finds: isImportedName,
+    firstToken: /^['"]/,
+    matches: isImportedName,
     message: 'A name in quotes cannot be imported or exported here: use one without quotes.',
   },
   {
-    word: /^await$/,
-    finds: isAwaitOfFile,
+    firstToken: /^await$/,
+    matches: isTopLevelAwait,
     message:
       '`await` needs an `async` function around it here: `async function main() { … }`, and `void main();`.',
   },
   {
-    word: /^import$/,
-    finds: (tokens, i) => isKeyword(tokens, i) && at(tokens, i + 1) === '.',
+    firstToken: /^import$/,
+    matches: (tokens, i) => isKeyword(tokens, i) && at(tokens, i + 1) === '.',
     message: '`import.meta` does not exist here: files have no address.',
   },
   {
-    word: /^(?:module|exports|require)$/,
-    finds: hidesParameter,
+    firstToken: /^(?:module|exports|require)$/,
+    matches: shadowsModuleParameter,
     message: 'The names `module`, `exports` and `require` are taken at the top of a file: choose another.',
   },
 ];
@@ -63,10 +63,12 @@ const namespaceMessage =
   'A `namespace` with values is not supported here: export them from a file of their own, or use an object.';
 
 /** Finds what is TypeScript, and cannot be run here; a file that cannot be read has none. */
-export function findRefused(code: string): Refusal[] {
-  const tokens = tokensOf(withPlainArrows(withNamespacesAsBlocks(code)));
+export function findRefused(code: string): UnsupportedSyntax[] {
+  const tokens = tokenize(withPlainArrows(withNamespacesAsBlocks(code)));
   const byRule = tokens.flatMap(({ text, start, end }, index) => {
-    const rule = rules.find(({ word, finds }) => word.test(text) && finds(tokens, index, code));
+    const rule = rules.find(
+      ({ firstToken, matches }) => firstToken.test(text) && matches(tokens, index, code),
+    );
     return rule ? [{ start, end, message: rule.message }] : [];
   });
   const namespaces = findValueNamespaces(code, tokens).map((span) => ({
@@ -93,18 +95,18 @@ const isKeyword = (tokens: readonly Token[], i: number): boolean =>
   !tokens[i]?.isName && !tokens[i]?.isType && !/^(?:\??\.|#)$/.test(at(tokens, i - 1));
 
 /** Members of classes and enums may be called `await`. */
-function isAwaitOfFile(tokens: readonly Token[], i: number): boolean {
+function isTopLevelAwait(tokens: readonly Token[], i: number): boolean {
   const isMethod = at(tokens, i + 1) === '(' && tokens[i + 1]?.isInFunction === true;
   const isMember = isMethod || /^[=:;,?}]$/.test(at(tokens, i + 1));
   return isKeyword(tokens, i) && !tokens[i]?.isInFunction && !isMember;
 }
 
 /** A file runs as a function with three parameters. `var` and `function` may take the place of one that it does not need. */
-function hidesParameter(tokens: readonly Token[], i: number): boolean {
+function shadowsModuleParameter(tokens: readonly Token[], i: number): boolean {
   if (!tokens[i]?.isTopLevelName || tokens[i].isType) return false;
   if (!/^(?:var|function)$/.test(at(tokens, i - 1))) return true;
   const needs = { require: 'import', exports: 'export' }[at(tokens, i)];
   return tokens.some(
-    ({ text, depth }, place) => text === needs && depth === 0 && at(tokens, place + 1) !== 'type',
+    ({ text, depth }, position) => text === needs && depth === 0 && at(tokens, position + 1) !== 'type',
   );
 }

@@ -1,8 +1,8 @@
 /** Rounds of work, and the ms that they take on a desktop computer of 2024 that has nothing else to do. */
 const rounds = 20_000_000;
-const usualMs = 25;
+const referenceMs = 25;
 /** Whoever waits for code that never ends must not wait for ever, however slow the computer is. */
-const most = 6;
+const maxSlowdown = 6;
 
 /**
  * How many times slower than usual this computer is now, from 1 to 6: because it is old, saves power or is busy. It
@@ -12,7 +12,7 @@ const most = 6;
 export function measureSlowness(now: () => number = () => performance.now()): number {
   const start = now();
   work();
-  return Math.min(most, Math.max(1, Math.round((now() - start) / usualMs)));
+  return Math.min(maxSlowdown, Math.max(1, Math.round((now() - start) / referenceMs)));
 }
 
 /** Sums and a few cells of memory: no engine is known to be much better at it than the others. */

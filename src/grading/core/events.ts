@@ -2,7 +2,7 @@ import type { RuntimeName } from '../../domain/kata.ts';
 import type { ConsoleLine, Failure, Outcome, TestRef } from '../../domain/report.ts';
 
 /** How often an engine says that it waits, in ms. */
-export const idleMs = 100;
+export const idleIntervalMs = 100;
 
 /**
  * What an engine says while it runs a job, in the order in which it happens. JSON-serialisable.
@@ -31,12 +31,12 @@ export type EngineEvent =
   | { type: 'finished' };
 
 /** What an engine says about the submission for a report, and not about itself or for the time being. */
-export type Finding = Exclude<EngineEvent, { type: 'ready' | 'idle' | 'test-failing' | 'finished' }>;
+export type ReportEvent = Exclude<EngineEvent, { type: 'ready' | 'idle' | 'test-failing' | 'finished' }>;
 
 /** The one event protocol that the page, the command line and the tests consume. */
 export type RunEvent = { run: string } & (
   | { type: 'started'; runtime: RuntimeName; stages: string[] }
-  | Finding
+  | ReportEvent
   | { type: 'finished'; durationMs: number }
   | { type: 'died'; failure: Failure; durationMs: number }
 );

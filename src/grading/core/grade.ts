@@ -2,7 +2,7 @@ import type { Files } from '../../domain/files.ts';
 import type { Limits } from '../../domain/kata.ts';
 import type { Failure, Report } from '../../domain/report.ts';
 import { compileFiles } from '../compile/compile.ts';
-import type { Finding, RunEvent } from './events.ts';
+import type { ReportEvent, RunEvent } from './events.ts';
 import { emptyReport, reduce } from './reduce.ts';
 import type { Runtime, StageSuite } from './runtime.ts';
 import { supervise } from './supervise.ts';
@@ -21,7 +21,7 @@ export interface GradeRequest {
   shuffleSeed?: number;
 }
 
-let runs = 0;
+let runCount = 0;
 
 /**
  * Grades a submission: events as they happen, then the whole report. Never rejects: whatever goes wrong is
@@ -33,8 +33,8 @@ export async function grade(
   onEvent: (event: RunEvent) => void = () => undefined,
   signal: AbortSignal = new AbortController().signal,
 ): Promise<Report> {
-  runs += 1;
-  const run = `run-${String(runs)}`;
+  runCount += 1;
+  const run = `run-${String(runCount)}`;
   const start = performance.now();
   const elapsed = (): number => performance.now() - start;
   let report = emptyReport(
@@ -55,8 +55,8 @@ export async function grade(
   }
   const { stages, limits, stopAtFailure, only, shuffleSeed } = request;
   const job = { modules: compiled.modules, stages, decided: [], only, stopAtFailure, shuffleSeed, limits };
-  const say = (event: Finding): void => emit({ run, ...event });
-  const death = await supervise(job, runtime, say, () => report, signal);
+  const emitForRun = (event: ReportEvent): void => emit({ run, ...event });
+  const death = await supervise(job, runtime, emitForRun, () => report, signal);
   if (death) die(death);
   else emit({ run, type: 'finished', durationMs: elapsed() });
   return report;

@@ -11,32 +11,45 @@ const stateAfter = (...events: object[]) =>
     .map((event) => ({ ...event, run }))
     .reduce(reduce, emptyReport(run, ['s'])).state;
 
-const announced = (...ids: string[]) => ({ type: 'stage-started', stage: 's', tests: ids.map(ref) });
-const ended = (id: string, outcome = 'passed') => ({
+const stageStarted = (...ids: string[]) => ({ type: 'stage-started', stage: 's', tests: ids.map(ref) });
+const testFinished = (id: string, outcome = 'passed') => ({
   type: 'test-finished',
   id,
   outcome,
   durationMs: 1,
   failures: [],
 });
-const over = (...failures: object[]) => ({ type: 'stage-finished', stage: 's', durationMs: 1, failures });
+const stageFinished = (...failures: object[]) => ({
+  type: 'stage-finished',
+  stage: 's',
+  durationMs: 1,
+  failures,
+});
 
 it('passes a stage whose every announced test passed', () => {
-  expect(stateAfter(announced('a', 'b'), ended('a'), ended('b'), over())).toBe('passed');
+  expect(stateAfter(stageStarted('a', 'b'), testFinished('a'), testFinished('b'), stageFinished())).toBe(
+    'passed',
+  );
 });
 
 it.each([
-  ['a test failed', [announced('a', 'b'), ended('a', 'failed'), ended('b'), over()]],
-  ['a test was skipped', [announced('a', 'b'), ended('a', 'skipped'), ended('b'), over()]],
-  ['a test was never heard of again', [announced('a', 'b'), ended('a'), over()]],
-  ['there was no test', [announced(), over()]],
+  [
+    'a test failed',
+    [stageStarted('a', 'b'), testFinished('a', 'failed'), testFinished('b'), stageFinished()],
+  ],
+  [
+    'a test was skipped',
+    [stageStarted('a', 'b'), testFinished('a', 'skipped'), testFinished('b'), stageFinished()],
+  ],
+  ['a test was never heard of again', [stageStarted('a', 'b'), testFinished('a'), stageFinished()]],
+  ['there was no test', [stageStarted(), stageFinished()]],
   [
     'something went wrong around the tests',
-    [announced('a'), ended('a'), over({ kind: 'error', message: '!' })],
+    [stageStarted('a'), testFinished('a'), stageFinished({ kind: 'error', message: '!' })],
   ],
-  ['the stage never ended', [announced('a'), ended('a')]],
+  ['the stage never ended', [stageStarted('a'), testFinished('a')]],
   ['the stage never started', []],
-  ['only tests that were never announced passed', [announced(), ended('a'), over()]],
+  ['only tests that were never announced passed', [stageStarted(), testFinished('a'), stageFinished()]],
 ])('does not pass when %s', (_, events) => {
   expect(stateAfter(...events)).toBe('failed');
 });
@@ -52,16 +65,15 @@ it('ignores what another run says', () => {
 });
 
 it('calls a test lost that was announced but did not end with its stage', () => {
-  expect(stageOf([announced('a', 'b'), ended('a'), over()])?.tests.map((t) => t.outcome)).toEqual([
-    'passed',
-    'lost',
-  ]);
+  expect(
+    stageOf([stageStarted('a', 'b'), testFinished('a'), stageFinished()])?.tests.map((t) => t.outcome),
+  ).toEqual(['passed', 'lost']);
 });
 
 it('files console lines under the test or the stage they belong to', () => {
   const line = { level: 'log', text: 'hi', stage: 's' } as const;
   const stage = stageOf([
-    announced('a'),
+    stageStarted('a'),
     { type: 'console', line },
     { type: 'console', line: { ...line, test: 'a', text: 'ho' } },
   ]);
@@ -71,11 +83,13 @@ it('files console lines under the test or the stage they belong to', () => {
 
 it('keeps traces up to a bound, and every failure beyond it without', () => {
   const failing = (id: string) => ({
-    ...ended(id, 'failed'),
+    ...testFinished(id, 'failed'),
     failures: [{ kind: 'error', message: id, trace: 'x'.repeat(400_000) }],
   });
   const ids = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
-  const kept = stageOf([announced(...ids), ...ids.map(failing)])?.tests.flatMap(({ failures }) => failures);
+  const kept = stageOf([stageStarted(...ids), ...ids.map(failing)])?.tests.flatMap(
+    ({ failures }) => failures,
+  );
   expect(kept?.map(({ message, trace }) => message + (trace === undefined ? '' : '!')).join('')).toBe(
     'a!b!c!d!e!fg',
   );

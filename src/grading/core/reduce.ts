@@ -38,16 +38,16 @@ export function reduce(report: Report, event: RunEvent): Report {
         ...test,
         outcome: event.outcome,
         durationMs: event.durationMs,
-        failures: withinBounds(report, event.failures),
+        failures: limitTraces(report, event.failures),
         ...(event.value !== undefined && { value: event.value }),
       }));
     case 'stage-finished':
       return withStage(report, event.stage, (stage) =>
-        judge({
+        withVerdict({
           ...stage,
           durationMs: event.durationMs,
-          failures: [...stage.failures, ...withinBounds(report, event.failures)],
-          tests: stage.tests.map(settle),
+          failures: [...stage.failures, ...limitTraces(report, event.failures)],
+          tests: stage.tests.map(loseIfUnfinished),
         }),
       );
     case 'finished':
@@ -56,7 +56,7 @@ export function reduce(report: Report, event: RunEvent): Report {
       return {
         ...report,
         state: 'failed',
-        stages: report.stages.map(breakOff),
+        stages: report.stages.map(interruptStage),
         death: event.failure,
         durationMs: event.durationMs,
       };
@@ -64,12 +64,12 @@ export function reduce(report: Report, event: RunEvent): Report {
 }
 
 /** How many characters the traces of one report hold together: hostile code may throw one in every test. */
-const maxTraces = 2_000_000;
+const maxTraceCharacters = 2_000_000;
 
 /** The failures as a report keeps them: without their traces, once it holds as many as it may. */
-function withinBounds(report: Report, failures: Failure[]): Failure[] {
+function limitTraces(report: Report, failures: Failure[]): Failure[] {
   if (!failures.some(({ trace }) => trace !== undefined)) return failures;
-  let left = maxTraces - sizeOfTraces(report);
+  let left = maxTraceCharacters - sizeOfTraces(report);
   return failures.map((failure) => {
     const { trace, ...rest } = failure;
     left -= trace?.length ?? 0;
@@ -86,7 +86,7 @@ const verdict = (stages: StageReport[]): 'passed' | 'failed' =>
   stages.length > 0 && stages.every((stage) => stage.state === 'passed') ? 'passed' : 'failed';
 
 /** A stage passes if it has tests, each of them passed, and nothing went wrong around them. */
-function judge(stage: StageReport): StageReport {
+function withVerdict(stage: StageReport): StageReport {
   const passed =
     stage.tests.length > 0 &&
     stage.failures.length === 0 &&
@@ -95,10 +95,10 @@ function judge(stage: StageReport): StageReport {
 }
 
 /** A stage that was under way when the run died: what had no turn is lost. */
-const breakOff = (stage: StageReport): StageReport =>
-  stage.state === 'running' ? judge({ ...stage, tests: stage.tests.map(settle) }) : stage;
+const interruptStage = (stage: StageReport): StageReport =>
+  stage.state === 'running' ? withVerdict({ ...stage, tests: stage.tests.map(loseIfUnfinished) }) : stage;
 
-const settle = (test: TestReport): TestReport =>
+const loseIfUnfinished = (test: TestReport): TestReport =>
   test.outcome === 'pending' || test.outcome === 'running' ? { ...test, outcome: 'lost' } : test;
 
 function withStage(report: Report, id: string, change: (stage: StageReport) => StageReport): Report {
@@ -106,9 +106,9 @@ function withStage(report: Report, id: string, change: (stage: StageReport) => S
 }
 
 function withTest(report: Report, id: string, change: (test: TestReport) => TestReport): Report {
-  const holder = report.stages.find((stage) => stage.tests.some((test) => test.id === id));
-  if (!holder) return report;
-  return withStage(report, holder.id, (stage) => ({
+  const owner = report.stages.find((stage) => stage.tests.some((test) => test.id === id));
+  if (!owner) return report;
+  return withStage(report, owner.id, (stage) => ({
     ...stage,
     tests: stage.tests.map((test) => (test.id === id ? change(test) : test)),
   }));

@@ -26,7 +26,7 @@ export async function playScene<T>(
   const test = stage?.tests[0];
   const failure = report.death ?? stage?.failures[0] ?? test?.failures[0];
   if (report.state === 'passed' && test?.value !== undefined) return { trace: JSON.parse(test.value) as T };
-  return { failure: failure ? inWordsOfScene(failure) : noTrace };
+  return { failure: failure ? rewordForScene(failure) : noTrace };
 }
 
 /** A suite of one test, whose value is the trace. */
@@ -43,7 +43,7 @@ require('vitest').it('plays', async ({ task }) => {
 
 const noTrace: Failure = { kind: 'error', message: 'The figure got nothing to show.' };
 
-const inWordsOfScene = (failure: Failure): Failure =>
+const rewordForScene = (failure: Failure): Failure =>
   failure.kind === 'timeout'
     ? {
         ...failure,

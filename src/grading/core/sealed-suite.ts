@@ -13,10 +13,10 @@ export const nonceLength = 12;
  */
 export async function openSuite(sealed: ArrayBuffer, key: string): Promise<StageSuite[]> {
   const bytes = new Uint8Array(sealed);
-  const secret = Uint8Array.from(atob(key), (char) => char.charCodeAt(0));
+  const keyBytes = Uint8Array.from(atob(key), (char) => char.charCodeAt(0));
   let compressed: Uint8Array;
   try {
-    compressed = gcm(secret, bytes.subarray(0, nonceLength)).decrypt(bytes.subarray(nonceLength));
+    compressed = gcm(keyBytes, bytes.subarray(0, nonceLength)).decrypt(bytes.subarray(nonceLength));
   } catch {
     throw new Error(
       'The hidden tests arrived damaged. Reload the page; if that does not help, clear its cache.',

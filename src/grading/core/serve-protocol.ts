@@ -17,7 +17,7 @@ export type ServeMessage =
   { type: 'open'; baseUrl: string } | { type: 'request'; id: number; request: HttpRequest };
 
 /** What became of one request; `response` beside a `failure` is what HTTP clients got all the same. */
-export interface Answered {
+export interface RequestOutcome {
   response?: HttpResponse;
   failure?: Failure;
   durationMs: number;
@@ -34,7 +34,7 @@ export type ServeEvent =
   | { type: 'ready'; handler?: Location }
   | { type: 'unready'; failure: Failure }
   | { type: 'console'; line: ConsoleLine }
-  | ({ type: 'answered'; id: number } & Answered)
+  | ({ type: 'answered'; id: number } & RequestOutcome)
   | { type: 'stray'; failure: Failure };
 
 /**
@@ -45,7 +45,7 @@ export interface ServerPlace {
   readonly name: RuntimeName;
   serve(
     job: ServeJob,
-    hear: (event: ServeEvent, tell: (message: ServeMessage) => void) => void,
+    onEvent: (event: ServeEvent, send: (message: ServeMessage) => void) => void,
     signal: AbortSignal,
   ): Promise<Exit>;
   /** The address of the server that listens on `port`; rejects if there is none after a while. */

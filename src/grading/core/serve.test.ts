@@ -45,15 +45,17 @@ const serve = compileModule(
 const limits = { testMs: 600, suiteMs: 10_000, memoryMb: 128 };
 
 let server: Server | undefined;
-let news: ServerNews[] = [];
+let notifications: ServerNews[] = [];
 const start = (app: string): Server => {
-  news = [];
-  const place = createWebContainerRuntime(container);
-  server = startServer({ files: { 'app.ts': app }, serve, limits }, place, (item) => news.push(item));
+  notifications = [];
+  const runtime = createWebContainerRuntime(container);
+  server = startServer({ files: { 'app.ts': app }, serve, limits }, runtime, (item) =>
+    notifications.push(item),
+  );
   return server;
 };
 const addressOf = ([first]: ServerNews[]): string => (first?.type === 'ready' ? first.baseUrl : '');
-const ask = (target: string, change: Partial<HttpRequest> = {}): HttpRequest => ({
+const request = (target: string, change: Partial<HttpRequest> = {}): HttpRequest => ({
   method: 'GET',
   target,
   headers: [],
@@ -86,15 +88,15 @@ export const createApp = (baseUrl: string) => ({
 
 it('serves over HTTP, at its own address, and remembers what was stored', async () => {
   const { send } = start(app);
-  await send(ask('/'));
+  await send(request('/'));
   const body = '{"größe":1}';
-  const answer = await send(ask('/a%2Fb?c=d', { method: 'PATCH', body, headers: [['X-Said', 'yes']] }));
-  const baseUrl = addressOf(news);
-  expect(answer).toMatchObject({
+  const result = await send(request('/a%2Fb?c=d', { method: 'PATCH', body, headers: [['X-Said', 'yes']] }));
+  const baseUrl = addressOf(notifications);
+  expect(result).toMatchObject({
     response: { status: 201 },
     lines: [{ level: 'log', text: 'PATCH /a%2Fb' }],
   });
-  expect(JSON.parse(answer.response?.body ?? '')).toEqual({
+  expect(JSON.parse(result.response?.body ?? '')).toEqual({
     count: 2,
     baseUrl,
     url: `${baseUrl}/a%2Fb?c=d`,
@@ -106,32 +108,32 @@ it('serves over HTTP, at its own address, and remembers what was stored', async 
 
 it('passes on redirects, cookies and status texts as they are, and no body to HEAD', async () => {
   const { send } = start(app);
-  const [away, cookies, head] = await Promise.all([
-    send(ask('/away')),
-    send(ask('/cookies')),
-    send(ask('/', { method: 'HEAD' })),
+  const [redirect, cookies, head] = await Promise.all([
+    send(request('/away')),
+    send(request('/cookies')),
+    send(request('/', { method: 'HEAD' })),
   ]);
-  expect(away.response).toMatchObject({ status: 302, statusText: 'Found' });
-  expect(away.response?.headers).toContainEqual(['location', 'https://example.com/%C3%9C?q=1#f']);
+  expect(redirect.response).toMatchObject({ status: 302, statusText: 'Found' });
+  expect(redirect.response?.headers).toContainEqual(['location', 'https://example.com/%C3%9C?q=1#f']);
   expect(cookies.response).toMatchObject({ status: 204, statusText: 'All Gone', bytes: 0 });
   expect(cookies.response?.headers.filter(([name]) => name === 'set-cookie')).toEqual([
     ['set-cookie', 'a=1'],
     ['set-cookie', 'b=2'],
   ]);
-  expect(away.response?.headers).toContainEqual(['content-length', '0']);
+  expect(redirect.response?.headers).toContainEqual(['content-length', '0']);
   expect(head.response).toMatchObject({ status: 201, bytes: 0 });
   expect(head.response?.headers).toContainEqual(['content-length', '3']);
 });
 
 it('answers other clients from the same state, and tells what fails for them', async () => {
   const { send } = start(app);
-  await send(ask('/'));
-  const port = /\d+/.exec(addressOf(news))?.[0] ?? '';
+  await send(request('/'));
+  const port = /\d+/.exec(addressOf(notifications))?.[0] ?? '';
   const response = await fetch(`http://localhost:${port}/other`);
-  expect(await response.json()).toMatchObject({ count: 2, url: `${addressOf(news)}/other` });
+  expect(await response.json()).toMatchObject({ count: 2, url: `${addressOf(notifications)}/other` });
   expect((await fetch(`http://localhost:${port}/throws`)).status).toBe(500);
   await expect
-    .poll(() => news.at(-1))
+    .poll(() => notifications.at(-1))
     .toMatchObject({ type: 'stray', failure: { message: 'no links today' } });
 });
 
@@ -141,29 +143,31 @@ it.each([
   ['/waits', /had not answered after 600 ms/, 'timeout', 3],
 ])('says what is wrong with %s and where, and goes on', async (target, message, kind, line) => {
   const { send } = start(app);
-  await send(ask('/'));
-  const { failure, response } = await send(ask(target));
+  await send(request('/'));
+  const { failure, response } = await send(request(target));
   expect(failure?.message).toMatch(message);
   expect(failure).toMatchObject({ kind, location: { file: 'app.ts', line } });
   expect(response?.status).toBe(500);
-  expect((await send(ask('/'))).response?.body).toContain('"count":2');
+  expect((await send(request('/'))).response?.body).toContain('"count":2');
 });
 
 it('ends a server that loops, and says which handler it was in', async () => {
   const { send } = start(app);
-  const [looped, after] = await Promise.all([send(ask('/loops')), send(ask('/'))]);
+  const [looped, after] = await Promise.all([send(request('/loops')), send(request('/'))]);
   expect(looped.failure).toMatchObject({ kind: 'timeout', location: { file: 'app.ts', line: 3 } });
   expect(looped.failure?.message).toMatch(/still at work after 600 ms/);
   expect(after.failure).toEqual(looped.failure);
-  expect(news.at(-1)?.type).toBe('ended');
-  expect((await send(ask('/'))).failure).toEqual(looped.failure);
+  expect(notifications.at(-1)?.type).toBe('ended');
+  expect((await send(request('/'))).failure).toEqual(looped.failure);
 });
 
 it('tells an error that nobody handled, and goes on', async () => {
   const { send } = start(app);
-  await send(ask('/stray'));
-  await expect.poll(() => news.at(-1)).toMatchObject({ type: 'stray', failure: { message: 'too late' } });
-  expect((await send(ask('/'))).response?.status).toBe(201);
+  await send(request('/stray'));
+  await expect
+    .poll(() => notifications.at(-1))
+    .toMatchObject({ type: 'stray', failure: { message: 'too late' } });
+  expect((await send(request('/'))).response?.status).toBe(201);
 });
 
 it.each([
@@ -172,19 +176,19 @@ it.each([
   ['export const createApp = () => ({ handle() {} });', /an object with a method `fetch`, but it is/],
   ['export const createaPP = 1;', /must export `createApp`/],
 ])('says why %s cannot be served', async (code, message) => {
-  const { failure } = await start(code).send(ask('/'));
+  const { failure } = await start(code).send(request('/'));
   expect(failure?.message).toMatch(message);
-  expect(news).toMatchObject([{ type: 'ended' }]);
+  expect(notifications).toMatchObject([{ type: 'ended' }]);
 });
 
 it('takes the next port where one is in use, and frees its own when it is stopped', async () => {
   const one = start(app);
-  await one.send(ask('/'));
-  const first = addressOf(news);
+  await one.send(request('/'));
+  const first = addressOf(notifications);
   const other = start(app);
-  await other.send(ask('/'));
-  expect(addressOf(news)).not.toBe(first);
+  await other.send(request('/'));
+  expect(addressOf(notifications)).not.toBe(first);
   await Promise.all([one.stop(), other.stop()]);
-  await start(app).send(ask('/'));
-  expect(addressOf(news)).toBe(first);
+  await start(app).send(request('/'));
+  expect(addressOf(notifications)).toBe(first);
 });

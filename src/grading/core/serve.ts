@@ -4,17 +4,17 @@ import type { Limits } from '../../domain/kata.ts';
 import type { ConsoleLine, Failure, Location } from '../../domain/report.ts';
 import { awakeTimeout } from './suspend-aware-timer.ts';
 import { compileFiles } from '../compile/compile.ts';
-import type { Answered, ServeEvent, ServeMessage, ServerPlace } from './serve-protocol.ts';
+import type { RequestOutcome, ServeEvent, ServeMessage, ServerPlace } from './serve-protocol.ts';
 
 /** What is served: a learner's files, and CommonJS that exports `serve` (see `build/server-bundle.ts`). */
-export interface ServeRequest {
+export interface ServerOptions {
   files: Files;
   serve: string;
   limits: Limits;
 }
 
 /** What became of a request; `lines` is what was printed since the one before. */
-export type Answer = Omit<Answered, 'dropped'> & { dropped?: string[]; lines: ConsoleLine[] };
+export type Answer = Omit<RequestOutcome, 'dropped'> & { dropped?: string[]; lines: ConsoleLine[] };
 
 /** What happens to a server beside its answers. After `ended` it answers nothing any more. */
 export type ServerNews =
@@ -40,88 +40,88 @@ const graceMs = 1_000;
  * world that it lives in; nobody waits longer than the kata's limit for one test.
  */
 export function startServer(
-  asked: ServeRequest,
-  place: ServerPlace,
-  onNews: (news: ServerNews) => void,
+  options: ServerOptions,
+  runtime: ServerPlace,
+  notify: (notification: ServerNews) => void,
 ): Server {
-  const server = new WatchedServer(asked, place, onNews);
-  const gone = server.start();
+  const server = new SupervisedServer(options, runtime, notify);
+  const exited = server.start();
   return {
     send: (request) => server.send(request),
     stop() {
-      server.finish(stopped, false);
-      return gone;
+      server.finish(stoppedFailure, false);
+      return exited;
     },
   };
 }
 
-interface Pending {
+interface PendingRequest {
   message: ServeMessage;
   /** When it was sent: when it was asked for or, if that was later, when the server was ready. */
   since: number;
-  settle: (answer: Answer) => void;
+  settle: (result: Answer) => void;
 }
 
-class WatchedServer implements Pick<Server, 'send'> {
-  readonly #asked: ServeRequest;
-  readonly #place: ServerPlace;
-  readonly #onNews: (news: ServerNews) => void;
-  readonly #world = new AbortController();
-  readonly #pending = new Map<number, Pending>();
-  #tell: (message: ServeMessage) => void = () => undefined;
+class SupervisedServer implements Pick<Server, 'send'> {
+  readonly #options: ServerOptions;
+  readonly #runtime: ServerPlace;
+  readonly #notify: (notification: ServerNews) => void;
+  readonly #controller = new AbortController();
+  readonly #pending = new Map<number, PendingRequest>();
+  #post: (message: ServeMessage) => void = () => undefined;
   #baseUrl = '';
   #handler: Location | undefined;
   #isReady = false;
-  #end: Failure | undefined;
+  #endFailure: Failure | undefined;
   #lines: ConsoleLine[] = [];
   #stopTimer: () => void = () => undefined;
-  #watched: Pending | undefined;
-  #count = 0;
+  #timedRequest: PendingRequest | undefined;
+  #lastId = 0;
 
-  constructor(asked: ServeRequest, place: ServerPlace, onNews: (news: ServerNews) => void) {
-    this.#asked = asked;
-    this.#place = place;
-    this.#onNews = onNews;
+  constructor(options: ServerOptions, runtime: ServerPlace, notify: (notification: ServerNews) => void) {
+    this.#options = options;
+    this.#runtime = runtime;
+    this.#notify = notify;
   }
 
   /** Resolves when the server's world is gone. */
   async start(): Promise<void> {
-    const { files, serve, limits } = this.#asked;
+    const { files, serve, limits } = this.#options;
     const compiled = compileFiles(files);
     if ('failure' in compiled) return this.finish(compiled.failure);
-    this.#stopTimer = awakeTimeout(() => this.finish(notLoaded), loadMs);
+    this.#stopTimer = awakeTimeout(() => this.finish(loadTimeoutFailure), loadMs);
     const job = { modules: compiled.modules, serve, limits };
-    const hear = (event: ServeEvent, tell: (message: ServeMessage) => void): void => {
-      this.#tell = tell;
-      if (!this.#end) this.#hear(event);
+    const onEvent = (event: ServeEvent, send: (message: ServeMessage) => void): void => {
+      this.#post = send;
+      if (!this.#endFailure) this.#onEvent(event);
     };
-    const exit = await this.#place.serve(job, hear, this.#world.signal);
-    this.finish(crashed(exit.how === 'died' ? exit.reason : 'it has come to its end'));
+    const exit = await this.#runtime.serve(job, onEvent, this.#controller.signal);
+    this.finish(crashFailure(exit.how === 'died' ? exit.reason : 'it has come to its end'));
   }
 
   send(request: HttpRequest): Promise<Answer> {
-    if (this.#end) return Promise.resolve({ failure: this.#end, durationMs: 0, lines: [] });
-    this.#count += 1;
-    const message = { type: 'request', id: this.#count, request } as const;
+    if (this.#endFailure) return Promise.resolve({ failure: this.#endFailure, durationMs: 0, lines: [] });
+    this.#lastId += 1;
+    const message = { type: 'request', id: this.#lastId, request } as const;
     return new Promise((settle) => {
       this.#pending.set(message.id, { message, since: performance.now(), settle });
       if (!this.#isReady) return;
-      this.#tell(message);
-      this.#watch();
+      this.#post(message);
+      this.#timeOldestRequest();
     });
   }
 
-  finish(failure: Failure, isSaid = true): void {
-    if (this.#end) return;
-    this.#end = failure;
+  finish(failure: Failure, shouldNotify = true): void {
+    if (this.#endFailure) return;
+    this.#endFailure = failure;
     this.#stopTimer();
-    this.#world.abort();
+    this.#controller.abort();
     for (const [id, { since }] of [...this.#pending])
       this.#settle(id, { failure, durationMs: performance.now() - since });
-    if (isSaid) this.#onNews({ type: 'ended', failure });
+    if (shouldNotify) this.#notify({ type: 'ended', failure });
   }
 
-  #hear(event: ServeEvent): void {
+  #onEvent(event: ServeEvent): void {
     switch (event.type) {
       case 'listening':
         return void this.#open(event.port);
@@ -132,69 +132,70 @@ class WatchedServer implements Pick<Server, 'send'> {
       case 'console':
         return void this.#lines.push(event.line);
       case 'stray':
-        return this.#onNews(event);
+        return this.#notify(event);
       case 'answered':
         this.#settle(event.id, event);
-        return this.#watch();
+        return this.#timeOldestRequest();
     }
   }
 
   async #open(port: number | undefined): Promise<void> {
     try {
-      this.#baseUrl = await this.#place.address(port);
-      this.#tell({ type: 'open', baseUrl: this.#baseUrl });
+      this.#baseUrl = await this.#runtime.address(port);
+      this.#post({ type: 'open', baseUrl: this.#baseUrl });
     } catch (error) {
-      this.finish(crashed((error as Error).message));
+      this.finish(crashFailure((error as Error).message));
     }
   }
 
   #becomeReady(handler: Location | undefined): void {
     this.#isReady = true;
     this.#handler = handler;
-    this.#onNews({ type: 'ready', baseUrl: this.#baseUrl });
+    this.#notify({ type: 'ready', baseUrl: this.#baseUrl });
     for (const pending of this.#pending.values()) {
       pending.since = performance.now();
-      this.#tell(pending.message);
+      this.#post(pending.message);
     }
-    this.#watch();
+    this.#timeOldestRequest();
   }
 
   /** Gives the oldest of what is under way its time, from when it became the oldest. */
-  #watch(): void {
+  #timeOldestRequest(): void {
     const [oldest] = this.#pending.values();
-    if (oldest && oldest === this.#watched) return;
-    this.#watched = oldest;
+    if (oldest && oldest === this.#timedRequest) return;
+    this.#timedRequest = oldest;
     this.#stopTimer();
-    const { testMs } = this.#asked.limits;
+    const { testMs } = this.#options.limits;
     if (oldest)
-      this.#stopTimer = awakeTimeout(() => this.finish(looped(testMs, this.#handler)), testMs + graceMs);
+      this.#stopTimer = awakeTimeout(() => this.finish(loopFailure(testMs, this.#handler)), testMs + graceMs);
   }
 
-  #settle(id: number, answer: Omit<Answer, 'lines'>): void {
-    this.#pending.get(id)?.settle({ ...answer, lines: this.#lines });
+  #settle(id: number, result: Omit<Answer, 'lines'>): void {
+    this.#pending.get(id)?.settle({ ...result, lines: this.#lines });
     this.#pending.delete(id);
     this.#lines = [];
   }
 }
 
-const gone = 'The server was ended, and with it went what it had stored. The next request starts a new one.';
+const stateLostNote =
+  'The server was ended, and with it went what it had stored. The next request starts a new one.';
 
-const looped = (ms: number, location: Location | undefined): Failure => ({
+const loopFailure = (ms: number, location: Location | undefined): Failure => ({
   kind: 'timeout',
-  message: `The handler was still at work after ${String(ms)} ms, and nothing else could run. ${gone}`,
+  message: `The handler was still at work after ${String(ms)} ms, and nothing else could run. ${stateLostNote}`,
   why: 'Usually a loop whose condition never becomes false.',
   ...(location && { location }),
 });
 
-const crashed = (reason: string): Failure => ({
+const crashFailure = (reason: string): Failure => ({
   kind: 'crash',
   message: `The server’s world has ended: ${reason}. What it had stored is gone.`,
 });
 
-const notLoaded: Failure = {
+const loadTimeoutFailure: Failure = {
   kind: 'timeout',
   message: `The server had not started after ${String(loadMs / 1_000)} s.`,
   why: 'Usually a loop in code that runs when a file is loaded, or when the app is created.',
 };
 
-const stopped: Failure = { kind: 'crash', message: 'The server was stopped before it answered.' };
+const stoppedFailure: Failure = { kind: 'crash', message: 'The server was stopped before it answered.' };

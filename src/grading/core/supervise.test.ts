@@ -4,7 +4,7 @@ import { grade } from './grade.ts';
 import type { Exit, Job, Runtime } from './runtime.ts';
 
 /** Plays one script an attempt: events, then how the attempt ends (`hang`: not before it is aborted). Without events, no world starts. */
-function scripted(...attempts: { events?: (job: Job) => EngineEvent[]; end: Exit | 'hang' }[]) {
+function scriptedRuntime(...attempts: { events?: (job: Job) => EngineEvent[]; end: Exit | 'hang' }[]) {
   const jobs: Job[] = [];
   const runtime: Runtime = {
     name: 'worker',
@@ -22,20 +22,20 @@ function scripted(...attempts: { events?: (job: Job) => EngineEvent[]; end: Exit
 }
 
 const ready: EngineEvent = { type: 'ready' };
-const started = (...ids: string[]): EngineEvent => ({
+const stageStarted = (...ids: string[]): EngineEvent => ({
   type: 'stage-started',
   stage: 's',
   tests: ids.map((id) => ({ id, stage: 's', path: [id] })),
 });
-const begins = (id: string): EngineEvent => ({ type: 'test-started', id, limitMs: 1_000 });
-const passes = (id: string): EngineEvent => ({
+const testStarted = (id: string): EngineEvent => ({ type: 'test-started', id, limitMs: 1_000 });
+const testPassed = (id: string): EngineEvent => ({
   type: 'test-finished',
   id,
   outcome: 'passed',
   durationMs: 1,
   failures: [],
 });
-const ends: EngineEvent = { type: 'stage-finished', stage: 's', durationMs: 1, failures: [] };
+const stageFinished: EngineEvent = { type: 'stage-finished', stage: 's', durationMs: 1, failures: [] };
 const finished: EngineEvent = { type: 'finished' };
 
 const request = {
@@ -57,10 +57,13 @@ async function gradeWith(runtime: Runtime, signal?: AbortSignal, onEvent?: (even
 }
 
 it('names the test that never ended and lets the ones after it run in a fresh world', async () => {
-  const { runtime, jobs } = scripted(
-    { events: () => [started('a', 'b', 'c'), begins('a'), passes('a'), begins('b')], end: 'hang' },
+  const { runtime, jobs } = scriptedRuntime(
     {
-      events: () => [started('a', 'b', 'c'), begins('c'), passes('c'), ends, finished],
+      events: () => [stageStarted('a', 'b', 'c'), testStarted('a'), testPassed('a'), testStarted('b')],
+      end: 'hang',
+    },
+    {
+      events: () => [stageStarted('a', 'b', 'c'), testStarted('c'), testPassed('c'), stageFinished, finished],
       end: { how: 'finished' },
     },
   );
@@ -76,9 +79,9 @@ it.each([3, 19, 25])('names each of %d tests that loop, within the time of their
   const ids = Array.from({ length: count }, (_, i) => `t${String(i)}`);
   const loops = ({ decided, limits }: Job): EngineEvent[] => {
     const next = ids.find((id) => !decided.includes(id)) ?? '';
-    return [started(...ids), { type: 'test-started', id: next, limitMs: limits.testMs }];
+    return [stageStarted(...ids), { type: 'test-started', id: next, limitMs: limits.testMs }];
   };
-  const { runtime } = scripted(...ids.map(() => ({ events: loops, end: 'hang' as const })));
+  const { runtime } = scriptedRuntime(...ids.map(() => ({ events: loops, end: 'hang' as const })));
   let start = 0;
   let ms = 0;
   const report = await gradeWith(runtime, undefined, ({ type }) => {
@@ -91,16 +94,19 @@ it.each([3, 19, 25])('names each of %d tests that loop, within the time of their
 });
 
 it('ends a stage whose files never finish loading', async () => {
-  const { runtime } = scripted({ events: () => [], end: 'hang' });
+  const { runtime } = scriptedRuntime({ events: () => [], end: 'hang' });
   const report = await gradeWith(runtime);
   expect(report.stages[0]?.state).toBe('failed');
   expect(report.stages[0]?.failures[0]?.message).toMatch(/still being loaded/);
 });
 
 it('charges a crash to the test that was running', async () => {
-  const { runtime } = scripted(
-    { events: () => [started('a', 'b'), begins('a')], end: { how: 'died', reason: 'out of memory' } },
-    { events: () => [begins('b'), passes('b'), ends, finished], end: { how: 'finished' } },
+  const { runtime } = scriptedRuntime(
+    {
+      events: () => [stageStarted('a', 'b'), testStarted('a')],
+      end: { how: 'died', reason: 'out of memory' },
+    },
+    { events: () => [testStarted('b'), testPassed('b'), stageFinished, finished], end: { how: 'finished' } },
   );
   const report = await gradeWith(runtime);
   expect(report.stages[0]?.tests.map(({ outcome }) => outcome)).toEqual(['crashed', 'passed']);
@@ -110,16 +116,19 @@ it('charges a crash to the test that was running', async () => {
 it.each([
   ['dies', { how: 'died', reason: 'no engine' }, /not run: no engine/],
   ['never starts', 'hang', /not run: .* not started after 30000 ms/],
-] as const)('gives no verdict on the code when the world for it %s', async (_, end, says) => {
-  const { runtime, jobs } = scripted({ end });
+] as const)('gives no verdict on the code when the world for it %s', async (_, end, message) => {
+  const { runtime, jobs } = scriptedRuntime({ end });
   const report = await gradeWith(runtime);
-  expect(report.death?.message).toMatch(says);
+  expect(report.death?.message).toMatch(message);
   expect(report.stages[0]).toMatchObject({ state: 'pending', failures: [] });
   expect(jobs).toHaveLength(1);
 });
 
 it('stops at once when asked to, without a pass', async () => {
-  const { runtime } = scripted({ events: () => [started('a', 'b'), begins('a'), passes('a')], end: 'hang' });
+  const { runtime } = scriptedRuntime({
+    events: () => [stageStarted('a', 'b'), testStarted('a'), testPassed('a')],
+    end: 'hang',
+  });
   const stop = new AbortController();
   queueMicrotask(() => stop.abort());
   const report = await gradeWith(runtime, stop.signal);
@@ -129,18 +138,18 @@ it('stops at once when asked to, without a pass', async () => {
 });
 
 it('begins no other world when whoever listens has heard enough', async () => {
-  const { runtime, jobs } = scripted(
-    { events: () => [started('a', 'b'), begins('a')], end: 'hang' },
-    { events: () => [begins('b')], end: 'hang' },
+  const { runtime, jobs } = scriptedRuntime(
+    { events: () => [stageStarted('a', 'b'), testStarted('a')], end: 'hang' },
+    { events: () => [testStarted('b')], end: 'hang' },
   );
-  const enough = new AbortController();
-  const stop = ({ type }: RunEvent) => type === 'test-finished' && enough.abort();
-  await gradeWith(runtime, enough.signal, stop);
+  const controller = new AbortController();
+  const stop = ({ type }: RunEvent) => type === 'test-finished' && controller.abort();
+  await gradeWith(runtime, controller.signal, stop);
   expect(jobs).toHaveLength(1);
 });
 
 it('does not run anything when a file is not TypeScript', async () => {
-  const { runtime, jobs } = scripted();
+  const { runtime, jobs } = scriptedRuntime();
   const report = await grade({ ...request, files: { 'a.ts': 'let = {' } }, runtime);
   expect(jobs).toEqual([]);
   expect(report.death).toMatchObject({ kind: 'syntax', location: { file: 'a.ts', line: 1 } });

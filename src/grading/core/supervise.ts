@@ -1,8 +1,8 @@
 import type { Failure, Report, StageReport, TestRef } from '../../domain/report.ts';
-import type { EngineEvent, Finding } from './events.ts';
+import type { EngineEvent, ReportEvent } from './events.ts';
 import type { Exit, Job, Runtime } from './runtime.ts';
-import { watch } from './watchdog.ts';
-import type { Overrun, Pace } from './watchdog.ts';
+import { startWatchdog } from './watchdog.ts';
+import type { Overrun, RunTiming } from './watchdog.ts';
 
 /**
  * Takes a job through as many attempts as it needs: a world that falls silent or dies costs the test that
@@ -12,139 +12,152 @@ import type { Overrun, Pace } from './watchdog.ts';
 export async function supervise(
   job: Job,
   runtime: Runtime,
-  say: (event: Finding) => void,
-  report: () => Report,
+  emit: (event: ReportEvent) => void,
+  getReport: () => Report,
   signal: AbortSignal,
 ): Promise<Failure | undefined> {
-  const pace: Pace = { slowness: 1, spentMs: new Map() };
-  let hung = 0;
+  const timing: RunTiming = { slowdown: 1, spentMs: new Map() };
+  let timeouts = 0;
   let next: Job | undefined = job;
   while (next) {
     // Whoever listens may have heard enough when a test was given up: a world begun now would never be told to end.
-    if (signal.aborted) return stopped;
-    const end = await attempt(next, runtime, say, report, pace, signal);
-    if (signal.aborted) return stopped;
+    if (signal.aborted) return stoppedFailure;
+    const end = await attempt(next, runtime, emit, getReport, timing, signal);
+    if (signal.aborted) return stoppedFailure;
     if (end.how === 'finished') return undefined;
-    if (!end.wasReady) return notStarted(end);
-    if (end.how === 'overrun') hung += 1;
-    settleStage(next, say, report(), end);
-    next = remaining(job, report(), patience(job, report(), pace, hung));
+    if (!end.wasReady) return startFailure(end);
+    if (end.how === 'overrun') timeouts += 1;
+    recordInterruption(next, emit, getReport(), end);
+    next = remainingJob(job, getReport(), nextTestLimitMs(job, getReport(), timing, timeouts));
   }
   return undefined;
 }
 
 /** How an attempt ended, whether its world had got as far as the learner's code, and what was known of the test that ran. */
-type End = (Exit | { how: 'overrun'; what: Overrun }) & { wasReady: boolean; known: Failure[] };
+type AttemptEnd = (Exit | { how: 'overrun'; what: Overrun }) & {
+  wasReady: boolean;
+  earlyFailures: Failure[];
+};
 
 async function attempt(
   job: Job,
   runtime: Runtime,
-  say: (event: Finding) => void,
-  report: () => Report,
-  pace: Pace,
+  emit: (event: ReportEvent) => void,
+  getReport: () => Report,
+  timing: RunTiming,
   signal: AbortSignal,
-): Promise<End> {
-  const world = new AbortController();
-  const stop = (): void => world.abort();
+): Promise<AttemptEnd> {
+  const controller = new AbortController();
+  const stop = (): void => controller.abort();
   signal.addEventListener('abort', stop, { once: true });
   if (signal.aborted) stop();
   let overrun: Overrun | undefined;
   let wasReady = false;
-  let known: Failure[] = [];
-  const watchdog = watch(job, pace, running(report())?.id, (what) => {
+  let earlyFailures: Failure[] = [];
+  const watchdog = startWatchdog(job, timing, runningStage(getReport())?.id, (what) => {
     overrun = what;
-    world.abort();
+    controller.abort();
   });
-  const listen = (event: EngineEvent): void => {
-    if (world.signal.aborted) return;
-    watchdog.see(event);
+  const onEvent = (event: EngineEvent): void => {
+    if (controller.signal.aborted) return;
+    watchdog.observe(event);
     if (event.type === 'ready') wasReady = true;
-    else if (event.type === 'test-failing') known = event.failures;
-    else if (event.type !== 'idle' && event.type !== 'finished' && !isRepeated(event, report())) say(event);
-    if (event.type === 'test-started') known = [];
+    else if (event.type === 'test-failing') earlyFailures = event.failures;
+    else if (
+      event.type !== 'idle' &&
+      event.type !== 'finished' &&
+      !isRepeatedAnnouncement(event, getReport())
+    )
+      emit(event);
+    if (event.type === 'test-started') earlyFailures = [];
   };
-  const exit = await runtime.run(job, listen, world.signal);
+  const exit = await runtime.run(job, onEvent, controller.signal);
   watchdog.stop();
   signal.removeEventListener('abort', stop);
-  return { ...(overrun ? { how: 'overrun', what: overrun } : exit), wasReady, known };
+  return { ...(overrun ? { how: 'overrun', what: overrun } : exit), wasReady, earlyFailures };
 }
 
 /** A later attempt announces its stage again; the first announcement stands. */
-const isRepeated = (event: Finding, report: Report): boolean =>
+const isRepeatedAnnouncement = (event: ReportEvent, report: Report): boolean =>
   event.type === 'stage-started' && stageOf(report, event.stage)?.state === 'running';
 
 const stageOf = (report: Report, id: string): StageReport | undefined =>
   report.stages.find((stage) => stage.id === id);
 
-const running = (report: Report): StageReport | undefined =>
+const runningStage = (report: Report): StageReport | undefined =>
   report.stages.find(({ state }) => state === 'running');
 
 /** Charges the end to the test that was running or, if none was, to the stage, which then ends. */
-function settleStage(
+function recordInterruption(
   job: Job,
-  say: (event: Finding) => void,
+  emit: (event: ReportEvent) => void,
   report: Report,
-  end: Exclude<End, { how: 'finished' }>,
+  end: Exclude<AttemptEnd, { how: 'finished' }>,
 ): void {
-  const stage = running(report);
+  const stage = runningStage(report);
   const test = stage?.tests.find(({ outcome }) => outcome === 'running');
-  const failure = end.how === 'overrun' ? overran(end.what) : crashed(end.reason);
+  const failure = end.how === 'overrun' ? timeoutFailure(end.what) : crashFailure(end.reason);
   const durationMs = end.how === 'overrun' ? end.what.afterMs : 0;
-  const whole = end.how === 'overrun' && end.what.scope === 'stage';
+  const isStageOverrun = end.how === 'overrun' && end.what.scope === 'stage';
   // What had failed by then is the verdict: how far the rest got is for the speed of the machine to decide.
-  const isKnown = end.known.length > 0;
-  const outcome = isKnown ? 'failed' : end.how === 'overrun' ? 'timeout' : 'crashed';
-  const failures = isKnown ? end.known : [failure];
-  if (test) say({ type: 'test-finished', id: test.id, outcome, durationMs, failures });
-  if (stage && test && !whole && stage.tests.some(({ id, outcome: o }) => id !== test.id && o === 'pending'))
+  const hasEarlyFailure = end.earlyFailures.length > 0;
+  const outcome = hasEarlyFailure ? 'failed' : end.how === 'overrun' ? 'timeout' : 'crashed';
+  const failures = hasEarlyFailure ? end.earlyFailures : [failure];
+  if (test) emit({ type: 'test-finished', id: test.id, outcome, durationMs, failures });
+  if (
+    stage &&
+    test &&
+    !isStageOverrun &&
+    stage.tests.some(({ id, outcome: o }) => id !== test.id && o === 'pending')
+  )
     return;
   const id = stage?.id ?? nextStage(job, report);
   if (id === undefined) return;
-  if (!stage) say({ type: 'stage-started', stage: id, tests: [] satisfies TestRef[] });
-  say({ type: 'stage-finished', stage: id, durationMs, failures: test && !whole ? [] : [failure] });
+  if (!stage) emit({ type: 'stage-started', stage: id, tests: [] satisfies TestRef[] });
+  emit({ type: 'stage-finished', stage: id, durationMs, failures: test && !isStageOverrun ? [] : [failure] });
 }
 
 const nextStage = (job: Job, report: Report): string | undefined =>
   job.stages.find(({ id }) => stageOf(report, id)?.state === 'pending')?.id;
 
 /** What is still owed after an attempt that broke off, with `testMs` for each test. */
-function remaining(job: Job, report: Report, testMs: number): Job | undefined {
-  const judged = report.stages.filter(({ state }) => state === 'passed' || state === 'failed');
-  if (job.stopAtFailure && judged.some(({ state }) => state === 'failed')) return undefined;
-  const open = job.stages.filter(({ id }) => !judged.some((stage) => stage.id === id));
-  if (open.length === 0) return undefined;
-  const current = running(report);
+function remainingJob(job: Job, report: Report, testMs: number): Job | undefined {
+  const finished = report.stages.filter(({ state }) => state === 'passed' || state === 'failed');
+  if (job.stopAtFailure && finished.some(({ state }) => state === 'failed')) return undefined;
+  const unfinished = job.stages.filter(({ id }) => !finished.some((stage) => stage.id === id));
+  if (unfinished.length === 0) return undefined;
+  const current = runningStage(report);
   const decided = (current?.tests ?? []).filter(({ outcome }) => outcome !== 'pending').map(({ id }) => id);
   // The engine cannot know that a decided test failed, so a stage that is resumed is the last of its job.
-  const stages = job.stopAtFailure && current ? open.slice(0, 1) : open;
+  const stages = job.stopAtFailure && current ? unfinished.slice(0, 1) : unfinished;
   return { ...job, stages, decided, limits: { ...job.limits, testMs } };
 }
 
 /** No test is given less, in ms: to start a world and a first test takes a part of it. */
-const leastMs = 250;
+const minTestMs = 250;
 
 /**
  * Someone whose code loops in every test must not wait for each of them: a quarter of the time, then an eighth, and no
  * more than lets every test have its turn before the stage has used up its time.
  */
-function patience({ limits }: Job, report: Report, pace: Pace, hung: number): number {
-  if (hung === 0) return limits.testMs;
-  const stage = running(report);
-  const waiting = stage?.tests.filter(({ outcome }) => outcome === 'pending').length ?? 0;
+function nextTestLimitMs({ limits }: Job, report: Report, timing: RunTiming, timeouts: number): number {
+  if (timeouts === 0) return limits.testMs;
+  const stage = runningStage(report);
+  const pendingCount = stage?.tests.filter(({ outcome }) => outcome === 'pending').length ?? 0;
   // The stage has failed by now: a slow computer's longer turns have to fit into the same time on the clock.
-  const leftMs = (limits.suiteMs - (pace.spentMs.get(stage?.id ?? '') ?? 0)) / pace.slowness;
-  const fair = leftMs / (waiting + 1) - leastMs;
-  const less = Math.max(2 * leastMs, limits.testMs / (hung > 1 ? 8 : 4));
-  return Math.round(Math.min(limits.testMs, Math.max(leastMs, Math.min(less, fair))));
+  const leftMs = (limits.suiteMs - (timing.spentMs.get(stage?.id ?? '') ?? 0)) / timing.slowdown;
+  const fairShareMs = leftMs / (pendingCount + 1) - minTestMs;
+  const reducedMs = Math.max(2 * minTestMs, limits.testMs / (timeouts > 1 ? 8 : 4));
+  return Math.round(Math.min(limits.testMs, Math.max(minTestMs, Math.min(reducedMs, fairShareMs))));
 }
 
-const notStarted = (end: Exclude<End, { how: 'finished' }>): Failure => ({
+const startFailure = (end: Exclude<AttemptEnd, { how: 'finished' }>): Failure => ({
   kind: 'crash',
-  message: `Your code was not run: ${end.how === 'died' ? `${end.reason}.` : overran(end.what).message}`,
+  message: `Your code was not run: ${end.how === 'died' ? `${end.reason}.` : timeoutFailure(end.what).message}`,
   why: 'This says nothing about your code. Try again; if it stays so, reload the page.',
 });
 
-function overran({ scope, afterMs, isWaiting, slowness }: Overrun): Failure {
+function timeoutFailure({ scope, afterMs, isWaiting, slowdown }: Overrun): Failure {
   const ms = `${String(Math.round(afterMs))} ms`;
   const message = {
     start: `what runs it had not started after ${ms}.`,
@@ -155,22 +168,27 @@ function overran({ scope, afterMs, isWaiting, slowness }: Overrun): Failure {
     load: `The file was still being loaded after ${ms}; no test could start.`,
     stage: `This stage used up its time of ${ms}; the tests after this point did not get their turn.`,
   }[scope];
-  return { kind: 'timeout', message, why: isWaiting ? unsettled : slowness > 1 ? slow(slowness) : loop };
+  return {
+    kind: 'timeout',
+    message,
+    why: isWaiting ? unsettledHint : slowdown > 1 ? slowMachineHint(slowdown) : loopHint,
+  };
 }
 
-const unsettled =
+const unsettledHint =
   'Usually a promise whose `resolve` is never called, or an `await` of something that never comes.';
-const loop = 'Usually a loop whose condition never becomes false, or far more work than the input calls for.';
-const slow = (times: number): string =>
-  `A loop that never ends, or too much work: this computer was ${String(times)} times slower than usual, and was given that much more time.`;
+const loopHint =
+  'Usually a loop whose condition never becomes false, or far more work than the input calls for.';
+const slowMachineHint = (slowdown: number): string =>
+  `A loop that never ends, or too much work: this computer was ${String(slowdown)} times slower than usual, and was given that much more time.`;
 
-const crashed = (reason: string): Failure => ({
+const crashFailure = (reason: string): Failure => ({
   kind: 'crash',
   message: `The code ended the world it ran in: ${reason}.`,
   why: 'Usually memory that grows without bound: an entry that is never removed, or a list that links to itself.',
 });
 
-const stopped: Failure = {
+const stoppedFailure: Failure = {
   kind: 'crash',
   message: 'The run was stopped.',
   why: 'Tests that had not finished by then have no verdict.',

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { awakeTimeout } from './suspend-aware-timer.ts';
 
 /** A clock whose timers come when the test says so, after `lateMs` more than they asked for. */
-function clockwork() {
+function manualTimers() {
   let now = 0;
   let next: { action: () => void; ms: number } | undefined;
   return {
@@ -25,7 +25,7 @@ function clockwork() {
 
 it('counts time in which timers came, also once a second as in a hidden page', () => {
   for (const lateMs of [0, 30, 900]) {
-    const clock = clockwork();
+    const clock = manualTimers();
     let calls = 0;
     awakeTimeout(() => (calls += 1), 3_000, clock);
     clock.run(2_800 - lateMs, lateMs);
@@ -36,19 +36,19 @@ it('counts time in which timers came, also once a second as in a hidden page', (
 });
 
 it('does not count time in which nothing ran', () => {
-  const clock = clockwork();
-  let isOver = false;
-  awakeTimeout(() => (isOver = true), 1_000, clock);
+  const clock = manualTimers();
+  let hasFired = false;
+  awakeTimeout(() => (hasFired = true), 1_000, clock);
   clock.run(500);
   clock.run(1, 3_600_000);
   clock.run(300);
-  expect(isOver).toBe(false);
+  expect(hasFired).toBe(false);
   expect(clock.run(1_000)).toBeGreaterThan(0);
-  expect(isOver).toBe(true);
+  expect(hasFired).toBe(true);
 });
 
 it('never calls once it is called off', () => {
-  const clock = clockwork();
+  const clock = manualTimers();
   const stop = awakeTimeout(() => expect.unreachable(), 1_000, clock);
   clock.run(500);
   stop();

@@ -1,52 +1,52 @@
 /** What beats are made of; an engine brings its own, captured before any learner code is loaded. */
-export interface Clockwork {
+export interface Timers {
   setTimeout(action: () => void, ms: number): unknown;
   clearTimeout(timer: never): void;
   now(): number;
 }
 
 /** Read at each use: tests put fake timers there. */
-const ofThisWorld: Clockwork = {
+const globalTimers: Timers = {
   setTimeout: (action, ms) => setTimeout(action, ms),
   clearTimeout: (timer) => clearTimeout(timer),
   now: () => performance.now(),
 };
 
-const beatMs = 100;
+const tickMs = 100;
 /** Pages in the background get a turn once a second. What comes later than this did not run meanwhile; in ms. */
-const napMs = 1_500;
+const suspendGapMs = 1_500;
 
 /**
  * Calls `onBeat` some ten times a second with the ms that have gone by, until the returned function is called. While
  * the computer sleeps, or the page is frozen, timers stand still and clocks may not: such a gap counts as one beat.
  */
-export function everyBeat(onBeat: (ms: number) => void, clock: Clockwork = ofThisWorld): () => void {
+export function startTicker(onTick: (ms: number) => void, clock: Timers = globalTimers): () => void {
   let last = clock.now();
   let timer: unknown;
-  let isOver = false;
-  const wait = (): void => {
-    if (!isOver) timer = clock.setTimeout(beat, beatMs);
+  let isStopped = false;
+  const schedule = (): void => {
+    if (!isStopped) timer = clock.setTimeout(tick, tickMs);
   };
-  const beat = (): void => {
+  const tick = (): void => {
     const gap = clock.now() - last;
     last += gap;
-    onBeat(gap > napMs ? beatMs : gap);
-    if (isHidden()) afterMessage(wait);
-    else wait();
+    onTick(gap > suspendGapMs ? tickMs : gap);
+    if (isHidden()) afterMessage(schedule);
+    else schedule();
   };
-  wait();
+  schedule();
   return () => {
-    isOver = true;
+    isStopped = true;
     clock.clearTimeout(timer as never);
   };
 }
 
 /** A timer for limits: `action` is called after `ms` in which something could run. Returns what calls it off. */
-export function awakeTimeout(action: () => void, ms: number, clock?: Clockwork): () => void {
-  let left = ms;
-  const stop = everyBeat((passed) => {
-    left -= passed;
-    if (left > 0) return;
+export function awakeTimeout(action: () => void, ms: number, clock?: Timers): () => void {
+  let leftMs = ms;
+  const stop = startTicker((elapsedMs) => {
+    leftMs -= elapsedMs;
+    if (leftMs > 0) return;
     stop();
     action();
   }, clock);

@@ -23,13 +23,16 @@ export function createConsole(emit: (level: Level, text: string) => void): Conso
     if (lines > maxLines || length > maxLength) return;
     lines += 1;
     length += text.length;
-    const full = lines > maxLines || length > maxLength;
-    emit(full ? 'warn' : level, full ? 'Too much output: the rest is not shown.' : clip(indent + text));
+    const isOverLimit = lines > maxLines || length > maxLength;
+    emit(
+      isOverLimit ? 'warn' : level,
+      isOverLimit ? 'Too much output: the rest is not shown.' : clip(indent + text),
+    );
   };
   const write =
     (level: Level) =>
     (...args: unknown[]): void =>
-      print(level, printed(args));
+      print(level, formatArguments(args));
   const count = (label = 'default'): void => {
     counts.set(label, (counts.get(label) ?? 0) + 1);
     print('log', `${label}: ${String(counts.get(label))}`);
@@ -37,7 +40,7 @@ export function createConsole(emit: (level: Level, text: string) => void): Conso
   const elapsed = (label = 'default'): void =>
     print('log', `${label}: ${(performance.now() - (timers.get(label) ?? performance.now())).toFixed(1)} ms`);
   const group = (...args: unknown[]): void => {
-    if (args.length > 0) print('log', printed(args));
+    if (args.length > 0) print('log', formatArguments(args));
     indent += '  ';
   };
 
@@ -48,11 +51,11 @@ export function createConsole(emit: (level: Level, text: string) => void): Conso
     error: write('error'),
     debug: write('debug'),
     trace: write('debug'),
-    dir: (value: unknown) => print('log', printed([value])),
+    dir: (value: unknown) => print('log', formatArguments([value])),
     dirxml: write('log'),
-    table: (rows: unknown) => print('log', printed([rows])),
+    table: (rows: unknown) => print('log', formatArguments([rows])),
     assert: (ok?: unknown, ...args: unknown[]) => {
-      if (!ok) print('error', `Assertion failed${args.length > 0 ? `: ${printed(args)}` : ''}`);
+      if (!ok) print('error', `Assertion failed${args.length > 0 ? `: ${formatArguments(args)}` : ''}`);
     },
     count,
     countReset: (label = 'default') => void counts.delete(label),
@@ -71,7 +74,7 @@ export function createConsole(emit: (level: Level, text: string) => void): Conso
   } as unknown as Console;
 }
 
-function printed(args: unknown[]): string {
+function formatArguments(args: unknown[]): string {
   try {
     return format(args);
   } catch {

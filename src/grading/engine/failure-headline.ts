@@ -8,9 +8,9 @@ interface Compared {
 }
 
 /** How much must be alike: `deep` takes a missing property for `undefined`, `subset` leaves out what is not expected. */
-type Likeness = 'deep' | 'strict' | 'subset' | 'same';
+type Equality = 'deep' | 'strict' | 'subset' | 'same';
 
-const likenesses: readonly [words: RegExp, Likeness][] = [
+const equalities: readonly [words: RegExp, Equality][] = [
   [/^expected [^]* to deeply equal /, 'deep'],
   [/^expected [^]* to strictly equal /, 'strict'],
   [/^expected [^]* to match object /, 'subset'],
@@ -25,25 +25,25 @@ export function headlineOf({ message, expected, actual }: Compared): string | un
   if (typeof message !== 'string') return undefined;
   const at = message.startsWith('expected ') ? 0 : message.indexOf(': expected ') + 2;
   const comparison = message.slice(at);
-  const likeness = likenesses.find(([words]) => words.test(comparison))?.[1];
-  if (!likeness || / not to be | to not /.test(comparison.replace(/'(?:[^'\\]|\\.)*'/g, '')))
+  const equality = equalities.find(([pattern]) => pattern.test(comparison))?.[1];
+  if (!equality || / not to be | to not /.test(comparison.replace(/'(?:[^'\\]|\\.)*'/g, '')))
     return undefined;
   try {
-    const { path, sides } = firstDifference(expected, actual, likeness) ?? whole(expected, actual);
-    const place = path === '' ? '' : `${path}: `;
-    const shown = looks(sides[0]) === looks(sides[1]) ? spelledOut : String;
-    return `${message.slice(0, at)}${place}expected ${shown(sides[0])}, received ${shown(sides[1])}`;
+    const { path, sides } = firstDifference(expected, actual, equality) ?? wholeDifference(expected, actual);
+    const prefix = path === '' ? '' : `${path}: `;
+    const format = visibleForm(sides[0]) === visibleForm(sides[1]) ? escapeNonAscii : String;
+    return `${message.slice(0, at)}${prefix}expected ${format(sides[0])}, received ${format(sides[1])}`;
   } catch {
     return undefined; // A hostile value (a Proxy that throws): the message stays.
   }
 }
 
 /** A text as the eye has it: an accent may be a character of its own, and some characters are not drawn. */
-const looks = (text: string): string =>
+const visibleForm = (text: string): string =>
   text.normalize('NFKC').replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '');
 
-const spelledOut = (text: string): string =>
-  text.replaceAll(/[^ -~…]/gu, (sign) => `\\u{${(sign.codePointAt(0) ?? 0).toString(16)}}`);
+const escapeNonAscii = (text: string): string =>
+  text.replaceAll(/[^ -~…]/gu, (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`);
 
 interface ProcessedError extends Compared {
   name?: unknown;
@@ -76,35 +76,38 @@ interface Difference {
 }
 
 /** A list is shown whole up to this length: its order says more than one of its items. */
-const shortList = 48;
+const maxShortListLength = 48;
 function firstDifference(
   expected: unknown,
   received: unknown,
-  likeness: Likeness,
+  equality: Equality,
   path = '',
-  above: readonly unknown[] = [],
+  ancestors: readonly unknown[] = [],
 ): Difference | undefined {
-  if (Object.is(expected, received) || accepts(expected, received) || above.includes(expected))
+  if (Object.is(expected, received) || accepts(expected, received) || ancestors.includes(expected))
     return undefined;
-  const sides = printed(expected, received);
-  const descend = likeness !== 'same' && isRecord(expected) && isRecord(received);
-  const isShort = Array.isArray(expected) && sides.every(({ length }) => length <= shortList);
+  const sides = printSides(expected, received);
+  const descend = equality !== 'same' && isTraversable(expected) && isTraversable(received);
+  const isShort = Array.isArray(expected) && sides.every(({ length }) => length <= maxShortListLength);
   if (!descend || Array.isArray(expected) !== Array.isArray(received) || (isShort && sides[0] !== sides[1]))
     return sides[0] === sides[1] ? undefined : { path, sides };
-  for (const key of keysOf(expected, received, likeness)) {
-    const below = path + step(key, Array.isArray(expected), path === '');
+  for (const key of keysOf(expected, received, equality)) {
+    const childPath = path + pathSegment(key, Array.isArray(expected), path === '');
     const isMissing =
       Array.isArray(expected) && Object.hasOwn(expected, key) !== Object.hasOwn(received, key);
-    if (isMissing) return { path: below, sides: oneSide(expected, received, key) };
-    const found = firstDifference(expected[key], received[key], likeness, below, [...above, expected]);
+    if (isMissing) return { path: childPath, sides: printMissingItem(expected, received, key) };
+    const found = firstDifference(expected[key], received[key], equality, childPath, [
+      ...ancestors,
+      expected,
+    ]);
     if (found) return found;
   }
   return undefined;
 }
 
 /** Two sides that print alike all the same: as lists of the same functions, or copies where the value itself was wanted. */
-function whole(expected: unknown, received: unknown): Difference {
-  const sides = printed(expected, received);
+function wholeDifference(expected: unknown, received: unknown): Difference {
+  const sides = printSides(expected, received);
   return {
     path: '',
     sides: sides[0] === sides[1] ? [`${sides[0]} itself`, 'another that looks the same'] : sides,
@@ -126,28 +129,28 @@ const accepts = (expected: unknown, received: unknown): boolean =>
 type Values = Readonly<Record<string, unknown>>;
 
 /** A list or an object with properties to look at; what is inside a `Map`, a `Date` or a matcher, printing tells. */
-const isRecord = (value: unknown): value is Values =>
+const isTraversable = (value: unknown): value is Values =>
   typeof value === 'object' &&
   value !== null &&
   !isMatcher(value) &&
   ![Map, Set, Date, RegExp, Error, Promise].some((Class) => value instanceof Class);
 
-const keysOf = (expected: Values, received: Values, likeness: Likeness): string[] => {
-  const isSubset = likeness === 'subset' && !Array.isArray(expected);
+const keysOf = (expected: Values, received: Values, equality: Equality): string[] => {
+  const isSubset = equality === 'subset' && !Array.isArray(expected);
   return [...new Set([...Object.keys(expected), ...(isSubset ? [] : Object.keys(received))])];
 };
 
-const step = (key: string, isItem: boolean, isFirst: boolean): string => {
+const pathSegment = (key: string, isItem: boolean, isFirst: boolean): string => {
   if (isItem) return `[${key}]`;
   if (!/^[\w$]+$/.test(key)) return `[${print(key)}]`;
   return isFirst ? key : `.${key}`;
 };
 
-const oneSide = (expected: Values, received: Values, key: string): [string, string] =>
+const printMissingItem = (expected: Values, received: Values, key: string): [string, string] =>
   Object.hasOwn(expected, key) ? [print(expected[key]), 'nothing'] : ['nothing', print(received[key])];
 
-function printed(expected: unknown, received: unknown): [string, string] {
-  if (typeof expected === 'string' && typeof received === 'string') return texts(expected, received);
+function printSides(expected: unknown, received: unknown): [string, string] {
+  if (typeof expected === 'string' && typeof received === 'string') return printStrings(expected, received);
   return [
     isMatcher(expected)
       ? (expected.toAsymmetricMatcher?.() ?? `${String(expected)} ${print(expected.sample)}`)
@@ -157,13 +160,13 @@ function printed(expected: unknown, received: unknown): [string, string] {
 }
 
 /** How much of two long texts is shown before the first letter in which they differ. */
-const lead = 20;
+const contextLength = 20;
 
 /** Printing cuts long texts: they begin here shortly before they differ. */
-function texts(expected: string, received: string): [string, string] {
+function printStrings(expected: string, received: string): [string, string] {
   let same = 0;
   while (same < expected.length && expected[same] === received[same]) same += 1;
-  const from = same > 2 * lead ? same - lead : 0;
+  const from = same > 2 * contextLength ? same - contextLength : 0;
   const cut = (text: string): string => print(from > 0 ? `…${text.slice(from)}` : text);
   return [cut(expected), cut(received)];
 }

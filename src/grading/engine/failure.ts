@@ -26,43 +26,45 @@ const maxTrace = 400_000;
  */
 export function toFailure(error: unknown, sources: Readonly<Record<string, string>>): Failure {
   const { name, message, stack, expected, actual, story, why, trace, headline } = error as ProcessedError;
-  const text = strip(string(headline) ?? string(message) ?? 'An error without a message was thrown.');
-  const steps = Array.isArray(story) ? shorten(story).map((step) => clip(plain(step) ?? '')) : undefined;
+  const text = stripAnsi(asString(headline) ?? asString(message) ?? 'An error without a message was thrown.');
+  const steps = Array.isArray(story)
+    ? shortenStory(story).map((step) => clip(toText(step) ?? ''))
+    : undefined;
   const kind = kindOf(error as ProcessedError, text);
-  const place = locate(string(stack) ?? '', steps, sources);
-  const isThrown = kind === 'error' && headline === undefined && steps && isCode(place);
-  const told = reworded[kind]?.(text) ?? text;
+  const location = locate(asString(stack) ?? '', steps, sources);
+  const isThrown = kind === 'error' && headline === undefined && steps && isInCodeUnderTest(location);
+  const explained = reworded[kind]?.(text) ?? text;
   return {
     kind,
-    message: clip(isThrown ? `Your code threw ${string(name) ?? 'Error'}: ${told}` : told),
+    message: clip(isThrown ? `Your code threw ${asString(name) ?? 'Error'}: ${explained}` : explained),
     ...(steps && { story: steps }),
-    ...put('expected', expected),
-    ...put('received', actual),
-    ...put('why', why),
-    ...(place && { location: place }),
-    ...putTrace(trace),
+    ...textField('expected', expected),
+    ...textField('received', actual),
+    ...textField('why', why),
+    ...(location && { location }),
+    ...traceField(trace),
   };
 }
 
-const shorten = (story: readonly unknown[]): readonly unknown[] =>
+const shortenStory = (story: readonly unknown[]): readonly unknown[] =>
   story.length <= maxSteps ? story : [...story.slice(0, 9), '…', ...story.slice(10 - maxSteps)];
 
-const string = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
+const asString = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
 
 /**
  * A value as text. Vitest prints what it has compared; an object that it has not (as with `toBeInstanceOf`)
  * comes as a copy without a prototype, which `String` cannot take, and the message tells what it was.
  */
-const plain = (value: unknown): string | undefined =>
+const toText = (value: unknown): string | undefined =>
   typeof value === 'object' || typeof value === 'function' ? undefined : String(value);
 
-function put(key: 'expected' | 'received' | 'why', value: unknown): Partial<Failure> {
-  const text = value === undefined ? undefined : plain(value);
-  return text === undefined ? {} : { [key]: clip(strip(text)) };
+function textField(key: 'expected' | 'received' | 'why', value: unknown): Partial<Failure> {
+  const text = value === undefined ? undefined : toText(value);
+  return text === undefined ? {} : { [key]: clip(stripAnsi(text)) };
 }
 
 /** As text, a trace passes every runtime as it is. What JSON cannot carry is no trace. */
-function putTrace(trace: unknown): { trace?: string } {
+function traceField(trace: unknown): { trace?: string } {
   if (typeof trace !== 'object' || trace === null) return {};
   try {
     const text = JSON.stringify(trace);
@@ -75,7 +77,7 @@ function putTrace(trace: unknown): { trace?: string } {
 const clip = (text: string): string => (text.length > maxText ? `${text.slice(0, maxText)}…` : text);
 
 /** Assertion messages may carry terminal colours. */
-const strip = (text: string): string => text.replace(/\u001B\[[\d;]*m/g, '');
+const stripAnsi = (text: string): string => text.replace(/\u001B\[[\d;]*m/g, '');
 
 function kindOf({ name, expected, stack }: ProcessedError, message: string): Failure['kind'] {
   if (/^(Test|Hook) timed out in \d+ms/.test(message)) return 'timeout';
@@ -84,7 +86,7 @@ function kindOf({ name, expected, stack }: ProcessedError, message: string): Fai
   const frozen = /^Cannot (assign to read only|redefine|delete) property|object is not extensible/.test(
     message,
   );
-  if (name === 'TypeError' && frozen && string(stack) !== undefined) return 'tampering';
+  if (name === 'TypeError' && frozen && asString(stack) !== undefined) return 'tampering';
   return expected === undefined ? 'error' : 'assertion';
 }
 
@@ -103,10 +105,10 @@ const reworded: Partial<Record<Failure['kind'], (message: string) => string>> = 
 };
 
 /** Whether a place is one in the code under test that was running when an error was made. */
-const isCode = (place: Location | undefined): boolean =>
-  place !== undefined && place.method === undefined && !isTest(place.file);
+const isInCodeUnderTest = (location: Location | undefined): boolean =>
+  location !== undefined && location.method === undefined && !isTestFile(location.file);
 
-const isTest = (file: string): boolean => file.includes('.test.');
+const isTestFile = (file: string): boolean => file.includes('.test.');
 
 function locate(
   stack: string,
@@ -127,7 +129,7 @@ function locate(
 function findMethod(method: string, sources: Readonly<Record<string, string>>): Location | undefined {
   const definition = new RegExp(String.raw`^([ \t]+(?:(?:async|get|static)\s+)*\*?)${method}\s*\(.*\{`, 'm');
   for (const [file, code] of Object.entries(sources)) {
-    if (isTest(file)) continue;
+    if (isTestFile(file)) continue;
     const found = definition.exec(code);
     if (!found) continue;
     const before = code.slice(0, found.index + (found[1] as string).length).split('\n');

@@ -7,22 +7,22 @@
  * its removal of newer built-ins. A world is hardened once: the first call decides.
  */
 export function harden(withFetchTypes: boolean): void {
-  if (isHard) return;
-  isHard = true;
+  if (isHardened) return;
+  isHardened = true;
   const frozen = new Set<object>();
-  const wanted = withFetchTypes ? [...standard, 'Headers', 'Request', 'Response'] : standard;
+  const wanted = withFetchTypes ? [...standardGlobals, 'Headers', 'Request', 'Response'] : standardGlobals;
   const names = wanted.filter((name) => Object.hasOwn(globalThis, name));
-  const roots = [...names.map((name) => Reflect.get(globalThis, name) as unknown), ...unnamed()];
-  settleError();
-  for (const prototype of overridable()) enableOverride(prototype);
+  const roots = [...names.map((name) => Reflect.get(globalThis, name) as unknown), ...hiddenIntrinsics()];
+  lockStackTraces();
+  for (const prototype of overridablePrototypes()) enableOverride(prototype);
   for (const root of roots) freezeDeep(root, frozen);
   for (const name of names) if (!replaceable.has(name)) lockGlobal(name);
 }
 
-let isHard = false;
+let isHardened = false;
 
 /** What a suite may stand on: ECMAScript's globals, and the web's values that run in every runtime. */
-const standard =
+const standardGlobals =
   `Object Function Array Number Boolean String Symbol BigInt Math JSON Reflect Proxy Promise Iterator
    Map Set WeakMap WeakSet WeakRef FinalizationRegistry RegExp Date Intl Atomics
    Error AggregateError EvalError RangeError ReferenceError SyntaxError TypeError URIError SuppressedError
@@ -37,7 +37,7 @@ const standard =
 const replaceable = new Set(['Date', 'Intl']);
 
 /** Intrinsics that no global names. */
-function unnamed(): unknown[] {
+function hiddenIntrinsics(): unknown[] {
   const proto = Object.getPrototypeOf as (value: unknown) => unknown;
   return [
     proto(function* () {}),
@@ -53,7 +53,7 @@ function unnamed(): unknown[] {
 }
 
 /** Prototypes whose members ordinary code overrides by assignment, as in `this.name = 'NotFound'`. */
-function overridable(): object[] {
+function overridablePrototypes(): object[] {
   const errors = [
     Error,
     AggregateError,
@@ -123,7 +123,7 @@ function freeze(value: object): void {
 }
 
 /** `stackTraceLimit` stays adjustable (Vitest does it); nobody gets to rewrite the stacks of others. */
-function settleError(): void {
+function lockStackTraces(): void {
   if (!Object.hasOwn(Error, 'stackTraceLimit')) Error.stackTraceLimit = 10;
   Reflect.defineProperty(Error, 'prepareStackTrace', {
     value: undefined,

@@ -12,9 +12,9 @@ export interface EngineHost<Event = EngineEvent> {
   /** Resolves after pending promise rejections have been reported to `onStrayError`. */
   settle(): Promise<void>;
   /** Registers the listener for errors and rejections that nobody handled. */
-  onStrayError(listener: (error: unknown) => void): void;
+  onUnhandledError(listener: (error: unknown) => void): void;
   /** Removes from the global object what reaches out of this world; called once, after the built-ins are frozen. */
-  takeAway(): void;
+  removeUnsafeGlobals(): void;
 }
 
 /** Runs one job in a host; resolves when `finished` has been emitted. */

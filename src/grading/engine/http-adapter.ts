@@ -1,9 +1,9 @@
 /** Between Node's HTTP and the web's `Request` and `Response`. Whole bodies, no streams; Node >= 18. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
-import { readAll } from './wire.ts';
+import { readAll } from './http-data.ts';
 
 /** Headers that are about one connection: they are for Node to write. */
-const framing = ['connection', 'keep-alive', 'transfer-encoding', 'upgrade', 'trailer'];
+const hopByHopHeaders = ['connection', 'keep-alive', 'transfer-encoding', 'upgrade', 'trailer'];
 
 /**
  * Reads a request to its end, as one to `origin` (`http://host:port`). Rejects for methods that no `Request`
@@ -41,7 +41,7 @@ function headersOf(response: Response, method: string | undefined, length: numbe
     if (name !== 'set-cookie') headers[name] = value;
     else headers[name] = [...((headers[name] as string[] | undefined) ?? []), value];
   }
-  for (const name of framing) Reflect.deleteProperty(headers, name);
+  for (const name of hopByHopHeaders) Reflect.deleteProperty(headers, name);
   // Where no body is sent, only the handler knows how long it would be.
   if (response.status === 204) Reflect.deleteProperty(headers, 'content-length');
   else if (method !== 'HEAD' && response.status !== 304) headers['content-length'] = length;

@@ -1,7 +1,7 @@
 import type * as http from 'node:http';
 import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
 import { headerOf } from '../../domain/http.ts';
-import { readAll, readBody } from './wire.ts';
+import { readAll, readBody } from './http-data.ts';
 
 /** Where a request goes: the port of this machine that takes it, and the name that it is sent to. */
 export interface Destination {
@@ -10,30 +10,30 @@ export interface Destination {
 }
 
 /** Sends a request over a connection of its own, and reads the answer as it is: no redirect is followed. */
-export function sendOver(
+export function sendRequest(
   { request }: Pick<typeof http, 'request'>,
   { port, host }: Destination,
   { method, target, headers, body }: HttpRequest,
 ): Promise<HttpResponse> {
   const bytes = new TextEncoder().encode(body);
-  const given = (name: string): boolean => headerOf(headers, name) !== undefined;
+  const hasHeader = (name: string): boolean => headerOf(headers, name) !== undefined;
   const pairs: [string, string][] = [
-    ...(given('host') ? [] : [['Host', host] as [string, string]]),
+    ...(hasHeader('host') ? [] : [['Host', host] as [string, string]]),
     ...headers.map(([name, value]) => [name, value] as [string, string]),
-    ...(bytes.length === 0 || given('content-length')
+    ...(bytes.length === 0 || hasHeader('content-length')
       ? []
       : [['Content-Length', String(bytes.length)] as [string, string]]),
     ['Connection', 'close'],
   ];
   return new Promise((resolve, reject) => {
     const options = { host: 'localhost', port, method, path: target, headers: pairs.flat(), agent: false };
-    const sent = request(options, (incoming) => void read(incoming).then(resolve, reject));
-    sent.on('error', reject);
-    sent.end(bytes);
+    const outgoing = request(options, (incoming) => void readResponse(incoming).then(resolve, reject));
+    outgoing.on('error', reject);
+    outgoing.end(bytes);
   });
 }
 
-async function read(incoming: http.IncomingMessage): Promise<HttpResponse> {
+async function readResponse(incoming: http.IncomingMessage): Promise<HttpResponse> {
   const bytes = await readAll(incoming as AsyncIterable<Uint8Array>);
   const { statusCode: status = 0, statusMessage: statusText = '', rawHeaders } = incoming;
   const headers = rawHeaders.flatMap((name, i) =>

@@ -34,8 +34,8 @@ export function addCommonJsExports(record: ModuleRecord, exports: unknown): void
     .filter((name) => !(name in record.namespace))
     .map((name): [string, unknown] => [name, (exports as Record<string, unknown>)[name]]);
   for (const [name, value] of entries) addExport(record, name, () => value);
-  const whole = isAssigned ? exports : Object.fromEntries(entries);
-  if (isAssigned || entries.length > 0) addExport(record, 'default', () => whole);
+  const defaultExport = isAssigned ? exports : Object.fromEntries(entries);
+  if (isAssigned || entries.length > 0) addExport(record, 'default', () => defaultExport);
 }
 
 function missingExports(path: string): object {

@@ -31,22 +31,22 @@ const params = ['module', 'exports', 'require', '__loader'];
  * Evaluates a CommonJS entry and, once each, the files it imports, all in strict mode. Every call starts with fresh
  * modules, so that no state of one stage reaches the next. Returns what the entry exports.
  */
-export function evaluate(world: World, entry: string, code: string): object {
+export function evaluate(environment: World, entry: string, code: string): object {
   const loaded = new Map<string, ModuleRecord>();
 
   const load = (path: string, source: string, builtins: Builtins): ModuleRecord => {
     const record = createRecord(path);
-    if (builtins === world.forCode) loaded.set(path, record);
+    if (builtins === environment.forCode) loaded.set(path, record);
     const importName = (name: string): ModuleRecord => importFrom(path, name, builtins);
     const module = { exports: record.bindings };
     const require = (name: string): object => importName(name).bindings;
     // As in Vitest, `this` at the top of a file is the global object.
-    compile(world, path, source).call(
+    compile(environment, path, source).call(
       globalThis,
       module,
       module.exports,
       require,
-      loader(record, importName),
+      createLoader(record, importName),
     );
     addCommonJsExports(record, module.exports);
     return record;
@@ -54,17 +54,17 @@ export function evaluate(world: World, entry: string, code: string): object {
 
   const importFrom = (importer: string, name: string, builtins: Builtins): ModuleRecord => {
     if (!name.startsWith('.')) {
-      const found = builtin(world, importer, name, builtins) as Record<string, unknown>;
+      const found = builtin(environment, importer, name, builtins) as Record<string, unknown>;
       return { namespace: found, bindings: found };
     }
-    const path = resolveFile(world.modules, importer, name);
-    return loaded.get(path) ?? load(path, world.modules[path] as string, world.forCode);
+    const path = resolveFile(environment.modules, importer, name);
+    return loaded.get(path) ?? load(path, environment.modules[path] as string, environment.forCode);
   };
 
-  return load(entry, withoutInterop(code), world.forSuite).namespace;
+  return load(entry, withoutInterop(code), environment.forSuite).namespace;
 }
 
-const loader = (record: ModuleRecord, importName: (name: string) => ModuleRecord): Loader => ({
+const createLoader = (record: ModuleRecord, importName: (name: string) => ModuleRecord): Loader => ({
   export: (name, read) => addExport(record, name, read),
   exportAll(specifier) {
     const { namespace } = importName(specifier);
@@ -87,9 +87,9 @@ const withoutInterop = (bundle: string): string =>
       variable ? `${variable}require(${specifier})` : `__loader.namespace(${specifier})`,
   );
 
-function compile(world: World, path: string, source: string): ReturnType<World['compile']> {
+function compile(environment: World, path: string, source: string): ReturnType<World['compile']> {
   const parse: (text: string) => ReturnType<World['compile']> = (text) =>
-    world.compile(`'use strict';${text}`, path, params);
+    environment.compile(`'use strict';${text}`, path, params);
   try {
     return parse(source);
   } catch (thrown) {
@@ -100,10 +100,10 @@ function compile(world: World, path: string, source: string): ReturnType<World['
   }
 }
 
-function builtin(world: World, importer: string, name: string, allowed: Builtins): object {
+function builtin(environment: World, importer: string, name: string, allowed: Builtins): object {
   const found = Object.hasOwn(allowed, name) ? allowed[name] : undefined;
   if (found) return found;
-  if (Object.hasOwn(world.forSuite, name)) {
+  if (Object.hasOwn(environment.forSuite, name)) {
     throw new Error(`\`${name}\` can be imported by tests only: move the import out of \`${importer}\`.`);
   }
   throw new Error(

@@ -10,14 +10,14 @@ import { Buffer } from 'node:buffer';
 import { readFileSync, readSync } from 'node:fs';
 import process from 'node:process';
 import { Script } from 'node:vm';
-import { encodeEvent, plainInput } from '../runtimes/node-stream.ts';
+import { encodeEvent, plainInputEnv } from '../runtimes/stdio-protocol.ts';
 import type { Job } from '../core/runtime.ts';
 import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import type { EngineHost } from './host.ts';
 import { createOutput } from './node-output.ts';
 import { runJob } from './run-job.ts';
 import { serveHttp } from './serve-http.ts';
-import { standInBuffer } from './stand-in-buffer.ts';
+import { bufferShim } from './stand-in-buffer.ts';
 
 interface Envelope {
   secret: string;
@@ -33,28 +33,36 @@ const stdout = createOutput('stdout', () => exit(1));
 const stderr = createOutput('stderr', () => exit(1));
 
 /** What a browser's Worker does not have either, or what reaches out of this process. */
-const taken = ['process', 'Buffer', 'global', 'fetch', 'WebSocket', 'EventSource', 'BroadcastChannel'];
+const unsafeGlobals = [
+  'process',
+  'Buffer',
+  'global',
+  'fetch',
+  'WebSocket',
+  'EventSource',
+  'BroadcastChannel',
+];
 
-type Compiled = ReturnType<EngineHost['compile']>;
-const compiled = new Map<string, { code: string; body: Compiled }>();
+type ModuleFunction = ReturnType<EngineHost['compile']>;
+const compiled = new Map<string, { code: string; body: ModuleFunction }>();
 
 let onInput = (data: unknown): void => start(data as Envelope);
 
 // A promise that nothing will settle waits here for the watchdog, which ends with the grader.
-const grader = process.ppid;
+const graderPid = process.ppid;
 setInterval(() => {
-  if (process.ppid !== grader) exit(1);
+  if (process.ppid !== graderPid) exit(1);
 }, 1_000);
 
 // To load Node's streams takes longer than most stages do.
-if (process.env['LOCKSTEP_INPUT'] === plainInput.LOCKSTEP_INPUT) runAll().then(() => exit(0), fail);
+if (process.env['LOCKSTEP_INPUT'] === plainInputEnv.LOCKSTEP_INPUT) runAll().then(() => exit(0), fail);
 else listen();
 
 /** Runs jobs until the input ends, or one leaves a timer behind, which would go off in the next. */
 async function runAll(): Promise<void> {
   const timers = (): number => process.getActiveResourcesInfo().filter((kind) => kind === 'Timeout').length;
-  const own = timers();
-  for (let line = readLine(); line !== ''; line = timers() > own ? '' : readLine()) {
+  const ownTimers = timers();
+  for (let line = readLine(); line !== ''; line = timers() > ownTimers ? '' : readLine()) {
     const { secret, job } = JSON.parse(line) as { secret: string; job: Job };
     await runJob(job, createHost(secret));
   }
@@ -91,7 +99,7 @@ function listen(): void {
 function start({ secret, job }: Envelope): void {
   const path = process.argv[2];
   if (path !== undefined) job.modules = JSON.parse(readFileSync(path, 'utf8')) as Job['modules'];
-  if ('serve' in job) keep(job, secret);
+  if ('serve' in job) serve(job, secret);
   else run(job, secret);
 }
 
@@ -100,9 +108,9 @@ function run(job: Job, secret: string): void {
   void runJob(job, createHost(secret)).then(() => flushAndExit(0), fail);
 }
 
-function keep(job: ServeJob, secret: string): void {
-  void serveHttp(job, createHost<ServeEvent>(secret)).then((hear) => {
-    onInput = (data) => hear(data as ServeMessage);
+function serve(job: ServeJob, secret: string): void {
+  void serveHttp(job, createHost<ServeEvent>(secret)).then((onMessage) => {
+    onInput = (data) => onMessage(data as ServeMessage);
   }, fail);
 }
 
@@ -124,24 +132,24 @@ function createHost<Event>(secret: string): EngineHost<Event> {
     flush: () => stdout.flush(),
     compile,
     settle: () => new Promise((resolve) => setImmediate(resolve)),
-    onStrayError: (listener) => {
+    onUnhandledError: (listener) => {
       for (const name of ['unhandledRejection', 'uncaughtException'])
         process.removeAllListeners(name).on(name, listener);
     },
-    takeAway: () => {
-      for (const name of taken) Reflect.deleteProperty(globalThis, name);
-      Object.defineProperty(globalThis, 'Buffer', { value: standInBuffer });
+    removeUnsafeGlobals: () => {
+      for (const name of unsafeGlobals) Reflect.deleteProperty(globalThis, name);
+      Object.defineProperty(globalThis, 'Buffer', { value: bufferShim });
     },
   };
 }
 
 /** A file that comes again, in a later stage or job, keeps what V8 has learned of it. */
-function compile(code: string, path: string, params: readonly string[]): Compiled {
-  const known = compiled.get(path);
-  if (known?.code === code) return known.body;
+function compile(code: string, path: string, params: readonly string[]): ModuleFunction {
+  const cached = compiled.get(path);
+  if (cached?.code === code) return cached.body;
   // The function around it hides `Buffer`, which a browser's Worker does not have.
   const wrapped = `(function(Buffer){return function(${params.join(',')}){${code}\n}})()`;
-  const body = new Script(wrapped, { filename: `workspace/${path}` }).runInThisContext() as Compiled;
+  const body = new Script(wrapped, { filename: `workspace/${path}` }).runInThisContext() as ModuleFunction;
   compiled.set(path, { code, body });
   return body;
 }

@@ -5,7 +5,7 @@ import type { RunnerTestSuite } from 'vitest';
 import type { Failure } from '../../domain/report.ts';
 import { witness } from '../../kit/witness.ts';
 import type { EarlyFailure } from '../../kit/witness.ts';
-import { idleMs } from '../core/events.ts';
+import { idleIntervalMs } from '../core/events.ts';
 import type { Job, StageSuite } from '../core/runtime.ts';
 import { createConsole } from './console.ts';
 import { toFailure } from './failure.ts';
@@ -28,28 +28,30 @@ export async function runJob(job: Job, host: EngineHost): Promise<void> {
   const config = runnerConfig(job);
   provideState(config);
   let stage: StageRun | undefined;
-  const tellEarly = (failures: Failure[]): void => {
-    if (stage?.current !== undefined) host.emit({ type: 'test-failing', id: stage.current, failures });
+  const emitEarlyFailures = (failures: Failure[]): void => {
+    if (stage?.currentTest !== undefined)
+      host.emit({ type: 'test-failing', id: stage.currentTest, failures });
   };
-  host.onStrayError((error) => {
-    if (stage?.strays.push(strayFailure(error, job.modules)) === 1) tellEarly([...stage.strays]);
+  host.onUnhandledError((error) => {
+    if (stage?.unhandled.push(unhandledFailure(error, job.modules)) === 1)
+      emitEarlyFailures([...stage.unhandled]);
   });
-  witness.see = (failure) => tellEarly([earlyFailure(failure, job.modules)]);
+  witness.see = (failure) => emitEarlyFailures([earlyFailure(failure, job.modules)]);
   const console = createConsole((level, text) => {
     const line = {
       level,
       text,
       stage: stage?.id ?? '',
-      ...(stage?.current !== undefined && { test: stage.current }),
+      ...(stage?.currentTest !== undefined && { test: stage.currentTest }),
     };
     host.emit({ type: 'console', line });
   });
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
-  harden(job.stages.some(({ code }) => webValues.test(code)));
-  host.takeAway();
-  const restoreGlobals = rememberGlobals();
+  harden(job.stages.some(({ code }) => usesFetchTypes.test(code)));
+  host.removeUnsafeGlobals();
+  const restoreGlobals = snapshotGlobals();
   host.emit({ type: 'ready' });
-  const beat = setInterval(() => host.emit({ type: 'idle' }), idleMs);
+  const heartbeat = setInterval(() => host.emit({ type: 'idle' }), idleIntervalMs);
   for (const suite of job.stages) {
     stage = prepareStage(job, suite, host);
     const passed = await runStage(stage, config);
@@ -57,7 +59,7 @@ export async function runJob(job: Job, host: EngineHost): Promise<void> {
     restoreGlobals();
     if (!passed && job.stopAtFailure) break;
   }
-  clearInterval(beat);
+  clearInterval(heartbeat);
   host.emit({ type: 'finished' });
 }
 
@@ -65,8 +67,8 @@ export async function runJob(job: Job, host: EngineHost): Promise<void> {
  * Runs a stage that nobody hears of. Browsers compile code when it is first called: what every test needs has been
  * called once when a job comes.
  */
-export async function rehearse(host: EngineHost): Promise<void> {
-  const suite = { id: 'rehearsal', path: 'rehearsal.test.ts', code: rehearsal };
+export async function warmUp(host: EngineHost): Promise<void> {
+  const suite = { id: 'rehearsal', path: 'rehearsal.test.ts', code: warmUpSuite };
   const limits = { testMs: 1_000, suiteMs: 1_000, memoryMb: 64 };
   const job = { modules: {}, stages: [suite], decided: [], stopAtFailure: true, limits };
   const config = runnerConfig(job);
@@ -74,30 +76,30 @@ export async function rehearse(host: EngineHost): Promise<void> {
   await runStage(prepareStage(job, suite, { ...host, emit: () => undefined }), config);
 }
 
-const rehearsal = `const { describe, expect, it } = require('vitest');
+const warmUpSuite = `const { describe, expect, it } = require('vitest');
 const { story } = require('lockstep/kit');
 describe('a', () => it('b', story('c', (s) => expect(s.watch('d', { e: () => [{ f: 1 }] }).e()).toEqual([{ f: 1 }]))));`;
 
 /** Node loads these on first use, which takes 30 ms: they are frozen where a suite stands on them. */
-const webValues = /\b(?:Headers|Request|Response)\b/;
+const usesFetchTypes = /\b(?:Headers|Request|Response)\b/;
 
 const forSuite: Builtins = { vitest, 'lockstep/kit': kit };
 const forCode: Builtins = { 'lockstep/kit': kit };
 
 function prepareStage(job: Job, suite: StageSuite, host: EngineHost): StageRun {
-  const world = { modules: job.modules, forSuite, forCode, compile: host.compile };
+  const environment = { modules: job.modules, forSuite, forCode, compile: host.compile };
   return {
     id: suite.id,
     path: suite.path,
     load: () => {
-      evaluate(world, suite.path, suite.own ? (job.modules[suite.path] ?? '') : suite.code);
+      evaluate(environment, suite.path, suite.own ? (job.modules[suite.path] ?? '') : suite.code);
     },
     decided: new Set(job.decided),
     only: job.only,
     sources: job.modules,
     host,
-    current: undefined,
-    strays: [],
+    currentTest: undefined,
+    unhandled: [],
   };
 }
 
@@ -106,9 +108,9 @@ async function runStage(stage: StageRun, config: object): Promise<boolean> {
   const start = runner.now();
   const [file] = await startTests([stage.path], runner as unknown as Parameters<typeof startTests>[1]);
   await stage.host.settle();
-  runner.announceRest();
+  runner.reportRemaining();
   const errors = file ? suiteErrors(file) : [];
-  const failures = [...errors.map((error) => toFailure(error, stage.sources)), ...stage.strays.splice(0)];
+  const failures = [...errors.map((error) => toFailure(error, stage.sources)), ...stage.unhandled.splice(0)];
   if (file?.tasks.length === 0 && failures.length === 0) failures.push(noTests);
   stage.host.emit({ type: 'stage-finished', stage: stage.id, durationMs: runner.now() - start, failures });
   return file?.result?.state === 'pass' && failures.length === 0;
@@ -116,8 +118,8 @@ async function runStage(stage: StageRun, config: object): Promise<boolean> {
 
 /** What went wrong outside any test: at import, or in a hook of the file or of a `describe`. */
 function suiteErrors(suite: RunnerTestSuite): unknown[] {
-  const below = suite.tasks.flatMap((task) => (task.type === 'suite' ? suiteErrors(task) : []));
-  return [...(suite.result?.errors ?? []), ...below];
+  const nested = suite.tasks.flatMap((task) => (task.type === 'suite' ? suiteErrors(task) : []));
+  return [...(suite.result?.errors ?? []), ...nested];
 }
 
 const noTests: Failure = {
@@ -132,7 +134,7 @@ function earlyFailure({ error, story, why }: EarlyFailure, sources: Job['modules
   return toFailure({ ...(processError(copy) as object), story, why }, sources);
 }
 
-function strayFailure(error: unknown, sources: Job['modules']): Failure {
+function unhandledFailure(error: unknown, sources: Job['modules']): Failure {
   const failure = toFailure(processError(error), sources);
   return {
     ...failure,
@@ -147,7 +149,7 @@ const replaceable =
   setImmediate clearImmediate`.split(/\s+/);
 
 /** What one stage adds to the global object, or replaces there, is not there for the next. */
-function rememberGlobals(): () => void {
+function snapshotGlobals(): () => void {
   const keys = new Set(Reflect.ownKeys(globalThis));
   const before = new Map(
     replaceable.map((name) => [name, Reflect.getOwnPropertyDescriptor(globalThis, name)]),

@@ -14,9 +14,9 @@ export interface StageRun {
   sources: Readonly<Record<string, string>>;
   host: EngineHost;
   /** The test that runs now. */
-  current: string | undefined;
+  currentTest: string | undefined;
   /** Errors and rejections that nobody handled since the last test was announced. */
-  strays: Failure[];
+  unhandled: Failure[];
 }
 
 type Task = RunnerTestCase | RunnerTestSuite;
@@ -26,18 +26,18 @@ const now = performance.now.bind(performance);
 /** The `VitestRunner` of one stage: it tells the host what happens, as it happens. */
 export function createRunner(stage: StageRun, config: object) {
   const ids = new Map<Task, string>();
-  const said = new Set<string>(stage.decided);
+  const reported = new Set<string>(stage.decided);
 
   const finish = (
     id: string,
     outcome: Outcome,
     durationMs: number,
     failures: Failure[],
-    handedOver: { value?: string } = {},
+    output: { value?: string } = {},
   ): void => {
-    if (said.has(id)) return;
-    said.add(id);
-    stage.host.emit({ type: 'test-finished', id, outcome, durationMs, failures, ...handedOver });
+    if (reported.has(id)) return;
+    reported.add(id);
+    stage.host.emit({ type: 'test-finished', id, outcome, durationMs, failures, ...output });
   };
 
   return {
@@ -47,10 +47,10 @@ export function createRunner(stage: StageRun, config: object) {
       stage.load();
     },
     onCollected([file]: RunnerTestFile[]): void {
-      const all = file ? nameTests(stage.id, file, ids) : [];
-      const one = all.filter(({ id }) => id === stage.only);
-      const tests = one.length > 0 ? one : all;
-      const isNarrowed = one.length > 0 || stage.only === null;
+      const all = file ? assignTestIds(stage.id, file, ids) : [];
+      const selected = all.filter(({ id }) => id === stage.only);
+      const tests = selected.length > 0 ? selected : all;
+      const isNarrowed = selected.length > 0 || stage.only === null;
       for (const [task, id] of ids) {
         if (stage.decided.has(id) || (isNarrowed && id !== stage.only)) task.mode = 'skip';
       }
@@ -59,7 +59,7 @@ export function createRunner(stage: StageRun, config: object) {
     async onBeforeRunTask(task: RunnerTestCase): Promise<void> {
       const id = ids.get(task);
       if (id === undefined || task.mode === 'skip' || task.mode === 'todo') return;
-      stage.current = id;
+      stage.currentTest = id;
       stage.host.emit({ type: 'test-started', id, limitMs: task.timeout });
       await stage.host.flush?.();
     },
@@ -70,18 +70,18 @@ export function createRunner(stage: StageRun, config: object) {
     async onAfterRunTask(task: RunnerTestCase): Promise<void> {
       await stage.host.settle();
       const id = ids.get(task);
-      stage.current = undefined;
+      stage.currentTest = undefined;
       if (id === undefined) return;
       const failures = [
         ...(task.result?.errors ?? []).map((error) => toFailure(error, stage.sources)),
-        ...stage.strays.splice(0),
+        ...stage.unhandled.splice(0),
       ];
       const { value } = task.meta as { value?: unknown };
-      const handedOver = typeof value === 'string' ? { value } : {};
-      finish(id, outcomeOf(task, failures), task.result?.duration ?? 0, failures, handedOver);
+      const output = typeof value === 'string' ? { value } : {};
+      finish(id, outcomeOf(task, failures), task.result?.duration ?? 0, failures, output);
     },
     /** Reports what the runner passed over in silence: skipped tests, and all tests after a broken hook. */
-    announceRest(): void {
+    reportRemaining(): void {
       for (const [task, id] of ids) {
         const failures = (task.result?.errors ?? []).map((error) => toFailure(error, stage.sources));
         finish(id, task.result?.state === 'fail' ? 'failed' : 'skipped', 0, failures);
@@ -102,8 +102,9 @@ const noAssertions = {
 /** Holds a test to `expect.assertions(n)` and `expect.hasAssertions()`. */
 function checkAssertionCount(): void {
   const state = expect.getState();
-  const wanted = state.expectedAssertionsNumber ?? null;
-  if (wanted !== null && state.assertionCalls !== wanted) throw state.expectedAssertionsNumberErrorGen?.();
+  const expected = state.expectedAssertionsNumber ?? null;
+  if (expected !== null && state.assertionCalls !== expected)
+    throw state.expectedAssertionsNumberErrorGen?.();
   if (state.isExpectingAssertions && state.assertionCalls === 0) throw state.isExpectingAssertionsError;
 }
 
@@ -113,12 +114,12 @@ function outcomeOf(task: RunnerTestCase, failures: Failure[]): Outcome {
 }
 
 /** Lists the tests as written; titles that occur twice get a number, so that every id is unique. */
-function nameTests(stage: string, file: RunnerTestFile, ids: Map<Task, string>): TestRef[] {
+function assignTestIds(stage: string, file: RunnerTestFile, ids: Map<Task, string>): TestRef[] {
   const tests: TestRef[] = [];
   const seen = new Map<string, number>();
-  const visit = (tasks: Task[], above: string[]): void => {
+  const visit = (tasks: Task[], parents: string[]): void => {
     for (const task of tasks) {
-      const path = task.name === '' ? above : [...above, task.name];
+      const path = task.name === '' ? parents : [...parents, task.name];
       if (task.type === 'suite') visit(task.tasks, path);
       else {
         const name = `${stage} › ${path.join(' › ')}`;

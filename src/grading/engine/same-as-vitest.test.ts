@@ -40,7 +40,8 @@ function suiteOf({ test }: ModuleCase): string {
 /** Runs all cases with `vitest run`, each in its own folder. */
 async function runVitest(): Promise<Map<string, string>> {
   const cwd = join(temp, 'plain');
-  for (const one of cases) await writeFiles(join(cwd, one.id), { ...one.files, 'up.test.ts': suiteOf(one) });
+  for (const moduleCase of cases)
+    await writeFiles(join(cwd, moduleCase.id), { ...moduleCase.files, 'up.test.ts': suiteOf(moduleCase) });
   const flags = ['--pool=threads', '--no-isolate', '--reporter=json', '--outputFile=results.json'];
   const args = [join(packageFolder('vitest'), 'vitest.mjs'), 'run', ...flags];
   await new Promise((resolve) => execFile(process.execPath, args, { cwd }, resolve));
@@ -73,32 +74,32 @@ async function gradeHidden(folder: string, hidden: Files, workspace: Files): Pro
   );
 }
 
-describe.each(cases)('$name', ({ id, ...one }) => {
-  const suite = { 'up.test.ts': suiteOf(one) };
-  const { workspace = /^passed$/, hidden = /^passed$/ } = one.unsupported ?? {};
+describe.each(cases)('$name', ({ id, ...moduleCase }) => {
+  const suite = { 'up.test.ts': suiteOf(moduleCase) };
+  const { workspace = /^passed$/, hidden = /^passed$/ } = moduleCase.unsupported ?? {};
 
   it('passes in plain Vitest', () => {
     expect(vitestVerdicts.get(id)).toBe('passed');
   });
 
   it('in a learner’s files, under a hidden suite', async () => {
-    expect(await gradeHidden(`${id}-learner`, suite, one.files)).toMatch(workspace);
+    expect(await gradeHidden(`${id}-learner`, suite, moduleCase.files)).toMatch(workspace);
   });
 
   it('in a learner’s files, under their own test', async () => {
     const own = { id: 'own', path: 'up.test.ts', code: '', own: true };
-    expect(await verdictOf({ ...one.files, ...suite }, own)).toMatch(workspace);
+    expect(await verdictOf({ ...moduleCase.files, ...suite }, own)).toMatch(workspace);
   });
 
   it('in the helpers of a hidden suite', async () => {
-    expect(await gradeHidden(`${id}-helper`, { ...one.files, ...suite }, {})).toMatch(hidden);
+    expect(await gradeHidden(`${id}-helper`, { ...moduleCase.files, ...suite }, {})).toMatch(hidden);
   });
 
   // A learner's file cannot import a helper.
-  const { 'a.ts': helper, ...rest } = one.files;
+  const { 'a.ts': helper, ...rest } = moduleCase.files;
   const others = Object.values(rest);
   if (helper === undefined || others.length === 0 || others.some((text) => text.includes("'./a'"))) return;
-  if (one.unsupported) return;
+  if (moduleCase.unsupported) return;
 
   it('in a helper that imports a learner’s files', async () => {
     expect(await gradeHidden(`${id}-mixed`, { 'a.ts': helper, ...suite }, rest)).toBe('passed');

@@ -3,7 +3,7 @@ import { processError } from 'vitest/internal/browser';
 import type { Failure, Location } from '../../domain/report.ts';
 import type { ServeEvent, ServeJob } from '../core/serve-protocol.ts';
 import { awakeTimeout } from '../core/suspend-aware-timer.ts';
-import type { Clockwork } from '../core/suspend-aware-timer.ts';
+import type { Timers } from '../core/suspend-aware-timer.ts';
 import { createConsole } from './console.ts';
 import { toFailure } from './failure.ts';
 import { harden } from './harden.ts';
@@ -15,15 +15,15 @@ export interface App {
   /** Where its handler is written, if that can be seen. */
   handler: Location | undefined;
   /** Has a request answered, and the answer read. Rejects with what the handler threw, if it gives no `Response`, or too late. */
-  answer<T>(request: Request, read: (response: Response) => Promise<T>): Promise<T>;
-  fail(error: unknown): Failure;
+  handle<T>(request: Request, read: (response: Response) => Promise<T>): Promise<T>;
+  toFailure(error: unknown): Failure;
 }
 
 type Handler = (request: Request) => unknown;
 
 // Captured before any learner code is loaded.
 const { setTimeout, clearTimeout } = globalThis;
-const clock: Clockwork = {
+const clock: Timers = {
   // Browsers refuse a timer that is called as a method of something else.
   setTimeout: (action, ms) => setTimeout(action, ms),
   clearTimeout: (timer) => clearTimeout(timer),
@@ -33,16 +33,16 @@ const apply = Reflect.apply;
 const sourceOf = Function.prototype.toString;
 
 /** Makes this world ready for learner code, as for a verdict; what that prints and what it leaves unhandled is told. */
-export function prepareWorld(job: ServeJob, host: EngineHost<ServeEvent>): void {
-  host.onStrayError((error) => host.emit({ type: 'stray', failure: describe(error, job.modules) }));
+export function prepareSandbox(job: ServeJob, host: EngineHost<ServeEvent>): void {
+  host.onUnhandledError((error) => host.emit({ type: 'stray', failure: describeError(error, job.modules) }));
   const console = createConsole((level, text) => host.emit({ type: 'console', line: { level, text } }));
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
   harden(true);
-  host.takeAway();
+  host.removeUnsafeGlobals();
 }
 
 /** Throws whatever the learner's files throw while they load, or says what is missing. */
-function openApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App {
+function loadApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App {
   const builtins = { 'lockstep/kit': kit };
   const world = { modules: job.modules, forSuite: builtins, forCode: builtins, compile: host.compile };
   const { serve } = evaluate(world, 'serve.ts', job.serve) as { serve: (baseUrl: string) => unknown };
@@ -53,38 +53,38 @@ function openApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): 
       `The server has to be an object with a method \`fetch\`, but it is ${kit.print(app)}.`,
     );
   }
-  const handler = placeOf(fetch, job.modules);
+  const handler = locateFunction(fetch, job.modules);
   return {
     handler,
-    answer: (request, read) => {
-      const asked = async () => read(checked(await apply(fetch, app, [request])));
-      return within(job.limits.testMs, asked());
+    handle: (request, read) => {
+      const respond = async () => read(requireResponse(await apply(fetch, app, [request])));
+      return withTimeout(job.limits.testMs, respond());
     },
-    fail(error) {
-      const failure = describe(error, job.modules);
-      if (!(error instanceof WrongAnswer)) return { ...failure, why: failure.why ?? threw };
+    toFailure(error) {
+      const failure = describeError(error, job.modules);
+      if (!(error instanceof InvalidResponseError)) return { ...failure, why: failure.why ?? threwHint };
       return { ...failure, kind: error.kind, why: error.why, ...(handler && { location: handler }) };
     },
   };
 }
 
 /** Loads the server, and says that it is ready or why it is not. */
-export function openAndTell(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App | undefined {
+export function loadAndReport(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App | undefined {
   try {
-    const app = openApp(job, baseUrl, host);
+    const app = loadApp(job, baseUrl, host);
     host.emit({ type: 'ready', ...(app.handler && { handler: app.handler }) });
     return app;
   } catch (error) {
-    host.emit({ type: 'unready', failure: describe(error, job.modules) });
+    host.emit({ type: 'unready', failure: describeError(error, job.modules) });
     return undefined;
   }
 }
 
-const describe = (error: unknown, sources: ServeJob['modules']): Failure =>
+const describeError = (error: unknown, sources: ServeJob['modules']): Failure =>
   toFailure(processError(error), sources);
 
 /** A handler that did not throw, and did not answer as it has to. */
-class WrongAnswer extends Error {
+class InvalidResponseError extends Error {
   readonly why: string;
   readonly kind: Failure['kind'];
   constructor(message: string, why: string, kind: Failure['kind'] = 'error') {
@@ -94,33 +94,33 @@ class WrongAnswer extends Error {
   }
 }
 
-const threw =
+const threwHint =
   'What a handler throws reaches nobody who sent a request: to them the server has failed, with status 500.';
-const notResponse = 'Everything that a server says is a `Response`, also that something was not found.';
-const unsettled =
+const notResponseHint = 'Everything that a server says is a `Response`, also that something was not found.';
+const unsettledHint =
   'Usually a promise that is never settled. Whoever sent the request would wait until they give up.';
 
-function checked(response: unknown): Response {
+function requireResponse(response: unknown): Response {
   if (response instanceof Response && response.type !== 'error') return response;
   const message = `\`fetch\` has to give a \`Response\`, but it gave ${kit.print(response)}.`;
-  throw new WrongAnswer(message, notResponse);
+  throw new InvalidResponseError(message, notResponseHint);
 }
 
-async function within<T>(ms: number, answer: Promise<T>): Promise<T> {
+async function withTimeout<T>(ms: number, promise: Promise<T>): Promise<T> {
   let stop = (): void => undefined;
-  const late = new Promise<never>((_, reject) => {
+  const timeout = new Promise<never>((_, reject) => {
     const message = `The handler had not answered after ${String(ms)} ms.`;
-    stop = awakeTimeout(() => reject(new WrongAnswer(message, unsettled, 'timeout')), ms, clock);
+    stop = awakeTimeout(() => reject(new InvalidResponseError(message, unsettledHint, 'timeout')), ms, clock);
   });
   try {
-    return await Promise.race([answer, late]);
+    return await Promise.race([promise, timeout]);
   } finally {
     stop();
   }
 }
 
 /** Where a function is written: its own text, looked up in the compiled files, whose lines are those of the source. */
-function placeOf(fn: Handler, sources: ServeJob['modules']): Location | undefined {
+function locateFunction(fn: Handler, sources: ServeJob['modules']): Location | undefined {
   const text = apply(sourceOf, fn, []);
   for (const [file, code] of Object.entries(sources)) {
     const index = code.indexOf(text);

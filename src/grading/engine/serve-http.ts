@@ -3,17 +3,17 @@ import type { Failure } from '../../domain/report.ts';
 import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import type { EngineHost } from './host.ts';
 import { readRequest, writeResponse } from './http-adapter.ts';
-import { sendOver } from './http-client.ts';
-import { openAndTell, prepareWorld } from './serve-app.ts';
+import { sendRequest } from './http-client.ts';
+import { loadAndReport, prepareSandbox } from './serve-app.ts';
 import type { App } from './serve-app.ts';
 
 const firstPort = 3000;
 const now = performance.now.bind(performance);
 
 /** Tells the console's own requests from those of a preview; it is taken off before the handler sees it. */
-const mark = 'x-lockstep-console';
+const consoleHeader = 'x-lockstep-console';
 
-type Asked = Extract<ServeMessage, { type: 'request' }>;
+type RequestMessage = Extract<ServeMessage, { type: 'request' }>;
 
 /**
  * Keeps a learner's server as a real one: HTTP on a port, from 3000 on. The console's requests go through the
@@ -24,19 +24,19 @@ export async function serveHttp(
   host: EngineHost<ServeEvent>,
 ): Promise<(message: ServeMessage) => void> {
   const http = await import('node:http');
-  prepareWorld(job, host);
+  prepareSandbox(job, host);
   let app: App | undefined;
   let url = new URL('http://localhost');
   const failures = new Map<string, Failure>();
 
-  const answer = async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
-    const id = takeMark(incoming);
+  const handleRequest = async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
+    const id = takeConsoleId(incoming);
     try {
       if (!app) throw new Error('This server is not ready.');
       const request = await readRequest(incoming, url.origin);
-      await app.answer(request, (response) => writeResponse(response, outgoing));
+      await app.handle(request, (response) => writeResponse(response, outgoing));
     } catch (error) {
-      const failure = app?.fail(error);
+      const failure = app?.toFailure(error);
       if (failure && id !== undefined) failures.set(id, failure);
       else if (failure) host.emit({ type: 'stray', failure });
       if (!outgoing.headersSent) outgoing.writeHead(500, { 'content-type': 'text/plain' });
@@ -44,12 +44,12 @@ export async function serveHttp(
     }
   };
 
-  const ask = async ({ id, request }: Asked): Promise<void> => {
+  const sendConsoleRequest = async ({ id, request }: RequestMessage): Promise<void> => {
     const start = now();
-    const marked = { ...request, headers: [...request.headers, [mark, String(id)] as const] };
-    const response = await sendOver(http, { port, host: url.host }, marked).catch(toError);
+    const marked = { ...request, headers: [...request.headers, [consoleHeader, String(id)] as const] };
+    const response = await sendRequest(http, { port, host: url.host }, marked).catch(toError);
     const failure =
-      failures.get(String(id)) ?? (response instanceof Error ? unanswered(response) : undefined);
+      failures.get(String(id)) ?? (response instanceof Error ? noResponseFailure(response) : undefined);
     failures.delete(String(id));
     host.emit({
       type: 'answered',
@@ -62,25 +62,25 @@ export async function serveHttp(
   };
 
   const port = await listen(
-    http.createServer((...exchange) => void answer(...exchange)),
+    http.createServer((...exchange) => void handleRequest(...exchange)),
     firstPort,
   );
   host.emit({ type: 'listening', port });
   return (message) => {
-    if (message.type === 'request') return void ask(message);
+    if (message.type === 'request') return void sendConsoleRequest(message);
     url = new URL(message.baseUrl);
-    app = openAndTell(job, message.baseUrl, host);
+    app = loadAndReport(job, message.baseUrl, host);
   };
 }
 
-function takeMark({ rawHeaders }: IncomingMessage): string | undefined {
-  const index = rawHeaders.findIndex((name, i) => i % 2 === 0 && name === mark);
+function takeConsoleId({ rawHeaders }: IncomingMessage): string | undefined {
+  const index = rawHeaders.findIndex((name, i) => i % 2 === 0 && name === consoleHeader);
   return index < 0 ? undefined : rawHeaders.splice(index, 2)[1];
 }
 
 const toError = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)));
 
-const unanswered = ({ message }: Error): Failure => ({
+const noResponseFailure = ({ message }: Error): Failure => ({
   kind: 'error',
   message: `The request got no answer over HTTP: ${message}.`,
 });

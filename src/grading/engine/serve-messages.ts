@@ -1,40 +1,40 @@
 import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import type { EngineHost } from './host.ts';
-import { openAndTell, prepareWorld } from './serve-app.ts';
+import { loadAndReport, prepareSandbox } from './serve-app.ts';
 import type { App } from './serve-app.ts';
-import { fromResponse, toRequest } from './wire.ts';
+import { fromResponse, toRequest } from './http-data.ts';
 
 const now = performance.now.bind(performance);
 
 /** Keeps a learner's server without a network: each request is a message. Returns what hears them. */
 export function serveMessages(job: ServeJob, host: EngineHost<ServeEvent>): (message: ServeMessage) => void {
-  prepareWorld(job, host);
+  prepareSandbox(job, host);
   let app: App | undefined;
   let baseUrl = '';
   host.emit({ type: 'listening' });
   return (message) => {
     if (message.type === 'open') {
       ({ baseUrl } = message);
-      app = openAndTell(job, baseUrl, host);
-    } else if (app) void answer(app, message, baseUrl, host);
+      app = loadAndReport(job, baseUrl, host);
+    } else if (app) void handleRequest(app, message, baseUrl, host);
   };
 }
 
-async function answer(
+async function handleRequest(
   app: App,
-  { id, request: asked }: Extract<ServeMessage, { type: 'request' }>,
+  { id, request }: Extract<ServeMessage, { type: 'request' }>,
   baseUrl: string,
   host: EngineHost<ServeEvent>,
 ): Promise<void> {
   const start = now();
   let dropped: string[] = [];
-  const say = (outcome: object): void =>
+  const emitOutcome = (outcome: object): void =>
     host.emit({ type: 'answered', id, durationMs: now() - start, dropped, ...outcome });
   try {
-    const made = toRequest(asked, baseUrl);
-    dropped = made.dropped;
-    say({ response: await app.answer(made.request, fromResponse) });
+    const converted = toRequest(request, baseUrl);
+    dropped = converted.dropped;
+    emitOutcome({ response: await app.handle(converted.request, fromResponse) });
   } catch (error) {
-    say({ failure: app.fail(error) });
+    emitOutcome({ failure: app.toFailure(error) });
   }
 }

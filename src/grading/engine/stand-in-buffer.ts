@@ -22,7 +22,7 @@ function concat(parts: readonly Uint8Array[]): Uint8Array {
  * What Node's `Request` and `Response` (undici) look up in the global `Buffer` when they read a body. The real
  * one must not stay: its pool is memory that the engine uses too. Multipart forms need more, and fail.
  */
-export const standInBuffer = Object.freeze(
+export const bufferShim = Object.freeze(
   // A function with a prototype: others ask whether a value is an instance of it.
   Object.assign(function Buffer() {}, {
     alloc,

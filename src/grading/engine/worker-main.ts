@@ -7,7 +7,7 @@ import type { Job } from '../core/runtime.ts';
 import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import { harden } from './harden.ts';
 import type { EngineHost } from './host.ts';
-import { rehearse, runJob } from './run-job.ts';
+import { warmUp, runJob } from './run-job.ts';
 import { serveMessages } from './serve-messages.ts';
 
 const scope = globalThis as unknown as Record<string, unknown> & {
@@ -18,7 +18,7 @@ const scope = globalThis as unknown as Record<string, unknown> & {
 const evaluate = globalThis.eval;
 const post = MessagePort.prototype.postMessage;
 
-const taken =
+const unsafeGlobals =
   `postMessage close Worker SharedWorker importScripts fetch XMLHttpRequest WebSocket WebSocketStream
   EventSource WebTransport indexedDB caches BroadcastChannel Notification FileReaderSync webkitRequestFileSystem
   webkitRequestFileSystemSync webkitResolveLocalFileSystemURL webkitResolveLocalFileSystemSyncURL`.split(
@@ -27,7 +27,7 @@ const taken =
 
 // A Worker stands ready before its job is there: nobody waits for this.
 harden(true);
-const ready = rehearse(createHost(new MessageChannel().port1)).catch(() => undefined);
+const ready = warmUp(createHost(new MessageChannel().port1)).catch(() => undefined);
 
 scope.addEventListener('message', ({ ports: [port] }: MessageEvent) => {
   if (!port) return;
@@ -41,8 +41,8 @@ scope.addEventListener('message', ({ ports: [port] }: MessageEvent) => {
 
 function begin(job: Job | ServeJob, port: MessagePort): void {
   if (!('serve' in job)) return void runJob(job, createHost(port));
-  const hear = serveMessages(job, createHost<ServeEvent>(port));
-  port.onmessage = ({ data }: MessageEvent<ServeMessage>) => hear(data);
+  const onMessage = serveMessages(job, createHost<ServeEvent>(port));
+  port.onmessage = ({ data }: MessageEvent<ServeMessage>) => onMessage(data);
 }
 
 function createHost<Event>(port: MessagePort): EngineHost<Event> {
@@ -57,8 +57,8 @@ function createHost<Event>(port: MessagePort): EngineHost<Event> {
     settle: async () => {
       for (let tasks = 0; tasks < 4; tasks += 1) await nextTask();
     },
-    takeAway,
-    onStrayError: (listener) => {
+    removeUnsafeGlobals,
+    onUnhandledError: (listener) => {
       scope.addEventListener('unhandledrejection', (event: PromiseRejectionEvent) => {
         event.preventDefault();
         listener(event.reason);
@@ -71,8 +71,8 @@ function createHost<Event>(port: MessagePort): EngineHost<Event> {
   };
 }
 
-function takeAway(): void {
+function removeUnsafeGlobals(): void {
   for (let object: object | null = globalThis; object; object = Reflect.getPrototypeOf(object)) {
-    for (const name of taken) if (Object.hasOwn(object, name)) Reflect.deleteProperty(object, name);
+    for (const name of unsafeGlobals) if (Object.hasOwn(object, name)) Reflect.deleteProperty(object, name);
   }
 }

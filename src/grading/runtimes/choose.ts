@@ -6,7 +6,7 @@ import type { BootStatus, WebContainerBoot } from './webcontainer/boot-status.ts
 import { shouldBoot } from './webcontainer/permission.ts';
 
 /** What the learner wants: `auto` takes a WebContainer where one has booted, a Worker otherwise. */
-export type Preference = 'auto' | 'worker' | 'webcontainer';
+export type RuntimePreference = 'auto' | 'worker' | 'webcontainer';
 
 /** How far the runtimes are; `reason` says why a WebContainer did not boot, for the learner. */
 export interface RuntimeStatus {
@@ -22,12 +22,12 @@ export interface RuntimeChoice {
 }
 
 /** Long enough for a first visit on a slow line, in ms; nobody waits for it: the Worker grades meanwhile. */
-const bootMs = 60_000;
+const bootTimeoutMs = 60_000;
 
 let boot: WebContainerBoot | undefined;
 
 const pageBoot = (): WebContainerBoot => {
-  boot ??= createWebContainerBoot({ engineUrl: gradingUrls.nodeEngineUrl, timeoutMs: bootMs });
+  boot ??= createWebContainerBoot({ engineUrl: gradingUrls.nodeEngineUrl, timeoutMs: bootTimeoutMs });
   return boot;
 };
 
@@ -35,7 +35,7 @@ const pageBoot = (): WebContainerBoot => {
  * Gets the runtimes ready in the background: the Worker at once, a WebContainer after `begin`, if `shouldBoot`
  * says so. `choose` answers at once, with what is ready at that moment.
  */
-export function prepareRuntimes(preference: Preference) {
+export function prepareRuntimes(preference: RuntimePreference) {
   const worker = workerRuntime();
   worker.warm();
   const container = pageBoot();
@@ -58,7 +58,7 @@ export function prepareRuntimes(preference: Preference) {
 
 /** The rule of choice: never wait, and say so if it is not what was asked for. */
 export function chooseRuntime(
-  preference: Preference,
+  preference: RuntimePreference,
   container: Pick<WebContainerBoot, 'status'> & { runtime(): Runtime | undefined },
   worker: Runtime,
 ): RuntimeChoice {

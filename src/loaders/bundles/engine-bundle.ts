@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { CourseError } from '../../domain/course-error.ts';
-import { writeWhole } from '../../grading/runtimes/node/code-cache.ts';
+import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import { courseRoot, realPath, root } from '../root.ts';
 
 const engineDir = join(root, 'src/grading/engine');
@@ -70,7 +70,7 @@ const edits: Edit[] = [
   {
     why: 'what was thrown and is no error is told by its value',
     find: /if \(!_err \|\| typeof _err !== "object"\) return \{ message: String\(_err\) \};\s*const err = _err;/g,
-    put: 'const err = errorOf(_err);',
+    put: 'const err = toErrorObject(_err);',
     places: 1,
   },
   {
@@ -126,7 +126,11 @@ const shared: BuildOptions = {
   define: { 'process.env.NODE_ENV': '"production"' },
   mainFields: ['module', 'main'],
   conditions: ['import', 'module'],
-  inject: [join(engineDir, 'vault.ts'), join(engineDir, 'failure-headline.ts'), join(engineDir, 'thrown.ts')],
+  inject: [
+    join(engineDir, 'vault.ts'),
+    join(engineDir, 'failure-headline.ts'),
+    join(engineDir, 'thrown-value.ts'),
+  ],
   banner: { js: '"use strict";' },
   absWorkingDir: root,
   logLevel: 'silent',
@@ -150,8 +154,8 @@ const bundles = new Map<string, Promise<string>>();
 
 /** The engine as one file: for the Worker, for a WebContainer's Node, or for this computer's. Built once a process. */
 export function bundleEngine(variant: keyof typeof variants): Promise<string> {
-  const known = bundles.get(variant);
-  if (known) return known;
+  const cached = bundles.get(variant);
+  if (cached) return cached;
   const bundle = build({ ...shared, ...variants[variant] }).then(
     ({ outputFiles }) => outputFiles?.[0]?.text ?? '',
   );
@@ -166,6 +170,6 @@ export async function writeNodeEngine(): Promise<string> {
   const folder = realPath(join(courseRoot, '.cache/engine'));
   const path = join(folder, `${hash}.cjs`);
   await mkdir(folder, { recursive: true });
-  if (!existsSync(path)) writeWhole(path, code);
+  if (!existsSync(path)) writeFileAtomically(path, code);
   return path;
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { writeNodeEngine } from '../../../loaders/bundles/engine-bundle.ts';
-import { encodeInput } from '../node-stream.ts';
+import { encodeInput } from '../stdio-protocol.ts';
 import { launchFiles } from './code-cache.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'code-cache-'));

@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, renameSync, writeFileSync } from 'node:fs';
-import { plainInput } from '../node-stream.ts';
+import { plainInputEnv } from '../stdio-protocol.ts';
 import type { Job } from '../../core/runtime.ts';
 
 /** Runs the engine from the cache, or else hands a cache over when it ends. V8 ignores one that does not fit. */
@@ -20,7 +20,7 @@ script.runInThisContext()(require);
 `;
 
 /** Calls what most suites call, and fails as they do. */
-const exercise = `const { describe, expect, it } = require('vitest');
+const warmUpSuite = `const { describe, expect, it } = require('vitest');
 const { fc, outcome, property, story } = require('lockstep/kit');
 const of = fc.tuple(fc.nat(3), fc.array(fc.record({ a: fc.constantFrom('b', 'c'), d: fc.integer() })));
 describe.each([1])('%s', () => {
@@ -34,7 +34,7 @@ describe.each([1])('%s', () => {
 
 const job: Job = {
   modules: {},
-  stages: [{ id: 'exercise', path: 'exercise.test.ts', code: exercise }],
+  stages: [{ id: 'exercise', path: 'exercise.test.ts', code: warmUpSuite }],
   decided: [],
   stopAtFailure: true,
   limits: { testMs: 60_000, suiteMs: 60_000, memoryMb: 64 },
@@ -42,27 +42,27 @@ const job: Job = {
 
 /** The files that Node is started with to run `engine` under these flags of V8. They are made once, beside it. */
 export function launchFiles(engine: string, flags: readonly string[]): string[] {
-  const key = JSON.stringify([process.version, process.arch, flags, launcher, exercise]);
+  const key = JSON.stringify([process.version, process.arch, flags, launcher, warmUpSuite]);
   const stem = `${engine}.${createHash('sha256').update(key).digest('hex').slice(0, 16)}`;
   const [start, cache] = [`${stem}.cjs`, `${stem}.bin`];
   if (!existsSync(cache)) {
-    writeWhole(start, launcher);
+    writeFileAtomically(start, launcher);
     const { status, output } = spawnSync(process.execPath, [...flags, start, engine], {
       input: JSON.stringify({ secret: '', job }),
       stdio: ['pipe', 'ignore', 'ignore', 'pipe'],
-      env: plainInput,
+      env: plainInputEnv,
       maxBuffer: Infinity,
       timeout: job.limits.suiteMs,
     });
     if (status !== 0 || !output[3]) return [engine]; // It runs without, or says itself why not.
-    writeWhole(cache, output[3]);
+    writeFileAtomically(cache, output[3]);
   }
   return [start, engine, cache];
 }
 
 /** Writes a file so that other processes never read half of it. */
-export function writeWhole(path: string, content: string | Uint8Array): void {
-  const draft = `${path}.${randomUUID()}`;
-  writeFileSync(draft, content);
-  renameSync(draft, path);
+export function writeFileAtomically(path: string, content: string | Uint8Array): void {
+  const temporary = `${path}.${randomUUID()}`;
+  writeFileSync(temporary, content);
+  renameSync(temporary, path);
 }

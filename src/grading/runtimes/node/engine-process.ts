@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
-import { createEventReader, createSecret, explainEnd, plainInput } from '../node-stream.ts';
+import { createEventReader, createSecret, explainExit, plainInputEnv } from '../stdio-protocol.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
 import { launchFiles } from './code-cache.ts';
 import { limitProcess } from './limit-process.ts';
@@ -19,7 +19,7 @@ export function startEngine(engine: string, memoryMb: number): EngineProcess {
   const child = spawnEngine(engine, memoryMb);
   const kill = (): void => void child.kill('SIGKILL');
   process.once('exit', kill);
-  const death = deathOf(child).finally(() => process.off('exit', kill));
+  const exited = waitForExit(child).finally(() => process.off('exit', kill));
   let isLimited = false;
   const limit = (job: Job): void => {
     if (!isLimited && child.pid !== undefined) limitProcess(child.pid, job);
@@ -37,11 +37,11 @@ export function startEngine(engine: string, memoryMb: number): EngineProcess {
         child.stdout.removeAllListeners('data').on('data', reader.read);
         child.stdin.write(`${JSON.stringify({ secret, job })}\n`);
         signal.addEventListener('abort', kill, { once: true });
-        void death.then(resolve);
+        void exited.then(resolve);
       }).finally(() => signal.removeEventListener('abort', kill)),
     end() {
       kill();
-      return death;
+      return exited;
     },
   };
 }
@@ -53,23 +53,21 @@ function spawnEngine(engine: string, memoryMb: number): ChildProcessWithoutNullS
     ...tuning(memoryMb),
   ];
   const files = launchFiles(engine, flags);
-  const rights = ['--permission', ...files.map((file) => `--allow-fs-read=${file}`), '--no-warnings'];
+  const permissions = ['--permission', ...files.map((file) => `--allow-fs-read=${file}`), '--no-warnings'];
   // Nothing of the grader's own environment is the learner's business.
-  const child = spawn(process.execPath, [...flags, ...rights, ...files], { env: plainInput });
+  const child = spawn(process.execPath, [...flags, ...permissions, ...files], { env: plainInputEnv });
   child.stdin.on('error', () => undefined);
   child.stdout.setEncoding('utf8');
   return child;
 }
 
-function deathOf(child: ChildProcessWithoutNullStreams): Promise<Exit> {
-  let complaint = '';
-  child.stderr
-    .setEncoding('utf8')
-    .on('data', (text: string) => (complaint = `${complaint}${text}`.slice(-4_000)));
+function waitForExit(child: ChildProcessWithoutNullStreams): Promise<Exit> {
+  let stderr = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = `${stderr}${text}`.slice(-4_000)));
   return new Promise((resolve) => {
     child.on('error', (error) => resolve({ how: 'died', reason: error.message }));
     child.on('close', (code, killedBy) =>
-      resolve({ how: 'died', reason: explainEnd(killedBy ?? `code ${String(code)}`, complaint) }),
+      resolve({ how: 'died', reason: explainExit(killedBy ?? `code ${String(code)}`, stderr) }),
     );
   });
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Job } from '../../core/runtime.ts';
 
 /** What V8 may need beside the old generation of its heap, in MiB. */
-const besideHeapMb = 64;
+const overheadMb = 64;
 
 /**
  * Lets an engine that is ready have the kata's memory and no more: V8's own limit is for its heap, and buffers and
@@ -13,8 +13,8 @@ const besideHeapMb = 64;
 export function limitProcess(pid: number, { limits, stages }: Job): void {
   if (process.platform !== 'linux') return;
   try {
-    const hasKb = /^VmData:\s+(\d+)/m.exec(readFileSync(`/proc/${String(pid)}/status`, 'utf8'))?.[1];
-    const data = Number(hasKb) * 1_024 + (limits.memoryMb + besideHeapMb) * 1_048_576;
+    const usedKb = /^VmData:\s+(\d+)/m.exec(readFileSync(`/proc/${String(pid)}/status`, 'utf8'))?.[1];
+    const data = Number(usedKb) * 1_024 + (limits.memoryMb + overheadMb) * 1_048_576;
     const cpu = 60 + Math.ceil((limits.suiteMs * stages.length * 8) / 1_000);
     const values = [`--data=${String(data)}`, `--cpu=${String(cpu)}`];
     execFile('prlimit', ['--pid', String(pid), ...values], () => undefined);

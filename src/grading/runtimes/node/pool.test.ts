@@ -21,14 +21,14 @@ async function run(pool: Runtime, code: string, body: string) {
 }
 
 /** Prints when its process began. */
-const born = async (pool: Runtime, code = '') =>
+const processStartTime = async (pool: Runtime, code = '') =>
   (await run(pool, code, 'void code; console.log(performance.timeOrigin);'))?.console[0]?.text;
 
 it('runs one job after another in the same process', () =>
   withPool(engine, async (pool) => {
-    const first = await born(pool);
+    const first = await processStartTime(pool);
     expect(first).toMatch(/^\d/);
-    expect(await born(pool)).toBe(first);
+    expect(await processStartTime(pool)).toBe(first);
   }));
 
 it('gives each job its own code, fresh modules and a clean global object', () =>
@@ -43,8 +43,8 @@ it('gives each job its own code, fresh modules and a clean global object', () =>
 
 it('takes a new process after a job that left a timer behind', () =>
   withPool(engine, async (pool) => {
-    const first = await born(pool, 'setTimeout(() => {}, 60_000);');
-    const second = await born(pool);
+    const first = await processStartTime(pool, 'setTimeout(() => {}, 60_000);');
+    const second = await processStartTime(pool);
     expect(second).toMatch(/^\d/);
     expect(second).not.toBe(first);
   }));

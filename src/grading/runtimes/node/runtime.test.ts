@@ -6,7 +6,7 @@ import { writeNodeEngine } from '../../../loaders/bundles/engine-bundle.ts';
 import type { Report } from '../../../domain/report.ts';
 import { compileModule } from '../../compile/compile.ts';
 import { grade } from '../../core/grade.ts';
-import { encodeInput } from '../node-stream.ts';
+import { encodeInput } from '../stdio-protocol.ts';
 import type { Runtime } from '../../core/runtime.ts';
 import { createNodeRuntime } from './runtime.ts';
 
@@ -216,9 +216,9 @@ it.runIf(process.platform === 'linux')('counts buffers and WebAssembly as memory
       for (let mb = 0; mb < 2_000; mb += 8) memory.grow(128);
     };`;
   const report = await run(code, `it('a', () => code.buffers());`, `it('a', () => code.webAssembly());`);
-  const said = report.stages.map(({ tests }) => tests[0]?.failures[0]?.message);
+  const messages = report.stages.map(({ tests }) => tests[0]?.failures[0]?.message);
   // Where the whole process is ended before the call can fail, that says why, too.
-  expect(said).toEqual([
+  expect(messages).toEqual([
     expect.stringMatching(/allocation failed|out of memory/),
     expect.stringMatching(/Unable to grow|out of memory/),
   ]);

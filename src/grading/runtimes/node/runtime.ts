@@ -10,9 +10,9 @@ export function createNodeRuntime(engine: string): Runtime {
   return {
     name: 'node',
     async run(job, onEvent, signal) {
-      const world = startEngine(engine, job.limits.memoryMb);
-      const exit = await world.run(job, onEvent, signal);
-      await world.end();
+      const child = startEngine(engine, job.limits.memoryMb);
+      const exit = await child.run(job, onEvent, signal);
+      await child.end();
       return exit;
     },
   };

@@ -26,16 +26,16 @@ it.skipIf(process.platform === 'win32')(
     const args = ['--no-warnings', '--input-type=module', '-e', program(await writeNodeEngine())];
     // A group of its own, so that the grader and its engine stop and go on together.
     const child = spawn(process.execPath, args, { detached: true, stdio: ['ignore', 'pipe', 'inherit'] });
-    const all = -(child.pid as number);
-    const said: string[] = [];
+    const processGroup = -(child.pid as number);
+    const lines: string[] = [];
     for await (const line of createInterface(child.stdout)) {
-      said.push(line);
+      lines.push(line);
       if (line !== 'test-started') continue;
       await setTimeout(500);
-      process.kill(all, 'SIGSTOP');
+      process.kill(processGroup, 'SIGSTOP');
       await setTimeout(7_000);
-      process.kill(all, 'SIGCONT');
+      process.kill(processGroup, 'SIGCONT');
     }
-    expect(said.at(-1)).toMatch(/^passed /);
+    expect(lines.at(-1)).toMatch(/^passed /);
   },
 );

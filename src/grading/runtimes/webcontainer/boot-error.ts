@@ -33,7 +33,7 @@ export class BootError extends Error {
   }
 
   /** The same failure where only a fresh page can have another try. */
-  untilReload(): BootError {
+  requiringReload(): BootError {
     return new BootError(this.problem, `${this.detail} Reload the page to try again.`.trim(), false);
   }
 }

@@ -16,16 +16,16 @@ function prepare() {
     { engineUrl: '/engine.mjs', timeoutMs: 1_000 },
     (options) => new Promise((resolve, reject) => calls.push({ options, resolve, reject })),
   );
-  const told: BootStatus['state'][] = [];
-  boot.subscribe(({ state }) => told.push(state));
-  return { boot, calls, told };
+  const states: BootStatus['state'][] = [];
+  boot.subscribe(({ state }) => states.push(state));
+  return { boot, calls, told: states };
 }
 
 const container = (on = vi.fn()): Booted => ({ teardown: vi.fn(), on }) as unknown as Booted;
 const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 it('boots once, in the background, and then has a runtime', async () => {
-  const { boot, calls, told } = prepare();
+  const { boot, calls, told: states } = prepare();
   expect([boot.status().state, boot.runtime()]).toEqual(['off', undefined]);
   boot.start();
   boot.start();
@@ -33,11 +33,11 @@ it('boots once, in the background, and then has a runtime', async () => {
   calls[0]?.resolve(container());
   await settled();
   boot.start();
-  expect([calls.length, boot.runtime()?.name, told]).toEqual([1, 'webcontainer', ['booting', 'ready']]);
+  expect([calls.length, boot.runtime()?.name, states]).toEqual([1, 'webcontainer', ['booting', 'ready']]);
 });
 
 it('says why it failed, and may be started again', async () => {
-  const { boot, calls, told } = prepare();
+  const { boot, calls, told: states } = prepare();
   boot.start();
   calls[0]?.reject(new BootError('unreachable'));
   await settled();
@@ -50,11 +50,11 @@ it('says why it failed, and may be started again', async () => {
     problem: 'refused',
     reason: expect.stringContaining('out of cookies'),
   });
-  expect(told).toEqual(['booting', 'failed', 'booting', 'failed']);
+  expect(states).toEqual(['booting', 'failed', 'booting', 'failed']);
 });
 
 it('calls a boot off, and tears down a container that comes too late', async () => {
-  const { boot, calls, told } = prepare();
+  const { boot, calls, told: states } = prepare();
   boot.start();
   boot.stop();
   const late = container();
@@ -62,7 +62,7 @@ it('calls a boot off, and tears down a container that comes too late', async () 
   calls[0]?.resolve(late);
   await settled();
   expect(late.teardown).toHaveBeenCalledOnce();
-  expect(told).toEqual(['booting', 'off']);
+  expect(states).toEqual(['booting', 'off']);
 });
 
 it('tears its container down when stopped, also one that is gone already', async () => {
@@ -80,7 +80,7 @@ it('tears its container down when stopped, also one that is gone already', async
 });
 
 it('has failed once its container reports an error of its own', async () => {
-  const { boot, calls, told } = prepare();
+  const { boot, calls, told: states } = prepare();
   boot.start();
   const on = vi.fn();
   calls[0]?.resolve(container(on));
@@ -89,7 +89,7 @@ it('has failed once its container reports an error of its own', async () => {
   (fail as (error: { message: string }) => void)({ message: 'out of memory' });
   expect(boot.runtime()).toBeUndefined();
   expect(boot.status()).toMatchObject({ reason: expect.stringContaining('out of memory'), canRetry: true });
-  expect(told).toEqual(['booting', 'ready', 'failed']);
+  expect(states).toEqual(['booting', 'ready', 'failed']);
 });
 
 it('tells nobody who has unsubscribed', () => {

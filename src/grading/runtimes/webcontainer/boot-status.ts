@@ -32,51 +32,51 @@ export function createWebContainerBoot(
 ): WebContainerBoot {
   let status: BootStatus = { state: 'off' };
   let runtime: WebContainerRuntime | undefined;
-  let end = (): void => undefined;
+  let dispose = (): void => undefined;
   const listeners = new Set<(status: BootStatus) => void>();
 
-  const become = (next: BootStatus): void => {
+  const setStatus = (next: BootStatus): void => {
     status = next;
     for (const listener of [...listeners]) listener(next);
   };
 
   const begin = (): void => {
-    const calledOff = new AbortController();
-    end = () => calledOff.abort();
-    become({ state: 'booting' });
-    boot({ ...options, signal: calledOff.signal }).then(
+    const controller = new AbortController();
+    dispose = () => controller.abort();
+    setStatus({ state: 'booting' });
+    boot({ ...options, signal: controller.signal }).then(
       (container) => {
-        if (calledOff.signal.aborted) container.teardown();
+        if (controller.signal.aborted) container.teardown();
         else open(container);
       },
       (error: unknown) => {
-        if (calledOff.signal.aborted) return;
+        if (controller.signal.aborted) return;
         const { problem, message: reason, canRetry } = toBootError(error);
-        become({ state: 'failed', problem, reason, canRetry });
+        setStatus({ state: 'failed', problem, reason, canRetry });
       },
     );
   };
 
   const open = (container: Awaited<ReturnType<Boot>>): void => {
-    const mine = createWebContainerRuntime(container, () => {
+    const current = createWebContainerRuntime(container, () => {
       close();
       begin();
     });
-    runtime = mine;
-    end = () => container.teardown();
+    runtime = current;
+    dispose = () => container.teardown();
     container.on('error', ({ message }) => {
-      if (status.state !== 'ready' || runtime !== mine) return;
+      if (status.state !== 'ready' || runtime !== current) return;
       close();
       const { problem, message: reason } = toBootError(message);
-      become({ state: 'failed', problem, reason, canRetry: true });
+      setStatus({ state: 'failed', problem, reason, canRetry: true });
     });
-    become({ state: 'ready' });
+    setStatus({ state: 'ready' });
   };
 
   const close = (): void => {
     runtime = undefined;
     try {
-      end();
+      dispose();
     } catch {
       // Somebody else has torn it down.
     }
@@ -88,7 +88,7 @@ export function createWebContainerBoot(
     },
     stop() {
       close();
-      become({ state: 'off' });
+      setStatus({ state: 'off' });
     },
     status: () => status,
     subscribe(listener) {

@@ -19,17 +19,17 @@ export interface BootOptions {
  */
 export async function bootWebContainer({ engineUrl, timeoutMs, signal }: BootOptions): Promise<WebContainer> {
   checkBrowser();
-  const limit = startLimit(timeoutMs, signal);
+  const deadline = startDeadline(timeoutMs, signal);
   try {
-    const engine = await Promise.race([limit.passed, fetchEngine(engineUrl)]);
-    return await openContainer(limit.passed, async (container) => {
+    const engine = await Promise.race([deadline.passed, fetchEngine(engineUrl)]);
+    return await openContainer(deadline.passed, async (container) => {
       await container.mount({ 'engine.mjs': { file: { contents: engine } } });
-      await tryOut(container);
+      await runSmokeTest(container);
     });
   } catch (error) {
     throw toBootError(error);
   } finally {
-    limit.stop();
+    deadline.stop();
   }
 }
 
@@ -43,17 +43,17 @@ function checkBrowser(): void {
   }
 }
 
-function startLimit(ms: number, signal?: AbortSignal) {
+function startDeadline(ms: number, signal?: AbortSignal) {
   let stop = (): void => undefined;
   const passed = new Promise<never>((_, reject) => {
-    const callOff = (): void => reject(new BootError('stopped'));
-    const late = (): void => reject(new BootError('timeout', `It was given ${String(ms / 1_000)} s.`));
-    const stopTimer = awakeTimeout(late, ms);
-    signal?.addEventListener('abort', callOff);
-    if (signal?.aborted) callOff();
+    const cancel = (): void => reject(new BootError('stopped'));
+    const expire = (): void => reject(new BootError('timeout', `It was given ${String(ms / 1_000)} s.`));
+    const stopTimer = awakeTimeout(expire, ms);
+    signal?.addEventListener('abort', cancel);
+    if (signal?.aborted) cancel();
     stop = () => {
       stopTimer();
-      signal?.removeEventListener('abort', callOff);
+      signal?.removeEventListener('abort', cancel);
     };
   });
   passed.catch(() => undefined);
@@ -67,15 +67,15 @@ async function fetchEngine(url: string): Promise<string> {
 }
 
 /** As long as the longest suites with a submission, so that an input which stops half-way is found here. */
-const trialLength = 256 * 1024;
+const smokeTestLength = 256 * 1024;
 
-const trial: Job = {
+const smokeTest: Job = {
   modules: {},
   stages: [
     {
       id: 'trial',
       path: 'trial.test.ts',
-      code: `require('vitest').it('runs', () => {}); //`.padEnd(trialLength, '.'),
+      code: `require('vitest').it('runs', () => {}); //`.padEnd(smokeTestLength, '.'),
     },
   ],
   decided: [],
@@ -87,10 +87,10 @@ const trial: Job = {
  * Grades one test that passes. A container whose `node` cannot do that (too old, input or output that does
  * not arrive) would fail every submission; and the first learner's verdict finds it warm.
  */
-async function tryOut(container: WebContainer): Promise<void> {
+async function runSmokeTest(container: WebContainer): Promise<void> {
   let passed = false;
   const exit = await createWebContainerRuntime(container).run(
-    trial,
+    smokeTest,
     (event) => (passed ||= event.type === 'test-finished' && event.outcome === 'passed'),
     new AbortController().signal,
   );

@@ -9,7 +9,7 @@ import { BootError, toBootError } from './boot-error.ts';
  */
 let pending: Promise<WebContainer> | undefined;
 let frame: HTMLIFrameElement | undefined;
-let answered = false;
+let hasHandshake = false;
 /** The client throws if it is given a key after its first boot. */
 let hasKey = false;
 
@@ -23,25 +23,25 @@ const probeMs = 5_000;
  * hidden frame, with all that runs in it, out of the page. `limit` rejects when it is time to give up.
  */
 export async function openContainer(
-  limit: Promise<never>,
+  deadline: Promise<never>,
   prepare: (container: WebContainer) => Promise<void>,
 ): Promise<WebContainer> {
-  if (answered && frame?.isConnected === false) throw new BootError('refused').untilReload();
-  const { WebContainer } = await Promise.race([limit, loadClient()]);
-  const watching = new AbortController();
-  window.addEventListener('message', hearAnswer, { signal: watching.signal });
-  const deaf = unreachableHost(watching.signal);
+  if (hasHandshake && frame?.isConnected === false) throw new BootError('refused').requiringReload();
+  const { WebContainer } = await Promise.race([deadline, loadClient()]);
+  const listeners = new AbortController();
+  window.addEventListener('message', onHandshake, { signal: listeners.signal });
+  const unreachable = rejectIfUnreachable(listeners.signal);
   // Only one that was taken out: a frame that moves in the page loads anew.
   if (frame?.isConnected === false) document.body.append(frame);
   pending ??= boot(WebContainer);
   try {
-    const container = await Promise.race([pending, limit, deaf]);
-    await Promise.race([prepare(container), limit]);
+    const container = await Promise.race([pending, deadline, unreachable]);
+    await Promise.race([prepare(container), deadline]);
     return container;
   } catch (error) {
-    throw await giveUp(toBootError(error));
+    throw await abandonBoot(toBootError(error));
   } finally {
-    watching.abort();
+    listeners.abort();
   }
 }
 
@@ -71,30 +71,30 @@ const findFrame = (): HTMLIFrameElement | undefined =>
     ({ src }) => new URL(src, location.href).pathname === '/headless',
   );
 
-function hearAnswer({ data, source }: MessageEvent<{ type?: unknown } | null>): void {
+function onHandshake({ data, source }: MessageEvent<{ type?: unknown } | null>): void {
   frame ??= findFrame();
-  if (data?.type === 'init' && source === frame?.contentWindow) answered = true;
+  if (data?.type === 'init' && source === frame?.contentWindow) hasHandshake = true;
 }
 
-async function giveUp(error: BootError): Promise<BootError> {
+async function abandonBoot(error: BootError): Promise<BootError> {
   frame ??= findFrame();
   const url = frame?.src;
   frame?.remove();
-  if (answered) return error.untilReload();
+  if (hasHandshake) return error.requiringReload();
   if (error.problem !== 'timeout' || url === undefined || (await canReach(url))) return error;
   return new BootError('unreachable');
 }
 
 /** Rejects when the frame has loaded something that stays silent, and its host cannot be reached. */
-function unreachableHost(signal: AbortSignal): Promise<never> {
+function rejectIfUnreachable(signal: AbortSignal): Promise<never> {
   return new Promise((_, reject) => {
-    const isSilent = (): boolean => !answered && !signal.aborted;
-    const look = async (url: string): Promise<void> => {
+    const isSilent = (): boolean => !hasHandshake && !signal.aborted;
+    const probe = async (url: string): Promise<void> => {
       if (isSilent() && !(await canReach(url)) && isSilent()) reject(new BootError('unreachable'));
     };
     const onLoad = ({ target }: Event): void => {
       frame ??= findFrame();
-      if (frame && target === frame) setTimeout((url: string) => void look(url), silenceMs, frame.src);
+      if (frame && target === frame) setTimeout((url: string) => void probe(url), silenceMs, frame.src);
     };
     // `load` does not bubble; an error page fires it too.
     document.addEventListener('load', onLoad, { capture: true, signal });

@@ -1,16 +1,16 @@
-import type { Preference } from '../choose.ts';
+import type { RuntimePreference } from '../choose.ts';
 
 /** The site's key for WebContainers, given to the build as `PUBLIC_WEBCONTAINER_KEY`. */
 export const apiKey = import.meta.env['PUBLIC_WEBCONTAINER_KEY'] as string | undefined;
 
-const isThisMachine = (hostname: string): boolean => /^(.+\.)?localhost$|^127\.|^\[::1\]$/.test(hostname);
+const isLoopback = (hostname: string): boolean => /^(.+\.)?localhost$|^127\.|^\[::1\]$/.test(hostname);
 
 /**
  * Whether a page may ask the WebContainers' host for one: they are free to try on one's own machine, and answer other
  * sites only with a key. Without it, nobody calls them.
  */
 export const mayBoot = (hostname: string = location.hostname, key: string | undefined = apiKey): boolean =>
-  isThisMachine(hostname) || Boolean(key);
+  isLoopback(hostname) || Boolean(key);
 
 type Device = Pick<Navigator, 'userAgent' | 'maxTouchPoints'>;
 
@@ -19,5 +19,5 @@ const isIos = ({ userAgent, maxTouchPoints }: Device): boolean =>
   /iPhone|iPad|iPod/.test(userAgent) || (userAgent.includes('Macintosh') && maxTouchPoints > 1);
 
 /** Whether a WebContainer boots when work begins. On iOS and iPadOS its memory use can crash the tab: there it has to be chosen. */
-export const shouldBoot = (preference: Preference, device: Device = navigator): boolean =>
+export const shouldBoot = (preference: RuntimePreference, device: Device = navigator): boolean =>
   preference === 'webcontainer' || (preference === 'auto' && !isIos(device));

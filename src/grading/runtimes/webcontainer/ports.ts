@@ -2,7 +2,7 @@ import { awakeTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Container } from './runtime.ts';
 
 /** A server that listens is given its address within this time, in ms. */
-const addressMs = 10_000;
+const addressTimeoutMs = 10_000;
 
 /** Follows the ports of a container: what comes back finds the address of the server on a port. */
 export function watchPorts(container: Pick<Container, 'on'>): (port: number | undefined) => Promise<string> {
@@ -10,7 +10,7 @@ export function watchPorts(container: Pick<Container, 'on'>): (port: number | un
   const waiting = new Set<() => void>();
   container.on('server-ready', (port, url) => {
     open.set(port, url);
-    for (const look of [...waiting]) look();
+    for (const check of [...waiting]) check();
   });
   container.on('port', (port, type) => {
     if (type === 'close') open.delete(port);
@@ -19,16 +19,16 @@ export function watchPorts(container: Pick<Container, 'on'>): (port: number | un
     new Promise((resolve, reject) => {
       const settle = (act: () => void): void => {
         stopTimer();
-        waiting.delete(look);
+        waiting.delete(check);
         act();
       };
-      const look = (): void => {
+      const check = (): void => {
         const url = open.get(port);
         if (url !== undefined) settle(() => resolve(url));
       };
-      const late = new Error(`The WebContainer gave port ${String(port)} no address.`);
-      const stopTimer = awakeTimeout(() => settle(() => reject(late)), addressMs);
-      waiting.add(look);
-      look();
+      const timeoutError = new Error(`The WebContainer gave port ${String(port)} no address.`);
+      const stopTimer = awakeTimeout(() => settle(() => reject(timeoutError)), addressTimeoutMs);
+      waiting.add(check);
+      check();
     });
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { encodeEvent } from '../node-stream.ts';
+import { encodeEvent } from '../stdio-protocol.ts';
 import type { EngineEvent } from '../../core/events.ts';
 import type { Job } from '../../core/runtime.ts';
 import { createWebContainerRuntime } from './runtime.ts';
@@ -18,13 +18,13 @@ function fakeContainer(overrides: Partial<Container> = {}) {
   const files = new Map<string, string>();
   const child = {
     kill: vi.fn(),
-    say: vi.fn<(text: string) => void>(),
+    print: vi.fn<(text: string) => void>(),
     end: vi.fn<(code: number) => void>(),
     received: '',
   };
   const spawn = vi.fn(async () => ({
     output: new ReadableStream<string>({
-      start: (controller) => void child.say.mockImplementation((text) => controller.enqueue(text)),
+      start: (controller) => void child.print.mockImplementation((text) => controller.enqueue(text)),
     }),
     input: new WritableStream<string>({ write: (text) => void (child.received += text) }),
     exit: new Promise<number>((resolve) => child.end.mockImplementation(resolve)),
@@ -52,10 +52,10 @@ afterEach(() => void vi.useRealTimers());
 
 it('writes the submission to a file, sends the suites over standard input, and removes the file', async () => {
   const { container, child, files, spawn } = fakeContainer();
-  const heard: EngineEvent[] = [];
+  const events: EngineEvent[] = [];
   const run = createWebContainerRuntime(container).run(
     job,
-    (event) => heard.push(event),
+    (event) => events.push(event),
     new AbortController().signal,
   );
   await settled();
@@ -67,9 +67,9 @@ it('writes the submission to a file, sends the suites over standard input, and r
   });
   const received = decode(child.received);
   expect(received.job).toEqual({ ...job, modules: {} });
-  child.say(encodeEvent({ type: 'finished' }, received.secret));
+  child.print(encodeEvent({ type: 'finished' }, received.secret));
   expect(await run).toEqual({ how: 'finished' });
-  expect(heard).toEqual([{ type: 'finished' }]);
+  expect(events).toEqual([{ type: 'finished' }]);
   expect(files.size).toBe(0);
 });
 
@@ -79,23 +79,23 @@ it('reports what a process said last, also when that comes after its exit code',
   await settled();
   child.end(134);
   await settled();
-  child.say('FATAL ERROR: JavaScript heap out of memory\r\n');
+  child.print('FATAL ERROR: JavaScript heap out of memory\r\n');
   await vi.advanceTimersByTimeAsync(500);
   expect(await run).toEqual({ how: 'died', reason: 'out of memory' });
 });
 
 it('dies with the reason when the container fails, and does not reject', async () => {
-  const gone = async (): Promise<never> => Promise.reject(new Error('Proxy has been released'));
-  const { container } = fakeContainer({ spawn: gone, fs: { mkdir: gone, writeFile: gone, rm: gone } });
+  const fail = async (): Promise<never> => Promise.reject(new Error('Proxy has been released'));
+  const { container } = fakeContainer({ spawn: fail, fs: { mkdir: fail, writeFile: fail, rm: fail } });
   const exit = await createWebContainerRuntime(container).run(job, vi.fn(), new AbortController().signal);
   expect(exit).toEqual({ how: 'died', reason: 'the WebContainer failed: Proxy has been released' });
 });
 
 it('sends nothing to a process that starts after the run was called off', async () => {
   const { container, child } = fakeContainer();
-  const ending = new AbortController();
-  const run = createWebContainerRuntime(container).run(job, vi.fn(), ending.signal);
-  ending.abort();
+  const cancellation = new AbortController();
+  const run = createWebContainerRuntime(container).run(job, vi.fn(), cancellation.signal);
+  cancellation.abort();
   expect((await run).how).toBe('died');
   expect(child.kill).toHaveBeenCalled();
   expect(child.received).toBe('');
@@ -105,10 +105,10 @@ it('gives up on a process that cannot be killed, and asks for a new container on
   const { container, child } = fakeContainer();
   const onStuck = vi.fn();
   const runtime = createWebContainerRuntime(container, onStuck);
-  const ending = new AbortController();
-  const first = runtime.run(job, vi.fn(), ending.signal);
+  const cancellation = new AbortController();
+  const first = runtime.run(job, vi.fn(), cancellation.signal);
   await settled();
-  ending.abort();
+  cancellation.abort();
   expect(child.kill).toHaveBeenCalledOnce();
   await vi.advanceTimersByTimeAsync(1_000);
   expect((await first).how).toBe('died');
@@ -126,11 +126,11 @@ it('gives up on a process that cannot be killed, and asks for a new container on
 it('asks for no new container after a process that was killed', async () => {
   const { container, child } = fakeContainer();
   const onStuck = vi.fn();
-  const ending = new AbortController();
-  const run = createWebContainerRuntime(container, onStuck).run(job, vi.fn(), ending.signal);
+  const cancellation = new AbortController();
+  const run = createWebContainerRuntime(container, onStuck).run(job, vi.fn(), cancellation.signal);
   child.kill.mockImplementation(() => child.end(137));
   await settled();
-  ending.abort();
+  cancellation.abort();
   await vi.advanceTimersByTimeAsync(10_000);
   expect((await run).how).toBe('died');
   expect(onStuck).not.toHaveBeenCalled();

@@ -1,7 +1,7 @@
 import type { FileSystemAPI, WebContainer } from '@webcontainer/api';
 import { awakeTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
-import { createEventReader, createSecret, encodeInput, explainEnd } from '../node-stream.ts';
+import { createEventReader, createSecret, encodeInput, explainExit } from '../stdio-protocol.ts';
 import type { ServeJob, ServerPlace } from '../../core/serve-protocol.ts';
 import { watchPorts } from './ports.ts';
 
@@ -39,17 +39,17 @@ export function createWebContainerRuntime(
   let addressOf: ReturnType<typeof watchPorts> | undefined;
   let active = 0;
   let stuck = false;
-  let idle: ReturnType<typeof setTimeout> | undefined;
-  const run = async <Event>(...request: Request<Event>): Promise<Exit> => {
-    clearTimeout(idle);
+  let idleTimer: ReturnType<typeof setTimeout> | undefined;
+  const run = async <Event>(...request: RunArguments<Event>): Promise<Exit> => {
+    clearTimeout(idleTimer);
     attempts += 1;
     active += 1;
     const folder = `runs/${String(attempts)}`;
-    const exit = await Promise.race([attempt(container, folder, request), outlived(request[2])]);
-    void remove(container, folder);
+    const exit = await Promise.race([attempt(container, folder, request), killTimeout(request[2])]);
+    void removeFolder(container, folder);
     active -= 1;
     stuck ||= exit === notKilled;
-    if (stuck && active === 0) idle = setTimeout(onStuck, idleMs);
+    if (stuck && active === 0) idleTimer = setTimeout(onStuck, idleMs);
     return exit;
   };
   return {
@@ -66,24 +66,24 @@ export function createWebContainerRuntime(
 /** Counted for the page, not for a runtime: a folder is removed in the background, and must not be another's. */
 let attempts = 0;
 
-type Hear<Event> = (event: Event, tell: (message: object) => void) => void;
-type Request<Event> = [job: Job | ServeJob, hear: Hear<Event>, signal: AbortSignal];
+type EngineListener<Event> = (event: Event, send: (message: object) => void) => void;
+type RunArguments<Event> = [job: Job | ServeJob, hear: EngineListener<Event>, signal: AbortSignal];
 
 const notKilled: Exit = { how: 'died', reason: 'the process could not be ended' };
 
 /** Resolves when a run has been aborted and is still there. */
-function outlived(signal: AbortSignal): Promise<Exit> {
+function killTimeout(signal: AbortSignal): Promise<Exit> {
   return new Promise((resolve) => {
-    const count = (): void => void awakeTimeout(() => resolve(notKilled), killMs);
-    if (signal.aborted) count();
-    else signal.addEventListener('abort', count, { once: true });
+    const startTimer = (): void => void awakeTimeout(() => resolve(notKilled), killMs);
+    if (signal.aborted) startTimer();
+    else signal.addEventListener('abort', startTimer, { once: true });
   });
 }
 
 async function attempt<Event>(
   container: Container,
   folder: string,
-  [job, hear, signal]: Request<Event>,
+  [job, onEvent, signal]: RunArguments<Event>,
 ): Promise<Exit> {
   try {
     const path = `${folder}/submission.json`;
@@ -93,7 +93,7 @@ async function attempt<Event>(
     const env = { NODE_OPTIONS: `--max-old-space-size=${String(job.limits.memoryMb)}` };
     const child = await container.spawn('node', ['engine.mjs', path], { env });
     signal.addEventListener('abort', () => child.kill(), { once: true });
-    if (!signal.aborted) return await converse(child, { ...job, modules: {} }, hear);
+    if (!signal.aborted) return await communicate(child, { ...job, modules: {} }, onEvent);
     child.kill();
     return { how: 'died', reason: 'it was stopped before it began' };
   } catch (error) {
@@ -106,26 +106,30 @@ async function attempt<Event>(
 
 type Child = Awaited<ReturnType<Container['spawn']>>;
 
-function converse<Event>(child: Child, job: Job | ServeJob, hear: Hear<Event>): Promise<Exit> {
+function communicate<Event>(
+  child: Child,
+  job: Job | ServeJob,
+  onEvent: EngineListener<Event>,
+): Promise<Exit> {
   const secret = createSecret();
   const input = child.input.getWriter();
   return new Promise((resolve, reject) => {
-    const tell = (data: object): void => void input.write(encodeInput(data)).catch(reject);
+    const send = (data: object): void => void input.write(encodeInput(data)).catch(reject);
     const reader = createEventReader<Event & { type: string }>(secret, (event) => {
-      hear(event, tell);
+      onEvent(event, send);
       if (event.type === 'finished') resolve({ how: 'finished' });
     });
     const output = child.output.pipeTo(new WritableStream({ write: reader.read })).catch(() => undefined);
-    tell({ secret, job });
+    send({ secret, job });
     child.exit.then(async (code) => {
       await Promise.race([output, new Promise((drained) => setTimeout(drained, drainMs))]);
-      resolve({ how: 'died', reason: explainEnd(`code ${String(code)}`, reader.leftover()) });
+      resolve({ how: 'died', reason: explainExit(`code ${String(code)}`, reader.leftover()) });
     }, reject);
   });
 }
 
 /** A container that is gone has nothing to tidy up. */
-const remove = async (container: Container, folder: string): Promise<void> => {
+const removeFolder = async (container: Container, folder: string): Promise<void> => {
   try {
     await container.fs.rm(folder, { recursive: true, force: true });
   } catch {

@@ -5,13 +5,13 @@ import { openFrame } from './frame.ts';
 import type { SandboxFrame } from './frame.ts';
 
 /** A frame that does not answer within this many ms has lost its process, as after a memory bomb. */
-const answerMs = 2_000;
+const responseTimeoutMs = 2_000;
 
 /** What a server in a Worker is called: nothing but messages ever reaches it. */
 const baseUrl = 'http://localhost:3000';
 
 /** Where the site serves the two files that the runtime is made of. */
-export interface WorkerFiles {
+export interface WorkerUrls {
   sandboxUrl: string;
   engineUrl: string;
 }
@@ -26,7 +26,7 @@ export interface WorkerRuntime extends Runtime, ServerPlace {
  * Runs jobs in Workers of an opaque origin: no cookies, storage, DOM or network of the site. Each attempt
  * gets a Worker of its own; a frame whose process died is replaced.
  */
-export function createWorkerRuntime({ sandboxUrl, engineUrl }: WorkerFiles): WorkerRuntime {
+export function createWorkerRuntime({ sandboxUrl, engineUrl }: WorkerUrls): WorkerRuntime {
   let frame: Promise<SandboxFrame> | undefined;
   let attempts = 0;
 
@@ -42,15 +42,19 @@ export function createWorkerRuntime({ sandboxUrl, engineUrl }: WorkerFiles): Wor
     dead.remove();
   };
 
-  const run = async <Event>(job: Job | ServeJob, hear: Hear<Event>, signal: AbortSignal): Promise<Exit> => {
+  const run = async <Event>(
+    job: Job | ServeJob,
+    onEvent: EngineListener<Event>,
+    signal: AbortSignal,
+  ): Promise<Exit> => {
     attempts += 1;
     try {
       const current = await open();
-      const exit = await attempt(current, attempts, job, hear, signal);
+      const exit = await attempt(current, attempts, job, onEvent, signal);
       if (exit !== 'no answer') return exit;
       await replace(current);
-      const again = await attempt(await open(), attempts, job, hear, signal);
-      return again === 'no answer' ? { how: 'died', reason: 'the sandbox does not answer' } : again;
+      const retry = await attempt(await open(), attempts, job, onEvent, signal);
+      return retry === 'no answer' ? { how: 'died', reason: 'the sandbox does not answer' } : retry;
     } catch (error) {
       return { how: 'died', reason: (error as Error).message };
     }
@@ -65,13 +69,13 @@ export function createWorkerRuntime({ sandboxUrl, engineUrl }: WorkerFiles): Wor
 }
 
 /** Hears what an engine says, and can answer on the same port. */
-type Hear<Event> = (event: Event, tell: (message: object) => void) => void;
+type EngineListener<Event> = (event: Event, send: (message: object) => void) => void;
 
 function attempt<Event>(
   frame: SandboxFrame,
   id: number,
   job: Job | ServeJob,
-  hear: Hear<Event>,
+  onEvent: EngineListener<Event>,
   signal: AbortSignal,
 ): Promise<Exit | 'no answer'> {
   const { port1, port2 } = new MessageChannel();
@@ -85,14 +89,14 @@ function attempt<Event>(
       resolve(exit);
     };
     const abort = (): void => end({ how: 'died', reason: 'stopped' });
-    const stopTimer = awakeTimeout(() => end('no answer'), answerMs);
+    const stopTimer = awakeTimeout(() => end('no answer'), responseTimeoutMs);
     const unlisten = frame.listen((message) => {
       if (message.type === 'spawned' && message.id === id) stopTimer();
       if (message.type === 'broken' && message.id === id) end({ how: 'died', reason: message.reason });
     });
     port1.onmessage = ({ data }: MessageEvent<Event & { type: string }>) => {
       stopTimer();
-      hear(data, (message) => port1.postMessage(message));
+      onEvent(data, (message) => port1.postMessage(message));
       if (data.type === 'finished') end({ how: 'finished' });
     };
     signal.addEventListener('abort', abort, { once: true });

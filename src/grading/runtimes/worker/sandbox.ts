@@ -8,20 +8,20 @@ import type { FromSandbox, ToSandbox } from './protocol.ts';
 const emptyWorker = `data:text/javascript,${encodeURIComponent('onmessage=({data})=>{onmessage=null;(0,eval)(data)}')}`;
 
 /** Most runs are over by then, and the next Worker does not take the processor from them; in ms. */
-const laterMs = 1_500;
+const spareDelayMs = 1_500;
 
 let engine = '';
 let spare: Worker | undefined;
 const running = new Map<number, Worker>();
 
-const say = (message: FromSandbox): void => parent.postMessage(message, '*');
+const postToPage = (message: FromSandbox): void => parent.postMessage(message, '*');
 
 addEventListener('message', (event: MessageEvent<ToSandbox>) => {
   if (event.source !== parent) return;
   const message = event.data;
   if (message.type === 'engine') {
     engine = message.code;
-    prepare();
+    startSpare();
   } else if (message.type === 'run') run(message, [...event.ports]);
   else kill(message.id);
 });
@@ -30,13 +30,13 @@ function run({ id }: Extract<ToSandbox, { type: 'run' }>, ports: MessagePort[]):
   const worker = spare ?? startEngine();
   spare = undefined;
   running.set(id, worker);
-  worker.onerror = (event) => say({ type: 'broken', id, reason: event.message || 'out of memory' });
+  worker.onerror = (event) => postToPage({ type: 'broken', id, reason: event.message || 'out of memory' });
   worker.postMessage(null, ports);
-  say({ type: 'spawned', id });
-  setTimeout(prepare, laterMs);
+  postToPage({ type: 'spawned', id });
+  setTimeout(startSpare, spareDelayMs);
 }
 
-function prepare(): void {
+function startSpare(): void {
   spare ??= startEngine();
 }
 
@@ -49,8 +49,8 @@ function startEngine(): Worker {
 function kill(id: number): void {
   running.get(id)?.terminate();
   running.delete(id);
-  prepare();
+  startSpare();
 }
 
 // With an origin, learners' code could reach what the site has stored: then nothing is started.
-if (origin === 'null') say({ type: 'loaded' });
+if (origin === 'null') postToPage({ type: 'loaded' });

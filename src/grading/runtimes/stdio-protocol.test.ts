@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { EngineEvent } from '../core/events.ts';
-import { createEventReader, encodeEvent, encodeInput, explainEnd } from './node-stream.ts';
+import { createEventReader, encodeEvent, encodeInput, explainExit } from './stdio-protocol.ts';
 import type { Job } from '../core/runtime.ts';
 
 const secret = 'a1b2';
@@ -12,10 +12,10 @@ const events: EngineEvent[] = [
 const stream = events.map((event) => encodeEvent(event, secret)).join('');
 
 function read(chunks: Iterable<string>) {
-  const heard: EngineEvent[] = [];
-  const reader = createEventReader(secret, (event) => heard.push(event));
+  const received: EngineEvent[] = [];
+  const reader = createEventReader(secret, (event) => received.push(event));
   for (const chunk of chunks) reader.read(chunk);
-  return { heard, leftover: reader.leftover() };
+  return { heard: received, leftover: reader.leftover() };
 }
 
 /** Reads a job as `engine/node-main.ts` does. */
@@ -62,11 +62,11 @@ it('keeps what else was printed, without the echo of its input and without half 
 });
 
 it('says why a process ended', () => {
-  expect(explainEnd('code 134', '<--- Last few GCs --->\nFATAL ERROR: JavaScript heap out of memory')).toBe(
+  expect(explainExit('code 134', '<--- Last few GCs --->\nFATAL ERROR: JavaScript heap out of memory')).toBe(
     'out of memory',
   );
-  expect(explainEnd('code 9', 'node: bad option: --x\nmore')).toBe(
+  expect(explainExit('code 9', 'node: bad option: --x\nmore')).toBe(
     'the process ended with code 9: node: bad option: --x',
   );
-  expect(explainEnd('SIGKILL', '')).toBe('the process ended with SIGKILL');
+  expect(explainExit('SIGKILL', '')).toBe('the process ended with SIGKILL');
 });

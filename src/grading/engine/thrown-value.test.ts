@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 import { withStory } from '../../kit/story.ts';
-import { errorOf } from './thrown.ts';
+import { toErrorObject } from './thrown-value.ts';
 
 it.each([
   [{ code: 1 }, 'threw { code: 1 }, which is not an Error'],
   ['gone', "threw 'gone', which is not an Error"],
   [undefined, 'threw undefined, which is not an Error'],
 ])('tells %o by its value', (thrown, message) => {
-  expect(errorOf(thrown)).toEqual({ name: 'Error', message });
+  expect(toErrorObject(thrown)).toEqual({ name: 'Error', message });
 });
 
 it('keeps errors as they are, and what the kit has added to an object', () => {
   const error = new TypeError('no');
-  expect(errorOf(error)).toBe(error);
-  const told = errorOf(withStory({ code: 1 }, ['a.get()'], 'so'));
-  expect(told).toEqual({
+  expect(toErrorObject(error)).toBe(error);
+  const converted = toErrorObject(withStory({ code: 1 }, ['a.get()'], 'so'));
+  expect(converted).toEqual({
     name: 'Error',
     message: 'threw { code: 1 }, which is not an Error',
     story: ['a.get()'],
@@ -27,5 +27,5 @@ it('survives an object that throws when it is read', () => {
     throw new Error('trapped');
   };
   const hostile = new Proxy({}, { get: trap, ownKeys: trap, has: trap, getOwnPropertyDescriptor: trap });
-  expect(errorOf(hostile)).toMatchObject({ message: expect.stringMatching(/^threw /) as string });
+  expect(toErrorObject(hostile)).toMatchObject({ message: expect.stringMatching(/^threw /) as string });
 });

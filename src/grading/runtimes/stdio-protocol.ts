@@ -18,7 +18,7 @@ export function encodeInput(data: unknown): string {
 }
 
 /** The environment of an engine whose standard input is plain JSON, a job a line: no terminal lies in between. */
-export const plainInput = { LOCKSTEP_INPUT: 'plain' };
+export const plainInputEnv = { LOCKSTEP_INPUT: 'plain' };
 
 /** A fresh secret for one attempt: 128 random bits. */
 export function createSecret(): string {
@@ -44,12 +44,12 @@ export function encodeEvent(event: unknown, secret: string): string {
  * like; the last of them are kept to explain a crash, without the input that a terminal in between sends back.
  */
 export function createEventReader<Event = EngineEvent>(secret: string, onEvent: (event: Event) => void) {
-  const mark = `${secret} `;
+  const prefix = `${secret} `;
   let rest = '';
   let other = '';
   const readLine = (line: string): void => {
-    if (line.startsWith(mark)) {
-      const event = parse<Event>(line.slice(mark.length));
+    if (line.startsWith(prefix)) {
+      const event = parse<Event>(line.slice(prefix.length));
       if (event) onEvent(event);
     } else if (line.trim() !== '' && !isEcho(line)) other = `${other}${line}\n`.slice(-4_000);
   };
@@ -60,7 +60,7 @@ export function createEventReader<Event = EngineEvent>(secret: string, onEvent: 
       lines.forEach(readLine);
     },
     /** What was printed beside the events, at most the last 4,000 characters. */
-    leftover: (): string => `${other}${rest.startsWith(mark) ? '' : rest}`.trim(),
+    leftover: (): string => `${other}${rest.startsWith(prefix) ? '' : rest}`.trim(),
   };
 }
 
@@ -77,9 +77,9 @@ function parse<Event>(json: string): Event | undefined {
 }
 
 /** Says why a process ended before its job did: `how` it ended, and what it printed on its way out. */
-export function explainEnd(how: string, said: string): string {
-  if (/(heap|process) out of memory|invalid array length Allocation failed/i.test(said))
+export function explainExit(status: string, output: string): string {
+  if (/(heap|process) out of memory|invalid array length Allocation failed/i.test(output))
     return 'out of memory';
-  const first = said.trim().split('\n')[0] ?? '';
-  return `the process ended with ${how}${first === '' ? '' : `: ${first}`}`;
+  const first = output.trim().split('\n')[0] ?? '';
+  return `the process ended with ${status}${first === '' ? '' : `: ${first}`}`;
 }

@@ -2,7 +2,7 @@
 import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
 
 /** The longest body that is passed on as text, in bytes; the console shows no more. */
-const maxBody = 1_000_000;
+const maxBodyBytes = 1_000_000;
 
 /** Makes the `Request` that a browser or Node makes of it; `dropped` are the headers that they leave out. */
 export function toRequest({ method, target, headers, body }: HttpRequest, baseUrl: string) {
@@ -27,7 +27,7 @@ export async function fromResponse(response: Response): Promise<HttpResponse> {
 /** A body as text, if it is text. */
 export function readBody(bytes: Uint8Array): Pick<HttpResponse, 'body' | 'bytes'> {
   try {
-    const body = new TextDecoder('utf-8', { fatal: true }).decode(bytes.subarray(0, maxBody));
+    const body = new TextDecoder('utf-8', { fatal: true }).decode(bytes.subarray(0, maxBodyBytes));
     return { body, bytes: bytes.length };
   } catch {
     return { bytes: bytes.length };
