@@ -1,8 +1,8 @@
 /**
- * What it costs to grade a submission by `npm run kata -- grade`, beside `vitest run` on the same ones, and how a whole class
- * fares that is made up of solutions, starters, impostors and loops. Both run as many processes at once as there are cores.
- * Processor time, of all processes together, is what can be compared on a machine that others use too. Vitest ends no loop:
- * they are in the class, and not in the comparison.
+ * Compares the cost per submission of `npm run kata -- grade` and `vitest run`, then grades a synthetic class
+ * of solutions, starters, impostors and infinite loops. Both run one process per core. Compare the total CPU
+ * time, which is more reliable than wall-clock time on a shared machine. Vitest cannot stop a loop, so the
+ * comparison excludes those.
  */
 import { execFile } from 'node:child_process';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
@@ -26,7 +26,7 @@ import { generateSubmissions, writeClass } from './synthetic-class.ts';
 import type { SyntheticSubmission } from './synthetic-class.ts';
 
 const slug = 'lru-cache';
-/** So many are graded both ways, and one by one: half of a small class. */
+/** At most this many submissions, or half the class, are also graded by Vitest and in isolation. */
 const maxCompared = 100;
 const lanes = availableParallelism();
 
@@ -47,7 +47,7 @@ export default async function benchGrade(count = 1_000): Promise<Row[]> {
     const classCost = await measure(count, () =>
       gradeAll(kata, classDir, (row) => {
         verdicts.set(basename(row.submission), row);
-        // Four times on the way: it must not grow with the class.
+        // Sampled four times, to show that memory does not grow with the class.
         if (verdicts.size % Math.ceil(count / 4) === 0) memory.push(process.memoryUsage().rss / 1_048_576);
       }),
     );
@@ -65,9 +65,9 @@ export default async function benchGrade(count = 1_000): Promise<Row[]> {
       {
         what: 'a class with loops',
         ...classCost,
-        'MB on the way': memory.map((mb) => mb.toFixed(0)).join(' '),
-        'not as alone': different,
-        'not as foreseen': unexpected.length,
+        'RSS samples, MB': memory.map((mb) => mb.toFixed(0)).join(' '),
+        'differ from isolated run': different,
+        'unexpected verdicts': unexpected.length,
       },
     ];
   } finally {
@@ -75,7 +75,7 @@ export default async function benchGrade(count = 1_000): Promise<Row[]> {
   }
 }
 
-const cpuColumn = 'processor s each';
+const cpuColumn = 'CPU s each';
 
 async function measure(submissions: number, work: () => Promise<unknown>) {
   const [start, before = NaN] = [performance.now(), await processorTime()];
@@ -83,7 +83,7 @@ async function measure(submissions: number, work: () => Promise<unknown>) {
   const [seconds, after = NaN] = [(performance.now() - start) / 1_000, await processorTime()];
   return {
     submissions,
-    'a second': Number((submissions / seconds).toFixed(2)),
+    'per second': Number((submissions / seconds).toFixed(2)),
     [cpuColumn]: Number(((after - before) / submissions).toFixed(2)),
   };
 }
@@ -94,13 +94,13 @@ async function gradeAll(kata: LoadedKata, folder: string, onRow: (row: Verdict) 
   await ledger.close();
 }
 
-/** Runs the hidden suites on each as an author would. */
+/** Runs the hidden suites on each submission, as a kata author would. */
 function runVitest(folder: string, sample: readonly SyntheticSubmission[]): Promise<void> {
   const run = ({ name }: SyntheticSubmission): Promise<boolean> =>
     new Promise((resolve) => {
       const env = { ...process.env, KATA_TARGET: relative(join(katasDir, slug), join(folder, name)) };
       const args = ['run', '--project', 'katas', `katas/${slug}/hidden`];
-      execFile('vitest', args, { cwd: root, env }, () => resolve(true)); // It fails where a test does.
+      execFile('vitest', args, { cwd: root, env }, () => resolve(true)); // A failing test is not an error here.
     });
   return inLanes(toAsyncIterable(sample), lanes, run);
 }
@@ -109,7 +109,7 @@ async function* toAsyncIterable<T>(items: readonly T[]): AsyncGenerator<T> {
   yield* items;
 }
 
-/** Grades these one by one, with nothing beside them, and counts verdicts that are others than in the class. */
+/** Grades each submission in isolation, and counts the verdicts that differ from those in the class run. */
 async function countDifferent(
   kata: LoadedKata,
   sample: readonly SyntheticSubmission[],
@@ -126,6 +126,6 @@ async function countDifferent(
   return different;
 }
 
-/** What must be the same each time: how long a loop was let run hangs on the machine. */
+/** The deterministic part of a verdict. How long a loop was allowed to run depends on the machine. */
 const verdictKey = (row?: Verdict): string =>
   JSON.stringify([row?.state, row?.stages, row?.firstFailure?.stage, row?.firstFailure?.test]);

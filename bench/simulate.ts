@@ -1,4 +1,7 @@
-/** How many fault schedules the kit's simulator gets through: Raft's leader election, judged, by size of cluster. */
+/**
+ * Measures the simulator's throughput in fault schedules: Raft leader election with its safety check, by
+ * cluster size.
+ */
 import { performance } from 'node:perf_hooks';
 import { raft } from '../src/kit/sim/examples/raft.ts';
 import { electionSafety, nodeNames, schedules, simulate } from '../src/kit/sim/index.ts';
@@ -7,7 +10,7 @@ import type { Row } from './main.ts';
 const runs = 250;
 
 export default function benchSimulate(): Promise<Row[]> {
-  measure(3, 50); // the compiler's turn
+  measure(3, 50); // Warms up the JIT compiler.
   return Promise.resolve([3, 4, 5, 7].map((nodes) => measure(nodes, runs)));
 }
 

@@ -1,6 +1,6 @@
 import type { Row } from './main.ts';
 
-/** Rows as an aligned text table; numbers stand right. */
+/** Formats rows as a text table, with numbers right-aligned. */
 export function table(rows: Row[]): string {
   const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))];
   const cells = [columns, ...rows.map((row) => columns.map((column) => String(row[column] ?? '')))];

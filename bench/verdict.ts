@@ -1,7 +1,7 @@
 /**
- * From the click on Submit to the verdict, for the LRU cache's solution and all its hidden suites, in a real
- * browser on the built site; beside it, plain `vitest run` on the same files. All in one run, taken in turns:
- * only the ratios mean anything on a machine that others use too.
+ * Measures the latency from clicking Submit to the verdict, for the LRU cache's solution and all its hidden
+ * suites, in a real browser on the built site. The baseline is `vitest run` on the same files. The
+ * measurements are interleaved; on a shared machine only their ratios are meaningful.
  */
 import { execFileSync } from 'node:child_process';
 import { performance } from 'node:perf_hooks';

@@ -7,14 +7,15 @@ import { rewriteModuleSyntax } from './module-syntax.ts';
 import { findRefused } from './unsupported-syntax.ts';
 import type { UnsupportedSyntax } from './unsupported-syntax.ts';
 
-/** Learner files compiled for the engine, or the first file that cannot be. */
+/** The compiled files, or the failure of the first file that does not compile. */
 export type CompileResult = { modules: Record<string, string> } | { failure: Failure };
 
 /**
- * Compiles TypeScript to CommonJS for the engine's loader, for every runtime alike. Types are erased in place, so lines keep their
- * numbers and stack traces need no source map. A byte-order mark is dropped; line ends stay as they are.
+ * Compiles TypeScript to CommonJS for the engine's loader, identically for every runtime. Types are erased in
+ * place, so line numbers are preserved and stack traces need no source map. Drops a byte-order mark and
+ * preserves line endings.
  *
- * @throws SyntaxError, mostly with a `loc` of `{ line, column }`
+ * @throws SyntaxError, usually with a `loc` of `{ line, column }`
  */
 export function compileModule(source: string, path: string): string {
   const text = source.replace(/^\uFEFF/, '').replace(/^#!/, '//');
@@ -26,13 +27,13 @@ export function compileModule(source: string, path: string): string {
   return transform(rewriteModuleSyntax(javascript), { ...options, transforms: ['imports'] }).code;
 }
 
-/** Sucrase does not count `import x = a.x` as a use of `a`, and would drop the import of `a`. This code only mentions it. */
+/** Sucrase does not count `import x = a.x` as a use of `a` and would drop its import. This adds an inert use. */
 const aliasUses = (text: string): string =>
   [...text.matchAll(/\bimport\s+[\w$]+\s*=\s*([a-z_$][\w$]*)\s*\./gi)]
     .map(([, name = '']) => `\n;() => ${name};`)
     .join('');
 
-/** Compiles all files of a workspace; a file that is not TypeScript is left out. */
+/** Compiles the TypeScript and JavaScript files of a workspace and skips all others. */
 export function compileFiles(files: Files): CompileResult {
   const modules: Record<string, string> = {};
   for (const [path, text] of Object.entries(files)) {

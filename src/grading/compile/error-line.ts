@@ -1,10 +1,10 @@
 /**
- * The line at which `parse` rejects `source`, for parsers that do not tell: `eval` in browsers never does. A parser
- * reports the first error that it meets, so this is the last line of the shortest prefix that fails with the same message.
+ * Finds the line of a syntax error for parsers that do not report one, such as `eval` in browsers. A parser
+ * reports its first error, so a binary search finds the shortest prefix that fails with the same message.
  */
 export function findErrorLine(source: string, message: string, parse: (source: string) => unknown): number {
   const lines = source.split('\n');
-  // An undeclared private name is only noticed where its class ends.
+  // An undeclared private name is only reported at the end of its class.
   const privateName = /#[\w$]+/.exec(message)?.[0];
   const use = lines.findIndex((line) => line.match(/#[\w$]+/g)?.some((name) => name === privateName));
   if (use >= 0) return use + 1;
@@ -21,7 +21,8 @@ export function findErrorLine(source: string, message: string, parse: (source: s
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     const prefix = lines.slice(0, middle).join('\n');
-    // The cut causes an error too, maybe with the same message; but that one depends on what follows.
+    // Truncation also causes an error, possibly with the same message, but that one changes with what
+    // follows.
     if (failsWithSameMessage(prefix) && failsWithSameMessage(`${prefix}\n*/`)) high = middle;
     else low = middle + 1;
   }

@@ -1,8 +1,8 @@
 import { overwrite, tokenize } from './tokens.ts';
 
 /**
- * Turns `async <T>(x) => …` into `async (   x) => …`. Sucrase does not see a function in the first, and would take its
- * `x` for an import or export of that name.
+ * Turns `async <T>(x) => …` into `async (   x) => …`. Sucrase does not recognise the first form as a
+ * function, and would mistake its `x` for an import or export of that name.
  */
 export function withPlainArrows(source: string): string {
   if (!/\basync\s*</.test(source)) return source;

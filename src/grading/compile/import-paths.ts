@@ -1,4 +1,4 @@
-/** The files that an import of `path` may mean, in the order in which Vite tries them. */
+/** The files that an import of `path` can resolve to, in the order that Vite tries them. */
 export const candidatesFor = (path: string): string[] => {
   const stem = path.replace(/\/$/, '');
   const extensions = ['.mjs', '.js', '.mts', '.ts', '.json'];

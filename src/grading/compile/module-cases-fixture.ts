@@ -4,7 +4,7 @@ import type { Files } from '../../domain/files.ts';
 export interface ModuleCase {
   files: Files;
   test: string;
-  /** What is said instead of a verdict where the code is a learner's, and where it is in a hidden suite. */
+  /** The expected error if the code is in a learner's workspace, and if it is in a hidden suite. */
   unsupported?: { workspace?: RegExp; hidden?: RegExp };
 }
 

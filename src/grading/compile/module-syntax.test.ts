@@ -35,7 +35,7 @@ test.each([
   expect({ ...exportsOf(source) }).toStrictEqual(expected);
 });
 
-test('an exported variable follows its changes', () => {
+test('an exported variable is a live binding', () => {
   const found = exportsOf('export let a = 0, b = 0; export const count = () => { a++; b += 2; };');
   (found.count as () => void)();
   expect({ ...found }).toMatchObject({ a: 1, b: 2 });
@@ -49,7 +49,7 @@ test.each(['<T,>', '<\n  T extends number | (() => void),\n>'])(
   },
 );
 
-test('keeps every line where it is', () => {
+test('preserves line numbers', () => {
   const source = [
     "import {\n  a,\n} from './a';",
     "export *\n  from './b'; // b",

@@ -1,16 +1,17 @@
 /**
- * Sucrase turns an export into assignments, which are neither hoisted nor always live, and leaves an import where it
- * stands. So it is left with only one job, rewriting imported names; the rest of ES modules becomes calls of `__loader`
- * (`engine/modules.ts`). Every statement that can throw keeps its line, but for imports that follow other code.
+ * Sucrase turns exports into assignments, which are neither hoisted nor always live, and does not hoist
+ * imports. So it only gets to rewrite imported names; the rest of the ES module syntax becomes calls to
+ * `__loader` (`engine/modules.ts`). Every statement that can throw keeps its line number, except imports that
+ * follow other code.
  */
 import { tokenize } from './tokens.ts';
 import type { Token } from './tokens.ts';
 
-/** What becomes of the tokens from an `import` or `export` up to, and without, the one at index `end`. */
+/** The replacement for the tokens from an `import` or `export` up to index `end` (exclusive). */
 interface Rewrite {
   end: number;
   code: string;
-  /** Whether it loads another module, which happens before any other statement runs. */
+  /** Whether it loads another module, and must therefore be hoisted. */
   isImport?: boolean;
   /** Exported names, each with the expression that reads it. */
   exports?: [name: string, value: string][];
@@ -56,7 +57,7 @@ function indexOf(tokens: readonly Token[], from: number, pattern: RegExp): numbe
   return index;
 }
 
-/** The specifier of the statement at `start`, the words before it, and the statement's end. */
+/** Reads the statement at `start`: its module specifier, the clause before it, and its end index. */
 function readSource(tokens: readonly Token[], start: number): { from: string; clause: string; end: number } {
   const index = indexOf(tokens, start, /^['"]/);
   const hasAttributes = /^(?:with|assert)$/.test(at(tokens, index + 1)) && at(tokens, index + 2) === '{';
@@ -87,7 +88,7 @@ function rewriteExport(tokens: readonly Token[], start: number): Rewrite {
   return { end: start + 1, code: '', exports: names.map((name) => [name, name]) };
 }
 
-/** Where the name of the function or class that begins at `start` stands, or would; -1 if none begins there. */
+/** The index of the name (present or not) of the function or class at `start`; -1 if neither begins there. */
 function nameIndex(tokens: readonly Token[], start: number): number {
   const keyword = at(tokens, start) === 'async' ? start + 1 : start;
   if (!/^(?:function|class)$/.test(at(tokens, keyword))) return -1;
@@ -127,7 +128,10 @@ function rewriteList(tokens: readonly Token[], start: number): Rewrite {
   return reexport(pairs.map(([name, local]) => [name, `${module}.${local}`]));
 }
 
-/** The variables of a statement. It need not end in a semicolon, but no other has variables before the next keyword. */
+/**
+ * The variables that a statement declares. It may lack a semicolon, so this scans to the next declaration
+ * keyword: no other statement can declare a variable before that.
+ */
 function variablesFrom(tokens: readonly Token[], start: number): string[] {
   const names: string[] = [];
   for (let index = start; index < tokens.length; index += 1) {

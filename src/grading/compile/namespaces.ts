@@ -1,20 +1,20 @@
 import type { Token } from './tokens.ts';
 
 const gap = String.raw`(?:\s|/\*(?:[^*]|\*(?!/))*\*/|//[^\n]*\n)`;
-// The lookahead keeps the lookbehind from scanning every run of spaces again and again.
+// The lookahead stops the lookbehind from rescanning every run of spaces.
 const namespaceHeader = new RegExp(
   String.raw`(?=export|namespace|module)(?<![\w$.]|\bdeclare\s+)(?:export\s+)?(?:namespace|module)[ \t]+[\p{ID_Continue}$]+(?:\s*\.\s*[\p{ID_Continue}$]+)*${gap}*\{`,
   'gu',
 );
 
 /**
- * Turns each `namespace` into a plain block; lines and columns stay. Sucrase reads a namespace as a type: it drops
- * the values in it without a word, or rejects them as invalid.
+ * Turns each `namespace` into a plain block, preserving lines and columns. Sucrase reads a namespace as a
+ * type, so it silently drops the values in it or rejects them as invalid.
  */
 export const withNamespacesAsBlocks = (code: string): string =>
   code.replaceAll(namespaceHeader, (text) => `;${text.slice(1, -1).replaceAll(/[^\r\n]/g, ' ')}{`);
 
-/** Where the namespaces of `code` that hold more than types begin; `tokens` are those of `withNamespacesAsBlocks`. */
+/** Locates the namespaces that contain values. `tokens` must come from `withNamespacesAsBlocks(code)`. */
 export function findValueNamespaces(
   code: string,
   tokens: readonly Token[],

@@ -1,4 +1,5 @@
-// Sucrase keeps its types apart from its files. These are its CommonJS files, which Node and bundlers can both load.
+// Sucrase ships its types in a separate folder. This maps them to its CommonJS files, which both Node and
+// bundlers can load.
 declare module 'sucrase/dist/index.js' {
   export * from 'sucrase';
 }

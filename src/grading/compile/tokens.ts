@@ -2,26 +2,26 @@ import { parse } from 'sucrase/dist/parser/index.js';
 import { isTopLevelDeclaration } from 'sucrase/dist/parser/tokenizer/index.js';
 import { TokenType } from 'sucrase/dist/parser/tokenizer/types.js';
 
-/** A word or sign of TypeScript, as the transform reads it. */
+/** A token as Sucrase parses it. */
 export interface Token {
   text: string;
-  /** How many characters of the file stand before it. */
+  /** The offset in the file. */
   start: number;
   end: number;
-  /** How many blocks and functions are open. */
+  /** The number of enclosing blocks and functions. */
   depth: number;
   isInFunction: boolean;
-  /** Whether the transform takes it away. */
+  /** Whether it is type syntax, which the transform erases. */
   isType: boolean;
-  /** Whether it is a reserved word that is used as one, and not as the name of a property. */
+  /** Whether it is a reserved word used as a keyword, not as a property name. */
   isKeyword: boolean;
-  /** Whether it names something, as a key or a variable does. */
+  /** Whether it is an identifier, such as a key or a variable. */
   isName: boolean;
-  /** Whether it declares a variable, function or class of the file itself. */
+  /** Whether it declares a top-level variable, function or class. */
   isTopLevelName: boolean;
 }
 
-/** The tokens of a file; none if it cannot be read, and the transform says why. */
+/** Returns no tokens for a file that does not parse; the transform reports that error later. */
 export function tokenize(code: string, language: 'typescript' | 'javascript' = 'typescript'): Token[] {
   try {
     return toTokens(code, parse(code, false, language === 'typescript', false));
@@ -36,7 +36,7 @@ function toTokens(code: string, { tokens, scopes }: ReturnType<typeof parse>): T
   for (const { isFunctionScope, startTokenIndex, endTokenIndex } of scopes.slice(0, -1))
     if (isFunctionScope) inFunction.fill(1, startTokenIndex, endTokenIndex);
   return tokens.map((token, index) => ({
-    // The text of a template may look like any word or sign.
+    // Template text could be mistaken for any other token.
     text: token.type === TokenType.template ? '' : code.slice(token.start, token.end),
     start: token.start,
     end: token.end,
@@ -49,6 +49,6 @@ function toTokens(code: string, { tokens, scopes }: ReturnType<typeof parse>): T
   }));
 }
 
-/** Writes `text` over as many characters from `start` on: lines and columns stay. */
+/** Overwrites the characters from `start` with `text`, preserving all offsets. */
 export const overwrite = (code: string, start: number, text: string): string =>
   code.slice(0, start) + text + code.slice(start + text.length);

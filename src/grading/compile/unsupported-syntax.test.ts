@@ -56,7 +56,7 @@ const rejected: [code: string, line: number, says: RegExp][] = [
   ["import { a } from './a';\nfunction require() { a(); }", 2, /choose another/],
 ];
 
-/** What the editor's compiler says to each file, by its name. */
+/** The diagnostics of each file under the editor's compiler options. */
 function diagnosticsOf(files: string[]): string[][] {
   const names = files.map((_, i) => `/f${String(i)}.ts`);
   const options = {
@@ -79,7 +79,7 @@ function diagnosticsOf(files: string[]): string[][] {
   );
 }
 
-it('lets the editor and the grader accept the same', () => {
+it('accepts the same code in the editor and in the grader', () => {
   expect(diagnosticsOf(accepted)).toEqual(accepted.map(() => []));
   for (const code of accepted) {
     expect(findRefused(code), code).toEqual([]);
@@ -89,7 +89,7 @@ it('lets the editor and the grader accept the same', () => {
   }
 });
 
-it('has the editor know what a Worker has, and not what only a page has', () => {
+it('gives the editor the globals of a Worker, not those of a page', () => {
   const [worker, page] = diagnosticsOf([
     'setTimeout(() => console.log([...new Headers()]));',
     'window.setTimeout(() => 1);',
@@ -98,7 +98,7 @@ it('has the editor know what a Worker has, and not what only a page has', () => 
   expect(page).toEqual([expect.stringContaining("Cannot find name 'window'")]);
 });
 
-it.each(rejected)('marks and refuses %j with its line', (code, line, message) => {
+it.each(rejected)('marks and rejects %j with its line', (code, line, message) => {
   expect(findRefused(code)).toEqual([
     expect.objectContaining({ line, message: expect.stringMatching(message) as string }),
   ]);

@@ -3,7 +3,7 @@ import { findValueNamespaces, withNamespacesAsBlocks } from './namespaces.ts';
 import { tokenize } from './tokens.ts';
 import type { Token } from './tokens.ts';
 
-/** TypeScript that cannot be run here, where it stands, and what to write instead. */
+/** Valid TypeScript that the engine cannot run: its position, and what to write instead. */
 export interface UnsupportedSyntax {
   line: number;
   column: number;
@@ -12,16 +12,15 @@ export interface UnsupportedSyntax {
 }
 
 interface SyntaxRule {
-  /** The text of the token with which it begins. */
   firstToken: RegExp;
-  /** Whether such a token, at `index`, begins what is refused. */
+  /** Whether the unsupported syntax really starts at the token at `index`. */
   matches: (tokens: readonly Token[], index: number, code: string) => boolean;
   message: string;
 }
 
 const at = (tokens: readonly Token[], index: number): string => tokens[index]?.text ?? '';
 
-/** The one list for the editor, which marks these, and for the grader, which refuses to run them. */
+/** Shared by the editor, which marks this syntax, and the grader, which rejects it. */
 const rules: SyntaxRule[] = [
   {
     firstToken: /^@/,
@@ -62,7 +61,7 @@ const rules: SyntaxRule[] = [
 const namespaceMessage =
   'A `namespace` with values is not supported here: export them from a file of their own, or use an object.';
 
-/** Finds what is TypeScript, and cannot be run here; a file that cannot be read has none. */
+/** Finds valid TypeScript that the engine cannot run. Finds nothing in a file that does not parse. */
 export function findRefused(code: string): UnsupportedSyntax[] {
   const tokens = tokenize(withPlainArrows(withNamespacesAsBlocks(code)));
   const byRule = tokens.flatMap(({ text, start, end }, index) => {
@@ -82,7 +81,7 @@ export function findRefused(code: string): UnsupportedSyntax[] {
   });
 }
 
-/** Whether a text stands beside the `as` of an import or export. */
+/** Whether a string literal is next to the `as` of an import or export. */
 function isImportedName(tokens: readonly Token[], i: number): boolean {
   if (at(tokens, i - 1) === 'as' && at(tokens, i - 2) === '*') return true;
   if (at(tokens, i - 1) !== 'as' && at(tokens, i + 1) !== 'as') return false;
@@ -90,7 +89,7 @@ function isImportedName(tokens: readonly Token[], i: number): boolean {
   return at(tokens, open) === '{' && /^(?:import|export|type)$/.test(at(tokens, open - 1));
 }
 
-/** Whether a word is neither a name nor a property nor part of a type. */
+/** Whether a token is not an identifier, a property or part of a type. */
 const isKeyword = (tokens: readonly Token[], i: number): boolean =>
   !tokens[i]?.isName && !tokens[i]?.isType && !/^(?:\??\.|#)$/.test(at(tokens, i - 1));
 
@@ -101,7 +100,10 @@ function isTopLevelAwait(tokens: readonly Token[], i: number): boolean {
   return isKeyword(tokens, i) && !tokens[i]?.isInFunction && !isMember;
 }
 
-/** A file runs as a function with three parameters. `var` and `function` may take the place of one that it does not need. */
+/**
+ * A file runs as a function with the parameters `module`, `exports` and `require`. Only `var` and `function`
+ * can redeclare one, and only if the file does not need it.
+ */
 function shadowsModuleParameter(tokens: readonly Token[], i: number): boolean {
   if (!tokens[i]?.isTopLevelName || tokens[i].isType) return false;
   if (!/^(?:var|function)$/.test(at(tokens, i - 1))) return true;

@@ -1,13 +1,13 @@
-/** Rounds of work, and the ms that they take on a desktop computer of 2024 that has nothing else to do. */
+/** The calibration workload, and its duration on an idle 2024 desktop computer. */
 const rounds = 20_000_000;
 const referenceMs = 25;
-/** Whoever waits for code that never ends must not wait for ever, however slow the computer is. */
+/** The cap ensures that an infinite loop times out reasonably soon on any machine. */
 const maxSlowdown = 6;
 
 /**
- * How many times slower than usual this computer is now, from 1 to 6: because it is old, saves power or is busy. It
- * keeps the thread busy for as long as it takes to tell, so it is asked only once something has run out of time.
- * `now` is the clock that it is measured by, in ms.
+ * How many times slower than the reference this machine is right now (old, saving power or under load), from
+ * 1 to 6. It blocks the thread while it measures, so call it only after a limit has been exceeded. `now`
+ * returns ms.
  */
 export function measureSlowness(now: () => number = () => performance.now()): number {
   const start = now();
@@ -15,7 +15,10 @@ export function measureSlowness(now: () => number = () => performance.now()): nu
   return Math.min(maxSlowdown, Math.max(1, Math.round((now() - start) / referenceMs)));
 }
 
-/** Sums and a few cells of memory: no engine is known to be much better at it than the others. */
+/**
+ * Integer arithmetic on a small array, which no JavaScript engine is known to run much faster than the
+ * others.
+ */
 function work(): number {
   const cells = new Int32Array(256);
   let x = 1;

@@ -1,22 +1,22 @@
 import type { RuntimeName } from '../../domain/kata.ts';
 import type { ConsoleLine, Failure, Outcome, TestRef } from '../../domain/report.ts';
 
-/** How often an engine says that it waits, in ms. */
+/** The interval between `idle` events. */
 export const idleIntervalMs = 100;
 
 /**
- * What an engine says while it runs a job, in the order in which it happens. JSON-serialisable.
+ * The events that an engine emits during a job, in order. JSON-serialisable.
  *
- * `ready` comes first, before any of the learner's code is loaded. A stage is announced with all its tests before
- * the first of them starts: whoever watches knows what is still owed when the engine falls silent. `idle` comes every
- * `idleMs` while the engine has nothing to do but wait; code that keeps it busy keeps it silent.
+ * `ready` comes first, before any learner code is loaded. A stage lists all its tests before the first one
+ * starts, so the supervisor knows which are outstanding if the engine hangs. `idle` is a heartbeat, sent
+ * every `idleIntervalMs` while the event loop is free; CPU-bound code suppresses it.
  */
 export type EngineEvent =
   | { type: 'ready' }
   | { type: 'idle' }
   | { type: 'stage-started'; stage: string; tests: TestRef[] }
   | { type: 'test-started'; id: string; limitMs: number }
-  /** What is known so far of a test that has not ended: if it never does, this is why it failed. */
+  /** The failures so far of a running test. They become its verdict if it never finishes. */
   | { type: 'test-failing'; id: string; failures: Failure[] }
   | { type: 'console'; line: ConsoleLine }
   | {
@@ -30,7 +30,7 @@ export type EngineEvent =
   | { type: 'stage-finished'; stage: string; durationMs: number; failures: Failure[] }
   | { type: 'finished' };
 
-/** What an engine says about the submission for a report, and not about itself or for the time being. */
+/** The engine events that go into a report, as opposed to lifecycle events and provisional results. */
 export type ReportEvent = Exclude<EngineEvent, { type: 'ready' | 'idle' | 'test-failing' | 'finished' }>;
 
 /** The one event protocol that the page, the command line and the tests consume. */

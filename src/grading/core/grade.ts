@@ -7,25 +7,25 @@ import { emptyReport, reduce } from './reduce.ts';
 import type { Runtime, StageSuite } from './runtime.ts';
 import { supervise } from './supervise.ts';
 
-/** What is graded, by which suites, within which limits. */
+/** A submission with the suites and limits to grade it by. */
 export interface GradeRequest {
   files: Files;
-  /** Compiled suites (see `compile.ts` and `sealed-suite.ts`), in the order in which they are run. */
+  /** Compiled suites (see `compile.ts` and `sealed-suite.ts`), in run order. */
   stages: StageSuite[];
   limits: Limits;
-  /** Ends the run at the first stage that fails: later stages build on earlier ones. */
+  /** Ends the run at the first failed stage, because later stages build on earlier ones. */
   stopAtFailure: boolean;
-  /** The id of the one test to run, as an earlier report has it; `null` runs none, and only lists them. */
+  /** The ID of a single test to run, taken from an earlier report. `null` lists the tests without running any. */
   only?: string | null | undefined;
-  /** Seed for the order of tests; absent, they run as written. */
+  /** Seed for shuffling the tests. Without it they run in source order. */
   shuffleSeed?: number;
 }
 
 let runCount = 0;
 
 /**
- * Grades a submission: events as they happen, then the whole report. Never rejects: whatever goes wrong is
- * in the report. Aborting `signal` ends the run at once; what has not been decided by then is `lost`.
+ * Grades a submission, emitting events as they happen, and returns the report. Never rejects: every error is
+ * in the report. Aborting `signal` ends the run immediately and marks unfinished tests as `lost`.
  */
 export async function grade(
   request: GradeRequest,

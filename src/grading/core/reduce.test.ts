@@ -41,10 +41,10 @@ it.each([
     'a test was skipped',
     [stageStarted('a', 'b'), testFinished('a', 'skipped'), testFinished('b'), stageFinished()],
   ],
-  ['a test was never heard of again', [stageStarted('a', 'b'), testFinished('a'), stageFinished()]],
+  ['a test never finished', [stageStarted('a', 'b'), testFinished('a'), stageFinished()]],
   ['there was no test', [stageStarted(), stageFinished()]],
   [
-    'something went wrong around the tests',
+    'something failed outside the tests',
     [stageStarted('a'), testFinished('a'), stageFinished({ kind: 'error', message: '!' })],
   ],
   ['the stage never ended', [stageStarted('a'), testFinished('a')]],
@@ -59,18 +59,18 @@ it('does not pass a run without stages', () => {
   expect(events.reduce(reduce, emptyReport(run, [])).state).toBe('failed');
 });
 
-it('ignores what another run says', () => {
+it('ignores events of another run', () => {
   const report = emptyReport(run, ['s']);
   expect(reduce(report, { run: 'other', type: 'stage-started', stage: 's', tests: [ref('a')] })).toBe(report);
 });
 
-it('calls a test lost that was announced but did not end with its stage', () => {
+it('marks a test as lost if its stage ends before it does', () => {
   expect(
     stageOf([stageStarted('a', 'b'), testFinished('a'), stageFinished()])?.tests.map((t) => t.outcome),
   ).toEqual(['passed', 'lost']);
 });
 
-it('files console lines under the test or the stage they belong to', () => {
+it('attaches console lines to their test or stage', () => {
   const line = { level: 'log', text: 'hi', stage: 's' } as const;
   const stage = stageOf([
     stageStarted('a'),
@@ -81,7 +81,7 @@ it('files console lines under the test or the stage they belong to', () => {
   expect(stage?.tests[0]?.console.map((l) => l.text)).toEqual(['ho']);
 });
 
-it('keeps traces up to a bound, and every failure beyond it without', () => {
+it('keeps every failure, but drops traces beyond the size limit', () => {
   const failing = (id: string) => ({
     ...testFinished(id, 'failed'),
     failures: [{ kind: 'error', message: id, trace: 'x'.repeat(400_000) }],

@@ -1,7 +1,7 @@
 import type { Failure, Report, StageReport, TestReport } from '../../domain/report.ts';
 import type { RunEvent } from './events.ts';
 
-/** A report before its run has said anything; `stages` are the ids in order. */
+/** The report before any event. `stages` are the stage IDs in order. */
 export function emptyReport(run: string, stages: string[]): Report {
   return { run, state: 'waiting', stages: stages.map(emptyStage) };
 }
@@ -15,8 +15,8 @@ const emptyStage = (id: string): StageReport => ({
 });
 
 /**
- * The one place where events become a verdict; pure, so that the page, the command line and the tests agree.
- * Events of another run, or of tests that were never announced, change nothing.
+ * Turns events into a verdict. The page, the command line and the tests all use it, so they agree. Ignores
+ * events of other runs and of tests that were never announced.
  */
 export function reduce(report: Report, event: RunEvent): Report {
   if (event.run !== report.run) return report;
@@ -63,10 +63,10 @@ export function reduce(report: Report, event: RunEvent): Report {
   }
 }
 
-/** How many characters the traces of one report hold together: hostile code may throw one in every test. */
+/** The limit for all traces of a report together: hostile code could throw a trace in every test. */
 const maxTraceCharacters = 2_000_000;
 
-/** The failures as a report keeps them: without their traces, once it holds as many as it may. */
+/** Drops the traces that would take the report over `maxTraceCharacters`. */
 function limitTraces(report: Report, failures: Failure[]): Failure[] {
   if (!failures.some(({ trace }) => trace !== undefined)) return failures;
   let left = maxTraceCharacters - sizeOfTraces(report);
@@ -85,7 +85,7 @@ const sizeOfTraces = ({ stages }: Report): number =>
 const verdict = (stages: StageReport[]): 'passed' | 'failed' =>
   stages.length > 0 && stages.every((stage) => stage.state === 'passed') ? 'passed' : 'failed';
 
-/** A stage passes if it has tests, each of them passed, and nothing went wrong around them. */
+/** A stage passes if it has tests, all of them passed, and nothing failed outside them. */
 function withVerdict(stage: StageReport): StageReport {
   const passed =
     stage.tests.length > 0 &&
@@ -94,7 +94,7 @@ function withVerdict(stage: StageReport): StageReport {
   return { ...stage, state: passed ? 'passed' : 'failed' };
 }
 
-/** A stage that was under way when the run died: what had no turn is lost. */
+/** Ends the stage that was running when the run died. Its unfinished tests are `lost`. */
 const interruptStage = (stage: StageReport): StageReport =>
   stage.state === 'running' ? withVerdict({ ...stage, tests: stage.tests.map(loseIfUnfinished) }) : stage;
 

@@ -2,8 +2,8 @@ import type { Limits, RuntimeName } from '../../domain/kata.ts';
 import type { EngineEvent } from './events.ts';
 
 /**
- * One stage's suite, compiled to CommonJS. `path` is what stack traces call it. With `own`, the suite is a
- * test file of the submission, at `path`, and `code` is not used.
+ * One stage's suite, compiled to CommonJS. `path` is its name in stack traces. With `own`, the suite is the
+ * submission's test file at `path`, and `code` is ignored.
  */
 export interface StageSuite {
   id: string;
@@ -12,28 +12,28 @@ export interface StageSuite {
   own?: boolean;
 }
 
-/** All that an engine needs. Plain data: it crosses a `postMessage` or a pipe. */
+/** The engine's input. Plain data, because it is sent through `postMessage` or a pipe. */
 export interface Job {
   /** The submission compiled to CommonJS: path to code. */
   modules: Record<string, string>;
   stages: StageSuite[];
-  /** Tests decided in an earlier attempt: they are not run again. */
+  /** IDs of tests that got a verdict in an earlier attempt and are not run again. */
   decided: string[];
-  /** The id of the one test to run; absent, or if there is none with it, all run. `null`: none. */
+  /** The ID of a single test to run. All tests run if it is absent or matches none; none run if it is `null`. */
   only?: string | null | undefined;
-  /** Whether a stage that fails ends the run: later stages build on earlier ones. */
+  /** Ends the run at the first failed stage. */
   stopAtFailure: boolean;
-  /** Seed for the order of tests; absent, they run as written. */
+  /** Seed for shuffling the tests. Without it they run in source order. */
   shuffleSeed?: number;
   limits: Limits;
 }
 
-/** How an attempt ended: the engine finished, or its host went away (with what it said last, if anything). */
+/** How an attempt ended: the engine finished the job, or its Worker or process died. */
 export type Exit = { how: 'finished' } | { how: 'died'; reason: string };
 
 /**
- * A place where a job runs. `run` makes one attempt in a fresh world and resolves, never rejects, when that
- * world is gone; aborting `signal` destroys it at once, whatever it is doing.
+ * Where a job runs. `run` makes one attempt in a fresh sandbox (a Worker or a process) and resolves when that
+ * sandbox is gone. It never rejects. Aborting `signal` destroys the sandbox immediately.
  */
 export interface Runtime {
   readonly name: RuntimeName;

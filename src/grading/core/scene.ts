@@ -3,15 +3,16 @@ import type { Failure } from '../../domain/report.ts';
 import { grade } from './grade.ts';
 import type { Runtime, StageSuite } from './runtime.ts';
 
-/** What a scene gave for an input: the history of what the code did, or what stopped it. */
+/** The result of playing a scene: a trace of what the code did, or the failure that stopped it. */
 export type Played<T> = { trace: T } | { failure: Failure };
 
-/** A figure is drawn while someone waits: what takes longer than this is as good as a loop. */
+/** Short limits, because the learner is waiting for the figure. */
 const limits = { testMs: 2_000, suiteMs: 4_000, memoryMb: 256 };
 
 /**
- * Plays a scene (`code` is CommonJS that exports `play`; see `build/scene-bundle.ts`) with a learner's files:
- * walled in and watched like everything else that runs them. Never rejects; aborting `signal` ends it.
+ * Plays a scene with a learner's files, in the same sandbox and under the same watchdog as a submission.
+ * `code` is CommonJS that exports `play` (see `loaders/bundles/scene-bundle.ts`). Never rejects; aborting
+ * `signal` stops it.
  */
 export async function playScene<T>(
   code: string,

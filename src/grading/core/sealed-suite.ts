@@ -1,15 +1,15 @@
 import { gcm } from '@noble/ciphers/aes.js';
 import type { StageSuite } from './runtime.ts';
 
-/** Bytes of the nonce that stands before the sealed text (NIST SP 800-38D, 96 bits). */
+/** The length in bytes of the nonce that precedes the ciphertext (96 bits, NIST SP 800-38D). */
 export const nonceLength = 12;
 
 /**
- * Opens what `build/seal.ts` sealed: a kata's compiled suites. Works without a secure context, where
- * browsers have no `crypto.subtle`.
+ * Decrypts a kata's compiled suites, as sealed by `loaders/bundles/seal.ts`. Avoids `crypto.subtle`, which
+ * browsers provide only in a secure context.
  *
  * @param key 256 bits in base64
- * @throws Error when the bytes are not what was sealed, as after a proxy has changed them
+ * @throws Error if the bytes were modified, for example by a proxy
  */
 export async function openSuite(sealed: ArrayBuffer, key: string): Promise<StageSuite[]> {
   const bytes = new Uint8Array(sealed);

@@ -3,20 +3,20 @@ import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
 import type { ConsoleLine, Failure, Location } from '../../domain/report.ts';
 import type { Exit } from './runtime.ts';
 
-/** All that an engine needs to keep a learner's server. Plain data: it crosses a `postMessage` or a pipe. */
+/** The engine's input for running a learner's server. Plain data, sent through `postMessage` or a pipe. */
 export interface ServeJob {
   /** The submission compiled to CommonJS: path to code. */
   modules: Record<string, string>;
-  /** CommonJS that exports `serve`; see `build/server-bundle.ts`. */
+  /** CommonJS that exports `serve`; see `loaders/bundles/server-bundle.ts`. */
   serve: string;
   limits: Limits;
 }
 
-/** What a server is told: first its own address, then requests. */
+/** Messages to a server: first its own address, then requests. */
 export type ServeMessage =
   { type: 'open'; baseUrl: string } | { type: 'request'; id: number; request: HttpRequest };
 
-/** What became of one request; `response` beside a `failure` is what HTTP clients got all the same. */
+/** The outcome of a request. With a `failure`, `response` is what an HTTP client received. */
 export interface RequestOutcome {
   response?: HttpResponse;
   failure?: Failure;
@@ -26,8 +26,8 @@ export interface RequestOutcome {
 }
 
 /**
- * What a server says. `listening` comes first (`port` where there is one), then `ready` or `unready`; `stray`
- * is an error that belongs to none of the console's requests.
+ * Events from a server. `listening` comes first (with a `port` if it has one), then `ready` or `unready`.
+ * `stray` is an error that belongs to no request from the request console.
  */
 export type ServeEvent =
   | { type: 'listening'; port?: number }
@@ -38,8 +38,8 @@ export type ServeEvent =
   | { type: 'stray'; failure: Failure };
 
 /**
- * A place where servers live. `serve` keeps one in a fresh world and resolves, never rejects, when that world
- * is gone; aborting `signal` destroys it at once.
+ * A runtime that can host servers. `serve` runs one in a fresh sandbox and resolves when that sandbox is
+ * gone. It never rejects. Aborting `signal` destroys the sandbox immediately.
  */
 export interface ServerPlace {
   readonly name: RuntimeName;
@@ -48,6 +48,6 @@ export interface ServerPlace {
     onEvent: (event: ServeEvent, send: (message: ServeMessage) => void) => void,
     signal: AbortSignal,
   ): Promise<Exit>;
-  /** The address of the server that listens on `port`; rejects if there is none after a while. */
+  /** The URL of the server that listens on `port`. Rejects after a timeout if there is none. */
   address(port: number | undefined): Promise<string>;
 }

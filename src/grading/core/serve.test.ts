@@ -15,7 +15,7 @@ import type { Container } from '../runtimes/webcontainer/runtime.ts';
 const home = await mkdtemp(join(tmpdir(), 'lockstep-serve-'));
 const path = (file: string): string => join(home, file);
 
-/** Real processes in a folder; every port has an address at once. */
+/** A fake container: real processes in a temporary folder, with a URL for every port from the start. */
 const container = {
   fs: {
     mkdir: (dir: string) => mkdir(path(dir), { recursive: true }),
@@ -86,7 +86,7 @@ export const createApp = (baseUrl: string) => ({
   },
 });`;
 
-it('serves over HTTP, at its own address, and remembers what was stored', async () => {
+it('serves over HTTP at its own address, and keeps state between requests', async () => {
   const { send } = start(app);
   await send(request('/'));
   const body = '{"größe":1}';
@@ -106,7 +106,7 @@ it('serves over HTTP, at its own address, and remembers what was stored', async 
   });
 });
 
-it('passes on redirects, cookies and status texts as they are, and no body to HEAD', async () => {
+it('passes redirects, cookies and status texts through, and sends no body for HEAD', async () => {
   const { send } = start(app);
   const [redirect, cookies, head] = await Promise.all([
     send(request('/away')),
@@ -125,7 +125,7 @@ it('passes on redirects, cookies and status texts as they are, and no body to HE
   expect(head.response?.headers).toContainEqual(['content-length', '3']);
 });
 
-it('answers other clients from the same state, and tells what fails for them', async () => {
+it('serves other clients from the same state, and reports their failures', async () => {
   const { send } = start(app);
   await send(request('/'));
   const port = /\d+/.exec(addressOf(notifications))?.[0] ?? '';
@@ -141,7 +141,7 @@ it.each([
   ['/throws', /no links today/, 'error', 5],
   ['/nothing', /has to give a `Response`, but it gave undefined/, 'error', 3],
   ['/waits', /had not answered after 600 ms/, 'timeout', 3],
-])('says what is wrong with %s and where, and goes on', async (target, message, kind, line) => {
+])('reports the failure of %s with its location, and keeps serving', async (target, message, kind, line) => {
   const { send } = start(app);
   await send(request('/'));
   const { failure, response } = await send(request(target));
@@ -151,7 +151,7 @@ it.each([
   expect((await send(request('/'))).response?.body).toContain('"count":2');
 });
 
-it('ends a server that loops, and says which handler it was in', async () => {
+it('stops a server that loops, and locates the handler', async () => {
   const { send } = start(app);
   const [looped, after] = await Promise.all([send(request('/loops')), send(request('/'))]);
   expect(looped.failure).toMatchObject({ kind: 'timeout', location: { file: 'app.ts', line: 3 } });
@@ -161,7 +161,7 @@ it('ends a server that loops, and says which handler it was in', async () => {
   expect((await send(request('/'))).failure).toEqual(looped.failure);
 });
 
-it('tells an error that nobody handled, and goes on', async () => {
+it('reports an unhandled error, and keeps serving', async () => {
   const { send } = start(app);
   await send(request('/stray'));
   await expect
@@ -175,13 +175,13 @@ it.each([
   ['throw new Error("no app");', /no app/],
   ['export const createApp = () => ({ handle() {} });', /an object with a method `fetch`, but it is/],
   ['export const createaPP = 1;', /must export `createApp`/],
-])('says why %s cannot be served', async (code, message) => {
+])('reports why %s cannot be served', async (code, message) => {
   const { failure } = await start(code).send(request('/'));
   expect(failure?.message).toMatch(message);
   expect(notifications).toMatchObject([{ type: 'ended' }]);
 });
 
-it('takes the next port where one is in use, and frees its own when it is stopped', async () => {
+it('uses the next free port, and releases it when stopped', async () => {
   const one = start(app);
   await one.send(request('/'));
   const first = addressOf(notifications);

@@ -6,38 +6,38 @@ import { awakeTimeout } from './suspend-aware-timer.ts';
 import { compileFiles } from '../compile/compile.ts';
 import type { RequestOutcome, ServeEvent, ServeMessage, ServerPlace } from './serve-protocol.ts';
 
-/** What is served: a learner's files, and CommonJS that exports `serve` (see `build/server-bundle.ts`). */
+/** A learner's files, and CommonJS that exports `serve` (see `loaders/bundles/server-bundle.ts`). */
 export interface ServerOptions {
   files: Files;
   serve: string;
   limits: Limits;
 }
 
-/** What became of a request; `lines` is what was printed since the one before. */
+/** The outcome of a request. `lines` is the console output since the previous one. */
 export type Answer = Omit<RequestOutcome, 'dropped'> & { dropped?: string[]; lines: ConsoleLine[] };
 
-/** What happens to a server beside its answers. After `ended` it answers nothing any more. */
+/** Server events other than responses. After `ended` the server handles no more requests. */
 export type ServerNews =
   | { type: 'ready'; baseUrl: string }
   | { type: 'stray'; failure: Failure }
   | { type: 'ended'; failure: Failure };
 
-/** A learner's server, watched. */
+/** A learner's server, with timeouts enforced from outside. */
 export interface Server {
-  /** Never rejects; requests that come before the server is ready wait for it. */
+  /** Never rejects. Requests are queued until the server is ready. */
   send(request: HttpRequest): Promise<Answer>;
-  /** Ends the server without a word; what is under way is answered with that. Resolves when it is gone. */
+  /** Stops the server without a notification, and fails pending requests. Resolves when it is gone. */
   stop(): Promise<void>;
 }
 
-/** Starting a world and loading files may take this long on a slow machine, in ms. */
+/** The limit for starting the sandbox and loading the files, with room for a slow machine. */
 const loadMs = 10_000;
-/** The engine ends a slow promise itself; it is given this long to do so, in ms. */
+/** Extra time that lets the engine time out a slow promise itself, which keeps the server alive. */
 const graceMs = 1_000;
 
 /**
- * Starts a learner's server in `place`. A handler that never comes back to its event loop is ended with the
- * world that it lives in; nobody waits longer than the kata's limit for one test.
+ * Starts a learner's server in `runtime`. A request is subject to the kata's limit for one test. If a handler
+ * blocks the event loop for longer, the whole sandbox is destroyed.
  */
 export function startServer(
   options: ServerOptions,
@@ -57,7 +57,7 @@ export function startServer(
 
 interface PendingRequest {
   message: ServeMessage;
-  /** When it was sent: when it was asked for or, if that was later, when the server was ready. */
+  /** When the request was made or when the server became ready, whichever was later. */
   since: number;
   settle: (result: Answer) => void;
 }
@@ -84,7 +84,7 @@ class SupervisedServer implements Pick<Server, 'send'> {
     this.#notify = notify;
   }
 
-  /** Resolves when the server's world is gone. */
+  /** Resolves when the server's sandbox is gone. */
   async start(): Promise<void> {
     const { files, serve, limits } = this.#options;
     const compiled = compileFiles(files);
@@ -159,7 +159,7 @@ class SupervisedServer implements Pick<Server, 'send'> {
     this.#timeOldestRequest();
   }
 
-  /** Gives the oldest of what is under way its time, from when it became the oldest. */
+  /** Times the oldest pending request, from the moment it became the oldest. */
   #timeOldestRequest(): void {
     const [oldest] = this.#pending.values();
     if (oldest && oldest === this.#timedRequest) return;

@@ -3,25 +3,24 @@ import { grade } from './grade.ts';
 import { workerRuntime } from '../runtimes/site.ts';
 import type { Runtime, StageSuite } from './runtime.ts';
 
-/** How a snippet ended: by itself, or with what stopped it. */
 export interface SnippetResult {
   ok: boolean;
   failure?: Failure;
 }
 
-/** A suite of one test that evaluates the snippet: it runs like everything else, watched and walled in. */
+/** Wrapping the snippet in a test gives it the same sandbox and watchdog as a submission. */
 const suite: StageSuite = {
   id: 'snippet',
   path: 'snippet.test.ts',
   code: `require('vitest').it('runs to its end', () => { require('./snippet'); })`,
 };
 
-/** Generous, as there is a button to stop it: what takes a second in one browser may take ten in another. */
+/** Generous, because there is a Stop button, and one browser can be ten times slower than another. */
 const limits = { testMs: 30_000, suiteMs: 35_000, memoryMb: 256 };
 
 /**
- * Runs a lesson's snippet (TypeScript, no imports but the kit) and hands over each line it prints. Never
- * rejects; aborting `signal` stops the code, whatever it is doing.
+ * Runs a lesson's snippet (TypeScript that may import only the kit) and calls `onLine` for each line it
+ * prints. Never rejects; aborting `signal` stops the code, even in a loop.
  */
 export async function runSnippet(
   source: string,

@@ -3,7 +3,10 @@ import type { EngineEvent, RunEvent } from './events.ts';
 import { grade } from './grade.ts';
 import type { Exit, Job, Runtime } from './runtime.ts';
 
-/** Plays one script an attempt: events, then how the attempt ends (`hang`: not before it is aborted). Without events, no world starts. */
+/**
+ * A runtime that plays one script per attempt: its events, then its exit (`hang` waits for the abort). A
+ * script without events never becomes ready.
+ */
 function scriptedRuntime(...attempts: { events?: (job: Job) => EngineEvent[]; end: Exit | 'hang' }[]) {
   const jobs: Job[] = [];
   const runtime: Runtime = {
@@ -56,7 +59,7 @@ async function gradeWith(runtime: Runtime, signal?: AbortSignal, onEvent?: (even
   }
 }
 
-it('names the test that never ended and lets the ones after it run in a fresh world', async () => {
+it('times out a hanging test and runs the remaining ones in a fresh sandbox', async () => {
   const { runtime, jobs } = scriptedRuntime(
     {
       events: () => [stageStarted('a', 'b', 'c'), testStarted('a'), testPassed('a'), testStarted('b')],
@@ -75,7 +78,7 @@ it('names the test that never ended and lets the ones after it run in a fresh wo
   expect(jobs[1]?.limits.testMs).toBeLessThan(1_000);
 });
 
-it.each([3, 19, 25])('names each of %d tests that loop, within the time of their stage', async (count) => {
+it.each([3, 19, 25])('times out each of %d looping tests within the stage limit', async (count) => {
   const ids = Array.from({ length: count }, (_, i) => `t${String(i)}`);
   const loops = ({ decided, limits }: Job): EngineEvent[] => {
     const next = ids.find((id) => !decided.includes(id)) ?? '';
@@ -100,7 +103,7 @@ it('ends a stage whose files never finish loading', async () => {
   expect(report.stages[0]?.failures[0]?.message).toMatch(/still being loaded/);
 });
 
-it('charges a crash to the test that was running', async () => {
+it('blames a crash on the running test', async () => {
   const { runtime } = scriptedRuntime(
     {
       events: () => [stageStarted('a', 'b'), testStarted('a')],
@@ -116,7 +119,7 @@ it('charges a crash to the test that was running', async () => {
 it.each([
   ['dies', { how: 'died', reason: 'no engine' }, /not run: no engine/],
   ['never starts', 'hang', /not run: .* not started after 30000 ms/],
-] as const)('gives no verdict on the code when the world for it %s', async (_, end, message) => {
+] as const)('gives no verdict on the code when its sandbox %s', async (_, end, message) => {
   const { runtime, jobs } = scriptedRuntime({ end });
   const report = await gradeWith(runtime);
   expect(report.death?.message).toMatch(message);
@@ -124,7 +127,7 @@ it.each([
   expect(jobs).toHaveLength(1);
 });
 
-it('stops at once when asked to, without a pass', async () => {
+it('stops immediately when aborted, and does not pass', async () => {
   const { runtime } = scriptedRuntime({
     events: () => [stageStarted('a', 'b'), testStarted('a'), testPassed('a')],
     end: 'hang',
@@ -137,7 +140,7 @@ it('stops at once when asked to, without a pass', async () => {
   expect(report.death?.message).toMatch(/stopped/);
 });
 
-it('begins no other world when whoever listens has heard enough', async () => {
+it('starts no further attempt after a listener aborts the run', async () => {
   const { runtime, jobs } = scriptedRuntime(
     { events: () => [stageStarted('a', 'b'), testStarted('a')], end: 'hang' },
     { events: () => [testStarted('b')], end: 'hang' },

@@ -5,9 +5,9 @@ import { startWatchdog } from './watchdog.ts';
 import type { Overrun, RunTiming } from './watchdog.ts';
 
 /**
- * Takes a job through as many attempts as it needs: a world that falls silent or dies costs the test that
- * ran in it, and the tests after it go on in a fresh world. Returns what ended the run before its time: a world
- * that does not start says nothing about the submission, so nobody is charged with it.
+ * Runs a job in as many attempts as it needs. If a sandbox hangs or dies, the running test fails and the
+ * remaining tests continue in a fresh one. Returns the failure that ended the run early, if any. A sandbox
+ * that does not start says nothing about the submission, so no test is blamed for it.
  */
 export async function supervise(
   job: Job,
@@ -20,7 +20,7 @@ export async function supervise(
   let timeouts = 0;
   let next: Job | undefined = job;
   while (next) {
-    // Whoever listens may have heard enough when a test was given up: a world begun now would never be told to end.
+    // A listener may have aborted when a test timed out. A sandbox started now would miss that abort event.
     if (signal.aborted) return stoppedFailure;
     const end = await attempt(next, runtime, emit, getReport, timing, signal);
     if (signal.aborted) return stoppedFailure;
@@ -33,7 +33,7 @@ export async function supervise(
   return undefined;
 }
 
-/** How an attempt ended, whether its world had got as far as the learner's code, and what was known of the test that ran. */
+/** How an attempt ended, whether the engine became ready, and the running test's failures so far. */
 type AttemptEnd = (Exit | { how: 'overrun'; what: Overrun }) & {
   wasReady: boolean;
   earlyFailures: Failure[];
@@ -77,7 +77,7 @@ async function attempt(
   return { ...(overrun ? { how: 'overrun', what: overrun } : exit), wasReady, earlyFailures };
 }
 
-/** A later attempt announces its stage again; the first announcement stands. */
+/** A later attempt announces its stage again; only the first announcement counts. */
 const isRepeatedAnnouncement = (event: ReportEvent, report: Report): boolean =>
   event.type === 'stage-started' && stageOf(report, event.stage)?.state === 'running';
 
@@ -87,7 +87,7 @@ const stageOf = (report: Report, id: string): StageReport | undefined =>
 const runningStage = (report: Report): StageReport | undefined =>
   report.stages.find(({ state }) => state === 'running');
 
-/** Charges the end to the test that was running or, if none was, to the stage, which then ends. */
+/** Blames a timeout or crash on the running test. If no test was running, it fails and ends the stage. */
 function recordInterruption(
   job: Job,
   emit: (event: ReportEvent) => void,
@@ -99,7 +99,7 @@ function recordInterruption(
   const failure = end.how === 'overrun' ? timeoutFailure(end.what) : crashFailure(end.reason);
   const durationMs = end.how === 'overrun' ? end.what.afterMs : 0;
   const isStageOverrun = end.how === 'overrun' && end.what.scope === 'stage';
-  // What had failed by then is the verdict: how far the rest got is for the speed of the machine to decide.
+  // An early failure takes precedence over the timeout, which depends on the speed of the machine.
   const hasEarlyFailure = end.earlyFailures.length > 0;
   const outcome = hasEarlyFailure ? 'failed' : end.how === 'overrun' ? 'timeout' : 'crashed';
   const failures = hasEarlyFailure ? end.earlyFailures : [failure];
@@ -120,7 +120,7 @@ function recordInterruption(
 const nextStage = (job: Job, report: Report): string | undefined =>
   job.stages.find(({ id }) => stageOf(report, id)?.state === 'pending')?.id;
 
-/** What is still owed after an attempt that broke off, with `testMs` for each test. */
+/** The job for the next attempt, with a limit of `testMs` per test; `undefined` if nothing is left to run. */
 function remainingJob(job: Job, report: Report, testMs: number): Job | undefined {
   const finished = report.stages.filter(({ state }) => state === 'passed' || state === 'failed');
   if (job.stopAtFailure && finished.some(({ state }) => state === 'failed')) return undefined;
@@ -128,23 +128,24 @@ function remainingJob(job: Job, report: Report, testMs: number): Job | undefined
   if (unfinished.length === 0) return undefined;
   const current = runningStage(report);
   const decided = (current?.tests ?? []).filter(({ outcome }) => outcome !== 'pending').map(({ id }) => id);
-  // The engine cannot know that a decided test failed, so a stage that is resumed is the last of its job.
+  // The engine does not know that a decided test failed, so it would not stop after a resumed stage.
   const stages = job.stopAtFailure && current ? unfinished.slice(0, 1) : unfinished;
   return { ...job, stages, decided, limits: { ...job.limits, testMs } };
 }
 
-/** No test is given less, in ms: to start a world and a first test takes a part of it. */
+/** The lowest limit for a test. Starting a sandbox and its first test uses part of it. */
 const minTestMs = 250;
 
 /**
- * Someone whose code loops in every test must not wait for each of them: a quarter of the time, then an eighth, and no
- * more than lets every test have its turn before the stage has used up its time.
+ * Shortens the test limit after timeouts, so that code which loops in every test gets its report quickly: a
+ * quarter of the limit, then an eighth, and never more than lets all pending tests run within the stage's
+ * limit.
  */
 function nextTestLimitMs({ limits }: Job, report: Report, timing: RunTiming, timeouts: number): number {
   if (timeouts === 0) return limits.testMs;
   const stage = runningStage(report);
   const pendingCount = stage?.tests.filter(({ outcome }) => outcome === 'pending').length ?? 0;
-  // The stage has failed by now: a slow computer's longer turns have to fit into the same time on the clock.
+  // The stage has already failed, so a slow machine's longer limits must fit into the same wall-clock time.
   const leftMs = (limits.suiteMs - (timing.spentMs.get(stage?.id ?? '') ?? 0)) / timing.slowdown;
   const fairShareMs = leftMs / (pendingCount + 1) - minTestMs;
   const reducedMs = Math.max(2 * minTestMs, limits.testMs / (timeouts > 1 ? 8 : 4));

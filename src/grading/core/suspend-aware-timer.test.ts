@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { awakeTimeout } from './suspend-aware-timer.ts';
 
-/** A clock whose timers come when the test says so, after `lateMs` more than they asked for. */
+/** Timers that fire only in `run`, each `lateMs` after it is due. */
 function manualTimers() {
   let now = 0;
   let next: { action: () => void; ms: number } | undefined;
@@ -9,7 +9,7 @@ function manualTimers() {
     setTimeout: (action: () => void, ms: number) => (next = { action, ms }),
     clearTimeout: () => (next = undefined),
     now: () => now,
-    /** Lets timers fire for `ms`; returns how much of that was left when there were no more. */
+    /** Advances time by `ms`. Returns the time that was left when no timer remained. */
     run(ms: number, lateMs = 0): number {
       const end = now + ms;
       while (next && now < end) {
@@ -23,7 +23,7 @@ function manualTimers() {
   };
 }
 
-it('counts time in which timers came, also once a second as in a hidden page', () => {
+it('counts elapsed time, even if timers are throttled to one per second', () => {
   for (const lateMs of [0, 30, 900]) {
     const clock = manualTimers();
     let calls = 0;
@@ -35,7 +35,7 @@ it('counts time in which timers came, also once a second as in a hidden page', (
   }
 });
 
-it('does not count time in which nothing ran', () => {
+it('does not count time spent suspended', () => {
   const clock = manualTimers();
   let hasFired = false;
   awakeTimeout(() => (hasFired = true), 1_000, clock);
@@ -47,7 +47,7 @@ it('does not count time in which nothing ran', () => {
   expect(hasFired).toBe(true);
 });
 
-it('never calls once it is called off', () => {
+it('never fires after it is cancelled', () => {
   const clock = manualTimers();
   const stop = awakeTimeout(() => expect.unreachable(), 1_000, clock);
   clock.run(500);

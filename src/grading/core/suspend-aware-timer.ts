@@ -1,11 +1,11 @@
-/** What beats are made of; an engine brings its own, captured before any learner code is loaded. */
+/** The timer functions to use. An engine passes the ones that it captured before loading learner code. */
 export interface Timers {
   setTimeout(action: () => void, ms: number): unknown;
   clearTimeout(timer: never): void;
   now(): number;
 }
 
-/** Read at each use: tests put fake timers there. */
+/** Looks the globals up on every call, so that tests can install fake timers. */
 const globalTimers: Timers = {
   setTimeout: (action, ms) => setTimeout(action, ms),
   clearTimeout: (timer) => clearTimeout(timer),
@@ -13,12 +13,13 @@ const globalTimers: Timers = {
 };
 
 const tickMs = 100;
-/** Pages in the background get a turn once a second. What comes later than this did not run meanwhile; in ms. */
+/** A longer gap between ticks means a suspension. Background pages still get one tick per second. */
 const suspendGapMs = 1_500;
 
 /**
- * Calls `onBeat` some ten times a second with the ms that have gone by, until the returned function is called. While
- * the computer sleeps, or the page is frozen, timers stand still and clocks may not: such a gap counts as one beat.
+ * Calls `onTick` about ten times per second with the elapsed ms, until the returned function is called. While
+ * the machine sleeps or the page is frozen, timers stop but clocks may not; such a gap counts as a single
+ * tick.
  */
 export function startTicker(onTick: (ms: number) => void, clock: Timers = globalTimers): () => void {
   let last = clock.now();
@@ -41,7 +42,7 @@ export function startTicker(onTick: (ms: number) => void, clock: Timers = global
   };
 }
 
-/** A timer for limits: `action` is called after `ms` in which something could run. Returns what calls it off. */
+/** Like `setTimeout`, but time spent suspended does not count. Returns a function that cancels it. */
 export function awakeTimeout(action: () => void, ms: number, clock?: Timers): () => void {
   let leftMs = ms;
   const stop = startTicker((elapsedMs) => {
@@ -56,8 +57,8 @@ export function awakeTimeout(action: () => void, ms: number, clock?: Timers): ()
 const isHidden = (): boolean => typeof document === 'object' && document.hidden;
 
 /**
- * In a hidden page, Chromium holds timers that were set by timers back for a minute, but not those that were set by a
- * message (https://developer.chrome.com/blog/timer-throttling-in-chrome-88).
+ * In a hidden page, Chromium delays chained timers by up to a minute, but not timers set from a message
+ * handler (https://developer.chrome.com/blog/timer-throttling-in-chrome-88).
  */
 function afterMessage(action: () => void): void {
   const { port1, port2 } = new MessageChannel();

@@ -10,7 +10,7 @@ const test: EngineEvent = { type: 'test-started', id: 'a', limitMs: limits.testM
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Watches an engine in which a test has begun, on a computer that is `slowdown` times slower than usual. */
+/** Starts a watchdog and a test, on a machine that is `slowdown` times slower than the reference. */
 function startTest(slowdown: number, timing: RunTiming = { slowdown: 1, spentMs: new Map() }) {
   const overruns: Overrun[] = [];
   const watchdog = startWatchdog(
@@ -24,7 +24,7 @@ function startTest(slowdown: number, timing: RunTiming = { slowdown: 1, spentMs:
   return { overruns, dog: watchdog, pace: timing };
 }
 
-/** Lets time go by in an engine that says that it waits. */
+/** Advances time while the engine sends `idle` events. */
 function idle(watchdog: ReturnType<typeof startWatchdog>, ms: number): void {
   for (let at = 0; at < ms; at += 100) {
     watchdog.observe({ type: 'idle' });
@@ -32,7 +32,7 @@ function idle(watchdog: ReturnType<typeof startWatchdog>, ms: number): void {
   }
 }
 
-it('gives a test its time, and on a slow computer that much more', () => {
+it('enforces the test limit, extended in proportion on a slow machine', () => {
   for (const slowdown of [1, 4]) {
     const { overruns } = startTest(slowdown);
     vi.advanceTimersByTime(900 * slowdown);
@@ -42,7 +42,7 @@ it('gives a test its time, and on a slow computer that much more', () => {
   }
 });
 
-it('gives a test that waits no more time on a slow computer', () => {
+it('does not extend the limit of an idle test on a slow machine', () => {
   const { overruns, dog: watchdog } = startTest(6);
   idle(watchdog, 1_200);
   expect(overruns).toEqual([{ scope: 'test', afterMs: 1_000, isWaiting: true, slowdown: 1 }]);

@@ -4,34 +4,34 @@ import type { EngineEvent } from './events.ts';
 import type { Job } from './runtime.ts';
 import { measureSlowness } from './cpu-calibration.ts';
 
-/** What took too long: the start of a world, the loading of a stage's files, a hook, one test, or a stage as a whole. */
+/** What exceeded its limit: starting the sandbox, loading a stage's files, a hook, a test or a whole stage. */
 export interface Overrun {
   scope: 'start' | 'load' | 'hook' | 'test' | 'stage';
   afterMs: number;
-  /** Whether the engine had nothing to do but wait when its time ran out. */
+  /** Whether the engine was mostly idle, which suggests an unsettled promise rather than a loop. */
   isWaiting: boolean;
-  /** How many times slower than usual the computer was, for which that much more time was given. */
+  /** The factor by which the limit was extended because the machine was slow. */
   slowdown: number;
 }
 
-/** What a run has learned about time, kept over its attempts. */
+/** Timing state that is shared by all attempts of a run. */
 export interface RunTiming {
   slowdown: number;
-  /** The ms that each stage has had, in all attempts. */
+  /** The time used by each stage, summed over all attempts. */
   spentMs: Map<string, number>;
 }
 
-/** A world may have to be fetched over a slow network, which is not the learner's doing; in ms. */
+/** Generous, because the engine may have to be downloaded over a slow network. */
 const startMs = 30_000;
-/** Loading files, and hooks around the tests, may take this long; in ms. */
+/** The limit for loading a stage's files, and for the hooks between tests. */
 const loadMs = 2_000;
-/** An engine that was at rest for this share of the time has waited. */
+/** An engine that was idle for more than this share of the time counts as waiting. */
 const minIdleShare = 0.7;
 
 /**
- * Watches an engine from outside, the only judge of time: a loop that never ends cannot be stopped from within. Calls
- * `onOverrun` once, when the running test, the loading or the stage has had its time. Time in which nothing ran does
- * not count, and a slow computer is given more. `resumed` is the stage that goes on in this attempt.
+ * Enforces all time limits from outside the engine, because an infinite loop cannot be stopped from inside.
+ * Calls `onOverrun` at most once. Time during which the machine was suspended does not count, and a slow
+ * machine gets longer limits. `resumedStage` is the stage that this attempt continues, if any.
  */
 export function startWatchdog(
   { limits }: Pick<Job, 'limits'>,
@@ -66,9 +66,10 @@ export function startWatchdog(
     usedMs += ms;
     const spentMs = stage === undefined ? 0 : (timing.spentMs.get(stage) ?? 0) + ms;
     if (stage !== undefined) timing.spentMs.set(stage, spentMs);
-    // A stage that goes on is charged with the start of its new world, but not ended before it has one.
+    // Starting the new sandbox counts against a resumed stage, but the stage does not time out until it is
+    // ready.
     if (scope !== 'start' && isOverLimit(spentMs, limits.suiteMs)) end('stage', limits.suiteMs);
-    // On a slow computer, work takes longer, but not a wait.
+    // A slow machine makes computation slower, but not waiting.
     else if (usedMs >= limitMs && isWaiting()) end(scope, limitMs, 1);
     else if (isOverLimit(usedMs, limitMs)) end(scope, limitMs);
   });

@@ -1,7 +1,7 @@
 import { format } from 'vitest/internal/browser';
 import type { ConsoleLine } from '../../domain/report.ts';
 
-/** The most that one run may print, in lines and in characters; after that the console falls silent. */
+/** Output limits for one run, in lines and characters. Output beyond them is dropped. */
 const maxLines = 2_000;
 const maxLineLength = 8_000;
 const maxLength = 256_000;
@@ -9,8 +9,8 @@ const maxLength = 256_000;
 type Level = ConsoleLine['level'];
 
 /**
- * A console that hands every line to `emit`, formatted as a terminal would, within bounds: a loop that
- * prints must not flood the page.
+ * A console that formats each line as a terminal would and passes it to `emit`. Output is limited, so that a
+ * loop cannot flood the page.
  */
 export function createConsole(emit: (level: Level, text: string) => void): Console {
   let lines = 0;

@@ -48,7 +48,7 @@ it('shows short lists and single values whole', () => {
   );
 });
 
-it('says which item is missing or too many', () => {
+it('names the missing or surplus item', () => {
   const many = Array.from({ length: 3 }, () => vote);
   const item = "{ to: 'n2', type: 'vote', term: 2, granted: false }";
   expect(headline(() => expect(many.slice(1)).toEqual(many))).toBe(`[2]: expected ${item}, received nothing`);
@@ -68,7 +68,7 @@ it('never shows two sides that look alike', () => {
   );
 });
 
-it('spells out characters whose difference cannot be seen', () => {
+it('escapes characters whose difference is invisible', () => {
   expect(headline(() => expect(['\u00e9']).toEqual(['e\u0301']))).toBe(
     String.raw`expected ['e\u{301}'], received ['\u{e9}']`,
   );
@@ -76,7 +76,7 @@ it('spells out characters whose difference cannot be seen', () => {
   expect(headline(() => expect('é').toBe('è'))).toBe("expected 'è', received 'é'");
 });
 
-it('shows what a matcher looks for, and not how it is made', () => {
+it('shows what a matcher expects, not its internals', () => {
   expect(headline(() => expect([1]).toEqual(expect.arrayContaining([2])))).toBe(
     'expected ArrayContaining [2], received [1]',
   );
@@ -91,7 +91,7 @@ it('skips what a matcher accepts', () => {
   );
 });
 
-it('leaves messages alone that compare in another way, or say what should not be', () => {
+it('gives no headline for other kinds of assertion or for negated ones', () => {
   const others = [
     () => expect(1).toBeGreaterThan(9),
     () => expect(1).not.toBe(1),
@@ -104,7 +104,7 @@ it('leaves messages alone that compare in another way, or say what should not be
   for (const assert of others) expect(headline(assert)).toBeUndefined();
 });
 
-it('survives values that hold themselves or throw when they are looked at', () => {
+it('handles cyclic values and values that throw when inspected', () => {
   const [one, other]: Record<string, unknown>[] = [{ n: 1 }, { n: 1 }];
   Object.assign(one as object, { self: one });
   Object.assign(other as object, { self: other, z: 1 });

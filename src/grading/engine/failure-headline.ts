@@ -1,13 +1,13 @@
 import { print } from '../../kit/print.ts';
 
-/** What an assertion has compared, before anything of it is printed. */
+/** The values that an assertion compared, before they are printed. */
 interface Compared {
   readonly message?: unknown;
   readonly expected?: unknown;
   readonly actual?: unknown;
 }
 
-/** How much must be alike: `deep` takes a missing property for `undefined`, `subset` leaves out what is not expected. */
+/** The kind of comparison: `deep` treats a missing property as `undefined`; `subset` ignores extra ones. */
 type Equality = 'deep' | 'strict' | 'subset' | 'same';
 
 const equalities: readonly [words: RegExp, Equality][] = [
@@ -18,8 +18,8 @@ const equalities: readonly [words: RegExp, Equality][] = [
 ];
 
 /**
- * The headline of a failed comparison: the first place where the two sides differ, and what is there on both. Undefined
- * where the message says it better: it compares in another way, or says that something should not be.
+ * The headline of a failed comparison: the path of the first difference, with both values. Returns
+ * `undefined` for other kinds of assertion and for negated ones, whose own message is clearer.
  */
 export function headlineOf({ message, expected, actual }: Compared): string | undefined {
   if (typeof message !== 'string') return undefined;
@@ -34,11 +34,11 @@ export function headlineOf({ message, expected, actual }: Compared): string | un
     const format = visibleForm(sides[0]) === visibleForm(sides[1]) ? escapeNonAscii : String;
     return `${message.slice(0, at)}${prefix}expected ${format(sides[0])}, received ${format(sides[1])}`;
   } catch {
-    return undefined; // A hostile value (a Proxy that throws): the message stays.
+    return undefined; // A hostile value, such as a Proxy that throws: keep the original message.
   }
 }
 
-/** A text as the eye has it: an accent may be a character of its own, and some characters are not drawn. */
+/** Normalises text to how it looks: combines accents and removes invisible characters. */
 const visibleForm = (text: string): string =>
   text.normalize('NFKC').replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '');
 
@@ -53,8 +53,8 @@ interface ProcessedError extends Compared {
 }
 
 /**
- * Gives an error its headline and makes texts of what it has compared. What assertions compare is printed as code, so that
- * 1 and "1" differ; whoever throws an error of their own has written words for people.
+ * Sets an error's headline and converts its compared values to text. An assertion's values are printed as
+ * code, so that 1 and "1" differ. Strings on other errors were written for people and are left unchanged.
  */
 export function describeComparison(
   error: ProcessedError,
@@ -75,7 +75,7 @@ interface Difference {
   sides: [string, string];
 }
 
-/** A list is shown whole up to this length: its order says more than one of its items. */
+/** An array is shown whole up to this many characters, because its order says more than a single item. */
 const maxShortListLength = 48;
 function firstDifference(
   expected: unknown,
@@ -105,7 +105,10 @@ function firstDifference(
   return undefined;
 }
 
-/** Two sides that print alike all the same: as lists of the same functions, or copies where the value itself was wanted. */
+/**
+ * The fallback if no difference is visible, as with arrays of similar functions, or a copy where identity was
+ * expected.
+ */
 function wholeDifference(expected: unknown, received: unknown): Difference {
   const sides = printSides(expected, received);
   return {
@@ -128,7 +131,7 @@ const accepts = (expected: unknown, received: unknown): boolean =>
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** A list or an object with properties to look at; what is inside a `Map`, a `Date` or a matcher, printing tells. */
+/** Whether to compare a value property by property. A `Map`, a `Date` or a matcher is printed whole instead. */
 const isTraversable = (value: unknown): value is Values =>
   typeof value === 'object' &&
   value !== null &&
@@ -159,10 +162,10 @@ function printSides(expected: unknown, received: unknown): [string, string] {
   ];
 }
 
-/** How much of two long texts is shown before the first letter in which they differ. */
+/** The number of characters shown before the first difference between two long strings. */
 const contextLength = 20;
 
-/** Printing cuts long texts: they begin here shortly before they differ. */
+/** `print` truncates long strings, so both start shortly before their first difference. */
 function printStrings(expected: string, received: string): [string, string] {
   let same = 0;
   while (same < expected.length && expected[same] === received[same]) same += 1;

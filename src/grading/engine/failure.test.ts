@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { toFailure } from './failure.ts';
 
-it('takes printed values and reasons as they are, without terminal colours', () => {
+it('passes printed values and reasons through, without terminal colours', () => {
   const error = {
     name: 'AssertionError',
     message: 'differs',
@@ -18,7 +18,7 @@ it('takes printed values and reasons as they are, without terminal colours', () 
   });
 });
 
-it('leaves out what cannot be made a text: a copy without a prototype', () => {
+it('omits an object without a prototype, which cannot be converted to text', () => {
   const copy = Object.create(null) as object;
   const error = {
     name: 'AssertionError',
@@ -35,7 +35,7 @@ it('carries the trace of a simulation as JSON text', () => {
   expect(toFailure({ name: 'Error', message: 'broken', trace }, {}).trace).toBe(JSON.stringify(trace));
 });
 
-it('leaves out a trace that is none: a word, a cycle, or too much to carry', () => {
+it('omits a trace that is not an object, is not serialisable or is too large', () => {
   const cycle: Record<string, unknown> = {};
   cycle['self'] = cycle;
   const huge = { events: Array.from({ length: 50_000 }, (_, at) => ({ at, kind: 'start' })) };
@@ -46,7 +46,7 @@ it('leaves out a trace that is none: a word, a cycle, or too much to carry', () 
 const stack = (file: string) => `Error\n    at get (workspace/${file}:3:7)`;
 const sources = { 'cache.ts': 'class Cache {\n  get(key) {\n  }\n}', 'cache.test.ts': '' };
 
-it('says in a story that the code threw where it was on the stack, and what', () => {
+it('attributes an error in a story to the learner’s code only if that code is on the stack', () => {
   const error = { name: 'TypeError', message: 'x is undefined', stack: stack('cache.ts'), story: [] };
   expect(toFailure(error, sources)).toMatchObject({
     message: 'Your code threw TypeError: x is undefined',

@@ -1,6 +1,6 @@
 import type { Failure, Location } from '../../domain/report.ts';
 
-/** What Vitest makes of a thrown value: its own fields and whatever the error carried (the kit's `story`, `why`, `trace` and `headline`). */
+/** A thrown value after Vitest's `processError`, with the kit's `story`, `why`, `trace` and `headline`. */
 interface ProcessedError {
   name?: unknown;
   message?: unknown;
@@ -14,15 +14,18 @@ interface ProcessedError {
 }
 
 const maxText = 8_000;
-/** A story's steps; the kit tells fewer, and no story is cut at its end, where things went wrong. */
+/**
+ * The kit produces fewer steps than this. A longer story is cut in the middle, because the failure is at its
+ * end.
+ */
 const maxSteps = 100;
-/** Some 4,000 events; a longer trace would burden every pipe on its way, and the story tells how it ends. */
+/** About 4,000 events. A longer trace is costly to transfer, and the story already shows how it ends. */
 const maxTrace = 400_000;
 
 /**
- * Words a processed error as a `Failure`. `sources` are the compiled modules of the workspace: the location
- * is the innermost frame in one of them or, where the learner's code returned a wrong value and has left
- * the stack, the method that the story called last. Nothing of a hidden suite gets through.
+ * Converts a processed error to a `Failure`. `sources` are the workspace's compiled modules. The location is
+ * the innermost stack frame in one of them. If there is none, because the code returned a wrong value, it is
+ * the method that the story called last. A location in a hidden suite is never exposed.
  */
 export function toFailure(error: unknown, sources: Readonly<Record<string, string>>): Failure {
   const { name, message, stack, expected, actual, story, why, trace, headline } = error as ProcessedError;
@@ -52,8 +55,9 @@ const shortenStory = (story: readonly unknown[]): readonly unknown[] =>
 const asString = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
 
 /**
- * A value as text. Vitest prints what it has compared; an object that it has not (as with `toBeInstanceOf`)
- * comes as a copy without a prototype, which `String` cannot take, and the message tells what it was.
+ * Converts a primitive to text. Vitest prints the values that it compared. Other objects (as with
+ * `toBeInstanceOf`) arrive as copies without a prototype, which `String` rejects; the message describes them
+ * instead.
  */
 const toText = (value: unknown): string | undefined =>
   typeof value === 'object' || typeof value === 'function' ? undefined : String(value);
@@ -63,7 +67,10 @@ function textField(key: 'expected' | 'received' | 'why', value: unknown): Partia
   return text === undefined ? {} : { [key]: clip(stripAnsi(text)) };
 }
 
-/** As text, a trace passes every runtime as it is. What JSON cannot carry is no trace. */
+/**
+ * A trace is sent as JSON text, which every runtime passes unchanged. One that cannot be serialised is
+ * dropped.
+ */
 function traceField(trace: unknown): { trace?: string } {
   if (typeof trace !== 'object' || trace === null) return {};
   try {
@@ -90,7 +97,7 @@ function kindOf({ name, expected, stack }: ProcessedError, message: string): Fai
   return expected === undefined ? 'error' : 'assertion';
 }
 
-/** Messages of the machinery, in words for someone who sees only their own code. */
+/** Explains the engine's messages to a learner, who sees only their own code. */
 const reworded: Partial<Record<Failure['kind'], (message: string) => string>> = {
   error: (message) =>
     /^(?:Maximum call stack size exceeded|too much recursion)/.test(message)
@@ -104,7 +111,7 @@ const reworded: Partial<Record<Failure['kind'], (message: string) => string>> = 
   },
 };
 
-/** Whether a place is one in the code under test that was running when an error was made. */
+/** Whether a location comes from a stack frame in the code under test. */
 const isInCodeUnderTest = (location: Location | undefined): boolean =>
   location !== undefined && location.method === undefined && !isTestFile(location.file);
 

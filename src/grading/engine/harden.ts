@@ -1,10 +1,11 @@
 /**
- * Freezes the language's built-ins, so that learner code cannot change what the suites and the assertions
- * stand on: `Array.prototype.push = …` throws a `TypeError` where it is written.
+ * Freezes the language's built-ins, so that learner code cannot change what the suites and assertions rely
+ * on: `Array.prototype.push = …` throws a `TypeError`. This is the method of Hardened JavaScript
+ * (https://docs.endojs.org/modules/ses.html), without its removal of newer built-ins.
  *
- * Globals stay extensible, and clocks and timers stay replaceable: fake timers need them, and no suite
- * trusts them. `withFetchTypes` includes `Headers`, `Request` and `Response`. The method is that of Hardened JavaScript (https://docs.endojs.org/modules/ses.html), without
- * its removal of newer built-ins. A world is hardened once: the first call decides.
+ * The global object stays extensible, and clocks and timers stay replaceable: fake timers need that, and no
+ * suite trusts them. `withFetchTypes` also freezes `Headers`, `Request` and `Response`. Only the first call
+ * has an effect.
  */
 export function harden(withFetchTypes: boolean): void {
   if (isHardened) return;
@@ -21,7 +22,7 @@ export function harden(withFetchTypes: boolean): void {
 
 let isHardened = false;
 
-/** What a suite may stand on: ECMAScript's globals, and the web's values that run in every runtime. */
+/** The globals that a suite may rely on: those of ECMAScript, and the web APIs that every runtime has. */
 const standardGlobals =
   `Object Function Array Number Boolean String Symbol BigInt Math JSON Reflect Proxy Promise Iterator
    Map Set WeakMap WeakSet WeakRef FinalizationRegistry RegExp Date Intl Atomics
@@ -33,10 +34,10 @@ const standardGlobals =
    escape unescape structuredClone
    URL URLSearchParams TextEncoder TextDecoder`.split(/\s+/);
 
-/** Frozen in themselves, but their global names may be pointed elsewhere by `vi.useFakeTimers()`. */
+/** These objects are frozen, but `vi.useFakeTimers()` may rebind their global names. */
 const replaceable = new Set(['Date', 'Intl']);
 
-/** Intrinsics that no global names. */
+/** Intrinsics that have no global name. */
 function hiddenIntrinsics(): unknown[] {
   const proto = Object.getPrototypeOf as (value: unknown) => unknown;
   return [
@@ -64,13 +65,13 @@ function overridablePrototypes(): object[] {
     TypeError,
     URIError,
   ];
-  // Fake timers make an heir of `Date` and give it a `now` of its own.
+  // Fake timers subclass `Date` and assign their own `now` to the subclass.
   return [Object.prototype, Function.prototype, Date, ...errors.map((error) => error.prototype as object)];
 }
 
 /**
- * Turns data properties into accessors whose setter defines an own property on the heir: without it, a
- * frozen prototype would make assignments on every heir throw (the "override mistake").
+ * Turns data properties into accessors whose setter defines an own property on the inheriting object.
+ * Otherwise a frozen prototype would make every such assignment throw (the "override mistake").
  */
 function enableOverride(prototype: object): void {
   for (const key of Reflect.ownKeys(prototype)) {
@@ -108,11 +109,12 @@ function freezeDeep(value: unknown, seen: Set<object>): void {
 }
 
 /**
- * Freezes an object as a whole: if a property of `Array.prototype` is defined anew on its own, V8 no longer trusts
- * how arrays are made, and `splice` in the middle of a long one is 300 times slower.
+ * Freezes an object in one call. Redefining a single property of `Array.prototype` disables V8's fast paths
+ * for arrays, which makes `splice` in the middle of a long array 300 times slower.
  */
 function freeze(value: object): void {
-  // It has only accessors by now, so sealing freezes it; `Object.freeze` would make V8 slow at adding properties anywhere.
+  // It has only accessors by now, so sealing is enough. `Object.freeze` would slow down adding properties to
+  // any object in V8.
   if (value === Object.prototype) return void Object.seal(value);
   if (value !== Error) return void Object.freeze(value);
   for (const [key, { writable }] of Object.entries(Object.getOwnPropertyDescriptors(Error))) {
@@ -122,7 +124,7 @@ function freeze(value: object): void {
   Object.preventExtensions(Error);
 }
 
-/** `stackTraceLimit` stays adjustable (Vitest does it); nobody gets to rewrite the stacks of others. */
+/** Keeps `stackTraceLimit` writable, which Vitest needs, and stops code from rewriting stack traces. */
 function lockStackTraces(): void {
   if (!Object.hasOwn(Error, 'stackTraceLimit')) Error.stackTraceLimit = 10;
   Reflect.defineProperty(Error, 'prepareStackTrace', {
@@ -133,7 +135,7 @@ function lockStackTraces(): void {
 }
 
 function lockGlobal(name: string): void {
-  // Node 18 keeps some of them behind getters: without its value, such a name would become undefined.
+  // Node 18 defines some globals as getters, which would become `undefined` without an explicit value.
   const value: unknown = Reflect.get(globalThis, name);
   Reflect.defineProperty(globalThis, name, { value, configurable: false, writable: false });
 }

@@ -1,13 +1,13 @@
-/** Between Node's HTTP and the web's `Request` and `Response`. Whole bodies, no streams; Node >= 18. */
+/** Adapts Node's HTTP server to `Request` and `Response`. Bodies are buffered, not streamed. Node >= 18. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { readAll } from './http-data.ts';
 
-/** Headers that are about one connection: they are for Node to write. */
+/** Headers that describe the connection, which Node sets itself. */
 const hopByHopHeaders = ['connection', 'keep-alive', 'transfer-encoding', 'upgrade', 'trailer'];
 
 /**
- * Reads a request to its end, as one to `origin` (`http://host:port`). Rejects for methods that no `Request`
- * can have (CONNECT, TRACE).
+ * Reads a whole request and addresses it to `origin` (`http://host:port`). Rejects for methods that `Request`
+ * forbids (CONNECT, TRACE).
  */
 export async function readRequest(incoming: IncomingMessage, origin: string): Promise<Request> {
   const { method = 'GET', url = '/', rawHeaders } = incoming;
@@ -27,7 +27,7 @@ function pathOf(target: string): string {
   return `${pathname}${search}`;
 }
 
-/** Writes a response; rejects, before anything was written, if its body cannot be read. */
+/** Writes a response. If its body cannot be read, rejects before writing anything. */
 export async function writeResponse(response: Response, outgoing: ServerResponse): Promise<void> {
   const body = new Uint8Array(await response.arrayBuffer());
   const { status, statusText } = response;
@@ -42,7 +42,7 @@ function headersOf(response: Response, method: string | undefined, length: numbe
     else headers[name] = [...((headers[name] as string[] | undefined) ?? []), value];
   }
   for (const name of hopByHopHeaders) Reflect.deleteProperty(headers, name);
-  // Where no body is sent, only the handler knows how long it would be.
+  // For HEAD and 304, only the handler knows the length of the omitted body.
   if (response.status === 204) Reflect.deleteProperty(headers, 'content-length');
   else if (method !== 'HEAD' && response.status !== 304) headers['content-length'] = length;
   return headers;

@@ -3,13 +3,13 @@ import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
 import { headerOf } from '../../domain/http.ts';
 import { readAll, readBody } from './http-data.ts';
 
-/** Where a request goes: the port of this machine that takes it, and the name that it is sent to. */
+/** The local port to connect to, and the default `Host` header. */
 export interface Destination {
   port: number;
   host: string;
 }
 
-/** Sends a request over a connection of its own, and reads the answer as it is: no redirect is followed. */
+/** Sends a request over a new connection and returns the raw response, without following redirects. */
 export function sendRequest(
   { request }: Pick<typeof http, 'request'>,
   { port, host }: Destination,

@@ -1,10 +1,10 @@
-/** Requests and responses between plain data and the web's own objects. */
+/** Converts between plain data and `Request` and `Response` objects. */
 import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
 
-/** The longest body that is passed on as text, in bytes; the console shows no more. */
+/** Only this much of a body is passed on as text; the request console shows no more. */
 const maxBodyBytes = 1_000_000;
 
-/** Makes the `Request` that a browser or Node makes of it; `dropped` are the headers that they leave out. */
+/** Builds a `Request`. `dropped` lists the headers that this browser or Node omitted from it. */
 export function toRequest({ method, target, headers, body }: HttpRequest, baseUrl: string) {
   const bytes =
     body === '' || method === 'GET' || method === 'HEAD' ? undefined : new TextEncoder().encode(body);
@@ -17,14 +17,14 @@ export function toRequest({ method, target, headers, body }: HttpRequest, baseUr
   return { request, dropped };
 }
 
-/** Reads a response to its end. Rejects if its body has been read before, or breaks off. */
+/** Reads a whole response. Rejects if its body was already consumed or its stream fails. */
 export async function fromResponse(response: Response): Promise<HttpResponse> {
   const bytes = new Uint8Array(await response.arrayBuffer());
   const { status, statusText } = response;
   return { status, statusText, headers: [...response.headers], ...readBody(bytes) };
 }
 
-/** A body as text, if it is text. */
+/** Decodes a body as UTF-8. A binary body is reported only by its size. */
 export function readBody(bytes: Uint8Array): Pick<HttpResponse, 'body' | 'bytes'> {
   try {
     const body = new TextDecoder('utf-8', { fatal: true }).decode(bytes.subarray(0, maxBodyBytes));

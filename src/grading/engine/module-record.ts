@@ -1,8 +1,8 @@
 /** What a module exports, in the two forms in which importers see it. */
 export interface ModuleRecord {
-  /** What `import * as` and `import()` give. As in Vitest, a name that is not exported is `undefined`. */
+  /** The result of `import * as` and `import()`. As in Vitest, a missing export is `undefined`. */
   namespace: Record<string, unknown>;
-  /** What imports by name read. A name that is not exported throws, where `undefined` would only fail later. */
+  /** Used by named imports. A missing export throws here, because `undefined` would only fail later. */
   bindings: Record<string, unknown>;
 }
 
@@ -27,7 +27,7 @@ export function addExport({ namespace, bindings }: ModuleRecord, name: string, r
   Object.defineProperty(bindings, name, { get: () => namespace[name], enumerable: true, configurable: true });
 }
 
-/** Adds what a file has exported the CommonJS way, by `exports.name = …` or `module.exports = …`. */
+/** Adds a file's CommonJS exports (`exports.name = …` or `module.exports = …`). */
 export function addCommonJsExports(record: ModuleRecord, exports: unknown): void {
   const isAssigned = exports !== record.bindings;
   const entries = Object.keys(exports ?? {})
@@ -40,7 +40,7 @@ export function addCommonJsExports(record: ModuleRecord, exports: unknown): void
 
 function missingExports(path: string): object {
   const get = (_target: object, key: string | symbol, exports: object): unknown => {
-    // Without it, a compiler's helpers would take the whole module for its default export.
+    // Otherwise a compiler's interop helpers would use the whole module as the default export.
     if (key === '__esModule') return true;
     if (typeof key === 'symbol' || key === 'then' || key in Object.prototype) {
       return Reflect.get(Object.prototype, key) as unknown;

@@ -4,7 +4,7 @@ import type { EngineHost } from './host.ts';
 import { addCommonJsExports, addExport, createRecord } from './module-record.ts';
 import type { ModuleRecord } from './module-record.ts';
 
-/** The modules a file may import that are not files of its own. */
+/** The packages that a file may import, by name. */
 export type Builtins = Readonly<Record<string, object>>;
 
 /** What is needed to evaluate a workspace: its compiled files and what they may import. */
@@ -12,12 +12,12 @@ export interface World {
   modules: Readonly<Record<string, string>>;
   /** For the suite itself: Vitest and the kit. */
   forSuite: Builtins;
-  /** For every file of the workspace, whatever its name: who could import Vitest could patch it. */
+  /** For every workspace file, whatever its name. Excludes Vitest, which learner code could otherwise patch. */
   forCode: Builtins;
   compile: EngineHost['compile'];
 }
 
-/** What compiled files call where `require` is not enough for an ES module: see `module-syntax.ts`. */
+/** The ES module operations that `require` cannot express: see `compile/module-syntax.ts`. */
 interface Loader {
   export(name: string, read: () => unknown): void;
   exportAll(specifier: string): void;
@@ -28,8 +28,8 @@ interface Loader {
 const params = ['module', 'exports', 'require', '__loader'];
 
 /**
- * Evaluates a CommonJS entry and, once each, the files it imports, all in strict mode. Every call starts with fresh
- * modules, so that no state of one stage reaches the next. Returns what the entry exports.
+ * Evaluates a CommonJS entry and its imports in strict mode, and returns its exports. Every call has its own
+ * module cache, so that no state leaks from one stage to the next.
  */
 export function evaluate(environment: World, entry: string, code: string): object {
   const loaded = new Map<string, ModuleRecord>();
@@ -77,8 +77,9 @@ const createLoader = (record: ModuleRecord, importName: (name: string) => Module
 });
 
 /**
- * esbuild takes whatever a bundle imports for CommonJS: `__toESM` copies it and makes the whole its default export.
- * Here it is an ES module. esbuild calls a module `import_…` unless it is imported as a namespace.
+ * esbuild assumes that a bundle's imports are CommonJS: `__toESM` copies the module and makes it the default
+ * export. Here they are ES modules, so this undoes that. esbuild names a module `import_…` unless it is a
+ * namespace import.
  */
 const withoutInterop = (bundle: string): string =>
   bundle.replaceAll(

@@ -1,10 +1,12 @@
 /**
- * The engine as a Node program, for the command line and inside a WebContainer (Node >= 18, no newer flag).
+ * The engine as a Node program, for the command line and for WebContainers (so Node >= 18 and no newer flag).
  *
- * Standard input carries one job as base64 in lines, ended by a line with a full stop; with a path as first
- * argument, the compiled submission is read from that file instead of the job. A job that is a server stays,
- * and hears messages in the same form. Standard output carries one event a line, each after the job's secret:
- * what learner code prints cannot be mistaken for an event. With `plainInput`, each line is a job in plain JSON.
+ * Standard input carries one job as lines of base64, ended by a line with a full stop. If the first argument
+ * is a path, the compiled submission is read from that file. A server job keeps running and receives messages
+ * in the same format. With `plainInputEnv`, each input line is instead a job in plain JSON.
+ *
+ * Standard output carries one event per line, prefixed with the job's secret, so that learner code cannot
+ * forge one.
  */
 import { Buffer } from 'node:buffer';
 import { readFileSync, readSync } from 'node:fs';
@@ -28,11 +30,11 @@ const { setImmediate, setInterval } = globalThis;
 const decode = Buffer.from.bind(Buffer);
 const exit = process.exit.bind(process);
 
-// Whoever asked is gone: an error thrown here would only be reported to nobody.
+// If the output is broken, the grader is gone and there is nowhere to report an error.
 const stdout = createOutput('stdout', () => exit(1));
 const stderr = createOutput('stderr', () => exit(1));
 
-/** What a browser's Worker does not have either, or what reaches out of this process. */
+/** Globals that reach outside this process, or that a browser's Worker lacks. */
 const unsafeGlobals = [
   'process',
   'Buffer',
@@ -48,17 +50,17 @@ const compiled = new Map<string, { code: string; body: ModuleFunction }>();
 
 let onInput = (data: unknown): void => start(data as Envelope);
 
-// A promise that nothing will settle waits here for the watchdog, which ends with the grader.
+// Keeps the process alive for the watchdog if a promise never settles, and exits if the grader dies.
 const graderPid = process.ppid;
 setInterval(() => {
   if (process.ppid !== graderPid) exit(1);
 }, 1_000);
 
-// To load Node's streams takes longer than most stages do.
+// Plain input avoids Node's streams, which take longer to load than most stages take to run.
 if (process.env['LOCKSTEP_INPUT'] === plainInputEnv.LOCKSTEP_INPUT) runAll().then(() => exit(0), fail);
 else listen();
 
-/** Runs jobs until the input ends, or one leaves a timer behind, which would go off in the next. */
+/** Runs jobs until the input ends, or until a job leaves a timer behind that would fire during the next. */
 async function runAll(): Promise<void> {
   const timers = (): number => process.getActiveResourcesInfo().filter((kind) => kind === 'Timeout').length;
   const ownTimers = timers();
@@ -68,7 +70,7 @@ async function runAll(): Promise<void> {
   }
 }
 
-/** Waits for a line, which is all that is sent until it is answered. Empty at the end of the input. */
+/** Blocks until a line arrives; the grader sends only one at a time. Returns '' at the end of the input. */
 function readLine(): string {
   const chunks: Buffer[] = [];
   while (chunks.at(-1)?.at(-1) !== 0x0a) {
@@ -143,11 +145,11 @@ function createHost<Event>(secret: string): EngineHost<Event> {
   };
 }
 
-/** A file that comes again, in a later stage or job, keeps what V8 has learned of it. */
+/** Reuses a file's function across stages and jobs, and with it V8's optimised code. */
 function compile(code: string, path: string, params: readonly string[]): ModuleFunction {
   const cached = compiled.get(path);
   if (cached?.code === code) return cached.body;
-  // The function around it hides `Buffer`, which a browser's Worker does not have.
+  // The outer function shadows `Buffer`, which a browser's Worker does not have.
   const wrapped = `(function(Buffer){return function(${params.join(',')}){${code}\n}})()`;
   const body = new Script(wrapped, { filename: `workspace/${path}` }).runInThisContext() as ModuleFunction;
   compiled.set(path, { code, body });

@@ -21,8 +21,8 @@ import { provideState, runnerConfig } from './vitest-state.ts';
 const { setInterval, clearInterval } = globalThis;
 
 /**
- * Runs a job in this world, which is hardened on the way. After a learner’s job it is to be thrown away.
- * Stages run one after the other, each with modules of its own; the promise resolves after `finished`.
+ * Hardens this sandbox and runs a job in it. After a learner's job the sandbox must be discarded. Stages run
+ * in sequence, each with fresh modules. Resolves after `finished` has been emitted.
  */
 export async function runJob(job: Job, host: EngineHost): Promise<void> {
   const config = runnerConfig(job);
@@ -64,8 +64,8 @@ export async function runJob(job: Job, host: EngineHost): Promise<void> {
 }
 
 /**
- * Runs a stage that nobody hears of. Browsers compile code when it is first called: what every test needs has been
- * called once when a job comes.
+ * Runs a small stage without emitting events. Browsers compile a function on its first call, so this compiles
+ * the code that every test needs before a job arrives.
  */
 export async function warmUp(host: EngineHost): Promise<void> {
   const suite = { id: 'rehearsal', path: 'rehearsal.test.ts', code: warmUpSuite };
@@ -80,7 +80,7 @@ const warmUpSuite = `const { describe, expect, it } = require('vitest');
 const { story } = require('lockstep/kit');
 describe('a', () => it('b', story('c', (s) => expect(s.watch('d', { e: () => [{ f: 1 }] }).e()).toEqual([{ f: 1 }]))));`;
 
-/** Node loads these on first use, which takes 30 ms: they are frozen where a suite stands on them. */
+/** Node loads these types lazily, which takes 30 ms, so they are frozen only if a suite mentions them. */
 const usesFetchTypes = /\b(?:Headers|Request|Response)\b/;
 
 const forSuite: Builtins = { vitest, 'lockstep/kit': kit };
@@ -116,7 +116,7 @@ async function runStage(stage: StageRun, config: object): Promise<boolean> {
   return file?.result?.state === 'pass' && failures.length === 0;
 }
 
-/** What went wrong outside any test: at import, or in a hook of the file or of a `describe`. */
+/** Errors outside any test: during import, or in a hook of the file or of a `describe`. */
 function suiteErrors(suite: RunnerTestSuite): unknown[] {
   const nested = suite.tasks.flatMap((task) => (task.type === 'suite' ? suiteErrors(task) : []));
   return [...(suite.result?.errors ?? []), ...nested];
@@ -128,7 +128,7 @@ const noTests: Failure = {
   why: 'A suite without tests proves nothing, so it never passes.',
 };
 
-/** Vitest turns what an error holds into text, in place: the error itself is still to be thrown. */
+/** Works on a copy, because `processError` mutates the error, which has yet to be thrown. */
 function earlyFailure({ error, story, why }: EarlyFailure, sources: Job['modules']): Failure {
   const copy: unknown = typeof error === 'object' && error ? Object.create(error) : error;
   return toFailure({ ...(processError(copy) as object), story, why }, sources);
@@ -143,12 +143,12 @@ function unhandledFailure(error: unknown, sources: Job['modules']): Failure {
   };
 }
 
-/** Globals that stay replaceable (fake timers need them). The rest are frozen, or Node loads them on first use. */
+/** The globals that stay replaceable for fake timers. The rest are frozen, or Node loads them lazily. */
 const replaceable =
   `Date Intl performance console queueMicrotask setTimeout clearTimeout setInterval clearInterval
   setImmediate clearImmediate`.split(/\s+/);
 
-/** What one stage adds to the global object, or replaces there, is not there for the next. */
+/** Returns a function that undoes a stage's additions to the global object and its replacements there. */
 function snapshotGlobals(): () => void {
   const keys = new Set(Reflect.ownKeys(globalThis));
   const before = new Map(

@@ -4,7 +4,7 @@ import type { Failure, Outcome, TestRef } from '../../domain/report.ts';
 import type { EngineHost } from './host.ts';
 import { toFailure } from './failure.ts';
 
-/** One stage while it runs: who is running, what has been said, what went wrong outside any test. */
+/** The state of a running stage. */
 export interface StageRun {
   id: string;
   path: string;
@@ -13,9 +13,9 @@ export interface StageRun {
   only: string | null | undefined;
   sources: Readonly<Record<string, string>>;
   host: EngineHost;
-  /** The test that runs now. */
+  /** The ID of the running test. */
   currentTest: string | undefined;
-  /** Errors and rejections that nobody handled since the last test was announced. */
+  /** Uncaught errors and unhandled rejections since the last test finished. */
   unhandled: Failure[];
 }
 
@@ -23,7 +23,7 @@ type Task = RunnerTestCase | RunnerTestSuite;
 
 const now = performance.now.bind(performance);
 
-/** The `VitestRunner` of one stage: it tells the host what happens, as it happens. */
+/** The `VitestRunner` for one stage. It emits each event to the host as it happens. */
 export function createRunner(stage: StageRun, config: object) {
   const ids = new Map<Task, string>();
   const reported = new Set<string>(stage.decided);
@@ -80,7 +80,7 @@ export function createRunner(stage: StageRun, config: object) {
       const output = typeof value === 'string' ? { value } : {};
       finish(id, outcomeOf(task, failures), task.result?.duration ?? 0, failures, output);
     },
-    /** Reports what the runner passed over in silence: skipped tests, and all tests after a broken hook. */
+    /** Reports the tests that Vitest called no hook for: skipped tests, and all tests after a failed hook. */
     reportRemaining(): void {
       for (const [task, id] of ids) {
         const failures = (task.result?.errors ?? []).map((error) => toFailure(error, stage.sources));
@@ -99,7 +99,7 @@ const noAssertions = {
   expectedAssertionsNumberErrorGen: null,
 };
 
-/** Holds a test to `expect.assertions(n)` and `expect.hasAssertions()`. */
+/** Enforces `expect.assertions(n)` and `expect.hasAssertions()`. */
 function checkAssertionCount(): void {
   const state = expect.getState();
   const expected = state.expectedAssertionsNumber ?? null;
@@ -113,7 +113,7 @@ function outcomeOf(task: RunnerTestCase, failures: Failure[]): Outcome {
   return task.result?.state === 'pass' && failures.length === 0 ? 'passed' : 'failed';
 }
 
-/** Lists the tests as written; titles that occur twice get a number, so that every id is unique. */
+/** Lists the tests in source order. Duplicate titles are numbered, so that every ID is unique. */
 function assignTestIds(stage: string, file: RunnerTestFile, ids: Map<Task, string>): TestRef[] {
   const tests: TestRef[] = [];
   const seen = new Map<string, number>();

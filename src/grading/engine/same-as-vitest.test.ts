@@ -23,7 +23,7 @@ let kata: LoadedKata;
 let vitestVerdicts: Map<string, string>;
 
 beforeAll(async () => {
-  // As in a course: this changes how esbuild treats default imports.
+  // As in a real course. It changes how esbuild treats default imports.
   await writeFiles(temp, { 'package.json': '{ "type": "module" }' });
   await writeFiles(join(temp, 'tiny'), tinyKata);
   kata = await loadKata(join(temp, 'tiny'));

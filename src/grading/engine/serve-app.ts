@@ -10,11 +10,14 @@ import { harden } from './harden.ts';
 import type { EngineHost } from './host.ts';
 import { evaluate } from './modules.ts';
 
-/** A learner's server in this world. */
+/** A learner's server, loaded in this sandbox. */
 export interface App {
-  /** Where its handler is written, if that can be seen. */
+  /** The source location of its `fetch` handler, if it can be found. */
   handler: Location | undefined;
-  /** Has a request answered, and the answer read. Rejects with what the handler threw, if it gives no `Response`, or too late. */
+  /**
+   * Calls the handler and passes its response to `read`. Rejects if the handler throws, returns no `Response`
+   * or times out.
+   */
   handle<T>(request: Request, read: (response: Response) => Promise<T>): Promise<T>;
   toFailure(error: unknown): Failure;
 }
@@ -24,7 +27,7 @@ type Handler = (request: Request) => unknown;
 // Captured before any learner code is loaded.
 const { setTimeout, clearTimeout } = globalThis;
 const clock: Timers = {
-  // Browsers refuse a timer that is called as a method of something else.
+  // Browsers throw if a timer function is called as a method of another object.
   setTimeout: (action, ms) => setTimeout(action, ms),
   clearTimeout: (timer) => clearTimeout(timer),
   now: performance.now.bind(performance),
@@ -32,7 +35,7 @@ const clock: Timers = {
 const apply = Reflect.apply;
 const sourceOf = Function.prototype.toString;
 
-/** Makes this world ready for learner code, as for a verdict; what that prints and what it leaves unhandled is told. */
+/** Hardens the sandbox as for grading, and forwards console output and unhandled errors to the host. */
 export function prepareSandbox(job: ServeJob, host: EngineHost<ServeEvent>): void {
   host.onUnhandledError((error) => host.emit({ type: 'stray', failure: describeError(error, job.modules) }));
   const console = createConsole((level, text) => host.emit({ type: 'console', line: { level, text } }));
@@ -41,7 +44,7 @@ export function prepareSandbox(job: ServeJob, host: EngineHost<ServeEvent>): voi
   host.removeUnsafeGlobals();
 }
 
-/** Throws whatever the learner's files throw while they load, or says what is missing. */
+/** Throws if the learner's files fail to load or provide no `fetch` handler. */
 function loadApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App {
   const builtins = { 'lockstep/kit': kit };
   const world = { modules: job.modules, forSuite: builtins, forCode: builtins, compile: host.compile };
@@ -68,7 +71,7 @@ function loadApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): 
   };
 }
 
-/** Loads the server, and says that it is ready or why it is not. */
+/** Loads the server and emits `ready`, or `unready` with the failure. */
 export function loadAndReport(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App | undefined {
   try {
     const app = loadApp(job, baseUrl, host);
@@ -83,7 +86,7 @@ export function loadAndReport(job: ServeJob, baseUrl: string, host: EngineHost<S
 const describeError = (error: unknown, sources: ServeJob['modules']): Failure =>
   toFailure(processError(error), sources);
 
-/** A handler that did not throw, and did not answer as it has to. */
+/** The handler returned something other than a `Response`, or timed out. */
 class InvalidResponseError extends Error {
   readonly why: string;
   readonly kind: Failure['kind'];
@@ -119,7 +122,7 @@ async function withTimeout<T>(ms: number, promise: Promise<T>): Promise<T> {
   }
 }
 
-/** Where a function is written: its own text, looked up in the compiled files, whose lines are those of the source. */
+/** Locates a function by searching the compiled files for its text. Their line numbers match the source. */
 function locateFunction(fn: Handler, sources: ServeJob['modules']): Location | undefined {
   const text = apply(sourceOf, fn, []);
   for (const [file, code] of Object.entries(sources)) {

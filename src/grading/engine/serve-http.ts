@@ -10,14 +10,14 @@ import type { App } from './serve-app.ts';
 const firstPort = 3000;
 const now = performance.now.bind(performance);
 
-/** Tells the console's own requests from those of a preview; it is taken off before the handler sees it. */
+/** Distinguishes the request console's requests from a preview's. Removed before the handler sees it. */
 const consoleHeader = 'x-lockstep-console';
 
 type RequestMessage = Extract<ServeMessage, { type: 'request' }>;
 
 /**
- * Keeps a learner's server as a real one: HTTP on a port, from 3000 on. The console's requests go through the
- * same port as any client's. Resolves to what hears them once the server listens.
+ * Runs a learner's server over real HTTP, on the first free port from 3000. The request console uses the same
+ * port as any other client. Resolves to the message handler once the server is listening.
  */
 export async function serveHttp(
   job: ServeJob,

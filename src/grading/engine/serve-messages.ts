@@ -6,7 +6,7 @@ import { fromResponse, toRequest } from './http-data.ts';
 
 const now = performance.now.bind(performance);
 
-/** Keeps a learner's server without a network: each request is a message. Returns what hears them. */
+/** Runs a learner's server without a network: each request is a message. Returns the message handler. */
 export function serveMessages(job: ServeJob, host: EngineHost<ServeEvent>): (message: ServeMessage) => void {
   prepareSandbox(job, host);
   let app: App | undefined;

@@ -19,11 +19,12 @@ function concat(parts: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * What Node's `Request` and `Response` (undici) look up in the global `Buffer` when they read a body. The real
- * one must not stay: its pool is memory that the engine uses too. Multipart forms need more, and fail.
+ * The parts of the global `Buffer` that Node's `Request` and `Response` (undici) use to read a body. The real
+ * one must be removed, because its pool shares memory with the engine. Multipart forms need more than this,
+ * and fail.
  */
 export const bufferShim = Object.freeze(
-  // A function with a prototype: others ask whether a value is an instance of it.
+  // A function with a prototype, so that `instanceof Buffer` works.
   Object.assign(function Buffer() {}, {
     alloc,
     allocUnsafe: alloc,

@@ -6,11 +6,11 @@ it.each([
   [{ code: 1 }, 'threw { code: 1 }, which is not an Error'],
   ['gone', "threw 'gone', which is not an Error"],
   [undefined, 'threw undefined, which is not an Error'],
-])('tells %o by its value', (thrown, message) => {
+])('describes %o by its value', (thrown, message) => {
   expect(toErrorObject(thrown)).toEqual({ name: 'Error', message });
 });
 
-it('keeps errors as they are, and what the kit has added to an object', () => {
+it('returns errors unchanged, and preserves the kit’s fields on other objects', () => {
   const error = new TypeError('no');
   expect(toErrorObject(error)).toBe(error);
   const converted = toErrorObject(withStory({ code: 1 }, ['a.get()'], 'so'));

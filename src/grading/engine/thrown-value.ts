@@ -1,9 +1,12 @@
 import { print } from '../../kit/print.ts';
 
-/** What the kit adds to whatever is thrown, to be passed on and not printed. */
+/** Fields that the kit adds to a thrown value. They are passed on, but not printed. */
 const kitFields = ['story', 'why', 'trace', 'headline'];
 
-/** What was thrown, as an error: what is none is told by its value. Never throws, whatever the value does when it is read. */
+/**
+ * Converts a thrown value to an error object, describing a non-error by its value. Never throws, even if
+ * reading the value does.
+ */
 export function toErrorObject(thrown: unknown): object {
   if (typeof thrown !== 'object' || thrown === null)
     return { name: 'Error', message: describeNonError(thrown) };
@@ -28,7 +31,6 @@ function safeGet(from: object, key: string): unknown {
   }
 }
 
-/** The same without what the kit has added. */
 function withoutKitFields(thrown: object): object {
   try {
     if (!kitFields.some((key) => Object.hasOwn(thrown, key))) return thrown;

@@ -32,7 +32,7 @@ export function runnerConfig({ limits, shuffleSeed }: Job): object {
   };
 }
 
-/** Gives Vitest the worker state it expects to find; must run before the first test is collected. */
+/** Provides the worker state that Vitest expects. Call it before the first test is collected. */
 export function provideState(config: object): void {
   setSafeTimers();
   __vault['__vitest_worker__'] = {

@@ -1,6 +1,6 @@
 /**
- * The engine inside a Worker: waits for a job and a port, runs the job or keeps the server, and never speaks on
- * another channel.
+ * The engine's entry point in a Worker. It receives a port, reads a grading or server job from it, and
+ * communicates only over that port.
  */
 import { taskWaiter } from '../../kit/next-task.ts';
 import type { Job } from '../core/runtime.ts';
@@ -14,7 +14,7 @@ const scope = globalThis as unknown as Record<string, unknown> & {
   addEventListener(type: string, listener: (event: never) => void): void;
 };
 
-// Captured before any learner code is loaded; the names are then taken away.
+// Captured before any learner code is loaded.
 const evaluate = globalThis.eval;
 const post = MessagePort.prototype.postMessage;
 
@@ -25,14 +25,14 @@ const unsafeGlobals =
     /\s+/,
   );
 
-// A Worker stands ready before its job is there: nobody waits for this.
+// A spare Worker starts before its job arrives, so this is off the critical path.
 harden(true);
 const ready = warmUp(createHost(new MessageChannel().port1)).catch(() => undefined);
 
 scope.addEventListener('message', ({ ports: [port] }: MessageEvent) => {
   if (!port) return;
-  // The job comes over the port: Firefox keeps back what a port says until it has heard something itself, or the Worker
-  // is at rest, and code that loops from the start would never be heard of.
+  // The job is sent over the port because Firefox buffers a port's outgoing messages until it has received
+  // one or the Worker is idle. Otherwise no event would arrive from code that loops from the start.
   port.onmessage = ({ data }: MessageEvent<Job | ServeJob>) => {
     port.onmessage = null;
     void ready.then(() => begin(data, port));
@@ -53,7 +53,7 @@ function createHost<Event>(port: MessagePort): EngineHost<Event> {
     },
     compile: (code, path, params) =>
       evaluate(`(function(${params.join(',')}){${code}\n})\n//# sourceURL=workspace/${path}`) as never,
-    // Chromium reports a rejection a few tasks after the microtasks that left it behind.
+    // Chromium reports an unhandled rejection a few tasks after the microtask that caused it.
     settle: async () => {
       for (let tasks = 0; tasks < 4; tasks += 1) await nextTask();
     },

@@ -21,9 +21,12 @@ it.each([
   ['worker', { state: 'ready' }, 'worker', undefined],
   ['webcontainer', { state: 'booting' }, 'worker', /still starting/],
   ['webcontainer', failed, 'worker', /no network/],
-] as const)('with %s and a container that is %o takes the %s', (preference, status, name, note) => {
-  const choice = chooseRuntime(preference, container(status), worker);
-  expect(choice.runtime.name).toBe(name);
-  if (note) expect(choice.note).toMatch(note);
-  else expect(choice.note).toBeUndefined();
-});
+] as const)(
+  'with preference %s and container status %o, chooses the %s',
+  (preference, status, name, note) => {
+    const choice = chooseRuntime(preference, container(status), worker);
+    expect(choice.runtime.name).toBe(name);
+    if (note) expect(choice.note).toMatch(note);
+    else expect(choice.note).toBeUndefined();
+  },
+);

@@ -5,23 +5,23 @@ import { createWebContainerBoot } from './webcontainer/boot-status.ts';
 import type { BootStatus, WebContainerBoot } from './webcontainer/boot-status.ts';
 import { shouldBoot } from './webcontainer/permission.ts';
 
-/** What the learner wants: `auto` takes a WebContainer where one has booted, a Worker otherwise. */
+/** The learner's setting. `auto` uses a WebContainer once one has booted, and a Worker otherwise. */
 export type RuntimePreference = 'auto' | 'worker' | 'webcontainer';
 
-/** How far the runtimes are; `reason` says why a WebContainer did not boot, for the learner. */
+/** The state of the runtimes. `reason` tells the learner why a WebContainer did not boot. */
 export interface RuntimeStatus {
   webcontainer: BootStatus['state'];
   reason?: string;
   worker: 'ready';
 }
 
-/** The runtime for the next run; `note` says why it is not the one that was wished for. */
+/** The runtime for the next run. `note` explains why it is not the preferred one. */
 export interface RuntimeChoice {
   runtime: Runtime;
   note?: string;
 }
 
-/** Long enough for a first visit on a slow line, in ms; nobody waits for it: the Worker grades meanwhile. */
+/** Long enough for a first visit on a slow connection. The Worker grades in the meantime. */
 const bootTimeoutMs = 60_000;
 
 let boot: WebContainerBoot | undefined;
@@ -32,23 +32,23 @@ const pageBoot = (): WebContainerBoot => {
 };
 
 /**
- * Gets the runtimes ready in the background: the Worker at once, a WebContainer after `begin`, if `shouldBoot`
- * says so. `choose` answers at once, with what is ready at that moment.
+ * Prepares the runtimes in the background: the Worker immediately, and a WebContainer after `begin` if
+ * `shouldBoot` allows it. `choose` never waits; it returns a runtime that is ready now.
  */
 export function prepareRuntimes(preference: RuntimePreference) {
   const worker = workerRuntime();
   worker.warm();
   const container = pageBoot();
   return {
-    /** To be called when somebody begins to work: reading calls nobody. */
+    /** Call it when the learner starts working. Merely reading a page must not contact a third party. */
     begin(): void {
       if (shouldBoot(preference)) container.start();
     },
     choose: (): RuntimeChoice => chooseRuntime(preference, container, worker),
-    /** Where a server can live now: without a network in the Worker, over HTTP where a container is ready. */
+    /** The runtime for hosting a server; `undefined` if a WebContainer is wanted but not ready. */
     place: (name: 'worker' | 'webcontainer'): ServerPlace | undefined =>
       name === 'worker' ? worker : container.runtime(),
-    /** Tells `listener` the status now and whenever it changes; returns what ends that. */
+    /** Calls `listener` with the current status and on every change. Returns a function that unsubscribes. */
     status(listener: (status: RuntimeStatus) => void): () => void {
       listener(statusOf(container.status()));
       return container.subscribe((status) => listener(statusOf(status)));
@@ -56,7 +56,7 @@ export function prepareRuntimes(preference: RuntimePreference) {
   };
 }
 
-/** The rule of choice: never wait, and say so if it is not what was asked for. */
+/** Never waits for a WebContainer: falls back to the Worker, with a note if the learner expected otherwise. */
 export function chooseRuntime(
   preference: RuntimePreference,
   container: Pick<WebContainerBoot, 'status'> & { runtime(): Runtime | undefined },

@@ -2,7 +2,7 @@ import { siteAddress } from '../../domain/address.ts';
 import { createWorkerRuntime } from './worker/runtime.ts';
 import type { WorkerRuntime } from './worker/runtime.ts';
 
-/** The site's own addresses of what grading needs. */
+/** The URLs of the files that the browser runtimes load. */
 export const gradingUrls = {
   sandboxUrl: siteAddress('/sandbox.html'),
   engineUrl: siteAddress('/engine/worker.js'),
@@ -11,7 +11,7 @@ export const gradingUrls = {
 
 let worker: WorkerRuntime | undefined;
 
-/** The page's one Worker runtime: snippets and katas share its warm spare. */
+/** The page's single Worker runtime. Snippets and katas share its spare Worker. */
 export function workerRuntime(): WorkerRuntime {
   worker ??= createWorkerRuntime(gradingUrls);
   return worker;

@@ -24,7 +24,7 @@ function decodeJob(text: string): unknown {
   return JSON.parse(Buffer.from(lines.slice(0, lines.indexOf('.')).join(''), 'base64').toString('utf8'));
 }
 
-it('carries a job of any size and script in lines that a terminal takes', () => {
+it('encodes a large Unicode job in lines short enough for a terminal', () => {
   const job = { modules: { 'a.ts': 'const größe = "🧮";\n'.repeat(5_000) } } as unknown as Job;
   const sent = encodeInput({ secret, job });
   expect(decodeJob(sent)).toEqual({ secret, job });
@@ -36,24 +36,24 @@ it('carries events in ASCII, so that no chunk can end inside a character', () =>
   expect(read([stream]).heard).toEqual(events);
 });
 
-it('reads events from chunks that end anywhere, with either line end', () => {
+it('reads events split at any point, with either line ending', () => {
   for (const text of [stream, stream.replaceAll('\n', '\r\n')]) {
     expect(read(text).heard).toEqual(events);
   }
 });
 
-it('takes nothing for an event that does not bear the secret at its start', () => {
+it('ignores lines that do not start with the secret', () => {
   const event = JSON.stringify({ type: 'finished' });
   const forged = [event, ` ${secret} ${event}`, `x${secret} ${event}`, `${secret}${event}`, `A1B2 ${event}`];
   expect(read([`${forged.join('\n')}\n`]).heard).toEqual([]);
 });
 
-it('goes on after an event that something was printed into', () => {
+it('recovers after an event that was interleaved with other output', () => {
   const torn = `${secret} {"type":"test-st\r\nKilled\r\narted"}\r\n`;
   expect(read([torn, stream])).toEqual({ heard: events, leftover: 'Killed\narted"}' });
 });
 
-it('keeps what else was printed, without the echo of its input and without half an event', () => {
+it('keeps other output, without echoed input or a truncated event', () => {
   for (let length = 690; length < 740; length += 1) {
     const job = { modules: { 'a.ts': 'x'.repeat(length) } } as unknown as Job;
     const echo = encodeInput({ secret, job }).replaceAll('\n', '\r\n');
@@ -61,7 +61,7 @@ it('keeps what else was printed, without the echo of its input and without half 
   }
 });
 
-it('says why a process ended', () => {
+it('explains why a process exited', () => {
   expect(explainExit('code 134', '<--- Last few GCs --->\nFATAL ERROR: JavaScript heap out of memory')).toBe(
     'out of memory',
   );

@@ -1,23 +1,23 @@
 import type { EngineEvent } from '../core/events.ts';
 
-/** Lines are kept short: a terminal in between may limit them (4,096 in canonical mode, POSIX `MAX_CANON`). */
+/** Lines are short because a terminal may limit their length (4,096 in canonical mode, POSIX `MAX_CANON`). */
 const lineLength = 1_000;
 
-/** Writes plain data the way `engine/node-main.ts` reads it from its standard input. */
+/** Encodes plain data for the standard input of `engine/node-main.ts`. */
 export function encodeInput(data: unknown): string {
   const bytes = new TextEncoder().encode(JSON.stringify(data));
   const chunks: string[] = [];
-  // To spread the bytes would iterate over them, which is slower.
+  // `Reflect.apply` is faster than spreading, which iterates over the bytes.
   for (let i = 0; i < bytes.length; i += 8_192)
     chunks.push(Reflect.apply(String.fromCharCode, undefined, bytes.subarray(i, i + 8_192)) as string);
   const encoded = btoa(chunks.join(''));
-  // Lines of one length: a short last one could not be told from a message when a terminal sends it back.
+  // All lines have about the same length: `isEcho` would not recognise a short last line.
   const length = Math.ceil(encoded.length / Math.ceil(encoded.length / lineLength));
   const lines = encoded.match(new RegExp(`.{1,${String(length)}}`, 'g')) ?? [];
   return `${lines.join('\n')}\n.\n`;
 }
 
-/** The environment of an engine whose standard input is plain JSON, a job a line: no terminal lies in between. */
+/** Switches the engine's input to one JSON job per line. Use it only where no terminal is involved. */
 export const plainInputEnv = { LOCKSTEP_INPUT: 'plain' };
 
 /** A fresh secret for one attempt: 128 random bits. */
@@ -28,8 +28,8 @@ export function createSecret(): string {
 }
 
 /**
- * One event as a line of its own. Plain ASCII: a client that decodes chunk by chunk (WebContainers do) would
- * spoil any character that a chunk's end cuts in two.
+ * Encodes an event as one line of ASCII. WebContainers decode output chunk by chunk, which would corrupt a
+ * multi-byte character that spans two chunks.
  */
 export function encodeEvent(event: unknown, secret: string): string {
   const json = JSON.stringify(event).replace(
@@ -40,8 +40,8 @@ export function encodeEvent(event: unknown, secret: string): string {
 }
 
 /**
- * Picks the events out of a process's output. Lines without the secret are not events, whatever they look
- * like; the last of them are kept to explain a crash, without the input that a terminal in between sends back.
+ * Extracts events from a process's output. Only lines that start with the secret are events. The most recent
+ * other lines, except terminal echo, are kept to explain a crash.
  */
 export function createEventReader<Event = EngineEvent>(secret: string, onEvent: (event: Event) => void) {
   const prefix = `${secret} `;
@@ -59,15 +59,15 @@ export function createEventReader<Event = EngineEvent>(secret: string, onEvent: 
       rest = lines.pop() ?? '';
       lines.forEach(readLine);
     },
-    /** What was printed beside the events, at most the last 4,000 characters. */
+    /** The last 4,000 or so characters of output that was not an event. */
     leftover: (): string => `${other}${rest.startsWith(prefix) ? '' : rest}`.trim(),
   };
 }
 
-/** A line of `encodeInput`, or what is left of it: a busy terminal loses parts. */
+/** Matches a line of `encodeInput` or a fragment of one, because a terminal under load drops characters. */
 const isEcho = (line: string): boolean => line === '.' || /^[A-Za-z0-9+/=]{60,}$/.test(line);
 
-/** Undefined for an event that was cut off, or torn by something printed in its middle. */
+/** Returns `undefined` for an event that was truncated or interleaved with other output. */
 function parse<Event>(json: string): Event | undefined {
   try {
     return JSON.parse(json) as Event;
@@ -76,7 +76,7 @@ function parse<Event>(json: string): Event | undefined {
   }
 }
 
-/** Says why a process ended before its job did: `how` it ended, and what it printed on its way out. */
+/** Explains why a process exited before its job finished, from its exit code or signal and its last output. */
 export function explainExit(status: string, output: string): string {
   if (/(heap|process) out of memory|invalid array length Allocation failed/i.test(output))
     return 'out of memory';

@@ -16,7 +16,7 @@ const input = encodeInput({
   job: { modules: {}, stages, decided: [], limits: { testMs: 1_000 } },
 });
 
-it('compiles the engine once, and runs it even if what was kept is not for this Node', async () => {
+it('creates the cache once, and still runs the engine if the cache is invalid', async () => {
   const engine = join(folder, 'engine.cjs');
   copyFileSync(await writeNodeEngine(), engine);
   const files = launchFiles(engine, []);
@@ -30,7 +30,7 @@ it('compiles the engine once, and runs it even if what was kept is not for this 
   );
 });
 
-it('keeps nothing of an engine that fails', () => {
+it('creates no cache for an engine that fails', () => {
   const engine = join(folder, 'broken.cjs');
   writeFileSync(engine, 'throw 1');
   expect(launchFiles(engine, [])).toEqual([engine]);

@@ -14,7 +14,7 @@ export interface EngineProcess {
   end(): Promise<unknown>;
 }
 
-/** Starts the engine at the path `engine`, with so much memory. */
+/** Starts the engine bundle at the path `engine`, with a heap limit of `memoryMb`. */
 export function startEngine(engine: string, memoryMb: number): EngineProcess {
   const child = spawnEngine(engine, memoryMb);
   const kill = (): void => void child.kill('SIGKILL');
@@ -54,7 +54,7 @@ function spawnEngine(engine: string, memoryMb: number): ChildProcessWithoutNullS
   ];
   const files = launchFiles(engine, flags);
   const permissions = ['--permission', ...files.map((file) => `--allow-fs-read=${file}`), '--no-warnings'];
-  // Nothing of the grader's own environment is the learner's business.
+  // The grader's environment variables are deliberately not inherited.
   const child = spawn(process.execPath, [...flags, ...permissions, ...files], { env: plainInputEnv });
   child.stdin.on('error', () => undefined);
   child.stdout.setEncoding('utf8');

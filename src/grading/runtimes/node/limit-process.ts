@@ -2,13 +2,13 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Job } from '../../core/runtime.ts';
 
-/** What V8 may need beside the old generation of its heap, in MiB. */
+/** The memory that V8 needs in addition to its old generation. */
 const overheadMb = 64;
 
 /**
- * Lets an engine that is ready have the kata's memory and no more: V8's own limit is for its heap, and buffers and
- * WebAssembly lie outside of that. The limit on processor time ends an engine whose grader was killed. Both are the
- * kernel's; where there is no `prlimit` (util-linux), they are not kept.
+ * Applies kernel limits to an engine that is ready. The data limit covers buffers and WebAssembly memory,
+ * which V8's heap limit does not. The CPU limit ends a looping engine whose grader was killed. Neither is
+ * enforced without `prlimit` (util-linux).
  */
 export function limitProcess(pid: number, { limits, stages }: Job): void {
   if (process.platform !== 'linux') return;
@@ -19,6 +19,6 @@ export function limitProcess(pid: number, { limits, stages }: Job): void {
     const values = [`--data=${String(data)}`, `--cpu=${String(cpu)}`];
     execFile('prlimit', ['--pid', String(pid), ...values], () => undefined);
   } catch {
-    // It has ended already.
+    // The process has already exited.
   }
 }

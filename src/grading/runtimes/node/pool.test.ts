@@ -12,7 +12,7 @@ beforeAll(async () => {
 
 const limits = { testMs: 1_000, suiteMs: 10_000, memoryMb: 128 };
 
-/** Grades `code` by one test with this body. */
+/** Grades `code` with a single test that has this body. */
 async function run(pool: Runtime, code: string, body: string) {
   const suite = `import { expect, it, vi } from 'vitest';\nimport * as code from './code';\nit('a', async () => { ${body} });`;
   const stages = [{ id: 'one', path: 'one.hidden.test.ts', code: compileModule(suite, 'suite.ts') }];
@@ -20,7 +20,7 @@ async function run(pool: Runtime, code: string, body: string) {
   return report.stages[0]?.tests[0];
 }
 
-/** Prints when its process began. */
+/** Identifies the process that runs a job. */
 const processStartTime = async (pool: Runtime, code = '') =>
   (await run(pool, code, 'void code; console.log(performance.timeOrigin);'))?.console[0]?.text;
 
@@ -41,7 +41,7 @@ it('gives each job its own code, fresh modules and a clean global object', () =>
     expect(outcomes).toEqual(['passed', 'passed', 'failed']);
   }));
 
-it('takes a new process after a job that left a timer behind', () =>
+it('starts a new process after a job that left a timer running', () =>
   withPool(engine, async (pool) => {
     const first = await processStartTime(pool, 'setTimeout(() => {}, 60_000);');
     const second = await processStartTime(pool);
@@ -49,13 +49,13 @@ it('takes a new process after a job that left a timer behind', () =>
     expect(second).not.toBe(first);
   }));
 
-it('goes on after a job that loops', () =>
+it('recovers after a job that loops', () =>
   withPool(engine, async (pool) => {
     expect((await run(pool, '', 'for (;;);'))?.outcome).toBe('timeout');
     expect((await run(pool, '', 'expect(1).toBe(1);'))?.outcome).toBe('passed');
   }));
 
-it('takes back the fake timers that a job has left', () =>
+it('restores real timers after a job that left fake ones', () =>
   withPool(engine, async (pool) => {
     await run(pool, '', 'vi.useFakeTimers({ now: 0 });');
     const body = 'expect(vi.isFakeTimers()).toBe(false); expect(Date.now()).toBeGreaterThan(0);';

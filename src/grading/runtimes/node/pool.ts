@@ -9,14 +9,15 @@ interface PooledEngine {
   startedAt: number;
 }
 
-/** Vitest keeps a little of every test that it has run, and the limit on processor time has only a minute to spare. */
+/** Vitest leaks a little memory per test, and the process's CPU limit has only a minute of slack. */
 const shouldRetire = ({ jobs, startedAt }: PooledEngine): boolean =>
   jobs >= 40 || performance.now() - startedAt > 50_000;
 
 /**
- * Lends `use` a runtime that runs job after job in the same processes, which saves starting them and compiling Vitest and
- * the kit again. Jobs are kept apart as the stages of one job are: modules of their own, frozen built-ins, globals put back.
- * That is enough for an author’s variants of one kata, and **not for learners’ code**, which could try to reach the next job.
+ * Calls `use` with a runtime that reuses its processes, which saves starting them and recompiling Vitest and
+ * the kit. Jobs are isolated only as well as the stages of one job: fresh modules, frozen built-ins and
+ * restored globals. That is enough for an author's variants of a kata, but **not for learners' code**, which
+ * could try to affect the next job.
  */
 export async function withPool<T>(engine: string, use: (pool: Runtime) => Promise<T>): Promise<T> {
   const idle: PooledEngine[] = [];
@@ -36,7 +37,7 @@ export async function withPool<T>(engine: string, use: (pool: Runtime) => Promis
     pooled.jobs += 1;
     if (exit.how === 'finished' && !shouldRetire(pooled)) idle.push(pooled);
     else await pooled.child.end();
-    // An engine ends by itself after a job that left something running.
+    // An engine exits after a job that left a timer running, so retry if a reused one never started this job.
     return pooled.jobs > 1 && !hasStarted && !signal.aborted ? run(job, onEvent, signal) : exit;
   };
   try {

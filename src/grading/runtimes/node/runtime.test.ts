@@ -32,7 +32,7 @@ const outcomes = (report: Report, stage = 0): string[] =>
 const firstFailure = (report: Report) =>
   report.stages.flatMap(({ tests }) => tests).find((t) => t.failures.length)?.failures[0];
 
-it('takes a file with a byte-order mark, CRLF and a megabyte of text, and keeps its line numbers', async () => {
+it('accepts a 1 MB file with a byte-order mark and CRLF, and preserves its line numbers', async () => {
   const filler = `// ${'x'.repeat(97)}\r\n`.repeat(10_000);
   const code = `\uFEFF${filler}export const f = (): never => {\r\n  throw new Error('here');\r\n};\r\n`;
   const report = await run(code, `it('a', () => { code.f(); });`);
@@ -60,7 +60,7 @@ it('passes on what the kit added to an error, and finds the method that the stor
   });
 });
 
-it('passes on the trace of a failed simulation as it was, and of a hostile one what is left of it', async () => {
+it('passes on the trace of a failed simulation unchanged, and survives a hostile trace', async () => {
   const suite = `
     import { puppet, simulate } from 'lockstep/kit';
     const { trace } = simulate({ create: puppet }, { seed: 1, nodes: ['n1', 'ü'], until: 5 }, { trace: true });
@@ -87,7 +87,7 @@ it('lets ordinary code override what it inherits from frozen built-ins', async (
   expect(outcomes(await run(code, suite))).toEqual(['a: passed']);
 });
 
-it('keeps fake timers working in a frozen world', async () => {
+it('keeps fake timers working with frozen built-ins', async () => {
   const suite = `it('a', () => {
     vi.useFakeTimers();
     const start = Date.now();
@@ -121,17 +121,17 @@ it('never passes a suite without tests, or with skipped ones', async () => {
   expect(outcomes(report, 1)).toEqual(['a: skipped', 'b: passed']);
 });
 
-it('tells tests with one title apart', async () => {
+it('distinguishes tests with the same title', async () => {
   const report = await run('export {};', `it('a', () => {}); it('a', () => { throw new Error('second'); });`);
   expect(outcomes(report)).toEqual(['a: passed', 'a: failed']);
 });
 
-it('holds a test to the number of assertions it declares', async () => {
+it('enforces the number of assertions that a test declares', async () => {
   const report = await run('export {};', `it('a', () => { expect.assertions(2); expect(1).toBe(1); });`);
   expect(outcomes(report)).toEqual(['a: failed']);
 });
 
-it('says which modules an import may name', async () => {
+it('explains that packages cannot be imported', async () => {
   const report = await run(`import _ from 'lodash'; export const f = _;`, `it('a', () => { code.f; });`);
   expect(report.stages[0]?.failures[0]?.message).toMatch(/imports `lodash`.*no packages/);
 });
@@ -156,7 +156,7 @@ it('runs tests in another order when given a seed, and gives the same verdicts',
   expect(shuffled.printed).not.toBe('12345');
 });
 
-it('runs one test alone when asked to, and all if there is none of that name', async () => {
+it('runs only the requested test, or all tests if none has that ID', async () => {
   const code = compileModule(
     `${prelude}it('a', () => {}); describe('d', () => { it('a', () => {}); it('b', () => { throw new Error('no'); }); });`,
     's.ts',
@@ -181,7 +181,7 @@ it('runs one test alone when asked to, and all if there is none of that name', a
   ]);
 });
 
-it('runs a test file of the submission, and points into it', async () => {
+it('runs a test file of the submission, and locates failures in it', async () => {
   const files = {
     'code.ts': 'export const f = () => 1;',
     'code.test.ts': `import { expect, it } from 'vitest';\nimport { f } from './code';\nit('a', () => {\n  expect(f()).toBe(2);\n});`,
@@ -217,14 +217,14 @@ it.runIf(process.platform === 'linux')('counts buffers and WebAssembly as memory
     };`;
   const report = await run(code, `it('a', () => code.buffers());`, `it('a', () => code.webAssembly());`);
   const messages = report.stages.map(({ tests }) => tests[0]?.failures[0]?.message);
-  // Where the whole process is ended before the call can fail, that says why, too.
+  // The process may be killed before the call fails; that is also reported as out of memory.
   expect(messages).toEqual([
     expect.stringMatching(/allocation failed|out of memory/),
     expect.stringMatching(/Unable to grow|out of memory/),
   ]);
 });
 
-it('tells the smallest failing case when a smaller one never ends', async () => {
+it('reports the smallest failing case so far when shrinking hangs', async () => {
   const code = `export const f = (n: number) => { if (n < 50) while (true); return n > 90; };`;
   const suite = `import { fc, property } from 'lockstep/kit';
     const options = { why: 'because', seed: 1, runs: 50, of: fc.integer({ min: 0, max: 100 }).filter((n) => n === 0 || n > 50) };
@@ -242,7 +242,7 @@ it('tells the smallest failing case when a smaller one never ends', async () => 
   });
 });
 
-it('ends with the grader, however that was ended', async () => {
+it('exits when the grader is killed', async () => {
   const code = `require('vitest').it('hangs', () => new Promise(() => undefined))`;
   const job = { modules: {}, stages: [{ id: 'a', path: 'a.test.ts', code }], decided: [], limits };
   const input = encodeInput({ secret: 'x', job });

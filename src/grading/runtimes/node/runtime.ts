@@ -2,9 +2,10 @@ import type { Runtime } from '../../core/runtime.ts';
 import { startEngine } from './engine-process.ts';
 
 /**
- * Runs jobs in child processes under Node's permission model (no files, no processes, no workers, no
- * add-ons) and the kata's memory limit: on Linux for all of its memory, elsewhere for the JavaScript heap. `engine`
- * is the path of the engine bundled for Node.
+ * Runs each job in a child process under Node's permission model (no files except the engine's own, and no
+ * processes, workers or add-ons). That model does not restrict the network: the engine removes the network
+ * globals, and its module loader offers no Node module. The kata's memory limit covers the whole process on
+ * Linux, and only the JavaScript heap elsewhere. `engine` is the path of the engine bundled for Node.
  */
 export function createNodeRuntime(engine: string): Runtime {
   return {

@@ -9,7 +9,7 @@ import { root } from '../../../loaders/root.ts';
 
 const module = (path: string): string => JSON.stringify(pathToFileURL(join(root, path)).href);
 
-/** A program that grades a right solution whose one test waits for half of its time, and prints what happens. */
+/** A program that grades a correct solution whose only test waits for half its limit, and prints the events. */
 const program = (engine: string): string => `
   import { grade } from ${module('src/grading/core/grade.ts')};
   import { createNodeRuntime } from ${module('src/grading/runtimes/node/runtime.ts')};
@@ -21,10 +21,10 @@ const program = (engine: string): string => `
   console.log(report.state, JSON.stringify(report.stages[0].tests[0]));`;
 
 it.skipIf(process.platform === 'win32')(
-  'passes a right solution though the computer slept meanwhile',
+  'passes a correct solution although the machine was suspended during the test',
   async () => {
     const args = ['--no-warnings', '--input-type=module', '-e', program(await writeNodeEngine())];
-    // A group of its own, so that the grader and its engine stop and go on together.
+    // A separate process group, so that the grader and its engine stop and resume together.
     const child = spawn(process.execPath, args, { detached: true, stdio: ['ignore', 'pipe', 'inherit'] });
     const processGroup = -(child.pid as number);
     const lines: string[] = [];

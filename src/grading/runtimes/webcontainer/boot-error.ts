@@ -1,4 +1,4 @@
-/** Why a WebContainer does not start, as a page can act on it. */
+/** Why a WebContainer did not boot. */
 export type BootProblem =
   'plain-http' | 'not-isolated' | 'unsupported' | 'site' | 'unreachable' | 'timeout' | 'refused' | 'stopped';
 
@@ -17,12 +17,12 @@ const reasons: Record<BootProblem, string> = {
   stopped: 'The start of the WebContainer was called off.',
 };
 
-/** A WebContainer that did not start; `message` tells a learner why, in one to three sentences. */
+/** A failed boot. `message` explains it to a learner in one to three sentences. */
 export class BootError extends Error {
   override readonly name = 'BootError';
   readonly problem: BootProblem;
   readonly detail: string;
-  /** Whether another try in the same page can succeed. */
+  /** Whether a retry can succeed without reloading the page. */
   readonly canRetry: boolean;
 
   constructor(problem: BootProblem, detail = '', canRetry = true) {
@@ -32,13 +32,13 @@ export class BootError extends Error {
     this.canRetry = canRetry;
   }
 
-  /** The same failure where only a fresh page can have another try. */
+  /** A copy of this error that asks for a page reload instead of a retry. */
   requiringReload(): BootError {
     return new BootError(this.problem, `${this.detail} Reload the page to try again.`.trim(), false);
   }
 }
 
-/** Any failure as a `BootError`: what the client or its host throws is a refusal, in their own words. */
+/** Wraps any other error from the client library or its host as `refused`, quoting its message. */
 export function toBootError(error: unknown): BootError {
   if (error instanceof BootError) return error;
   return new BootError('refused', `It said: ${error instanceof Error ? error.message : String(error)}.`);

@@ -8,7 +8,7 @@ import type { Container } from './runtime.ts';
 
 type Booted = Container & { teardown(): void };
 
-/** Boots that the test settles one by one, and all statuses that were told. */
+/** Boots that the test settles by hand, and the states that were reported. */
 function prepare() {
   const calls: { options: BootOptions; resolve(container: Booted): void; reject(error: unknown): void }[] =
     [];
@@ -36,7 +36,7 @@ it('boots once, in the background, and then has a runtime', async () => {
   expect([calls.length, boot.runtime()?.name, states]).toEqual([1, 'webcontainer', ['booting', 'ready']]);
 });
 
-it('says why it failed, and may be started again', async () => {
+it('reports why it failed, and can be restarted', async () => {
   const { boot, calls, told: states } = prepare();
   boot.start();
   calls[0]?.reject(new BootError('unreachable'));
@@ -53,7 +53,7 @@ it('says why it failed, and may be started again', async () => {
   expect(states).toEqual(['booting', 'failed', 'booting', 'failed']);
 });
 
-it('calls a boot off, and tears down a container that comes too late', async () => {
+it('cancels a boot, and tears down a container that arrives afterwards', async () => {
   const { boot, calls, told: states } = prepare();
   boot.start();
   boot.stop();
@@ -65,7 +65,7 @@ it('calls a boot off, and tears down a container that comes too late', async () 
   expect(states).toEqual(['booting', 'off']);
 });
 
-it('tears its container down when stopped, also one that is gone already', async () => {
+it('tears its container down when stopped, even if it is already gone', async () => {
   const { boot, calls } = prepare();
   boot.start();
   const booted = container();
@@ -79,7 +79,7 @@ it('tears its container down when stopped, also one that is gone already', async
   expect([boot.status().state, boot.runtime()]).toEqual(['off', undefined]);
 });
 
-it('has failed once its container reports an error of its own', async () => {
+it('fails when its container reports an error', async () => {
   const { boot, calls, told: states } = prepare();
   boot.start();
   const on = vi.fn();
@@ -92,7 +92,7 @@ it('has failed once its container reports an error of its own', async () => {
   expect(states).toEqual(['booting', 'ready', 'failed']);
 });
 
-it('tells nobody who has unsubscribed', () => {
+it('does not call a listener that has unsubscribed', () => {
   const { boot } = prepare();
   const listener = vi.fn();
   boot.subscribe(listener)();

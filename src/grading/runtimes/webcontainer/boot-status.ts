@@ -5,27 +5,27 @@ import type { BootOptions } from './boot.ts';
 import { createWebContainerRuntime } from './runtime.ts';
 import type { Container, WebContainerRuntime } from './runtime.ts';
 
-/** How far the page's WebContainer is; `reason` is for the learner, once. */
+/** The state of the page's WebContainer. `reason` is shown to the learner. */
 export type BootStatus =
   | { state: 'off' | 'booting' | 'ready' }
   | { state: 'failed'; problem: BootProblem; reason: string; canRetry: boolean };
 
-/** The page's WebContainer, booting in the background while everything else goes on. */
+/** The page's WebContainer, which boots in the background. */
 export interface WebContainerBoot {
-  /** Begins to boot; does nothing while a container boots or is ready. */
+  /** Starts booting, unless a container is already booting or ready. */
   start(): void;
-  /** Calls the boot off, or tears the container down. */
+  /** Cancels the boot, or tears the container down. */
   stop(): void;
   status(): BootStatus;
-  /** Calls `listener` with every new status; returns what ends that. */
+  /** Calls `listener` with every new status. Returns a function that unsubscribes. */
   subscribe(listener: (status: BootStatus) => void): () => void;
-  /** The runtime while the status is `ready`; ask before every run. */
+  /** The runtime, while the status is `ready`. Call it before every run: the container can be replaced. */
   runtime(): WebContainerRuntime | undefined;
 }
 
 type Boot = (options: BootOptions) => Promise<Container & { teardown(): void }>;
 
-/** Prepares the page's background boot; there is one in a page. Nothing is loaded before `start`. */
+/** Create only one per page. Nothing is downloaded before `start`. */
 export function createWebContainerBoot(
   options: Omit<BootOptions, 'signal'>,
   boot: Boot = bootWebContainer,
@@ -78,7 +78,7 @@ export function createWebContainerBoot(
     try {
       dispose();
     } catch {
-      // Somebody else has torn it down.
+      // It was already torn down.
     }
   };
 

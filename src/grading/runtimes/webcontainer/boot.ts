@@ -5,17 +5,17 @@ import { BootError, toBootError } from './boot-error.ts';
 import { openContainer } from './client.ts';
 import { createWebContainerRuntime } from './runtime.ts';
 
-/** Where the engine for Node is served from, and how long the whole boot may take, in ms. */
 export interface BootOptions {
   engineUrl: string;
   timeoutMs: number;
-  /** Calls the boot off. */
+  /** Cancels the boot. */
   signal?: AbortSignal;
 }
 
 /**
- * Boots the page's WebContainer with the engine in it, as `engine.mjs` in the working directory. Rejects with
- * a `BootError`, and leaves nothing in the page then; nothing is loaded where it cannot work anyway.
+ * Boots the page's WebContainer and mounts the engine as `engine.mjs` in its working directory. On failure,
+ * rejects with a `BootError` and leaves nothing in the page. Downloads nothing in a browser that cannot run a
+ * container.
  */
 export async function bootWebContainer({ engineUrl, timeoutMs, signal }: BootOptions): Promise<WebContainer> {
   checkBrowser();
@@ -36,7 +36,7 @@ export async function bootWebContainer({ engineUrl, timeoutMs, signal }: BootOpt
 function checkBrowser(): void {
   const has = (name: string): boolean => Reflect.get(globalThis, name) !== undefined;
   if (globalThis.isSecureContext === false) throw new BootError('plain-http', '', false);
-  // Browsers that know of isolation hide shared memory without it, so this comes first.
+  // Check this first: without isolation, browsers hide `SharedArrayBuffer`.
   if (globalThis.crossOriginIsolated === false) throw new BootError('not-isolated', '', false);
   if (!['SharedArrayBuffer', 'Atomics', 'WebAssembly'].every(has)) {
     throw new BootError('unsupported', '', false);
@@ -66,7 +66,7 @@ async function fetchEngine(url: string): Promise<string> {
   return response.text();
 }
 
-/** As long as the longest suites with a submission, so that an input which stops half-way is found here. */
+/** As large as the largest real job, so that the smoke test detects truncated input. */
 const smokeTestLength = 256 * 1024;
 
 const smokeTest: Job = {
@@ -84,8 +84,8 @@ const smokeTest: Job = {
 };
 
 /**
- * Grades one test that passes. A container whose `node` cannot do that (too old, input or output that does
- * not arrive) would fail every submission; and the first learner's verdict finds it warm.
+ * Grades one passing test. A container that cannot do so (its Node is too old, or input or output is lost)
+ * would fail every submission. This also warms it up for the first real run.
  */
 async function runSmokeTest(container: WebContainer): Promise<void> {
   let passed = false;

@@ -3,9 +3,10 @@ import { apiKey } from './permission.ts';
 import { BootError, toBootError } from './boot-error.ts';
 
 /**
- * The client library (1.6) boots for the whole page and cannot be called off: while its host is silent it
- * waits for ever, and so does every later call; and a host hands over its port only once. So a boot without
- * an answer is kept and, with the frame put back, resumed; one that fails after the answer needs a reload.
+ * The client library (1.6) has one boot per page, which cannot be cancelled: if the host is silent, that call
+ * and all later ones wait forever. The host also sends its port only once. So a boot that failed before the
+ * handshake is kept, and resumed by reinserting its frame; one that failed after the handshake needs a page
+ * reload.
  */
 let pending: Promise<WebContainer> | undefined;
 let frame: HTMLIFrameElement | undefined;
@@ -13,14 +14,14 @@ let hasHandshake = false;
 /** The client throws if it is given a key after its first boot. */
 let hasKey = false;
 
-/** A frame that has loaded is given this long to answer before its host is looked for, in ms. */
+/** How long a loaded frame may stay silent before its host is probed. */
 const silenceMs = 5_000;
-/** A host that can be reached answers a request within this time, in ms. */
+/** The timeout of that probe. */
 const probeMs = 5_000;
 
 /**
- * Opens the page's one WebContainer and prepares it, or rejects with a `BootError` and takes the client's
- * hidden frame, with all that runs in it, out of the page. `limit` rejects when it is time to give up.
+ * Opens and prepares the page's WebContainer. On failure, rejects with a `BootError` and removes the client's
+ * hidden frame, which stops everything in it. `deadline` rejects on timeout or cancellation.
  */
 export async function openContainer(
   deadline: Promise<never>,
@@ -31,7 +32,7 @@ export async function openContainer(
   const listeners = new AbortController();
   window.addEventListener('message', onHandshake, { signal: listeners.signal });
   const unreachable = rejectIfUnreachable(listeners.signal);
-  // Only one that was taken out: a frame that moves in the page loads anew.
+  // Reinsert only a removed frame: moving a connected frame would reload it.
   if (frame?.isConnected === false) document.body.append(frame);
   pending ??= boot(WebContainer);
   try {
@@ -85,7 +86,7 @@ async function abandonBoot(error: BootError): Promise<BootError> {
   return new BootError('unreachable');
 }
 
-/** Rejects when the frame has loaded something that stays silent, and its host cannot be reached. */
+/** Rejects if the frame loads but stays silent, and its host is unreachable. */
 function rejectIfUnreachable(signal: AbortSignal): Promise<never> {
   return new Promise((_, reject) => {
     const isSilent = (): boolean => !hasHandshake && !signal.aborted;

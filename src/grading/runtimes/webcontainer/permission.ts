@@ -6,8 +6,8 @@ export const apiKey = import.meta.env['PUBLIC_WEBCONTAINER_KEY'] as string | und
 const isLoopback = (hostname: string): boolean => /^(.+\.)?localhost$|^127\.|^\[::1\]$/.test(hostname);
 
 /**
- * Whether a page may ask the WebContainers' host for one: they are free to try on one's own machine, and answer other
- * sites only with a key. Without it, nobody calls them.
+ * Whether a page may contact the WebContainer host. It is free to use on localhost; other sites need an API
+ * key, and without one they never contact it.
  */
 export const mayBoot = (hostname: string = location.hostname, key: string | undefined = apiKey): boolean =>
   isLoopback(hostname) || Boolean(key);
@@ -18,6 +18,9 @@ type Device = Pick<Navigator, 'userAgent' | 'maxTouchPoints'>;
 const isIos = ({ userAgent, maxTouchPoints }: Device): boolean =>
   /iPhone|iPad|iPod/.test(userAgent) || (userAgent.includes('Macintosh') && maxTouchPoints > 1);
 
-/** Whether a WebContainer boots when work begins. On iOS and iPadOS its memory use can crash the tab: there it has to be chosen. */
+/**
+ * Whether to boot a WebContainer when the learner starts working. On iOS and iPadOS its memory use can crash
+ * the tab, so there it must be chosen explicitly.
+ */
 export const shouldBoot = (preference: RuntimePreference, device: Device = navigator): boolean =>
   preference === 'webcontainer' || (preference === 'auto' && !isIos(device));

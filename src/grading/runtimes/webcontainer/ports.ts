@@ -1,10 +1,10 @@
 import { awakeTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Container } from './runtime.ts';
 
-/** A server that listens is given its address within this time, in ms. */
+/** How long the container may take to assign a URL to a listening port. */
 const addressTimeoutMs = 10_000;
 
-/** Follows the ports of a container: what comes back finds the address of the server on a port. */
+/** Tracks a container's open ports. Returns a function that resolves to the URL of a port. */
 export function watchPorts(container: Pick<Container, 'on'>): (port: number | undefined) => Promise<string> {
   const open = new Map<number, string>();
   const waiting = new Set<() => void>();

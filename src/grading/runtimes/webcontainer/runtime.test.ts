@@ -13,7 +13,7 @@ const job: Job = {
   limits: { testMs: 100, suiteMs: 1_000, memoryMb: 64 },
 };
 
-/** A container whose one process does what the test says. */
+/** A container with a single process that the test controls. */
 function fakeContainer(overrides: Partial<Container> = {}) {
   const files = new Map<string, string>();
   const child = {
@@ -73,7 +73,7 @@ it('writes the submission to a file, sends the suites over standard input, and r
   expect(files.size).toBe(0);
 });
 
-it('reports what a process said last, also when that comes after its exit code', async () => {
+it('reports the last output of a process, even if it arrives after the exit code', async () => {
   const { container, child } = fakeContainer();
   const run = createWebContainerRuntime(container).run(job, vi.fn(), new AbortController().signal);
   await settled();
@@ -91,7 +91,7 @@ it('dies with the reason when the container fails, and does not reject', async (
   expect(exit).toEqual({ how: 'died', reason: 'the WebContainer failed: Proxy has been released' });
 });
 
-it('sends nothing to a process that starts after the run was called off', async () => {
+it('sends nothing to a process that starts after the run was aborted', async () => {
   const { container, child } = fakeContainer();
   const cancellation = new AbortController();
   const run = createWebContainerRuntime(container).run(job, vi.fn(), cancellation.signal);
@@ -101,7 +101,7 @@ it('sends nothing to a process that starts after the run was called off', async 
   expect(child.received).toBe('');
 });
 
-it('gives up on a process that cannot be killed, and asks for a new container once no run follows', async () => {
+it('abandons a process that cannot be killed, and requests a new container after the run', async () => {
   const { container, child } = fakeContainer();
   const onStuck = vi.fn();
   const runtime = createWebContainerRuntime(container, onStuck);
@@ -123,7 +123,7 @@ it('gives up on a process that cannot be killed, and asks for a new container on
   expect(onStuck).toHaveBeenCalledOnce();
 });
 
-it('asks for no new container after a process that was killed', async () => {
+it('requests no new container after a successful kill', async () => {
   const { container, child } = fakeContainer();
   const onStuck = vi.fn();
   const cancellation = new AbortController();

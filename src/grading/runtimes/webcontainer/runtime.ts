@@ -12,25 +12,24 @@ export interface Container {
   on: WebContainer['on'];
 }
 
-/** Runs jobs, and keeps servers. */
 export interface WebContainerRuntime extends Runtime, ServerPlace {
   readonly name: 'webcontainer';
 }
 
-/** A process that was killed has this long to be gone, in ms. */
+/** How long a killed process may take to exit. */
 const killMs = 1_000;
-/** What a process printed last may arrive this long after its exit code, in ms. */
+/** How long to wait for remaining output after the exit code. */
 const drainMs = 500;
-/** A run goes on with its next attempt at once: after this long without one it is over, in ms. */
+/** A run starts its next attempt immediately, so it is over after this long without one. */
 const idleMs = 1_000;
 
 /**
- * Runs jobs as `node` processes in a WebContainer that holds `engine.mjs`. The submission is a file while it
- * runs; the suites go over standard input only.
+ * Runs jobs as `node` processes in a WebContainer that holds `engine.mjs`. The submission is written to a
+ * temporary file; the suites are sent only over standard input.
  *
- * A WebContainer may be unable to kill a process that never returns to its event loop
- * (https://github.com/stackblitz/webcontainer-core/issues/1121). Such an attempt is given up all the same, and
- * the next one runs beside what is left of it; when no more follows, `onStuck` asks for a new container.
+ * A WebContainer may be unable to kill a process that blocks its event loop
+ * (https://github.com/stackblitz/webcontainer-core/issues/1121). Such an attempt is abandoned, and the next
+ * one runs alongside the stuck process. When the run is over, `onStuck` requests a new container.
  */
 export function createWebContainerRuntime(
   container: Container,
@@ -63,7 +62,7 @@ export function createWebContainerRuntime(
   };
 }
 
-/** Counted for the page, not for a runtime: a folder is removed in the background, and must not be another's. */
+/** Shared by all runtimes of the page: folders are removed in the background, so a name must never be reused. */
 let attempts = 0;
 
 type EngineListener<Event> = (event: Event, send: (message: object) => void) => void;
@@ -71,7 +70,7 @@ type RunArguments<Event> = [job: Job | ServeJob, hear: EngineListener<Event>, si
 
 const notKilled: Exit = { how: 'died', reason: 'the process could not be ended' };
 
-/** Resolves when a run has been aborted and is still there. */
+/** Resolves `killMs` after the run is aborted. */
 function killTimeout(signal: AbortSignal): Promise<Exit> {
   return new Promise((resolve) => {
     const startTimer = (): void => void awakeTimeout(() => resolve(notKilled), killMs);
@@ -89,7 +88,8 @@ async function attempt<Event>(
     const path = `${folder}/submission.json`;
     await container.fs.mkdir(folder, { recursive: true });
     await container.fs.writeFile(path, JSON.stringify(job.modules));
-    // By environment, not by argument: a `node` on the browser's engine cannot keep the limit, but starts.
+    // Passed in the environment so that a `node` on the browser's engine, which cannot enforce it, still
+    // starts.
     const env = { NODE_OPTIONS: `--max-old-space-size=${String(job.limits.memoryMb)}` };
     const child = await container.spawn('node', ['engine.mjs', path], { env });
     signal.addEventListener('abort', () => child.kill(), { once: true });
@@ -128,7 +128,7 @@ function communicate<Event>(
   });
 }
 
-/** A container that is gone has nothing to tidy up. */
+/** Ignores errors, because the container may already be gone. */
 const removeFolder = async (container: Container, folder: string): Promise<void> => {
   try {
     await container.fs.rm(folder, { recursive: true, force: true });

@@ -1,7 +1,7 @@
-/** What the page tells the sandbox frame. A `run` brings the port on which the engine is given its job, and speaks. */
+/** Messages from the page to the sandbox frame. `run` transfers the port for the engine's job and events. */
 export type ToSandbox =
   { type: 'engine'; code: string } | { type: 'run'; id: number } | { type: 'kill'; id: number };
 
-/** What the sandbox frame answers; the engine itself speaks on its own port only. */
+/** Messages from the sandbox frame to the page. The engine itself uses only its own port. */
 export type FromSandbox =
   { type: 'loaded' } | { type: 'spawned'; id: number } | { type: 'broken'; id: number; reason: string };

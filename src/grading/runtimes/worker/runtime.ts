@@ -4,27 +4,26 @@ import type { ServeJob, ServerPlace } from '../../core/serve-protocol.ts';
 import { openFrame } from './frame.ts';
 import type { SandboxFrame } from './frame.ts';
 
-/** A frame that does not answer within this many ms has lost its process, as after a memory bomb. */
+/** A frame that does not respond within this time has lost its process, for example by running out of memory. */
 const responseTimeoutMs = 2_000;
 
-/** What a server in a Worker is called: nothing but messages ever reaches it. */
+/** The nominal address of a server in a Worker, which is reachable only through messages. */
 const baseUrl = 'http://localhost:3000';
 
-/** Where the site serves the two files that the runtime is made of. */
 export interface WorkerUrls {
   sandboxUrl: string;
   engineUrl: string;
 }
 
-/** A runtime with a head start: `warm` loads the frame and the engine before they are needed. */
+/** `warm` preloads the frame and the engine. */
 export interface WorkerRuntime extends Runtime, ServerPlace {
   readonly name: 'worker';
   warm(): void;
 }
 
 /**
- * Runs jobs in Workers of an opaque origin: no cookies, storage, DOM or network of the site. Each attempt
- * gets a Worker of its own; a frame whose process died is replaced.
+ * Runs jobs in Workers with an opaque origin, which have no network and no access to the site's cookies,
+ * storage or DOM. Each attempt gets its own Worker. A frame whose process died is replaced.
  */
 export function createWorkerRuntime({ sandboxUrl, engineUrl }: WorkerUrls): WorkerRuntime {
   let frame: Promise<SandboxFrame> | undefined;
@@ -68,7 +67,7 @@ export function createWorkerRuntime({ sandboxUrl, engineUrl }: WorkerUrls): Work
   };
 }
 
-/** Hears what an engine says, and can answer on the same port. */
+/** Receives an engine's events, and can reply on the same port. */
 type EngineListener<Event> = (event: Event, send: (message: object) => void) => void;
 
 function attempt<Event>(

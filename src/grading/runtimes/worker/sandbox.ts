@@ -1,13 +1,16 @@
 /**
- * The script of `/sandbox.html`, a frame of an opaque origin whose policy forbids every connection. It starts
- * a classic Worker with the engine in it for each attempt, with a warm spare standing by.
+ * The script of `/sandbox.html`, a frame with an opaque origin whose Content Security Policy forbids all
+ * connections. It runs each attempt in its own classic Worker, and keeps one spare Worker ready.
  */
 import type { FromSandbox, ToSandbox } from './protocol.ts';
 
-/** A Worker that evaluates what it is told first. In Safari, one made from a Blob cannot start in an isolated page. */
+/**
+ * A Worker that evaluates its first message. Safari cannot start a Blob Worker in a cross-origin isolated
+ * page.
+ */
 const emptyWorker = `data:text/javascript,${encodeURIComponent('onmessage=({data})=>{onmessage=null;(0,eval)(data)}')}`;
 
-/** Most runs are over by then, and the next Worker does not take the processor from them; in ms. */
+/** Most runs finish within this delay, so starting the next spare does not compete with them for the CPU. */
 const spareDelayMs = 1_500;
 
 let engine = '';
@@ -52,5 +55,6 @@ function kill(id: number): void {
   startSpare();
 }
 
-// With an origin, learners' code could reach what the site has stored: then nothing is started.
+// With a real origin, learner code could read the site's storage, so the frame never reports that it is
+// ready.
 if (origin === 'null') postToPage({ type: 'loaded' });
