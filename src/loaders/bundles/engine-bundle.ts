@@ -5,115 +5,42 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { CourseError } from '../../domain/course-error.ts';
+import { plural } from '../../domain/text.ts';
+import { vitestPatches } from '../../grading/engine/vitest-patches.ts';
+import type { VitestPatch } from '../../grading/engine/vitest-patches.ts';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import { courseRoot, realPath, root } from '../root.ts';
 
 const engineDir = join(root, 'src/grading/engine');
 
-interface Edit {
-  why: string;
-  find: RegExp;
-  put: string;
-  places: number;
-}
-
-/** Changes to Vitest's own text, each with the number of places where it applies: one more is as much a change as one less. */
-const edits: Edit[] = [
-  {
-    why: 'matchers and the current expect stay out of reach of learner code',
-    find: /globalThis(?=(?:\[|, )(?:MATCHERS_OBJECT|JEST_MATCHERS_OBJECT|ASYMMETRIC_MATCHERS_OBJECT|GLOBAL_EXPECT)\b)/g,
-    put: '__vault',
-    places: 18,
-  },
-  {
-    why: 'so does the worker state',
-    find: /globalThis(?=\[NAME_WORKER_STATE\])/g,
-    put: '__vault',
-    places: 2,
-  },
-  {
-    why: 'only the watchdog outside judges time: it knows when nothing ran, and how slow the computer is',
-    find: /if \(timeout <= 0 \|\| timeout === Number\.POSITIVE_INFINITY\) return fn;/g,
-    put: 'return fn;',
-    places: 1,
-  },
-  {
-    why: 'time-outs are measured with the timers that were there before learner code',
-    find: /globalThis(?=\[SAFE_TIMERS_SYMBOL\])/g,
-    put: '__vault',
-    places: 3,
-  },
-  {
-    why: 'no reporter waits for news, so no timer of Vitest’s outlives a job',
-    find: /throttle\(sendTasksUpdate, 100\)/g,
-    put: '() => {}',
-    places: 1,
-  },
-  {
-    why: 'an assertion is counted without defining a property anew',
-    find: /setState\(\{ assertionCalls: assertionCalls \+ 1 \}, expect\);/g,
-    put: 'getState(expect).assertionCalls = assertionCalls + 1;',
-    places: 1,
-  },
-  {
-    why: 'an object of the learner’s cannot pass for an asymmetric matcher and call itself equal',
-    find: /return !!obj && typeof obj === "object" && "asymmetricMatch" in obj && isA\("Function", obj\.asymmetricMatch\);/g,
-    put: 'return obj instanceof AsymmetricMatcher;',
-    places: 1,
-  },
-  {
-    why: 'nor does it break the printing of what was compared',
-    find: /val && val\.\$\$typeof === asymmetricMatcher;/g,
-    put: 'val && val.$$$$typeof === asymmetricMatcher && typeof val.toAsymmetricMatcher === "function";',
-    places: 1,
-  },
-  {
-    why: 'what was thrown and is no error is told by its value',
-    find: /if \(!_err \|\| typeof _err !== "object"\) return \{ message: String\(_err\) \};\s*const err = _err;/g,
-    put: 'const err = toErrorObject(_err);',
-    places: 1,
-  },
-  {
-    why: 'the engine has its own module loader, and says so instead of failing inside Vitest',
-    find: /(?<=function getImporter\(name\) \{)|resetModules\(state\(\)\.evaluatedModules\);/g,
-    put: 'throw new Error("Mocking modules (`vi.mock`, `vi.resetModules` and the like) is not supported here: pass the dependency as an argument.");',
-    places: 2,
-  },
-  {
-    why: 'the headline and the printed values of a failed test are made for people; the page makes its own diff',
-    find: /err\.diff = printDiffOrStringify\([^\n]+\n\s*err\.expected = prettifyValue\([^\n]+\n\s*err\.actual = prettifyValue\([^\n]+/g,
-    put: 'describeComparison(err, inspect);',
-    places: 1,
-  },
-];
-
-/** Points Vitest's shared state at the vault; fails if a new version of Vitest no longer has the places. */
-function privateVitest(): Plugin {
+/** Applies `vitestPatches`, and fails the build if one does not match as often as it expects. */
+function patchVitest(): Plugin {
   return {
-    name: 'private-vitest',
+    name: 'patch-vitest',
     setup({ onStart, onLoad, onEnd }) {
-      const counts = new Map(edits.map((edit) => [edit, 0]));
-      onStart(() => edits.forEach((edit) => counts.set(edit, 0)));
+      const counts = new Map<VitestPatch, number>();
+      onStart(() => vitestPatches.forEach((patch) => counts.set(patch, 0)));
       onLoad({ filter: /node_modules[\\/]vitest[\\/]dist[\\/].*\.js$/ }, async ({ path }) => {
         let contents = await readFile(path, 'utf8');
-        for (const edit of edits) {
-          const places = contents.match(edit.find)?.length ?? 0;
-          counts.set(edit, (counts.get(edit) ?? 0) + places);
-          contents = contents.replace(edit.find, edit.put);
+        for (const patch of vitestPatches) {
+          const matches = contents.match(patch.pattern)?.length ?? 0;
+          counts.set(patch, (counts.get(patch) ?? 0) + matches);
+          contents = contents.replace(patch.pattern, patch.replacement);
         }
         return { contents, loader: 'js' };
       });
       onEnd(() => {
-        for (const [edit, count] of counts) if (count !== edit.places) throw stale(edit, count);
+        for (const [patch, found] of counts)
+          if (found !== patch.count) throw outdatedPatchError(patch, found);
       });
     },
   };
 }
 
-const stale = ({ find, why, places }: Edit, count: number): CourseError =>
+const outdatedPatchError = ({ pattern, reason, count }: VitestPatch, found: number): CourseError =>
   new CourseError(
-    `\`src/loaders/bundles/engine-bundle.ts\`: Vitest contains \`${find.source}\` ${String(count)} times, not ${String(places)} (${why})`,
-    'Look the places up in node_modules/vitest/dist, and adapt the edit and its number.',
+    `\`src/grading/engine/vitest-patches.ts\`: Vitest contains \`${pattern.source}\` ${plural(found, 'time')}, not ${String(count)} (the patch ${reason})`,
+    'Find the code in node_modules/vitest/dist, and update the patch and its count.',
   );
 
 const shared: BuildOptions = {
@@ -134,7 +61,7 @@ const shared: BuildOptions = {
   banner: { js: '"use strict";' },
   absWorkingDir: root,
   logLevel: 'silent',
-  plugins: [privateVitest()],
+  plugins: [patchVitest()],
 };
 
 const forNode: BuildOptions = {
@@ -146,13 +73,13 @@ const forNode: BuildOptions = {
 const variants = {
   worker: { entryPoints: [join(engineDir, 'worker-main.ts')], format: 'iife', platform: 'neutral' },
   node: { ...forNode, format: 'esm' },
-  // V8 hands out what it has compiled of a script, but not of a module that has run.
+  // For the code cache: V8 can produce one from a script that has run, but not from a module.
   'node-script': { ...forNode, format: 'cjs', supported: { 'dynamic-import': false } },
 } satisfies Record<string, BuildOptions>;
 
 const bundles = new Map<string, Promise<string>>();
 
-/** The engine as one file: for the Worker, for a WebContainer's Node, or for this computer's. Built once a process. */
+/** The engine as one file, for the Worker, a WebContainer or the local Node. Built once per process. */
 export function bundleEngine(variant: keyof typeof variants): Promise<string> {
   const cached = bundles.get(variant);
   if (cached) return cached;
@@ -163,7 +90,7 @@ export function bundleEngine(variant: keyof typeof variants): Promise<string> {
   return bundle;
 }
 
-/** Writes the Node engine below `.cache` and returns its path; the same engine is written only once. */
+/** Writes the Node engine to `.cache`, unless an identical one is there, and returns its path. */
 export async function writeNodeEngine(): Promise<string> {
   const code = await bundleEngine('node-script');
   const hash = createHash('sha256').update(code).digest('hex').slice(0, 16);

@@ -1,0 +1,89 @@
+/**
+ * Text patches to `node_modules/vitest/dist`, applied when `loaders/bundles/engine-bundle.ts` bundles the engine.
+ * The installed files are not modified, so `vitest run` is unaffected. A replacement may use the exports of
+ * `vault.ts`, `failure-headline.ts` and `thrown-value.ts`, which the bundler injects.
+ */
+
+export interface VitestPatch {
+  reason: string;
+  pattern: RegExp;
+  /** As for `String.prototype.replace`: `$$` stands for one `$`. */
+  replacement: string;
+  /** The exact number of matches in the bundled files. Any other number fails the build, as after an upgrade. */
+  count: number;
+}
+
+export const vitestPatches: readonly VitestPatch[] = [
+  {
+    reason: 'keeps the matchers and the current `expect` out of reach of learner code',
+    pattern:
+      /globalThis(?=(?:\[|, )(?:MATCHERS_OBJECT|JEST_MATCHERS_OBJECT|ASYMMETRIC_MATCHERS_OBJECT|GLOBAL_EXPECT)\b)/g,
+    replacement: '__vault',
+    count: 18,
+  },
+  {
+    reason: 'keeps the worker state out of reach of learner code',
+    pattern: /globalThis(?=\[NAME_WORKER_STATE\])/g,
+    replacement: '__vault',
+    count: 2,
+  },
+  {
+    reason: 'leaves timeouts to the watchdog, which allows for suspensions and slow machines',
+    pattern: /if \(timeout <= 0 \|\| timeout === Number\.POSITIVE_INFINITY\) return fn;/g,
+    replacement: 'return fn;',
+    count: 1,
+  },
+  {
+    reason: 'keeps Vitest’s saved timers out of reach of learner code',
+    pattern: /globalThis(?=\[SAFE_TIMERS_SYMBOL\])/g,
+    replacement: '__vault',
+    count: 3,
+  },
+  {
+    reason: 'drops the throttled updates for reporters, whose timer would outlive a job',
+    pattern: /throttle\(sendTasksUpdate, 100\)/g,
+    replacement: '() => {}',
+    count: 1,
+  },
+  {
+    reason: 'counts an assertion by assignment, which is cheaper than redefining a property',
+    pattern: /setState\(\{ assertionCalls: assertionCalls \+ 1 \}, expect\);/g,
+    replacement: 'getState(expect).assertionCalls = assertionCalls + 1;',
+    count: 1,
+  },
+  {
+    reason: 'stops a learner’s object from posing as an asymmetric matcher that equals anything',
+    pattern:
+      /return !!obj && typeof obj === "object" && "asymmetricMatch" in obj && isA\("Function", obj\.asymmetricMatch\);/g,
+    replacement: 'return obj instanceof AsymmetricMatcher;',
+    count: 1,
+  },
+  {
+    reason: 'stops such an object from breaking the printing of compared values',
+    pattern: /val && val\.\$\$typeof === asymmetricMatcher;/g,
+    replacement:
+      'val && val.$$$$typeof === asymmetricMatcher && typeof val.toAsymmetricMatcher === "function";',
+    count: 1,
+  },
+  {
+    reason: 'describes a thrown value that is not an error by its contents',
+    pattern:
+      /if \(!_err \|\| typeof _err !== "object"\) return \{ message: String\(_err\) \};\s*const err = _err;/g,
+    replacement: 'const err = toErrorObject(_err);',
+    count: 1,
+  },
+  {
+    reason: 'explains that module mocking is unsupported, because the engine has its own module loader',
+    pattern: /(?<=function getImporter\(name\) \{)|resetModules\(state\(\)\.evaluatedModules\);/g,
+    replacement:
+      'throw new Error("Mocking modules (`vi.mock`, `vi.resetModules` and the like) is not supported here: pass the dependency as an argument.");',
+    count: 2,
+  },
+  {
+    reason: 'replaces the terminal diff with a headline and printed values; the page renders its own diff',
+    pattern:
+      /err\.diff = printDiffOrStringify\([^\n]+\n\s*err\.expected = prettifyValue\([^\n]+\n\s*err\.actual = prettifyValue\([^\n]+/g,
+    replacement: 'describeComparison(err, inspect);',
+    count: 1,
+  },
+];
