@@ -4,7 +4,6 @@ import { createEventReader, createSecret, explainExit, plainInputEnv } from '../
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
 import { launchFiles } from './code-cache.ts';
 import { limitProcess } from './limit-process.ts';
-import { tuning } from './tuning.ts';
 
 /** An engine in a child process, which takes one job at a time. */
 export interface EngineProcess {
@@ -46,12 +45,16 @@ export function startEngine(engine: string, memoryMb: number): EngineProcess {
   };
 }
 
+/** The V8 flags that enforce an engine's limits. */
+export const engineFlags = (memoryMb: number): string[] => [
+  `--max-old-space-size=${String(memoryMb)}`,
+  // By default the young generation can grow to 192 MB, far more than `limitProcess` allows for.
+  '--max-semi-space-size=2',
+  '--disallow-code-generation-from-strings',
+];
+
 function spawnEngine(engine: string, memoryMb: number): ChildProcessWithoutNullStreams {
-  const flags = [
-    `--max-old-space-size=${String(memoryMb)}`,
-    '--disallow-code-generation-from-strings',
-    ...tuning(memoryMb),
-  ];
+  const flags = engineFlags(memoryMb);
   const files = launchFiles(engine, flags);
   const permissions = ['--permission', ...files.map((file) => `--allow-fs-read=${file}`), '--no-warnings'];
   // The grader's environment variables are deliberately not inherited.
