@@ -8,7 +8,7 @@ import { findRefused } from './unsupported-syntax.ts';
 import type { UnsupportedSyntax } from './unsupported-syntax.ts';
 
 /** The compiled files, or the failure of the first file that does not compile. */
-export type CompileResult = { modules: Record<string, string> } | { failure: Failure };
+type CompileResult = { modules: Record<string, string> } | { failure: Failure };
 
 /**
  * Compiles TypeScript to CommonJS for the engine's loader, identically for every runtime. Types are erased in

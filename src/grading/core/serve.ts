@@ -7,7 +7,7 @@ import { compileFiles } from '../compile/compile.ts';
 import type { RequestOutcome, ServeEvent, ServeMessage, ServerPlace } from './serve-protocol.ts';
 
 /** A learner's files, and CommonJS that exports `serve` (see `loaders/bundles/server-bundle.ts`). */
-export interface ServerOptions {
+interface ServerOptions {
   files: Files;
   serve: string;
   limits: Limits;

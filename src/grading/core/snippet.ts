@@ -3,7 +3,7 @@ import { grade } from './grade.ts';
 import { workerRuntime } from '../runtimes/site.ts';
 import type { Runtime, StageSuite } from './runtime.ts';
 
-export interface SnippetResult {
+interface SnippetResult {
   ok: boolean;
   failure?: Failure;
 }

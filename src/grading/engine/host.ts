@@ -1,4 +1,3 @@
-import type { Job } from '../core/runtime.ts';
 import type { EngineEvent } from '../core/events.ts';
 
 /** What the engine needs from its sandbox, a Worker or a Node process. */
@@ -19,6 +18,3 @@ export interface EngineHost<Event = EngineEvent> {
   /** Removes the globals that reach outside the sandbox. Called after the built-ins are frozen. */
   removeUnsafeGlobals(): void;
 }
-
-/** Runs one job in a host; resolves when `finished` has been emitted. */
-export type RunJob = (job: Job, host: EngineHost) => Promise<void>;

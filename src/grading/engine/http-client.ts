@@ -4,7 +4,7 @@ import { headerOf } from '../../domain/http.ts';
 import { readAll, readBody } from './http-data.ts';
 
 /** The local port to connect to, and the default `Host` header. */
-export interface Destination {
+interface Destination {
   port: number;
   host: string;
 }

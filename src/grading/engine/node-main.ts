@@ -19,7 +19,7 @@ import type { EngineHost } from './host.ts';
 import { createOutput } from './node-output.ts';
 import { runJob } from './run-job.ts';
 import { serveHttp } from './serve-http.ts';
-import { bufferShim } from './stand-in-buffer.ts';
+import { bufferShim } from './buffer-shim.ts';
 
 interface Envelope {
   secret: string;

@@ -7,8 +7,10 @@ import type { Job } from '../core/runtime.ts';
 import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import { harden } from './harden.ts';
 import type { EngineHost } from './host.ts';
-import { warmUp, runJob } from './run-job.ts';
-import { serveMessages } from './serve-messages.ts';
+import { runJob, warmUp } from './run-job.ts';
+import { fromResponse, toRequest } from './http-data.ts';
+import { loadAndReport, prepareSandbox } from './serve-app.ts';
+import type { App } from './serve-app.ts';
 
 const scope = globalThis as unknown as Record<string, unknown> & {
   addEventListener(type: string, listener: (event: never) => void): void;
@@ -17,6 +19,7 @@ const scope = globalThis as unknown as Record<string, unknown> & {
 // Captured before any learner code is loaded.
 const evaluate = globalThis.eval;
 const post = MessagePort.prototype.postMessage;
+const now = performance.now.bind(performance);
 
 const unsafeGlobals =
   `postMessage close Worker SharedWorker importScripts fetch XMLHttpRequest WebSocket WebSocketStream
@@ -74,5 +77,38 @@ function createHost<Event>(port: MessagePort): EngineHost<Event> {
 function removeUnsafeGlobals(): void {
   for (let object: object | null = globalThis; object; object = Reflect.getPrototypeOf(object)) {
     for (const name of unsafeGlobals) if (Object.hasOwn(object, name)) Reflect.deleteProperty(object, name);
+  }
+}
+
+/** Runs a learner's server without a network: each request is a message. Returns the message handler. */
+function serveMessages(job: ServeJob, host: EngineHost<ServeEvent>): (message: ServeMessage) => void {
+  prepareSandbox(job, host);
+  let app: App | undefined;
+  let baseUrl = '';
+  host.emit({ type: 'listening' });
+  return (message) => {
+    if (message.type === 'open') {
+      ({ baseUrl } = message);
+      app = loadAndReport(job, baseUrl, host);
+    } else if (app) void handleRequest(app, message, baseUrl, host);
+  };
+}
+
+async function handleRequest(
+  app: App,
+  { id, request }: Extract<ServeMessage, { type: 'request' }>,
+  baseUrl: string,
+  host: EngineHost<ServeEvent>,
+): Promise<void> {
+  const start = now();
+  let dropped: string[] = [];
+  const emitOutcome = (outcome: object): void =>
+    host.emit({ type: 'answered', id, durationMs: now() - start, dropped, ...outcome });
+  try {
+    const converted = toRequest(request, baseUrl);
+    dropped = converted.dropped;
+    emitOutcome({ response: await app.handle(converted.request, fromResponse) });
+  } catch (error) {
+    emitOutcome({ failure: app.toFailure(error) });
   }
 }

@@ -3,7 +3,6 @@ import { awakeTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
 import { createEventReader, createSecret, encodeInput, explainExit } from '../stdio-protocol.ts';
 import type { ServeJob, ServerPlace } from '../../core/serve-protocol.ts';
-import { watchPorts } from './ports.ts';
 
 /** The part of a WebContainer that grading uses. */
 export interface Container {
@@ -136,3 +135,35 @@ const removeFolder = async (container: Container, folder: string): Promise<void>
     return;
   }
 };
+
+/** How long the container may take to assign a URL to a listening port. */
+const addressTimeoutMs = 10_000;
+
+/** Tracks a container's open ports. Returns a function that resolves to the URL of a port. */
+function watchPorts(container: Pick<Container, 'on'>): (port: number | undefined) => Promise<string> {
+  const open = new Map<number, string>();
+  const waiting = new Set<() => void>();
+  container.on('server-ready', (port, url) => {
+    open.set(port, url);
+    for (const check of [...waiting]) check();
+  });
+  container.on('port', (port, type) => {
+    if (type === 'close') open.delete(port);
+  });
+  return (port = 0) =>
+    new Promise((resolve, reject) => {
+      const settle = (act: () => void): void => {
+        stopTimer();
+        waiting.delete(check);
+        act();
+      };
+      const check = (): void => {
+        const url = open.get(port);
+        if (url !== undefined) settle(() => resolve(url));
+      };
+      const timeoutError = new Error(`The WebContainer gave port ${String(port)} no address.`);
+      const stopTimer = awakeTimeout(() => settle(() => reject(timeoutError)), addressTimeoutMs);
+      waiting.add(check);
+      check();
+    });
+}

@@ -10,7 +10,7 @@ const responseTimeoutMs = 2_000;
 /** The nominal address of a server in a Worker, which is reachable only through messages. */
 const baseUrl = 'http://localhost:3000';
 
-export interface WorkerUrls {
+interface WorkerUrls {
   sandboxUrl: string;
   engineUrl: string;
 }
