@@ -11,7 +11,7 @@ export interface EngineHost<Event = EngineEvent> {
   flush?(): Promise<void> | undefined;
   /** Turns CommonJS source into a function of `params`; line 1 of `code` is line 1 of `path` in stack traces. */
   compile(code: string, path: string, params: string[]): (...args: unknown[]) => unknown;
-  /** Resolves after pending promise rejections have been reported to `onStrayError`. */
+  /** Resolves after pending promise rejections have been reported to `onUnhandledError`. */
   settle(): Promise<void>;
   /** Registers the listener for uncaught errors and unhandled rejections. */
   onUnhandledError(listener: (error: unknown) => void): void;
