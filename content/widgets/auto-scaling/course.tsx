@@ -12,10 +12,10 @@ const ticks: Readonly<Record<State['load'], readonly number[]>> = {
   day: [0, 4, 8, 12, 16, 20].map((hour) => hour * 60),
   steady: [600, 615, 630, 645, 660, 675, 690, 705],
 };
-/** Where the words of load and capacity stand, below and above their lines: at the peak. */
+/** The minute at which the load and capacity labels are drawn: at the peak. */
 const wordsAt: Readonly<Record<State['load'], number>> = { sale: 624, day: 1200, steady: 660 };
 
-/** The load, what the machines can do, and what is refused, over the time of day. */
+/** Plots load, capacity and rejected requests over the time of day. */
 export function Course({ state, moments }: { state: State; moments: readonly Moment[] }) {
   const { machines } = fixedFleet(moments, state);
   const x: Axis = {
@@ -49,7 +49,7 @@ export function Course({ state, moments }: { state: State; moments: readonly Mom
             hue: 'third',
             dash: true,
             name: `always ${machines}`,
-            // In a sale the left is where requests are refused.
+            // During a sale, the rejected requests take up the left of the plot.
             at: [state.load === 'sale' ? x.max : x.min, machines * each + y.max * 0.045],
             side: state.load === 'sale' ? 'left' : 'right',
           },
@@ -79,7 +79,7 @@ export function Course({ state, moments }: { state: State; moments: readonly Mom
   );
 }
 
-/** Where the upper axis ends: above the load, all machines and the fixed fleet. */
+/** A round maximum for the y-axis, above the load, the capacity and the fixed fleet. */
 function topOf(moments: readonly Moment[], machines: number): number {
   const highest = moments.map(({ load, running }) => Math.max(load, running * each));
   const top = Math.max(machines * each, ...highest) * 1.12;
@@ -87,13 +87,13 @@ function topOf(moments: readonly Moment[], machines: number): number {
   return Math.ceil(top / step) * step;
 }
 
-/** Every so many moments: enough for a curve. */
+/** Keeps about 360 samples, which is enough for a smooth curve. */
 function thinned(moments: readonly Moment[]): readonly Moment[] {
   const every = Math.ceil(moments.length / 360);
   return moments.filter((_, tick) => tick % every === 0 || tick === moments.length - 1);
 }
 
-/** What is refused, between the load and what could be done of it, and its name where most is. */
+/** The area between offered and served load, labelled where the most requests are rejected. */
 function refusals(moments: readonly Moment[], x: Axis, y: Axis): Mark[] {
   const most = moments.reduce((worst, moment) => (moment.refused > worst.refused ? moment : worst));
   const isNamed = most.refused > y.max * 0.02;
@@ -111,7 +111,7 @@ function refusals(moments: readonly Moment[], x: Axis, y: Axis): Mark[] {
   ];
 }
 
-/** The pieces of the load's line in which something is refused. */
+/** The segments of the load curve during which requests are rejected. */
 function runsOf(moments: readonly Moment[]): Point[][] {
   const runs: Point[][] = [];
   let isOpen = false;
@@ -123,7 +123,7 @@ function runsOf(moments: readonly Moment[]): Point[][] {
   return runs;
 }
 
-/** What the machines can do, as steps: a point before and after each change. */
+/** Capacity as a step function, with a point before and after each change. */
 function steps(moments: readonly Moment[]): Point[] {
   return moments.flatMap(({ minute, running }, tick): Point[] => {
     const before = moments[tick - 1]?.running;

@@ -1,16 +1,16 @@
 export type Load = 'sale' | 'day' | 'steady';
 
-/** The rule looks, and the history goes on, every quarter of a minute. */
+/** The simulation advances, and the scaling policy is evaluated, every 15 seconds. */
 export const ticksPerMinute = 4;
 
-/** Requests a second at the least and at the peak. */
+/** The base load and the peak load, in requests per second. */
 export const quiet = 140;
 export const peak = 1400;
-/** Of the load that never changes: more than two machines like, and little for three. */
+/** The constant load, chosen to be above the default target for two servers and well below it for three. */
 export const steady = 145;
 
 const hour = 60;
-/** A sale begins, is sold out, and then the load halves every so often, in minutes since midnight. */
+/** The start and end of the sale, in minutes since midnight, and the half-life of the load afterwards. */
 export const sale = { begins: 10 * hour, ends: 10 * hour + 30, halvesMin: 5 };
 
 const spans: Readonly<Record<Load, readonly [from: number, to: number]>> = {
@@ -19,7 +19,7 @@ const spans: Readonly<Record<Load, readonly [from: number, to: number]>> = {
   steady: [10 * hour, 12 * hour],
 };
 
-/** Requests a second at each tick, and the minute of the first. */
+/** Requests per second at each tick, and the minute of the first tick. */
 export function loadsOf({ load, growth }: { load: Load; growth: number }) {
   const [from, to] = spans[load];
   const at = { sale: (minute: number) => inSale(minute, growth), day: inDay, steady: () => steady }[load];
@@ -35,7 +35,7 @@ function inSale(minute: number, growth: number): number {
   return Math.max(quiet, Math.min(rising, falling));
 }
 
-/** A wave whose logarithm is a cosine, ten times as high at eight in the evening as at eight in the morning. */
+/** A daily cycle whose logarithm is a cosine. The load at 20:00 is ten times the load at 08:00. */
 function inDay(minute: number): number {
   const phase = (2 * Math.PI * (minute - 20 * hour)) / (24 * hour);
   return quiet * (peak / quiet) ** ((1 + Math.cos(phase)) / 2);

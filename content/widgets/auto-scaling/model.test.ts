@@ -9,7 +9,7 @@ const fleets = (change: Partial<State>) =>
     .map(({ running }) => running)
     .filter((running, tick, all) => running !== all[tick - 1]);
 
-test('head-room that covers what the load can grow during a start is enough, and little less is not', () => {
+test('headroom for the growth during start-up prevents rejections, and slightly less does not', () => {
   for (const [growth, startMin, safe] of [
     [20, 3, 58],
     [20, 1.5, 76],
@@ -24,23 +24,23 @@ test('head-room that covers what the load can grow during a start is enough, and
   }
 });
 
-test('by the clock nothing is refused once it is as far ahead as a start takes', () => {
+test('scheduled scaling rejects nothing once its lead time covers the start-up time', () => {
   const refused = [0, 2, 3, 15].map((aheadMin) => Math.round(sums({ growth: 900, aheadMin }).refused));
   expect(refused).toEqual([203_684, 59_684, 0, 0]);
 });
 
-test('a rule that sees only processors climbs by a half at each start', () => {
+test('scaling on CPU utilisation grows the fleet by only half in each step', () => {
   const climb = fleets({ growth: 900, measure: 'processor' });
   expect(climb.slice(0, 7)).toEqual([2, 3, 5, 8, 12, 18, 20]);
   expect(sums({ growth: 900, measure: 'processor' }).refused).toBeCloseTo(679_184, 0);
   expect(sums({ growth: 900 }).refused).toBeCloseTo(203_684, 0);
 });
 
-test('what is starting is counted: no more are ordered than the peak takes', () => {
+test('starting servers count as capacity, so the fleet never exceeds what the peak needs', () => {
   expect(Math.max(...fleets({ startMin: 10 }))).toBe(20);
 });
 
-test('limits too close make the same load start machines for ever, and a factor of the fleet apart they do not', () => {
+test('thresholds that are too close cause flapping under constant load, and a wider gap stops it', () => {
   const steady = { load: 'steady', below: 50 } as const;
   expect(sums(steady).started).toBe(15);
   expect(new Set(fleets(steady))).toEqual(new Set([3, 2]));
@@ -48,7 +48,7 @@ test('limits too close make the same load start machines for ever, and a factor 
   expect(sums({ ...steady, below: 48 }).started).toBe(0);
 });
 
-test('on a day the rule takes about half of the hours that a fleet for the peak does, and close limits start six times as many', () => {
+test('over a day, auto-scaling halves the server-hours, and close thresholds cause six times the launches', () => {
   const state: State = { ...start, load: 'day' };
   expect(fixedFleet(history(state), state)).toEqual({ machines: 20, hours: 480 });
   expect(sums(state)).toMatchObject({ refused: 0, started: 16, rise: 16 });
@@ -57,14 +57,14 @@ test('on a day the rule takes about half of the hours that a fleet for the peak 
   expect(growthIn(1, history(state))).toBeCloseTo(1.005, 3);
 });
 
-test('the fleet stays within its least and its greatest number', () => {
+test('the fleet stays between its minimum and maximum size', () => {
   for (const load of ['sale', 'day', 'steady'] as const) {
     const all = fleets({ load, least: 4, most: 9, below: 60, coolMin: 0 });
     expect([Math.min(...all), Math.max(...all)], load).toEqual(load === 'steady' ? [4, 4] : [4, 9]);
   }
 });
 
-test('the sentence says what is refused, and from where on nothing would be', () => {
+test('the summary gives the rejected requests and the utilisation that would avoid them', () => {
   const said = (change: Partial<State>) =>
     sentence({ ...start, ...change }, history({ ...start, ...change })).replaceAll('\u00a0', ' ');
   expect(said({})).toContain(
@@ -81,7 +81,7 @@ test('the sentence says what is refused, and from where on nothing would be', ()
   );
 });
 
-test('head-room is given as the reason only where it covers what comes while a machine starts', () => {
+test('the summary credits headroom only if it covers the growth during start-up', () => {
   for (const growth of [10, 20, 100])
     for (const startMin of [0, 1, 3])
       for (const above of [10, 50, 58, 76, 95]) {

@@ -4,30 +4,30 @@ import { loadsOf, ticksPerMinute, type Load } from './loads.ts';
 
 export const knobs = {
   load: choiceKnob<Load>('sale', ['sale', 'day', 'steady']),
-  /** Percent by which the load of a sale grows in a minute, until it is ten times what it was. */
+  /** Growth of the load per minute during a sale, in percent, until it reaches ten times the base load. */
   growth: numberKnob(20, [10, 15, 20, 30, 50, 100, 200, 900]),
-  /** What the rule goes by: the requests that come, or how busy the processors are, which ends at all. */
+  /** The scaling metric: the request rate, or CPU utilisation, which is capped at 100 %. */
   measure: choiceKnob('requests', ['requests', 'processor']),
-  /** Percent busy above which machines are started, and below which one is given back. */
+  /** Utilisation thresholds for scaling out and scaling in, in percent. */
   above: numberKnob(70, evenly(10, 95, 1)),
   below: numberKnob(30, evenly(5, 95, 1)),
-  /** From the order until a machine works, in minutes. */
+  /** Minutes from launching a server until it serves requests. */
   startMin: numberKnob(3, [0, 0.25, 0.5, 1, 1.5, 2, 3, 4, 5, 7, 10, 15]),
-  /** Nothing is given back so soon after the last change. */
+  /** The cooldown: minutes after the last change during which no server is removed. */
   coolMin: numberKnob(5, [0, 1, 2, 3, 5, 10, 15, 30]),
-  /** By the clock: what the load will need within so many minutes is ordered now; 0 for no timetable. */
+  /** Lead time of scheduled scaling, in minutes; 0 turns it off. */
   aheadMin: numberKnob(0, [0, 1, 2, 3, 5, 10, 15, 30]),
   least: wholeKnob(2, 1, 20),
   most: wholeKnob(40, 2, 60),
 };
 export type State = StateOf<typeof knobs>;
 
-/** Requests a second that one machine can do. */
+/** Requests per second that one server can handle. */
 export const each = 100;
-/** Of a machine with four cores, at five cents a core and hour. */
+/** The price of a four-core server at five cents per core-hour. */
 export const dollarsPerHour = 0.2;
 
-/** A quarter of a minute: what comes a second, the machines that work and that start, and what is refused a second. */
+/** The state at one tick. `load` and `rejected` are in requests per second. */
 export interface Moment {
   minute: number;
   load: number;
@@ -36,11 +36,11 @@ export interface Moment {
   refused: number;
 }
 
-/** Machines that keep `load` requests a second at `percent` busy. */
+/** The number of servers needed to handle `load` requests per second at `percent` utilisation. */
 export const enough = (load: number, percent: number): number =>
   Math.ceil((load * 100) / (each * percent) - 1e-9);
 
-/** The load, and the machines that the rule has for it. What they cannot do is refused at once. */
+/** Simulates the fleet under the chosen load. There is no queue: load above capacity is rejected. */
 export function history(state: State): Moment[] {
   const { loads, from } = loadsOf(state);
   const fleet = openFleet(state, loads);
@@ -51,13 +51,16 @@ export function history(state: State): Moment[] {
   });
 }
 
-/** The machines and their rule: it looks every quarter of a minute, counts what is starting, and gives back one at a time. */
+/**
+ * A fleet with its scaling policy, which counts starting servers as capacity and scales in one server at a
+ * time.
+ */
 function openFleet(state: State, loads: readonly number[]) {
   const { above, measure, coolMin, aheadMin, startMin } = state;
   const below = Math.min(state.below, above);
   const within = (count: number) => Math.max(state.least, Math.min(state.most, count));
   let running = within(enough(loads[0] ?? 0, above));
-  let starting: number[] = []; // the tick when each will work
+  let starting: number[] = []; // the tick at which each becomes ready
   let changed = -Infinity;
 
   const admit = (tick: number) => {
@@ -91,24 +94,22 @@ function openFleet(state: State, loads: readonly number[]) {
     look(tick: number) {
       admit(tick);
       decide(tick);
-      admit(tick); // what takes no time to start
+      admit(tick); // servers with no start-up time are ready in the same tick
       return { running, starting: starting.length };
     },
   };
 }
 
-/** What the history adds up to. */
 export interface Totals {
   came: number;
   refused: number;
-  /** Of machines that run or start: all are paid for. */
+  /** Server-hours. Starting servers are billed too. */
   hours: number;
   started: number;
-  /** The machines that the highest rise takes; what is started beyond that was given back before. */
+  /** The largest net growth of the fleet. Any launches beyond this replace servers that were removed. */
   rise: number;
 }
 
-/** Sums over a history, in requests, machine-hours and machines. */
 export function totals(moments: readonly Moment[]): Totals {
   const sum = (of: (moment: Moment) => number) => moments.reduce((all, moment) => all + of(moment), 0);
   const [seconds, hours] = [60 / ticksPerMinute, 1 / (60 * ticksPerMinute)];
@@ -123,18 +124,21 @@ export function totals(moments: readonly Moment[]): Totals {
   };
 }
 
-/** A fleet that never changes and is at the peak as busy as the rule allows: its machines and their hours. */
+/** The size and server-hours of a fixed fleet that handles the peak at the scale-out threshold. */
 export function fixedFleet(moments: readonly Moment[], { above }: State) {
   const machines = enough(Math.max(...moments.map(({ load }) => load)), above);
   return { machines, hours: (machines * moments.length) / (60 * ticksPerMinute) };
 }
 
-/** The most that the load is multiplied by within `minutes`, anywhere in the history: what comes while a machine starts. */
+/** The largest factor by which the load grows in any interval of `minutes`. */
 export function growthIn(minutes: number, moments: readonly Moment[]): number {
   const later = Math.ceil(minutes * ticksPerMinute);
   return Math.max(...moments.map(({ load }, tick) => (moments[tick + later]?.load ?? 0) / load));
 }
 
-/** The percent busy up to which there is room for what comes while a machine starts, if nothing is ordered by the clock. */
+/**
+ * The highest utilisation, in percent, that leaves headroom for the growth during start-up without a
+ * schedule.
+ */
 export const safeFor = ({ startMin }: State, moments: readonly Moment[]): number =>
   Math.round(100 / growthIn(startMin, moments));

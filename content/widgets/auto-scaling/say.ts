@@ -5,7 +5,7 @@ import { each, enough, growthIn, safeFor, totals, type Moment, type State, type 
 const minutes = (count: number) => duration(count * 60);
 const share = (value: number) => percent(value / 100);
 
-/** What is to be seen: whether the rule is in time, and whether it swings. */
+/** Says whether scaling keeps up with the load, and whether it flaps. */
 export function sentence(state: State, moments: readonly Moment[]): string {
   const sums = totals(moments);
   const said =
@@ -13,7 +13,7 @@ export function sentence(state: State, moments: readonly Moment[]): string {
   return [...said, swings(state, sums)].filter((part) => part !== '').join(' ');
 }
 
-/** What comes before help does. */
+/** Describes how much the load grows while a server starts. */
 function late({ load, growth, startMin }: State, moments: readonly Moment[]): string {
   const times = rounded(growthIn(startMin, moments), 3);
   const grows =
@@ -42,7 +42,6 @@ function outcome(state: State, moments: readonly Moment[], { refused, came }: To
   return `Machines that are ${share(above)} busy can handle only ${room} times their present load. ${lost}${capped || ` If they were kept below about ${share(safe)}, none would be.`}`;
 }
 
-/** Why nothing is refused. */
 function spared({ above, aheadMin, startMin, least }: State, moments: readonly Moment[]): string {
   const room = 100 / above;
   const can = `${rounded(room, 3)} times their present load`;
@@ -57,7 +56,7 @@ function spared({ above, aheadMin, startMin, least }: State, moments: readonly M
   return `Machines that are ${share(above)} busy can handle only ${can}. But there are no fractions of a machine, so there is mostly a little more than the rule asks for. Here that is just enough, and nothing is refused.`;
 }
 
-/** Of a load that never changes: where it leaves the machines. */
+/** Describes where the fleet settles under constant load. */
 function calm({ above, below, least }: State): string {
   const count = Math.max(least, enough(steady, above));
   const busy = (machines: number) => share(Math.round((steady / (machines * each)) * 100));

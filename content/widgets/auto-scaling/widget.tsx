@@ -24,7 +24,7 @@ const minutes = (count: number) => (count === 0 ? 'none' : duration(count * 60))
 const ahead = (count: number) => (count === 0 ? 'off' : `${minutes(count)} early`);
 const growth = (share: number) => (share === 900 ? 'tenfold' : busy(share));
 
-/** A load, and machines that a rule starts and gives back: what is refused, and what it costs against a fleet that never changes. */
+/** Auto-scaling under a changing load: rejected requests, and the cost compared with a fixed fleet. */
 export function AutoScaling(start: Start<typeof knobs>) {
   const widget = useWidget('auto-scaling', knobs, start);
   const { state, bind, set } = widget;
@@ -57,7 +57,7 @@ export function AutoScaling(start: Start<typeof knobs>) {
   );
 }
 
-/** The rule beside a fleet that is always large enough. */
+/** Compares auto-scaling with a fixed fleet that is sized for the peak. */
 function Bill({ state, moments }: { state: State; moments: readonly Moment[] }) {
   const { refused, hours, started } = totals(moments);
   const fixed = fixedFleet(moments, state);

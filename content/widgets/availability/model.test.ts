@@ -4,19 +4,19 @@ import { blamed, kept } from './say.ts';
 
 const part = (up: number, copies = 1): Part => ({ name: 'part', up, copies });
 
-test('five parts at 99.95 % in series are down for 21.9 hours a year, and one of them alone for 4.4', () => {
+test('five components at 99.95 % in series are down 21.9 hours a year, and one alone 4.4 hours', () => {
   const five = inSeries(Array.from({ length: 5 }, () => part(99.95)));
   expect(five * 100).toBeCloseTo(99.75, 2);
   expect(downtime(five).year / 3600).toBeCloseTo(21.9, 1);
   expect(downtime(upOf(part(99.95))).year / 3600).toBeCloseTo(4.4, 1);
 });
 
-test('in series availabilities multiply, in parallel the failures do', () => {
+test('availabilities multiply in series, and unavailabilities multiply in parallel', () => {
   expect(inSeries([part(99.9), part(99.9)]) * 100).toBeCloseTo(99.8, 3);
   expect(upOf(part(99.9, 2)) * 100).toBeCloseTo(99.9999, 6);
 });
 
-test('if a tenth of the downtime is shared, a second copy saves nine tenths and a third next to nothing', () => {
+test('with 10 % correlated downtime, a second replica removes 90 % of downtime and a third almost none', () => {
   const hours = (copies: number) => downtime(upOf(part(99.5, copies), 10)).year / 3600;
   expect([1, 2, 3].map((copies) => Number(hours(copies).toFixed(1)))).toEqual([43.8, 4.6, 4.4]);
   for (const shared of [0, 10, 100]) expect(upOf(part(99.5), shared)).toBeCloseTo(0.995, 12);
@@ -28,7 +28,7 @@ test('three nines are 8.8 hours a year, 44 minutes a month and 86 seconds a day'
   expect([year / 3600, month / 60, day].map(Math.round)).toEqual([9, 44, 86]);
 });
 
-test('parts survive the way through a link, and what is none does not get through', () => {
+test('components round-trip through a link, and invalid values are rejected', () => {
   expect(knobs.parts.tell([part(99.95), part(99.5, 2)])).toBe('99.95+99.5x2');
   expect(knobs.parts.read('99.95+99.5x2')?.map((one) => upOf(one))).toEqual([
     upOf(part(99.95)),
@@ -38,7 +38,7 @@ test('parts survive the way through a link, and what is none does not get throug
     expect(knobs.parts.read(wrong), wrong).toBe(undefined);
 });
 
-test('equal shares are blamed on all who have them, however small they are', () => {
+test('components with equal shares of the downtime are all named, however small the shares', () => {
   const named = (name: string, up: number, copies = 1): Part => ({ name, up, copies });
   const same = 'Every part causes the same share of the downtime.';
   expect(blamed([named('a', 99.95), named('b', 99.95)], 0)).toBe(same);
@@ -49,7 +49,7 @@ test('equal shares are blamed on all who have them, however small they are', () 
   );
 });
 
-test('a downtime is never told as 1 times the promised one', () => {
+test('the downtime is never described as 1 times the target', () => {
   const year = 365.25 * 24;
   expect(kept(4.38 / year, 4.38 / year)).toBe('The promise is kept.');
   expect(kept(1.001e-3, 1e-3)).toBe('The promise is missed by a hair.');

@@ -1,16 +1,16 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { numberKnob, type Knob } from '../../../src/figures/parts/knobs.ts';
 
-/** One part of a system that all requests go through, in one or several copies. */
+/** A component that every request passes through, with one or more replicas. */
 export interface Part {
   name: string;
-  /** Percent of the time that one copy is up. */
+  /** Availability of one replica, in percent. */
   up: number;
-  /** 1 unless said. */
+  /** The number of replicas. Defaults to 1. */
   copies?: number;
 }
 
-/** What a part's slider offers, in percent. */
+/** The steps of the availability sliders, in percent. */
 export const levels = [90, 95, 98, 99, 99.5, 99.9, 99.95, 99.99, 99.995, 99.999];
 export const mostCopies = 3;
 
@@ -26,7 +26,7 @@ const isPart = (value: unknown): value is Part => {
   return typeof name === 'string' && isUp && Number.isInteger(copies) && copies >= 1 && copies <= mostCopies;
 };
 
-/** Parts in a link: `99.95+99.5x2`, in the order of the lesson; their names are not in it. */
+/** A link encodes the components as `99.95+99.5x2`, in the lesson's order and without their names. */
 const partsKnob: Knob<readonly Part[]> = {
   start: five,
   holds: (value): value is Part[] =>
@@ -46,29 +46,32 @@ const partsKnob: Knob<readonly Part[]> = {
 export const knobs = {
   parts: partsKnob,
   goal: numberKnob(99.95, levels),
-  /** Percent of a copy's downtime that all copies of its part have in common: one rack, one release. */
+  /**
+   * Percentage of a replica's downtime that hits all replicas together, such as a rack failure or a bad
+   * release.
+   */
   shared: numberKnob(0, [0, 1, 2, 5, 10, 20, 50, 100]),
 };
 export type State = StateOf<typeof knobs>;
 
 /**
- * The share of time, 0 to 1, in which at least one of the copies is up. What they share is a part in series with them;
- * otherwise they fail independently (the beta-factor model of common causes).
+ * The probability that at least one replica is up. Uses the beta-factor model of common-cause failures: the
+ * shared cause is a component in series with replicas that otherwise fail independently.
  */
 export function upOf({ up, copies = 1 }: Part, shared = 0): number {
   const common = 1 - (1 - up / 100) * (shared / 100);
-  const alone = up / 100 / common; // so that a single copy is up as often as it says
+  const alone = up / 100 / common; // so that a single replica has exactly the given availability
   return common * (1 - (1 - alone) ** copies);
 }
 
-/** The share of time in which all parts are up. */
+/** The probability that all components are up. */
 export const inSeries = (parts: readonly Part[], shared = 0): number =>
   parts.reduce((all, part) => all * upOf(part, shared), 1);
 
 const day = 86_400;
 const year = 365.25 * day;
 
-/** Seconds of downtime in each period. A year has 365.25 days, a month is its twelfth. */
+/** Seconds of downtime per period. A year has 365.25 days, and a month is a twelfth of that. */
 export const downtime = (up: number) => ({
   year: (1 - up) * year,
   month: ((1 - up) * year) / 12,

@@ -2,7 +2,7 @@ import { listed } from '../../../src/figures/parts/listed.ts';
 import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { upOf, type Part } from './model.ts';
 
-/** Whether a share of downtime keeps to what was promised, and if not, by how much it is off. */
+/** Says whether the downtime meets the target and, if not, by how much it misses it. */
 export function kept(down: number, promised: number): string {
   const ratio = down / promised;
   if (ratio <= 1 + 1e-9) return 'The promise is kept.';
@@ -12,7 +12,9 @@ export function kept(down: number, promised: number): string {
     : `The downtime is ${rounded(ratio)} times what was promised.`;
 }
 
-/** The parts with the largest share of the downtime: all whose shares are told by the same number. */
+/**
+ * Names the components with the largest share of the downtime. Shares that round to the same value are tied.
+ */
 export function blamed(parts: readonly Part[], shared: number): string {
   const downs = parts.map((part) => 1 - upOf(part, shared));
   const sum = downs.reduce((all, down) => all + down, 0);

@@ -7,7 +7,7 @@ import { downtime, inSeries, knobs, levels, mostCopies, upOf, type Part } from '
 import { blamed, kept } from './say.ts';
 import './widget.css';
 
-/** Availability of parts in series, each of which may have copies in parallel, and what that is in hours a year. */
+/** Availability of replicated components in series, and the resulting downtime. */
 export function Availability(start: Start<typeof knobs>) {
   const widget = useWidget('availability', knobs, start);
   const { goal, shared } = widget.state;
@@ -36,7 +36,7 @@ export function Availability(start: Start<typeof knobs>) {
   );
 }
 
-/** One part of the chain: its copies side by side, and what is changed about it. */
+/** One component of the chain, with its replicas and controls. */
 function Link({ part, onChange }: { part: Part; onChange: (to: Partial<Part>) => void }) {
   const { name, up, copies = 1 } = part;
   return (
@@ -86,7 +86,7 @@ interface Shown {
   shared: number;
 }
 
-/** Each part and all of them together, as time in which nothing works. */
+/** The downtime of each component and of the whole chain. */
 function Downtimes({ parts, goal, shared }: Shown) {
   const all = inSeries(parts, shared);
   const most = Math.max(1 - all, 1 - goal);

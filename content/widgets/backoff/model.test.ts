@@ -5,14 +5,14 @@ import { capacity, course, firstS, longestS, outageS, refusal, takenOf, type Sta
 const start: State = { clients: 10_000, pause: 'fixed', jitter: 0 };
 const after = (change: Partial<State>) => course({ ...start, ...change }).overS;
 
-test('without jitter a crowd that all asks at once is refused for ever, whatever the pause', () => {
+test('without jitter, a large herd of clients is rejected forever under either backoff policy', () => {
   for (const pause of ['fixed', 'doubled'] as const) {
     expect(after({ pause })).toBe(Infinity);
     expect(after({ pause, clients: 2_000 })).toBeLessThan(Infinity);
   }
 });
 
-test('with jitter, fixed pauses are quicker for a small crowd and never end for a large one', () => {
+test('with jitter, a fixed delay is faster for few clients and never recovers for many', () => {
   expect(after({ jitter: 10 })).toBeCloseTo(13, 0);
   for (const jitter of [10, 50, 100]) {
     for (const clients of [1_000, 10_000])
@@ -23,14 +23,14 @@ test('with jitter, fixed pauses are quicker for a small crowd and never end for 
   expect(after({ jitter: 50, clients: 50_000, pause: 'doubled' })).toBeCloseTo(61, 0);
 });
 
-test('everybody is connected once, and no more in a tick than the server can do', () => {
+test('every client connects once, and connections per tick never exceed the capacity', () => {
   const { ticks } = course({ ...start, jitter: 30, clients: 20_000 });
   expect(ticks.at(-1)?.connected).toBeCloseTo(20_000, -1);
   for (const [now, { connected }] of ticks.entries())
     expect(connected - (ticks[now - 1]?.connected ?? 0)).toBeLessThanOrEqual(capacity);
 });
 
-test('flows end when single clients do that draw their pauses', () => {
+test('the fluid model recovers at the same time as a simulation of individual clients', () => {
   for (const change of [
     { clients: 2_000, jitter: 100 },
     { clients: 5_000, jitter: 50 },
@@ -43,10 +43,13 @@ test('flows end when single clients do that draw their pauses', () => {
   }
 });
 
-/** The same story, client by client: seconds from the end of the outage until the last one is connected. */
+/**
+ * Simulates each client separately. Returns the seconds from the end of the outage until the last one
+ * connects.
+ */
 function oneByOne({ clients, pause, jitter }: State): number {
   const luck = random(1);
-  const due = new Map([[0, Array.from({ length: clients }, () => 0)]]); // how often each was refused
+  const due = new Map([[0, Array.from({ length: clients }, () => 0)]]); // by tick: each client's rejection count
   for (let [now, left] = [0, clients]; ; now += 1) {
     const asking = luck.shuffle(due.get(now) ?? []);
     const taken = now < outageS * 10 ? 0 : Math.round(takenOf(asking.length));
@@ -62,7 +65,7 @@ function oneByOne({ clients, pause, jitter }: State): number {
   }
 }
 
-test('a refusal is cheap, and enough of them leave no time for anything else', () => {
+test('rejections are cheap, but enough of them use up the whole capacity', () => {
   expect(takenOf(capacity)).toBe(capacity);
   expect(takenOf(capacity / refusal)).toBe(0);
 });

@@ -2,45 +2,45 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, decades, evenly, numberKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const knobs = {
-  /** All of them lose the server at the same moment. */
+  /** All clients are disconnected at the same moment. */
   clients: numberKnob(10_000, decades(1_000, 100_000)),
-  /** The pause between two tries is always the first one, or twice as long each time, up to the longest. */
+  /** The delay between attempts: fixed, or doubled each time up to `maxDelayS`. */
   pause: choiceKnob('fixed', ['fixed', 'doubled']),
-  /** By so many percent a pause may be shorter or longer, by lot. */
+  /** The maximum random deviation of a delay, in percent. */
   jitter: numberKnob(0, evenly(0, 100, 10)),
 };
 export type State = StateOf<typeof knobs>;
 
 const perSecond = 10; // ticks
-/** In seconds: the outage, and the first and the longest pause. */
+/** The length of the outage, and the initial and maximum retry delay, in seconds. */
 export const outageS = 10;
 export const firstS = 1;
 export const longestS = 8;
-/** Clients that the server connects in a tick, if it does nothing else; to refuse one takes a fortieth of that work. */
+/** Connections that the server can accept per tick. A rejection costs a fortieth as much as a connection. */
 export const capacity = 100;
 export const refusal = 1 / 40;
-/** What the picture shows, in seconds. */
+/** The end of the plot, in seconds. */
 export const endS = 60;
-/** If nobody has been connected for so long after that, it goes on in the same way for ever. */
+/** If no client connects for this many ticks after the end of the plot, the system never recovers. */
 const longestLull = 3 * longestS * perSecond;
 
 /** A tenth of a second. */
 export interface Tick {
-  /** Requests that reach the server, or would, if it were there. */
+  /** Requests sent to the server, including during the outage. */
   sent: number;
-  /** How many clients have been connected so far. */
+  /** Clients connected so far. */
   connected: number;
 }
 
 export interface Course {
   ticks: Tick[];
-  /** Until the last client is connected, in seconds after the outage; infinite if that does not happen. */
+  /** Seconds from the end of the outage until the last client connects; `Infinity` if it never does. */
   overS: number;
-  /** Requests that a client sends until then, on average. */
+  /** Mean number of requests per client until then. */
   tries: number;
 }
 
-/** Clients as flows, in steps of a tenth of a second, from the moment at which all of them lose the server. */
+/** A fluid model of the clients in 100 ms ticks, starting when all of them are disconnected. */
 export function course(state: State): Course {
   const { clients } = state;
   const retries = openRetries(state);
@@ -65,14 +65,16 @@ export function course(state: State): Course {
   };
 }
 
-/** How many of those who ask in a tick are connected, when the others have to be refused in the same time. */
+/** How many of the requests in a tick are accepted, given that rejecting the rest also uses capacity. */
 export const takenOf = (sent: number): number =>
   sent <= capacity ? sent : Math.max(0, (capacity - sent * refusal) / (1 - refusal));
 
-/** The moments at which a tick begins, in seconds. */
 export const secondOf = (tick: number): number => tick / perSecond;
 
-/** Who is due when, by how often each was refused. A flow that is spread over some ticks begins at one and ends at another. */
+/**
+ * Schedules retries, grouped by rejection count. Jitter spreads a group over several ticks, which is stored
+ * as a rate increase at the first tick and a decrease after the last.
+ */
 function openRetries({ pause, jitter }: State) {
   const kinds = pause === 'fixed' ? 1 : Math.log2(longestS / firstS) + 1;
   const flow = Array.from({ length: kinds }, () => 0);

@@ -22,7 +22,7 @@ const pauses = [
   ['doubled', '1, 2, 4, then 8 s'],
 ] as const;
 
-/** Everybody lost the server at once and tries again: what reaches it each moment, and when all are back. */
+/** A thundering herd after an outage: the request rate, and the time until all clients have reconnected. */
 export function Backoff(start: Start<typeof knobs>) {
   const widget = useWidget('backoff', knobs, start);
   const { state, bind, set } = widget;

@@ -6,11 +6,11 @@ const start: State = { burst: 1500, after: 900, capacity: 1000, bound: 0, patien
 const sum = (state: State, what: 'useful' | 'wasted' | 'refused') =>
   history(state).reduce((total, second) => total + second[what], 0);
 
-test('a minute of 500 a second too many leaves 30,000 in a queue without a bound', () => {
+test('an overload of 500 requests per second for a minute leaves 30,000 in an unbounded queue', () => {
   expect(history(start)[times.to - 1]?.queue).toBeCloseTo(30_000, -2);
 });
 
-test('long after the burst a queue without a bound serves nobody in time, and with one more try each it never does again', () => {
+test('an unbounded queue has no goodput long after the burst, and with one retry it never recovers', () => {
   expect(history(start)[times.to + 100]?.useful).toBe(0);
   const last = (state: State) => history(state).at(-1);
   expect(last(start)?.useful).toBeCloseTo(1000, 0);
@@ -19,7 +19,7 @@ test('long after the burst a queue without a bound serves nobody in time, and wi
   expect(again?.queue).toBeGreaterThan(60_000);
 });
 
-test('with a bound below patience times capacity nothing is done in vain, and after the burst all is as before', () => {
+test('a bound below timeout × capacity wastes no work and recovers after the burst', () => {
   for (const retries of [0, 1, 3]) {
     const bounded = { ...start, bound: 5000, retries };
     expect(sum(bounded, 'wasted')).toBe(0);
@@ -28,7 +28,7 @@ test('with a bound below patience times capacity nothing is done in vain, and af
   }
 });
 
-test('nobody is lost: without retries everyone is served, refused or still waiting', () => {
+test('without retries, every request is served, rejected or still queued', () => {
   for (const bound of [0, 100, 20_000]) {
     const state = { ...start, bound };
     const came = 1500 * 60 + 900 * (times.end - 60);
@@ -40,7 +40,7 @@ test('nobody is lost: without retries everyone is served, refused or still waiti
   }
 });
 
-test('a queue is said to empty only if fewer orders arrive than the server handles', () => {
+test('the summary says that the queue drains only if the arrival rate is below capacity', () => {
   const told = (change: Partial<State>) => {
     const state = { ...start, ...change };
     return sentence(history(state), state);

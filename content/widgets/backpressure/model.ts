@@ -2,30 +2,30 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const knobs = {
-  /** Orders a second during the burst, and before and after it. */
+  /** Orders per second during the burst, and outside it. */
   burst: numberKnob(1500, evenly(1000, 3000, 100)),
   after: numberKnob(900, evenly(500, 1200, 50)),
-  /** What the server can do, a second. */
+  /** Orders per second that the server can handle. */
   capacity: numberKnob(1000, evenly(500, 2000, 100)),
-  /** Places in the queue; 0 for no bound. */
+  /** Maximum queue length; 0 means unbounded. */
   bound: numberKnob(0, [0, 100, 500, 1000, 2000, 5000, 10_000, 20_000]),
-  /** People give up after so long. */
+  /** The client timeout. */
   patienceS: numberKnob(10, [1, 2, 5, 10, 20, 30, 60]),
-  /** And try again so often. */
+  /** Retries per client. */
   retries: wholeKnob(1, 0, 3),
 };
 export type State = StateOf<typeof knobs>;
 
-/** The burst begins and ends, and the picture ends, in seconds. */
+/** The start and end of the burst, and the end of the plot, in seconds. */
 export const times = { from: 20, to: 80, end: 300 };
 const ticksPerSecond = 10;
-/** Whoever is refused waits this long before the second try, then twice as long, in seconds. */
+/** The delay before retrying a rejected request, in seconds. It doubles with each retry. */
 const backOffS = 1;
 
-/** One second of the history; orders, and the queue at its end. */
+/** Order counts for one second, and the queue length at its end. */
 export interface Second {
   useful: number;
-  /** Served after the client had given up. */
+  /** Served after the client timed out. */
   wasted: number;
   refused: number;
   queue: number;
@@ -38,8 +38,8 @@ interface Batch {
 }
 
 /**
- * A server with a queue, in steps of a tenth of a second. It serves in order, and cannot see who has given up. Whoever
- * gives up or is refused comes again, as often as `retries` says.
+ * Simulates a server with a FIFO queue in 100 ms ticks. The server cannot tell which clients have timed out.
+ * A client that times out or is rejected retries up to `retries` times.
  */
 export function history(state: State): Second[] {
   const { burst, after } = state;
@@ -57,18 +57,18 @@ export function history(state: State): Second[] {
   });
 }
 
-/** The queue itself. Batches in it grow fewer as they are served, and stay in the list. */
+/** Batches stay in the array, and their counts shrink as they are served. */
 function openLine({ capacity, bound, patienceS, retries }: State) {
   const queue: Batch[] = [];
   const comingAgain = new Map<number, Batch[]>();
   const patience = patienceS * ticksPerSecond;
-  let [served, impatient, length] = [0, 0, 0]; // two places in the list, and how many wait in all
+  let [served, impatient, length] = [0, 0, 0]; // two indexes into `queue`, and the number of queued requests
 
   const comeAgain = ({ tries, count }: Batch, at: number) => {
     if (tries >= retries || count < 1e-9) return;
     comingAgain.set(at, [...(comingAgain.get(at) ?? []), { at, tries: tries + 1, count }]);
   };
-  /** So large a share of a batch gets in. */
+  /** Admits the given share of a batch and rejects the rest. */
   const enter = (batch: Batch, share: number, second: Second) => {
     const room = batch.count * share;
     const refused = { ...batch, count: batch.count - room };

@@ -4,7 +4,7 @@ import { times, type Second, type State } from './model.ts';
 export const total = (seconds: readonly Second[], of: (second: Second) => number): number =>
   seconds.reduce((sum, second) => sum + of(second), 0);
 
-/** How long the burst is felt, and what the server's work is worth after it. */
+/** Says how long recovery takes, and how much of the work after the burst is useful. */
 export function sentence(seconds: readonly Second[], state: State): string {
   const { bound } = state;
   const calm = seconds.slice(times.to);

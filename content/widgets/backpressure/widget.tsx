@@ -11,7 +11,7 @@ import { sentence, total } from './say.ts';
 const rate = (value: number) => `${exact(value)}/s`;
 const places = (value: number) => (value === 0 ? 'none' : exact(value));
 
-/** A burst, the queue that it leaves, and what the server does for people who have long given up. */
+/** A burst, the backlog that it leaves, and the work wasted on clients that have timed out. */
 export function QueueBackpressure(start: Start<typeof knobs>) {
   const widget = useWidget('backpressure', knobs, start);
   const { state, bind } = widget;
@@ -38,7 +38,10 @@ const clock: Axis = { name: 'seconds', min: 0, max: times.end, ticks: [0, 20, 80
 const pointsOf = (seconds: readonly Second[], of: (second: Second) => number): Point[] =>
   seconds.map((second, index) => [index + 0.5, of(second)]);
 
-/** A word below a line where it is last near its highest, and has room; none if it never leaves the ground. */
+/**
+ * Puts a label below the last point near the line's maximum that leaves room for it. A line at zero gets
+ * none.
+ */
 const wordAt = (name: string, points: readonly Point[]) => {
   const most = Math.max(...points.map(([, value]) => value));
   const at = points.findLast(([x, value]) => x < times.end * 0.9 && value > most * 0.9);
@@ -111,7 +114,7 @@ function Queue({ seconds, state }: { seconds: readonly Second[]; state: State })
   );
 }
 
-/** What the lines are, with their sums. */
+/** The total of each plotted series. */
 function Totals({ seconds }: { seconds: readonly Second[] }) {
   return (
     <Readouts

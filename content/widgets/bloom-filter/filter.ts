@@ -1,10 +1,12 @@
-/** A filter's bits, and how many hashes each key sets. */
+/** A Bloom filter: its bit array and the number of hash functions. */
 export interface Filter {
   bits: readonly boolean[];
   hashes: number;
 }
 
-/** The places of a key in `size` bits: enhanced double hashing (P. Dillinger and P. Manolios, 2004) of FNV-1a. */
+/**
+ * The bit positions of a key, by enhanced double hashing (P. Dillinger and P. Manolios, 2004) over FNV-1a.
+ */
 export function placesOf(key: string, hashes: number, size: number): number[] {
   let [place, step] = [fnv(key, 0) % size, fnv(key, 1) % size];
   return Array.from({ length: hashes }, (_, index) => {
@@ -15,7 +17,7 @@ export function placesOf(key: string, hashes: number, size: number): number[] {
   });
 }
 
-/** FNV-1a with 32 bits, after a byte that makes several of it, and with its bits stirred: its low ones are weak. */
+/** 32-bit FNV-1a with a seed byte. The result is mixed again because FNV's low bits are weak. */
 function fnv(text: string, first: number): number {
   let hash = Math.imul(0x811c9dc5 ^ first, 0x01000193);
   for (let index = 0; index < text.length; index += 1)
@@ -30,16 +32,19 @@ export function filterOf(keys: readonly string[], size: number, hashes: number):
   return { bits, hashes };
 }
 
-/** Whether the key may have been added; false is certain. */
+/** False positives are possible; false negatives are not. */
 export const mayHold = ({ bits, hashes }: Filter, key: string): boolean =>
   placesOf(key, hashes, bits.length).every((place) => bits[place]);
 
-/** The share of keys never added that a filter says “maybe” to: (1 − e^(−kn/m))^k (B. H. Bloom, 1970, in its usual form). */
+/** The usual approximation (1 − e^(−kn/m))^k (B. H. Bloom, 1970). */
 export const errorOf = (keys: number, bits: number, hashes: number): number =>
   (1 - Math.exp((-hashes * keys) / bits)) ** hashes;
 
-/** The bits that each key needs for an error from 0 to 1, with as many hashes as is best: 1.44 log₂(1/p). */
+/**
+ * Bits per key for a false positive rate p between 0 and 1, with the optimal number of hashes: 1.44
+ * log₂(1/p).
+ */
 export const bitsPerKey = (error: number): number => -Math.log(error) / Math.LN2 ** 2;
 
-/** The best number of hashes for so many bits per key, a whole one. */
+/** The optimal number of hash functions, rounded to an integer. */
 export const bestHashes = (perKey: number): number => Math.max(1, Math.round(perKey * Math.LN2));

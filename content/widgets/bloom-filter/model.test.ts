@@ -4,7 +4,7 @@ import { keysIn, knobs, measuredError, words } from './model.ts';
 
 const start = { bits: 64, hashes: 3, keys: 8, ask: knobs.ask.start };
 
-test('what was added is never denied, however full the filter is', () => {
+test('there are no false negatives, however full the filter is', () => {
   for (const bits of [8, 64, 256]) {
     const filter = filterOf(words, bits, 3);
     expect(
@@ -14,13 +14,13 @@ test('what was added is never denied, however full the filter is', () => {
   }
 });
 
-test('the widget begins with a word that was never added and gets a maybe', () => {
+test('the widget starts with a false positive', () => {
   const filter = filterOf(keysIn(start), start.bits, start.hashes);
   expect(keysIn(start)).not.toContain(start.ask);
   expect(mayHold(filter, start.ask)).toBe(true);
 });
 
-test('the share of wrong maybes is near what the formula says', () => {
+test('the measured false positive rate is close to the formula', () => {
   for (const [bits, hashes, keys] of [
     [256, 3, 30],
     [128, 2, 20],
@@ -33,14 +33,14 @@ test('the share of wrong maybes is near what the formula says', () => {
   }
 });
 
-test('one percent takes 9.6 bits a key and seven hashes; twice the keys make it 16 percent', () => {
+test('a rate of 1 % needs 9.6 bits per key and seven hashes; twice the keys raise it to 16 %', () => {
   expect(bitsPerKey(0.01)).toBeCloseTo(9.585, 2);
   expect(bitsPerKey(0.001) - bitsPerKey(0.01)).toBeCloseTo(4.8, 1);
   expect(bestHashes(bitsPerKey(0.01))).toBe(7);
   expect(errorOf(2, 9.6, 7)).toBeCloseTo(0.157, 2);
 });
 
-test('places lie in the filter, and differ from hash to hash', () => {
+test('bit positions are in range and differ between hashes', () => {
   const places = placesOf('apple', 8, 256);
   expect(places.every((place) => place >= 0 && place < 256)).toBe(true);
   expect(new Set(places).size).toBeGreaterThan(6);

@@ -2,7 +2,7 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { decades, numberKnob, wholeKnob, type Knob } from '../../../src/figures/parts/knobs.ts';
 import { filterOf, mayHold } from './filter.ts';
 
-/** What is put in, in this order. */
+/** The keys, in insertion order. */
 export const words =
   'apple pear plum cherry quince fig lemon mango melon grape peach lime papaya guava kiwi date olive orange apricot banana currant damson medlar mulberry nectarine pomelo raisin satsuma tangerine yuzu'.split(
     ' ',
@@ -25,15 +25,15 @@ export type State = StateOf<typeof knobs>;
 
 export const sizeKnobs = {
   keys: numberKnob(100_000_000, decades(1000, 1e12)),
-  /** Percent of keys never added that get a “maybe”. */
+  /** The false positive rate, in percent. */
   error: numberKnob(1, [0.0001, 0.001, 0.01, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20]),
-  /** Bytes of one key in a set. */
+  /** Bytes per key in an ordinary set. */
   keyBytes: numberKnob(80, [4, 8, 16, 32, 80, 100, 200, 500, 1000]),
 };
 
 export const keysIn = ({ keys }: Pick<State, 'keys'>): string[] => words.slice(0, keys);
 
-/** The share of words never added that the filter says “maybe” to, counted on so many. */
+/** Measures the false positive rate with `count` keys that were never added. */
 export function measuredError(state: State, count = 2000): number {
   const filter = filterOf(keysIn(state), state.bits, state.hashes);
   const wrong = Array.from({ length: count }, (_, index) => mayHold(filter, `other-${index}`)).filter(

@@ -9,7 +9,7 @@ import { sizeKnobs } from './model.ts';
 
 const share = (value: number) => percent(value / 100);
 
-/** How large a Bloom filter has to be: bits for each key over the error that one can live with. */
+/** Sizing a Bloom filter: bits per key against the acceptable false positive rate. */
 export function BloomSize(start: Start<typeof sizeKnobs>) {
   const widget = useWidget('bloom-size', sizeKnobs, start);
   const { keys, error, keyBytes } = widget.state;
@@ -49,7 +49,7 @@ function Curve({ perKey, error, says }: { perKey: number; error: number; says: s
   const x: Axis = { name: 'bits per key', min: 0, max: 30 };
   const y: Axis = {
     name: 'false positives, each step a hundredth',
-    min: 2e-7, // room for the word of the least error above the axis
+    min: 2e-7, // leaves room for the label of the lowest rate above the axis
     max: 1,
     log: true,
     print: percent,

@@ -10,7 +10,7 @@ import { bestHashes, errorOf, filterOf, placesOf, type Filter } from './filter.t
 import { keysIn, knobs, measuredError, type State } from './model.ts';
 import './widget.css';
 
-/** A small Bloom filter, bit by bit: it says “no”, which is certain, or “maybe”. */
+/** A small Bloom filter, bit by bit. A lookup returns “definitely not” or “maybe”. */
 export function BloomFilter(start: Start<typeof knobs>) {
   const widget = useWidget('bloom-filter', knobs, start);
   const { state, bind, set } = widget;
@@ -56,7 +56,7 @@ export function BloomFilter(start: Start<typeof knobs>) {
   );
 }
 
-/** All bits in a row: full where set, and a frame around those that the word asked for looks at. */
+/** The bit array. Set bits are filled, and the bits that the lookup checks are framed. */
 function Bits({ filter: { bits }, places }: { filter: Filter; places: readonly number[] }) {
   const asked = new Set(places);
   const says = `Bits ${[...asked].join(', ')} are checked; of these, set to 1: ${[...asked].filter((place) => bits[place]).join(', ') || 'none'}`;

@@ -3,7 +3,7 @@ import { alertOf, averageAt, knobs, sentence, threshold, type State } from './mo
 
 const start: State = { errors: 2, lastsMin: 60, windowMin: 60 };
 
-test('2 % of errors take 43 minutes to fire the alert, and an outage less than one', () => {
+test('a 2 % error rate fires the alert after 43 minutes, and a full outage in under one', () => {
   expect(sentence(start)).toMatch(/after 43\smin.* ends 17\smin/);
   expect(alertOf({ ...start, errors: 100 })?.from).toBeLessThan(1);
 });
@@ -14,7 +14,7 @@ test('a burst that uses 0.23 % of the budget fires only with a short window', ()
   expect(sentence({ ...burst, windowMin: 60 })).toMatch(/^No alert/);
 });
 
-test('in every state the alert is on just while the curve is above the threshold', () => {
+test('in every state, the alert is active exactly while the average exceeds the threshold', () => {
   const moments = Array.from({ length: 121 }, (_, minute) => minute + 0.001);
   for (const errors of knobs.errors.steps)
     for (const lastsMin of knobs.lastsMin.steps)

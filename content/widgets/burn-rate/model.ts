@@ -3,26 +3,26 @@ import { numberKnob } from '../../../src/figures/parts/knobs.ts';
 import { duration, percent } from '../../../src/figures/parts/quantity.ts';
 
 export const knobs = {
-  /** Percent of the requests that fail during the incident; none does before or after. */
+  /** The error rate during the incident, in percent. It is zero before and after. */
   errors: numberKnob(2, [0.5, 1, 2, 3, 5, 10, 20, 50, 100]),
   lastsMin: numberKnob(60, [1, 2, 5, 10, 20, 30, 45, 60]),
-  /** The alert looks at the average over so long. */
+  /** The length of the alert's averaging window. */
   windowMin: numberKnob(60, [1, 5, 15, 30, 60]),
 };
 export type State = StateOf<typeof knobs>;
 
-/** In percent of the requests: a burn rate of 14.4, with an objective of 99.9 %. */
+/** The error rate, in percent, for a burn rate of 14.4 with an SLO of 99.9 %. */
 export const threshold = 1.44;
-/** 0.1 % for 30 days, in percent times minutes. */
+/** The error budget of 0.1 % over 30 days, in percent-minutes. */
 const budget = 0.1 * 30 * 24 * 60;
 
-/** The percent of errors in the window that ends `minute` after the incident began. */
+/** The error rate, in percent, over the window that ends `minute` minutes into the incident. */
 export function averageAt({ errors, lastsMin, windowMin }: State, minute: number): number {
   const overlap = Math.min(minute, lastsMin) - Math.max(0, minute - windowMin);
   return (errors * Math.max(0, overlap)) / windowMin;
 }
 
-/** The minutes between which the average is above the threshold, if it ever is. */
+/** The interval, in minutes, during which the average exceeds the threshold, if there is one. */
 export function alertOf({ errors, lastsMin, windowMin }: State): { from: number; to: number } | undefined {
   const from = (threshold / errors) * windowMin;
   return from < Math.min(lastsMin, windowMin) ? { from, to: lastsMin + windowMin - from } : undefined;

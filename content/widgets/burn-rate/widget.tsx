@@ -10,7 +10,7 @@ const shownMin = 120;
 const minutes = (value: number): string => `${value}\u00a0min`;
 const share = (value: number): string => `${value}\u00a0%`;
 
-/** When an alert on the average of a window fires, and when it ends. */
+/** When an alert on a moving average of the error rate fires, and when it resolves. */
 export function BurnRate(start: Start<typeof knobs>) {
   const widget = useWidget('burn-rate', knobs, start);
   const { state, bind } = widget;

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { allowing, forbidden, knobs, type State } from './model.ts';
 
-// The same history, judged by the definitions: is there an order of the operations that explains what was read?
+// Checks each history against the formal definitions, by searching for an order of operations that explains
+// the reads.
 const seen = ['there', 'missing'] as const;
 const histories: State[] = seen.flatMap((own) =>
   seen.flatMap((answer) =>
@@ -20,7 +21,7 @@ const operations = (state: State) => [
 ];
 type Operation = ReturnType<typeof operations>[number];
 
-/** Whether the operations can be put in a row that respects `before`, in which each read sees the writes before it. */
+/** Whether some total order respects `before` and lets each read see exactly the writes that precede it. */
 function explained(
   left: readonly Operation[],
   before: (a: Operation, b: Operation) => boolean,
@@ -67,7 +68,7 @@ test('each model allows what its definition allows, in all 16 histories', () => 
   }
 });
 
-test('it opens on an answer without its question, which causal consistency is the first to forbid', () => {
+test('the widget starts with an answer visible before its question, which violates causal consistency', () => {
   const start: State = { own: 'there', answer: 'there', question: 'missing', later: 'there' };
   expect(Object.entries(knobs).map(([name, knob]) => [name, knob.start])).toEqual(Object.entries(start));
   expect(allowing(start)).toEqual(['read-your-writes', 'eventual', 'weak']);

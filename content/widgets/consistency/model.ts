@@ -3,11 +3,11 @@ import { choiceKnob } from '../../../src/figures/parts/knobs.ts';
 
 const seen = ['there', 'missing'] as const;
 
-/** What each of four reads returned: the post that it asks for, or nothing. */
+/** The result of each of four reads: the post, or nothing. */
 export const knobs = {
   /** Ana reads her own question, right after writing it. */
   own: choiceKnob('there', seen),
-  /** Cem reads the answer, which Ben wrote when he had read the question. */
+  /** Cem reads the answer, which Ben wrote after reading the question. */
   answer: choiceKnob('there', seen),
   /** Cem then reads the question. */
   question: choiceKnob('missing', seen),
@@ -18,7 +18,7 @@ export type State = StateOf<typeof knobs>;
 
 export type Model = 'linearizable' | 'causal' | 'read-your-writes' | 'eventual' | 'weak';
 
-/** Strongest first: what one of them forbids, all before it forbid as well. */
+/** Strongest first. Each model forbids everything that the weaker ones forbid. */
 export const models: readonly Model[] = ['linearizable', 'causal', 'read-your-writes', 'eventual', 'weak'];
 
 interface Rule {
@@ -27,7 +27,7 @@ interface Rule {
   why: string;
 }
 
-/** What each model adds to the one below it. */
+/** The guarantee that each model adds to the next weaker one. */
 const rules: readonly Rule[] = [
   {
     model: 'eventual',
@@ -51,7 +51,7 @@ const rules: readonly Rule[] = [
   },
 ];
 
-/** Why a model forbids this history; undefined if it allows it. */
+/** Why the model forbids this history, or `undefined` if it allows it. */
 export function forbidden(model: Model, state: State): string | undefined {
   const inModel = rules.filter((rule) => models.indexOf(rule.model) >= models.indexOf(model));
   return inModel.find(({ breaks }) => breaks(state))?.why;

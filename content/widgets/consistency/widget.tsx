@@ -17,7 +17,7 @@ const reads = [
   ['later', '4. Cem: a day later'],
 ] as const;
 
-/** A question, an answer and four reads: the reader says what they returned, and each model whether it may be. */
+/** A question, an answer and four reads. The reader picks the results and sees which models allow them. */
 export function ConsistencyModels(start: Start<typeof knobs>) {
   const widget = useWidget('consistency', knobs, start);
   const { state, set } = widget;

@@ -9,36 +9,36 @@ const minutes = [
 
 export const knobs = {
   ttlS: numberKnob(3600, [60, 120, 300, 600, 1800, 3600, 7200, 14_400, 43_200, day]),
-  /** What the time to live is lowered to, and how long before the address changes; 0 if it is left as it is. */
+  /** The lowered TTL, and how long before the address change it is lowered; 0 minutes means not at all. */
   lowS: numberKnob(60, [10, 20, 30, 60, 120, 300, 600]),
   aheadMin: numberKnob(
     0,
     minutes.filter((value) => value === 0 || value >= 5),
   ),
-  /** Percent of the resolvers that keep any answer for a day. */
+  /** Percentage of resolvers that ignore the TTL and cache every response for a day. */
   stubborn: numberKnob(3, [0, 1, 2, 3, 5, 10, 20]),
-  /** The moment that is looked at, after the change. */
+  /** The time shown, in minutes after the change. */
   afterMin: numberKnob(30, minutes),
 };
 export type State = StateOf<typeof knobs>;
 
-/** So many resolvers; each always has somebody who asks, so that it fetches the address when its copy runs out. */
+/** Every resolver is assumed to be busy, so it fetches the record again as soon as it expires. */
 export const resolvers = 100;
 
-/** The life that answers have just before the address changes, in seconds. */
+/** The TTL in effect just before the address changes, in seconds. */
 export const lastLife = ({ ttlS, lowS, aheadMin }: State): number =>
   aheadMin === 0 ? ttlS : Math.min(ttlS, lowS);
 
 /**
- * The seconds after the change for which a copy is kept that had `leftS` to live when the time to live was lowered,
- * `aheadS` before the change: if it ran out in between, it was fetched again, and again.
+ * Seconds after the change until a cached record expires. It had `leftS` remaining when the TTL was lowered,
+ * `aheadS` before the change. If it expired in between, it was refetched every `lowS` seconds.
  */
 export function keptFor(leftS: number, aheadS: number, lowS: number): number {
   const over = aheadS - leftS;
   return over < 0 ? -over : lowS - (over % lowS);
 }
 
-/** For each resolver, how many seconds after the change it forgets the old address. */
+/** For each resolver, the seconds after the change until the old address expires. */
 export function oldUntil(state: State): number[] {
   const { ttlS, aheadMin, stubborn } = state;
   const those = Math.round((stubborn / 100) * resolvers);
@@ -49,17 +49,20 @@ export function oldUntil(state: State): number[] {
   );
 }
 
-/** How many of the resolvers have the old address so many seconds after the change. */
+/** The number of resolvers that still have the old address `afterS` seconds after the change. */
 export const oldAt = (until: readonly number[], afterS: number): number =>
   until.filter((end) => end > afterS).length;
 
-/** How many of those that obey have a copy from before the time to live was lowered. */
+/** The number of TTL-respecting resolvers whose record was cached before the TTL was lowered. */
 export function longLivedAt({ ttlS, aheadMin, stubborn }: State, afterS: number): number {
   const left = 1 - Math.max(0, afterS + aheadMin * 60) / ttlS;
   return resolvers * (1 - stubborn / 100) * Math.max(0, left);
 }
 
-/** A number near the middle of each step from 0 to 100, shuffled: copies of every age, whoever stands beside whom. */
+/**
+ * One value near the middle of each unit interval from 0 to 100, shuffled so that neighbouring resolvers have
+ * unrelated cache ages.
+ */
 const ages = ((): number[] => {
   const random = seededRandom(7);
   const steps = Array.from({ length: resolvers }, (_, step) => ({

@@ -9,7 +9,7 @@ import './widget.css';
 const seconds = (value: number) => duration(value, 3);
 const minutes = (value: number) => seconds(value * 60);
 
-/** A hundred resolvers with copies of any age: for how long after a change they send people to the old address. */
+/** DNS propagation: how long a hundred resolvers keep returning the old address after a change. */
 export function DnsChange(start: Start<typeof knobs>) {
   const widget = useWidget('dns-change', knobs, start);
   const { state, bind } = widget;
@@ -45,13 +45,13 @@ export function DnsChange(start: Start<typeof knobs>) {
   );
 }
 
-/** What a resolver asks of the shop's server in an hour, and what once the time to live is lowered. */
+/** Queries per hour from one resolver to the authoritative server, before and after the TTL is lowered. */
 function questions(state: State): string {
   const [usual, low] = [state.ttlS, lastLife(state)].map((life) => rounded(3600 / life));
   return usual === low ? `${usual}` : `${usual} → ${low}`;
 }
 
-/** The resolvers, each in its place: a ring has the old address, a disc the new one. */
+/** One mark per resolver: a ring has the old address, a disc the new one. */
 function Those({ until, afterS }: { until: readonly number[]; afterS: number }) {
   const old = oldAt(until, afterS);
   return (

@@ -5,12 +5,14 @@ import { longLivedAt, oldAt, resolvers, type State } from './change-model.ts';
 
 interface CourseProps {
   state: State;
-  /** For each resolver, how many seconds after the change it forgets the old address. */
+  /** For each resolver, the seconds after the change until the old address expires. */
   until: readonly number[];
   says: string;
 }
 
-/** The share of resolvers with the old address over time, and of those with a copy from before the time to live was lowered. */
+/**
+ * Plots the share of resolvers with the old address, and the share with a record cached under the long TTL.
+ */
 export function Course({ state, until, says }: CourseProps) {
   const afterS = state.afterMin * 60;
   const x = timeOf(state);
@@ -42,11 +44,14 @@ export function Course({ state, until, says }: CourseProps) {
   );
 }
 
-/** When the time to live was lowered, in seconds from the change; never if it was not, or is low anyway. */
+/** When the TTL was lowered, in seconds relative to the change; `-Infinity` if it was not lowered. */
 const loweredAt = ({ aheadMin, ttlS, lowS }: State): number =>
   aheadMin === 0 || lowS >= ttlS ? -Infinity : -aheadMin * 60;
 
-/** The stretch of time that is drawn: from where the time to live was lowered, if not long before, to where the copies are gone. */
+/**
+ * The time axis starts before the TTL was lowered, unless that was long ago, and ends after the records
+ * expire.
+ */
 function timeOf(state: State): Axis {
   const lowered = loweredAt(state);
   const end = Math.max(state.ttlS, state.afterMin * 60);
@@ -55,7 +60,7 @@ function timeOf(state: State): Axis {
     name: 'time after the change',
     min: Math.min(-0.15 * end, isSeen ? 1.25 * lowered : 0),
     max: 1.15 * end,
-    // In an order in which narrow screens drop every other one, and without words that would run into one another.
+    // Ordered so that narrow screens can drop every second tick. Labels that would overlap are left out.
     ticks: [0, end / 2, ...(isSeen && -lowered > 0.3 * end ? [lowered, end / 4] : []), end],
     print: (at) => (at === 0 ? 'change' : at === lowered ? 'lowered' : duration(at)),
   };
@@ -71,7 +76,7 @@ const longLived = (state: State, lowered: number): Mark[] => [
   },
 ];
 
-/** The share with the old address: all until the change, and one less whenever a copy runs out. */
+/** A step curve of the resolvers with the old address, which drops by one at each expiry. */
 const courseOf = (until: readonly number[], { min, max }: Axis): Point[] => {
   const ends = until.filter((end) => end < max).sort((a, b) => a - b);
   const steps = ends.flatMap((end, gone): Point[] => [

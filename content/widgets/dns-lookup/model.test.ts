@@ -16,21 +16,21 @@ const whoIsAsked = (askMin: number) =>
     .map(({ to }) => to);
 const takes = (askMin: number) => passed(lookUp({ ...state, askMin }).sent, state);
 
-test('the first buyer’s resolver walks from the root, the next one’s has a copy, and a later one’s knows the way', () => {
+test('the first lookup starts at the root, the next is a cache hit, and a later one uses the cached delegation', () => {
   expect(whoIsAsked(0)).toEqual(['resolver', 'root', 'tld', 'shop']);
   expect(whoIsAsked(10)).toEqual(['resolver']);
   expect(whoIsAsked(60)).toEqual(['resolver', 'shop']);
   expect([0, 10, 60].map(takes)).toEqual([95, 5, 35]);
 });
 
-test('a copy says what was right when it was made, until it runs out', () => {
+test('a cached record returns the old address until it expires', () => {
   expect(lookUp({ ...state, askMin: 45 })).toMatchObject({ told: 'old', now: 'new', leftS: 900 });
   expect(lookUp({ ...state, askMin: 29 })).toMatchObject({ told: 'old', now: 'old' });
   expect(lookUp({ ...state, askMin: 60 })).toMatchObject({ told: 'new', now: 'new' });
   expect(lookUp({ ...state, askMin: 45, ttlS: 60 })).toMatchObject({ told: 'new', knows: 'way' });
 });
 
-test('the resolver holds the address when it is told, and the browser last', () => {
+test('the resolver caches the address when it receives it, and the browser does so last', () => {
   const look = lookUp(state);
   expect([6, 7, 8].map((done) => held(look, done))).toEqual([
     {},
@@ -43,25 +43,25 @@ const start: Change = { ttlS: 3600, lowS: 60, aheadMin: 0, stubborn: 3, afterMin
 const oldAfter = (minutes: number, change: Partial<Change>) =>
   oldAt(oldUntil({ ...start, ...change }), minutes * 60);
 
-test('without warning half have the old address at half its life, and all that obey the new one at its end', () => {
+test('without a lowered TTL, half of the resolvers are stale after half a TTL, and no compliant one after a full TTL', () => {
   expect([0, 30, 60, 24 * 60].map((minutes) => oldAfter(minutes, {}))).toEqual([100, 51, 3, 0]);
   expect(oldAfter(30, { stubborn: 0 })).toBe(50);
 });
 
-test('lowered by a life before the change, all that obey know of it a low life later; by half a life, half do not', () => {
+test('lowering the TTL a full TTL ahead limits staleness to the new TTL; half a TTL ahead leaves half stale', () => {
   expect(oldAfter(1, { aheadMin: 60 })).toBe(3);
   expect(oldAfter(1, { aheadMin: 1440 })).toBe(3);
   expect(oldAfter(1, { aheadMin: 30 })).toBe(50);
   expect(oldAfter(0.5, { aheadMin: 60, stubborn: 0 })).toBeCloseTo(50, -1);
 });
 
-test('a copy that runs out before the change is fetched again for a low life at a time', () => {
+test('a record that expires before the change is refetched with the lowered TTL', () => {
   expect(keptFor(3600, 1800, 60)).toBe(1800);
   expect(keptFor(1000, 1100, 60)).toBe(20);
   expect(keptFor(1000, 1000, 60)).toBe(60);
 });
 
-test('a low life after the change, those with the old address are the stubborn and the long-lived copies', () => {
+test('after one lowered TTL, only records cached under the long TTL are still stale', () => {
   for (const aheadMin of [5, 20, 50]) {
     const change = { ...start, aheadMin, stubborn: 0 };
     for (const minutes of [1, 2, 9])
@@ -69,7 +69,7 @@ test('a low life after the change, those with the old address are the stubborn a
   }
 });
 
-test('a link may name every minute of a day', () => {
+test('a link accepts any minute of a day', () => {
   expect(changeKnobs.afterMin.read('59')).toBe(59);
   expect(changeKnobs.aheadMin.read('1441')).toBe(undefined);
 });

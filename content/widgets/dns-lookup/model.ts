@@ -2,15 +2,15 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const knobs = {
-  /** When the buyer asks, after the first who did at this resolver; 0 is that first one. */
+  /** Minutes since the first lookup at this resolver; 0 is that first lookup. */
   askMin: numberKnob(0, [0, 1, 2, ...evenly(5, 120, 5)]),
   ttlS: numberKnob(3600, [60, 120, 300, 600, 1200, 1800, 3600, 5400, 7200]),
-  /** When the shop moves, on the same clock. */
+  /** When the shop's address changes, in minutes since the first lookup. */
   moveMin: numberKnob(30, evenly(5, 120, 5)),
-  /** Round trips: from the buyer to the resolver, and from there to each of the servers. */
+  /** Round-trip times from the browser to the resolver, and from the resolver to each name server. */
   resolverMs: numberKnob(5, [1, 2, 5, 10, 20, 50]),
   serverMs: numberKnob(30, [5, 10, 20, 30, 40, 60, 100, 150, 200]),
-  /** Messages sent. */
+  /** The number of messages sent so far. */
   at: wholeKnob(0, 0, 8),
 };
 export type State = StateOf<typeof knobs>;
@@ -18,30 +18,36 @@ export type State = StateOf<typeof knobs>;
 export type Address = 'old' | 'new';
 export type Who = 'browser' | 'resolver' | 'root' | 'tld' | 'shop';
 
-/** A message: a question, where to ask next, or an address with the seconds for which it may be kept. */
+/** A query, a referral to another name server, or an address with its TTL. */
 export type Sent = { from: Who; to: Who } & (
   | { says: 'question' }
   | { says: 'ask'; whom: 'tld' | 'shop' }
   | { says: 'address'; address: Address; goodForS: number }
 );
 
-/** A look-up as it went: how it began, what was said, and what came of it. */
+/** The trace of one lookup: the initial cache state, the messages and the result. */
 export interface LookUp {
-  /** What the resolver knows: nothing; who serves the shop, for two days; or a copy of the address, for `leftS` more. */
+  /**
+   * What the resolver has cached: nothing, the shop's delegation (valid for two days), or the address for
+   * another `leftS` seconds.
+   */
   knows: 'nothing' | 'way' | 'copy';
   leftS: number;
-  /** The shop's address when the buyer asks, and the one that the buyer is told. */
+  /** The shop's address at the time of the lookup, and the address that the browser receives. */
   now: Address;
   told: Address;
   sent: readonly Sent[];
 }
 
-/** Plays one look-up, RFC 1034 section 5.3.3: the resolver asks those who know more, from the best that it has. */
+/**
+ * Iterative resolution as in RFC 1034, section 5.3.3. The resolver starts at the closest name server that it
+ * knows.
+ */
 export function lookUp({ askMin, ttlS, moveMin }: Pick<State, 'askMin' | 'ttlS' | 'moveMin'>): LookUp {
   const leftS = askMin === 0 ? 0 : Math.max(0, ttlS - askMin * 60);
   const knows = askMin === 0 ? 'nothing' : leftS > 0 ? 'copy' : 'way';
   const now = askMin >= moveMin ? 'new' : 'old';
-  const told = knows === 'copy' ? 'old' : now; // the first one asked before the shop moved
+  const told = knows === 'copy' ? 'old' : now; // the first lookup happened before the address changed
   const goodForS = knows === 'copy' ? leftS : ttlS;
   const walk = [...toTheShop.slice(knows === 'nothing' ? 0 : 4), answer('shop', 'resolver', told, goodForS)];
   const sent = [
@@ -69,7 +75,7 @@ const toTheShop: readonly Sent[] = [
   question('resolver', 'shop'),
 ];
 
-/** What so many messages take, in ms: each is half a round trip. */
+/** The time that the messages take, in ms. Each takes half a round trip. */
 export const passed = (
   sent: readonly Sent[],
   { resolverMs, serverMs }: Pick<State, 'resolverMs' | 'serverMs'>,
@@ -79,7 +85,7 @@ export const passed = (
     0,
   );
 
-/** What the browser and the resolver hold after so many messages. */
+/** The addresses cached by the browser and the resolver after `done` messages. */
 export function held(
   { knows, sent }: LookUp,
   done: number,

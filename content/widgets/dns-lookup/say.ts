@@ -19,7 +19,6 @@ const asks: Readonly<Record<Who, string>> = {
   shop: 'The resolver asks the shop’s own name server.',
 };
 
-/** What a message means. */
 function step(message: Sent): string {
   if (message.says === 'question') return asks[message.to];
   if (message.says === 'address')
@@ -29,7 +28,6 @@ function step(message: Sent): string {
     : 'This server does not know the address either, but it knows the shop’s name server.';
 }
 
-/** What has come of a look-up. */
 function outcome(state: State, { knows, leftS, now, told, sent }: LookUp): string {
   const trips = sent.length === 2 ? 'One round trip' : `${sent.length / 2} round trips`;
   const cost = `${trips}, ${ms(passed(sent, state))}.`;
@@ -44,7 +42,7 @@ function outcome(state: State, { knows, leftS, now, told, sent }: LookUp): strin
   return `The shop moved ${since === 0 ? 'just now' : `${minutes(since)} ago`}, but this buyer is sent to the old address. For another ${seconds(leftS)}, so is everyone else who uses this resolver.`;
 }
 
-/** What is to be seen after so many messages. */
+/** Describes the state after `done` messages. */
 export function sentence(state: State, look: LookUp, done: number): string {
   const last = look.sent[done - 1];
   if (!last) return before[look.knows];

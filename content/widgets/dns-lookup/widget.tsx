@@ -6,7 +6,7 @@ import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx'
 import { held, knobs, lookUp, passed, type LookUp, type Sent, type Who } from './model.ts';
 import { minutes, ms, seconds, sentence } from './say.ts';
 
-/** From a name to an address, message by message: who is asked, what is kept, and for how long it is said again. */
+/** A DNS lookup, message by message: which servers are queried, what is cached, and for how long. */
 export function DnsLookup(start: Start<typeof knobs>) {
   const widget = useWidget('dns-lookup', knobs, start);
   const { state, bind, set } = widget;
@@ -56,7 +56,7 @@ export function DnsLookup(start: Start<typeof knobs>) {
   );
 }
 
-/** The messages of a look-up with nothing in the caches. */
+/** The number of messages in a lookup with cold caches. */
 const longest = 8;
 const columns: readonly Who[] = ['browser', 'resolver', 'root', 'tld', 'shop'];
 const names: Readonly<Record<Who, string>> = {

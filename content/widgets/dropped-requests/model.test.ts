@@ -4,13 +4,13 @@ import { knobs, play, sentence, type State } from './model.ts';
 const start: State = { rate: 150, servers: 1, places: 2, lastMs: 10, policy: 'round-robin' };
 const told = (change: Partial<State>): string => sentence(play({ ...start, ...change }));
 
-test('a longer queue makes answers slower and still drops; a second server does not', () => {
+test('a longer queue adds latency and still drops requests; a second server does neither', () => {
   expect(told({})).toMatch(/Of 45 requests, 13 are dropped.* 30\sms at most/);
   expect(told({ places: 8 })).toMatch(/ 7 are dropped.* 90\sms at most/);
   expect(told({ servers: 2 })).toMatch(/none is dropped.* 10\sms at most/);
 });
 
-test('without a queue, equal servers drop requests only above their capacity', () => {
+test('without a queue, identical servers drop requests only above their capacity', () => {
   for (const rate of knobs.rate.steps)
     for (const servers of knobs.servers.steps)
       expect(play({ ...start, rate, servers, places: 0 }).dropped.length > 0).toBe(rate > servers * 100);
@@ -20,12 +20,15 @@ test.for([
   { policy: 'round-robin', atSlow: 8, lost: 7 },
   { policy: 'connections', atSlow: 5, lost: 0 },
   { policy: 'latency', atSlow: 1, lost: 0 },
-] as const)('by $policy, a slow server serves $atSlow and drops $lost', ({ policy, atSlow, lost }) => {
-  const { served, dropped } = play({ ...start, servers: 3, lastMs: 50, policy });
-  expect([served[2]?.length, dropped.length]).toEqual([atSlow, lost]);
-});
+] as const)(
+  'with the $policy policy, a slow server serves $atSlow requests and drops $lost',
+  ({ policy, atSlow, lost }) => {
+    const { served, dropped } = play({ ...start, servers: 3, lastMs: 50, policy });
+    expect([served[2]?.length, dropped.length]).toEqual([atSlow, lost]);
+  },
+);
 
-test('by latency, the slow server is used again when the others cannot keep up', () => {
+test('with the latency policy, the slow server is used again when the others cannot keep up', () => {
   const { served } = play({ ...start, servers: 3, lastMs: 50, policy: 'latency', rate: 250 });
   expect(served[2]?.length).toBeGreaterThan(1);
 });

@@ -2,10 +2,10 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const knobs = {
-  /** Requests a second, evenly spaced. */
+  /** Requests per second, evenly spaced. */
   rate: numberKnob(150, evenly(50, 250, 10)),
   servers: wholeKnob(1, 1, 4),
-  /** Requests that may wait at each server, beside the one that is being served. */
+  /** Queue capacity per server, not counting the request in service. */
   places: wholeKnob(2, 0, 8),
   /** The service time of the last server. */
   lastMs: numberKnob(10, evenly(10, 50, 10)),
@@ -13,13 +13,13 @@ export const knobs = {
 };
 export type State = StateOf<typeof knobs>;
 
-/** Requests arrive for so long: few enough to draw each. */
+/** Requests arrive for this long, which keeps them few enough to draw individually. */
 export const shownMs = 300;
 const serviceMs = 10;
 /** The weight of the newest response time in the moving average. */
 const newest = 0.5;
 
-/** A request that a server took; in milliseconds. */
+/** A request that a server accepted. Times are in milliseconds. */
 export interface Served {
   arrival: number;
   start: number;
@@ -27,24 +27,26 @@ export interface Served {
 }
 
 export interface Run {
-  /** For each server. */
+  /** Indexed by server. */
   served: Served[][];
-  /** When requests arrived that found their server's queue full. */
+  /** Arrival times of the requests that found their server's queue full. */
   dropped: number[];
 }
 
-/** A request that ends as the next arrives has left, however the two times were rounded. */
+/**
+ * The tolerance makes a request that ends just as the next one arrives count as finished, despite rounding.
+ */
 const isOpen = ({ end }: Served, now: number): boolean => end > now + 1e-9;
 const openAt = (server: readonly Served[], now: number): number =>
   server.filter((one) => isOpen(one, now)).length;
 
-/** The balancer knows only the answers that it has seen; before the first, it expects the usual. */
+/** The moving average covers only completed requests, and starts at the normal service time. */
 const averageAt = (server: readonly Served[], now: number): number =>
   server
     .filter((one) => !isOpen(one, now))
     .reduce((mean, { arrival, end }) => mean + newest * (end - arrival - mean), serviceMs);
 
-/** The server with the lowest cost is chosen, and equal ones take turns. */
+/** The server with the lowest cost is chosen. Ties are broken by round robin. */
 const costs: Record<State['policy'], (server: readonly Served[], now: number) => number> = {
   'round-robin': () => 0,
   connections: openAt,

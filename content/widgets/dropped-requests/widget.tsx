@@ -10,15 +10,15 @@ const policies = [
   ['connections', 'least connections'],
   ['latency', 'by latency'],
 ] as const;
-/** Left out of each bar, so that neighbours can be told apart. */
+/** Cut from the end of each bar, so that adjacent bars stay distinct. */
 const gapMs = 2;
 
 interface Shown {
-  /** The reader chooses the policy, in place of servers and queues. */
+  /** Offers the policy control instead of the server and queue controls. */
   choosing?: boolean;
 }
 
-/** Every request of 300 ms: which server works on it, or that it is dropped. */
+/** Shows every request in 300 ms: which server handles it, or that it is dropped. */
 export function DroppedRequests({ choosing, ...start }: Start<typeof knobs> & Shown) {
   const widget = useWidget('dropped-requests', knobs, start);
   const { state, bind, set } = widget;

@@ -1,6 +1,9 @@
 import { bytes, rounded } from '../../../src/figures/parts/quantity.ts';
 
-/** From a billion on in words, to two digits: rows of zeros are hard to read, and too long for a phone. */
+/**
+ * Uses words and two significant digits from a billion upwards: long numbers are hard to read and overflow on
+ * phones.
+ */
 export const large = (value: number, small: (value: number) => string = (count) => rounded(count)): string =>
   value < 1e9
     ? small(value)
@@ -12,6 +15,6 @@ export const large = (value: number, small: (value: number) => string = (count) 
 
 const exabyte = 1e18;
 
-/** Bytes; there is no common unit above the exabyte, so more than a billion of those are told in words as well. */
+/** There is no common unit above the exabyte, so a billion exabytes or more are written in words too. */
 export const room = (count: number): string =>
   count < 1e9 * exabyte ? bytes(count) : `${large(count / exabyte)}\u00a0EB`;

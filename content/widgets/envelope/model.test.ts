@@ -6,7 +6,7 @@ const photos = Object.fromEntries(
   Object.entries(knobs).map(([name, { start }]) => [name, start]),
 ) as unknown as State;
 
-test('ten million people with two photos a day each need 23 a second, 1.8 TB a day and 657 TB a year', () => {
+test('two million photos a day are 23 per second, 1.8 TB a day and 657 TB a year', () => {
   const { daily, mean, stored, kept, total, disks } = estimate(photos);
   expect(daily).toBe(2_000_000);
   expect(mean).toBeCloseTo(23.1, 1);
@@ -14,7 +14,7 @@ test('ten million people with two photos a day each need 23 a second, 1.8 TB a d
   expect(disks).toBe(83);
 });
 
-test('400,000 people who come within ten minutes for five requests each are 3,300 a second', () => {
+test('400,000 users with five requests each in ten minutes are 3,300 requests per second', () => {
   const sale: State = {
     ...photos,
     people: 400_000,
@@ -29,13 +29,13 @@ test('400,000 people who come within ten minutes for five requests each are 3,30
   expect(estimate(sale).traffic).toBeCloseTo(1e9, -1);
 });
 
-test('five years of a billion messages a day, 200 bytes in three copies, are 1.1 petabytes', () => {
+test('five years of a billion 200-byte messages a day, with three replicas, are 1.1 PB', () => {
   const chat: State = { ...photos, people: 50_000_000, active: 100, actions: 20, size: 200, years: 5 };
   expect(estimate(chat).total / 1e15).toBeCloseTo(1.1, 1);
   expect(powerOfTwo(estimate(chat).daily)).toBe(30);
 });
 
-test('no number at the end of its slider is too long for a phone', () => {
+test('results fit on a phone with every slider at its maximum', () => {
   const most = Object.fromEntries(
     Object.entries(knobs).map(([name, knob]) => [name, 'steps' in knob ? knob.steps.at(-1) : 'ten-minutes']),
   ) as unknown as State;

@@ -5,23 +5,23 @@ const fine = [1, 1.5, 2, 3, 4, 5, 6, 8];
 
 export const knobs = {
   people: numberKnob(10_000_000, decades(100, 1e10, fine)),
-  /** Percent of them on a day. */
+  /** Daily active users, as a percentage of all users. */
   active: numberKnob(10, decades(0.1, 100, fine)),
-  /** What each of those does in that day. */
+  /** Actions per active user per day. */
   actions: numberKnob(2, decades(0.1, 10_000, fine)),
-  /** The time in which a day's actions come. */
+  /** The period over which a day's actions arrive. */
   within: choiceKnob('day', ['day', 'hour', 'ten-minutes']),
-  /** The busiest second, in means of that time. */
+  /** The ratio of peak load to mean load in that period. */
   peak: numberKnob(3, [1, 1.5, 2, 3, 4, 5, 8, 10, 20, 50, 100]),
-  /** Percent of the actions that store something. */
+  /** Percentage of actions that store data. */
   writes: numberKnob(100, [0, ...decades(0.1, 100, fine)]),
-  /** Bytes that one action moves, and stores if it does. */
+  /** Bytes that one action transfers and, if it is a write, stores. */
   size: numberKnob(300_000, decades(10, 1e10, fine)),
   copies: numberKnob(3, evenly(1, 6, 1)),
   years: numberKnob(1, [...evenly(1, 10, 1)]),
-  /** Actions a second that one machine does. */
+  /** Actions per second that one server handles. */
   machine: numberKnob(1000, decades(1, 1_000_000, fine)),
-  /** Terabytes of one disk. */
+  /** Disk size in terabytes. */
   disk: numberKnob(8, [0.5, 1, 2, 4, 8, 16, 20, 24, 32]),
 };
 export type State = StateOf<typeof knobs>;
@@ -29,7 +29,7 @@ export type State = StateOf<typeof knobs>;
 export const seconds = { day: 86_400, hour: 3600, 'ten-minutes': 600 };
 const terabyte = 1e12;
 
-/** What follows from the assumptions; rates are a second, sizes in bytes. */
+/** Rates are per second and sizes are in bytes. */
 export function estimate(state: State) {
   const daily = state.people * (state.active / 100) * state.actions;
   const mean = daily / seconds[state.within];
@@ -41,7 +41,7 @@ export function estimate(state: State) {
     daily,
     mean,
     atPeak,
-    /** Bytes a second at the peak. */
+    /** Bytes per second at peak load. */
     traffic: atPeak * state.size,
     stored,
     kept,
@@ -51,5 +51,5 @@ export function estimate(state: State) {
   };
 }
 
-/** The power of two that is nearest on a scale on which each step doubles. */
+/** The exponent of the nearest power of two on a logarithmic scale. */
 export const powerOfTwo = (value: number): number => Math.round(Math.log2(value));

@@ -11,7 +11,7 @@ const powers = [
   [63, '9.2 quintillion', 'the highest signed 64-bit id'],
 ] as const;
 
-/** The powers of two that come up in estimates, to be opened. */
+/** A collapsible table of the powers of two that are common in estimates. */
 export function PowersOfTwo() {
   return (
     <details class="envelope-powers">

@@ -16,11 +16,11 @@ const spans = [
 const share = (value: number) => percent(value / 100);
 
 interface Words {
-  /** What people do, in the plural: photos, requests. */
+  /** The plural noun for the actions, such as "photos" or "requests". */
   what?: string;
 }
 
-/** Arithmetic on the back of an envelope: every step is written out, with two digits. */
+/** A back-of-the-envelope estimate, with every step shown to two significant digits. */
 export function Envelope({ what = 'photos', ...start }: Start<typeof knobs> & Words) {
   const widget = useWidget('envelope', knobs, start);
   const { state, bind, set } = widget;
@@ -54,7 +54,7 @@ export function Envelope({ what = 'photos', ...start }: Start<typeof knobs> & Wo
   );
 }
 
-/** Each step: what it is, how it comes about, what comes out, and that as a power of two. */
+/** One row per step: its name, calculation, result and nearest power of two. */
 function Sums({ state, what }: { state: State; what: string }) {
   const { daily, mean, atPeak, traffic, stored, kept, total, machines, disks } = estimate(state);
   const size = bytes(state.size);
@@ -114,7 +114,7 @@ function Sums({ state, what }: { state: State; what: string }) {
   );
 }
 
-/** Networks are sold in bits: eight of them to a byte. */
+/** Network bandwidth is quoted in bits. */
 const bits = (perSecond: number): string =>
   room(perSecond * 8)
     .replace(/B$/, 'b')

@@ -3,19 +3,19 @@ import { diesAt, failOver, lostOf, type State } from './model.ts';
 
 const start: State = { wait: 0, lagAMs: 50, lagBMs: 120, everyMs: 10, away: 0, promote: 'most' };
 
-test('without waiting, what was written in the last 50 ms is promised and lost', () => {
+test('asynchronous replication loses the acknowledged writes of the last 50 ms', () => {
   expect(lostOf(failOver(start)).map(({ at }) => at)).toEqual([260, 270, 280, 290]);
   expect(failOver(start).latency).toBe(0);
 });
 
-test('waiting for one follower 50 ms away loses nothing, for 100 ms a write, if the one that has most is promoted', () => {
+test('waiting for one follower adds 100 ms per write, and loses nothing if the most up-to-date one is promoted', () => {
   const one = { ...start, wait: 1 };
   expect(lostOf(failOver(one))).toEqual([]);
   expect(failOver(one).latency).toBe(100);
   expect(lostOf(failOver({ ...one, promote: 'other' }))).toHaveLength(2);
 });
 
-test('waiting for all followers loses nothing whoever is promoted, and one that is down stops all writes', () => {
+test('waiting for all followers loses nothing whichever is promoted, but one follower down blocks all writes', () => {
   const all = { ...start, wait: 2 };
   for (const promote of ['most', 'other'] as const) expect(lostOf(failOver({ ...all, promote }))).toEqual([]);
   const stopped = failOver({ ...all, away: 1 });
@@ -23,13 +23,13 @@ test('waiting for all followers loses nothing whoever is promoted, and one that 
   expect(stopped.writes.filter(({ told }) => told !== undefined)).toEqual([]);
 });
 
-test('without a follower everything that was promised is lost', () => {
+test('without a follower, every acknowledged write is lost', () => {
   const alone = failOver({ ...start, away: 2 });
   expect(alone.leader).toBe(undefined);
   expect(lostOf(alone)).toHaveLength(30);
 });
 
-test('a client is told when the messages there and back have arrived, at both ends of every slider', () => {
+test('a write is acknowledged after the round trip to the followers, at both ends of every slider', () => {
   for (const lagAMs of [5, 500])
     for (const lagBMs of [5, 500])
       for (const everyMs of [5, 50])

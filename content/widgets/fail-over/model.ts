@@ -4,26 +4,26 @@ import { choiceKnob, decades, numberKnob, wholeKnob } from '../../../src/figures
 const lags = decades(5, 500, [1, 1.2, 1.5, 2, 3, 5, 7]);
 
 export const knobs = {
-  /** Followers that have to confirm before the client is told. */
+  /** The number of followers that must acknowledge a write before the leader does. */
   wait: wholeKnob(0, 0, 2),
-  /** From the leader to each follower; a confirmation takes as long on its way back. */
+  /** One-way delay between the leader and each follower. */
   lagAMs: numberKnob(50, lags),
   lagBMs: numberKnob(120, lags),
-  /** Between writes. */
+  /** The interval between writes. */
   everyMs: numberKnob(10, [5, 10, 20, 30, 50]),
-  /** Followers that are down all the time, B first. */
+  /** The number of followers that are down throughout, starting with B. */
   away: wholeKnob(0, 0, 2),
-  /** Who becomes leader: the follower that has most, or the other one. */
+  /** Which follower is promoted: the most up-to-date one, or the other. */
   promote: choiceKnob('most', ['most', 'other']),
 };
 export type State = StateOf<typeof knobs>;
 
-/** When the leader dies, in ms after the first write. */
+/** When the leader crashes, in ms after the first write. */
 export const diesAt = 300;
 
 export interface Write {
   at: number;
-  /** When the client was told that it is safe; undefined if the leader died first. */
+  /** When the client received the acknowledgement; `undefined` if the leader crashed first. */
   told?: number;
   /** Whether the new leader has it. */
   kept: boolean;
@@ -33,11 +33,13 @@ export interface FailOver {
   writes: Write[];
   /** The new leader, if there is a follower left. */
   leader?: 'A' | 'B';
-  /** From a write to the client's knowing, in ms; infinite if too many followers are down. */
+  /** Write latency in ms; `Infinity` if too many followers are down. */
   latency: number;
 }
 
-/** Writes at even times until the leader dies; what has not reached a follower by then never does. */
+/**
+ * Writes arrive at regular intervals until the leader crashes. Writes still in flight at that point are lost.
+ */
 export function failOver(state: State): FailOver {
   const { wait, everyMs, promote } = state;
   const up = followers(state).sort((a, b) => a.lag - b.lag);
@@ -59,6 +61,6 @@ export const followers = ({ lagAMs, lagBMs, away }: State): { name: 'A' | 'B'; l
     { name: 'B' as const, lag: lagBMs },
   ].slice(0, 2 - away);
 
-/** Writes that the client was told are safe, and that are gone. */
+/** Writes that were acknowledged but are missing on the new leader. */
 export const lostOf = ({ writes }: FailOver): Write[] =>
   writes.filter(({ told, kept }) => told !== undefined && !kept);

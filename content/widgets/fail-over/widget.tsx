@@ -14,7 +14,9 @@ const heirs = [
 const waits = ['nobody', 'one follower', 'both followers'];
 const aways = ['none', 'B', 'A and B'];
 
-/** The leader dies: what was promised and is lost, by how many followers a write waits for. */
+/**
+ * Leader failover: how many acknowledged writes are lost, depending on how many followers a write waits for.
+ */
 export function FailOver(start: Start<typeof knobs>) {
   const widget = useWidget('fail-over', knobs, start);
   const { state, bind, set } = widget;

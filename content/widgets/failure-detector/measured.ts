@@ -1,7 +1,7 @@
 /**
- * Silences between heartbeats, measured on 18 December 2026: two Node processes sent one every 100 ms over UDP to a third, on one
- * machine whose two cores had work for about five. The quiet one did nothing else; the busy one kept 1.2 million objects and
- * replaced 120,000 of them a second. Neither crashed.
+ * Gaps between heartbeats, measured on 18 December 2026. Two Node processes each sent a UDP heartbeat every
+ * 100 ms to a third, on a two-core machine with a load of about five. The quiet process did nothing else. The
+ * busy one held 1.2 million objects and replaced 120,000 per second. Neither crashed.
  */
 export const everyMs = 100;
 export const minutes = 10;

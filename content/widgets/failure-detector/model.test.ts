@@ -4,14 +4,14 @@ import { beatsOf, falseAlarms, knobs, noticedAfter, stretches, watch, type State
 
 const at = (change: Partial<State>) => watch({ process: 'busy', timeoutMs: 300, rule: 'fixed', ...change });
 
-test('a fixed timeout raises an alarm for every longer silence, and for none once it exceeds the longest', () => {
+test('a fixed timeout gives one false alarm per longer gap, and none once it exceeds the longest gap', () => {
   const sorted = measured.busy.toSorted((a, b) => b - a);
   expect(falseAlarms(at({}))).toBe(sorted.findIndex((gap) => gap <= 300));
   expect(sorted[0]).toBe(11_630);
   expect(falseAlarms(at({ timeoutMs: 15_000 }))).toBe(0);
 });
 
-test('the numbers that the lesson quotes', () => {
+test('the results match the numbers in the lesson', () => {
   expect(falseAlarms(at({}))).toBe(170);
   expect(falseAlarms(at({ process: 'quiet' }))).toBe(21);
   expect(falseAlarms(at({ process: 'quiet', timeoutMs: 500 }))).toBe(0);
@@ -28,7 +28,7 @@ test('a longer timeout never means more alarms', () => {
     }
 });
 
-test('the adaptive timeout doubles within a hundred heartbeats that come half as often', () => {
+test('the adaptive timeout doubles within 100 heartbeats after their interval doubles', () => {
   const gaps = Array.from({ length: 400 }, (_, index) => (index < 200 ? 100 : 200));
   const limits = beatsOf({ timeoutMs: 500, rule: 'adaptive' }, gaps).map(({ limit }) => limit);
   expect([limits[0], limits[200], limits[250], limits[300], limits[399]]).toEqual([
@@ -36,6 +36,6 @@ test('the adaptive timeout doubles within a hundred heartbeats that come half as
   ]);
 });
 
-test('what is drawn keeps the longest silence', () => {
+test('downsampling keeps the longest gap', () => {
   expect(Math.max(...stretches(at({}), 2_000).map(({ gap }) => gap))).toBe(11_630);
 });

@@ -3,30 +3,30 @@ import { choiceKnob, decades, numberKnob } from '../../../src/figures/parts/knob
 import { everyMs, measured } from './measured.ts';
 
 export const knobs = {
-  /** Whose heartbeats are watched. */
+  /** The monitored process. */
   process: choiceKnob('busy', ['quiet', 'busy']),
-  /** Silence for so long is taken for death. */
+  /** A process is declared dead after this long without a heartbeat. */
   timeoutMs: numberKnob(300, decades(150, 20_000, [1, 1.5, 2, 3, 5, 7])),
-  /** The same timeout always, or one that grows and shrinks with the average gap of late. */
+  /** A fixed timeout, or one that follows the average of the recent gaps. */
   rule: choiceKnob('fixed', ['fixed', 'adaptive']),
 };
 export type State = StateOf<typeof knobs>;
 
-/** A heartbeat that came at last. All in ms. */
+/** A received heartbeat. Times are in ms. */
 export interface Beat {
   at: number;
-  /** The silence before it. */
+  /** Time since the previous heartbeat. */
   gap: number;
-  /** The silence that would have been taken for death. */
+  /** The timeout that applied to this gap. */
   limit: number;
 }
 
-/** So many gaps are remembered by the adaptive rule. */
+/** The number of recent gaps that the adaptive rule averages. */
 const memory = 100;
 
 /**
- * Every heartbeat with the limit in force. The adaptive rule multiplies the average of the last gaps, as Cassandra's
- * failure detector does: twice as slow on average, twice as patient.
+ * Pairs each heartbeat with the timeout in effect. Like Cassandra's failure detector, the adaptive rule
+ * scales the timeout in proportion to the average of the recent gaps.
  */
 export function beatsOf({ timeoutMs, rule }: Omit<State, 'process'>, gaps: readonly number[]): Beat[] {
   let [at, sum] = [0, 0];
@@ -41,15 +41,17 @@ export function beatsOf({ timeoutMs, rule }: Omit<State, 'process'>, gaps: reado
 
 export const watch = (state: State): Beat[] => beatsOf(state, measured[state.process]);
 
-/** Heartbeats that came after their sender had been taken for dead. */
+/** Counts the heartbeats that arrived after their sender was declared dead. */
 export const falseAlarms = (beats: readonly Beat[]): number =>
   beats.filter(({ gap, limit }) => gap > limit).length;
 
-/** How long a death goes unnoticed at most, in ms, on average over the moments at which it may happen. */
+/** The worst-case time to detect a crash, in ms, averaged over all heartbeats. */
 export const noticedAfter = (beats: readonly Beat[]): number =>
   beats.reduce((sum, { limit }) => sum + limit, 0) / beats.length;
 
-/** The longest silence in each stretch of `stretchMs`, with the average limit there: as much as can be drawn. */
+/**
+ * Reduces the heartbeats for plotting, to the longest gap and the mean timeout in each bucket of `bucketMs`.
+ */
 export function stretches(beats: readonly Beat[], stretchMs: number): Beat[] {
   const groups = new Map<number, Beat[]>();
   for (const beat of beats) {

@@ -10,7 +10,7 @@ import { falseAlarms, knobs, noticedAfter, stretches, watch, type Beat } from '.
 
 const ms = (value: number) => duration(value / 1000, 2);
 
-/** Ten minutes of measured heartbeats: how often a living process is taken for dead, and how soon a dead one. */
+/** Ten minutes of measured heartbeats: the trade-off between false alarms and detection time. */
 export function FailureDetector(start: Start<typeof knobs>) {
   const widget = useWidget('failure-detector', knobs, start);
   const { state, bind, set } = widget;
@@ -65,7 +65,7 @@ function Silences({ beats }: { beats: readonly Beat[] }) {
   const bars = (some: readonly Beat[]) => some.map(({ at, gap }) => [at, at + stretchMs, gap] as const);
   const limits = all.map(({ at, limit }): Point => [at, limit]);
   const last = limits.at(-1)?.[1] ?? 0;
-  const nameAt = last > 5_000 ? last / 1.5 : last * 1.5; // beside the line, and in sight
+  const nameAt = last > 5_000 ? last / 1.5 : last * 1.5; // next to the line and inside the plot
   const late = (one: Beat) => one.gap > one.limit;
   return (
     <Plot

@@ -4,19 +4,19 @@ import { evenly, numberKnob } from '../../../src/figures/parts/knobs.ts';
 const ratios = [...evenly(0, 95, 1), ...evenly(95.5, 99, 0.5), ...evenly(99.1, 100, 0.1)];
 
 export const knobs = {
-  /** Percent of look-ups that hit in the cache of the process, and in the one that all share. */
+  /** Hit ratios of the in-process cache and the shared cache, in percent. */
   local: numberKnob(45, ratios),
   shared: numberKnob(70, ratios),
-  /** A look-up in the process. */
+  /** Latency of an in-process lookup. */
   localMs: numberKnob(0, [0, 0.001, 0.01, 0.1, 1]),
-  /** The way to the shared cache and back. */
+  /** Round-trip time to the shared cache. */
   hopMs: numberKnob(0.5, [0.1, 0.2, 0.3, 0.5, 1, 2, 3, 5, 10, 20, 50]),
-  /** What a miss takes besides. */
+  /** The additional latency of a miss. */
   missMs: numberKnob(20, [1, 2, 3, 5, 10, 15, 20, 30, 50, 100, 200, 500]),
 };
 export type State = StateOf<typeof knobs>;
 
-/** The mean latency in ms when a share of the look-ups hits: each one pays for the look-up, a miss for the rest too. */
+/** Mean latency in ms. Every request pays for the lookup, and a miss also pays the miss penalty. */
 export const meanLatency = (ratio: number, lookUpMs: number, missMs: number): number =>
   lookUpMs + (1 - ratio) * missMs;
 
@@ -25,5 +25,7 @@ export const localMean = ({ local, localMs, missMs }: State): number =>
 export const sharedMean = ({ shared, hopMs, missMs }: State): number =>
   meanLatency(shared / 100, hopMs, missMs);
 
-/** The share of hits from which on the shared cache is quicker than the local one; above 1 if none is enough. */
+/**
+ * The hit ratio above which the shared cache beats the local one. A value above 1 means that it never does.
+ */
 export const worthTheHop = (state: State): number => 1 - (localMean(state) - state.hopMs) / state.missMs;

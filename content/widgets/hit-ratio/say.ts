@@ -1,10 +1,10 @@
 import { duration, percent } from '../../../src/figures/parts/quantity.ts';
 import { localMean, sharedMean, worthTheHop, type State } from './model.ts';
 
-/** A mean latency; a cache in the process that always hits takes next to no time. */
+/** The latency of an in-process cache that always hits is shown as "no time". */
 export const mean = (ms: number): string => (ms < 1e-6 ? 'no time' : duration(ms / 1000, 2));
 
-/** Which cache is quicker, if either, and from which hit ratio on the shared one is. */
+/** Says which cache is faster, and gives the break-even hit ratio of the shared one. */
 export function sentence(state: State): string {
   const [here, there, from] = [localMean(state), sharedMean(state), worthTheHop(state)];
   const isShared = there < here;

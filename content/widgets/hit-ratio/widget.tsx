@@ -10,7 +10,7 @@ import { mean, sentence } from './say.ts';
 const share = (value: number) => percent(value / 100);
 const ms = (value: number) => duration(value / 1000, 2);
 
-/** Hit ratio and mean latency: a cache in each process, and one that all share, a hop away. */
+/** Mean latency against hit ratio, for an in-process cache and a shared cache one network hop away. */
 export function HitRatio(start: Start<typeof knobs>) {
   const widget = useWidget('hit-ratio', knobs, start);
   const { state, bind } = widget;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clock, knobs, stepAt, stepsOf } from './model.ts';
 
-test('the steps follow one another without a gap and fill the time, whatever its length', () => {
+test('the steps are contiguous and fill an interview of any length', () => {
   for (const minutes of knobs.minutes.steps) {
     const steps = stepsOf(minutes);
     expect(steps[0]?.from).toBe(0);
@@ -13,7 +13,7 @@ test('the steps follow one another without a gap and fill the time, whatever its
   }
 });
 
-test('counted down second by second, each step lasts as long as the table says', () => {
+test('counted second by second, each step lasts as long as the table says', () => {
   for (const minutes of knobs.minutes.steps) {
     const places = Array.from({ length: minutes * 60 }, (_, at) => stepAt({ minutes, at })?.index);
     const lasted = stepsOf(minutes).map((_, index) => places.filter((place) => place === index).length);
@@ -21,7 +21,7 @@ test('counted down second by second, each step lasts as long as the table says',
   }
 });
 
-test('the moments that the lesson names', () => {
+test('the steps end at the times given in the lesson', () => {
   expect(stepsOf(45).map(({ to }) => to)).toEqual([5, 8, 15, 20, 35, 45]);
   expect(stepAt({ minutes: 45, at: 299 })).toEqual({ index: 0, left: 1 });
   expect(stepAt({ minutes: 45, at: 300 })).toEqual({ index: 1, left: 180 });
@@ -29,6 +29,6 @@ test('the moments that the lesson names', () => {
   expect(stepAt({ minutes: 30, at: 3600 })).toBeUndefined();
 });
 
-test('a clock has two digits for its seconds', () => {
+test('seconds are formatted with two digits', () => {
   expect([0, 65, 3599].map(clock)).toEqual(['0:00', '1:05', '59:59']);
 });

@@ -2,14 +2,14 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const knobs = {
-  /** Minutes there are for the design, without the introductions. */
+  /** Minutes available for the design, excluding introductions. */
   minutes: numberKnob(45, evenly(30, 60, 5)),
-  /** Seconds that have passed. */
+  /** Elapsed seconds. */
   at: wholeKnob(0, 0, 60 * 60),
 };
 export type State = StateOf<typeof knobs>;
 
-/** The steps of a design interview, the minute of 45 at which each ends, and what there is to show for it then. */
+/** The steps of a 45-minute design interview, each with its end minute and expected result. */
 const plan = [
   {
     name: 'Requirements',
@@ -30,12 +30,12 @@ const plan = [
 export interface Step {
   name: string;
   goal: string;
-  /** In whole minutes from the beginning. */
+  /** In whole minutes from the start. */
   from: number;
   to: number;
 }
 
-/** The steps for an interview of so many minutes, in proportion. */
+/** Scales the steps to an interview of the given length. */
 export function stepsOf(minutes: number): Step[] {
   const scaled = (end: number) => Math.round((end * minutes) / 45);
   return plan.map(({ name, goal, end }, index) => ({
@@ -46,7 +46,7 @@ export function stepsOf(minutes: number): Step[] {
   }));
 }
 
-/** Which step a moment lies in, by its place, and the seconds left of it; none when the time is over. */
+/** The index of the current step and its remaining seconds; `undefined` once the time is up. */
 export function stepAt({ minutes, at }: State): { index: number; left: number } | undefined {
   const steps = stepsOf(minutes);
   const index = steps.findIndex(({ to }) => at < to * 60);
@@ -54,6 +54,6 @@ export function stepAt({ minutes, at }: State): { index: number; left: number } 
   return step && { index, left: step.to * 60 - at };
 }
 
-/** Seconds as a clock shows them: 7:05. */
+/** Formats seconds as `7:05`. */
 export const clock = (seconds: number): string =>
   `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

@@ -7,7 +7,7 @@ import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts'
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { clock, knobs, stepAt, stepsOf, type State } from './model.ts';
 
-/** The steps of a design interview, and a clock that says which one it is time for. */
+/** The steps of a design interview, with a timer that shows the current one. */
 export function InterviewTimer(start: Start<typeof knobs>) {
   const widget = useWidget('interview-timer', knobs, start);
   const { state, bind, set } = widget;
@@ -15,7 +15,7 @@ export function InterviewTimer(start: Start<typeof knobs>) {
   const at = Math.min(state.at, end);
   const now = stepAt(state);
 
-  // Counted from the machine's clock: a tab in the background is woken rarely, and the interview goes on.
+  // Uses the system clock, because browsers throttle timers in background tabs while the interview continues.
   const counted = useRef(0);
   const { playing, play, pause } = usePlayer(() => {
     const seconds = Math.floor((Date.now() - counted.current) / 1000);
@@ -77,7 +77,7 @@ function Steps({ minutes, at, current }: { minutes: number; at: number; current:
   );
 }
 
-/** Changes only with the step, so that it is spoken once for each. */
+/** Changes only when the step does, so that screen readers announce it once per step. */
 function sentence(state: State): string {
   const now = stepAt(state);
   const step = now && stepsOf(state.minutes)[now.index];

@@ -3,7 +3,7 @@ import { documents, indexOf, intersect, knobs, search, termsOf, type State } fro
 
 const words = [...new Set(documents.flatMap((text) => termsOf(text, 'exact')))];
 
-test('the index finds what reading every document finds', () => {
+test('the index returns the same results as a full scan', () => {
   for (const forms of ['exact', 'stems'] as const)
     for (const match of ['all', 'any'] as const)
       for (const first of words)
@@ -18,18 +18,18 @@ test('the index finds what reading every document finds', () => {
         }
 });
 
-test('what the lesson says: no page has both words, but one has both stems', () => {
+test('as in the lesson, no page has both words, but one has both stems', () => {
   expect(search({ query: 'order refund', match: 'all', forms: 'exact' }).found).toEqual([]);
   expect(search({ query: 'order refund', match: 'all', forms: 'stems' }).found).toEqual([3]);
   expect(indexOf('stems').get('refund')).toEqual([3, 4, 8]);
 });
 
-test('lists meet where both have a number', () => {
+test('intersection keeps the IDs that are in both lists', () => {
   expect(intersect([1, 4, 7, 9], [2, 4, 9, 12])).toEqual([4, 9]);
   expect(intersect([], [1])).toEqual([]);
 });
 
-test('a link says a query with plus signs, and nothing but one to three words is one', () => {
+test('a link encodes a query with plus signs, and accepts only one to three words', () => {
   expect(knobs.query.read(knobs.query.tell('order refund'))).toBe('order refund');
   for (const text of ['', 'a b c d', 'order,refund', 'Ümlaut'])
     expect(knobs.query.read(text)).toBeUndefined();

@@ -13,7 +13,7 @@ export const documents: readonly string[] = [
   'Refunds to a card take five days',
 ];
 
-/** One to three words; in a link a plus stands between them. */
+/** One to three words, separated by plus signs in a link. */
 const queryKnob: Knob<string> = {
   start: 'order refund',
   holds: (value): value is string =>
@@ -25,18 +25,21 @@ const queryKnob: Knob<string> = {
 export const knobs = {
   query: queryKnob,
   match: choiceKnob('all', ['all', 'any']),
-  /** Whether endings are cut off before words are compared. */
+  /** Whether words are stemmed before they are compared. */
   forms: choiceKnob('exact', ['exact', 'stems']),
 };
 export type State = StateOf<typeof knobs>;
 
-/** The terms of a text: words in small letters, cut down to their stems if wished; rough, but enough for these titles. */
+/**
+ * Splits a text into lower-case terms, optionally stemmed. The stemmer is crude but sufficient for these
+ * titles.
+ */
 export function termsOf(text: string, forms: State['forms']): string[] {
   const words = text.toLowerCase().match(/[a-z]+/g) ?? [];
   return forms === 'exact' ? words : words.map((word) => word.replace(/(?<=...)(led|ed|s)$/, ''));
 }
 
-/** For each term the numbers of the documents that have it, rising. */
+/** Maps each term to its posting list: the IDs of the documents that contain it, in ascending order. */
 export function indexOf(forms: State['forms']): Map<string, number[]> {
   const index = new Map<string, number[]>();
   documents.forEach((text, place) => {
@@ -46,7 +49,7 @@ export function indexOf(forms: State['forms']): Map<string, number[]> {
   return index;
 }
 
-/** What two rising lists have in common, in one walk along both. */
+/** Intersects two sorted lists in one pass. */
 export function intersect(a: readonly number[], b: readonly number[]): number[] {
   const both: number[] = [];
   for (let i = 0, j = 0; i < a.length && j < b.length;) {

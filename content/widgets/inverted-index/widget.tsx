@@ -18,7 +18,7 @@ const forms = [
   ['stems', 'without endings'],
 ] as const;
 
-/** Type words, and see the lists of documents that have them meet. */
+/** Search with an inverted index: shows the posting list of each word and how the lists are combined. */
 export function InvertedIndex(start: Start<typeof knobs>) {
   const widget = useWidget('inverted-index', knobs, start);
   const { state, set } = widget;
@@ -65,7 +65,7 @@ export function InvertedIndex(start: Start<typeof knobs>) {
 
 const numbers = documents.map((_, place) => place + 1);
 
-/** A row for each word, with the pages that have it, and below them what is left. */
+/** One row per posting list, followed by the result. */
 function Postings({ result: { terms, found } }: { result: Result }) {
   const rows = [...terms.map(({ term, postings }) => [term, postings] as const), ['found', found] as const];
   return (

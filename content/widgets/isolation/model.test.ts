@@ -3,7 +3,10 @@ import { Database, play, type Event, type Level, type State } from './model.ts';
 import { plots, type Story, type Who } from './stories.ts';
 import postgres from './postgres.json' with { type: 'json' };
 
-/** What a statement came to, as `postgres.json` says it: a number read, `w`ritten, `-` nothing to do, `c`ommitted, `~` waits, `!` error. */
+/**
+ * Encodes a result as in `postgres.json`: the number read, `w` written, `-` no-op, `c` committed, `~`
+ * blocked, `!` error.
+ */
 function codeOf({ who, label, is }: Event): string {
   if (is === 'waits') return `${who}~`;
   if (is === 'failed') return `${who}!`;
@@ -12,7 +15,7 @@ function codeOf({ who, label, is }: Event): string {
   return /^(Ana|Ben|Cem): /.test(label) ? `${who}w` : `${who}${/\d+$/.exec(label)?.[0] ?? '?'}`;
 }
 
-test('does what PostgreSQL 15.18 did, in every order of the statements, at every level', () => {
+test('the model matches PostgreSQL 15.18 for every interleaving at every isolation level', () => {
   let count = 0;
   for (const [name, runs] of Object.entries(postgres)) {
     const [story, level] = name.split(' ') as [Story, Level];
@@ -36,7 +39,7 @@ const wrong = (state: State) => {
   return plots[state.story].wrong(table, { a: people.a.read, b: people.b.read });
 };
 
-test('each level prevents one thing more', () => {
+test('each stricter level prevents more anomalies', () => {
   const orders = { leave: 'ababab', nights: 'ababab', report: 'abbaa' } as const;
   const levels = ['committed', 'repeatable', 'serializable'] as const;
   const goesWrong = (story: Story) =>
@@ -46,7 +49,7 @@ test('each level prevents one thing more', () => {
   expect(goesWrong('leave')).toEqual(['committed', 'repeatable']);
 });
 
-test('who failed tries again, and then sees what the other one did', () => {
+test('an aborted transaction is retried and then sees the changes of the other', () => {
   const { table, events } = play({ story: 'leave', level: 'serializable', order: 'abababbbb' });
   expect(events.map(codeOf).join(' ')).toBe('a2 b2 aw bw ac b! b1 b- bc');
   expect(table['Ben']?.onCall).toBe(true);

@@ -6,7 +6,7 @@ export type Level = 'committed' | 'repeatable' | 'serializable';
 
 const isOrder = (value: unknown): value is string => typeof value === 'string' && /^[ab]{0,12}$/.test(value);
 
-/** Whose statement ran when: `a` for Ana, `b` for Ben. */
+/** The interleaving of the statements: `a` for Ana, `b` for Ben. */
 const order: Knob<string> = {
   start: 'ab',
   holds: isOrder,
@@ -21,7 +21,7 @@ export const knobs = {
 };
 export type State = StateOf<typeof knobs>;
 
-/** One statement as it went. */
+/** The result of one statement. */
 export interface Event {
   who: Who;
   label: string;
@@ -29,11 +29,11 @@ export interface Event {
 }
 
 export interface Transaction {
-  /** Which of its statements comes next. */
+  /** The index of its next statement. */
   next: number;
-  /** What its reads returned. */
+  /** The values that its reads returned. */
   read: number[];
-  /** The table as it was at its first statement, and how many changes had been committed by then. */
+  /** The table, and the number of commits, at the time of its first statement. */
   begun?: { table: Table; commits: number };
   changes: Record<string, Partial<Fields>>;
   is: 'running' | 'waiting' | 'committed' | 'failed';
@@ -42,13 +42,16 @@ export interface Transaction {
 const fresh = (): Transaction => ({ next: 0, read: [], changes: {}, is: 'running' });
 export const otherThan = (who: Who): Who => (who === 'a' ? 'b' : 'a');
 
-/** Two transactions in PostgreSQL, statement by statement: snapshots, row locks, and the errors of the stricter levels. */
+/**
+ * Models two PostgreSQL transactions statement by statement, with snapshots, row locks and serialisation
+ * failures.
+ */
 export class Database {
-  /** What everybody can see. */
+  /** The committed state. */
   readonly table: Table;
   readonly events: Event[] = [];
   readonly people: Record<Who, Transaction> = { a: fresh(), b: fresh() };
-  /** The rows that each commit has changed. */
+  /** The rows changed by each commit. */
   readonly #commits: string[][] = [];
   readonly #plot;
   readonly #level;
@@ -59,7 +62,10 @@ export class Database {
     this.table = structuredClone(this.#plot.table);
   }
 
-  /** Runs somebody's next statement. Who has failed begins again; who waits, or has finished, does nothing. */
+  /**
+   * Runs a transaction's next statement. An aborted transaction restarts; a blocked or committed one does
+   * nothing.
+   */
   step(who: Who): void {
     if (this.people[who].is === 'failed') this.people[who] = fresh();
     if (this.people[who].is === 'running') this.#run(who);
@@ -97,7 +103,7 @@ export class Database {
   #commit(who: Who): void {
     const me = this.people[who];
     const rows = Object.keys(me.changes);
-    // In these stories, two that both change something also read what the other changes: no order explains them.
+    // In these scenarios, two writers always read what the other writes, so no serial order exists.
     if (this.#level === 'serializable' && rows.length > 0 && this.#missed(me).length > 0)
       return this.#fail(who);
     for (const [row, change] of Object.entries(me.changes)) Object.assign(this.table[row] ?? {}, change);
@@ -107,7 +113,7 @@ export class Database {
     if (this.people[otherThan(who)].is === 'waiting') this.#run(otherThan(who));
   }
 
-  /** Rows that others have changed since a transaction began. */
+  /** Rows changed by commits since the transaction's snapshot. */
   #missed = ({ begun }: Transaction): string[] => this.#commits.slice(begun?.commits).flat();
 
   #done(who: Who, label: string): void {

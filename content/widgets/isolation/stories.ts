@@ -3,7 +3,7 @@ export type Story = 'leave' | 'nights' | 'report';
 /** Ana's transaction and Ben's. */
 export type Who = 'a' | 'b';
 
-/** What the table says of a doctor. */
+/** A row of the doctors table. */
 export interface Fields {
   onCall: boolean;
   /** Nights on call this month. */
@@ -11,7 +11,7 @@ export interface Fields {
 }
 export type Table = Record<string, Fields>;
 
-/** A change of one row, decided by what the transaction has read; without `change` it does nothing. */
+/** An update of one row, based on what the transaction has read. Without `change` it is a no-op. */
 export interface Change {
   row: string;
   change?: Partial<Fields>;
@@ -26,7 +26,7 @@ export type Statement =
 interface Plot {
   table: Table;
   statements: Readonly<Record<Who, readonly Statement[]>>;
-  /** What is wrong with the table, or with what was read, when both have committed. */
+  /** Describes the anomaly, if any, in the table or in the values read after both transactions commit. */
   wrong: (table: Table, read: Readonly<Record<Who, readonly number[]>>) => string | undefined;
 }
 
@@ -57,7 +57,10 @@ const addNight: Statement = {
   of: ([nights = 0]) => ({ row: 'Cem', change: { nights: nights + 1 }, label: `Cem: ${nights + 1}` }),
 };
 
-/** `leave`: both go home if another one is on call. `nights`: both give Cem a night. `report`: Ana counts while Ben leaves. */
+/**
+ * `leave` is write skew: each doctor goes home if another is on call. `nights` is a lost update: both give
+ * Cem a night. `report` is read skew: Ana counts while Ben leaves.
+ */
 export const plots: Readonly<Record<Story, Plot>> = {
   leave: {
     table: doctors,

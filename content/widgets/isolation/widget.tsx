@@ -19,7 +19,7 @@ const levels = [
 ] as const;
 const names: Readonly<Record<Who, string>> = { a: 'Ana', b: 'Ben' };
 
-/** Two transactions on the doctors' table, in the order that the reader chooses, at the level that the reader chooses. */
+/** Two transactions on the doctors table. The reader chooses the interleaving and the isolation level. */
 export function Isolation(start: Start<typeof knobs>) {
   const widget = useWidget('isolation', knobs, start);
   const { state, set } = widget;

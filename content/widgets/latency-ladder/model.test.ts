@@ -5,13 +5,13 @@ import { rungs } from './numbers.ts';
 const start: State = { show: 'all', as: 'time', times: 1 };
 const rung = (name: string, state: State = start) => ladder(state).find((one) => one.name === name);
 
-test('200 round trips in a building, one after the other, were 100 ms, and over the ocean 30 s', () => {
+test('in 2012, 200 sequential round trips took 100 ms in a data centre and 30 s across the ocean', () => {
   const then = (name: string) => rung(name, { ...start, times: 200 })?.then;
   expect(then('round trip in a data centre')).toBeCloseTo(0.1);
   expect(then('California to the Netherlands and back')).toBeCloseTo(30);
 });
 
-test('if a nanosecond took two seconds, memory was three minutes, a seek eight months and the ocean nearly ten years away', () => {
+test('on the human scale, memory takes three minutes, a seek eight months and crossing the ocean nearly ten years', () => {
   const then = (name: string) => rung(name, { ...start, as: 'human' })?.then ?? 0;
   expect(then('L1 cache')).toBeCloseTo(2.4);
   expect(then('main memory') / 60).toBeCloseTo(3.3, 1);
@@ -19,7 +19,7 @@ test('if a nanosecond took two seconds, memory was three minutes, a seek eight m
   expect(then('California to the Netherlands and back') / (365.25 * 86_400)).toBeCloseTo(9.5, 1);
 });
 
-test('bandwidth and SSDs are what changed since 2012, and memory, seeks and distance are what did not', () => {
+test('bandwidth and SSDs have improved since 2012, while memory latency, seeks and distance have not', () => {
   const by = (name: string) => rungs.filter((one) => one.name === name).map(faster)[0] ?? 0;
   for (const name of [
     'send 1 kB',
@@ -32,7 +32,7 @@ test('bandwidth and SSDs are what changed since 2012, and memory, seeks and dist
     expect(by(name), name).toBeLessThan(2);
 });
 
-test('each choice shows some rungs, and today’s ladder never goes down', () => {
+test('every filter shows at least five operations, and every range is in ascending order', () => {
   for (const show of ['all', 'processor', 'disk', 'network'] as const) {
     expect(knobs.show.holds(show)).toBe(true);
     expect(ladder({ ...start, show }).length, show).toBeGreaterThanOrEqual(5);

@@ -4,17 +4,17 @@ import { rungs, type Rung } from './numbers.ts';
 
 export const knobs = {
   show: choiceKnob('all', ['all', 'processor', 'disk', 'network']),
-  /** Real time, or as if a nanosecond took two seconds. */
+  /** Real time, or a human scale on which a nanosecond takes two seconds. */
   as: choiceKnob('time', ['time', 'human']),
-  /** So many, one after the other. */
+  /** The number of sequential repetitions. */
   times: { ...wholeKnob(1, 1, 1000), steps: decades(1, 1000) },
 };
 export type State = StateOf<typeof knobs>;
 
-/** The second of the human scale. */
+/** The real duration that corresponds to one second on the human scale. */
 const oneSecond = 0.5e-9;
 
-/** The rungs that are shown, quickest first, in the seconds that are told. */
+/** The operations that match the filter, fastest first, with their latencies scaled for display. */
 export function ladder({ show, as, times }: State): Rung[] {
   const factor = (as === 'human' ? 1 / oneSecond : 1) * times;
   const shown = rungs.filter(({ kinds }) => show === 'all' || kinds.includes(show));
@@ -25,8 +25,9 @@ export function ladder({ show, as, times }: State): Rung[] {
   }));
 }
 
-/** The middle of a range that spans a factor. */
 export const middle = ([least, most]: Rung['now']): number => Math.sqrt(least * most);
 
-/** How many times as fast as in 2012, by the middle of the range; undefined for what was not told then. */
+/**
+ * The speedup since 2012, using the geometric mean of the range; `undefined` if there is no figure for 2012.
+ */
 export const faster = ({ then, now }: Rung): number | undefined => then && then / middle(now);

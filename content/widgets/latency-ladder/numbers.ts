@@ -1,23 +1,26 @@
 export type Kind = 'processor' | 'disk' | 'network';
 
-/** One rung: what it takes in seconds, as told in 2012 and as measured about 2025, which is a range. */
+/** An operation with its latency in seconds: the figure from 2012, and a range for about 2025. */
 export interface Rung {
   name: string;
   kinds: readonly Kind[];
-  /** Undefined where the list of 2012 does not have it. */
+  /** Absent if the operation is not in the 2012 list. */
   then?: number;
   now: readonly [least: number, most: number];
-  /** What to know about the figure of today. */
+  /** Context for the current figure. */
   note: string;
 }
 
 const [ns, us, ms] = [1e-9, 1e-6, 1e-3];
 
 /**
- * 2012: “Latency numbers every programmer should know”, Jeff Dean's list as J. Bonér published it (after P. Norvig, 2001).
- * Its L1 cache is the exception: 0.5 ns was copied from an older list, and processors of 2012 took four cycles at 3.4 GHz.
- * 2025: orders of magnitude for a server of that year, from data sheets and common measurements: DDR5 memory, NVMe over PCIe 4
- * and 5, 25-100 Gb/s networks, a public cloud. Light in glass fibre goes 200,000 km a second, then and now.
+ * 2012: “Latency numbers every programmer should know”, Jeff Dean's list as published by J. Bonér (after P.
+ * Norvig, 2001). The L1 cache is an exception: the list's 0.5 ns came from an older version, and CPUs in 2012
+ * took four cycles at 3.4 GHz.
+ *
+ * 2025: orders of magnitude for a typical server, from data sheets and common measurements: DDR5 memory, NVMe
+ * over PCIe 4 and 5, 25-100 Gb/s networks and a public cloud. Light travels 200,000 km per second in optical
+ * fibre.
  */
 export const rungs: readonly Rung[] = [
   {

@@ -19,7 +19,7 @@ const scales = [
   ['human', 'if 1 ns took 2 s'],
 ] as const;
 
-/** What things cost, from the first cache to an ocean, in 2012 and in 2025, on a scale on which each step multiplies. */
+/** Latencies from the L1 cache to a transatlantic round trip, in 2012 and 2025, on a logarithmic scale. */
 export function LatencyLadder(start: Start<typeof knobs>) {
   const widget = useWidget('latency-ladder', knobs, start);
   const { state, set } = widget;
@@ -82,7 +82,7 @@ function Ladder({ rows }: { rows: readonly Rung[] }) {
   );
 }
 
-/** Every third tick has its time beside it, so that they do not run into one another. */
+/** With many ticks, only every third is labelled, so that the labels do not overlap. */
 const isKept = (index: number, count: number): boolean => count < 6 || index % 3 === 0;
 
 const at = (axis: Axis, value: number) => ({ left: `${placeOn(axis, value)}%` });
@@ -114,7 +114,7 @@ function Row({ rung: { name, then, now, note }, axis, ticks }: RowProps) {
   );
 }
 
-/** `50-100 µs`, with the unit once where both ends have the same. */
+/** Formats a range such as `50–100 µs`, giving the unit once if both ends share it. */
 function range([least, most]: Rung['now']): string {
   const [from = '', to = ''] = [duration(least, 2), duration(most, 2)];
   if (from === to) return from;

@@ -5,13 +5,13 @@ import { curveSays, endless } from './say.ts';
 
 const station: State = { rate: 50, serviceMs: 10, workers: 1, varies: 'both' };
 
-test('one worker of 10 ms takes 20, 50, 100, 200 and 1,000 ms at 50 to 99 % of what it can do, and has no end at 100', () => {
+test('a 10 ms worker responds in 20 to 1,000 ms at 50 to 99 % utilisation, and has unbounded latency at 100 %', () => {
   const ms = (rate: number) => Math.round(steady({ ...station, rate }).time * 1000);
   expect([50, 80, 90, 95, 99].map(ms)).toEqual([20, 50, 100, 200, 1000]);
   expect(steady({ ...station, rate: 100 }).time).toBe(Infinity);
 });
 
-test('as many are inside as arrive in the time that one is inside, and whoever does not wait is at work', () => {
+test('L = λ W holds, and every request in the system is either waiting or in service', () => {
   for (const varies of ['both', 'arrivals', 'nothing'] as const) {
     const { inside, time, waiting, atWork } = steady({ rate: 200, serviceMs: 400, workers: 100, varies });
     expect(inside).toBeCloseTo(200 * time);
@@ -20,14 +20,14 @@ test('as many are inside as arrive in the time that one is inside, and whoever d
   }
 });
 
-test('with the same work for everyone half of the waiting is left, and with arrivals in step nothing', () => {
+test('constant service times halve the wait, and regular arrivals then remove it', () => {
   const wait = (varies: State['varies']) => steady({ ...station, rate: 90, varies }).waiting;
   expect(wait('arrivals')).toBeCloseTo(wait('both') / 2);
   expect(wait('nothing')).toBe(0);
   expect(steady({ ...station, rate: 100, varies: 'nothing' }).time).toBeCloseTo(0.01);
 });
 
-test('exactly at the limit there is no end, whatever the numbers, and chance is to blame', () => {
+test('at exactly 100 % utilisation the queue is unbounded, and the summary attributes it to randomness', () => {
   for (const [rate, serviceMs, workers] of [
     [100, 10, 1],
     [70, 100, 7],
@@ -40,7 +40,7 @@ test('exactly at the limit there is no end, whatever the numbers, and chance is 
   expect(curveSays({ ...station, varies: 'nothing' })).not.toContain('rises');
 });
 
-test('at the limit a simulated queue keeps growing, as the root of the time that has passed', () => {
+test('at 100 % utilisation, a simulated queue grows with the square root of time', () => {
   const waitAfter = (arrivals: number) => {
     let sum = 0;
     for (let run = 0; run < 200; run += 1) {
@@ -55,7 +55,7 @@ test('at the limit a simulated queue keeps growing, as the root of the time that
   expect(waitAfter(4000) / waitAfter(250)).toBeGreaterThan(2.5);
 });
 
-test('Erlang’s formula gives the share that waits in a simulation of three workers', () => {
+test('Erlang C matches the probability of waiting in a simulation of three workers', () => {
   const random = seededRandom(4);
   const draw = (mean: number) => -mean * Math.log(1 - random());
   const free = [0, 0, 0];

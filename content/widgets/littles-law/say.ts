@@ -1,7 +1,7 @@
 import { duration, exact, rounded } from '../../../src/figures/parts/quantity.ts';
 import { capacityOf, type State } from './model.ts';
 
-/** Why the queue has no end: more arrive than can be served, or just as many, but not evenly. */
+/** Explains why the queue is unbounded: arrivals exceed the capacity, or equal it but are random. */
 export function endless(state: State): string {
   const capacity = capacityOf(state);
   if (state.rate > capacity * (1 + 1e-9))
@@ -9,7 +9,6 @@ export function endless(state: State): string {
   return `${exact(state.rate)} a second arrive, and just as many can be served. Yet the queue grows without limit, by chance alone: time that is lost while nobody is there is never made up.`;
 }
 
-/** The curve in words. */
 export function curveSays(state: State): string {
   const [service, limit] = [duration(state.serviceMs / 1000), `${rounded(capacityOf(state), 3)} a second`];
   return state.varies === 'nothing'

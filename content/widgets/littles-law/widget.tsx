@@ -14,7 +14,7 @@ const chances = [
   ['nothing', 'nothing'],
 ] as const;
 
-/** Little's law: how many are inside, and how the response time grows as the workers get busy. */
+/** Little's law: the number of requests in the system, and how response time grows with utilisation. */
 export function LittlesLaw(start: Start<typeof knobs>) {
   const widget = useWidget('littles-law', knobs, start);
   const { state, bind } = widget;
@@ -55,7 +55,7 @@ function sentence(state: State, { busy, time, inside }: Steady) {
   );
 }
 
-/** The response time over the rate: the curve that turns. */
+/** Plots response time against arrival rate. */
 function Curve({ state, now }: { state: State; now: Steady }) {
   const capacity = capacityOf(state);
   const service = state.serviceMs / 1000;
@@ -84,7 +84,7 @@ function Curve({ state, now }: { state: State; now: Steady }) {
   );
 }
 
-/** Closer together towards the end, where it turns. */
+/** Samples more densely near the capacity, where the curve bends. */
 const curve = (state: State, capacity: number): Point[] =>
   Array.from({ length: 120 }, (_, index): Point => {
     const rate = capacity * (1 - (1 - index / 119.5) ** 2);

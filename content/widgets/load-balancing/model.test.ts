@@ -5,37 +5,37 @@ import { momentSentence, sentence } from './say.ts';
 const start: Run = { load: 70, servers: 10, slow: 1, weak: 0 };
 const p99 = (policy: Policy, run: Run) => outcomeOf(policy, run).p99;
 
-test('when one request in a hundred is long, two choices beat a fair turn and chance, and looking at all beats two', () => {
+test('with 1 % slow requests, two choices beats round robin and random, and least connections is at least as good', () => {
   const [turn, chance, two, all] = policies.map((policy) => p99(policy, start));
   expect(two).toBeLessThan((turn ?? 0) / 1.3);
   expect(two).toBeLessThan((chance ?? 0) / 1.3);
   expect(all).toBeLessThanOrEqual(two ?? 0);
 });
 
-test('when all requests are alike a fair turn is as good as any, and chance is not', () => {
+test('with identical requests, round robin beats two choices and random', () => {
   const even = { ...start, slow: 0 };
   expect(p99('round robin', even)).toBeLessThan(p99('two choices', even));
   expect(p99('round robin', even)).toBeLessThan(p99('random', even) / 2);
 });
 
-test('a fair turn drowns a server at half speed, and policies that look do not', () => {
+test('round robin overloads a half-speed server, and least connections does not', () => {
   const weak = { ...start, slow: 0, weak: 1, load: 90 };
   expect(p99('round robin', weak)).toBeGreaterThan(1);
   expect(p99('least connections', weak)).toBeLessThan(0.2);
 });
 
-test('at each moment there is a queue for each server, and on average as many are there as Little’s law says', () => {
+test('each sample has one queue per server, and the mean length matches Little’s law', () => {
   const outcome = outcomeOf('random', { ...start, slow: 0, load: 80 });
   const counts = outcome.queues.map((queue) => queue.reduce((sum, count) => sum + count, 0));
   expect(outcome.queues.every((queue) => queue.length === 10)).toBe(true);
   const mean = counts.reduce((sum, count) => sum + count, 0) / counts.length;
-  // M/D/1 at 80 %: each server has 0.8 at work and 1.6 waiting.
+  // M/D/1 at 80 % utilisation: each server has 0.8 requests in service and 1.6 waiting.
   expect(mean / 24).toBeGreaterThan(0.85);
   expect(mean / 24).toBeLessThan(1.15);
   expect(queuesAt(outcome, 100)).toBe(outcome.queues.at(-1));
 });
 
-test('policies with equal times are not called best and worst', () => {
+test('policies with equal latencies are reported as tied', () => {
   const told = (change: Partial<Run>) => {
     const run = { ...start, ...change };
     return sentence(policies.map((policy) => ({ policy, p99: p99(policy, run) })));
@@ -51,7 +51,7 @@ test('policies with equal times are not called best and worst', () => {
   expect(tied).toMatch(/“round robin”, .* are best .* “random” is worst/);
 });
 
-test('a moment is told by its longest queue and its idle servers', () => {
+test('the summary of a moment gives the longest queue and the idle servers', () => {
   expect(momentSentence(queuesAt(outcomeOf('round robin', start), 75))).toMatch(
     /152\srequests, and 2 of 10 are idle/,
   );

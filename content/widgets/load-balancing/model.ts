@@ -3,26 +3,26 @@ import { evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.
 import type { Design } from '../../../src/lab/model/design.ts';
 import { simulate } from '../../../src/lab/engine/simulate.ts';
 
-/** How many requests are measured: as many as can be played again for every step of a slider. */
+/** Few enough to simulate again on every slider step. */
 const requests = 8000;
-/** With this one, so few requests tell nearly what a hundred times as many do. */
+/** With this seed, the results are close to those of a run a hundred times as long. */
 const seed = 6;
 
 export const knobs = {
-  /** Percent of what all servers can do. */
+  /** Percentage of the total capacity. */
   load: numberKnob(70, evenly(10, 98, 2)),
   servers: wholeKnob(10, 2, 16),
-  /** Percent of the requests that take 2 s where the others take 10 ms. */
+  /** Percentage of requests that take 2 s instead of 10 ms. */
   slow: numberKnob(1, [0, 0.1, 0.2, 0.5, 1, 2, 3, 5]),
-  /** Servers that are half as fast. */
+  /** The number of servers that run at half speed. */
   weak: wholeKnob(0, 0, 4),
-  /** The moment that is shown, in percent of the run. */
+  /** The time shown, as a percentage of the run. */
   at: numberKnob(75, evenly(0, 100, 0.5)),
 };
 export type State = StateOf<typeof knobs>;
 export type Run = Omit<State, 'at'>;
 
-/** As the lab calls them. */
+/** The lab's name for each policy. */
 const ways = {
   'round robin': 'round-robin',
   random: 'random',
@@ -34,20 +34,22 @@ export const policies = Object.keys(ways) as Policy[];
 
 const [shortMs, longMs] = [10, 2_000];
 
-/** So many moments of a run are kept, evenly from its beginning to its end. */
+/** The number of evenly spaced samples taken during a run. */
 const moments = 200;
 
 export interface Outcome {
   policy: Policy;
-  /** The times that half of the requests keep within, and 99 %, in seconds. */
+  /** Latency percentiles, in seconds. */
   median: number;
   p99: number;
   seconds: number;
-  /** At each moment, how many requests are at each server, waiting or being served. */
+  /** For each sample, the number of requests at each server, waiting or in service. */
   queues: readonly (readonly number[])[];
 }
 
-/** The lab plays the same requests for every policy; a server works on one at a time. */
+/**
+ * Runs the lab's simulator with the same requests for every policy. A server handles one request at a time.
+ */
 export function outcomeOf(policy: Policy, { load, servers, slow, weak }: Run): Outcome {
   const few = Math.min(weak, servers);
   const meanMs = shortMs + (slow / 100) * (longMs - shortMs);
@@ -67,7 +69,7 @@ export function outcomeOf(policy: Policy, { load, servers, slow, weak }: Run): O
   };
 }
 
-/** At a moment in percent of the run. */
+/** `at` is a percentage of the run. */
 export const queuesAt = ({ queues }: Outcome, at: number): readonly number[] =>
   queues[Math.max(0, Math.round((at / 100) * queues.length) - 1)] ?? [];
 

@@ -4,7 +4,7 @@ import type { Policy } from './model.ts';
 
 const seconds = (value: number): string => duration(value, 2);
 
-/** Which policy is best and which is worst, if their times differ as they are told. */
+/** Names the best and the worst policy, unless their p99 latencies round to the same value. */
 export function sentence(outcomes: readonly { policy: Policy; p99: number }[]): string {
   const order = outcomes.toSorted((a, b) => a.p99 - b.p99);
   const [least, most] = [order[0]?.p99 ?? 0, order.at(-1)?.p99 ?? 0];
@@ -25,7 +25,7 @@ export function sentence(outcomes: readonly { policy: Policy; p99: number }[]): 
   return `${same} ${judged} ${those(least)} best with ${seconds(least)}, and ${those(most)} worst with ${seconds(most)}. ${two}`;
 }
 
-/** How unevenly the requests are spread at one moment. */
+/** Describes how unevenly the requests are spread at one moment. */
 export function momentSentence(counts: readonly number[]): string {
   const idle = counts.filter((count) => count === 0).length;
   if (idle === counts.length) return 'At this moment all servers are idle.';

@@ -14,11 +14,11 @@ const share = (value: number) => percent(value / 100);
 const seconds = (value: number) => duration(value, 2);
 
 interface Shown {
-  /** One policy alone, in place of all four. */
+  /** Shows only this policy instead of all four. */
   only?: Policy;
 }
 
-/** Four policies side by side, with the same arrivals: who waits where, and how long. */
+/** Four load-balancing policies side by side, with the same arrivals: queue lengths and latencies. */
 export function LoadBalancing({ only, ...start }: Start<typeof knobs> & Shown) {
   const widget = useWidget('load-balancing', knobs, start);
   const { state, bind, set } = widget;
@@ -70,7 +70,7 @@ export function LoadBalancing({ only, ...start }: Start<typeof knobs> & Shown) {
 interface PanelProps {
   outcome: Outcome;
   counts: readonly number[];
-  /** The longest queue of all panels: they share one scale. */
+  /** The longest queue in any panel, so that all panels share one scale. */
   most: number;
   weak: number;
 }

@@ -3,12 +3,12 @@ import { freeRate, lockLimit, play, type State } from './model.ts';
 
 const start: State = { mode: 'lock', threads: 8, heldUs: 1, outsideUs: 3, stripes: 1, hot: 0 };
 
-test('one lock that is held for a microsecond lets a million a second through, however many threads there are', () => {
+test('a lock held for 1 µs limits throughput to a million per second, however many threads there are', () => {
   for (const threads of [8, 16, 64]) expect(play({ ...start, threads }).rate).toBeCloseTo(1, 1);
   expect(play({ ...start, threads: 64, heldUs: 0.1, outsideUs: 0.5 }).rate).toBeCloseTo(10, 0);
 });
 
-test('sixteen locks help eight threads to nearly all that they can do, unless half of the turns want one key', () => {
+test('16 lock stripes give eight threads nearly full throughput, unless half of the operations use one key', () => {
   const striped = { ...start, stripes: 16 };
   expect(play(striped).rate / freeRate(striped)).toBeGreaterThan(0.9);
   const hot = { ...striped, threads: 64, hot: 50 };
@@ -17,7 +17,7 @@ test('sixteen locks help eight threads to nearly all that they can do, unless ha
   expect(play({ ...hot, hot: 0 }).rate).toBeGreaterThan(3 * play(hot).rate);
 });
 
-test('alone, nobody waits and nothing is done twice, with a lock or without', () => {
+test('a single thread never waits or retries, in either mode', () => {
   for (const mode of ['lock', 'optimistic'] as const) {
     const { rate, waiting, wasted } = play({ ...start, mode, threads: 1 });
     expect([waiting, wasted]).toEqual([0, 0]);
@@ -25,7 +25,7 @@ test('alone, nobody waits and nothing is done twice, with a lock or without', ()
   }
 });
 
-test('without a lock more threads waste more work and finish no more', () => {
+test('with compare-and-swap, more threads waste more work without raising throughput', () => {
   const many = play({ ...start, mode: 'optimistic', threads: 32 });
   const few = play({ ...start, mode: 'optimistic', threads: 4 });
   expect(many.wasted).toBeGreaterThan(2 * few.wasted);
@@ -33,7 +33,7 @@ test('without a lock more threads waste more work and finish no more', () => {
   expect(many.rate).toBeLessThanOrEqual(1.01);
 });
 
-test('one thread does one thing at a time, and two never hold one lock together', () => {
+test('a thread’s intervals never overlap, and two threads never hold the same lock', () => {
   const { stretches } = play(start);
   const overlaps = (list: readonly { from: number; to: number }[]) =>
     list
@@ -44,7 +44,7 @@ test('one thread does one thing at a time, and two never hold one lock together'
     expect(overlaps(stretches.filter((one) => one.thread === thread)), `thread ${thread}`).toBe(false);
 });
 
-test('threads that are ready at the same time take turns by lot, with a lock or without', () => {
+test('ties between ready threads are broken randomly, in either mode', () => {
   for (const mode of ['lock', 'optimistic'] as const) {
     const { stretches } = play({ ...start, mode, threads: 12, outsideUs: 0 });
     const done = stretches.filter(({ is }) => is === 'inside');

@@ -4,20 +4,23 @@ import { seededRandom } from '../../../src/figures/parts/random.ts';
 
 export const knobs = {
   mode: choiceKnob('lock', ['lock', 'optimistic']),
-  /** Each on a core of its own. */
+  /** Each thread has its own core. */
   threads: { ...wholeKnob(8, 1, 64), steps: [...evenly(1, 12, 1), 16, 20, 24, 32, 48, 64] },
-  /** Inside the lock, or from the read to the compare-and-swap. */
+  /** Time in the critical section, or from the read to the compare-and-swap. */
   heldUs: numberKnob(1, decades(0.1, 10)),
-  /** Between two turns, on average. */
+  /** Mean time between two operations. */
   outsideUs: numberKnob(3, [0, ...decades(0.5, 100)]),
-  /** Locks, or records; keys are spread over them evenly. */
+  /** The number of locks or records. Keys are spread evenly over them. */
   stripes: { ...wholeKnob(1, 1, 64), steps: [1, 2, 4, 8, 16, 32, 64] },
-  /** Percent of the turns that are about one and the same key. */
+  /** Percentage of operations on one hot key. */
   hot: numberKnob(0, evenly(0, 100, 5)),
 };
 export type State = StateOf<typeof knobs>;
 
-/** What a thread does for a while: its own work, waiting for a lock, work under it, or work that has to be done again. */
+/**
+ * One thread's activity over a period: other work, waiting for a lock, the critical section, or a failed
+ * attempt.
+ */
 export interface Stretch {
   thread: number;
   from: number;
@@ -26,22 +29,25 @@ export interface Stretch {
 }
 
 export interface Outcome {
-  /** Finished turns a microsecond, all threads together. */
+  /** Completed operations per microsecond, over all threads. */
   rate: number;
-  /** Shares of all threads' time. */
+  /** Fractions of the total thread time. */
   waiting: number;
   wasted: number;
   stretches: Stretch[];
 }
 
-/** Turns that are played: enough for two digits, few enough for every step of a slider. */
+/** Enough for two significant digits, and few enough to simulate again on every slider step. */
 const turns = 2000;
 
-/** Threads that take turns; each turn picks its stripe, and the time between is exponential. The same for the same state. */
+/**
+ * Each operation picks a stripe, and the time between operations is exponential. Deterministic for a given
+ * state.
+ */
 export function play(state: State): Outcome {
   const { threads, heldUs } = state;
   const draw = dice(state);
-  // When a thread asks for its lock, or when it compares, which is so much after it read.
+  // A lock is requested at the start of an operation, but a compare-and-swap happens `heldUs` after the read.
   const lead = state.mode === 'optimistic' ? heldUs : 0;
   const book = openBook();
   const next = (thread: number, from: number): Turn => {
@@ -58,7 +64,7 @@ export function play(state: State): Outcome {
     if (!turn) break;
     const since = free[turn.stripe] ?? 0;
     if (lead > 0 && since > turn.at - heldUs + 1e-9) {
-      // Somebody else has swapped since it read: all of it again, at once.
+      // Another thread has swapped since this one read, so it retries immediately.
       book.add(thread, turn.at - heldUs, turn.at, 'wasted');
       turn.at += heldUs;
       continue;
@@ -73,7 +79,7 @@ export function play(state: State): Outcome {
   }
   const all = end * threads;
   const { waiting, wasted } = book.sums;
-  // A lucky run may do a little more than is possible in the long run.
+  // A finite run can slightly exceed the long-run maximum by chance.
   const rate = Math.min(done / end, freeRate(state));
   return { rate, waiting: waiting / all, wasted: wasted / all, stretches: book.stretches };
 }
@@ -83,7 +89,7 @@ interface Turn {
   stripe: number;
 }
 
-/** Whoever is ready first goes first: a lock is handed on in the order of asking. Ties are decided by lot. */
+/** Picks the thread that is ready first, so locks are granted in FIFO order. Ties are broken randomly. */
 function first(ready: readonly Turn[], lot: () => number): number {
   let [best, earliest, ties] = [0, Infinity, 0];
   ready.forEach(({ at }, thread) => {
@@ -95,7 +101,7 @@ function first(ready: readonly Turn[], lot: () => number): number {
   return best;
 }
 
-/** Chance: how long a thread stays away, which stripe its next turn is about, and who of several goes first. */
+/** Random draws for the time outside the lock, the next stripe and tie-breaking. */
 function dice({ outsideUs, hot, stripes }: State) {
   const random = seededRandom(3);
   return {
@@ -105,7 +111,7 @@ function dice({ outsideUs, hot, stripes }: State) {
   };
 }
 
-/** Stretches as they come, the first few thousand of them kept, and the sum of each kind. */
+/** Records the first 4,000 intervals, and the total time of each kind. */
 function openBook() {
   const stretches: Stretch[] = [];
   const sums = { outside: 0, waiting: 0, inside: 0, wasted: 0 };
@@ -117,9 +123,12 @@ function openBook() {
   return { stretches, sums, add };
 }
 
-/** Finished turns a microsecond if nobody were ever in another's way. */
+/** Operations per microsecond without contention. */
 export const freeRate = ({ threads, heldUs, outsideUs }: State): number => threads / (heldUs + outsideUs);
 
-/** The most that the busiest lock lets through, in turns a microsecond; compare-and-swap cannot do better. */
+/**
+ * The most operations per microsecond that the busiest lock allows. The same limit applies to
+ * compare-and-swap.
+ */
 export const lockLimit = ({ heldUs, stripes, hot }: State): number =>
   1 / (heldUs * (hot / 100 + (1 - hot / 100) / stripes));

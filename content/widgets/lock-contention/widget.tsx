@@ -10,14 +10,14 @@ import { freeRate, knobs, lockLimit, play, type Outcome, type State, type Stretc
 
 const us = (value: number) => (value === 0 ? 'none' : duration(value / 1e6, 2));
 const perSecond = (rate: number) => `${rounded(rate * 1e6, 2)}/s`;
-/** What a thread does again and again: a turn with a lock, or an update without one. */
+/** The label for the operations in each mode. */
 const turns = ({ mode }: State) => (mode === 'lock' ? 'turns' : 'updates');
 const modes = [
   ['lock', 'lock'],
   ['optimistic', 'compare-and-swap'],
 ] as const;
 
-/** Threads that want the same thing: who works, who waits, and what more locks are worth. */
+/** Lock contention: which threads work or wait, and how much lock striping helps. */
 export function LockContention(start: Start<typeof knobs>) {
   const widget = useWidget('lock-contention', knobs, start);
   const { state, bind, set } = widget;
@@ -56,7 +56,7 @@ const looks: Record<Stretch['is'], Pick<Span, 'hue' | 'look'>> = {
 };
 const mostDrawn = 10;
 
-/** The first threads, some turns after the beginning. */
+/** A timeline of the first threads, after a short warm-up. */
 function Threads({ state, outcome: { stretches } }: { state: State; outcome: Outcome }) {
   const turn = state.heldUs + state.outsideUs;
   const from = 4 * turn;
@@ -83,7 +83,7 @@ function Threads({ state, outcome: { stretches } }: { state: State; outcome: Out
   );
 }
 
-/** What the same threads get done with fewer and more locks. */
+/** Throughput of the same threads with different numbers of stripes. */
 function Rates({ state, outcome }: { state: State; outcome: Outcome }) {
   const free = freeRate(state);
   const counts = [...new Set([1, 4, 16, 64, state.stripes])].sort((a, b) => a - b);

@@ -1,7 +1,7 @@
-/** Rows that a page has room for; as many as a memtable has. */
+/** Rows per page; the same as the size of the memtable. */
 export const pageSize = 4;
 
-/** A page: its place on the disk, the lowest key that belongs there, and the keys that are there, in order. */
+/** A leaf page: its position on disk, its lower key bound and its sorted keys. */
 export interface Page {
   id: number;
   from: number;
@@ -9,36 +9,39 @@ export interface Page {
 }
 
 /**
- * The lowest pages of a B-tree as they are on the disk, in the order of their keys, and the one page in memory.
- * The pages above, which know where each of these begins, are in memory too, and count as nothing.
+ * The leaf pages on disk, in key order, and the one cached page. Internal pages are assumed to be in memory
+ * and cost nothing.
  */
 export interface Tree {
   disk: readonly Page[];
   held: Page;
-  /** Whether the page in memory has something that the disk has not. */
+  /** Whether the cached page has changes that are not on disk. */
   changed: boolean;
 }
 
-/** What one step did with the disk, by the pages’ ids. */
+/** The disk I/O of one operation, by page ID. */
 export interface TreeDeed {
   read?: number;
   written: readonly number[];
-  /** The page that was full, and the new one beside it. */
+  /** The page that was full, and its new sibling. */
   split?: readonly [full: number, added: number];
-  /** For a read: whether the key is there. */
+  /** For a read, whether the key exists. */
   found?: boolean;
 }
 
 const first: Page = { id: 1, from: 0, keys: [] };
 export const emptyTree: Tree = { disk: [first], held: first, changed: false };
 
-/** Looks for a key; at most one page is read, and one that was changed is written to make room for it. */
+/** Looks up a key. Reads at most one page, and writes the evicted page if it is dirty. */
 export function readTree(tree: Tree, key: number): { tree: Tree; did: TreeDeed } {
   const fetched = fetchPage(tree, key);
   return { tree: fetched.tree, did: { ...fetched.did, found: fetched.tree.held.keys.includes(key) } };
 }
 
-/** Puts a key into its page, in memory. A full page is split, and the half without the key written at once. */
+/**
+ * Inserts a key into its cached page. A full page is split, and the half without the key is written
+ * immediately.
+ */
 export function writeTree(tree: Tree, key: number): { tree: Tree; did: TreeDeed } {
   const { tree: ready, did } = fetchPage(tree, key);
   const keys = [...new Set([...ready.held.keys, key])].sort((a, b) => a - b);
@@ -56,7 +59,10 @@ function fetchPage({ disk, held, changed }: Tree, key: number): { tree: Tree; di
   };
 }
 
-/** In halves; but a key above all others begins a page of its own, as in PostgreSQL and InnoDB: then pages fill up. */
+/**
+ * Splits a page in half, except that a new highest key starts its own page. As in PostgreSQL and InnoDB, this
+ * keeps pages full under sequential inserts.
+ */
 function split({ disk, held }: Tree, keys: readonly number[], key: number, did: TreeDeed) {
   const isLast = held.id === disk.at(-1)?.id && key === keys.at(-1);
   const middle = isLast ? pageSize : Math.ceil(keys.length / 2);

@@ -1,46 +1,52 @@
-/** Rows in memory that are written out as one file. */
+/** The number of rows at which the memtable is flushed to a file. */
 export const memtableSize = 4;
 
-/** A row as it was written in some turn; the same key may have been written again later. */
+/** One version of a row. A later operation may overwrite the same key. */
 export interface Row {
   key: number;
   turn: number;
 }
 
-/** A file of rows in the order of their keys; never changed. */
+/** An immutable file of rows, sorted by key. */
 export interface File {
   id: number;
   rows: readonly Row[];
 }
 
-/** A log-structured merge tree of two levels (O’Neil et al., 1996): new files, and one that they are merged into. */
+/**
+ * A two-level log-structured merge tree (O’Neil et al., 1996): flushed files, and one file that they are
+ * merged into.
+ */
 export interface Lsm {
   memtable: readonly Row[];
-  /** The newest first. */
+  /** Newest first. */
   fresh: readonly File[];
   merged?: File;
-  /** How many files there ever were. */
+  /** The number of files created so far. */
   made: number;
 }
 
-/** What one step did with the disk. */
+/** The disk I/O of one operation. */
 export interface LsmDeed {
-  /** For a read: the files looked into, in turn, and whether the key was in the last, or in memory. */
+  /**
+   * For a read: the files searched, in order, and whether the key was found in the last one or in the
+   * memtable.
+   */
   looked: readonly number[];
   found?: boolean;
-  /** The file that the memtable became. */
+  /** The file that the memtable was flushed to. */
   flushed?: File;
-  /** The files that were merged, and what they became. */
+  /** The input files of a compaction, and its output. */
   gone: readonly File[];
   into?: File;
 }
 
 export const emptyLsm: Lsm = { memtable: [], fresh: [], made: 0 };
 
-/** All files, in the order in which a read goes through them. */
+/** All files, in the order in which a read searches them. */
 export const filesOf = ({ fresh, merged }: Lsm): readonly File[] => (merged ? [...fresh, merged] : fresh);
 
-/** Looks for a key in memory, then from the newest file to the oldest, until it is found. */
+/** Searches the memtable, then the files from newest to oldest, until the key is found. */
 export function readLsm(lsm: Lsm, key: number): { lsm: Lsm; did: LsmDeed } {
   const has = (rows: readonly Row[]) => rows.some((row) => row.key === key);
   if (has(lsm.memtable)) return { lsm, did: { looked: [], found: true, gone: [] } };
@@ -50,7 +56,10 @@ export function readLsm(lsm: Lsm, key: number): { lsm: Lsm; did: LsmDeed } {
   return { lsm, did: { looked, found: place >= 0, gone: [] } };
 }
 
-/** Puts a row into memory, whatever is on the disk. Full, it becomes a file; the `together`th file is merged with all. */
+/**
+ * Writes a row to the memtable without reading the disk. A full memtable is flushed, and once there are
+ * `together` flushed files, all files are compacted into one.
+ */
 export function writeLsm(lsm: Lsm, row: Row, together: number): { lsm: Lsm; did: LsmDeed } {
   const memtable = [...lsm.memtable.filter(({ key }) => key !== row.key), row];
   if (memtable.length < memtableSize) return { lsm: { ...lsm, memtable }, did: { looked: [], gone: [] } };
@@ -65,7 +74,7 @@ export function writeLsm(lsm: Lsm, row: Row, together: number): { lsm: Lsm; did:
   };
 }
 
-/** Of each key the newest row. */
+/** Keeps the newest version of each key. */
 function newest(files: readonly File[]): Row[] {
   const rows = inOrder(files.flatMap((file) => file.rows));
   return rows.filter(({ key, turn }) => rows.every((row) => row.key !== key || row.turn <= turn));

@@ -25,7 +25,7 @@ test('both engines find exactly what was written, and no page holds more than fo
   }
 });
 
-test('a read finds the newest row first, and a key that is nowhere costs a look into every file', () => {
+test('a read finds the newest version first, and a missing key searches every file', () => {
   const turns = turnsIn('w1+w2+w3+w4+w1+w5+w6+w7+w8+w9+w10+w11');
   const looked = (key: number) => play([...turns, { does: 'read', key }], 4).did?.lsm.looked;
   expect(looked(1)).toEqual([3, 2]);
@@ -33,7 +33,7 @@ test('a read finds the newest row first, and a key that is nowhere costs a look 
   expect(looked(99)).toEqual([3, 2, 1]);
 });
 
-test('a merge keeps the newest row of each key, and writes all of them again', () => {
+test('compaction keeps the newest version of each key and rewrites all rows', () => {
   const { lsm, counts, did } = play(turnsIn('w1+w2+w3+w4+w1+w2+w3+w5'), 2);
   expect(filesOf(lsm)).toHaveLength(1);
   expect(did?.lsm.into?.rows.map(({ key, turn }) => [key, turn])).toEqual([
@@ -46,32 +46,32 @@ test('a merge keeps the newest row of each key, and writes all of them again', (
   expect(counts.written.lsm).toBe(4 + 4 + 5);
 });
 
-test('keys in order fill the pages, and each is written once', () => {
+test('sequential keys fill the pages, and each page is written once', () => {
   const turns = Array.from({ length: 40 }, (_, key): Turn => ({ does: 'write', key }));
   const { tree, counts } = play(turns, 4);
   expect(tree.disk.slice(0, -1).every(({ keys }) => keys.length === pageSize)).toBe(true);
   expect(counts.written.tree).toBe(36);
 });
 
-test('the widget begins where three files are looked into for one key', () => {
+test('the widget starts at a read that searches three files', () => {
   const { did } = play(scattered.slice(0, knobs.at.start), knobs.together.start);
   expect([did?.lsm.looked, did?.tree.read, did?.tree.found]).toEqual([[3, 2, 1], 1, true]);
   expect(both(scattered.slice(0, 16), 4)).toEqual({ tree: [3.3, 0.5, 1.5], lsm: [1, 1.3, 1.1] });
 });
 
-test('what the lesson says of all forty turns', () => {
+test('the amplifications after all 40 operations match the lesson', () => {
   expect(both(scattered, 4)).toEqual({ tree: [4.1, 0.7, 1.2], lsm: [1.4, 1.3, 1.2] });
   expect(both(scattered, 2).lsm).toEqual([2.4, 0.9, 1.1]);
   expect(both(streamIn({ keys: 'rising', own: '' }), 4).tree).toEqual([1.9, 0.7, 1.1]);
 });
 
-test('a stream in a link is read as it was told, and nothing else is', () => {
+test('a workload round-trips through a link, and invalid values are rejected', () => {
   expect(textOf(turnsIn('w42+r7+w0'))).toBe('w42+r7+w0');
   for (const wrong of ['w100', 'x1', 'w1+', 'w1 r2', Array(61).fill('w1').join('+')])
     expect(knobs.own.read(wrong), wrong).toBe(undefined);
 });
 
-test('half of a page is said to move only where more than the new key does', () => {
+test('the summary says that half a page moves only if more than the new key moves', () => {
   const rising = streamIn({ keys: 'rising', own: '' });
   for (const stream of [rising, scattered])
     for (let at = 1; at <= stream.length; at += 1) {
@@ -86,7 +86,7 @@ test('half of a page is said to move only where more than the new key does', () 
   );
 });
 
-test('every turn of every stream can be told', () => {
+test('the summaries cover a split, a missing key and an empty workload', () => {
   expect(treeSays(play(turnsIn('w1+w2+w3+w5+w4'), 4))).toBe(
     'Page 1 is already in memory. It is full, so half of it moves to a new page, 2. Page 1 is written to disk; the other stays in memory, with 4.',
   );

@@ -4,10 +4,10 @@ import { seededRandom } from '../../../src/figures/parts/random.ts';
 import { emptyTree, pageSize, readTree, writeTree, type Tree, type TreeDeed } from './b-tree.ts';
 import { emptyLsm, filesOf, readLsm, writeLsm, type Lsm, type LsmDeed } from './lsm-tree.ts';
 
-/** The reader’s own stream cannot be longer. */
+/** The maximum length of a custom workload. */
 export const mostTurns = 60;
 
-/** Turns as text, `w42+r17`: 42 is written, then 17 is read. Keys are 0 to 99. */
+/** Operations as text: `w42+r17` writes 42, then reads 17. Keys range from 0 to 99. */
 const turnsKnob: Knob<string> = {
   start: '',
   holds: (value): value is string =>
@@ -20,15 +20,15 @@ const turnsKnob: Knob<string> = {
 
 export const knobs = {
   keys: choiceKnob('scattered', ['scattered', 'rising', 'few', 'own']),
-  /** New files that are merged into one, with the one from before. */
+  /** The number of flushed files that triggers a compaction. */
   together: wholeKnob(4, 2, 6),
-  /** Turns taken. */
+  /** The number of operations done. */
   at: wholeKnob(16, 0, mostTurns),
   own: turnsKnob,
 };
 export type State = StateOf<typeof knobs>;
 
-/** One turn of the stream: a key is written, or read. */
+/** A read or write of one key. */
 export interface Turn {
   does: 'write' | 'read';
   key: number;
@@ -46,7 +46,9 @@ export const textOf = (turns: readonly Turn[]): string =>
 
 const lengthOfStream = 40;
 
-/** A stream in which each fourth turn reads a key that was written before, and the others write what `next` says. */
+/**
+ * Generates a workload in which every fourth operation reads an existing key. `next` picks the keys to write.
+ */
 function streamOf(seed: number, next: (random: () => number, written: readonly number[]) => number): Turn[] {
   const random = seededRandom(seed);
   const written: number[] = [];
@@ -64,11 +66,11 @@ const streams = {
   few: streamOf(5, (random) => 10 + 11 * Math.floor(random() * 8)),
 };
 
-/** The stream of a state: one of three, or the reader’s own. */
+/** One of the three preset workloads, or the reader’s own. */
 export const streamIn = ({ keys, own }: Pick<State, 'keys' | 'own'>): readonly Turn[] =>
   keys === 'own' ? turnsIn(own) : streams[keys];
 
-/** What has been done since the beginning: rows written to the disk, and pages or files looked into by reads. */
+/** Running totals, including the rows written to disk and the pages or files searched by reads. */
 export interface Counts {
   writes: number;
   reads: number;
@@ -76,7 +78,7 @@ export interface Counts {
   looked: { tree: number; lsm: number };
 }
 
-/** Both engines after a turn, and what that turn did. */
+/** The state of both engines after an operation, and the I/O that it caused. */
 export interface Moment {
   turn?: Turn;
   tree: Tree;
@@ -91,7 +93,7 @@ const begin: Moment = {
   counts: { writes: 0, reads: 0, written: { tree: 0, lsm: 0 }, looked: { tree: 0, lsm: 0 } },
 };
 
-/** Both engines after all of the turns. */
+/** Applies the operations to both engines. */
 export const play = (turns: readonly Turn[], together: number): Moment =>
   turns.reduce((now, turn, index) => next(now, turn, index, together), begin);
 
@@ -105,7 +107,7 @@ function next(before: Moment, turn: Turn, index: number, together: number): Mome
   return { turn, tree: tree.tree, lsm: lsm.lsm, did, counts: counted(before.counts, isRead, did) };
 }
 
-/** A page is written whole, whatever is in it; a file has no empty places. */
+/** A page is always written in full, even if partly empty. A file has no empty slots. */
 function counted(
   { writes, reads, written, looked }: Counts,
   isRead: boolean,
@@ -123,11 +125,11 @@ function counted(
   };
 }
 
-/** One engine’s three amplifications; undefined where nothing has been written, or read. */
+/** Write, read and space amplification of one engine; `undefined` before the first write or read. */
 export interface Amplification {
   written: number | undefined;
   looked: number | undefined;
-  /** Rows’ room on the disk for each key that is there. */
+  /** Row slots on disk per stored key. */
   room: number | undefined;
 }
 

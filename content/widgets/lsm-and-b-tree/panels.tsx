@@ -11,7 +11,7 @@ interface PanelProps {
   playing: boolean;
 }
 
-/** The B-tree’s page in memory, and its pages on the disk in the order of their keys. */
+/** The B-tree’s cached page, and its pages on disk in key order. */
 export function TreePanel({ moment, playing }: PanelProps) {
   const { tree, did, turn } = moment;
   const { read, written = [], split } = did?.tree ?? {};
@@ -49,7 +49,7 @@ export function TreePanel({ moment, playing }: PanelProps) {
   );
 }
 
-/** The memtable, the new files, and the one that earlier ones were merged into. */
+/** The memtable, the flushed files and the compacted file. */
 export function LsmPanel({ moment, playing }: PanelProps) {
   const { lsm, did, turn } = moment;
   const { looked = [], found, flushed, gone = [], into } = did?.lsm ?? {};
@@ -100,11 +100,11 @@ export function LsmPanel({ moment, playing }: PanelProps) {
 }
 
 interface Cell {
-  /** Told apart by this while it moves. */
+  /** Identifies the cell during animation. */
   id: string;
   key: number;
   isAsked: boolean;
-  /** No longer true: the key was written again. */
+  /** The key has since been overwritten. */
   isOld?: boolean;
 }
 
@@ -112,10 +112,10 @@ interface BoxProps {
   name: string;
   note?: string | undefined;
   look?: 'read' | 'written' | 'gone' | undefined;
-  /** What is here is not what is in memory. */
+  /** The page in memory is newer than this one. */
   isOld?: boolean;
   cells: readonly Cell[];
-  /** So many places, even if empty. */
+  /** The number of slots to draw, including empty ones. */
   room?: number;
 }
 
@@ -157,7 +157,7 @@ function Panel({ name, says, playing, children }: FrameProps) {
   );
 }
 
-/** The turn in which each key was last written. */
+/** Maps each key to the index of the operation that last wrote it. */
 function newestTurns({ lsm }: Moment): Map<number, number> {
   const rows = [...lsm.memtable, ...filesOf(lsm).flatMap((file) => file.rows)];
   return new Map(rows.toSorted((a, b) => a.turn - b.turn).map(({ key, turn }) => [key, turn]));

@@ -19,10 +19,12 @@ const choices = [
   ['own', 'your own'],
 ] as const;
 
-/** Between two turns while playing, in ms: long enough to see what moves. */
+/** The interval between operations during playback; long enough to follow the animation. */
 const playMs = 1200;
 
-/** The same writes and reads in a B-tree and in an LSM tree: what each reads, writes and merges, and what it comes to. */
+/**
+ * The same workload on a B-tree and an LSM tree: the I/O of each operation, and the resulting amplification.
+ */
 export function LsmAndBTree(start: Start<typeof knobs>) {
   const widget = useWidget('lsm-and-b-tree', knobs, start);
   const { state, bind, set } = widget;
@@ -84,13 +86,13 @@ const keyFor = (does: Turn['does'], add: (turn: Turn) => void) => (text: string)
   if (/^\d\d?$/.test(text)) add({ does, key: Number(text) });
 };
 
-/** What has been done so far, and then the reader’s turn: from here on the stream is their own. */
+/** Appends the reader’s operation to those done so far, and switches to this custom workload. */
 function withOwn(stream: readonly Turn[], at: number, turn: Turn): Partial<State> {
   const own = textOf([...stream.slice(0, at), turn]);
   return turnsIn(own).length > mostTurns ? {} : { keys: 'own', own, at: at + 1 };
 }
 
-/** All turns in a row, the last one taken marked. */
+/** All operations in a row, with the latest one highlighted. */
 function Stream({ turns, at }: { turns: readonly Turn[]; at: number }) {
   const name = ({ does, key }: Turn) => `${does} ${key}`;
   const last = turns[at - 1];

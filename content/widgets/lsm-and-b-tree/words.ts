@@ -2,7 +2,7 @@ import { listed } from '../../../src/figures/parts/listed.ts';
 import { counted, rounded } from '../../../src/figures/parts/quantity.ts';
 import { amplifications, type Moment } from './model.ts';
 
-/** What the B-tree did in the last turn. */
+/** Describes what the B-tree did in the last operation. */
 export function treeSays({ turn, tree, did }: Moment): string {
   if (!turn || !did) return 'Nothing has been done yet. One page is in memory.';
   const { read, written, split, found } = did.tree;
@@ -17,7 +17,7 @@ export function treeSays({ turn, tree, did }: Moment): string {
       ...fetched,
       found ? `It contains ${turn.key}.` : `It does not contain ${turn.key}, so no page does.`,
     ]);
-  // Above all others, a key takes none of them along.
+  // A new highest key moves to the new page alone.
   if (split && tree.held.id === split[1] && tree.held.keys.length === 1)
     return told([
       ...fetched,
@@ -32,7 +32,7 @@ export function treeSays({ turn, tree, did }: Moment): string {
   ]);
 }
 
-/** What the LSM tree did in the last turn. */
+/** Describes what the LSM tree did in the last operation. */
 export function lsmSays({ turn, lsm, did }: Moment): string {
   if (!turn || !did) return 'Nothing has been done yet. The memtable is empty.';
   const { looked, found, flushed, gone, into } = did.lsm;
@@ -53,7 +53,7 @@ export function lsmSays({ turn, lsm, did }: Moment): string {
   ]);
 }
 
-/** What all of it comes to: who writes more, and who looks at more. */
+/** Compares the write and read amplification of the two engines. */
 export function sumSays(moment: Moment): string {
   const { writes, reads } = moment.counts;
   const { tree, lsm } = amplifications(moment);

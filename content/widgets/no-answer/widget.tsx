@@ -4,12 +4,12 @@ import './widget.css';
 interface Cause {
   what: string;
   service: readonly Moment[];
-  /** Where the network loses a message. */
+  /** When the network loses a message. */
   lostAt?: number;
   arrows: readonly Arrow[];
 }
 
-/** The lanes, from the top. Time has no unit here: only the order counts. */
+/** Lane indexes, from the top. Time has no unit here; only the order matters. */
 const [shop, network, service] = [0, 1, 2];
 const request: Arrow = { from: [shop, 2], to: [service, 22], hue: 'own' };
 const charge: Moment = { at: 32, hue: 'own', name: 'charges', side: 'below' };
@@ -33,7 +33,7 @@ const waiting: Lane = {
   ],
 };
 
-/** Five histories of a request that look the same to its sender. It has nothing to change, and needs no script. */
+/** Five causes of a timeout that look the same to the sender. This figure is static and needs no script. */
 export function NoAnswer() {
   return (
     <div class="figure-body no-answer">

@@ -6,15 +6,15 @@ const two: State = { ...one, servers: 2 };
 const halved: State = { ...one, workMs: 100 };
 const ms = (state: State, rate: number) => Math.round(timeAt(state, rate) * 1000);
 
-test('alone, a request takes its work, however many servers there are', () => {
+test('without load, latency equals the service time for any number of servers', () => {
   expect([one, two, halved].map((state) => ms(state, 0))).toEqual([200, 200, 100]);
 });
 
-test('a second server and half of the work both lift the limit from 5 to 10 a second', () => {
+test('a second server and half the service time both raise capacity from 5 to 10 per second', () => {
   expect([one, two, halved].map(limitOf)).toEqual([5, 10, 10]);
   expect(timeAt(one, rush)).toBe(Infinity);
 });
 
-test('in the rush two servers take 256 ms, and one with half of the work 175', () => {
+test('at peak load, latency is 256 ms with two servers and 175 ms with half the service time', () => {
   expect([two, halved].map((state) => ms(state, rush))).toEqual([256, 175]);
 });

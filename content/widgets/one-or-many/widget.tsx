@@ -6,7 +6,7 @@ import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts'
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, limitOf, rush, timeAt, type State } from './model.ts';
 
-/** It begins a little to the left of none, so that the dot there leaves the times beside it legible. */
+/** Starts slightly below zero, so that the dot at zero does not cover the y-axis labels. */
 const x: Axis = {
   name: 'seat maps requested per second',
   min: -0.3,
@@ -20,7 +20,7 @@ const y: Axis = {
   print: (value) => duration(value),
 };
 
-/** How long one request takes, over how many there are: what a second server changes, and what less work does. */
+/** Latency against load: the effect of a second server, compared with that of less work per request. */
 export function OneOrMany(start: Start<typeof knobs>) {
   const widget = useWidget('one-or-many', knobs, start);
   const { state, bind } = widget;
@@ -37,7 +37,7 @@ export function OneOrMany(start: Start<typeof knobs>) {
   );
 }
 
-/** The curve to compare with, once something has been changed. */
+/** The initial curve, shown for comparison once a setting has changed. */
 const marksBefore = (before: State, now: State): Mark[] =>
   before.servers === now.servers && before.workMs === now.workMs
     ? []
@@ -79,7 +79,7 @@ function marksOf(state: State): Mark[] {
   ];
 }
 
-/** Closer together towards the end, where it turns. */
+/** Samples more densely near the capacity, where the curve bends. */
 const curve = (state: State): Point[] =>
   Array.from({ length: 100 }, (_, index): Point => {
     const rate = limitOf(state) * (1 - (1 - index / 99.5) ** 2);

@@ -8,11 +8,11 @@ const told = (state: Partial<State>) => {
   return tally(playGroup(whole), whole.at);
 };
 
-/** What consumer 1 had begun of its last batch: seconds of work, less whole batches. */
+/** The number of messages that consumer 1 processed from its last batch before crashing. */
 const begun = death.at % batch;
 
 test.each([2, 3, 4, 5, 6])(
-  'with %i consumers, a crash repeats what was not committed, or loses what was committed too early',
+  'with %i consumers, a crash duplicates uncommitted messages or loses those committed too early',
   (consumers) => {
     const all = length * partitionCount;
     expect(told({ consumers })).toEqual({ unread: 0, once: all - begun, open: 0, twice: begun, lost: 0 });
@@ -21,17 +21,17 @@ test.each([2, 3, 4, 5, 6])(
   },
 );
 
-test('a consumer that is alone leaves the rest unread', () => {
+test('when the only consumer crashes, the rest of the log stays unread', () => {
   expect(told({ consumers: 1 })).toEqual({ unread: 26, once: 4, open: 2, twice: 0, lost: 0 });
 });
 
-test('each partition has one owner, and a fifth consumer has nothing to do until another dies', () => {
+test('each partition has one owner, and a fifth consumer is idle until another crashes', () => {
   const owners = (at: number) => playGroup(stateOf({ consumers: 5, at })).map(({ owner }) => owner);
   expect(owners(death.at)).toEqual([1, 2, 3, 4]);
   expect(owners(death.at + death.noticedAfter + 1)).toEqual([5, 2, 3, 4]);
 });
 
-test('before the crash, every second each busy consumer reads one message', () => {
+test('before the crash, each active consumer reads one message per second', () => {
   for (const consumers of [1, 2, 3, 4, 5, 6])
     for (let at = 0; at <= death.at; at += 1) {
       const { unread } = told({ consumers, at });

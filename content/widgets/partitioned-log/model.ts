@@ -2,37 +2,40 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const partitionCount = 4;
-/** Messages in each partition; all of them are there from the beginning. */
+/** Messages per partition. All of them exist from the start. */
 export const length = 8;
-/** Messages that a consumer fetches at once, and for which it commits once. */
+/** Messages that a consumer fetches and commits together. */
 export const batch = 4;
-/** Consumer 1 dies after so many seconds; so much later the others get its partitions. A message takes one second. */
+/**
+ * When consumer 1 crashes, and the delay until its partitions are reassigned, in seconds. A message takes one
+ * second.
+ */
 export const death = { at: 6, noticedAfter: 3 };
 
 export const knobs = {
   consumers: wholeKnob(2, 1, 6),
-  /** When a consumer commits the offset of a batch: before it works on the messages, or after. */
+  /** Whether a consumer commits a batch's offset before or after processing it. */
   commit: choiceKnob('after', ['after', 'before']),
-  /** Seconds since the start: the moment shown. */
+  /** The time shown, in seconds. */
   at: wholeKnob(7, 0, 34),
 };
 export type State = StateOf<typeof knobs>;
 
 export interface Partition {
-  /** The consumer that has it, from 1; it may be dead. */
+  /** The assigned consumer, numbered from 1. It may have crashed. */
   owner: number;
-  /** Where the next owner goes on: the messages before this offset count as read. */
+  /** The committed offset, at which the next owner resumes. */
   committed: number;
-  /** How often each message was worked on. */
+  /** How many times each message was processed. */
   reads: number[];
-  /** Where the present owner is, and where its batch ends. */
+  /** The current owner's offset, and the end of its batch. */
   position: number;
   end: number;
 }
 
 export const isDead = (consumer: number, at: number): boolean => consumer === 1 && at >= death.at;
 
-/** A group of consumers at the moment `at`: who has what, and what has been read how often. */
+/** Simulates the consumer group up to second `at`. */
 export function playGroup({ consumers, commit, at }: State): Partition[] {
   const partitions = Array.from({ length: partitionCount }, (_, index) => ({
     owner: (index % consumers) + 1,
@@ -49,7 +52,9 @@ export function playGroup({ consumers, commit, at }: State): Partition[] {
   return partitions;
 }
 
-/** One second of a consumer: it goes on with its batch, or begins one in the partition where it has read least. */
+/**
+ * Processes one message from the current batch, or starts a batch in the partition that is furthest behind.
+ */
 function work(partitions: readonly Partition[], consumer: number, commit: State['commit']) {
   const own = partitions.filter(({ owner, position }) => owner === consumer && position < length);
   const begun = own.find(({ position, end }) => position < end);
@@ -64,7 +69,10 @@ function work(partitions: readonly Partition[], consumer: number, commit: State[
   if (partition.position === partition.end) partition.committed = partition.end;
 }
 
-/** Each partition of the dead consumer goes to the one that has fewest, which begins at the committed offset. */
+/**
+ * Reassigns each partition of the crashed consumer to the least loaded one, which resumes at the committed
+ * offset.
+ */
 function handOver(partitions: readonly Partition[], consumers: number) {
   const alive = Array.from({ length: consumers - 1 }, (_, index) => index + 2);
   const load = (consumer: number) => partitions.filter(({ owner }) => owner === consumer).length;
@@ -77,7 +85,7 @@ function handOver(partitions: readonly Partition[], consumers: number) {
 
 export type Fate = 'unread' | 'once' | 'open' | 'twice' | 'lost';
 
-/** What has become of a message; `open` is read, but not committed. Lost is what counts as read and never will be. */
+/** `open` means processed but not committed. `lost` means committed but never processed. */
 export function fateOf(partition: Partition, offset: number, at: number): Fate {
   const reads = partition.reads[offset] ?? 0;
   if (reads > 1) return 'twice';
@@ -86,7 +94,6 @@ export function fateOf(partition: Partition, offset: number, at: number): Fate {
   return offset < partition.committed && passed ? 'lost' : 'unread';
 }
 
-/** How many messages have met each fate. */
 export function tally(partitions: readonly Partition[], at: number): Record<Fate, number> {
   const sum = { unread: 0, once: 0, open: 0, twice: 0, lost: 0 };
   for (const partition of partitions)

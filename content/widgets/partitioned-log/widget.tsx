@@ -11,7 +11,9 @@ const commits = [
   ['before', 'before the work'],
 ] as const;
 
-/** A group of consumers on a partitioned log. One of them dies: what is read twice, and what by none. */
+/**
+ * A consumer group on a partitioned log. One consumer crashes, and messages are either duplicated or lost.
+ */
 export function PartitionedLog(start: Start<typeof knobs>) {
   const widget = useWidget('partitioned-log', knobs, start);
   const { state, bind, set } = widget;
@@ -80,7 +82,7 @@ function Row({ partition, index, at }: { partition: Partition; index: number; at
   );
 }
 
-/** Living consumers that have no partition. */
+/** Counts the live consumers that have no partition. */
 function idle(partitions: readonly Partition[], { consumers, at }: State): number {
   const living = Array.from({ length: consumers }, (_, index) => index + 1).filter((one) => !isDead(one, at));
   return living.filter((one) => partitions.every(({ owner }) => owner !== one)).length;

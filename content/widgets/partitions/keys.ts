@@ -2,24 +2,28 @@ import { seededRandom } from '../../../src/figures/parts/random.ts';
 
 export type Keys = 'uniform' | 'time' | 'names' | 'star';
 
-/** All that is stored, and all that is written next, are so many records. */
+/** The number of stored records, and also the number of new writes. */
 export const records = 10_000;
-/** Keys go from 0 to here; those of `time` on to twice as far, since new ones are always the highest. */
+/**
+ * Keys range from 0 to this value. `time` keys reach twice as far, because new ones are always the highest.
+ */
 export const space = 1_000_000;
-/** The one key that is hot, and the whole numbers above it that are no other's: room for its parts. */
+/** The hot key, and the gap between keys that leaves room for its salted variants. */
 export const star = 372_000;
 export const room = 100;
 
 /**
- * Of a thousand people in the United States, about so many have a surname that begins with each letter. Within seven of what
- * the census’s ten thousand commonest surnames give, weighted by their rank.
+ * Approximate US surnames per thousand people, by first letter. Each value is within seven of the
+ * rank-weighted figure for the 10,000 most common surnames in the census.
  */
 const letters = [
   35, 88, 76, 48, 19, 35, 54, 75, 4, 31, 35, 48, 93, 19, 15, 50, 2, 57, 97, 36, 2, 17, 64, 0.2, 6, 7,
 ];
 const total = letters.reduce((sum, count) => sum + count, 0);
 
-/** A name’s place in the alphabet, between 0 and 1, that a share of all names stands before. */
+/**
+ * The inverse distribution function of surnames: maps a quantile to a position in the alphabet, from 0 to 1.
+ */
 function nameAt(share: number): number {
   let left = share * total;
   const letter = letters.findIndex((count) => (left -= count) < 0);
@@ -28,13 +32,13 @@ function nameAt(share: number): number {
 
 interface Stream {
   keys: Keys;
-  /** Percent of the records that have the one hot key. */
+  /** Percentage of records that have the hot key. */
   hot: number;
-  /** The parts that it is split into. */
+  /** The number of salted keys that the hot key is split into. */
   salt: number;
 }
 
-/** The keys of the records that are stored, then of those that are written next. */
+/** Generates the keys of the stored records and of the new writes. */
 export function streamOf({ keys, hot, salt }: Stream): { stored: number[]; next: number[] } {
   const random = seededRandom(42);
   const apart = (share: number) => Math.floor((share * space) / room) * room;

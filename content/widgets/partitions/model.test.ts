@@ -6,7 +6,7 @@ const start: State = { keys: 'uniform', scheme: 'range', n: 8, hot: 20, salt: 1 
 const of = (change: Partial<State>) => partition({ ...start, ...change });
 const sum = (shares: readonly number[]) => shares.reduce((total, share) => total + share, 0);
 
-test('new times all go to the last range, however ranges are made, and a hash spreads them', () => {
+test('new timestamps all go to the last range under both range schemes, and hashing spreads them', () => {
   for (const scheme of ['range', 'split'] as const) {
     const { writes, stored, skew } = of({ keys: 'time', scheme });
     expect(writes, scheme).toEqual([0, 0, 0, 0, 0, 0, 0, 1]);
@@ -16,13 +16,13 @@ test('new times all go to the last range, however ranges are made, and a hash sp
   expect(of({ keys: 'time', scheme: 'hash' }).skew).toBeCloseTo(1.06, 2);
 });
 
-test('equal parts of the alphabet are uneven, and ranges that are split follow the names', () => {
+test('equal alphabet ranges are skewed, and dynamic splitting balances them', () => {
   expect(of({ keys: 'names' }).skew).toBeCloseTo(1.62, 2);
   expect(of({ keys: 'names', scheme: 'split' }).skew).toBeLessThan(1.06);
   expect(of({ keys: 'names', scheme: 'hash' }).skew).toBeLessThan(1.06);
 });
 
-test('neighbours lie on one partition or two in ranges, and on all eight by a hash', () => {
+test('adjacent keys span one or two range partitions, but all eight hash partitions', () => {
   for (const keys of ['uniform', 'time', 'names', 'star'] as const) {
     expect(of({ keys }).range, keys).toBe(1);
     expect(of({ keys, scheme: 'split' }).range, keys).toBeLessThanOrEqual(2);
@@ -30,7 +30,7 @@ test('neighbours lie on one partition or two in ranges, and on all eight by a ha
   }
 });
 
-test('one hot key has its share and a share of the rest, and more partitions hardly help it', () => {
+test('a hot key’s partition also gets its share of other keys, and more partitions barely help', () => {
   const busiest = (n: number) => of({ keys: 'star', scheme: 'hash', hot: 30, n }).skew / n;
   expect(busiest(10)).toBeCloseTo(0.37, 1);
   expect(busiest(20)).toBeCloseTo(0.335, 1);
@@ -38,7 +38,7 @@ test('one hot key has its share and a share of the rest, and more partitions har
     expect(of({ keys: 'star', scheme, n: 20 }).skew, scheme).toBeGreaterThan(4);
 });
 
-test('splitting the hot key helps a hash and ranges that are split, not equal ranges: its parts are neighbours', () => {
+test('salting helps with hashing and dynamic splitting, but not with equal ranges, as salted keys are adjacent', () => {
   const split = (scheme: State['scheme']) => of({ keys: 'star', scheme, salt: 10 });
   expect(split('range')).toMatchObject({ starOn: 1, skew: of({ keys: 'star' }).skew });
   expect(split('split').skew).toBeCloseTo(1.06, 2);
@@ -47,7 +47,7 @@ test('splitting the hot key helps a hash and ranges that are split, not equal ra
   expect(of({ keys: 'star', scheme: 'hash' }).skew).toBeCloseTo(2.45, 2);
 });
 
-test('whatever the scheme, every record is somewhere', () => {
+test('every record is assigned to a partition under every scheme', () => {
   for (const scheme of ['range', 'split', 'hash'] as const) {
     const { stored, writes, from } = of({ keys: 'star', scheme, n: 13, salt: 7 });
     expect(
@@ -58,13 +58,13 @@ test('whatever the scheme, every record is somewhere', () => {
   }
 });
 
-test('a range of one key is not cut, and a cut never parts records of one key', () => {
+test('a split never separates records with the same key', () => {
   expect(splitBorders([5, 5, 5, 5], 4)).toEqual([]);
   expect(splitBorders([1, 5, 5, 5, 9], 4)).toEqual([5, 9]);
   expect(splitBorders([1, 1, 1, 2], 2)).toEqual([2]);
 });
 
-test('a range is told by the key that it begins with', () => {
+test('a range is labelled with its first key', () => {
   const names = of({ keys: 'names' });
   expect([0, 1, 4].map((index) => nameOf(index, names, { keys: 'names' }))).toEqual(['A', 'Dg', 'N']);
   expect(nameOf(1, of({}), start)).toBe('1250');

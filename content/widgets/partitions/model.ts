@@ -4,32 +4,32 @@ import { records, space, star, streamOf, type Keys } from './keys.ts';
 
 export const knobs = {
   keys: choiceKnob<Keys>('time', ['uniform', 'time', 'names', 'star']),
-  /** Ranges of equal length; ranges that are cut in two when they are full; or by a hash of the key. */
+  /** Equal ranges, ranges that split when full, or hash partitioning. */
   scheme: choiceKnob('range', ['range', 'split', 'hash']),
   n: wholeKnob(8, 2, 20),
-  /** Percent of the records that have the one hot key, and the parts that it is split into. */
+  /** Percentage of records that have the hot key, and the number of salted keys that it is split into. */
   hot: { ...wholeKnob(20, 1, 90), steps: evenly(5, 60, 5) },
   salt: wholeKnob(1, 1, 20),
 };
 export type State = StateOf<typeof knobs>;
 
-/** So many neighbouring keys make the range query. */
+/** The number of adjacent keys in the range query. */
 export const neighbours = 100;
 
-/** What lies on the partitions, and what is asked of them: shares from 0 to 1 for each. */
+/** Each partition's share of the stored data and of the new writes, from 0 to 1. */
 export interface Partitioned {
   stored: readonly number[];
   writes: readonly number[];
-  /** Where each range begins; none for a hash. */
+  /** The first key of each range; empty for hash partitioning. */
   from: readonly number[];
-  /** The busiest partition's writes over the mean. */
+  /** Writes to the busiest partition, relative to the mean. */
   skew: number;
-  /** How many partitions have some of a hundred neighbours, and how many have parts of the hot key. */
+  /** The number of partitions that the range query touches, and the number that hold the hot key. */
   range: number;
   starOn: number;
 }
 
-/** Puts the stored records on their partitions, then sends the next ones there. */
+/** Assigns the stored records to partitions, then routes the new writes. */
 export function partition(state: State): Partitioned {
   const { stored, next } = streamOf(state);
   const sorted = stored.toSorted((a, b) => a - b);
@@ -55,7 +55,7 @@ function shares(keys: readonly number[], n: number, place: (key: number) => numb
   return counts.map((count) => count / keys.length);
 }
 
-/** The number of the range that holds a key. */
+/** The index of the range that contains the key. */
 const rangeOf = (borders: readonly number[], key: number): number => {
   const above = borders.findIndex((border) => border > key);
   return above < 0 ? borders.length : above;
@@ -67,8 +67,8 @@ const bordersOf = ({ scheme, n }: State, sorted: readonly number[]): number[] =>
     : Array.from({ length: n - 1 }, (_, index) => ((index + 1) * space) / n);
 
 /**
- * The borders after the fullest range has been cut in its middle until there are `n`, as in Bigtable (section 5.1) or HBase.
- * A range that holds a single key cannot be cut.
+ * Splits the largest range at its median until there are `n`, as in Bigtable (section 5.1) or HBase, and
+ * returns the boundaries. A range with a single key cannot be split.
  */
 export function splitBorders(sorted: readonly number[], n: number): number[] {
   let ranges: (readonly number[])[] = [sorted];
@@ -81,7 +81,7 @@ export function splitBorders(sorted: readonly number[], n: number): number[] {
   return ranges.slice(1).map(([first = 0]) => first);
 }
 
-/** A range in two, where a key begins: the one in its middle, or the next if that is its first. */
+/** Splits a range at its median key, or at the next key if the median is also the first. */
 function cut(range: readonly number[]): (readonly number[])[] {
   const middle = range[Math.floor(range.length / 2)] ?? 0;
   const key = middle > (range[0] ?? 0) ? middle : range.find((other) => other > middle);
@@ -89,7 +89,7 @@ function cut(range: readonly number[]): (readonly number[])[] {
   return [range.slice(0, at), range.slice(at)];
 }
 
-/** Austin Appleby's finalizer of MurmurHash3: 32 bits that all depend on all bits of a whole number. */
+/** The 32-bit finaliser of Austin Appleby's MurmurHash3. Every output bit depends on every input bit. */
 export function hash(key: number): number {
   let mixed = Math.imul(key ^ (key >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);

@@ -2,7 +2,7 @@ import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { room, space, star } from './keys.ts';
 import { neighbours, type Partitioned, type State } from './model.ts';
 
-/** What stands below a partition: where its range begins, in the keys' own terms, or its number. */
+/** A partition's axis label: the first key of its range, or its index for hash partitioning. */
 export function nameOf(index: number, { from }: Partitioned, { keys }: Pick<State, 'keys'>): string {
   const key = from[index];
   if (key === undefined) return String(index);
@@ -12,7 +12,7 @@ export function nameOf(index: number, { from }: Partitioned, { keys }: Pick<Stat
   return key > star && key < star + room ? `#${part}` : String(Math.floor(key / room));
 }
 
-/** The first letters of a name at this place in the alphabet: A, Dg. */
+/** The name prefix at this position in the alphabet, such as `A` or `Dg`. */
 function lettersOf(place: number): string {
   const letter = (at: number) => String.fromCharCode(65 + Math.min(25, at));
   const second = Math.floor((place * 26 * 26 + 1e-6) % 26);
@@ -21,10 +21,10 @@ function lettersOf(place: number): string {
 
 export const partitions = (count: number): string => `${count} ${count === 1 ? 'partition' : 'partitions'}`;
 
-/** A factor over the mean: 2.4, or 1.04 where little is missing. */
+/** Formats a multiple of the mean, with an extra digit close to 1: `2.4`, `1.04`. */
 export const times = (factor: number): string => rounded(factor, factor > 1 && factor < 1.2 ? 3 : 2);
 
-/** What is to be seen: where the writes go, and what a question for neighbours costs. */
+/** Says where the writes go and how many partitions a range query touches. */
 export function sentence(state: State, outcome: Partitioned): string {
   const { range } = outcome;
   const { n } = state;

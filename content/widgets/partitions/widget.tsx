@@ -20,7 +20,7 @@ const schemes = [
   ['hash', 'hash'],
 ] as const;
 
-/** Records on N partitions, by range or by hash: who stores what, who has to write what comes next, and what a range query asks. */
+/** Range and hash partitioning: the distribution of data and writes, and the cost of a range query. */
 export function Partitions(start: Start<typeof knobs>) {
   const widget = useWidget('partitions', knobs, start);
   const { state, bind, set } = widget;
@@ -59,7 +59,7 @@ export function Partitions(start: Start<typeof knobs>) {
   );
 }
 
-/** A partition with more than this many times its fair share is hot. */
+/** A partition is hot above this multiple of its fair share. */
 const hotFrom = 1.5;
 
 const unit: Readonly<Record<State['keys'], string>> = {
@@ -75,7 +75,7 @@ function Loads({ state, outcome }: { state: State; outcome: Partitioned }) {
   const x: Axis = {
     name: scheme === 'hash' ? 'partition' : `first ${unit[state.keys]} of the range`,
     min: -0.1,
-    max: n + 0.15, // the last mark is not at the edge, where it would give way
+    max: n + 0.15, // keeps the last tick away from the edge, where its label would be shifted
     ticks: writes.map((_, index) => index + 0.5),
     print: (at) => nameOf(at - 0.5, outcome, state),
   };
@@ -117,7 +117,7 @@ function Loads({ state, outcome }: { state: State; outcome: Partitioned }) {
 const barsOf = (shares: readonly number[], isIn: (share: number) => boolean) =>
   shares.flatMap((share, index) => (isIn(share) ? [[index + 0.5, index + 0.88, share] as const] : []));
 
-/** The number beside the highest bar, if it is a hot one. */
+/** Labels the highest bar if its partition is hot. */
 function highest(writes: readonly number[], isHot: (share: number) => boolean): Mark[] {
   const most = Math.max(...writes);
   const index = writes.indexOf(most);

@@ -4,7 +4,7 @@ import { bins, mean, meetsSlow, pagesWithin, percentile, shown, type State } fro
 
 const start: State = { typicalMs: 80, slow: 1, slowMs: 10_000, fanOut: 1 };
 
-test('99 % at 80 ms and 1 % at 10 s have a mean of 179 ms, which is near to nobody', () => {
+test('99 % at 80 ms and 1 % at 10 s give a mean of 179 ms, which almost no request is close to', () => {
   expect(mean(start)).toBeCloseTo(0.99 * 80 + 0.01 * 10_000, 0);
   expect(pagesWithin(200, start) - pagesWithin(160, start)).toBeLessThan(0.03);
   expect(percentile(0.5, start)).toBeGreaterThan(70);
@@ -12,20 +12,20 @@ test('99 % at 80 ms and 1 % at 10 s have a mean of 179 ms, which is near to nobo
   expect(percentile(0.999, start)).toBeGreaterThan(10_000);
 });
 
-test('a third of the pages of 40 requests, and 63 % of those of 100, meet one of the slow 1 %', () => {
+test('33 % of pages with 40 requests, and 63 % of pages with 100, include one of the slowest 1 %', () => {
   expect(meetsSlow({ ...start, fanOut: 40 })).toBeCloseTo(0.331, 3);
   expect(meetsSlow({ ...start, fanOut: 100 })).toBeCloseTo(0.634, 3);
   expect(1 - pagesWithin(1000, { ...start, fanOut: 40 })).toBeCloseTo(0.331, 2);
 });
 
-test('a tenfold tail moves the mean and the p99.9, and leaves the median', () => {
+test('a ten times slower tail changes the mean and p99.9, but not the median', () => {
   const [calm, wild] = [{ ...start, slowMs: 1000 }, start];
   expect(percentile(0.5, wild) / percentile(0.5, calm)).toBeCloseTo(1, 2);
   expect(percentile(0.999, wild) / percentile(0.999, calm)).toBeCloseTo(10, 1);
   expect(mean(wild) / mean(calm)).toBeGreaterThan(1.9);
 });
 
-test('the axis shows nearly everybody at both ends of every slider', () => {
+test('the axis covers nearly all requests at both ends of every slider', () => {
   for (const typicalMs of [5, 500])
     for (const slow of [0, 20])
       for (const slowMs of [100, 20_000])
@@ -37,12 +37,12 @@ test('the axis shows nearly everybody at both ends of every slider', () => {
         }
 });
 
-test('the bins hold everybody', () => {
+test('the bins sum to 1', () => {
   const all = bins(0.1, 1e6, 60, start).reduce((sum, [, , share]) => sum + share, 0);
   expect(all).toBeCloseTo(1, 4);
 });
 
-test('with 1 % slow, the p99 is where the slowest of the quick ones are in 100,000 simulated requests', () => {
+test('with 1 % slow requests, the percentiles match 100,000 simulated requests', () => {
   const random = seededRandom(2);
   const bell = () => Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random());
   const center = Math.log(start.typicalMs) - 0.35 ** 2 / 2;

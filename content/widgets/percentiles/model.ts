@@ -2,26 +2,28 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { decades, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const knobs = {
-  /** The mean of the quick requests. */
+  /** Mean latency of the fast requests. */
   typicalMs: numberKnob(80, [5, 10, 20, 40, 60, 80, 100, 150, 200, 300, 500]),
-  /** Percent that are slow. */
+  /** Percentage of slow requests. */
   slow: numberKnob(1, [0, 0.1, 0.2, 0.5, 1, 1.5, 2, 3, 5, 7, 10, 20]),
-  /** The mean of those. */
+  /** Mean latency of the slow requests. */
   slowMs: numberKnob(10_000, [100, 200, 500, 1000, 2000, 3000, 5000, 10_000, 20_000]),
-  /** Requests that a page makes at the same time and waits for. */
+  /** The number of parallel requests that a page waits for. */
   fanOut: { ...wholeKnob(1, 1, 200), steps: decades(1, 200, [1, 2, 3, 4, 5, 6, 8]) },
 };
 export type State = StateOf<typeof knobs>;
 
-/** Where the axis begins and ends, in ms: it holds nearly everybody at both ends of every slider. */
+/** The range of the axis, in ms. It covers nearly all requests at both ends of every slider. */
 export const shown = [1, 200_000] as const;
 
-/** How far apart quick requests are: the standard deviation of the logarithm. */
+/** The standard deviation of the logarithm of the fast requests' latency. */
 const spread = 0.35;
-/** Slow ones never take less than this part of their mean; the rest is exponential. */
+/** The minimum latency of a slow request, as a fraction of their mean. The remainder is exponential. */
 const leastSlow = 0.3;
 
-/** The share of requests that take at most `ms`: quick ones log-normal, slow ones shifted exponential. */
+/**
+ * The share of requests that take at most `ms`. Fast ones are log-normal, and slow ones shifted exponential.
+ */
 export function shareWithin(ms: number, { typicalMs, slow, slowMs }: State): number {
   if (ms <= 0) return 0;
   const center = Math.log(typicalMs) - spread ** 2 / 2; // so that the mean is `typicalMs`
@@ -31,12 +33,12 @@ export function shareWithin(ms: number, { typicalMs, slow, slowMs }: State): num
   return (1 - slow / 100) * quick + (slow / 100) * late;
 }
 
-/** The same for pages, which wait for the slowest of their requests. */
+/** The share of pages that take at most `ms`. A page waits for its slowest request. */
 export const pagesWithin = (ms: number, state: State): number => shareWithin(ms, state) ** state.fanOut;
 
 /**
- * The time, in ms, that a share of the pages keeps within, to a thousandth of the rest. Otherwise the p99 of 99 % quick and
- * 1 % slow requests would lie between the two, at a time that none of them takes.
+ * The page latency at a quantile, in ms, with a tolerance of a thousandth of the remaining tail. Without it,
+ * the p99 of 99 % fast and 1 % slow requests would fall in the gap between the two groups.
  */
 export function percentile(share: number, state: State): number {
   const enough = share - (1 - share) / 1000;
@@ -49,7 +51,7 @@ export function percentile(share: number, state: State): number {
   return most;
 }
 
-/** The mean time of a page, in ms: the area over the distribution. */
+/** The mean page latency in ms, as the integral of the survival function. */
 export function mean(state: State): number {
   const [least, ratio] = [0.01, 1.01];
   let [sum, at] = [least, least];
@@ -64,7 +66,7 @@ export function mean(state: State): number {
 /** The share of pages that wait for at least one slow request. */
 export const meetsSlow = ({ slow, fanOut }: State): number => 1 - (1 - slow / 100) ** fanOut;
 
-/** The share of pages in each of `count` bins from `least` to `most` ms, which grow by the same factor. */
+/** The share of pages in each of `count` logarithmic bins from `min` to `max` ms. */
 export function bins(least: number, most: number, count: number, state: State) {
   const edge = (index: number) => least * (most / least) ** (index / count);
   return Array.from({ length: count }, (_, index) => {
@@ -73,7 +75,7 @@ export function bins(least: number, most: number, count: number, state: State) {
   });
 }
 
-/** The standard normal distribution, to seven digits (Abramowitz and Stegun, 26.2.17). */
+/** The standard normal CDF, to seven digits (Abramowitz and Stegun, 26.2.17). */
 function normal(value: number): number {
   const t = 1 / (1 + 0.231_641_9 * Math.abs(value));
   const tail =

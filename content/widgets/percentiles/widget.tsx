@@ -14,7 +14,7 @@ const told = [
   ['p99.9', 0.999],
 ] as const;
 
-/** One distribution of latencies, its mean and its percentiles, and what a page feels that waits for many requests. */
+/** A latency distribution with its mean and percentiles, and how fan-out amplifies the tail. */
 export function Percentiles(start: Start<typeof knobs>) {
   const widget = useWidget('percentiles', knobs, start);
   const { state, bind } = widget;
@@ -60,7 +60,7 @@ function Histogram({ state, average }: { state: State; average: number }) {
     max: top,
     print: percent,
   };
-  // Each word on a line of its own, so that they do not run into one another.
+  // Each label has its own height, so that they do not overlap.
   const rules: Mark[] = told.map(([name, share], index) => ({
     kind: 'rule',
     x: percentile(share, state),

@@ -4,12 +4,12 @@ import { sentence } from './say.ts';
 
 const start: State = { rate: 1000, threads: 200, connections: 20, elsewhereMs: 40, databaseMs: 10 };
 
-test('1,000 a second with 10 of 50 ms in the database keep ten connections and fifty threads busy', () => {
+test('1,000 requests per second with 10 of 50 ms in the database use 10 connections and 50 threads', () => {
   const { done, connected, working, free, narrow } = pools(start);
   expect([done, connected, connected + working, free, narrow]).toEqual([1000, 10, 50, 150, 'nothing']);
 });
 
-test('when the database slows to 100 ms a hundred connections are wanted, and all threads fill with waiters', () => {
+test('when the database slows to 100 ms, 100 connections are needed and the thread pool is exhausted', () => {
   const slow = pools({ ...start, databaseMs: 100 });
   expect(slow).toMatchObject({
     done: 200,
@@ -23,19 +23,19 @@ test('when the database slows to 100 ms a hundred connections are wanted, and al
   });
 });
 
-test('too few threads leave connections idle, and the queue stands outside', () => {
+test('too few threads leave connections idle, and requests queue for a thread', () => {
   const few = pools({ ...start, threads: 20 });
   expect(few).toMatchObject({ done: 400, connected: 4, waiting: 0, outside: Infinity, narrow: 'threads' });
 });
 
-test('no thread is lost: they work, wait or are free', () => {
+test('every thread is working, waiting or idle', () => {
   for (const databaseMs of [1, 10, 20, 100, 500]) {
     const { connected, working, waiting, free } = pools({ ...start, databaseMs });
     expect(connected + working + waiting + free).toBeCloseTo(200);
   }
 });
 
-test('connections are called idle only if some are, and then as many as Little’s law leaves', () => {
+test('the summary reports idle connections only if there are some, and counts them by Little’s law', () => {
   const told = (change: Partial<State>) => sentence({ ...start, ...change }, pools({ ...start, ...change }));
   const full = { threads: 100, rate: 2200 };
   expect(told(full)).toContain('both pools are full');

@@ -1,7 +1,7 @@
 import { counted, duration, exact, rounded } from '../../../src/figures/parts/quantity.ts';
 import type { Pools, State } from './model.ts';
 
-/** Which pool is too small, and what the other one does meanwhile. */
+/** Says which pool is the bottleneck, and what happens in the other. */
 export function sentence(
   { rate, threads, connections, databaseMs }: State,
   { done, connected, waiting, narrow }: Pools,

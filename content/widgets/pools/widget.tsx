@@ -8,7 +8,7 @@ import { sentence } from './say.ts';
 
 const ms = (value: number) => duration(value / 1000, 2);
 
-/** Threads in front of connections: where requests are, and which of the two pools they wait for. */
+/** A thread pool in front of a connection pool: where requests queue, and which pool is the bottleneck. */
 export function Pools(start: Start<typeof knobs>) {
   const widget = useWidget('pools', knobs, start);
   const { state, bind } = widget;

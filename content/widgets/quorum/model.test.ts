@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { available, reads, subsets, within } from './model.ts';
 
-test('a read misses the write in some way exactly if R + W is not more than N', () => {
+test('a read can miss the write if and only if R + W ≤ N', () => {
   for (let n = 1; n <= 7; n += 1)
     for (let w = 1; w <= n; w += 1)
       for (let r = 1; r <= n; r += 1)
@@ -11,7 +11,7 @@ test('a read misses the write in some way exactly if R + W is not more than N', 
         ).toBe(r + w <= n);
 });
 
-test('of three replicas with a write on two, one read in three misses', () => {
+test('with N = 3, W = 2 and R = 1, one read in three is stale', () => {
   const all = reads({ n: 3, w: 2, r: 1 });
   expect(all.map(({ seen }) => seen)).toEqual([0, 1, 1]);
   expect(all[0]?.answers).toEqual([2]);
@@ -23,12 +23,12 @@ test('the overlap is at least R + W − N', () => {
   expect(subsets(7, 4)).toHaveLength(35);
 });
 
-test('two of three are there 99.97 % of the time if each is away 1 % of it, and all three 97 %', () => {
+test('with 1 % downtime per replica, two of three are available 99.97 % of the time, and all three 97 %', () => {
   expect(available(3, 2, 0.01) * 100).toBeCloseTo(99.97, 2);
   expect(available(3, 3, 0.01) * 100).toBeCloseTo(97.03, 2);
   expect(available(3, 1, 0)).toBe(1);
 });
 
-test('nobody waits for more replicas than there are', () => {
+test('W and R are capped at N', () => {
   expect(within({ n: 2, w: 5, r: 3, down: 1 })).toMatchObject({ w: 2, r: 2 });
 });

@@ -6,7 +6,7 @@ import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx'
 import { available, knobs, reads, within, type Read, type State } from './model.ts';
 import './widget.css';
 
-/** Every way in which R of N replicas may answer a read, and which of them miss a write that W have. */
+/** All read quorums of R out of N replicas, and which of them miss a write to W replicas. */
 export function Quorum(start: Start<typeof knobs>) {
   const widget = useWidget('quorum', knobs, start);
   const state = within(widget.state);
@@ -35,7 +35,7 @@ export function Quorum(start: Start<typeof knobs>) {
   );
 }
 
-/** All ways side by side: a full disc has the write, a frame is around those that answer. */
+/** A filled disc is a replica with the write, and a frame marks the replicas that respond. */
 function Ways({ state }: { state: State }) {
   const all = reads(state);
   return (

@@ -1,23 +1,23 @@
 export type Level = '0' | '1' | '10' | '5' | '6';
 
-/** What lies on one disk in one stripe: a block of data by its number from 1, or the stripe's first or second parity. */
+/** The part of a stripe on one disk: a data block, or the P or Q parity. */
 export interface Cell {
   disk: number;
   kind: 'data' | 'p' | 'q';
-  /** The number of a data block; of parity, that of its stripe. */
+  /** The block number, from 1. For parity, the stripe number. */
   block: number;
 }
-/** One cell on each disk, in the order of disks. */
+/** One cell per disk, in disk order. */
 export type Stripe = readonly Cell[];
 
-/** After so many stripes parity has been on each of six disks once. */
+/** Enough stripes for the parity to rotate through all six disks. */
 export const stripeCount = 6;
 
 export const diskCount = (level: Level): number => (level === '1' ? 2 : 6);
 
 /**
- * The first stripes of an array. Mirrors lie side by side; parity moves one disk to the left with each stripe and data begins after it,
- * as in Linux’ `md` (left-symmetric).
+ * The first stripes of an array. Mirrors are adjacent. Parity moves one disk to the left with each stripe,
+ * and the data starts after it, as in the left-symmetric layout of Linux `md`.
  */
 export function stripesOf(level: Level): readonly Stripe[] {
   const disks = diskCount(level);
@@ -46,7 +46,7 @@ function striped(stripe: number, disks: number, parity: readonly ('p' | 'q')[]):
   return cells.toSorted((a, b) => a.disk - b.disk);
 }
 
-/** The data blocks of a stripe in their order, each with the cells that hold it. */
+/** The data blocks of a stripe in order, each as the list of cells that store it. */
 export function blocksIn(stripe: Stripe): readonly (readonly Cell[])[] {
   const data = stripe.filter(({ kind }) => kind === 'data');
   const numbers = new Set(data.map(({ block }) => block));

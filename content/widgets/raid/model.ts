@@ -4,7 +4,7 @@ import { blocksIn, diskCount, stripeCount, stripesOf, type Cell, type Level, typ
 
 const most = 6;
 
-/** Dead disks in a link: `2+5`, or `none`. */
+/** A link encodes the failed disks as `2+5` or `none`. */
 const deadKnob: Knob<readonly number[]> = {
   start: [3],
   holds: (value): value is number[] =>
@@ -20,22 +20,24 @@ const deadKnob: Knob<readonly number[]> = {
 
 export const knobs = {
   level: choiceKnob<Level>('5', ['0', '1', '10', '5', '6']),
-  /** Disks, counted from 1. */
+  /** Failed disks, numbered from 1. */
   dead: deadKnob,
-  /** The block that somebody reads; the last one there is, if the level has fewer. */
+  /** The block to read, capped at the last block of the level. */
   read: wholeKnob(9, 1, most * stripeCount),
   tb: numberKnob(20, [1, 2, 4, 8, 12, 16, 20, 24, 30]),
-  /** What a disk writes from its first to its last block, in MB a second. */
+  /** Sequential write speed of a disk, in MB per second. */
   mbs: numberKnob(200, [50, 100, 150, 200, 250, 300, 500, 1000, 2000]),
 };
 export type State = StateOf<typeof knobs>;
-/** What is left of an array. */
 export type Health = Pick<State, 'level' | 'dead'>;
 
-/** What has become of a cell: on a disk that works, to be had from others, or gone. */
+/** A cell is on a working disk, can be reconstructed from other disks, or is lost. */
 export type Fate = 'there' | 'rebuilt' | 'lost';
 
-/** The cells that a cell is read from: itself, its twin, or so many others of its stripe as there are data blocks; none if it is lost. */
+/**
+ * The cells needed to read a cell: itself, its mirror, or as many others as the stripe has data blocks. Empty
+ * if the cell is lost.
+ */
 export function sourcesOf(stripe: Stripe, disk: number, { level, dead }: Health): readonly Cell[] {
   const cell = stripe.find((other) => other.disk === disk);
   const alive = stripe.filter((other) => !dead.includes(other.disk));
@@ -48,13 +50,12 @@ export function sourcesOf(stripe: Stripe, disk: number, { level, dead }: Health)
   return others.length === needed ? others : [];
 }
 
-/** What has become of the cell of a stripe on a disk. */
 export function fateOf(stripe: Stripe, disk: number, state: Health): Fate {
   if (!state.dead.includes(disk)) return 'there';
   return sourcesOf(stripe, disk, state).length > 0 ? 'rebuilt' : 'lost';
 }
 
-/** How a block is read: where it lies, and the cells that are read for it; the last block if there are fewer. */
+/** Where a block is stored, and which cells are read to get it. */
 export interface Reading {
   block: number;
   homes: readonly Cell[];
@@ -62,7 +63,10 @@ export interface Reading {
   sources: readonly Cell[];
 }
 
-/** Follows one read, from the first of its disks that works, or else from what the stripe has left. */
+/**
+ * Reads from the first working disk that has the block, or else from the rest of its stripe. A block number
+ * beyond the end reads the last block.
+ */
 export function readingOf({ read, ...health }: Health & Pick<State, 'read'>): Reading {
   const all = stripesOf(health.level).flatMap((stripe) =>
     blocksIn(stripe).map((homes) => ({ stripe, homes })),
@@ -72,7 +76,7 @@ export function readingOf({ read, ...health }: Health & Pick<State, 'read'>): Re
   return { block: home?.block ?? 0, homes, stripe, sources: sourcesOf(stripe, home?.disk ?? 0, health) };
 }
 
-/** How many of the blocks drawn are on dead disks and read from others, and how many are lost. */
+/** Counts the displayed blocks that must be reconstructed, and those that are lost. */
 export function harm(state: Health): { rebuilt: number; lost: number } {
   const data = stripesOf(state.level).flatMap((stripe) =>
     blocksIn(stripe).map((cells) => cells.map(({ disk }) => fateOf(stripe, disk, state))),
@@ -82,13 +86,13 @@ export function harm(state: Health): { rebuilt: number; lost: number } {
   return { rebuilt: touched - lost, lost };
 }
 
-/** Of all sets of `count` disks, how many may die with nothing lost. */
+/** Counts the sets of `count` failed disks, and those that lose no data. */
 export function survivors(level: Level, count: number): { sets: number; survived: number } {
   const sets = subsets(diskCount(level), count);
   return { sets: sets.length, survived: sets.filter((dead) => harm({ level, dead }).lost === 0).length };
 }
 
-/** All sets of `count` disks of the first `disks`. */
+/** All subsets of the disks 1 to `disks` that have `count` elements. */
 function subsets(disks: number, count: number): number[][] {
   if (count === 0) return [[]];
   if (disks < count) return [];
@@ -96,29 +100,32 @@ function subsets(disks: number, count: number): number[][] {
   return [...subsets(disks - 1, count), ...withLast];
 }
 
-/** Terabytes that data may take, of so many that the disks have. */
+/** Usable and raw capacity, in terabytes. */
 export function roomOf({ level, tb }: Pick<State, 'level' | 'tb'>): { room: number; raw: number } {
   const stripes = stripesOf(level);
   const blocks = stripes.flatMap(blocksIn).length;
   return { room: (blocks / stripes.length) * tb, raw: diskCount(level) * tb };
 }
 
-/** Disk operations to write one block: to each copy, or reading the old block and parity before writing both (Patterson, Gibson and Katz, section 5). */
+/**
+ * Disk operations per small write: one per mirror, or a read and a write of both the block and its parity
+ * (Patterson, Gibson and Katz, section 5).
+ */
 export function writesFor(level: Level): number {
   const [stripe = []] = stripesOf(level);
   const parity = stripe.filter(({ kind }) => kind !== 'data').length;
   return parity > 0 ? 2 * (1 + parity) : (blocksIn(stripe)[0]?.length ?? 1);
 }
 
-/** Seconds to write a new disk from its first block to its last. */
+/** Seconds to write a replacement disk in full. */
 export const rebuildSeconds = ({ tb, mbs }: Pick<State, 'tb' | 'mbs'>): number => (tb * 1e12) / (mbs * 1e6);
 
-/** Disks are specified to have one bit in so many that cannot be read. */
+/** The specified rate of unrecoverable read errors is one in this many bits. */
 export const bitsPerError = 1e15;
 
 /**
- * What has to be read while dead disks are written anew, in terabytes, that nothing else could replace; and the chance, from 0 to 1,
- * that some of it cannot be read. It is 0 of both while another parity or copy is left.
+ * The terabytes that a rebuild must read without any redundancy, and the probability of a read error in them.
+ * Both are 0 while another parity or mirror remains.
  */
 export function exposed(state: State): { tb: number; chance: number } {
   const stripes = stripesOf(state.level);
@@ -127,7 +134,7 @@ export function exposed(state: State): { tb: number; chance: number } {
   return { tb, chance: -Math.expm1((-tb * 8e12) / bitsPerError) };
 }
 
-/** Whether a block on a dead disk is lost if this cell cannot be read either. */
+/** Whether a read error in this cell would lose a block of a failed disk. */
 function isCritical(stripe: Stripe, cell: Cell, { level, dead }: Health): boolean {
   if (dead.includes(cell.disk)) return false;
   const worse = { level, dead: [...dead, cell.disk] };

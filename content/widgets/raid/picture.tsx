@@ -6,11 +6,11 @@ import './widget.css';
 interface DisksProps {
   state: State;
   onPress: (disk: number) => void;
-  /** A block has been pointed at; by keyboard, the slider below does the same. */
+  /** Called when a block is clicked. Keyboard users have the slider below instead. */
   onRead: (block: number) => void;
 }
 
-/** The disks, each a column under a button that kills it, and the first stripes across them. */
+/** The first stripes, with one column per disk under a button that fails it. */
 export function Disks({ state, onPress, onRead }: DisksProps) {
   const disks = Array.from({ length: diskCount(state.level) }, (_, index) => index + 1);
   const isDead = (disk: number) => state.dead.includes(disk);

@@ -3,15 +3,15 @@ import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { blocksIn, diskCount, stripesOf, type Cell, type Level } from './layout.ts';
 import { exposed, harm, readingOf, rebuildSeconds, type State } from './model.ts';
 
-/** What stands in a cell: the number of a block, or P2. */
+/** A cell's label: the block number, or a parity such as `P2`. */
 export const nameOf = ({ kind, block }: Cell): string =>
   kind === 'data' ? String(block) : `${kind.toUpperCase()}${block}`;
 
-/** The disks that are dead, of those that the level has. */
+/** The failed disks that exist at this RAID level. */
 export const deadOf = ({ level, dead }: Pick<State, 'level' | 'dead'>): number[] =>
   dead.filter((disk) => disk <= diskCount(level)).toSorted((a, b) => a - b);
 
-/** The data blocks that are drawn. */
+/** The number of data blocks displayed. */
 export const blockCount = (level: Level): number => stripesOf(level).flatMap(blocksIn).length;
 
 export const hours = (state: State): string => `${rounded(rebuildSeconds(state) / 3600)}\u00a0h`;
@@ -19,7 +19,7 @@ export const hours = (state: State): string => `${rounded(rebuildSeconds(state) 
 const disks = (numbers: readonly number[]): string =>
   `${numbers.length === 1 ? 'disk' : 'disks'} ${listed(numbers)}`;
 
-/** What is to be seen: what the dead disks did, how the block is read, and what may go wrong before a new disk is written. */
+/** Describes the damage, how the block is read, and the risk during the rebuild. */
 export function sentence(state: State): string {
   return [damage(state), reading(state), rebuilding(state)].filter((part) => part !== '').join(' ');
 }

@@ -16,7 +16,7 @@ const levels = [
   ['6', '6'],
 ] as const;
 
-/** Disks that act as one: which of them may die, from what a block is read then, and how long a new disk takes. */
+/** RAID levels: which disk failures they survive, how degraded reads work, and how long a rebuild takes. */
 export function Raid(start: Start<typeof knobs>) {
   const widget = useWidget('raid', knobs, start);
   const { state, set } = widget;
@@ -39,7 +39,7 @@ export function Raid(start: Start<typeof knobs>) {
   );
 }
 
-/** What the level gives, and which disks may die. */
+/** The capacity, write penalty and fault tolerance of the level. */
 function Numbers({ state }: { state: State }) {
   const { room, raw } = roomOf(state);
   const { tb } = exposed(state);

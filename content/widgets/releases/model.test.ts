@@ -3,15 +3,16 @@ import { blueGreen, canary, knobs, rolling, servers, type Release, type Span, ty
 
 const start: State = { noticedMin: 10, share: 1, watchMin: 10 };
 
-test('ten minutes at 1 % are 24 failed requests, and 2,400 for everybody', () => {
+test('in ten minutes, a 1 % canary fails 24 requests, and a blue-green switch 2,400', () => {
   expect(canary(start)).toMatchObject({ backMin: 0, failures: expect.closeTo(24), worst: 0.01, metMin: 10 });
   expect(canary(start).fleet).toHaveLength(11);
   expect(blueGreen(start)).toMatchObject({ backMin: 0, failures: 2_400, worst: 1, metMin: 10 });
   expect(blueGreen(start).fleet).toHaveLength(20);
 });
 
-test('a rolling upgrade that is stopped at its fifth server goes back in five steps', () => {
-  // In ninths of all requests: 1, 2 and 3 for three minutes each and 4 for one; then 4, 3, 2, 1 and 0 for three each.
+test('a rolling upgrade stopped at its fifth server rolls back in five steps', () => {
+  // The new version's traffic in ninths: 1, 2 and 3 for three minutes each and 4 for one, then 4, 3, 2, 1 and
+  // 0 for three each.
   const ninths = 3 * (1 + 2 + 3) + 4 + 3 * (4 + 3 + 2 + 1);
   const { failures, backMin, fleet, worst, metMin } = rolling(start);
   expect(failures).toBeCloseTo((ninths / 9) * 240);
@@ -21,7 +22,7 @@ test('a rolling upgrade that is stopped at its fifth server goes back in five st
   expect(fleet).toHaveLength(10);
 });
 
-test('a canary that is watched for too short a time is followed by all others', () => {
+test('if the canary is watched too briefly, the faulty version reaches the other servers', () => {
   expect(canary({ ...start, noticedMin: 20 }).failures).toBeCloseTo(840, -1);
   const short = { ...start, noticedMin: 60 };
   expect(canary(short).backMin).toBe(30);
@@ -29,7 +30,7 @@ test('a canary that is watched for too short a time is followed by all others', 
   expect(canary({ ...short, watchMin: 60 }).failures).toBeCloseTo(144);
 });
 
-test('counted second by second, as many requests fail, at both ends of every slider', () => {
+test('failures match a second-by-second count at both ends of every slider', () => {
   const ends = (steps: readonly number[]) => [steps[0] ?? 0, steps.at(-1) ?? 0];
   for (const noticedMin of [...ends(knobs.noticedMin.steps), 10])
     for (const share of ends(knobs.share.steps))
@@ -40,7 +41,7 @@ test('counted second by second, as many requests fail, at both ends of every sli
       }
 });
 
-/** Looks at the last ten servers once a second, and at the canary's share apart. */
+/** Samples the ten regular servers once per second, and adds the canary's share separately. */
 function bySeconds({ fleet, backMin }: Release, { noticedMin }: State, share: number): number {
   const does = (spans: Span[], minute: number) =>
     spans.find(({ from, to }) => from <= minute && minute < to)?.does;

@@ -4,22 +4,22 @@ import { numberKnob } from '../../../src/figures/parts/knobs.ts';
 const minutes = [1, 2, 3, 5, 7, 10, 15, 20, 30, 45, 60];
 
 export const knobs = {
-  /** From the first request that the new version answers until somebody knows that it is faulty. */
+  /** Minutes from the new version's first request until the fault is detected. */
   noticedMin: numberKnob(10, minutes),
-  /** Percent of the requests that the canary gets. */
+  /** The canary's share of the traffic, in percent. */
   share: numberKnob(1, [1, 2, 5, 10, 20, 30, 40, 50]),
-  /** How long the canary is watched before all servers get the new version, one after the other. */
+  /** How long the canary is watched before the rolling upgrade of the other servers starts. */
   watchMin: numberKnob(10, minutes),
 };
 export type State = StateOf<typeof knobs>;
 
-/** Servers that the load needs, and how long it takes to put another version on one. */
+/** The number of servers that the load needs, and the minutes to deploy a version to one. */
 export const servers = 10;
 export const installMin = 3;
-/** Of 1,000 requests a second, four in a thousand more fail with the new version. */
+/** The new version fails an additional 0.4 % of 1,000 requests per second. */
 const failuresPerMinute = 1_000 * 60 * 0.004;
 
-/** What a server does from one minute to another; between two spans it is being changed. */
+/** What a server runs during an interval. Between two spans, it is being redeployed. */
 export interface Span {
   from: number;
   to: number;
@@ -27,19 +27,19 @@ export interface Span {
 }
 
 export interface Release {
-  /** For each server that is paid for, what it does. Minute 0 is when the new version gets its first request. */
+  /** The timeline of each billed server. The new version gets its first request at minute 0. */
   fleet: Span[][];
-  /** From the moment when the fault is noticed until the old version is everywhere; 0 for a switch of the load balancer. */
+  /** Minutes from detection until the rollback is complete; 0 if it only switches the load balancer. */
   backMin: number;
-  /** Requests that fail because of the new version, until it is gone. */
+  /** Total requests that fail because of the new version. */
   failures: number;
-  /** The largest share of the requests that the new version gets at any time. */
+  /** The peak share of traffic on the new version. */
   worst: number;
-  /** Until its last request. */
+  /** Minutes until the new version serves its last request. */
   metMin: number;
 }
 
-/** One server after the other gets the new version; when the fault is noticed, all go back in the same way. */
+/** Upgrades one server at a time, and rolls back the same way once the fault is detected. */
 export function rolling(
   { noticedMin }: Pick<State, 'noticedMin'>,
   startMin = -installMin,
@@ -62,7 +62,7 @@ export function rolling(
   return { fleet, backMin, ...harmOf(fleet, noticedMin, noticedMin + backMin, aside) };
 }
 
-/** Additional servers answer a share of the requests, and are watched before the others follow. */
+/** Extra servers take a share of the traffic and are watched before the other servers are upgraded. */
 export function canary(state: State): Release {
   const { noticedMin, share, watchMin } = state;
   const rest = rolling(state, watchMin, share / 100);
@@ -73,7 +73,7 @@ export function canary(state: State): Release {
   return { ...rest, fleet: [...canaries, ...rest.fleet] };
 }
 
-/** A second set of servers takes over all requests at once, while the first stands by. */
+/** A second fleet takes all traffic in one switch, while the first stays on standby. */
 export function blueGreen({ noticedMin }: Pick<State, 'noticedMin'>): Release {
   const blue: Span[] = [
     { from: -installMin, to: 0, does: 'old' },
@@ -89,8 +89,8 @@ export function blueGreen({ noticedMin }: Pick<State, 'noticedMin'>): Release {
 }
 
 /**
- * What the new version does from minute 0 to `endMin`. The canary gets its share, `aside`, until the fault is noticed; the
- * rest is spread evenly over the servers of the fleet that are in use.
+ * The impact of the new version from minute 0 to `endMin`. The canary gets `canaryShare` of the traffic until
+ * the fault is detected, and the rest is spread evenly over the active servers.
  */
 function harmOf(
   fleet: readonly Span[][],

@@ -22,7 +22,7 @@ const atWorst = ({ worst }: Release) =>
   worst === 1 ? 'all requests' : `up to ${percent(worst)} of requests`;
 const wayBack = ({ backMin }: Release) => (backMin === 0 ? 'a few seconds' : minutes(backMin));
 
-/** One faulty version, released in three ways: whom it harms, what it costs, and how long the way back is. */
+/** One faulty version under three deployment strategies: their impact, cost and rollback time. */
 export function Releases(start: Start<typeof knobs>) {
   const widget = useWidget('releases', knobs, start);
   const { state, bind } = widget;
@@ -66,7 +66,7 @@ interface WayProps {
   noticedMin: number;
 }
 
-/** The numbers of one way, and below them what each of its servers does when. */
+/** The figures for one strategy, above a timeline of its servers. */
 function Way({ name, release, time, noticedMin }: WayProps) {
   const rows = release.fleet.length;
   return (

@@ -4,11 +4,11 @@ import { readsOf, type State } from './model.ts';
 const start: State = { policy: 'any', lagAMs: 200, lagBMs: 1500, everyMs: 400 };
 const anomalies = (state: State) => readsOf(state).map(({ anomaly = '' }) => anomaly);
 
-test('followers in turn lose the user’s own write, and take it away again after it was seen', () => {
+test('reading from alternating followers violates read-your-writes and monotonic reads', () => {
   expect(anomalies(start)).toEqual(['own write missing', '', 'gone again', '', '', '']);
 });
 
-test('one follower for each user never goes back, and may still lack the user’s own write', () => {
+test('a sticky follower gives monotonic reads, but not read-your-writes', () => {
   expect(anomalies({ ...start, policy: 'sticky' })).toEqual([
     ...Array(3).fill('own write missing'),
     '',
@@ -17,7 +17,7 @@ test('one follower for each user never goes back, and may still lack the user’
   ]);
 });
 
-test('with the write’s position in hand, or at the leader, nothing is missing; the former waits for it', () => {
+test('a position token or leader reads prevent both anomalies, and only the token adds waiting', () => {
   const waits = (policy: State['policy']) =>
     readsOf({ ...start, policy }).reduce((sum, { asked, answered }) => sum + answered - asked, 0);
   for (const policy of ['token', 'leader'] as const)
@@ -26,7 +26,7 @@ test('with the write’s position in hand, or at the leader, nothing is missing;
   expect(waits('leader')).toBe(0);
 });
 
-test('with a token a follower answers as soon as it has the write, and no sooner, at both ends of every slider', () => {
+test('with a token, a follower responds exactly when it has the write, at both ends of every slider', () => {
   for (const lagAMs of [0, 5000])
     for (const lagBMs of [0, 5000])
       for (const everyMs of [100, 1000]) {
@@ -38,6 +38,6 @@ test('with a token a follower answers as soon as it has the write, and no sooner
       }
 });
 
-test('without lag there is nothing to see', () => {
+test('without lag there are no anomalies', () => {
   expect(anomalies({ ...start, lagAMs: 0, lagBMs: 0 })).toEqual(Array(6).fill(''));
 });

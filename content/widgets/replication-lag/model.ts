@@ -4,9 +4,12 @@ import { choiceKnob, decades, evenly, numberKnob } from '../../../src/figures/pa
 const lags = [0, ...decades(10, 5000, [1, 1.5, 2, 3, 5, 7])];
 
 export const knobs = {
-  /** Where reads go: to the followers in turn, to one of them, in turn to those that wait for the write, or to the leader. */
+  /**
+   * Where reads go: alternating followers, one fixed follower, alternating followers that wait for the write,
+   * or the leader.
+   */
   policy: choiceKnob('any', ['any', 'sticky', 'token', 'leader']),
-  /** How far the followers are behind. */
+  /** Replication lag of each follower. */
   lagAMs: numberKnob(200, lags),
   lagBMs: numberKnob(1500, lags),
   everyMs: numberKnob(400, evenly(100, 1000, 100)),
@@ -15,30 +18,30 @@ export type State = StateOf<typeof knobs>;
 
 export type Node = 'leader' | 'A' | 'B';
 export const countOfReads = 6;
-/** The one write, in ms; all else is counted from here. */
+/** The time of the only write, in ms. All other times are relative to it. */
 export const writtenAt = 0;
 
-/** One read as it went: asked, answered (later if it waited), by whom, and whether it had the write. */
+/** One read: when it was sent and completed, which node served it, and whether it saw the write. */
 export interface Read {
   asked: number;
   answered: number;
   node: Node;
   sees: boolean;
-  /** What was promised to nobody, and hurts: one's own write is missing, or is gone again after it was seen. */
+  /** A violation of read-your-writes or of monotonic reads. */
   anomaly?: 'own write missing' | 'gone again';
 }
 
-/** The time from which a node has the write. */
+/** When the write reaches a node. */
 export const hasFrom = (node: Node, { lagAMs, lagBMs }: State): number =>
   node === 'leader' ? 0 : node === 'A' ? lagAMs : lagBMs;
 
-/** B and A in turn; the one that sticks, sticks to B. */
+/** Alternates between B and A. The sticky policy always uses B. */
 function nodeFor(turn: number, { policy }: State): Node {
   if (policy === 'leader') return 'leader';
   return policy === 'sticky' || turn % 2 === 0 ? 'B' : 'A';
 }
 
-/** A user's reads after a write: each asks a node, and with a token in hand waits until that node has the write. */
+/** A user's reads after a write. With a token, a read waits until its node has the write. */
 export function readsOf(state: State): Read[] {
   let seen = false;
   return Array.from({ length: countOfReads }, (_, turn): Read => {

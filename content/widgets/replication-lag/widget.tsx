@@ -14,7 +14,9 @@ const policies = [
   ['leader', 'the leader'],
 ] as const;
 
-/** One user's write and reads over followers that lag: what is missing, what comes and goes, and what cures it. */
+/**
+ * One user's write and reads with lagging followers: the anomalies, and the read policies that prevent them.
+ */
 export function ReplicationLag(start: Start<typeof knobs>) {
   const widget = useWidget('replication-lag', knobs, start);
   const { state, bind, set } = widget;
@@ -98,11 +100,11 @@ const ticks = (end: number): number[] => {
   return Array.from({ length: Math.floor(end / step) + 1 }, (_, index) => index * step);
 };
 
-/** Whether the next answer comes so soon that their words would run into one another. */
+/** Whether the next response is so close that their labels would overlap. */
 const isCrowded = ({ answered }: Read, next: Read | undefined, { everyMs }: State): boolean =>
   next !== undefined && next.answered - answered < everyMs * 0.6;
 
-/** Words stand below and above in turn: side by side, they would run into one another on a phone. */
+/** Labels alternate between below and above, so that they do not overlap on a phone. */
 const momentOf = ({ answered, sees }: Read, turn: number, isCrowded: boolean): Moment => ({
   at: answered,
   hue: sees ? 'own' : 'other',

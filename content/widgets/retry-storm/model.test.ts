@@ -8,7 +8,7 @@ const after = (change: Partial<State>, seconds = 120) => {
 };
 const last = (change: Partial<State>, seconds = 120) => history({ ...start, ...change }, seconds).at(-1);
 
-test('without a short queue it never recovers once load × tries exceeds the capacity', () => {
+test('with an unbounded queue, the system never recovers once load × attempts exceeds the capacity', () => {
   expect(last({ load: 700 }, 1000)?.inTime).toBe(0);
   expect(last({ load: 650 }, 1000)?.inTime).toBeCloseTo(650, 0);
   for (const tries of [1, 2, 3, 4])
@@ -16,12 +16,12 @@ test('without a short queue it never recovers once load × tries exceeds the cap
       expect(Number.isFinite(after({ load, tries })), `${load} × ${tries}`).toBe(load * tries < capacity);
 });
 
-test('what is said of a recovery beyond the picture is what a longer simulation finds', () => {
+test('an extrapolated recovery time matches a longer simulation', () => {
   expect(after({ load: 650 }) / after({ load: 650 }, 1000)).toBeCloseTo(1, 1);
   expect(after({ load: 600 }) / after({ load: 600 }, 400)).toBeCloseTo(1, 1);
 });
 
-test('a queue shorter than capacity × time limit recovers at once, a longer one never', () => {
+test('a queue bound below capacity × timeout recovers immediately, and a higher one never does', () => {
   expect(capacity * limitS).toBe(1000);
   expect(after({ bound: 900 })).toBe(0);
   expect(last({ bound: 900 })?.inTime).toBeCloseTo(1200, 0);
@@ -29,16 +29,16 @@ test('a queue shorter than capacity × time limit recovers at once, a longer one
   expect(last({ bound: 1100 })?.inTime).toBe(0);
 });
 
-test('a budget for retries and a circuit breaker both end the storm', () => {
+test('a retry budget and a circuit breaker both end the storm', () => {
   for (const guard of ['budget', 'breaker'] as const) {
     expect(after({ guard })).toBeLessThan(15);
     expect(last({ guard })?.inTime).toBeCloseTo(1200, 0);
   }
   expect(after({ guard: 'budget', load: 1800 })).toBeLessThan(Infinity);
-  expect(after({ guard: 'budget', load: 1900 })).toBe(Infinity); // 2,090 with its retries
+  expect(after({ guard: 'budget', load: 1900 })).toBe(Infinity); // 2,090 including retries
 });
 
-test('the server never does more than it can, and before the spike all answers are in time', () => {
+test('throughput never exceeds the capacity, and all responses before the spike are in time', () => {
   for (const guard of ['none', 'budget', 'breaker'] as const) {
     const seconds = history({ ...start, guard });
     for (const { inTime, late } of seconds) expect(inTime + late).toBeLessThan(capacity + 1e-6);

@@ -2,51 +2,51 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const knobs = {
-  /** Requests a second, before and after the spike. */
+  /** Requests per second outside the spike. */
   load: numberKnob(1200, evenly(100, 1900, 50)),
-  /** How often a client asks in all, before it gives up. */
+  /** Maximum attempts per request, including the first. */
   tries: wholeKnob(3, 1, 4),
-  /** Places in the server's queue; 0 for no bound. */
+  /** Maximum length of the server's queue; 0 means unbounded. */
   bound: numberKnob(0, [0, 100, 500, 900, 1000, 1100, 2000, 5000]),
-  /** What the clients have against storms: a budget for retries, or a circuit breaker. */
+  /** The clients' protection against retry storms. */
   guard: choiceKnob('none', ['none', 'budget', 'breaker']),
 };
 export type State = StateOf<typeof knobs>;
 
-/** Requests a second that the server can do, whether or not somebody still waits for them. */
+/** Requests per second that the server can handle, including those whose client has timed out. */
 export const capacity = 2000;
-/** In seconds: a client waits so long for an answer; the spike, and its rate; the picture's end. */
+/** The client timeout, the spike with its rate, and the end of the plot. Times are in seconds. */
 export const limitS = 0.5;
 export const spike = { from: 5, to: 15, rate: 2500 };
 export const endS = 120;
 
 const perSecond = 100; // ticks
 const limit = limitS * perSecond;
-/** The first pause before a retry is at most 100 ms long, the next twice as long, and so on, with full jitter. */
+/** Exponential backoff with full jitter, starting at up to 100 ms. In ticks. */
 const firstPause = 0.1 * perSecond;
-/** Retries may make so many percent of the first tries. */
+/** The allowed ratio of retries to first attempts. */
 const budget = 0.1;
 const openFor = 5 * perSecond;
 
-/** One second; requests, and the queue at its end. */
+/** Request counts for one second, and the queue length at its end. */
 export interface Second {
   inTime: number;
-  /** Done for clients that had given up on this try. */
+  /** Served after the attempt had timed out. */
   late: number;
-  /** What clients sent, retries included. */
+  /** Requests sent, including retries. */
   sent: number;
   queue: number;
-  /** The breaker let nothing through at the end of the second. */
+  /** Whether the circuit breaker was open at the end of the second. */
   open: boolean;
 }
 
-/** Requests of one tick that are in the queue, by how many tries came before each. */
+/** Queued requests from one tick, indexed by the number of earlier attempts. */
 interface Batch {
   at: number;
   counts: number[];
 }
 
-/** A server with a queue, and clients that try again, as flows in steps of 10 ms. */
+/** A fluid model of a server with a queue and retrying clients, in 10 ms ticks. */
 export function history(state: State, seconds = endS): Second[] {
   const clients = openClients(state);
   const server = openServer(state.bound);
@@ -71,13 +71,14 @@ export function history(state: State, seconds = endS): Second[] {
   });
 }
 
-/** Requests a second that the server gets while nobody is answered in time. */
+/** Requests per second that reach the server while every attempt times out. */
 export const whileFailing = ({ load, tries, guard }: State): number =>
   guard === 'none' ? load * tries : load * (guard === 'budget' ? Math.min(tries, 1 + budget) : 1);
 
 /**
- * When every answer is in time again for good, in seconds after the spike; infinite if that never happens by itself.
- * What the picture is too short for follows from the flows: the queue loses what the server can do beyond `whileFailing`.
+ * Seconds after the spike until all responses stay in time; `Infinity` if the system never recovers by
+ * itself. Recovery beyond the simulated period is extrapolated: the queue drains at the capacity minus
+ * `amplifiedLoad`.
  */
 export function recovery(state: State, seconds: readonly Second[]): number {
   const lastLate = seconds.findLastIndex(({ late, open }) => late > 1 || open) + 1;
@@ -95,7 +96,7 @@ function openServer(bound: number) {
   const perTick = capacity / perSecond;
   return {
     length: () => length,
-    /** Lets in what there is room for, and returns the rest. */
+    /** Admits what fits in the queue, and returns the rejected rest. */
     take(batch: Batch): number[] {
       const all = sum(batch.counts);
       const share = bound === 0 || all === 0 ? 1 : Math.min(1, Math.max(0, bound - length) / all);
@@ -103,7 +104,7 @@ function openServer(bound: number) {
       length += all * share;
       return batch.counts.map((count) => count * (1 - share));
     },
-    /** What came at that tick and is still in the queue. */
+    /** The requests that arrived at that tick and are still queued. */
     waitingSince: (at: number): readonly number[] => queue[at]?.counts ?? [],
     work(now: number) {
       const done = { inTime: 0, late: 0 };
@@ -126,8 +127,8 @@ function openServer(bound: number) {
 function openClients({ tries, guard }: State) {
   const later = new Map<number, number[]>(); // retries, by the tick at which they are due
   const nobody = () => Array.from({ length: tries }, () => 0);
-  let tokens = 0; // retries that the budget still allows
-  let [good, bad, openUntil] = [0, 0, -1]; // of late; and the breaker
+  let tokens = 0; // the remaining retry budget
+  let [good, bad, openUntil] = [0, 0, -1]; // recent outcomes, and the breaker's state
   return {
     isOpen: () => openUntil >= 0,
     send(now: number, fresh: number, queue: number): number[] {
@@ -137,11 +138,11 @@ function openClients({ tries, guard }: State) {
       tokens = Math.min(capacity * budget, tokens + fresh * budget);
       if (openUntil < 0) return counts;
       if (now < openUntil) return nobody();
-      // One request is let through as a test: it is answered in time if the queue before it is short enough.
+      // Half-open: one probe request is sent, and succeeds if the queue is short enough.
       openUntil = queue / capacity < limitS ? -1 : now + openFor;
       return openUntil < 0 ? counts : nobody();
     },
-    /** Keeps count of the last second or so, and opens the breaker when half of the requests fail. */
+    /** Tracks the outcomes of about the last second, and opens the breaker when half of the requests fail. */
     hear(now: number, answered: number, failed: number) {
       good = good * (1 - 1 / perSecond) + answered;
       bad = bad * (1 - 1 / perSecond) + failed;

@@ -24,7 +24,7 @@ const guards = [
   ['breaker', 'a circuit breaker'],
 ] as const;
 
-/** Ten seconds of too many requests, and whether the system finds its way back while clients try again. */
+/** A ten-second load spike, and whether the system recovers while clients retry. */
 export function RetryStorm(start: Start<typeof knobs>) {
   const widget = useWidget('retry-storm', knobs, start);
   const { state, bind, set } = widget;

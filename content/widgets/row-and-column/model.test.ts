@@ -7,12 +7,12 @@ const start: State = { layout: 'rows', query: 'sum', rows: 200_000_000, coding: 
 const blocks = (change: Partial<State>) => touchedBy(valuesOf({ ...start, ...change })).blocks.length;
 const queries = ['row', 'sum', 'where', 'insert'] as const;
 
-test('a row is one block by rows and eight by columns; a sum is every block by rows and two by columns', () => {
+test('a row touches one block in a row store and eight in a column store; a sum touches all and two', () => {
   expect(queries.map((query) => blocks({ layout: 'rows', query }))).toEqual([1, 15, 15, 1]);
   expect(queries.map((query) => blocks({ layout: 'columns', query }))).toEqual([8, 2, 6, 8]);
 });
 
-test('sorted by city, one city is a piece of the table in either layout', () => {
+test('sorting by city makes each city contiguous in either layout', () => {
   const sorted = { query: 'where', sort: 'city' } as const;
   expect(blocks({ layout: 'columns', ...sorted })).toBe(3);
   expect(blocks({ layout: 'rows', ...sorted })).toBe(4);
@@ -23,7 +23,7 @@ test('sorted by city, one city is a piece of the table in either layout', () => 
   expect(bytesFor('rows', { ...start, sort: 'city' })).toBe(start.rows * 64);
 });
 
-test('every value has a place of its own, and the new ticket is the last in either order', () => {
+test('every value has its own slot, and the new ticket is last in either sort order', () => {
   for (const layout of ['rows', 'columns'] as const) {
     const values = valuesOf({ ...start, layout });
     expect(blocksOf(values).map((inside) => inside.length)).toEqual(Array(16).fill(columns.length));
@@ -31,7 +31,7 @@ test('every value has a place of its own, and the new ticket is the last in eith
   for (const sort of ['day', 'city'] as const) expect(ticketsBy(sort)[newTicket]?.ticket).toBe('16');
 });
 
-test('columns are as long as the lesson’s program finds', () => {
+test('column sizes match the lesson’s program', () => {
   const size = (column: 'day' | 'city' | 'price', coding: State['coding'], sort: State['sort'] = 'day') =>
     Math.round(columnOf(column, { rows: 100_000, coding, sort }).bytes);
   expect(size('day', 'runs')).toBe(3650);
@@ -43,12 +43,12 @@ test('columns are as long as the lesson’s program finds', () => {
   expect(size('city', 'runs') / 980_180).toBeCloseTo(1, 2);
 });
 
-test('within one city, days still come in runs if there are enough tickets', () => {
+test('within a city, days still form runs if there are enough tickets', () => {
   expect(runsIn('day', { rows: 200_000_000, sort: 'city' })).toBeCloseTo(50 * 365, 0);
   expect(runsIn('day', { rows: 50, sort: 'city' })).toBeCloseTo(50, 0);
 });
 
-test('what the lesson says of 200 million tickets', () => {
+test('the figures for 200 million tickets match the lesson', () => {
   expect(bytesFor('rows', start)).toBe(12.8e9);
   expect(bytesFor('columns', start)).toBe(1.6e9);
   expect(bytesFor('columns', { ...start, coding: 'dictionary' }) / 1e6).toBeCloseTo(100, 1);
@@ -61,7 +61,7 @@ test('what the lesson says of 200 million tickets', () => {
   ).toEqual([8000, 64_000]);
 });
 
-test('it begins with the sum by rows, and says what is read for nothing', () => {
+test('the widget starts with the sum in a row store, and reports the unneeded reads', () => {
   expect(Object.fromEntries(Object.entries(knobs).map(([name, knob]) => [name, knob.start]))).toEqual(start);
   expect(sentence(start, valuesOf(start)).replaceAll('\u00a0', ' ')).toBe(
     'The sum of all prices, stored by rows: 15 blocks are read, and 13 % of what is in them is needed. With 200,000,000 tickets, that makes 13 GB, or 4.3 s for a drive that reads 3 GB/s; stored by columns, it would be 1.6 GB.',

@@ -5,26 +5,26 @@ import { columns, newTicket, ticketsBy, type Column, type Sort } from './tickets
 export const knobs = {
   layout: choiceKnob('rows', ['rows', 'columns']),
   query: choiceKnob('sum', ['row', 'sum', 'where', 'insert']),
-  /** Tickets in the table; 15 of them are drawn. */
+  /** The number of tickets in the table. Only 15 are drawn. */
   rows: numberKnob(200_000_000, decades(1000, 1e9)),
-  /** How a column store writes the values of a column. */
+  /** The encoding of each column in a column store. */
   coding: choiceKnob('none', ['none', 'dictionary', 'runs', 'shortest']),
   sort: choiceKnob<Sort>('day', ['day', 'city']),
 };
 export type State = StateOf<typeof knobs>;
 export type Layout = State['layout'];
 
-/** Values that a drawn block holds: a row, or half a column. */
+/** Values per drawn block: one row, or half a column. */
 export const blockSize = columns.length;
 
-/** The block that a value lies in, from 0; blocks follow each other on the disk. */
+/** The index of the disk block that contains a value. */
 export const blockOf = (layout: Layout, row: number, column: number): number =>
   layout === 'rows' ? row : column * 2 + Math.floor(row / blockSize);
 
 export const askedTicket = '7';
 export const askedCity = 'Oslo';
 
-/** Whether a query has to see, or write, the value in a row and column. */
+/** Whether the query must read or write the value in this row and column. */
 export function isWanted(
   { query, sort }: Pick<State, 'query' | 'sort'>,
   row: number,
@@ -35,12 +35,16 @@ export function isWanted(
   if (!ticket || row === newTicket) return false;
   if (query === 'row') return ticket.ticket === askedTicket;
   if (query === 'sum') return column === 'price';
-  // Sorted by city, the tickets of one are found like a word in a dictionary; otherwise every city has to be seen.
+  // If the table is sorted by city, a binary search finds the rows. Otherwise the whole city column is
+  // scanned.
   if (column === 'city' && sort !== 'city') return true;
   return ['city', 'price', 'buyer'].includes(column) && ticket.city === askedCity;
 }
 
-/** One drawn value: whether it is there, in which block, and whether the query wants it, or meets it on the way. */
+/**
+ * One drawn value. `use` says whether the query needs it, reads it only because it shares a block, or skips
+ * it.
+ */
 export interface Value {
   row: number;
   column: Column;
@@ -49,7 +53,7 @@ export interface Value {
   use: 'wanted' | 'along' | 'none';
 }
 
-/** All drawn values in the order of rows. A block is read whole, for whatever is wanted of it. */
+/** All drawn values in row order. A block is read in full if any of its values is needed. */
 export function valuesOf(state: Omit<State, 'rows' | 'coding'>): readonly Value[] {
   const rows = Array.from({ length: newTicket + 1 }, (_, row) => row);
   const all = rows.flatMap((row) =>
@@ -69,13 +73,13 @@ export function valuesOf(state: Omit<State, 'rows' | 'coding'>): readonly Value[
   });
 }
 
-/** The values as they follow each other on the disk, block after block. */
+/** Groups the values by block, in disk order. */
 export const blocksOf = (values: readonly Value[]): readonly (readonly Value[])[] =>
   Array.from({ length: values.length / blockSize }, (_, block) =>
     values.filter((value) => value.block === block),
   );
 
-/** The blocks that a query reads or writes, and what share of the values in them it wants. */
+/** The blocks that a query reads or writes, and the share of their values that it needs. */
 export function touchedBy(values: readonly Value[]): { blocks: readonly number[]; share: number } {
   const met = values.filter(({ use }) => use !== 'none');
   const wanted = met.filter(({ use }) => use === 'wanted').length;
@@ -86,21 +90,21 @@ export function touchedBy(values: readonly Value[]): { blocks: readonly number[]
 }
 
 const bytesOfValue = 8;
-/** A run is a value and how often it follows. */
+/** A run is a value and a repeat count. */
 const bytesOfRun = 10;
-/** What a disk is asked for at once, in bytes. */
+/** The unit of disk I/O, in bytes. */
 const bytesOfBlock = 8000;
 
 const days = 365;
 const cities = 50;
 
-/** How many different values a column of so many tickets has. */
+/** The number of distinct values in a column of `rows` tickets. */
 export function distinctIn(column: Column, rows: number): number {
   const most = { ticket: rows, day: days, city: cities, seat: 500, price: 16, paid: 3, buyer: rows, used: 2 };
   return Math.min(rows, most[column]);
 }
 
-/** How many runs of equal values a column is expected to have: few where it is sorted, and nearly all rows where not. */
+/** The expected number of runs of equal values: few in a sorted column, and nearly one per row otherwise. */
 export function runsIn(column: Column, { rows, sort }: Pick<State, 'rows' | 'sort'>): number {
   const distinct = distinctIn(column, rows);
   if (column === sort) return distinct;
@@ -110,13 +114,13 @@ export function runsIn(column: Column, { rows, sort }: Pick<State, 'rows' | 'sor
 
 export type Coding = 'none' | 'dictionary' | 'runs';
 
-/** A column as it is written: how, and in how many bytes. */
+/** A column's encoding and its size in bytes. */
 export interface Written {
   coding: Coding;
   bytes: number;
 }
 
-/** Bits of a value’s number in the dictionary. */
+/** Bits per dictionary code. */
 export const bitsIn = (column: Column, rows: number): number =>
   Math.ceil(Math.log2(distinctIn(column, rows)));
 
@@ -127,7 +131,7 @@ function bytesAs(coding: Coding, column: Column, state: Pick<State, 'rows' | 'so
   return Math.ceil((rows * bitsIn(column, rows)) / 8) + distinctIn(column, rows) * bytesOfValue;
 }
 
-/** A column of the whole table in a column store. */
+/** Encodes one column of the whole table. */
 export function columnOf(column: Column, state: Pick<State, 'rows' | 'sort' | 'coding'>): Written {
   const as = (coding: Coding): Written => ({ coding, bytes: bytesAs(coding, column, state) });
   if (state.coding !== 'shortest') return as(state.coding);
@@ -139,12 +143,13 @@ export function columnOf(column: Column, state: Pick<State, 'rows' | 'sort' | 'c
 const inBlocks = (bytes: number): number => Math.ceil(bytes / bytesOfBlock) * bytesOfBlock;
 
 /**
- * Bytes that the query reads or writes in the whole table, in whole blocks. An index is at hand for single rows, and for
- * where each city begins if the table is sorted by it.
+ * Bytes that the query reads or writes in the whole table, rounded up to blocks. Assumes an index for single
+ * rows and, if the table is sorted by city, for the start of each city.
  */
 export function bytesFor(layout: Layout, state: Omit<State, 'layout'>): number {
   const isSingle = state.query === 'row' || state.query === 'insert';
-  // Sorted by city, its rows are one piece of the table, or of each column; otherwise every block has some of them.
+  // If sorted by city, a city's rows are contiguous in the table and in each column. Otherwise every block
+  // has some.
   const share = state.query === 'where' && state.sort === 'city' ? 1 / cities : 1;
   if (layout === 'rows')
     return isSingle ? bytesOfBlock : inBlocks(state.rows * columns.length * bytesOfValue * share);

@@ -6,7 +6,7 @@ interface PictureProps {
   values: readonly Value[];
 }
 
-/** The drawn tickets; what lies in one block stands together. */
+/** The drawn tickets, visually grouped by block. */
 export function Table({ state, values }: PictureProps) {
   const tickets = ticketsBy(state.sort);
   const isRepeated = (row: number, column: Column) =>
@@ -41,7 +41,7 @@ export function Table({ state, values }: PictureProps) {
   );
 }
 
-/** The same values as they follow each other on the disk, block after block. */
+/** The same values in disk order, block by block. */
 export function Disk({ state, values }: PictureProps) {
   const blocks = blocksOf(values);
   const numbers = blocks.map((_, block) => String(block + 1));

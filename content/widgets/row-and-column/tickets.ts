@@ -1,4 +1,4 @@
-/** The columns of a ticket, each value 8 bytes, in the order in which a row has them. */
+/** The columns of a ticket, in row order. Each value takes 8 bytes. */
 export const columns = ['ticket', 'day', 'city', 'seat', 'price', 'paid', 'buyer', 'used'] as const;
 export type Column = (typeof columns)[number];
 
@@ -14,7 +14,7 @@ const written = `
   13 5 Bern 4D 40 gift Mo no | 14 5 Oslo 9A 75 card Nia yes | 15 5 Rome 2C 90 card Oda no
   16 6 Rome 7D 90 card Pia no`;
 
-/** Fifteen tickets in the order of their sale, and one that is not yet written. */
+/** Fifteen tickets in order of sale, and one that is not yet inserted. */
 const all: readonly Ticket[] = written
   .split(/[|\n]/)
   .filter((line) => line.trim() !== '')
@@ -23,9 +23,9 @@ const all: readonly Ticket[] = written
     return Object.fromEntries(columns.map((column, index) => [column, values[index]])) as Ticket;
   });
 
-/** The new ticket, the last in either order. */
+/** The index of the new ticket, which is last in either sort order. */
 export const newTicket = all.length - 1;
 
-/** The tickets by day, which is the order of sale, or by city and then by day; the new one is the last. */
+/** The tickets sorted by day (the order of sale), or by city and then day. */
 export const ticketsBy = (sort: Sort): readonly Ticket[] =>
   sort === 'day' ? all : all.toSorted((a, b) => a.city.localeCompare(b.city));

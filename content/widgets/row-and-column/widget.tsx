@@ -40,7 +40,7 @@ const sorts = [
   ['city', 'city, then day'],
 ] as const;
 
-/** One table on the disk by rows or by columns: which blocks a query reads, and how short a column can be written. */
+/** Row and column storage of one table: which blocks a query reads, and how well a column compresses. */
 export function RowAndColumn(start: Start<typeof knobs>) {
   const widget = useWidget('row-and-column', knobs, start);
   const { state, bind, set } = widget;
@@ -88,7 +88,7 @@ export function RowAndColumn(start: Start<typeof knobs>) {
   );
 }
 
-/** How long each column of the whole table is, and why. */
+/** The encoding and size of each column of the whole table. */
 function Sizes({ state }: { state: State }) {
   const plain = columnOf('price', { ...state, coding: 'none' }).bytes;
   const sizes = columns.map((column) => ({ column, ...columnOf(column, state) }));

@@ -1,7 +1,7 @@
 import { bytes, duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { askedCity, askedTicket, bytesFor, touchedBy, valuesOf, type State, type Value } from './model.ts';
 
-/** What a good drive of 2025 reads, in bytes a second. */
+/** Read throughput of a good drive in 2025. */
 const bytesPerSecond = 3e9;
 
 const asked = {
@@ -11,7 +11,9 @@ const asked = {
   insert: 'A new ticket',
 };
 
-/** What the query does in this layout, in the drawn table and in the whole one, and what the other layout would cost. */
+/**
+ * Describes the query's cost in the drawn table and the whole table, and compares it with the other layout.
+ */
 export function sentence(state: State, values: readonly Value[]): string {
   const { layout, query, rows } = state;
   const other = layout === 'rows' ? 'columns' : 'rows';

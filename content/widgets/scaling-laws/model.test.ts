@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ceilingOf, speedup, summitOf } from './model.ts';
 import { sentence } from './say.ts';
 
-test('with 5 % serial work the ceiling is 20, with 50 % it is 2, and no number of processors reaches it', () => {
+test('the speedup approaches but never reaches 20 with 5 % serial work, and 2 with 50 %', () => {
   for (const [serial, ceiling] of [
     [5, 20],
     [10, 10],
@@ -16,12 +16,12 @@ test('with 5 % serial work the ceiling is 20, with 50 % it is 2, and no number o
   }
 });
 
-test('eight processors that do the work of 5.9 have 5 % in series, and 64 would do that of 15', () => {
+test('a speedup of 5.9 on 8 processors implies 5 % serial work, and a speedup of 15 on 64', () => {
   expect(speedup(8, { serial: 5.1, crosstalk: 0 })).toBeCloseTo(5.9, 1);
   expect(speedup(64, { serial: 5.1, crosstalk: 0 })).toBeCloseTo(15.2, 1);
 });
 
-test('with 0.1 % crosstalk 31 processors are best, at nine times one, and more are slower', () => {
+test('with 0.1 % crosstalk, the speedup peaks at 9 on 31 processors', () => {
   const law = { serial: 5, crosstalk: 0.1 };
   expect(summitOf(law)).toBeCloseTo(30.8, 1);
   expect(speedup(31, law)).toBeCloseTo(9, 1);
@@ -29,13 +29,13 @@ test('with 0.1 % crosstalk 31 processors are best, at nine times one, and more a
   expect(all.indexOf(Math.max(...all)) + 1).toBe(Math.round(summitOf(law)));
 });
 
-test('one processor does its own work, and all of it in series gains nothing', () => {
+test('the speedup is 1 on one processor, and for fully serial work', () => {
   expect(speedup(1, { serial: 7, crosstalk: 1 })).toBe(1);
   expect(speedup(64, { serial: 100, crosstalk: 0 })).toBe(1);
   expect(summitOf({ serial: 100, crosstalk: 1 })).toBe(1);
 });
 
-test('no number of processors is said to do the work of more, and the best number is a whole one', () => {
+test('the reported speedup never exceeds the processor count, and the optimum is an integer', () => {
   for (const processors of [1, 2, 96, 128, 192, 256]) {
     const said = sentence({ serial: 0, crosstalk: 0, processors });
     expect(said).toContain(`the work of ${processors}, so 100`);

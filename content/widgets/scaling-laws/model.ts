@@ -2,7 +2,7 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { decades, evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const knobs = {
-  /** Percent of the work that only one processor at a time can do: α. */
+  /** The serial fraction α, in percent. */
   serial: numberKnob(5, [
     0,
     0.1,
@@ -12,7 +12,7 @@ export const knobs = {
     ...evenly(11, 30, 1),
     ...evenly(35, 100, 5),
   ]),
-  /** Percent of a unit of work that each pair of processors spends on agreeing: β. */
+  /** The coherency cost β per pair of processors, as a percentage of one unit of work. */
   crosstalk: numberKnob(0, [0, ...decades(0.001, 1, [1, 1.5, 2, 3, 5, 7])]),
   processors: {
     ...wholeKnob(32, 1, 256),
@@ -22,18 +22,18 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /**
- * How many times as much `count` processors do as one: N / (1 + α (N − 1) + β N (N − 1)). N. J. Gunther's universal
- * scalability law (1993); with β = 0 it is G. M. Amdahl's (1967).
+ * The speedup on `count` processors, N / (1 + α (N − 1) + β N (N − 1)). This is N. J. Gunther's universal
+ * scalability law (1993); with β = 0 it is Amdahl's law (1967).
  */
 export function speedup(count: number, { serial, crosstalk }: Omit<State, 'processors'>): number {
   const [alpha, beta] = [serial / 100, crosstalk / 100];
   return count / (1 + alpha * (count - 1) + beta * count * (count - 1));
 }
 
-/** What no number of processors reaches when only the serial part counts: 1/α. */
+/** Amdahl's limit on the speedup, 1/α. */
 export const ceilingOf = ({ serial }: Pick<State, 'serial'>): number =>
   serial === 0 ? Infinity : 100 / serial;
 
-/** The number of processors beyond which each more makes it slower: √((1 − α)/β), not rounded; none without crosstalk. */
+/** The processor count with the highest speedup, √((1 − α)/β), not rounded; `Infinity` without crosstalk. */
 export const summitOf = ({ serial, crosstalk }: Omit<State, 'processors'>): number =>
   crosstalk === 0 ? Infinity : Math.max(1, Math.sqrt((1 - serial / 100) / (crosstalk / 100)));

@@ -1,7 +1,7 @@
 import { exact, percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { ceilingOf, speedup, summitOf, type State } from './model.ts';
 
-/** What the processors do together, to three digits: with two, 256 would do the work of 260. */
+/** Gives the speedup to three digits. With two, 256 processors would appear to do the work of 260. */
 export function sentence(state: State): string {
   const { processors, serial } = state;
   const [now, summit] = [speedup(processors, state), summitOf(state)];

@@ -10,7 +10,7 @@ import { sentence } from './say.ts';
 const most = 256;
 const share = (value: number) => percent(value / 100);
 
-/** Amdahl's ceiling and Gunther's summit: how much more many processors do than one. */
+/** Speedup against processor count under Amdahl's law and the universal scalability law. */
 export function ScalingLaws(start: Start<typeof knobs>) {
   const widget = useWidget('scaling-laws', knobs, start);
   const { state, bind } = widget;
@@ -33,7 +33,7 @@ const curve = (state: State): Point[] =>
     return [count, speedup(count, state)];
   });
 
-/** Below the dot, but near the floor beside it, where the word would cover the axis. */
+/** The label goes below the dot, or beside it where it would otherwise cover the x-axis. */
 const sideOf = (height: number, place: number): 'below' | 'left' | 'right' =>
   height > 0.15 ? 'below' : place > 0.7 ? 'left' : 'right';
 

@@ -3,22 +3,22 @@ import { numberKnob } from '../../../src/figures/parts/knobs.ts';
 import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
 
 export const knobs = {
-  /** Percent of the queries that ask every machine. */
+  /** Percentage of queries without a partition key, which go to every node. */
   keyless: numberKnob(1, [0, 0.01, 0.03, 0.1, 0.3, 1, 3, 10]),
   machines: numberKnob(100, [10, 20, 50, 100, 200, 300, 500, 700, 1_000]),
 };
 export type State = StateOf<typeof knobs>;
 
-/** Queries a second. */
+/** Queries per second. */
 const perMachine = 5_000;
 
-/** How many machines a query asks, on average. */
+/** The mean number of nodes that a query goes to. */
 const asked = ({ keyless, machines }: State): number => 1 + (keyless / 100) * (machines - 1);
 
-/** Queries a second that all machines answer together. */
+/** Total throughput, in queries per second. */
 export const capacity = (state: State): number => (state.machines * perMachine) / asked(state);
 
-/** The share of all work that goes to queries without the key. */
+/** The share of all work that is caused by queries without a partition key. */
 export const keylessWork = (state: State): number => ((state.keyless / 100) * state.machines) / asked(state);
 
 export function sentence(state: State): string {

@@ -9,7 +9,7 @@ import { capacity, knobs, sentence } from './model.ts';
 const curve = (keyless: number): Point[] =>
   evenly(0, 1_000, 10).map((machines) => [machines, capacity({ keyless, machines }) / 1e6]);
 
-/** What more machines bring when some queries have to ask all of them. */
+/** How throughput scales with the number of nodes when some queries must go to all of them. */
 export function ScatterGather(start: Start<typeof knobs>) {
   const widget = useWidget('scatter-gather', knobs, start);
   const { state, bind } = widget;

@@ -24,7 +24,7 @@ test.each([1, 2, 3].flatMap((w) => [1, 2, 3].map((r) => ({ ...start, w, r }))))(
   },
 );
 
-test('the numbers that the lesson quotes', () => {
+test('the results match the numbers in the lesson', () => {
   expect(staleShare(start, 10)).toBeCloseTo(0.25, 2);
   expect(staleShare(start, 30)).toBeCloseTo(0.03, 2);
   const changes = [{}, { w: 2 }, { r: 2 }, { w: 2, r: 2 }];

@@ -13,8 +13,9 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /**
- * The share of reads that miss a write, so long after its confirmation. None of the R replicas, drawn at random, may be
- * among the first W, and each must still lack the write. Delays are independent and exponential; a read takes no time.
+ * The probability that a read is stale `afterMs` after the write is acknowledged. That requires none of the R
+ * random replicas to be among the first W, and each of them still to lack the write. Delays are independent
+ * and exponential, and reads are instantaneous.
  */
 export function staleShare({ w, r, delayMs }: State, afterMs: number): number {
   const all = reads({ n: replicas, w, r });
@@ -22,6 +23,6 @@ export function staleShare({ w, r, delayMs }: State, afterMs: number): number {
   return missed * Math.exp((-r * afterMs) / delayMs);
 }
 
-/** How long after the confirmation at most `share` of the reads are stale. */
+/** Milliseconds after the acknowledgement until at most `share` of the reads are stale. */
 export const msUntil = (state: State, share: number): number =>
   Math.max(0, (state.delayMs / state.r) * Math.log(staleShare(state, 0) / share));

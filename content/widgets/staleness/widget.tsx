@@ -10,7 +10,7 @@ const shownMs = 80;
 const ms = (value: number): string => `${Math.round(value)}\u00a0ms`;
 const curve = (state: State): Point[] => evenly(0, shownMs, 0.5).map((at) => [at, staleShare(state, at)]);
 
-/** For how long after a write is confirmed a read may still miss it. */
+/** How long reads can be stale after a write is acknowledged. */
 export function Staleness(start: Start<typeof knobs>) {
   const widget = useWidget('staleness', knobs, start);
   const { state, bind } = widget;

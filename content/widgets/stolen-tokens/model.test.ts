@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
 import { knobs, refreshLife, sessionLife, staysOf, type State } from './model.ts';
 
-/** The same, played minute by minute: a server, the owner's program, and a thief who renews whenever it is possible. */
+/**
+ * Simulates a server, the owner's client and an attacker who refreshes whenever possible, minute by minute.
+ */
 function played({ noticed, access, refresh, check }: State) {
   const stays = { session: 0, access: 0, refresh: 0 };
   let familyRevoked = Infinity;
-  let newest = 0; // when the thief last got an access token
+  let newest = 0; // when the attacker last got an access token
   for (let now = 0; now <= refreshLife + access; now += 1) {
     if (now >= noticed) familyRevoked = Math.min(familyRevoked, now);
     if (refresh === 'once' && now === access && now < refreshLife)
@@ -19,7 +21,7 @@ function played({ noticed, access, refresh, check }: State) {
   return stays;
 }
 
-test('each stay is as long as when it is played minute by minute', () => {
+test('each exposure matches a minute-by-minute simulation', () => {
   for (const refresh of ['again', 'once'] as const)
     for (const check of ['signature', 'list'] as const)
       for (const access of [1, 15, 60, 1440])
@@ -33,7 +35,7 @@ test('each stay is as long as when it is played minute by minute', () => {
         }
 });
 
-test('the numbers that the lesson quotes', () => {
+test('the results match the numbers in the lesson', () => {
   const start: State = { noticed: 120, access: 60, refresh: 'again', check: 'signature' };
   expect(staysOf(start).refresh).toEqual({ minutes: 180, end: 'revoked' });
   expect(staysOf({ ...start, access: 10 }).refresh.minutes).toBe(130);

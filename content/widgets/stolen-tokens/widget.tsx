@@ -20,7 +20,7 @@ const names: readonly (readonly [Credential, string])[] = [
   ['refresh', 'Refresh token'],
 ];
 
-/** Something is stolen right after a login: for how long the thief gets in, and what ends it. */
+/** A credential is stolen right after login: how long the attacker has access, and what ends it. */
 export function StolenTokens(start: Start<typeof knobs>) {
   const widget = useWidget('stolen-tokens', knobs, start);
   const { state, bind, set } = widget;

@@ -4,7 +4,7 @@ import { delayOf, endS, events, knobs, play, windowS, type Fate } from './model.
 const fates = (wait: number, late = 0) => play({ wait, late, at: endS }).seen.map(({ fate }) => fate);
 const count = (fate: Fate, all: readonly Fate[]) => all.filter((one) => one === fate).length;
 
-test('an event is dropped exactly if one from long enough after its window came before it', () => {
+test('an event is dropped if and only if the watermark passed its window’s allowed lateness before it arrived', () => {
   for (const wait of knobs.wait.steps)
     for (const late of knobs.late.steps) {
       const { seen } = play({ wait, late, at: endS });
@@ -18,7 +18,7 @@ test('an event is dropped exactly if one from long enough after its window came 
     }
 });
 
-test('who waits longer drops less, and has its results later', () => {
+test('a longer watermark delay drops fewer events and delays the results', () => {
   const steps = knobs.wait.steps.map((wait) => play({ wait, late: 0, at: endS }));
   const dropped = steps.map(({ seen }) =>
     count(
@@ -31,7 +31,7 @@ test('who waits longer drops less, and has its results later', () => {
   expect(first).toEqual([...first].sort((a, b) => a - b));
 });
 
-test('the numbers that the lesson quotes', () => {
+test('the results match the numbers in the lesson', () => {
   const after = (wait: number) => play({ wait, late: 0, at: endS });
   const delaysOfDropped = (wait: number) =>
     after(wait)
@@ -46,7 +46,7 @@ test('the numbers that the lesson quotes', () => {
   expect(fates(15, 120).filter((fate) => fate !== 'counted')).toEqual(['corrects']);
 });
 
-test('before anything has arrived all windows are open and empty', () => {
+test('before any event arrives, all windows are open and empty', () => {
   const { seen, windows } = play({ wait: 0, late: 0, at: 0 });
   expect(seen).toEqual([]);
   expect(windows.every(({ closed, fates }) => closed === undefined && fates.length === 0)).toBe(true);

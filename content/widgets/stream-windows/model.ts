@@ -5,11 +5,14 @@ export const windowS = 60;
 export const endS = 300;
 
 export const knobs = {
-  /** The watermark is the time of the newest event less so many seconds. */
+  /** How far the watermark trails the latest event time, in seconds. */
   wait: numberKnob(0, evenly(0, 90, 5)),
-  /** For so long a closed window still takes late events, and corrects its result. */
+  /**
+   * The allowed lateness: for this many seconds, a closed window still accepts events and corrects its
+   * result.
+   */
   late: numberKnob(0, evenly(0, 120, 10)),
-  /** The moment shown, in seconds after 12:00. */
+  /** The time shown, in seconds after 12:00. */
   at: numberKnob(endS, evenly(0, endS, 5)),
 };
 export type State = StateOf<typeof knobs>;
@@ -19,7 +22,10 @@ export interface Event {
   arrived: number;
 }
 
-/** Clicks on phones: when each happened, and how long it was on its way. Some phones were in a tunnel, one in a plane. */
+/**
+ * Clicks from phones, as event time and delay in seconds. The long delays are phones in a tunnel or on a
+ * plane.
+ */
 const clicks: readonly (readonly [happened: number, delay: number])[] = [
   [4, 1],
   [13, 2],
@@ -57,24 +63,24 @@ export const events: readonly Event[] = clicks
   .map(([happened, delay]) => ({ happened, arrived: happened + delay }))
   .sort((a, b) => a.arrived - b.arrived);
 
-/** Counted before its window closed, added to a result that was out already, or left out. */
+/** An event is counted on time, corrects a result that was already emitted, or is dropped. */
 export type Fate = 'counted' | 'corrects' | 'dropped';
 
 export interface Window {
   from: number;
   fates: readonly Fate[];
-  /** When the watermark passed its end; undefined if it has not. */
+  /** When the watermark passed the end of the window; `undefined` while it is open. */
   closed: number | undefined;
 }
 
 export interface Outcome {
   seen: readonly (Event & { fate: Fate })[];
   windows: readonly Window[];
-  /** Each rise of the watermark: from when on it stands where. */
+  /** Each advance of the watermark: its processing time and the new value. */
   watermark: readonly { since: number; stands: number }[];
 }
 
-/** What becomes of the events that have arrived by `at`, one after the other, as a stream processor sees them. */
+/** Processes the events that have arrived by `at`, in arrival order. */
 export function play({ wait, late, at }: State): Outcome {
   const seen: (Event & { fate: Fate })[] = [];
   const watermark = [{ since: 0, stands: -wait }];
@@ -99,7 +105,7 @@ export function play({ wait, late, at }: State): Outcome {
   return { seen, windows, watermark };
 }
 
-/** How long after its end a window's result is there, on average over those that have closed. */
+/** The mean delay from the end of a window to its result, over the closed windows. */
 export function delayOf(windows: readonly Window[]): number | undefined {
   const delays = windows.flatMap(({ from, closed }) =>
     closed === undefined ? [] : [closed - from - windowS],

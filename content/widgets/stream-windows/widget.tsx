@@ -9,14 +9,16 @@ import { delayOf, endS, knobs, play, windowS } from './model.ts';
 import type { Fate, Outcome, State, Window } from './model.ts';
 
 const seconds = (value: number) => duration(value, 3);
-/** A moment as a clock shows it: 12:01, or 12:01:05 where seconds matter. */
+/** Formats a time as `12:01`, or as `12:01:05` if it has seconds. */
 const clock = (at: number) => {
   const [minutes, rest] = [Math.floor(at / 60), at % 60];
   const two = (value: number) => String(value).padStart(2, '0');
   return `12:${two(minutes)}${rest ? `:${two(rest)}` : ''}`;
 };
 
-/** Clicks that arrive late and out of order, counted by the minute: when a window closes, and what comes too late. */
+/**
+ * Late and out-of-order clicks in one-minute windows: when each window closes, and which clicks are dropped.
+ */
 export function StreamWindows(start: Start<typeof knobs>) {
   const widget = useWidget('stream-windows', knobs, start);
   const { state, bind } = widget;

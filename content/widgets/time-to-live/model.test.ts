@@ -2,31 +2,31 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../../../src/figures/parts/random.ts';
 import { herd, hitRatio, staleShare, uselessShare } from './model.ts';
 
-test('ten reads a second of an entry that lives a minute hit 99.8 % of the time', () => {
+test('ten reads per second with a TTL of one minute give a hit ratio of 99.8 %', () => {
   expect(hitRatio({ rate: 10, ttlS: 60 })).toBeCloseTo(0.998, 3);
   expect(hitRatio({ rate: 10, ttlS: 0 })).toBe(0);
 });
 
-test('an hour’s life with changes every five minutes is stale 92 % of the time', () => {
+test('with a TTL of one hour and a change every five minutes, the entry is stale 92 % of the time', () => {
   expect(staleShare({ ttlS: 3600, changeS: 300 })).toBeCloseTo(0.917, 3);
   expect(staleShare({ ttlS: 0, changeS: 300 })).toBe(0);
 });
 
-test('five minutes’ life with hourly changes makes 11 of 12 loads useless', () => {
+test('with a TTL of five minutes and hourly changes, 11 of 12 reloads are unnecessary', () => {
   expect(uselessShare({ rate: 10, ttlS: 300, changeS: 3600 })).toBeCloseTo(11 / 12, 2);
 });
 
-test('the first read and those that come while it loads build the entry: a thousand in 2 s at 500 a second', () => {
+test('a stampede is the first read plus all reads during the load: 1,001 in 2 s at 500 per second', () => {
   expect(herd({ rate: 500, loadS: 2 })).toBe(1001);
   expect(herd({ rate: 10, loadS: 0.2 })).toBe(3);
   expect(herd({ rate: 10, loadS: 0 })).toBe(1);
 });
 
-test('an entry that is hardly ever read has nearly always changed by the next load', () => {
+test('a rarely read entry has almost always changed by the next load', () => {
   expect(uselessShare({ rate: 0.0001, ttlS: 60, changeS: 300 })).toBeCloseTo(0.024, 3);
 });
 
-test('the laws hold for reads and changes at random times', () => {
+test('the formulas match a simulation of random reads and changes', () => {
   const random = seededRandom(11);
   const wait = (mean: number) => -mean * Math.log(1 - random());
   const [rate, ttlS, changeS] = [0.5, 8, 20];

@@ -9,7 +9,7 @@ import { herd, hitRatio, knobs, staleShare, uselessShare, type State } from './m
 const time = (value: number) => (value === 0 ? 'none' : duration(value, 2));
 const often = (rate: number) => (rate >= 1 ? `${rounded(rate)}/s` : `1 per ${duration(1 / rate, 2)}`);
 
-/** How long an entry may live: what it saves, and how often it says something old. */
+/** The effect of the TTL on the hit ratio and the share of stale reads. */
 export function TimeToLive(start: Start<typeof knobs>) {
   const widget = useWidget('time-to-live', knobs, start);
   const { state, bind } = widget;
@@ -28,7 +28,7 @@ export function TimeToLive(start: Start<typeof knobs>) {
 }
 
 const [shortest, longest] = [0.1, 86_400];
-/** As a share of the plot's height, with some air. */
+/** The height of a label with its padding, as a fraction of the plot's height. */
 const lineOfText = 0.1;
 const curve = (of: (ttlS: number) => number): Point[] =>
   Array.from({ length: 100 }, (_, index) => {
@@ -40,10 +40,10 @@ function Lines({ state }: { state: State }) {
   const { rate, changeS, ttlS } = state;
   const hits = (of: number) => hitRatio({ rate, ttlS: of });
   const stale = (of: number) => staleShare({ changeS, ttlS: of });
-  // The two words stay a line apart where the dots meet.
+  // Keeps the two labels a line apart when the dots meet.
   const [low = 0, high = 0] = [hits(ttlS), stale(ttlS)].sort((a, b) => a - b);
   const lower = Math.max(0, Math.min(low, high - lineOfText));
-  // The upper one stands above its curve, which is flat near 100 % and would run through it.
+  // The upper label goes above its curve, which is flat near 100 % and would cross it.
   const upper = Math.max(high, lower + lineOfText) + lineOfText / 2;
   const isHitAbove = hits(ttlS) >= stale(ttlS);
   const side = ttlS > 60 ? 'left' : 'right';

@@ -2,11 +2,11 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, evenly, numberKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const knobs = {
-  /** Who crashes. */
+  /** The node that crashes. */
   who: choiceKnob('coordinator', ['nobody', 'coordinator', 'payments']),
-  /** When, after the coordinator has asked both to prepare. */
+  /** The time of the crash, after the coordinator sends `prepare`. */
   atMs: numberKnob(120, evenly(10, 280, 10)),
-  /** Whether it is back 400 ms later. */
+  /** Whether the node restarts 400 ms later. */
   back: choiceKnob('no', ['no', 'yes']),
 };
 export type State = StateOf<typeof knobs>;
@@ -28,12 +28,11 @@ export interface Message {
   lost: boolean;
 }
 
-/** What a participant knows and holds. */
 export interface Held {
-  /** From when to when its rows are locked; without an end, they still are. */
+  /** When its rows were locked and unlocked. Without `to`, they are still locked. */
   from?: number;
   to?: number;
-  /** When it had written that it can commit: from then on it may not decide alone. */
+  /** When it logged its yes vote. From then on, it cannot decide alone. */
   prepared?: number;
   outcome?: Outcome;
 }
@@ -41,18 +40,18 @@ export interface Held {
 export interface Run {
   messages: Message[];
   held: Record<Participant, Held>;
-  /** What the coordinator has written to its log, and when. */
+  /** The decision in the coordinator's log, and when it was written. */
   decision?: { is: Outcome; at: number };
 }
 
-/** Two-phase commit with presumed abort, message by message, and with one crash. */
+/** Simulates two-phase commit with presumed abort, message by message, with at most one crash. */
 export function run({ who, atMs: crash, back }: State): Run {
   const result: Run = { messages: [], held: { stock: {}, payments: {} } };
   const { messages, held } = result;
   const isBack = back === 'yes' ? crash + times.restart : Infinity;
   const events: { at: number; act: () => void }[] = [];
   const at = (time: number, act: () => void) => events.push({ at: time, act });
-  /** Work that `node` begins now and has done by `time`, if it does not crash meanwhile. */
+  /** Schedules work that `node` starts now and finishes at `time`, unless it crashes in between. */
   const work = (node: Node, now: number, time: number, act: () => void) => {
     if (who !== node || crash <= now || crash > time) at(time, act);
   };
@@ -84,7 +83,7 @@ export function run({ who, atMs: crash, back }: State): Run {
       announce(is, written);
     });
   };
-  /** One after the other, so that a crash can fall in between. */
+  /** Notifies the participants one at a time, so that a crash can happen in between. */
   const announce = (is: Outcome, now: number) => {
     send('coordinator', 'stock', is, now);
     work('coordinator', now, now + 20, () => send('coordinator', 'payments', is, now + 20));
@@ -109,7 +108,7 @@ export function run({ who, atMs: crash, back }: State): Run {
   if (who === 'payments') {
     at(crash, () => {
       const mine = held.payments;
-      if (mine.prepared !== undefined) return; // it is in the log, and so are its locks
+      if (mine.prepared !== undefined) return; // the vote and its locks survive in the log
       mine.outcome = 'abort';
       if (mine.from !== undefined) mine.to = crash;
     });

@@ -26,7 +26,7 @@ const returns = [
 ] as const;
 const nodes: readonly Node[] = ['coordinator', 'stock', 'payments'];
 
-/** Two databases commit together: who crashes, when, and who is left holding locks. */
+/** Two-phase commit across two databases: which participants are left holding locks after a crash. */
 export function TwoPhaseCommit(start: Start<typeof knobs>) {
   const widget = useWidget('two-phase-commit', knobs, start);
   const { state, set } = widget;
@@ -104,7 +104,10 @@ function laneOf(node: Node, { who, atMs, back }: State, { held, decision }: Run)
   return { name: node, spans: spansOf(held[node]), moments };
 }
 
-/** Locked until it has voted; then in doubt until it hears the decision, perhaps beyond the picture. */
+/**
+ * A participant is locked until it votes, then in doubt until it receives the decision, which may be off the
+ * chart.
+ */
 function spansOf({ from, to = times.end + 100, prepared = to }: Held): Span[] {
   if (from === undefined) return [];
   return [

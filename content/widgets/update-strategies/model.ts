@@ -5,30 +5,30 @@ import { plots, type Act, type Story, type Strategy, type Who } from './stories.
 export const knobs = {
   strategy: choiceKnob<Strategy>('aside', ['aside', 'aside-set', 'through', 'behind', 'ahead']),
   story: choiceKnob<Story>('write', ['write', 'race', 'crash']),
-  /** Steps done. */
+  /** The number of steps done. */
   at: wholeKnob(0, 0, 7),
 };
 export type State = StateOf<typeof knobs>;
 
-/** What each holds after a step: prices, or nothing. */
+/** The prices in the cache and the database after a step. */
 export interface World {
   cache: number | undefined;
   store: number;
-  /** Whether the cache holds a price that the store has not got yet. */
+  /** Whether the cache has a price that is not yet in the database. */
   isAhead: boolean;
-  /** The last price that a writer was told is safe. */
+  /** The last price that was acknowledged to a writer. */
   promised: number;
 }
 
 export type Column = Who | 'store';
 
-/** One step as it went, with what holds after it. */
+/** One executed step, and the state after it. */
 export interface Step {
   from: Column;
   to: Column;
-  /** On the arrow. */
+  /** The text on the arrow. */
   label: string;
-  /** What is wrong with it, in a sentence. */
+  /** A sentence that describes the anomaly, if there is one. */
   wrong?: string;
   after: World;
 }
@@ -40,12 +40,12 @@ export const before = (isCached: boolean): World => ({
   promised: 10,
 });
 
-/** Plays a story: what each step does, and what is wrong is found out, not told. */
+/** Runs a scenario. Anomalies are detected from the state, not scripted. */
 export function play({ strategy, story }: Pick<State, 'strategy' | 'story'>): Step[] {
   const { acts, isCached } = plots[strategy][story];
   let world = before(isCached);
   const hands = new Map<Who, number>();
-  let pending: number | undefined; // the price that its writer was not told about yet
+  let pending: number | undefined; // the latest price written, not yet acknowledged
   return acts.map((act) => {
     const { step, next } = perform(act, world, hands, strategy);
     if (act.does === 'write' || act.does === 'set') pending = act.value;
@@ -129,7 +129,7 @@ function perform(
   }
 }
 
-/** A hit is stale if the store has something newer: nothing in the cache is ahead of it. */
+/** A hit is stale if it differs from the database and is not a pending write. */
 const staleness = (cache: number | undefined, { store, isAhead }: World): string | undefined =>
   cache === undefined || cache === store || isAhead
     ? undefined

@@ -1,19 +1,20 @@
 export type Strategy = 'aside' | 'aside-set' | 'through' | 'behind' | 'ahead';
 export type Story = 'write' | 'race' | 'crash';
 
-/** Who acts: two people, the cache by itself, or nobody. */
+/** One of the two users, or the cache itself. */
 export type Who = 'one' | 'other' | 'cache';
 
 /**
- * What happens next. `look`: a reader asks the cache; `load`: and the store, after a miss; `put`: and hands the cache what it
- * loaded; `report`: reads the store, past the cache; `write`: to the store; `set`, `drop`: in the cache; `pass`: the cache writes
- * through, or behind; `renew`: the cache loads again by itself; `told`: the writer hears that it is done; `crash`.
+ * One step of a scenario. `get` reads the cache, `load` reads the database after a miss, and `put` caches the
+ * loaded value. `report` reads the database directly, and `write` writes to it. `set` and `invalidate` change
+ * the cache. `flush` writes from the cache to the database, and `refresh` reloads the cache. `ack`
+ * acknowledges a write.
  */
 export type Act =
   | { who: Who; does: 'look' | 'load' | 'put' | 'report' | 'drop' | 'pass' | 'renew' | 'told' | 'crash' }
   | { who: Who; does: 'write' | 'set'; value: number };
 
-/** A story: the two people in it, whether the cache has the price, and what happens. */
+/** The two users, whether the price is cached initially, and the steps. */
 export interface Plot {
   people: readonly [one: string, other: string];
   isCached: boolean;
@@ -37,7 +38,10 @@ const reading = (...acts: Act[]): Plot => ({ people: [clerk, 'reader'], isCached
 const missing = (...acts: Act[]): Plot => ({ people: [clerk, 'reader'], isCached: false, acts });
 const twoClerks = (...acts: Act[]): Plot => ({ people: [clerk, 'colleague'], isCached: true, acts });
 
-/** For each strategy what a write looks like, two at once in the worst order, and a crash at the worst moment. */
+/**
+ * For each strategy: a single write, the worst interleaving of two operations, and a crash at the worst
+ * moment.
+ */
 export const plots: Readonly<Record<Strategy, Readonly<Record<Story, Plot>>>> = {
   aside: {
     write: reading(write(), look(), drop, told(), look(), load(), put()),

@@ -27,7 +27,7 @@ const how: Readonly<Record<Strategy, string>> = {
   ahead: 'The clerk writes to the database; the cache reloads popular entries shortly before they expire.',
 };
 
-/** How a cache learns of a write, step by step: who tells whom, and where something old or lost is seen. */
+/** Cache update strategies, step by step, showing where stale reads and lost writes occur. */
 export function UpdateStrategies(start: Start<typeof knobs>) {
   const widget = useWidget('update-strategies', knobs, start);
   const { state, set } = widget;

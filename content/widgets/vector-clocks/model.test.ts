@@ -4,7 +4,10 @@ import { eventsOf, history, isWrongByClock, machines, relation, type Event } fro
 const events = eventsOf(-60);
 const named = (name: string): Event => events.find((event) => event.name === name) ?? (events[0] as Event);
 
-/** Whether a chain of steps and messages leads from one event to the other, found by walking back along it. */
+/**
+ * Whether a causal chain of local steps and messages leads from one event to the other, by walking it
+ * backwards.
+ */
 function leadsTo(from: string, to: string): boolean {
   const place = history.findIndex(({ name }) => name === to);
   const { on, from: sender } = history[place] ?? {};
@@ -12,7 +15,7 @@ function leadsTo(from: string, to: string): boolean {
   return [previous, sender].some((cause) => cause !== undefined && (cause === from || leadsTo(from, cause)));
 }
 
-test('vectors say before and after exactly where a chain of causes leads from one event to the other', () => {
+test('vector clocks order two events if and only if a causal chain connects them', () => {
   for (const one of events)
     for (const other of events) {
       if (one === other) continue;
@@ -25,7 +28,7 @@ test('vectors say before and after exactly where a chain of causes leads from on
     }
 });
 
-test('a cause has a smaller Lamport number than its effect, and a smaller number proves nothing', () => {
+test('a cause has a lower Lamport timestamp than its effect, but the converse does not hold', () => {
   for (const one of events)
     for (const other of events)
       if (relation(one, other) === 'before') expect(one.lamport).toBeLessThan(other.lamport);
@@ -33,7 +36,7 @@ test('a cause has a smaller Lamport number than its effect, and a smaller number
   expect(relation(named('c'), named('e'))).toBe('neither');
 });
 
-test('each machine counts its own events, and learns the others’ counts from messages', () => {
+test('each node counts its own events, and learns the others’ counts from messages', () => {
   expect(named('e').vector).toEqual([2, 2, 0]);
   expect(named('j').vector).toEqual([4, 3, 3]);
   for (const event of events)
@@ -42,7 +45,7 @@ test('each machine counts its own events, and learns the others’ counts from m
     );
 });
 
-test('clocks that agree are never wrong; one that is 60 ms behind puts the arrival of a message before its sending', () => {
+test('synchronised clocks respect causality; with 60 ms of skew, a message arrives before it is sent', () => {
   const wrong = (aheadMs: number) => {
     const all = eventsOf(aheadMs);
     return all.flatMap((one) =>

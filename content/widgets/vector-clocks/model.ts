@@ -4,16 +4,16 @@ import { choiceKnob, evenly, numberKnob } from '../../../src/figures/parts/knobs
 export const machines = ['A', 'B', 'C'] as const;
 type Machine = (typeof machines)[number];
 
-/** Something that happens on a machine; `from` is the event that sent the message which arrives here. */
+/** An event on a node. If it receives a message, `from` names the event that sent it. */
 interface Happening {
   name: string;
   on: Machine;
-  /** In true time, in ms, which no machine knows. */
+  /** True time in ms, which no node knows. */
   at: number;
   from?: string;
 }
 
-/** Ten events, three of them sendings, in the order in which they truly happen. */
+/** Ten events in true order, three of which send a message. */
 export const history: readonly Happening[] = [
   { name: 'a', on: 'A', at: 10 },
   { name: 'b', on: 'A', at: 40 },
@@ -28,26 +28,26 @@ export const history: readonly Happening[] = [
 ];
 
 export const knobs = {
-  /** The event that the others are compared with: its place in the alphabet, from 1. */
+  /** The event that the others are compared with, numbered from 1. */
   event: numberKnob(4, evenly(1, history.length, 1)),
-  /** What is written at each event. */
+  /** The kind of timestamp shown at each event. */
   clock: choiceKnob('wall', ['wall', 'lamport', 'vector']),
-  /** So far is B's clock ahead of the others, in ms. */
+  /** The skew of B's clock, in ms; positive means ahead. */
   aheadMs: numberKnob(-60, evenly(-100, 100, 10)),
 };
 export type State = StateOf<typeof knobs>;
 
 export interface Event extends Happening {
-  /** What the clock on the wall of its machine shows. */
+  /** The wall-clock time on its node. */
   wall: number;
   lamport: number;
-  /** How many events of each machine it can know of, itself included. */
+  /** For each node, the number of events in this event's causal past, including itself. */
   vector: readonly number[];
 }
 
-/** Every event with its three time stamps. */
+/** Gives every event its three timestamps. */
 export function eventsOf(aheadMs: number): Event[] {
-  const known = new Map<string, Event>(); // by name, and the last one of each machine
+  const known = new Map<string, Event>(); // by event name, and by node for its latest event
   return history.map((one) => {
     const causes = [known.get(one.on), known.get(one.from ?? '')].filter((event) => event !== undefined);
     const place = machines.indexOf(one.on);
@@ -67,7 +67,7 @@ export function eventsOf(aheadMs: number): Event[] {
 
 export type Relation = 'before' | 'after' | 'neither' | 'same';
 
-/** How `one` stands to `other`, from their vectors alone. */
+/** The happens-before relation of `one` to `other`, from their vector clocks alone. */
 export function relation(one: Event, other: Event): Relation {
   const within = (a: Event, b: Event) => a.vector.every((count, index) => count <= (b.vector[index] ?? 0));
   if (one.name === other.name) return 'same';
@@ -75,7 +75,7 @@ export function relation(one: Event, other: Event): Relation {
   return within(other, one) ? 'after' : 'neither';
 }
 
-/** Whether the machines' clocks put `one` on the wrong side of `other`, cause after effect. */
+/** Whether the wall clocks order the two events against their causal order. */
 export const isWrongByClock = (one: Event, other: Event): boolean => {
   const truly = relation(one, other);
   return (truly === 'before' && one.wall >= other.wall) || (truly === 'after' && one.wall <= other.wall);

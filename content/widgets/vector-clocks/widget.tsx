@@ -20,7 +20,9 @@ const clocks = [
   ['vector', 'vector clocks'],
 ] as const;
 
-/** Three machines that send one another messages: what came before an event, what after it, and what neither. */
+/**
+ * Three nodes that exchange messages: which events happen before, after or concurrently with a chosen one.
+ */
 export function VectorClocks(start: Start<typeof knobs>) {
   const widget = useWidget('vector-clocks', knobs, start);
   const { state, bind, set } = widget;
