@@ -1,10 +1,10 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx';
 import { exact } from '../../../src/figures/parts/quantity.ts';
-import { each, fixedFleet, type Moment, type State } from './model.ts';
-import { sentence } from './say.ts';
+import { serverCapacity, fixedFleet, type Sample, type State } from './model.ts';
+import { summarise } from './say.ts';
 
-const clock = (minute: number): string =>
+const formatTime = (minute: number): string =>
   `${Math.floor(minute / 60)}:${String(Math.round(minute % 60)).padStart(2, '0')}`;
 
 const ticks: Readonly<Record<State['load'], readonly number[]>> = {
@@ -13,44 +13,44 @@ const ticks: Readonly<Record<State['load'], readonly number[]>> = {
   steady: [600, 615, 630, 645, 660, 675, 690, 705],
 };
 /** The minute at which the load and capacity labels are drawn: at the peak. */
-const wordsAt: Readonly<Record<State['load'], number>> = { sale: 624, day: 1200, steady: 660 };
+const labelMinute: Readonly<Record<State['load'], number>> = { sale: 624, day: 1200, steady: 660 };
 
 /** Plots load, capacity and rejected requests over the time of day. */
-export function Course({ state, moments }: { state: State; moments: readonly Moment[] }) {
-  const { machines } = fixedFleet(moments, state);
+export function CapacityPlot({ state, moments }: { state: State; moments: readonly Sample[] }) {
+  const { servers } = fixedFleet(moments, state);
   const x: Axis = {
     name: 'time of day',
     min: moments[0]?.minute ?? 0,
     max: moments.at(-1)?.minute ?? 1,
     ticks: ticks[state.load],
-    print: clock,
+    print: formatTime,
   };
-  const y: Axis = { name: 'requests a second', min: 0, max: topOf(moments, machines), print: exact };
-  const some = thinned(moments);
-  const load = some.map(({ minute, load: value }): Point => [minute, value]);
-  const most = Math.max(...moments.map(({ running }) => running));
-  const there = moments.find(({ minute }) => minute >= wordsAt[state.load]);
+  const y: Axis = { name: 'requests a second', min: 0, max: axisMax(moments, servers), print: exact };
+  const plotted = downsample(moments);
+  const load = plotted.map(({ minute, load: value }): Point => [minute, value]);
+  const maxRunning = Math.max(...moments.map(({ running }) => running));
+  const labelSample = moments.find(({ minute }) => minute >= labelMinute[state.load]);
   return (
     <div>
       <Plot
         x={x}
         y={y}
         height={16}
-        says={sentence(state, moments)}
+        says={summarise(state, moments)}
         marks={[
           {
             kind: 'area',
-            points: some.map(({ minute, load: value, refused }) => [minute, value - refused]),
+            points: plotted.map(({ minute, load: value, rejected }) => [minute, value - rejected]),
             hue: 'soft',
           },
           {
             kind: 'rule',
-            y: machines * each,
+            y: servers * serverCapacity,
             hue: 'third',
             dash: true,
-            name: `always ${machines}`,
+            name: `always ${servers}`,
             // During a sale, the rejected requests take up the left of the plot.
-            at: [state.load === 'sale' ? x.max : x.min, machines * each + y.max * 0.045],
+            at: [state.load === 'sale' ? x.max : x.min, servers * serverCapacity + y.max * 0.045],
             side: state.load === 'sale' ? 'left' : 'right',
           },
           {
@@ -58,79 +58,82 @@ export function Course({ state, moments }: { state: State; moments: readonly Mom
             points: load,
             hue: 'ink',
             name: 'load',
-            at: [wordsAt[state.load], there?.load ?? 0],
+            at: [labelMinute[state.load], labelSample?.load ?? 0],
             side: 'below',
           },
           {
             kind: 'line',
-            points: steps(moments),
+            points: capacitySteps(moments),
             hue: 'own',
             name: 'capacity',
-            at: [wordsAt[state.load], most * each],
+            at: [labelMinute[state.load], maxRunning * serverCapacity],
             side: 'above',
           },
-          ...refusals(some, x, y),
+          ...rejectionMarks(plotted, x, y),
         ]}
       />
       <p class="figure-key">
-        Each machine handles {each} requests a second. What is more than all of them can handle is refused.
+        Each machine handles {serverCapacity} requests a second. What is more than all of them can handle is
+        refused.
       </p>
     </div>
   );
 }
 
 /** A round maximum for the y-axis, above the load, the capacity and the fixed fleet. */
-function topOf(moments: readonly Moment[], machines: number): number {
-  const highest = moments.map(({ load, running }) => Math.max(load, running * each));
-  const top = Math.max(machines * each, ...highest) * 1.12;
+function axisMax(samples: readonly Sample[], servers: number): number {
+  const highest = samples.map(({ load, running }) => Math.max(load, running * serverCapacity));
+  const top = Math.max(servers * serverCapacity, ...highest) * 1.12;
   const step = top > 1000 ? 500 : 100;
   return Math.ceil(top / step) * step;
 }
 
 /** Keeps about 360 samples, which is enough for a smooth curve. */
-function thinned(moments: readonly Moment[]): readonly Moment[] {
-  const every = Math.ceil(moments.length / 360);
-  return moments.filter((_, tick) => tick % every === 0 || tick === moments.length - 1);
+function downsample(samples: readonly Sample[]): readonly Sample[] {
+  const every = Math.ceil(samples.length / 360);
+  return samples.filter((_, tick) => tick % every === 0 || tick === samples.length - 1);
 }
 
 /** The area between offered and served load, labelled where the most requests are rejected. */
-function refusals(moments: readonly Moment[], x: Axis, y: Axis): Mark[] {
-  const most = moments.reduce((worst, moment) => (moment.refused > worst.refused ? moment : worst));
-  const isNamed = most.refused > y.max * 0.02;
-  const isEarly = most.minute < x.min + (x.max - x.min) / 4;
-  const back = moments.toReversed();
+function rejectionMarks(samples: readonly Sample[], x: Axis, y: Axis): Mark[] {
+  const peakRejection = samples.reduce((worst, sample) =>
+    sample.rejected > worst.rejected ? sample : worst,
+  );
+  const hasLabel = peakRejection.rejected > y.max * 0.02;
+  const isEarly = peakRejection.minute < x.min + (x.max - x.min) / 4;
+  const reversed = samples.toReversed();
   const outline: Point[] = [
-    ...moments.map(({ minute, load }): Point => [minute, load]),
-    ...back.map(({ minute, load, refused }): Point => [minute, load - refused]),
+    ...samples.map(({ minute, load }): Point => [minute, load]),
+    ...reversed.map(({ minute, load, rejected }): Point => [minute, load - rejected]),
   ];
-  const name = isNamed ? 'refused' : undefined;
-  const at: Point = [most.minute, most.load];
+  const name = hasLabel ? 'refused' : undefined;
+  const at: Point = [peakRejection.minute, peakRejection.load];
   return [
     { kind: 'area', points: outline, hue: 'other', name, at, side: isEarly ? 'above' : 'left' },
-    ...runsOf(moments).map((points): Mark => ({ kind: 'line', points, hue: 'other' })),
+    ...overloadSegments(samples).map((points): Mark => ({ kind: 'line', points, hue: 'other' })),
   ];
 }
 
 /** The segments of the load curve during which requests are rejected. */
-function runsOf(moments: readonly Moment[]): Point[][] {
+function overloadSegments(samples: readonly Sample[]): Point[][] {
   const runs: Point[][] = [];
   let isOpen = false;
-  for (const { minute, load, refused } of moments) {
-    if (refused > 0 && !isOpen) runs.push([]);
-    isOpen = refused > 0;
+  for (const { minute, load, rejected } of samples) {
+    if (rejected > 0 && !isOpen) runs.push([]);
+    isOpen = rejected > 0;
     if (isOpen) runs.at(-1)?.push([minute, load]);
   }
   return runs;
 }
 
 /** Capacity as a step function, with a point before and after each change. */
-function steps(moments: readonly Moment[]): Point[] {
-  return moments.flatMap(({ minute, running }, tick): Point[] => {
-    const before = moments[tick - 1]?.running;
-    if (before === running && tick < moments.length - 1) return [];
+function capacitySteps(samples: readonly Sample[]): Point[] {
+  return samples.flatMap(({ minute, running }, tick): Point[] => {
+    const before = samples[tick - 1]?.running;
+    if (before === running && tick < samples.length - 1) return [];
     return [
-      [minute, (before ?? running) * each],
-      [minute, running * each],
+      [minute, (before ?? running) * serverCapacity],
+      [minute, running * serverCapacity],
     ];
   });
 }

@@ -4,9 +4,9 @@ import { duration, exact, percent, rounded } from '../../../src/figures/parts/qu
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { dollarsPerHour, fixedFleet, history, knobs, totals, type Moment, type State } from './model.ts';
-import { Course } from './course.tsx';
-import { sentence } from './say.ts';
+import { dollarsPerHour, fixedFleet, simulate, knobs, totals, type Sample, type State } from './model.ts';
+import { CapacityPlot } from './course.tsx';
+import { summarise } from './say.ts';
 import './widget.css';
 
 const loads = [
@@ -19,25 +19,25 @@ const measures = [
   ['processor', 'processor usage'],
 ] as const;
 
-const busy = (share: number) => percent(share / 100);
-const minutes = (count: number) => (count === 0 ? 'none' : duration(count * 60));
-const ahead = (count: number) => (count === 0 ? 'off' : `${minutes(count)} early`);
-const growth = (share: number) => (share === 900 ? 'tenfold' : busy(share));
+const formatPercent = (share: number) => percent(share / 100);
+const formatMinutes = (count: number) => (count === 0 ? 'none' : duration(count * 60));
+const formatLeadTime = (count: number) => (count === 0 ? 'off' : `${formatMinutes(count)} early`);
+const formatGrowth = (share: number) => (share === 900 ? 'tenfold' : formatPercent(share));
 
 /** Auto-scaling under a changing load: rejected requests, and the cost compared with a fixed fleet. */
-export function AutoScaling(start: Start<typeof knobs>) {
-  const widget = useWidget('auto-scaling', knobs, start);
+export function AutoScaling(props: Start<typeof knobs>) {
+  const widget = useWidget('auto-scaling', knobs, props);
   const { state, bind, set } = widget;
-  const moments = useMemo(() => history(state), [state]);
+  const samples = useMemo(() => simulate(state), [state]);
   return (
     <WidgetFrame of={widget}>
       <Choice label="Load" options={loads} value={state.load} onChange={(load) => set({ load })} />
       <Knobs>
-        {state.load === 'sale' && <Knob of={bind('growth')} label="Growth per minute" print={growth} />}
-        <Knob of={bind('above')} label="Add more if busy over" print={busy} />
-        <Knob of={bind('startMin')} label="Start-up time" print={minutes} />
+        {state.load === 'sale' && <Knob of={bind('growth')} label="Growth per minute" print={formatGrowth} />}
+        <Knob of={bind('above')} label="Add more if busy over" print={formatPercent} />
+        <Knob of={bind('startMin')} label="Start-up time" print={formatMinutes} />
       </Knobs>
-      <Course state={state} moments={moments} />
+      <CapacityPlot state={state} moments={samples} />
       <Choice
         label="Scale by"
         options={measures}
@@ -45,38 +45,38 @@ export function AutoScaling(start: Start<typeof knobs>) {
         onChange={(measure) => set({ measure })}
       />
       <Knobs>
-        <Knob of={bind('aheadMin')} label="Scheduled start" print={ahead} />
-        <Knob of={bind('below')} label="Remove one if busy under" print={busy} />
-        <Knob of={bind('coolMin')} label="Wait before removing" print={minutes} />
+        <Knob of={bind('aheadMin')} label="Scheduled start" print={formatLeadTime} />
+        <Knob of={bind('below')} label="Remove one if busy under" print={formatPercent} />
+        <Knob of={bind('coolMin')} label="Wait before removing" print={formatMinutes} />
         <Knob of={bind('least')} label="Fewest machines" />
         <Knob of={bind('most')} label="Most machines" />
       </Knobs>
-      <Bill state={state} moments={moments} />
-      <Said>{sentence(state, moments)}</Said>
+      <CostTable state={state} moments={samples} />
+      <Said>{summarise(state, samples)}</Said>
     </WidgetFrame>
   );
 }
 
 /** Compares auto-scaling with a fixed fleet that is sized for the peak. */
-function Bill({ state, moments }: { state: State; moments: readonly Moment[] }) {
-  const { refused, hours, started } = totals(moments);
+function CostTable({ state, moments }: { state: State; moments: readonly Sample[] }) {
+  const { rejected, hours, launches } = totals(moments);
   const fixed = fixedFleet(moments, state);
-  const most = Math.max(hours, fixed.hours);
+  const max = Math.max(hours, fixed.hours);
   const row = (
     name: string,
-    lost: number,
-    machineHours: number,
+    rejectedCount: number,
+    serverHours: number,
     starts: number,
     hue: 'own' | 'third',
   ): BarRow => ({
     name,
     cells: [
-      rounded(lost),
-      rounded(machineHours, 3),
-      `$${(machineHours * dollarsPerHour).toFixed(2)}`,
+      rounded(rejectedCount),
+      rounded(serverHours, 3),
+      `$${(serverHours * dollarsPerHour).toFixed(2)}`,
       exact(starts),
     ],
-    bars: [{ share: machineHours / most, hue }],
+    bars: [{ share: serverHours / max, hue }],
   });
   return (
     <div class="auto-scaling-bill">
@@ -84,8 +84,8 @@ function Bill({ state, moments }: { state: State; moments: readonly Moment[] }) 
         caption="Auto-scaling compared with a fixed number of machines"
         heads={['machines', 'refused', 'machine-hours', 'cost', 'starts']}
         rows={[
-          row('auto-scaled', refused, hours, started, 'own'),
-          row(`always ${fixed.machines}`, 0, fixed.hours, 0, 'third'),
+          row('auto-scaled', rejected, hours, launches, 'own'),
+          row(`always ${fixed.servers}`, 0, fixed.hours, 0, 'third'),
         ]}
       />
     </div>

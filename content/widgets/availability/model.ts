@@ -2,7 +2,7 @@ import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { numberKnob, type Knob } from '../../../src/figures/parts/knobs.ts';
 
 /** A component that every request passes through, with one or more replicas. */
-export interface Part {
+export interface Component {
   name: string;
   /** Availability of one replica, in percent. */
   up: number;
@@ -11,30 +11,30 @@ export interface Part {
 }
 
 /** The steps of the availability sliders, in percent. */
-export const levels = [90, 95, 98, 99, 99.5, 99.9, 99.95, 99.99, 99.995, 99.999];
-export const mostCopies = 3;
+export const availabilitySteps = [90, 95, 98, 99, 99.5, 99.9, 99.95, 99.99, 99.995, 99.999];
+export const maxReplicas = 3;
 
-const five: Part[] = ['web', 'seat map', 'orders', 'database', 'payment'].map((name) => ({
+const defaultComponents: Component[] = ['web', 'seat map', 'orders', 'database', 'payment'].map((name) => ({
   name,
   up: 99.95,
   copies: 1,
 }));
 
-const isPart = (value: unknown): value is Part => {
-  const { name, up, copies = 1 } = (value ?? {}) as Partial<Part>;
+const isComponent = (value: unknown): value is Component => {
+  const { name, up, copies = 1 } = (value ?? {}) as Partial<Component>;
   const isUp = typeof up === 'number' && up >= 50 && up <= 100;
-  return typeof name === 'string' && isUp && Number.isInteger(copies) && copies >= 1 && copies <= mostCopies;
+  return typeof name === 'string' && isUp && Number.isInteger(copies) && copies >= 1 && copies <= maxReplicas;
 };
 
 /** A link encodes the components as `99.95+99.5x2`, in the lesson's order and without their names. */
-const partsKnob: Knob<readonly Part[]> = {
-  start: five,
-  holds: (value): value is Part[] =>
-    Array.isArray(value) && value.length >= 1 && value.length <= 6 && value.every(isPart),
+const partsKnob: Knob<readonly Component[]> = {
+  start: defaultComponents,
+  holds: (value): value is Component[] =>
+    Array.isArray(value) && value.length >= 1 && value.length <= 6 && value.every(isComponent),
   read(text) {
     const found = text.split('+').map((part) => /^(\d{2,3}(?:\.\d+)?)(?:x([1-9]))?$/.exec(part));
     const parts = found.map((match, index) => ({
-      name: five[index]?.name ?? `part ${index + 1}`,
+      name: defaultComponents[index]?.name ?? `part ${index + 1}`,
       up: Number(match?.[1]),
       copies: Number(match?.[2] ?? 1),
     }));
@@ -45,7 +45,7 @@ const partsKnob: Knob<readonly Part[]> = {
 
 export const knobs = {
   parts: partsKnob,
-  goal: numberKnob(99.95, levels),
+  goal: numberKnob(99.95, availabilitySteps),
   /**
    * Percentage of a replica's downtime that hits all replicas together, such as a rack failure or a bad
    * release.
@@ -58,15 +58,15 @@ export type State = StateOf<typeof knobs>;
  * The probability that at least one replica is up. Uses the beta-factor model of common-cause failures: the
  * shared cause is a component in series with replicas that otherwise fail independently.
  */
-export function upOf({ up, copies = 1 }: Part, shared = 0): number {
-  const common = 1 - (1 - up / 100) * (shared / 100);
-  const alone = up / 100 / common; // so that a single replica has exactly the given availability
-  return common * (1 - (1 - alone) ** copies);
+export function componentAvailability({ up, copies = 1 }: Component, shared = 0): number {
+  const sharedUp = 1 - (1 - up / 100) * (shared / 100);
+  const independentUp = up / 100 / sharedUp; // so that a single replica has exactly the given availability
+  return sharedUp * (1 - (1 - independentUp) ** copies);
 }
 
 /** The probability that all components are up. */
-export const inSeries = (parts: readonly Part[], shared = 0): number =>
-  parts.reduce((all, part) => all * upOf(part, shared), 1);
+export const seriesAvailability = (parts: readonly Component[], shared = 0): number =>
+  parts.reduce((all, part) => all * componentAvailability(part, shared), 1);
 
 const day = 86_400;
 const year = 365.25 * day;

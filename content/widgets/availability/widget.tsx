@@ -3,23 +3,31 @@ import { duration, percent } from '../../../src/figures/parts/quantity.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { downtime, inSeries, knobs, levels, mostCopies, upOf, type Part } from './model.ts';
-import { blamed, kept } from './say.ts';
+import {
+  downtime,
+  seriesAvailability,
+  knobs,
+  availabilitySteps,
+  maxReplicas,
+  componentAvailability,
+  type Component,
+} from './model.ts';
+import { describeWorstComponents, describeTarget } from './say.ts';
 import './widget.css';
 
 /** Availability of replicated components in series, and the resulting downtime. */
-export function Availability(start: Start<typeof knobs>) {
-  const widget = useWidget('availability', knobs, start);
+export function Availability(props: Start<typeof knobs>) {
+  const widget = useWidget('availability', knobs, props);
   const { goal, shared } = widget.state;
-  const names = (start.parts ?? knobs.parts.start).map(({ name }) => name);
+  const names = (props.parts ?? knobs.parts.start).map(({ name }) => name);
   const parts = widget.state.parts.map((part, index) => ({ ...part, name: names[index] ?? part.name }));
-  const change = (place: number, to: Partial<Part>) =>
-    widget.set({ parts: parts.map((part, index) => (index === place ? { ...part, ...to } : part)) });
+  const change = (position: number, to: Partial<Component>) =>
+    widget.set({ parts: parts.map((part, index) => (index === position ? { ...part, ...to } : part)) });
   return (
     <WidgetFrame of={widget}>
       <ol class="availability-chain" aria-label="Parts in series">
         {parts.map((part, index) => (
-          <Link key={index} part={part} onChange={(to) => change(index, to)} />
+          <ChainItem key={index} part={part} onChange={(to) => change(index, to)} />
         ))}
       </ol>
       <Knobs>
@@ -30,14 +38,14 @@ export function Availability(start: Start<typeof knobs>) {
           print={(share) => percent(share / 100)}
         />
       </Knobs>
-      <Downtimes parts={parts} goal={goal / 100} shared={shared} />
-      <Verdict parts={parts} goal={goal / 100} shared={shared} />
+      <DowntimeTable parts={parts} goal={goal / 100} shared={shared} />
+      <Summary parts={parts} goal={goal / 100} shared={shared} />
     </WidgetFrame>
   );
 }
 
 /** One component of the chain, with its replicas and controls. */
-function Link({ part, onChange }: { part: Part; onChange: (to: Partial<Part>) => void }) {
+function ChainItem({ part, onChange }: { part: Component; onChange: (to: Partial<Component>) => void }) {
   const { name, up, copies = 1 } = part;
   return (
     <li>
@@ -48,7 +56,7 @@ function Link({ part, onChange }: { part: Part; onChange: (to: Partial<Part>) =>
       </div>
       <Knobs>
         <Knob
-          of={{ steps: levels, value: up, onChange: (to) => onChange({ up: to }) }}
+          of={{ steps: availabilitySteps, value: up, onChange: (to) => onChange({ up: to }) }}
           label={copies > 1 ? `${name}, each` : name}
           print={(value) => percent(value / 100)}
         />
@@ -68,7 +76,7 @@ function Link({ part, onChange }: { part: Part; onChange: (to: Partial<Part>) =>
           type="button"
           class="needs-script"
           aria-label={`Add a copy of ${name}`}
-          disabled={copies === mostCopies}
+          disabled={copies === maxReplicas}
           onClick={() => onChange({ copies: copies + 1 })}
         >
           +
@@ -78,8 +86,8 @@ function Link({ part, onChange }: { part: Part; onChange: (to: Partial<Part>) =>
   );
 }
 
-interface Shown {
-  parts: readonly Part[];
+interface ChainProps {
+  parts: readonly Component[];
   /** From 0 to 1. */
   goal: number;
   /** In percent. */
@@ -87,15 +95,15 @@ interface Shown {
 }
 
 /** The downtime of each component and of the whole chain. */
-function Downtimes({ parts, goal, shared }: Shown) {
-  const all = inSeries(parts, shared);
-  const most = Math.max(1 - all, 1 - goal);
+function DowntimeTable({ parts, goal, shared }: ChainProps) {
+  const all = seriesAvailability(parts, shared);
+  const max = Math.max(1 - all, 1 - goal);
   const row = (name: string, up: number, hue: 'own' | 'other' | 'soft', strong = false): BarRow => {
     const { year, month, day } = downtime(up);
     return {
       name,
       cells: [percent(up), duration(year), duration(month, 2), duration(day, 2)],
-      bars: [{ share: (1 - up) / most, hue }],
+      bars: [{ share: (1 - up) / max, hue }],
       strong,
     };
   };
@@ -105,7 +113,7 @@ function Downtimes({ parts, goal, shared }: Shown) {
         caption="Downtime of each part, of all together, and as promised"
         heads={['part', 'up', 'down per year', 'per month', 'per day']}
         rows={[
-          ...parts.map((part) => row(part.name, upOf(part, shared), 'soft')),
+          ...parts.map((part) => row(part.name, componentAvailability(part, shared), 'soft')),
           row('all together', all, all < goal ? 'other' : 'own', true),
           row('promised', goal, 'own'),
         ]}
@@ -114,13 +122,16 @@ function Downtimes({ parts, goal, shared }: Shown) {
   );
 }
 
-function Verdict({ parts, goal, shared }: Shown) {
-  const copied = parts.some(({ copies = 1 }) => copies > 1);
+function Summary({ parts, goal, shared }: ChainProps) {
+  const isReplicated = parts.some(({ copies = 1 }) => copies > 1);
   return (
     <Said>
-      <strong>{kept(1 - inSeries(parts, shared), 1 - goal)}</strong> {blamed(parts, shared)}{' '}
-      {copied && shared === 0 && 'This assumes that copies never fail together.'}
-      {copied && shared > 0 && `Of a copy’s downtime, ${percent(shared / 100)} hits all copies at once.`}
+      <strong>{describeTarget(1 - seriesAvailability(parts, shared), 1 - goal)}</strong>{' '}
+      {describeWorstComponents(parts, shared)}{' '}
+      {isReplicated && shared === 0 && 'This assumes that copies never fail together.'}
+      {isReplicated &&
+        shared > 0 &&
+        `Of a copy’s downtime, ${percent(shared / 100)} hits all copies at once.`}
     </Said>
   );
 }

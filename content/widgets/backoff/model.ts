@@ -11,18 +11,18 @@ export const knobs = {
 };
 export type State = StateOf<typeof knobs>;
 
-const perSecond = 10; // ticks
+const ticksPerSecond = 10; // ticks
 /** The length of the outage, and the initial and maximum retry delay, in seconds. */
 export const outageS = 10;
-export const firstS = 1;
-export const longestS = 8;
+export const initialDelayS = 1;
+export const maxDelayS = 8;
 /** Connections that the server can accept per tick. A rejection costs a fortieth as much as a connection. */
 export const capacity = 100;
-export const refusal = 1 / 40;
+export const rejectionCost = 1 / 40;
 /** The end of the plot, in seconds. */
 export const endS = 60;
 /** If no client connects for this many ticks after the end of the plot, the system never recovers. */
-const longestLull = 3 * longestS * perSecond;
+const maxStallTicks = 3 * maxDelayS * ticksPerSecond;
 
 /** A tenth of a second. */
 export interface Tick {
@@ -32,72 +32,74 @@ export interface Tick {
   connected: number;
 }
 
-export interface Course {
+export interface Simulation {
   ticks: Tick[];
   /** Seconds from the end of the outage until the last client connects; `Infinity` if it never does. */
-  overS: number;
+  recoveryS: number;
   /** Mean number of requests per client until then. */
-  tries: number;
+  requestsPerClient: number;
 }
 
 /** A fluid model of the clients in 100 ms ticks, starting when all of them are disconnected. */
-export function course(state: State): Course {
+export function simulate(state: State): Simulation {
   const { clients } = state;
-  const retries = openRetries(state);
+  const retries = createRetrySchedule(state);
   const ticks: Tick[] = [{ sent: clients, connected: 0 }];
-  retries.after(0, 0, clients);
-  let [connected, requests, last] = [0, clients, endS * perSecond];
-  for (let now = 1; connected < clients - 0.5 && now < last + longestLull; now += 1) {
-    const due = retries.at(now);
+  retries.schedule(0, 0, clients);
+  let [connected, requests, last] = [0, clients, endS * ticksPerSecond];
+  for (let now = 1; connected < clients - 0.5 && now < last + maxStallTicks; now += 1) {
+    const due = retries.dueAt(now);
     const sent = due.reduce((all, count) => all + count, 0);
-    const taken = now < outageS * perSecond ? 0 : takenOf(sent);
-    due.forEach((count, refusals) => retries.after(now, refusals + 1, count * (1 - taken / (sent || 1))));
-    connected += taken;
+    const accepted = now < outageS * ticksPerSecond ? 0 : acceptedRequests(sent);
+    due.forEach((count, rejections) =>
+      retries.schedule(now, rejections + 1, count * (1 - accepted / (sent || 1))),
+    );
+    connected += accepted;
     requests += sent;
-    if (taken > 0) last = Math.max(last, now);
+    if (accepted > 0) last = Math.max(last, now);
     ticks.push({ sent, connected });
   }
-  const over = connected >= clients - 0.5;
+  const recovered = connected >= clients - 0.5;
   return {
     ticks,
-    overS: over ? ticks.length / perSecond - outageS : Infinity,
-    tries: over ? requests / clients : Infinity,
+    recoveryS: recovered ? ticks.length / ticksPerSecond - outageS : Infinity,
+    requestsPerClient: recovered ? requests / clients : Infinity,
   };
 }
 
 /** How many of the requests in a tick are accepted, given that rejecting the rest also uses capacity. */
-export const takenOf = (sent: number): number =>
-  sent <= capacity ? sent : Math.max(0, (capacity - sent * refusal) / (1 - refusal));
+export const acceptedRequests = (sent: number): number =>
+  sent <= capacity ? sent : Math.max(0, (capacity - sent * rejectionCost) / (1 - rejectionCost));
 
-export const secondOf = (tick: number): number => tick / perSecond;
+export const tickToSeconds = (tick: number): number => tick / ticksPerSecond;
 
 /**
  * Schedules retries, grouped by rejection count. Jitter spreads a group over several ticks, which is stored
  * as a rate increase at the first tick and a decrease after the last.
  */
-function openRetries({ pause, jitter }: State) {
-  const kinds = pause === 'fixed' ? 1 : Math.log2(longestS / firstS) + 1;
-  const flow = Array.from({ length: kinds }, () => 0);
+function createRetrySchedule({ pause, jitter }: State) {
+  const levels = pause === 'fixed' ? 1 : Math.log2(maxDelayS / initialDelayS) + 1;
+  const flow = Array.from({ length: levels }, () => 0);
   const changes = new Map<number, number[]>();
-  const change = (tick: number, kind: number, by: number) => {
-    const there = changes.get(tick) ?? flow.map(() => 0);
-    there[kind] = (there[kind] ?? 0) + by;
-    changes.set(tick, there);
+  const change = (tick: number, level: number, by: number) => {
+    const deltas = changes.get(tick) ?? flow.map(() => 0);
+    deltas[level] = (deltas[level] ?? 0) + by;
+    changes.set(tick, deltas);
   };
   return {
-    at(now: number): readonly number[] {
-      changes.get(now)?.forEach((by, kind) => (flow[kind] = Math.max(0, (flow[kind] ?? 0) + by)));
+    dueAt(now: number): readonly number[] {
+      changes.get(now)?.forEach((by, level) => (flow[level] = Math.max(0, (flow[level] ?? 0) + by)));
       changes.delete(now);
       return [...flow];
     },
-    after(now: number, refusals: number, count: number) {
+    schedule(now: number, rejections: number, count: number) {
       if (count < 1e-9) return;
-      const kind = Math.min(refusals, kinds - 1);
-      const mean = firstS * 2 ** kind * perSecond;
+      const level = Math.min(rejections, levels - 1);
+      const mean = initialDelayS * 2 ** level * ticksPerSecond;
       const spread = Math.min(mean - 1, Math.floor((mean * jitter) / 100));
-      const each = count / (2 * spread + 1);
-      change(now + mean - spread, kind, each);
-      change(now + mean + spread + 1, kind, -each);
+      const perTick = count / (2 * spread + 1);
+      change(now + mean - spread, level, perTick);
+      change(now + mean + spread + 1, level, -perTick);
     },
   };
 }

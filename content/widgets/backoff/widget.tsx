@@ -7,13 +7,13 @@ import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts'
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
   capacity,
-  course,
+  simulate,
   endS,
   knobs,
   outageS,
-  refusal,
-  secondOf,
-  type Course,
+  rejectionCost,
+  tickToSeconds,
+  type Simulation,
   type State,
 } from './model.ts';
 
@@ -23,11 +23,11 @@ const pauses = [
 ] as const;
 
 /** A thundering herd after an outage: the request rate, and the time until all clients have reconnected. */
-export function Backoff(start: Start<typeof knobs>) {
-  const widget = useWidget('backoff', knobs, start);
+export function Backoff(props: Start<typeof knobs>) {
+  const widget = useWidget('backoff', knobs, props);
   const { state, bind, set } = widget;
-  const own = useMemo(() => course(state), [state]);
-  const other = useMemo(() => course({ ...state, pause: otherThan(state) }), [state]);
+  const chosen = useMemo(() => simulate(state), [state]);
+  const other = useMemo(() => simulate({ ...state, pause: otherPolicy(state) }), [state]);
   return (
     <WidgetFrame of={widget}>
       <Choice
@@ -40,25 +40,31 @@ export function Backoff(start: Start<typeof knobs>) {
         <Knob of={bind('jitter')} label="Jitter" print={(share) => `± ${percent(share / 100)}`} />
         <Knob of={bind('clients')} label="Clients" />
       </Knobs>
-      <Requests of={own} />
-      <Connected state={state} own={own} other={other} />
+      <RequestPlot of={chosen} />
+      <ConnectedPlot state={state} chosen={chosen} other={other} />
       <Readouts
         values={[
-          ['all are back', own.overS === Infinity ? 'never' : `after ${duration(own.overS, 2)}`],
-          ['requests from each client', own.tries === Infinity ? 'no end' : exact(Math.round(own.tries))],
+          [
+            'all are back',
+            chosen.recoveryS === Infinity ? 'never' : `after ${duration(chosen.recoveryS, 2)}`,
+          ],
+          [
+            'requests from each client',
+            chosen.requestsPerClient === Infinity ? 'no end' : exact(Math.round(chosen.requestsPerClient)),
+          ],
         ]}
       />
-      <Said>{sentence(state, own, other)}</Said>
+      <Said>{summarise(state, chosen, other)}</Said>
     </WidgetFrame>
   );
 }
 
-const pauseOf = (pause: State['pause']): string => `${pause} pauses`;
-const otherThan = ({ pause }: State): State['pause'] => (pause === 'fixed' ? 'doubled' : 'fixed');
+const policyLabel = (pause: State['pause']): string => `${pause} pauses`;
+const otherPolicy = ({ pause }: State): State['pause'] => (pause === 'fixed' ? 'doubled' : 'fixed');
 
 const gutter = 8;
-const clock: Axis = { name: 'seconds', min: 0, max: endS, ticks: [0, 10, 20, 30, 40, 50, 60] };
-const requests: Axis = {
+const timeAxis: Axis = { name: 'seconds', min: 0, max: endS, ticks: [0, 10, 20, 30, 40, 50, 60] };
+const requestAxis: Axis = {
   name: 'requests in a tenth of a second',
   min: 10,
   max: 200_000,
@@ -66,19 +72,19 @@ const requests: Axis = {
   print: exact,
 };
 
-function Requests({ of: { ticks } }: { of: Course }) {
+function RequestPlot({ of: { ticks } }: { of: Simulation }) {
   const bars = ticks
-    .map(({ sent }, tick) => [secondOf(tick), secondOf(tick + 1), sent] as const)
-    .filter(([from, , sent]) => from < endS && sent > requests.min);
+    .map(({ sent }, tick) => [tickToSeconds(tick), tickToSeconds(tick + 1), sent] as const)
+    .filter(([from, , sent]) => from < endS && sent > requestAxis.min);
   return (
     <Plot
-      x={clock}
-      y={requests}
+      x={timeAxis}
+      y={requestAxis}
       height={12}
       gutter={gutter}
       says="Requests that reach the server in each tenth of a second"
       marks={[
-        { ...outage(requests), name: 'outage', at: [outageS, 100_000], side: 'right' },
+        { ...outageMark(requestAxis), name: 'outage', at: [outageS, 100_000], side: 'right' },
         { kind: 'bars', bars, hue: 'other' },
         {
           kind: 'rule',
@@ -89,10 +95,10 @@ function Requests({ of: { ticks } }: { of: Course }) {
         },
         {
           kind: 'rule',
-          y: capacity / refusal,
+          y: capacity / rejectionCost,
           hue: 'ink',
           dash: true,
-          name: `above ${exact(capacity / refusal)}: all refused`,
+          name: `above ${exact(capacity / rejectionCost)}: all refused`,
           side: 'left',
         },
       ]}
@@ -100,39 +106,45 @@ function Requests({ of: { ticks } }: { of: Course }) {
   );
 }
 
-function Connected({ state, own, other }: { state: State; own: Course; other: Course }) {
-  const share: Axis = { name: 'clients that are back', min: 0, max: 1, ticks: [0, 0.5, 1], print: percent };
-  const points = ({ ticks }: Course): Point[] => {
-    const curve = ticks.map(({ connected }, tick): Point => [secondOf(tick), connected / state.clients]);
-    const seen = curve.filter(([at]) => at <= endS);
-    return [...seen, [endS, seen.at(-1)?.[1] ?? 0]];
+function ConnectedPlot({ state, chosen, other }: { state: State; chosen: Simulation; other: Simulation }) {
+  const shareAxis: Axis = {
+    name: 'clients that are back',
+    min: 0,
+    max: 1,
+    ticks: [0, 0.5, 1],
+    print: percent,
+  };
+  const points = ({ ticks }: Simulation): Point[] => {
+    const curve = ticks.map(({ connected }, tick): Point => [tickToSeconds(tick), connected / state.clients]);
+    const visible = curve.filter(([at]) => at <= endS);
+    return [...visible, [endS, visible.at(-1)?.[1] ?? 0]];
   };
   const half = points(other).find(([at, back]) => back > 0.4 && at < 0.6 * endS);
   return (
     <Plot
-      x={clock}
-      y={share}
+      x={timeAxis}
+      y={shareAxis}
       height={6}
       gutter={gutter}
       says="The share of clients that are connected again"
       marks={[
-        outage(share),
+        outageMark(shareAxis),
         {
           kind: 'line',
           points: points(other),
           hue: 'soft',
           dash: true,
-          name: pauseOf(otherThan(state)),
+          name: policyLabel(otherPolicy(state)),
           at: half ? [half[0] + 1, 0.25] : [endS, 0.2],
           side: half ? 'right' : 'left',
         },
-        { kind: 'line', points: points(own), hue: 'own' },
+        { kind: 'line', points: points(chosen), hue: 'own' },
       ]}
     />
   );
 }
 
-const outage = (y: Axis) =>
+const outageMark = (y: Axis) =>
   ({
     kind: 'area',
     points: [
@@ -142,14 +154,14 @@ const outage = (y: Axis) =>
     hue: 'soft',
   }) as const;
 
-function sentence(state: State, own: Course, other: Course): string {
+function summarise(state: State, chosen: Simulation, other: Simulation): string {
   const all = exact(state.clients);
-  const otherwise = pauseOf(otherThan(state));
-  const instead = other.overS === Infinity ? 'for ever' : duration(other.overS, 2);
-  if (own.overS < Infinity)
-    return `The last of ${all} clients is back ${duration(own.overS, 2)} after the outage. With ${otherwise}, it would take ${instead}.`;
+  const otherLabel = policyLabel(otherPolicy(state));
+  const otherRecovery = other.recoveryS === Infinity ? 'for ever' : duration(other.recoveryS, 2);
+  if (chosen.recoveryS < Infinity)
+    return `The last of ${all} clients is back ${duration(chosen.recoveryS, 2)} after the outage. With ${otherLabel}, it would take ${otherRecovery}.`;
   const why = `The server is back, and connects nobody: so many of the ${all} clients ask at once that it has only time to refuse them.`;
-  return other.overS === Infinity
-    ? `${why} With ${otherwise}, it is the same.`
-    : `${why} With ${otherwise}, all are back after ${instead}.`;
+  return other.recoveryS === Infinity
+    ? `${why} With ${otherLabel}, it is the same.`
+    : `${why} With ${otherLabel}, all are back after ${otherRecovery}.`;
 }

@@ -17,17 +17,17 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** The start and end of the burst, and the end of the plot, in seconds. */
-export const times = { from: 20, to: 80, end: 300 };
+export const timeline = { from: 20, to: 80, end: 300 };
 const ticksPerSecond = 10;
 /** The delay before retrying a rejected request, in seconds. It doubles with each retry. */
-const backOffS = 1;
+const backoffS = 1;
 
 /** Order counts for one second, and the queue length at its end. */
-export interface Second {
+export interface SecondStats {
   useful: number;
   /** Served after the client timed out. */
   wasted: number;
-  refused: number;
+  rejected: number;
   queue: number;
 }
 
@@ -41,65 +41,69 @@ interface Batch {
  * Simulates a server with a FIFO queue in 100 ms ticks. The server cannot tell which clients have timed out.
  * A client that times out or is rejected retries up to `retries` times.
  */
-export function history(state: State): Second[] {
+export function simulate(state: State): SecondStats[] {
   const { burst, after } = state;
-  const line = openLine(state);
-  return Array.from({ length: times.end }, (_, time) => {
-    const second: Second = { useful: 0, wasted: 0, refused: 0, queue: 0 };
-    const rate = time >= times.from && time < times.to ? burst : after;
+  const queue = createQueue(state);
+  return Array.from({ length: timeline.end }, (_, time) => {
+    const second: SecondStats = { useful: 0, wasted: 0, rejected: 0, queue: 0 };
+    const rate = time >= timeline.from && time < timeline.to ? burst : after;
     for (let tick = 0; tick < ticksPerSecond; tick += 1) {
       const now = time * ticksPerSecond + tick;
-      line.giveUp(now);
-      line.arrive({ at: now, tries: 0, count: rate / ticksPerSecond }, second);
-      line.serve(now, second);
+      queue.timeOut(now);
+      queue.arrive({ at: now, tries: 0, count: rate / ticksPerSecond }, second);
+      queue.serve(now, second);
     }
-    return { ...second, queue: line.length() };
+    return { ...second, queue: queue.length() };
   });
 }
 
 /** Batches stay in the array, and their counts shrink as they are served. */
-function openLine({ capacity, bound, patienceS, retries }: State) {
+function createQueue({ capacity, bound, patienceS, retries }: State) {
   const queue: Batch[] = [];
-  const comingAgain = new Map<number, Batch[]>();
-  const patience = patienceS * ticksPerSecond;
-  let [served, impatient, length] = [0, 0, 0]; // two indexes into `queue`, and the number of queued requests
+  const pendingRetries = new Map<number, Batch[]>();
+  const timeoutTicks = patienceS * ticksPerSecond;
+  let [head, nextToTimeOut, length] = [0, 0, 0]; // two indexes into `queue`, and the number of queued requests
 
-  const comeAgain = ({ tries, count }: Batch, at: number) => {
+  const scheduleRetry = ({ tries, count }: Batch, at: number) => {
     if (tries >= retries || count < 1e-9) return;
-    comingAgain.set(at, [...(comingAgain.get(at) ?? []), { at, tries: tries + 1, count }]);
+    pendingRetries.set(at, [...(pendingRetries.get(at) ?? []), { at, tries: tries + 1, count }]);
   };
   /** Admits the given share of a batch and rejects the rest. */
-  const enter = (batch: Batch, share: number, second: Second) => {
-    const room = batch.count * share;
-    const refused = { ...batch, count: batch.count - room };
-    second.refused += refused.count;
-    comeAgain(refused, batch.at + backOffS * ticksPerSecond * 2 ** batch.tries);
-    queue.push({ ...batch, count: room });
-    length += room;
+  const admit = (batch: Batch, share: number, second: SecondStats) => {
+    const admitted = batch.count * share;
+    const rejected = { ...batch, count: batch.count - admitted };
+    second.rejected += rejected.count;
+    scheduleRetry(rejected, batch.at + backoffS * ticksPerSecond * 2 ** batch.tries);
+    queue.push({ ...batch, count: admitted });
+    length += admitted;
   };
   return {
     length: () => length,
-    giveUp(now: number) {
-      for (let batch = queue[impatient]; batch && batch.at < now - patience; batch = queue[impatient]) {
-        comeAgain(batch, now);
-        impatient += 1;
+    timeOut(now: number) {
+      for (
+        let batch = queue[nextToTimeOut];
+        batch && batch.at < now - timeoutTicks;
+        batch = queue[nextToTimeOut]
+      ) {
+        scheduleRetry(batch, now);
+        nextToTimeOut += 1;
       }
     },
-    arrive(batch: Batch, second: Second) {
-      const batches = [batch, ...(comingAgain.get(batch.at) ?? [])];
+    arrive(batch: Batch, second: SecondStats) {
+      const batches = [batch, ...(pendingRetries.get(batch.at) ?? [])];
       const all = batches.reduce((sum, { count }) => sum + count, 0);
       const share = bound === 0 ? 1 : Math.min(1, (bound - length) / all);
-      for (const one of batches) enter(one, share, second);
+      for (const one of batches) admit(one, share, second);
     },
-    serve(now: number, second: Second) {
-      let left = capacity / ticksPerSecond;
-      for (let batch = queue[served]; batch && left > 1e-9; batch = queue[served]) {
-        const count = Math.min(left, batch.count);
-        second[now - batch.at <= patience ? 'useful' : 'wasted'] += count;
+    serve(now: number, second: SecondStats) {
+      let remaining = capacity / ticksPerSecond;
+      for (let batch = queue[head]; batch && remaining > 1e-9; batch = queue[head]) {
+        const count = Math.min(remaining, batch.count);
+        second[now - batch.at <= timeoutTicks ? 'useful' : 'wasted'] += count;
         batch.count -= count;
-        left -= count;
+        remaining -= count;
         length -= count;
-        if (batch.count < 1e-9) served += 1;
+        if (batch.count < 1e-9) head += 1;
       }
     },
   };

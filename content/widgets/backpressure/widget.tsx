@@ -5,57 +5,62 @@ import { duration, exact, rounded } from '../../../src/figures/parts/quantity.ts
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { history, knobs, times, type Second, type State } from './model.ts';
-import { sentence, total } from './say.ts';
+import { simulate, knobs, timeline, type SecondStats, type State } from './model.ts';
+import { summarise, total } from './say.ts';
 
-const rate = (value: number) => `${exact(value)}/s`;
-const places = (value: number) => (value === 0 ? 'none' : exact(value));
+const formatRate = (value: number) => `${exact(value)}/s`;
+const formatBound = (value: number) => (value === 0 ? 'none' : exact(value));
 
 /** A burst, the backlog that it leaves, and the work wasted on clients that have timed out. */
-export function QueueBackpressure(start: Start<typeof knobs>) {
-  const widget = useWidget('backpressure', knobs, start);
+export function QueueBackpressure(props: Start<typeof knobs>) {
+  const widget = useWidget('backpressure', knobs, props);
   const { state, bind } = widget;
-  const seconds = useMemo(() => history(state), [state]);
+  const seconds = useMemo(() => simulate(state), [state]);
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('bound')} label="Queue limit" print={places} />
+        <Knob of={bind('bound')} label="Queue limit" print={formatBound} />
         <Knob of={bind('patienceS')} label="Buyers give up after" print={(time) => duration(time)} />
         <Knob of={bind('retries')} label="Retries per buyer" />
-        <Knob of={bind('burst')} label="Orders in the burst" print={rate} />
-        <Knob of={bind('after')} label="Orders otherwise" print={rate} />
-        <Knob of={bind('capacity')} label="Server handles" print={rate} />
+        <Knob of={bind('burst')} label="Orders in the burst" print={formatRate} />
+        <Knob of={bind('after')} label="Orders otherwise" print={formatRate} />
+        <Knob of={bind('capacity')} label="Server handles" print={formatRate} />
       </Knobs>
-      <Work seconds={seconds} state={state} />
-      <Queue seconds={seconds} state={state} />
+      <ThroughputPlot seconds={seconds} state={state} />
+      <QueuePlot seconds={seconds} state={state} />
       <Totals seconds={seconds} />
-      <Said>{sentence(seconds, state)}</Said>
+      <Said>{summarise(seconds, state)}</Said>
     </WidgetFrame>
   );
 }
 
-const clock: Axis = { name: 'seconds', min: 0, max: times.end, ticks: [0, 20, 80, 120, 160, 200, 240, 280] };
-const pointsOf = (seconds: readonly Second[], of: (second: Second) => number): Point[] =>
+const timeAxis: Axis = {
+  name: 'seconds',
+  min: 0,
+  max: timeline.end,
+  ticks: [0, 20, 80, 120, 160, 200, 240, 280],
+};
+const toPoints = (seconds: readonly SecondStats[], of: (second: SecondStats) => number): Point[] =>
   seconds.map((second, index) => [index + 0.5, of(second)]);
 
 /**
  * Puts a label below the last point near the line's maximum that leaves room for it. A line at zero gets
  * none.
  */
-const wordAt = (name: string, points: readonly Point[]) => {
-  const most = Math.max(...points.map(([, value]) => value));
-  const at = points.findLast(([x, value]) => x < times.end * 0.9 && value > most * 0.9);
-  return most < 1 ? {} : { name, at, side: 'below' as const };
+const labelFor = (name: string, points: readonly Point[]) => {
+  const max = Math.max(...points.map(([, value]) => value));
+  const at = points.findLast(([x, value]) => x < timeline.end * 0.9 && value > max * 0.9);
+  return max < 1 ? {} : { name, at, side: 'below' as const };
 };
 
-function Work({ seconds, state }: { seconds: readonly Second[]; state: State }) {
-  const wasted = pointsOf(seconds, (second) => second.wasted);
-  const refused = pointsOf(seconds, (second) => second.refused);
-  const most = Math.max(state.capacity * 1.25, ...refused.map(([, value]) => value));
-  const y: Axis = { name: 'orders a second', min: 0, max: roundUp(most), print: exact };
+function ThroughputPlot({ seconds, state }: { seconds: readonly SecondStats[]; state: State }) {
+  const wasted = toPoints(seconds, (second) => second.wasted);
+  const rejected = toPoints(seconds, (second) => second.rejected);
+  const max = Math.max(state.capacity * 1.25, ...rejected.map(([, value]) => value));
+  const y: Axis = { name: 'orders a second', min: 0, max: roundUp(max), print: exact };
   return (
     <Plot
-      x={clock}
+      x={timeAxis}
       y={y}
       height={11}
       says="Orders that are served in time, served too late and refused, second by second"
@@ -63,50 +68,50 @@ function Work({ seconds, state }: { seconds: readonly Second[]; state: State }) 
         {
           kind: 'area',
           points: [
-            [times.from, y.max],
-            [times.to, y.max],
+            [timeline.from, y.max],
+            [timeline.to, y.max],
           ],
           hue: 'soft',
           name: 'burst',
-          at: [times.from, y.max * 0.93],
+          at: [timeline.from, y.max * 0.93],
           side: 'right',
         },
-        { kind: 'area', points: pointsOf(seconds, ({ useful }) => useful), hue: 'own' },
+        { kind: 'area', points: toPoints(seconds, ({ useful }) => useful), hue: 'own' },
         {
           kind: 'line',
-          points: pointsOf(seconds, ({ useful }) => useful),
+          points: toPoints(seconds, ({ useful }) => useful),
           hue: 'own',
           name: 'in time',
           at: [1, state.after * 0.5],
         },
-        { kind: 'line', points: wasted, hue: 'other', dash: true, ...wordAt('too late', wasted) },
+        { kind: 'line', points: wasted, hue: 'other', dash: true, ...labelFor('too late', wasted) },
         ...(state.bound > 0
-          ? [{ kind: 'line', points: refused, hue: 'third', ...wordAt('refused', refused) } as const]
+          ? [{ kind: 'line', points: rejected, hue: 'third', ...labelFor('refused', rejected) } as const]
           : []),
       ]}
     />
   );
 }
 
-function Queue({ seconds, state }: { seconds: readonly Second[]; state: State }) {
-  const waiting = pointsOf(seconds, ({ queue }) => queue);
-  const inTime = state.patienceS * state.capacity;
-  const most = Math.max(inTime * 1.3, ...waiting.map(([, value]) => value));
+function QueuePlot({ seconds, state }: { seconds: readonly SecondStats[]; state: State }) {
+  const waiting = toPoints(seconds, ({ queue }) => queue);
+  const timeoutLength = state.patienceS * state.capacity;
+  const max = Math.max(timeoutLength * 1.3, ...waiting.map(([, value]) => value));
   return (
     <Plot
-      x={clock}
-      y={{ name: 'orders in the queue', min: 0, max: roundUp(most), print: rounded }}
+      x={timeAxis}
+      y={{ name: 'orders in the queue', min: 0, max: roundUp(max), print: rounded }}
       height={8}
       says="Orders waiting in the queue"
       marks={[
         { kind: 'line', points: waiting, hue: 'ink' },
         {
           kind: 'rule',
-          y: inTime,
+          y: timeoutLength,
           hue: 'soft',
           dash: true,
-          name: `above ${exact(inTime)}: too late`,
-          at: [times.end, inTime + most * 0.07],
+          name: `above ${exact(timeoutLength)}: too late`,
+          at: [timeline.end, timeoutLength + max * 0.07],
           side: 'left',
         },
       ]}
@@ -115,7 +120,7 @@ function Queue({ seconds, state }: { seconds: readonly Second[]; state: State })
 }
 
 /** The total of each plotted series. */
-function Totals({ seconds }: { seconds: readonly Second[] }) {
+function Totals({ seconds }: { seconds: readonly SecondStats[] }) {
   return (
     <Readouts
       values={[
@@ -136,7 +141,7 @@ function Totals({ seconds }: { seconds: readonly Second[] }) {
         [
           'refused at once',
           rounded(
-            total(seconds, ({ refused }) => refused),
+            total(seconds, ({ rejected }) => rejected),
             3,
           ),
         ],

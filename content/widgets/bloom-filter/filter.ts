@@ -7,37 +7,37 @@ export interface Filter {
 /**
  * The bit positions of a key, by enhanced double hashing (P. Dillinger and P. Manolios, 2004) over FNV-1a.
  */
-export function placesOf(key: string, hashes: number, size: number): number[] {
-  let [place, step] = [fnv(key, 0) % size, fnv(key, 1) % size];
+export function bitPositions(key: string, hashes: number, size: number): number[] {
+  let [position, step] = [fnv(key, 0) % size, fnv(key, 1) % size];
   return Array.from({ length: hashes }, (_, index) => {
-    const found = place;
-    place = (place + step) % size;
+    const current = position;
+    position = (position + step) % size;
     step = (step + index + 1) % size;
-    return found;
+    return current;
   });
 }
 
 /** 32-bit FNV-1a with a seed byte. The result is mixed again because FNV's low bits are weak. */
-function fnv(text: string, first: number): number {
-  let hash = Math.imul(0x811c9dc5 ^ first, 0x01000193);
+function fnv(text: string, seed: number): number {
+  let hash = Math.imul(0x811c9dc5 ^ seed, 0x01000193);
   for (let index = 0; index < text.length; index += 1)
     hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   return (hash ^ (hash >>> 13)) >>> 0;
 }
 
-export function filterOf(keys: readonly string[], size: number, hashes: number): Filter {
+export function buildFilter(keys: readonly string[], size: number, hashes: number): Filter {
   const bits = Array.from({ length: size }, () => false);
-  for (const key of keys) for (const place of placesOf(key, hashes, size)) bits[place] = true;
+  for (const key of keys) for (const position of bitPositions(key, hashes, size)) bits[position] = true;
   return { bits, hashes };
 }
 
 /** False positives are possible; false negatives are not. */
-export const mayHold = ({ bits, hashes }: Filter, key: string): boolean =>
-  placesOf(key, hashes, bits.length).every((place) => bits[place]);
+export const mightContain = ({ bits, hashes }: Filter, key: string): boolean =>
+  bitPositions(key, hashes, bits.length).every((position) => bits[position]);
 
 /** The usual approximation (1 − e^(−kn/m))^k (B. H. Bloom, 1970). */
-export const errorOf = (keys: number, bits: number, hashes: number): number =>
+export const falsePositiveRate = (keys: number, bits: number, hashes: number): number =>
   (1 - Math.exp((-hashes * keys) / bits)) ** hashes;
 
 /**
@@ -47,4 +47,4 @@ export const errorOf = (keys: number, bits: number, hashes: number): number =>
 export const bitsPerKey = (error: number): number => -Math.log(error) / Math.LN2 ** 2;
 
 /** The optimal number of hash functions, rounded to an integer. */
-export const bestHashes = (perKey: number): number => Math.max(1, Math.round(perKey * Math.LN2));
+export const optimalHashCount = (perKey: number): number => Math.max(1, Math.round(perKey * Math.LN2));

@@ -1,6 +1,6 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { decades, numberKnob, wholeKnob, type Knob } from '../../../src/figures/parts/knobs.ts';
-import { filterOf, mayHold } from './filter.ts';
+import { buildFilter, mightContain } from './filter.ts';
 
 /** The keys, in insertion order. */
 export const words =
@@ -31,13 +31,13 @@ export const sizeKnobs = {
   keyBytes: numberKnob(80, [4, 8, 16, 32, 80, 100, 200, 500, 1000]),
 };
 
-export const keysIn = ({ keys }: Pick<State, 'keys'>): string[] => words.slice(0, keys);
+export const addedKeys = ({ keys }: Pick<State, 'keys'>): string[] => words.slice(0, keys);
 
 /** Measures the false positive rate with `count` keys that were never added. */
-export function measuredError(state: State, count = 2000): number {
-  const filter = filterOf(keysIn(state), state.bits, state.hashes);
-  const wrong = Array.from({ length: count }, (_, index) => mayHold(filter, `other-${index}`)).filter(
-    Boolean,
-  );
-  return wrong.length / count;
+export function measureFalsePositiveRate(state: State, count = 2000): number {
+  const filter = buildFilter(addedKeys(state), state.bits, state.hashes);
+  const falsePositives = Array.from({ length: count }, (_, index) =>
+    mightContain(filter, `other-${index}`),
+  ).filter(Boolean);
+  return falsePositives.length / count;
 }

@@ -4,28 +4,28 @@ import { bytes, percent, rounded } from '../../../src/figures/parts/quantity.ts'
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { bestHashes, bitsPerKey, errorOf } from './filter.ts';
+import { optimalHashCount, bitsPerKey, falsePositiveRate } from './filter.ts';
 import { sizeKnobs } from './model.ts';
 
-const share = (value: number) => percent(value / 100);
+const formatPercent = (value: number) => percent(value / 100);
 
 /** Sizing a Bloom filter: bits per key against the acceptable false positive rate. */
-export function BloomSize(start: Start<typeof sizeKnobs>) {
-  const widget = useWidget('bloom-size', sizeKnobs, start);
+export function BloomSize(props: Start<typeof sizeKnobs>) {
+  const widget = useWidget('bloom-size', sizeKnobs, props);
   const { keys, error, keyBytes } = widget.state;
   const perKey = bitsPerKey(error / 100);
-  const hashes = bestHashes(perKey);
+  const hashes = optimalHashCount(perKey);
   const size = (keys * perKey) / 8;
-  const twice = errorOf(2, perKey, hashes);
-  const said = `${rounded(keys)} keys take ${bytes(size)} in a filter and ${bytes(keys * keyBytes)} in full. The filter needs ${perKey.toFixed(1)} bits per key, however long the keys are. If twice as many are added, its false positives rise to ${percent(twice)}.`;
+  const rateWhenDoubled = falsePositiveRate(2, perKey, hashes);
+  const summary = `${rounded(keys)} keys take ${bytes(size)} in a filter and ${bytes(keys * keyBytes)} in full. The filter needs ${perKey.toFixed(1)} bits per key, however long the keys are. If twice as many are added, its false positives rise to ${percent(rateWhenDoubled)}.`;
   return (
     <WidgetFrame of={widget}>
       <Knobs>
         <Knob of={widget.bind('keys')} label="Keys" print={rounded} />
-        <Knob of={widget.bind('error')} label="False positives" print={share} />
+        <Knob of={widget.bind('error')} label="False positives" print={formatPercent} />
         <Knob of={widget.bind('keyBytes')} label="Length of a key" print={(length) => bytes(length)} />
       </Knobs>
-      <Curve perKey={perKey} error={error / 100} says={said} />
+      <RatePlot perKey={perKey} error={error / 100} description={summary} />
       <Readouts
         values={[
           ['bits per key', perKey.toFixed(1)],
@@ -34,18 +34,18 @@ export function BloomSize(start: Start<typeof sizeKnobs>) {
           ['size of the keys', bytes(keys * keyBytes)],
         ]}
       />
-      <Said>{said}</Said>
+      <Said>{summary}</Said>
     </WidgetFrame>
   );
 }
 
-const curve = (most: number): Point[] =>
+const curve = (max: number): Point[] =>
   Array.from({ length: 60 }, (_, index) => {
-    const bits = 1 + (index / 59) * (most - 1);
+    const bits = 1 + (index / 59) * (max - 1);
     return [bits, Math.exp(-bits * Math.LN2 ** 2)];
   });
 
-function Curve({ perKey, error, says }: { perKey: number; error: number; says: string }) {
+function RatePlot({ perKey, error, description }: { perKey: number; error: number; description: string }) {
   const x: Axis = { name: 'bits per key', min: 0, max: 30 };
   const y: Axis = {
     name: 'false positives, each step a hundredth',
@@ -60,7 +60,7 @@ function Curve({ perKey, error, says }: { perKey: number; error: number; says: s
       x={x}
       y={y}
       height={10}
-      says={says}
+      says={description}
       marks={[
         { kind: 'line', points: curve(30), hue: 'own' },
         {

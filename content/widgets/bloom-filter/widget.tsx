@@ -6,18 +6,18 @@ import { percent } from '../../../src/figures/parts/quantity.ts';
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { bestHashes, errorOf, filterOf, placesOf, type Filter } from './filter.ts';
-import { keysIn, knobs, measuredError, type State } from './model.ts';
+import { optimalHashCount, falsePositiveRate, buildFilter, bitPositions, type Filter } from './filter.ts';
+import { addedKeys, knobs, measureFalsePositiveRate, type State } from './model.ts';
 import './widget.css';
 
 /** A small Bloom filter, bit by bit. A lookup returns “definitely not” or “maybe”. */
-export function BloomFilter(start: Start<typeof knobs>) {
-  const widget = useWidget('bloom-filter', knobs, start);
+export function BloomFilter(props: Start<typeof knobs>) {
+  const widget = useWidget('bloom-filter', knobs, props);
   const { state, bind, set } = widget;
   const { bits, hashes, keys, ask } = state;
-  const filter = useMemo(() => filterOf(keysIn(state), bits, hashes), [bits, hashes, keys]);
-  const measured = useMemo(() => measuredError(state), [bits, hashes, keys]);
-  const offered = [...new Set(['apple', 'banana', 'pomelo', start.ask ?? 'pomelo', ask])].map(
+  const filter = useMemo(() => buildFilter(addedKeys(state), bits, hashes), [bits, hashes, keys]);
+  const measured = useMemo(() => measureFalsePositiveRate(state), [bits, hashes, keys]);
+  const options = [...new Set(['apple', 'banana', 'pomelo', props.ask ?? 'pomelo', ask])].map(
     (word) => [word, word] as const,
   );
   return (
@@ -28,9 +28,9 @@ export function BloomFilter(start: Start<typeof knobs>) {
         <Knob of={bind('keys')} label="Words added" />
       </Knobs>
       <p class="bloom-added">
-        Added: <span>{keysIn(state).join(' ') || 'nothing'}</span>
+        Added: <span>{addedKeys(state).join(' ') || 'nothing'}</span>
       </p>
-      <Choice label="Look up" options={offered} value={ask} onChange={(word) => set({ ask: word })} />
+      <Choice label="Look up" options={options} value={ask} onChange={(word) => set({ ask: word })} />
       <Controls>
         <Entry
           label="or another word"
@@ -42,14 +42,14 @@ export function BloomFilter(start: Start<typeof knobs>) {
           }}
         />
       </Controls>
-      <Bits filter={filter} places={placesOf(ask, hashes, bits)} />
-      <Said>{sentence(state, filter)}</Said>
+      <BitArray filter={filter} positions={bitPositions(ask, hashes, bits)} />
+      <Said>{summarise(state, filter)}</Said>
       <Readouts
         values={[
           ['bits set', percent(filter.bits.filter(Boolean).length / bits)],
-          ['false positives, calculated', percent(errorOf(keys, bits, hashes))],
+          ['false positives, calculated', percent(falsePositiveRate(keys, bits, hashes))],
           ['measured with 2,000 words', percent(measured)],
-          ['best number of hashes', keys === 0 ? '–' : bestHashes(bits / keys)],
+          ['best number of hashes', keys === 0 ? '–' : optimalHashCount(bits / keys)],
         ]}
       />
     </WidgetFrame>
@@ -57,15 +57,15 @@ export function BloomFilter(start: Start<typeof knobs>) {
 }
 
 /** The bit array. Set bits are filled, and the bits that the lookup checks are framed. */
-function Bits({ filter: { bits }, places }: { filter: Filter; places: readonly number[] }) {
-  const asked = new Set(places);
-  const says = `Bits ${[...asked].join(', ')} are checked; of these, set to 1: ${[...asked].filter((place) => bits[place]).join(', ') || 'none'}`;
+function BitArray({ filter: { bits }, positions }: { filter: Filter; positions: readonly number[] }) {
+  const checked = new Set(positions);
+  const description = `Bits ${[...checked].join(', ')} are checked; of these, set to 1: ${[...checked].filter((position) => bits[position]).join(', ') || 'none'}`;
   return (
     <div>
-      <div class="bloom-bits" role="img" aria-label={says}>
-        {bits.map((isSet, place) => (
-          <i key={place} class={`${isSet ? 'is-set' : ''} ${asked.has(place) ? 'is-asked' : ''}`}>
-            {asked.has(place) ? place : ''}
+      <div class="bloom-bits" role="img" aria-label={description}>
+        {bits.map((isSet, position) => (
+          <i key={position} class={`${isSet ? 'is-set' : ''} ${checked.has(position) ? 'is-asked' : ''}`}>
+            {checked.has(position) ? position : ''}
           </i>
         ))}
       </div>
@@ -74,16 +74,16 @@ function Bits({ filter: { bits }, places }: { filter: Filter; places: readonly n
   );
 }
 
-function sentence(state: State, filter: Filter): string {
+function summarise(state: State, filter: Filter): string {
   const { ask, hashes, bits } = state;
-  const places = [...new Set(placesOf(ask, hashes, bits))];
-  const zeros = places.filter((place) => !filter.bits[place]);
-  const isIn = keysIn(state).includes(ask);
+  const positions = [...new Set(bitPositions(ask, hashes, bits))];
+  const zeros = positions.filter((position) => !filter.bits[position]);
+  const wasAdded = addedKeys(state).includes(ask);
   if (zeros.length > 0) {
     return `Is “${ask}” in the set? No, for certain: ${zeros.length === 1 ? 'bit' : 'bits'} ${listed(zeros)} ${zeros.length === 1 ? 'is' : 'are'} 0, and adding the word would have set ${zeros.length === 1 ? 'it' : 'them'} to 1.`;
   }
-  const maybe = `Is “${ask}” in the set? Maybe: ${places.length === 1 ? 'its bit is' : places.length === 2 ? 'both of its bits are' : `all ${places.length} of its bits are`} 1.`;
-  return isIn
+  const maybe = `Is “${ask}” in the set? Maybe: ${positions.length === 1 ? 'its bit is' : positions.length === 2 ? 'both of its bits are' : `all ${positions.length} of its bits are`} 1.`;
+  return wasAdded
     ? `${maybe} And it is: the word was added.`
     : `${maybe} But it is not: other words have set these bits.`;
 }

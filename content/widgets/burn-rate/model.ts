@@ -17,19 +17,23 @@ export const threshold = 1.44;
 const budget = 0.1 * 30 * 24 * 60;
 
 /** The error rate, in percent, over the window that ends `minute` minutes into the incident. */
-export function averageAt({ errors, lastsMin, windowMin }: State, minute: number): number {
+export function windowAverage({ errors, lastsMin, windowMin }: State, minute: number): number {
   const overlap = Math.min(minute, lastsMin) - Math.max(0, minute - windowMin);
   return (errors * Math.max(0, overlap)) / windowMin;
 }
 
 /** The interval, in minutes, during which the average exceeds the threshold, if there is one. */
-export function alertOf({ errors, lastsMin, windowMin }: State): { from: number; to: number } | undefined {
+export function alertInterval({
+  errors,
+  lastsMin,
+  windowMin,
+}: State): { from: number; to: number } | undefined {
   const from = (threshold / errors) * windowMin;
   return from < Math.min(lastsMin, windowMin) ? { from, to: lastsMin + windowMin - from } : undefined;
 }
 
-export function sentence(state: State): string {
-  const alert = alertOf(state);
+export function summarise(state: State): string {
+  const alert = alertInterval(state);
   const used = `The incident uses ${percent((state.errors * state.lastsMin) / budget)} of the error budget.`;
   if (!alert) return `No alert fires. ${used}`;
   return `The alert fires after ${duration(alert.from * 60, 2)}, and ends ${duration((alert.to - state.lastsMin) * 60, 2)} after the last error. ${used}`;

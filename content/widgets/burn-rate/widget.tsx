@@ -4,46 +4,51 @@ import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { alertOf, averageAt, knobs, sentence, threshold, type State } from './model.ts';
+import { alertInterval, windowAverage, knobs, summarise, threshold, type State } from './model.ts';
 
-const shownMin = 120;
-const minutes = (value: number): string => `${value}\u00a0min`;
-const share = (value: number): string => `${value}\u00a0%`;
+const plotMinutes = 120;
+const formatMinutes = (value: number): string => `${value}\u00a0min`;
+const formatPercent = (value: number): string => `${value}\u00a0%`;
 
 /** When an alert on a moving average of the error rate fires, and when it resolves. */
-export function BurnRate(start: Start<typeof knobs>) {
-  const widget = useWidget('burn-rate', knobs, start);
+export function BurnRate(props: Start<typeof knobs>) {
+  const widget = useWidget('burn-rate', knobs, props);
   const { state, bind } = widget;
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('errors')} label="Errors" print={share} />
-        <Knob of={bind('lastsMin')} label="For how long" print={minutes} />
-        <Knob of={bind('windowMin')} label="Alert window" print={minutes} />
+        <Knob of={bind('errors')} label="Errors" print={formatPercent} />
+        <Knob of={bind('lastsMin')} label="For how long" print={formatMinutes} />
+        <Knob of={bind('windowMin')} label="Alert window" print={formatMinutes} />
       </Knobs>
       <Plot
-        x={{ name: 'minutes since the first error', min: 0, max: shownMin, ticks: evenly(0, shownMin, 30) }}
-        y={{ name: 'failed requests', min: 0, max: roundUp(Math.max(3, state.errors)), print: share }}
-        says={sentence(state)}
-        marks={marksOf(state)}
+        x={{
+          name: 'minutes since the first error',
+          min: 0,
+          max: plotMinutes,
+          ticks: evenly(0, plotMinutes, 30),
+        }}
+        y={{ name: 'failed requests', min: 0, max: roundUp(Math.max(3, state.errors)), print: formatPercent }}
+        says={summarise(state)}
+        marks={buildMarks(state)}
       />
       <p class="figure-key">
         Shaded: what users get · solid: its average over the window · dashed: the threshold,{' '}
-        {share(threshold)}.
+        {formatPercent(threshold)}.
       </p>
-      <Said>{sentence(state)}</Said>
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }
 
-function marksOf(state: State): Mark[] {
-  const alert = alertOf(state);
+function buildMarks(state: State): Mark[] {
+  const alert = alertInterval(state);
   const marks: Mark[] = [
     { kind: 'area', points: [0, state.lastsMin].map((at): Point => [at, state.errors]), hue: 'other' },
     { kind: 'rule', y: threshold, hue: 'soft', dash: true },
     {
       kind: 'line',
-      points: evenly(0, shownMin, 1).map((at): Point => [at, averageAt(state, at)]),
+      points: evenly(0, plotMinutes, 1).map((at): Point => [at, windowAverage(state, at)]),
       hue: 'own',
     },
   ];

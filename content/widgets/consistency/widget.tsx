@@ -3,7 +3,7 @@ import { Lanes, type Lane, type Moment } from '../../../src/figures/parts/lanes.
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { allowing, forbidden, knobs, models, type Model, type State } from './model.ts';
+import { modelsAllowing, findViolation, knobs, models, type ConsistencyModel, type State } from './model.ts';
 import './widget.css';
 
 const options = [
@@ -18,12 +18,12 @@ const reads = [
 ] as const;
 
 /** A question, an answer and four reads. The reader picks the results and sees which models allow them. */
-export function ConsistencyModels(start: Start<typeof knobs>) {
-  const widget = useWidget('consistency', knobs, start);
+export function ConsistencyModels(props: Start<typeof knobs>) {
+  const widget = useWidget('consistency', knobs, props);
   const { state, set } = widget;
   return (
     <WidgetFrame of={widget}>
-      <History state={state} />
+      <HistoryDiagram state={state} />
       <div class="models-reads">
         {reads.map(([name, label]) => (
           <Choice
@@ -31,18 +31,18 @@ export function ConsistencyModels(start: Start<typeof knobs>) {
             label={label}
             options={options}
             value={state[name]}
-            onChange={(seen) => set({ [name]: seen })}
+            onChange={(result) => set({ [name]: result })}
           />
         ))}
       </div>
-      <Verdicts state={state} />
-      <Said>{sentence(state)}</Said>
+      <ModelTable state={state} />
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }
 
 const dayLater = 185;
-const time: Axis = {
+const timeAxis: Axis = {
   name: 'after Ana began to write',
   min: -8,
   max: 200,
@@ -50,7 +50,7 @@ const time: Axis = {
   print: (at) => (at === dayLater ? 'a day' : `${at} ms`),
 };
 
-function History({ state }: { state: State }) {
+function HistoryDiagram({ state }: { state: State }) {
   const read = (at: number, name: keyof State, number: string): Moment => {
     const isThere = state[name] === 'there';
     return { at, hue: isThere ? 'own' : 'other', look: isThere ? 'disc' : 'ring', name: number };
@@ -70,7 +70,7 @@ function History({ state }: { state: State }) {
   return (
     <div>
       <Lanes
-        time={time}
+        time={timeAxis}
         lanes={lanes}
         says="Ana writes a question and looks for it. Ben reads it and writes an answer. Then Cem looks for the answer, for the question, and for the question again a day later."
         height={2.4}
@@ -83,18 +83,18 @@ function History({ state }: { state: State }) {
   );
 }
 
-function Verdicts({ state }: { state: State }) {
+function ModelTable({ state }: { state: State }) {
   return (
     <table class="models-verdicts">
       <caption class="visually-hidden">Which consistency models allow this history</caption>
       <tbody>
         {models.map((model) => {
-          const why = forbidden(model, state);
+          const reason = findViolation(model, state);
           return (
-            <tr key={model} class={why === undefined ? 'is-allowed' : 'is-forbidden'}>
+            <tr key={model} class={reason === undefined ? 'is-allowed' : 'is-forbidden'}>
               <th scope="row">{model}</th>
-              <td>{why === undefined ? '✓ allows it' : '✕ forbids it'}</td>
-              <td>{why}</td>
+              <td>{reason === undefined ? '✓ allows it' : '✕ forbids it'}</td>
+              <td>{reason}</td>
             </tr>
           );
         })}
@@ -103,15 +103,15 @@ function Verdicts({ state }: { state: State }) {
   );
 }
 
-function sentence(state: State): string {
-  const [strongest = 'weak'] = allowing(state);
+function summarise(state: State): string {
+  const [strongest = 'weak'] = modelsAllowing(state);
   if (strongest === 'linearizable')
     return 'Every model allows this, the weak one too: a model says what must not happen, and promises no bad luck.';
   const weakest = models[models.indexOf(strongest) - 1] ?? strongest;
-  return `To rule this out, you need ${promise[weakest]} at least.`;
+  return `To rule this out, you need ${guaranteeNames[weakest]} at least.`;
 }
 
-const promise: Readonly<Record<Model, string>> = {
+const guaranteeNames: Readonly<Record<ConsistencyModel, string>> = {
   linearizable: 'linearizability',
   causal: 'causal consistency',
   'read-your-writes': 'read-your-writes',

@@ -2,58 +2,58 @@ import { duration, percent, rounded } from '../../../src/figures/parts/quantity.
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { knobs, lastLife, oldAt, oldUntil, resolvers, type State } from './change-model.ts';
-import { Course } from './course.tsx';
+import { knobs, effectiveTtl, countStale, expiryTimes, resolvers, type State } from './change-model.ts';
+import { PropagationPlot } from './course.tsx';
 import './widget.css';
 
-const seconds = (value: number) => duration(value, 3);
-const minutes = (value: number) => seconds(value * 60);
+const formatSeconds = (value: number) => duration(value, 3);
+const formatMinutes = (value: number) => formatSeconds(value * 60);
 
 /** DNS propagation: how long a hundred resolvers keep returning the old address after a change. */
-export function DnsChange(start: Start<typeof knobs>) {
-  const widget = useWidget('dns-change', knobs, start);
+export function DnsChange(props: Start<typeof knobs>) {
+  const widget = useWidget('dns-change', knobs, props);
   const { state, bind } = widget;
-  const until = oldUntil(state);
-  const said = sentence(state, until);
+  const expiries = expiryTimes(state);
+  const summary = summarise(state, expiries);
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('ttlS')} label="Usual time to live" print={seconds} />
+        <Knob of={bind('ttlS')} label="Usual time to live" print={formatSeconds} />
         <Knob
           of={bind('aheadMin')}
           label="Lowered beforehand"
-          print={(ahead) => (ahead === 0 ? 'no' : `${minutes(ahead)} before`)}
+          print={(ahead) => (ahead === 0 ? 'no' : `${formatMinutes(ahead)} before`)}
         />
-        <Knob of={bind('lowS')} label="Lowered to" print={seconds} />
+        <Knob of={bind('lowS')} label="Lowered to" print={formatSeconds} />
         <Knob
           of={bind('stubborn')}
           label="Resolvers that ignore it"
           print={(share) => percent(share / 100)}
         />
-        <Knob of={bind('afterMin')} label="Time since the change" print={minutes} />
+        <Knob of={bind('afterMin')} label="Time since the change" print={formatMinutes} />
       </Knobs>
-      <Those until={until} afterS={state.afterMin * 60} />
-      <Course state={state} until={until} says={said} />
+      <ResolverGrid expiries={expiries} afterS={state.afterMin * 60} />
+      <PropagationPlot state={state} expiries={expiries} description={summary} />
       <Readouts
         values={[
-          ['resolvers with the old address', percent(oldAt(until, state.afterMin * 60) / resolvers)],
-          ['queries per hour from each', questions(state)],
+          ['resolvers with the old address', percent(countStale(expiries, state.afterMin * 60) / resolvers)],
+          ['queries per hour from each', queriesPerHour(state)],
         ]}
       />
-      <Said>{said}</Said>
+      <Said>{summary}</Said>
     </WidgetFrame>
   );
 }
 
 /** Queries per hour from one resolver to the authoritative server, before and after the TTL is lowered. */
-function questions(state: State): string {
-  const [usual, low] = [state.ttlS, lastLife(state)].map((life) => rounded(3600 / life));
+function queriesPerHour(state: State): string {
+  const [usual, low] = [state.ttlS, effectiveTtl(state)].map((ttl) => rounded(3600 / ttl));
   return usual === low ? `${usual}` : `${usual} → ${low}`;
 }
 
 /** One mark per resolver: a ring has the old address, a disc the new one. */
-function Those({ until, afterS }: { until: readonly number[]; afterS: number }) {
-  const old = oldAt(until, afterS);
+function ResolverGrid({ expiries, afterS }: { expiries: readonly number[]; afterS: number }) {
+  const old = countStale(expiries, afterS);
   return (
     <div>
       <p
@@ -61,7 +61,7 @@ function Those({ until, afterS }: { until: readonly number[]; afterS: number }) 
         role="img"
         aria-label={`${old} of ${resolvers} resolvers have the old address`}
       >
-        {until.map((end, index) => (
+        {expiries.map((end, index) => (
           <i key={index} class={end > afterS ? 'is-old' : undefined} />
         ))}
       </p>
@@ -70,16 +70,16 @@ function Those({ until, afterS }: { until: readonly number[]; afterS: number }) 
   );
 }
 
-function sentence(state: State, until: readonly number[]): string {
+function summarise(state: State, expiries: readonly number[]): string {
   const { ttlS, aheadMin, stubborn, afterMin } = state;
-  const old = oldAt(until, afterMin * 60);
-  const when = afterMin === 0 ? 'At the change' : `${minutes(afterMin)} after the change`;
-  const obedient = Math.max(ttlS - aheadMin * 60, lastLife(state));
-  const most = `${when}, ${old} of ${resolvers} resolvers send people to the old address. Those that respect the time to live do so for up to ${seconds(obedient)}`;
+  const old = countStale(expiries, afterMin * 60);
+  const when = afterMin === 0 ? 'At the change' : `${formatMinutes(afterMin)} after the change`;
+  const compliantS = Math.max(ttlS - aheadMin * 60, effectiveTtl(state));
+  const opening = `${when}, ${old} of ${resolvers} resolvers send people to the old address. Those that respect the time to live do so for up to ${formatSeconds(compliantS)}`;
   const rest = stubborn === 0 ? '.' : `; the ${percent(stubborn / 100)} that ignore it, for up to a day.`;
-  if (ttlS <= state.lowS) return `${most}${rest}`;
-  const isEarly = aheadMin * 60 >= ttlS - lastLife(state) && aheadMin > 0;
+  if (ttlS <= state.lowS) return `${opening}${rest}`;
+  const isEarly = aheadMin * 60 >= ttlS - effectiveTtl(state) && aheadMin > 0;
   return isEarly
-    ? `${most}${rest} The time to live was lowered early enough for all long-lived copies to expire in time.`
-    : `${most}${rest} To get from ${seconds(obedient)} to ${seconds(state.lowS)}, lower the time to live at least ${seconds(ttlS)} before the change.`;
+    ? `${opening}${rest} The time to live was lowered early enough for all long-lived copies to expire in time.`
+    : `${opening}${rest} To get from ${formatSeconds(compliantS)} to ${formatSeconds(state.lowS)}, lower the time to live at least ${formatSeconds(ttlS)} before the change.`;
 }

@@ -1,23 +1,23 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx';
 import { duration, percent } from '../../../src/figures/parts/quantity.ts';
-import { longLivedAt, oldAt, resolvers, type State } from './change-model.ts';
+import { countLongTtl, countStale, resolvers, type State } from './change-model.ts';
 
-interface CourseProps {
+interface PropagationPlotProps {
   state: State;
   /** For each resolver, the seconds after the change until the old address expires. */
-  until: readonly number[];
-  says: string;
+  expiries: readonly number[];
+  description: string;
 }
 
 /**
  * Plots the share of resolvers with the old address, and the share with a record cached under the long TTL.
  */
-export function Course({ state, until, says }: CourseProps) {
+export function PropagationPlot({ state, expiries, description }: PropagationPlotProps) {
   const afterS = state.afterMin * 60;
-  const x = timeOf(state);
+  const x = timeAxis(state);
   const y: Axis = { name: 'share of resolvers', min: 0, max: 100, print: (value) => percent(value / 100) };
-  const now = oldAt(until, afterS);
+  const now = countStale(expiries, afterS);
   const lowered = loweredAt(state);
   const isLowered = lowered > x.min;
   return (
@@ -26,11 +26,11 @@ export function Course({ state, until, says }: CourseProps) {
         x={x}
         y={y}
         height={12}
-        says={says}
+        says={description}
         marks={[
-          ...(isLowered ? longLived(state, lowered) : []),
+          ...(isLowered ? longTtlMarks(state, lowered) : []),
           { kind: 'rule', x: 0, hue: 'ink' },
-          { kind: 'line', points: courseOf(until, x), hue: 'other' },
+          { kind: 'line', points: staleCurve(expiries, x), hue: 'other' },
           { kind: 'dot', x: afterS, y: now, hue: 'other', open: true, name: `old address: ${now}\u00a0%` },
         ]}
       />
@@ -52,36 +52,36 @@ const loweredAt = ({ aheadMin, ttlS, lowS }: State): number =>
  * The time axis starts before the TTL was lowered, unless that was long ago, and ends after the records
  * expire.
  */
-function timeOf(state: State): Axis {
+function timeAxis(state: State): Axis {
   const lowered = loweredAt(state);
   const end = Math.max(state.ttlS, state.afterMin * 60);
-  const isSeen = -lowered <= 2 * end;
+  const isVisible = -lowered <= 2 * end;
   return {
     name: 'time after the change',
-    min: Math.min(-0.15 * end, isSeen ? 1.25 * lowered : 0),
+    min: Math.min(-0.15 * end, isVisible ? 1.25 * lowered : 0),
     max: 1.15 * end,
     // Ordered so that narrow screens can drop every second tick. Labels that would overlap are left out.
-    ticks: [0, end / 2, ...(isSeen && -lowered > 0.3 * end ? [lowered, end / 4] : []), end],
+    ticks: [0, end / 2, ...(isVisible && -lowered > 0.3 * end ? [lowered, end / 4] : []), end],
     print: (at) => (at === 0 ? 'change' : at === lowered ? 'lowered' : duration(at)),
   };
 }
 
-const longLived = (state: State, lowered: number): Mark[] => [
+const longTtlMarks = (state: State, lowered: number): Mark[] => [
   { kind: 'rule', x: lowered, hue: 'soft', dash: true },
   {
     kind: 'line',
-    points: [lowered, lowered + state.ttlS].map((at): Point => [at, longLivedAt(state, at)]),
+    points: [lowered, lowered + state.ttlS].map((at): Point => [at, countLongTtl(state, at)]),
     hue: 'soft',
     dash: true,
   },
 ];
 
 /** A step curve of the resolvers with the old address, which drops by one at each expiry. */
-const courseOf = (until: readonly number[], { min, max }: Axis): Point[] => {
-  const ends = until.filter((end) => end < max).sort((a, b) => a - b);
-  const steps = ends.flatMap((end, gone): Point[] => [
-    [end, resolvers - gone],
-    [end, resolvers - gone - 1],
+const staleCurve = (expiries: readonly number[], { min, max }: Axis): Point[] => {
+  const ends = expiries.filter((end) => end < max).sort((a, b) => a - b);
+  const steps = ends.flatMap((end, expired): Point[] => [
+    [end, resolvers - expired],
+    [end, resolvers - expired - 1],
   ]);
   return [[min, resolvers], ...steps, [max, resolvers - ends.length]];
 };

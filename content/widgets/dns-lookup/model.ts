@@ -16,86 +16,94 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 export type Address = 'old' | 'new';
-export type Who = 'browser' | 'resolver' | 'root' | 'tld' | 'shop';
+export type Participant = 'browser' | 'resolver' | 'root' | 'tld' | 'shop';
 
 /** A query, a referral to another name server, or an address with its TTL. */
-export type Sent = { from: Who; to: Who } & (
-  | { says: 'question' }
-  | { says: 'ask'; whom: 'tld' | 'shop' }
-  | { says: 'address'; address: Address; goodForS: number }
+export type DnsMessage = { from: Participant; to: Participant } & (
+  | { kind: 'query' }
+  | { kind: 'referral'; referTo: 'tld' | 'shop' }
+  | { kind: 'address'; address: Address; remainingTtlS: number }
 );
 
 /** The trace of one lookup: the initial cache state, the messages and the result. */
-export interface LookUp {
+export interface Lookup {
   /**
    * What the resolver has cached: nothing, the shop's delegation (valid for two days), or the address for
    * another `leftS` seconds.
    */
-  knows: 'nothing' | 'way' | 'copy';
+  cached: 'nothing' | 'delegation' | 'address';
   leftS: number;
   /** The shop's address at the time of the lookup, and the address that the browser receives. */
-  now: Address;
-  told: Address;
-  sent: readonly Sent[];
+  current: Address;
+  received: Address;
+  messages: readonly DnsMessage[];
 }
 
 /**
  * Iterative resolution as in RFC 1034, section 5.3.3. The resolver starts at the closest name server that it
  * knows.
  */
-export function lookUp({ askMin, ttlS, moveMin }: Pick<State, 'askMin' | 'ttlS' | 'moveMin'>): LookUp {
+export function resolve({ askMin, ttlS, moveMin }: Pick<State, 'askMin' | 'ttlS' | 'moveMin'>): Lookup {
   const leftS = askMin === 0 ? 0 : Math.max(0, ttlS - askMin * 60);
-  const knows = askMin === 0 ? 'nothing' : leftS > 0 ? 'copy' : 'way';
-  const now = askMin >= moveMin ? 'new' : 'old';
-  const told = knows === 'copy' ? 'old' : now; // the first lookup happened before the address changed
-  const goodForS = knows === 'copy' ? leftS : ttlS;
-  const walk = [...toTheShop.slice(knows === 'nothing' ? 0 : 4), answer('shop', 'resolver', told, goodForS)];
-  const sent = [
-    question('browser', 'resolver'),
-    ...(knows === 'copy' ? [] : walk),
-    answer('resolver', 'browser', told, goodForS),
+  const cached = askMin === 0 ? 'nothing' : leftS > 0 ? 'address' : 'delegation';
+  const current = askMin >= moveMin ? 'new' : 'old';
+  const received = cached === 'address' ? 'old' : current; // the first lookup happened before the address changed
+  const remainingTtlS = cached === 'address' ? leftS : ttlS;
+  const walk = [
+    ...referralChain.slice(cached === 'nothing' ? 0 : 4),
+    response('shop', 'resolver', received, remainingTtlS),
   ];
-  return { knows, leftS, now, told, sent };
+  const messages = [
+    query('browser', 'resolver'),
+    ...(cached === 'address' ? [] : walk),
+    response('resolver', 'browser', received, remainingTtlS),
+  ];
+  return { cached, leftS, current, received, messages };
 }
 
-const question = (from: Who, to: Who): Sent => ({ from, to, says: 'question' });
-const answer = (from: Who, to: Who, address: Address, goodForS: number): Sent => ({
+const query = (from: Participant, to: Participant): DnsMessage => ({ from, to, kind: 'query' });
+const response = (
+  from: Participant,
+  to: Participant,
+  address: Address,
+  remainingTtlS: number,
+): DnsMessage => ({
   from,
   to,
-  says: 'address',
+  kind: 'address',
   address,
-  goodForS,
+  remainingTtlS,
 });
 
-const toTheShop: readonly Sent[] = [
-  question('resolver', 'root'),
-  { from: 'root', to: 'resolver', says: 'ask', whom: 'tld' },
-  question('resolver', 'tld'),
-  { from: 'tld', to: 'resolver', says: 'ask', whom: 'shop' },
-  question('resolver', 'shop'),
+const referralChain: readonly DnsMessage[] = [
+  query('resolver', 'root'),
+  { from: 'root', to: 'resolver', kind: 'referral', referTo: 'tld' },
+  query('resolver', 'tld'),
+  { from: 'tld', to: 'resolver', kind: 'referral', referTo: 'shop' },
+  query('resolver', 'shop'),
 ];
 
 /** The time that the messages take, in ms. Each takes half a round trip. */
-export const passed = (
-  sent: readonly Sent[],
+export const elapsedMs = (
+  messages: readonly DnsMessage[],
   { resolverMs, serverMs }: Pick<State, 'resolverMs' | 'serverMs'>,
 ): number =>
-  sent.reduce(
-    (ms, { from, to }) => ms + (from === 'browser' || to === 'browser' ? resolverMs : serverMs) / 2,
+  messages.reduce(
+    (total, { from, to }) => total + (from === 'browser' || to === 'browser' ? resolverMs : serverMs) / 2,
     0,
   );
 
 /** The addresses cached by the browser and the resolver after `done` messages. */
-export function held(
-  { knows, sent }: LookUp,
+export function cachedAddresses(
+  { cached, messages }: Lookup,
   done: number,
 ): Partial<Record<'browser' | 'resolver', Address>> {
-  const got = (who: Who) =>
-    sent.slice(0, done).find((message) => message.to === who && message.says === 'address');
-  const [resolver, browser] = [got('resolver'), got('browser')];
+  const firstAddress = (participant: Participant) =>
+    messages.slice(0, done).find((message) => message.to === participant && message.kind === 'address');
+  const [resolver, browser] = [firstAddress('resolver'), firstAddress('browser')];
   return {
-    ...(knows === 'copy' && { resolver: 'old' }),
-    ...(resolver?.says === 'address' && { resolver: resolver.address }),
-    ...(browser?.says === 'address' && { browser: browser.address }),
+    ...(cached === 'address' && { resolver: 'old' }),
+    ...(resolver?.kind === 'address' && { resolver: resolver.address }),
+    ...(browser?.kind === 'address' && { browser: browser.address }),
   };
 }

@@ -3,36 +3,44 @@ import { Exchange, type Message, type Party } from '../../../src/figures/parts/e
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { held, knobs, lookUp, passed, type LookUp, type Sent, type Who } from './model.ts';
-import { minutes, ms, seconds, sentence } from './say.ts';
+import {
+  cachedAddresses,
+  knobs,
+  resolve,
+  elapsedMs,
+  type Lookup,
+  type DnsMessage,
+  type Participant,
+} from './model.ts';
+import { formatMinutes, formatMs, formatSeconds, summarise } from './say.ts';
 
 /** A DNS lookup, message by message: which servers are queried, what is cached, and for how long. */
-export function DnsLookup(start: Start<typeof knobs>) {
-  const widget = useWidget('dns-lookup', knobs, start);
+export function DnsLookup(props: Start<typeof knobs>) {
+  const widget = useWidget('dns-lookup', knobs, props);
   const { state, bind, set } = widget;
-  const look = lookUp(state);
-  const last = look.sent.length;
+  const lookup = resolve(state);
+  const last = lookup.messages.length;
   const done = Math.min(state.at, last);
-  const said = sentence(state, look, done);
-  const isWrong = done === last && look.told !== look.now;
+  const summary = summarise(state, lookup, done);
+  const isStale = done === last && lookup.received !== lookup.current;
   return (
     <WidgetFrame of={widget}>
       <Knobs>
         <Knob
           of={bind('askMin')}
           label="This buyer comes"
-          print={(at) => (at === 0 ? 'first' : `${minutes(at)} later`)}
+          print={(at) => (at === 0 ? 'first' : `${formatMinutes(at)} later`)}
         />
-        <Knob of={bind('ttlS')} label="Time to live" print={seconds} />
-        <Knob of={bind('moveMin')} label="The shop moves after" print={minutes} />
-        <Knob of={bind('resolverMs')} label="Round trip to resolver" print={ms} />
-        <Knob of={bind('serverMs')} label="Round trip to servers" print={ms} />
+        <Knob of={bind('ttlS')} label="Time to live" print={formatSeconds} />
+        <Knob of={bind('moveMin')} label="The shop moves after" print={formatMinutes} />
+        <Knob of={bind('resolverMs')} label="Round trip to resolver" print={formatMs} />
+        <Knob of={bind('serverMs')} label="Round trip to servers" print={formatMs} />
       </Knobs>
       <Exchange
-        parties={partiesOf(look, done)}
-        messages={look.sent.map((one) => messageOf(one, look))}
+        parties={buildParties(lookup, done)}
+        messages={lookup.messages.map((message) => toExchangeMessage(message, lookup))}
         done={done}
-        room={longest}
+        room={maxMessages}
       />
       <Controls>
         <Button main disabled={done === last} onPress={() => set({ at: done + 1 })}>
@@ -41,25 +49,25 @@ export function DnsLookup(start: Start<typeof knobs>) {
         <Button disabled={done === 0} onPress={() => set({ at: done - 1 })}>
           Back
         </Button>
-        <Button disabled={done === last} onPress={() => set({ at: longest })}>
+        <Button disabled={done === last} onPress={() => set({ at: maxMessages })}>
           Skip to the end
         </Button>
       </Controls>
       <Readouts
         values={[
           ['messages so far', done],
-          ['time so far', ms(passed(look.sent.slice(0, done), state))],
+          ['time so far', formatMs(elapsedMs(lookup.messages.slice(0, done), state))],
         ]}
       />
-      <Said>{isWrong ? <strong>{said}</strong> : said}</Said>
+      <Said>{isStale ? <strong>{summary}</strong> : summary}</Said>
     </WidgetFrame>
   );
 }
 
 /** The number of messages in a lookup with cold caches. */
-const longest = 8;
-const columns: readonly Who[] = ['browser', 'resolver', 'root', 'tld', 'shop'];
-const names: Readonly<Record<Who, string>> = {
+const maxMessages = 8;
+const columns: readonly Participant[] = ['browser', 'resolver', 'root', 'tld', 'shop'];
+const names: Readonly<Record<Participant, string>> = {
   browser: 'browser',
   resolver: 'resolver',
   root: 'root',
@@ -67,21 +75,25 @@ const names: Readonly<Record<Who, string>> = {
   shop: 'shop',
 };
 
-function partiesOf(look: LookUp, done: number): Party[] {
-  const holding = { ...held(look, done), shop: look.now };
-  return columns.map((who) => {
-    const holds = who === 'root' || who === 'tld' ? '' : (holding[who] ?? '–');
-    return { name: names[who], holds, wrong: holds === 'old' && look.now === 'new' ? 'stale' : undefined };
+function buildParties(lookup: Lookup, done: number): Party[] {
+  const addresses = { ...cachedAddresses(lookup, done), shop: lookup.current };
+  return columns.map((participant) => {
+    const holds = participant === 'root' || participant === 'tld' ? '' : (addresses[participant] ?? '–');
+    return {
+      name: names[participant],
+      holds,
+      wrong: holds === 'old' && lookup.current === 'new' ? 'stale' : undefined,
+    };
   });
 }
 
-function messageOf(sent: Sent, { now }: LookUp): Message {
-  const ends = { from: columns.indexOf(sent.from), to: columns.indexOf(sent.to) };
-  if (sent.says === 'question') return { ...ends, label: 'www?' };
-  if (sent.says === 'ask') return { ...ends, label: `ask ${names[sent.whom]}` };
+function toExchangeMessage(message: DnsMessage, { current }: Lookup): Message {
+  const ends = { from: columns.indexOf(message.from), to: columns.indexOf(message.to) };
+  if (message.kind === 'query') return { ...ends, label: 'www?' };
+  if (message.kind === 'referral') return { ...ends, label: `ask ${names[message.referTo]}` };
   return {
     ...ends,
-    label: `${sent.address} address, ${seconds(sent.goodForS)}`,
-    wrong: sent.address !== now,
+    label: `${message.address} address, ${formatSeconds(message.remainingTtlS)}`,
+    wrong: message.address !== current,
   };
 }

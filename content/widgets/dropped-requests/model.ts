@@ -14,21 +14,21 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** Requests arrive for this long, which keeps them few enough to draw individually. */
-export const shownMs = 300;
+export const durationMs = 300;
 const serviceMs = 10;
 /** The weight of the newest response time in the moving average. */
-const newest = 0.5;
+const smoothing = 0.5;
 
 /** A request that a server accepted. Times are in milliseconds. */
-export interface Served {
+export interface ServedRequest {
   arrival: number;
   start: number;
   end: number;
 }
 
-export interface Run {
+export interface Simulation {
   /** Indexed by server. */
-  served: Served[][];
+  served: ServedRequest[][];
   /** Arrival times of the requests that found their server's queue full. */
   dropped: number[];
 }
@@ -36,41 +36,41 @@ export interface Run {
 /**
  * The tolerance makes a request that ends just as the next one arrives count as finished, despite rounding.
  */
-const isOpen = ({ end }: Served, now: number): boolean => end > now + 1e-9;
-const openAt = (server: readonly Served[], now: number): number =>
-  server.filter((one) => isOpen(one, now)).length;
+const isInFlight = ({ end }: ServedRequest, now: number): boolean => end > now + 1e-9;
+const countInFlight = (server: readonly ServedRequest[], now: number): number =>
+  server.filter((request) => isInFlight(request, now)).length;
 
 /** The moving average covers only completed requests, and starts at the normal service time. */
-const averageAt = (server: readonly Served[], now: number): number =>
+const movingAverage = (server: readonly ServedRequest[], now: number): number =>
   server
-    .filter((one) => !isOpen(one, now))
-    .reduce((mean, { arrival, end }) => mean + newest * (end - arrival - mean), serviceMs);
+    .filter((request) => !isInFlight(request, now))
+    .reduce((mean, { arrival, end }) => mean + smoothing * (end - arrival - mean), serviceMs);
 
 /** The server with the lowest cost is chosen. Ties are broken by round robin. */
-const costs: Record<State['policy'], (server: readonly Served[], now: number) => number> = {
+const costs: Record<State['policy'], (server: readonly ServedRequest[], now: number) => number> = {
   'round-robin': () => 0,
-  connections: openAt,
-  latency: (server, now) => Math.round(averageAt(server, now) * (openAt(server, now) + 1)),
+  connections: countInFlight,
+  latency: (server, now) => Math.round(movingAverage(server, now) * (countInFlight(server, now) + 1)),
 };
 
-export function play({ rate, servers, places, lastMs, policy }: State): Run {
-  const served = Array.from({ length: servers }, (): Served[] => []);
+export function simulate({ rate, servers, places, lastMs, policy }: State): Simulation {
+  const served = Array.from({ length: servers }, (): ServedRequest[] => []);
   const dropped: number[] = [];
   const cost = costs[policy];
-  for (let turn = 0; turn < (rate * shownMs) / 1_000; turn += 1) {
-    const arrival = (turn * 1_000) / rate;
-    const inTurn = [...served.slice(turn % servers), ...served.slice(0, turn % servers)];
-    const server = inTurn.reduce((best, next) => (cost(next, arrival) < cost(best, arrival) ? next : best));
+  for (let index = 0; index < (rate * durationMs) / 1_000; index += 1) {
+    const arrival = (index * 1_000) / rate;
+    const rotated = [...served.slice(index % servers), ...served.slice(0, index % servers)];
+    const server = rotated.reduce((best, next) => (cost(next, arrival) < cost(best, arrival) ? next : best));
     const start = Math.max(arrival, server.at(-1)?.end ?? 0);
-    if (openAt(server, arrival) > places) dropped.push(arrival);
+    if (countInFlight(server, arrival) > places) dropped.push(arrival);
     else server.push({ arrival, start, end: start + (server === served.at(-1) ? lastMs : serviceMs) });
   }
   return { served, dropped };
 }
 
-export function sentence({ served, dropped }: Run): string {
-  const times = served.flat().map(({ arrival, end }) => end - arrival);
-  const mean = Math.round(times.reduce((sum, ms) => sum + ms, 0) / times.length);
+export function summarise({ served, dropped }: Simulation): string {
+  const latencies = served.flat().map(({ arrival, end }) => end - arrival);
+  const mean = Math.round(latencies.reduce((sum, latency) => sum + latency, 0) / latencies.length);
   const lost = `${dropped.length || 'none'} ${dropped.length > 1 ? 'are' : 'is'} dropped`;
-  return `Of ${times.length + dropped.length} requests, ${lost}. An answer takes ${mean}\u00a0ms on average, and ${Math.round(Math.max(...times))}\u00a0ms at most.`;
+  return `Of ${latencies.length + dropped.length} requests, ${lost}. An answer takes ${mean}\u00a0ms on average, and ${Math.round(Math.max(...latencies))}\u00a0ms at most.`;
 }

@@ -2,9 +2,9 @@ import { Lanes, type Lane } from '../../../src/figures/parts/lanes.tsx';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { knobs, play, sentence, shownMs, type Run } from './model.ts';
+import { knobs, simulate, summarise, durationMs, type Simulation } from './model.ts';
 
-const ms = (value: number): string => `${value}\u00a0ms`;
+const formatMs = (value: number): string => `${value}\u00a0ms`;
 const policies = [
   ['round-robin', 'round robin'],
   ['connections', 'least connections'],
@@ -13,16 +13,16 @@ const policies = [
 /** Cut from the end of each bar, so that adjacent bars stay distinct. */
 const gapMs = 2;
 
-interface Shown {
+interface DisplayProps {
   /** Offers the policy control instead of the server and queue controls. */
   choosing?: boolean;
 }
 
 /** Shows every request in 300 ms: which server handles it, or that it is dropped. */
-export function DroppedRequests({ choosing, ...start }: Start<typeof knobs> & Shown) {
-  const widget = useWidget('dropped-requests', knobs, start);
+export function DroppedRequests({ choosing, ...props }: Start<typeof knobs> & DisplayProps) {
+  const widget = useWidget('dropped-requests', knobs, props);
   const { state, bind, set } = widget;
-  const run = play(state);
+  const run = simulate(state);
   return (
     <WidgetFrame of={widget}>
       {choosing && (
@@ -35,30 +35,30 @@ export function DroppedRequests({ choosing, ...start }: Start<typeof knobs> & Sh
       )}
       <Knobs>
         <Knob of={bind('rate')} label="Requests/s" />
-        {choosing && <Knob of={bind('lastMs')} label={`Server ${state.servers} needs`} print={ms} />}
+        {choosing && <Knob of={bind('lastMs')} label={`Server ${state.servers} needs`} print={formatMs} />}
         {!choosing && <Knob of={bind('places')} label="Places in a queue" />}
         {!choosing && <Knob of={bind('servers')} label="Servers" />}
       </Knobs>
       <Lanes
-        time={{ name: '', min: 0, max: shownMs, print: ms }}
-        lanes={lanesOf(run)}
+        time={{ name: '', min: 0, max: durationMs, print: formatMs }}
+        lanes={buildLanes(run)}
         height={2}
-        says={sentence(run)}
+        says={summarise(run)}
       />
       <p class="figure-key">
         A bar is the work on one request. A cross is a request that found the queue full.
       </p>
-      <Said>{sentence(run)}</Said>
+      <Said>{summarise(run)}</Said>
     </WidgetFrame>
   );
 }
 
-function lanesOf({ served, dropped }: Run): Lane[] {
+function buildLanes({ served, dropped }: Simulation): Lane[] {
   const servers = served.map((requests, index): Lane => ({
     name: `server ${index + 1}`,
     spans: requests
-      .filter(({ start }) => start < shownMs)
-      .map(({ start, end }) => ({ from: start, to: Math.min(shownMs, end - gapMs), hue: 'own' })),
+      .filter(({ start }) => start < durationMs)
+      .map(({ start, end }) => ({ from: start, to: Math.min(durationMs, end - gapMs), hue: 'own' })),
   }));
   return [
     ...servers,

@@ -4,9 +4,12 @@ import { bytes, rounded } from '../../../src/figures/parts/quantity.ts';
  * Uses words and two significant digits from a billion upwards: long numbers are hard to read and overflow on
  * phones.
  */
-export const large = (value: number, small: (value: number) => string = (count) => rounded(count)): string =>
+export const formatLarge = (
+  value: number,
+  formatSmall: (value: number) => string = (count) => rounded(count),
+): string =>
   value < 1e9
-    ? small(value)
+    ? formatSmall(value)
     : value.toLocaleString('en', {
         notation: 'compact',
         compactDisplay: 'long',
@@ -16,5 +19,5 @@ export const large = (value: number, small: (value: number) => string = (count) 
 const exabyte = 1e18;
 
 /** There is no common unit above the exabyte, so a billion exabytes or more are written in words too. */
-export const room = (count: number): string =>
-  count < 1e9 * exabyte ? bytes(count) : `${large(count / exabyte)}\u00a0EB`;
+export const formatBytes = (count: number): string =>
+  count < 1e9 * exabyte ? bytes(count) : `${formatLarge(count / exabyte)}\u00a0EB`;

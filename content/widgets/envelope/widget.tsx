@@ -2,40 +2,40 @@ import { bytes, exact, percent } from '../../../src/figures/parts/quantity.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { estimate, knobs, powerOfTwo, seconds, type State } from './model.ts';
-import { large, room } from './large.ts';
+import { estimate, knobs, nearestPowerOfTwo, periodSeconds, type State } from './model.ts';
+import { formatLarge, formatBytes } from './large.ts';
 import { PowersOfTwo } from './powers.tsx';
 import './widget.css';
 
-const spans = [
+const periods = [
   ['day', 'the whole day'],
   ['hour', 'one hour'],
   ['ten-minutes', 'ten minutes'],
 ] as const;
 
-const share = (value: number) => percent(value / 100);
+const formatPercent = (value: number) => percent(value / 100);
 
-interface Words {
+interface LabelProps {
   /** The plural noun for the actions, such as "photos" or "requests". */
   what?: string;
 }
 
 /** A back-of-the-envelope estimate, with every step shown to two significant digits. */
-export function Envelope({ what = 'photos', ...start }: Start<typeof knobs> & Words) {
-  const widget = useWidget('envelope', knobs, start);
+export function Envelope({ what = 'photos', ...props }: Start<typeof knobs> & LabelProps) {
+  const widget = useWidget('envelope', knobs, props);
   const { state, bind, set } = widget;
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('people')} label="Users" print={large} />
-        <Knob of={bind('active')} label="Active on a given day" print={share} />
+        <Knob of={bind('people')} label="Users" print={formatLarge} />
+        <Knob of={bind('active')} label="Active on a given day" print={formatPercent} />
         <Knob
           of={bind('actions')}
           label={`${what.charAt(0).toUpperCase()}${what.slice(1)} per active user`}
         />
         <Knob of={bind('peak')} label="Peak load" print={(factor) => `${factor} × mean`} />
         <Knob of={bind('size')} label="Size of each" print={(size) => bytes(size)} />
-        <Knob of={bind('writes')} label="Share that is stored" print={share} />
+        <Knob of={bind('writes')} label="Share that is stored" print={formatPercent} />
         <Knob of={bind('copies')} label="Copies kept" />
         <Knob of={bind('years')} label="Years kept" />
         <Knob of={bind('machine')} label="A machine handles" print={(rate) => `${exact(rate)}/s`} />
@@ -43,41 +43,51 @@ export function Envelope({ what = 'photos', ...start }: Start<typeof knobs> & Wo
       </Knobs>
       <Choice
         label="Spread over"
-        options={spans}
+        options={periods}
         value={state.within}
         onChange={(within) => set({ within })}
       />
-      <Sums state={state} what={what} />
-      <Said quiet>{sentence(state)}</Said>
+      <EstimateTable state={state} what={what} />
+      <Said quiet>{summarise(state)}</Said>
       <PowersOfTwo />
     </WidgetFrame>
   );
 }
 
 /** One row per step: its name, calculation, result and nearest power of two. */
-function Sums({ state, what }: { state: State; what: string }) {
-  const { daily, mean, atPeak, traffic, stored, kept, total, machines, disks } = estimate(state);
+function EstimateTable({ state, what }: { state: State; what: string }) {
+  const { daily, meanRate, peakRate, traffic, storedDaily, replicated, total, servers, disks } =
+    estimate(state);
   const size = bytes(state.size);
   const rows = [
     [
       `${what} a day`,
-      `${large(state.people)} × ${share(state.active)} × ${exact(state.actions)}`,
-      large(daily),
+      `${formatLarge(state.people)} × ${formatPercent(state.active)} × ${exact(state.actions)}`,
+      formatLarge(daily),
       daily,
     ],
-    ['per second, on average', `÷ ${exact(seconds[state.within])} s`, large(mean)],
-    ['per second, at the peak', `× ${state.peak}`, large(atPeak)],
-    ['machines', `÷ ${exact(state.machine)} a second`, large(machines, exact)],
-    ['traffic at the peak', `${large(atPeak)} a second × ${size}`, `${room(traffic)}/s = ${bits(traffic)}`],
-    ['stored a day', `${large(daily)} × ${share(state.writes)} × ${size}`, room(stored), stored],
-    ['with all copies', `× ${state.copies}`, room(kept), kept],
+    ['per second, on average', `÷ ${exact(periodSeconds[state.within])} s`, formatLarge(meanRate)],
+    ['per second, at the peak', `× ${state.peak}`, formatLarge(peakRate)],
+    ['machines', `÷ ${exact(state.machine)} a second`, formatLarge(servers, exact)],
+    [
+      'traffic at the peak',
+      `${formatLarge(peakRate)} a second × ${size}`,
+      `${formatBytes(traffic)}/s = ${formatBitRate(traffic)}`,
+    ],
+    [
+      'stored a day',
+      `${formatLarge(daily)} × ${formatPercent(state.writes)} × ${size}`,
+      formatBytes(storedDaily),
+      storedDaily,
+    ],
+    ['with all copies', `× ${state.copies}`, formatBytes(replicated), replicated],
     [
       state.years === 1 ? 'in a year' : `in ${state.years} years`,
       `× 365${state.years === 1 ? '' : ` × ${state.years}`}`,
-      room(total),
+      formatBytes(total),
       total,
     ],
-    ['disks', `÷ ${state.disk} TB`, large(disks, exact)],
+    ['disks', `÷ ${state.disk} TB`, formatLarge(disks, exact)],
   ] as const;
   return (
     <table class="envelope">
@@ -93,17 +103,17 @@ function Sums({ state, what }: { state: State; what: string }) {
         </tr>
       </thead>
       <tbody>
-        {rows.map(([name, how, result, count]) => (
+        {rows.map(([name, calculation, result, count]) => (
           <tr key={name}>
             <th scope="row">{name}</th>
-            <td>{how}</td>
+            <td>{calculation}</td>
             <td>
               <strong>{result}</strong>
             </td>
             <td>
               {count !== undefined && count >= 1 && (
                 <>
-                  2<sup>{powerOfTwo(count)}</sup>
+                  2<sup>{nearestPowerOfTwo(count)}</sup>
                 </>
               )}
             </td>
@@ -115,12 +125,12 @@ function Sums({ state, what }: { state: State; what: string }) {
 }
 
 /** Network bandwidth is quoted in bits. */
-const bits = (perSecond: number): string =>
-  room(perSecond * 8)
+const formatBitRate = (perSecond: number): string =>
+  formatBytes(perSecond * 8)
     .replace(/B$/, 'b')
     .concat('/s');
 
-function sentence(state: State): string {
-  const { atPeak, machines, disks, total } = estimate(state);
-  return `At the peak, about ${large(atPeak)} a second arrive, which takes ${large(machines, exact)} ${machines === 1 ? 'machine' : 'machines'}. Storing ${room(total)} takes ${large(disks, exact)} ${disks === 1 ? 'disk' : 'disks'}. If one of the inputs is wrong by a factor of two, so is every result that depends on it.`;
+function summarise(state: State): string {
+  const { peakRate, servers, disks, total } = estimate(state);
+  return `At the peak, about ${formatLarge(peakRate)} a second arrive, which takes ${formatLarge(servers, exact)} ${servers === 1 ? 'machine' : 'machines'}. Storing ${formatBytes(total)} takes ${formatLarge(disks, exact)} ${disks === 1 ? 'disk' : 'disks'}. If one of the inputs is wrong by a factor of two, so is every result that depends on it.`;
 }

@@ -19,17 +19,17 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** When the leader crashes, in ms after the first write. */
-export const diesAt = 300;
+export const crashAt = 300;
 
 export interface Write {
   at: number;
   /** When the client received the acknowledgement; `undefined` if the leader crashed first. */
-  told?: number;
+  ackedAt?: number;
   /** Whether the new leader has it. */
-  kept: boolean;
+  survives: boolean;
 }
 
-export interface FailOver {
+export interface FailoverResult {
   writes: Write[];
   /** The new leader, if there is a follower left. */
   leader?: 'A' | 'B';
@@ -40,27 +40,31 @@ export interface FailOver {
 /**
  * Writes arrive at regular intervals until the leader crashes. Writes still in flight at that point are lost.
  */
-export function failOver(state: State): FailOver {
+export function simulate(state: State): FailoverResult {
   const { wait, everyMs, promote } = state;
-  const up = followers(state).sort((a, b) => a.lag - b.lag);
+  const up = liveFollowers(state).sort((a, b) => a.lag - b.lag);
   const latency = wait === 0 ? 0 : 2 * (up[wait - 1]?.lag ?? Infinity);
-  const next = promote === 'most' ? up[0] : (up[1] ?? up[0]);
-  const count = Math.floor(diesAt / everyMs);
+  const promoted = promote === 'most' ? up[0] : (up[1] ?? up[0]);
+  const count = Math.floor(crashAt / everyMs);
   const writes = Array.from({ length: count }, (_, index): Write => {
     const at = index * everyMs;
-    const told = at + latency;
-    return { at, kept: next !== undefined && at + next.lag <= diesAt, ...(told <= diesAt && { told }) };
+    const ackedAt = at + latency;
+    return {
+      at,
+      survives: promoted !== undefined && at + promoted.lag <= crashAt,
+      ...(ackedAt <= crashAt && { ackedAt }),
+    };
   });
-  return { writes, latency, ...(next && { leader: next.name }) };
+  return { writes, latency, ...(promoted && { leader: promoted.name }) };
 }
 
 /** The followers that are up, each with its lag in ms. */
-export const followers = ({ lagAMs, lagBMs, away }: State): { name: 'A' | 'B'; lag: number }[] =>
+export const liveFollowers = ({ lagAMs, lagBMs, away }: State): { name: 'A' | 'B'; lag: number }[] =>
   [
     { name: 'A' as const, lag: lagAMs },
     { name: 'B' as const, lag: lagBMs },
   ].slice(0, 2 - away);
 
 /** Writes that were acknowledged but are missing on the new leader. */
-export const lostOf = ({ writes }: FailOver): Write[] =>
-  writes.filter(({ told, kept }) => told !== undefined && !kept);
+export const lostWrites = ({ writes }: FailoverResult): Write[] =>
+  writes.filter(({ ackedAt, survives }) => ackedAt !== undefined && !survives);

@@ -3,22 +3,22 @@
  * 100 ms to a third, on a two-core machine with a load of about five. The quiet process did nothing else. The
  * busy one held 1.2 million objects and replaced 120,000 per second. Neither crashed.
  */
-export const everyMs = 100;
-export const minutes = 10;
+export const intervalMs = 100;
+export const durationMinutes = 10;
 
-const read = (units: string): number[] =>
+const parseGaps = (units: string): number[] =>
   units
     .trim()
     .split(/\s+/)
     .map((unit) => Number(unit) * 10);
 
 export const measured = {
-  quiet: read(quietly()),
-  busy: read(busily()),
+  quiet: parseGaps(quietGaps()),
+  busy: parseGaps(busyGaps()),
 };
 
 /** In units of 10 ms. */
-function quietly(): string {
+function quietGaps(): string {
   return `
 8 12 9 11 10 10 10 10 10 14 8 13 11 11 10 10 10 13 9 12 11 10 11 14 9 11 13 10 11 12 10 11 10 12 12 11 10 10
 10 12 10 11 26 12 8 12 13 11 16 12 13 10 11 10 10 17 10 10 11 10 10 10 11 10 10 10 11 10 10 10 10 10 10 10
@@ -173,7 +173,7 @@ function quietly(): string {
 10 10 10 10 10 10 10 10 10 10 10 10 10 11 9 10 13 11 10 10 10 10 10 10 10 10 11 10 11`;
 }
 
-function busily(): string {
+function busyGaps(): string {
   return `
 32 63 9 12 13 9 10 17 9 18 9 11 13 10 11 12 10 10 11 10 11 10 10 10 11 10 14 12 38 11 12 24 20 15 5 54 12 16
 11 13 11 12 10 10 11 13 10 10 10 10 11 12 13 11 10 14 11 25 40 21 3 10 10 13 10 11 10 10 12 59 10 10 12 19 2

@@ -1,6 +1,6 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, decades, numberKnob } from '../../../src/figures/parts/knobs.ts';
-import { everyMs, measured } from './measured.ts';
+import { intervalMs, measured } from './measured.ts';
 
 export const knobs = {
   /** The monitored process. */
@@ -13,54 +13,57 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** A received heartbeat. Times are in ms. */
-export interface Beat {
+export interface Heartbeat {
   at: number;
   /** Time since the previous heartbeat. */
   gap: number;
   /** The timeout that applied to this gap. */
-  limit: number;
+  timeout: number;
 }
 
 /** The number of recent gaps that the adaptive rule averages. */
-const memory = 100;
+const windowSize = 100;
 
 /**
  * Pairs each heartbeat with the timeout in effect. Like Cassandra's failure detector, the adaptive rule
  * scales the timeout in proportion to the average of the recent gaps.
  */
-export function beatsOf({ timeoutMs, rule }: Omit<State, 'process'>, gaps: readonly number[]): Beat[] {
+export function applyTimeouts(
+  { timeoutMs, rule }: Omit<State, 'process'>,
+  gaps: readonly number[],
+): Heartbeat[] {
   let [at, sum] = [0, 0];
   return gaps.map((gap, index) => {
-    const known = Math.min(index, memory);
-    const average = known === 0 ? everyMs : sum / known;
+    const samples = Math.min(index, windowSize);
+    const average = samples === 0 ? intervalMs : sum / samples;
     at += gap;
-    sum += gap - (index >= memory ? (gaps[index - memory] ?? 0) : 0);
-    return { at, gap, limit: rule === 'fixed' ? timeoutMs : (timeoutMs * average) / everyMs };
+    sum += gap - (index >= windowSize ? (gaps[index - windowSize] ?? 0) : 0);
+    return { at, gap, timeout: rule === 'fixed' ? timeoutMs : (timeoutMs * average) / intervalMs };
   });
 }
 
-export const watch = (state: State): Beat[] => beatsOf(state, measured[state.process]);
+export const monitor = (state: State): Heartbeat[] => applyTimeouts(state, measured[state.process]);
 
 /** Counts the heartbeats that arrived after their sender was declared dead. */
-export const falseAlarms = (beats: readonly Beat[]): number =>
-  beats.filter(({ gap, limit }) => gap > limit).length;
+export const countFalseAlarms = (heartbeats: readonly Heartbeat[]): number =>
+  heartbeats.filter(({ gap, timeout }) => gap > timeout).length;
 
 /** The worst-case time to detect a crash, in ms, averaged over all heartbeats. */
-export const noticedAfter = (beats: readonly Beat[]): number =>
-  beats.reduce((sum, { limit }) => sum + limit, 0) / beats.length;
+export const detectionTime = (heartbeats: readonly Heartbeat[]): number =>
+  heartbeats.reduce((sum, { timeout }) => sum + timeout, 0) / heartbeats.length;
 
 /**
  * Reduces the heartbeats for plotting, to the longest gap and the mean timeout in each bucket of `bucketMs`.
  */
-export function stretches(beats: readonly Beat[], stretchMs: number): Beat[] {
-  const groups = new Map<number, Beat[]>();
-  for (const beat of beats) {
-    const place = Math.floor(beat.at / stretchMs);
-    groups.set(place, [...(groups.get(place) ?? []), beat]);
+export function downsample(heartbeats: readonly Heartbeat[], bucketMs: number): Heartbeat[] {
+  const groups = new Map<number, Heartbeat[]>();
+  for (const heartbeat of heartbeats) {
+    const bucket = Math.floor(heartbeat.at / bucketMs);
+    groups.set(bucket, [...(groups.get(bucket) ?? []), heartbeat]);
   }
-  return [...groups].map(([place, group]) => ({
-    at: place * stretchMs,
+  return [...groups].map(([bucket, group]) => ({
+    at: bucket * bucketMs,
     gap: Math.max(...group.map(({ gap }) => gap)),
-    limit: noticedAfter(group),
+    timeout: detectionTime(group),
   }));
 }

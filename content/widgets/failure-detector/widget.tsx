@@ -5,16 +5,16 @@ import { counted, duration } from '../../../src/figures/parts/quantity.ts';
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { minutes } from './measured.ts';
-import { falseAlarms, knobs, noticedAfter, stretches, watch, type Beat } from './model.ts';
+import { durationMinutes } from './measured.ts';
+import { countFalseAlarms, knobs, detectionTime, downsample, monitor, type Heartbeat } from './model.ts';
 
-const ms = (value: number) => duration(value / 1000, 2);
+const formatMs = (value: number) => duration(value / 1000, 2);
 
 /** Ten minutes of measured heartbeats: the trade-off between false alarms and detection time. */
-export function FailureDetector(start: Start<typeof knobs>) {
-  const widget = useWidget('failure-detector', knobs, start);
+export function FailureDetector(props: Start<typeof knobs>) {
+  const widget = useWidget('failure-detector', knobs, props);
   const { state, bind, set } = widget;
-  const beats = useMemo(() => watch(state), [state]);
+  const heartbeats = useMemo(() => monitor(state), [state]);
   return (
     <WidgetFrame of={widget}>
       <Choice
@@ -39,49 +39,57 @@ export function FailureDetector(start: Start<typeof knobs>) {
         <Knob
           of={bind('timeoutMs')}
           label={state.rule === 'fixed' ? 'Dead after a silence of' : 'Dead after, at 100 ms a heartbeat'}
-          print={ms}
+          print={formatMs}
         />
       </Knobs>
-      <Silences beats={beats} />
+      <GapPlot heartbeats={heartbeats} />
       <Readouts
         values={[
-          ['false alarms', falseAlarms(beats)],
-          ['a death is noticed after', ms(noticedAfter(beats))],
+          ['false alarms', countFalseAlarms(heartbeats)],
+          ['a death is noticed after', formatMs(detectionTime(heartbeats))],
         ]}
       />
-      <Said>{sentence(beats)}</Said>
+      <Said>{summarise(heartbeats)}</Said>
     </WidgetFrame>
   );
 }
 
-const stretchMs = 2_000;
-const time: Axis = { name: 'minutes', min: 0, max: minutes * 60_000, print: (at) => String(at / 60_000) };
-const clock: Axis = { ...time, ticks: Array.from({ length: minutes / 2 + 1 }, (_, two) => two * 120_000) };
-const silence: Axis = { name: 'longest silence', min: 50, max: 20_000, log: true, print: ms };
-const heard: Axis = { ...silence, ticks: [100, 1_000, 10_000] };
+const bucketMs = 2_000;
+const timeRange: Axis = {
+  name: 'minutes',
+  min: 0,
+  max: durationMinutes * 60_000,
+  print: (at) => String(at / 60_000),
+};
+const timeAxis: Axis = {
+  ...timeRange,
+  ticks: Array.from({ length: durationMinutes / 2 + 1 }, (_, two) => two * 120_000),
+};
+const gapRange: Axis = { name: 'longest silence', min: 50, max: 20_000, log: true, print: formatMs };
+const gapAxis: Axis = { ...gapRange, ticks: [100, 1_000, 10_000] };
 
-function Silences({ beats }: { beats: readonly Beat[] }) {
-  const all = stretches(beats, stretchMs);
-  const bars = (some: readonly Beat[]) => some.map(({ at, gap }) => [at, at + stretchMs, gap] as const);
-  const limits = all.map(({ at, limit }): Point => [at, limit]);
-  const last = limits.at(-1)?.[1] ?? 0;
-  const nameAt = last > 5_000 ? last / 1.5 : last * 1.5; // next to the line and inside the plot
-  const late = (one: Beat) => one.gap > one.limit;
+function GapPlot({ heartbeats }: { heartbeats: readonly Heartbeat[] }) {
+  const all = downsample(heartbeats, bucketMs);
+  const bars = (some: readonly Heartbeat[]) => some.map(({ at, gap }) => [at, at + bucketMs, gap] as const);
+  const timeouts = all.map(({ at, timeout }): Point => [at, timeout]);
+  const last = timeouts.at(-1)?.[1] ?? 0;
+  const labelY = last > 5_000 ? last / 1.5 : last * 1.5; // next to the line and inside the plot
+  const isFalseAlarm = (heartbeat: Heartbeat) => heartbeat.gap > heartbeat.timeout;
   return (
     <Plot
-      x={clock}
-      y={heard}
+      x={timeAxis}
+      y={gapAxis}
       height={13}
       says="The longest silence between two heartbeats in every two seconds, and the timeout"
       marks={[
-        { kind: 'bars', bars: bars(all.filter((one) => !late(one))), hue: 'soft' },
-        { kind: 'bars', bars: bars(all.filter(late)), hue: 'other' },
+        { kind: 'bars', bars: bars(all.filter((heartbeat) => !isFalseAlarm(heartbeat))), hue: 'soft' },
+        { kind: 'bars', bars: bars(all.filter(isFalseAlarm)), hue: 'other' },
         {
           kind: 'line',
-          points: limits,
+          points: timeouts,
           hue: 'own',
           name: 'timeout',
-          at: [time.max, nameAt],
+          at: [timeRange.max, labelY],
           side: 'left',
         },
       ]}
@@ -89,9 +97,9 @@ function Silences({ beats }: { beats: readonly Beat[] }) {
   );
 }
 
-function sentence(beats: readonly Beat[]): string {
-  const alarms = falseAlarms(beats);
-  const found = `a real death would be noticed after ${ms(noticedAfter(beats))}`;
-  if (alarms === 0) return `In ${minutes} minutes there was no false alarm, and ${found}.`;
-  return `The process lived all the time, and was taken for dead ${alarms === 1 ? 'once' : `${counted(alarms, 'time')}`} in ${minutes} minutes; ${found}.`;
+function summarise(heartbeats: readonly Heartbeat[]): string {
+  const alarms = countFalseAlarms(heartbeats);
+  const found = `a real death would be noticed after ${formatMs(detectionTime(heartbeats))}`;
+  if (alarms === 0) return `In ${durationMinutes} minutes there was no false alarm, and ${found}.`;
+  return `The process lived all the time, and was taken for dead ${alarms === 1 ? 'once' : `${counted(alarms, 'time')}`} in ${durationMinutes} minutes; ${found}.`;
 }

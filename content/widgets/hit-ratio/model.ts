@@ -17,8 +17,8 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** Mean latency in ms. Every request pays for the lookup, and a miss also pays the miss penalty. */
-export const meanLatency = (ratio: number, lookUpMs: number, missMs: number): number =>
-  lookUpMs + (1 - ratio) * missMs;
+export const meanLatency = (ratio: number, lookupMs: number, missMs: number): number =>
+  lookupMs + (1 - ratio) * missMs;
 
 export const localMean = ({ local, localMs, missMs }: State): number =>
   meanLatency(local / 100, localMs, missMs);
@@ -28,4 +28,4 @@ export const sharedMean = ({ shared, hopMs, missMs }: State): number =>
 /**
  * The hit ratio above which the shared cache beats the local one. A value above 1 means that it never does.
  */
-export const worthTheHop = (state: State): number => 1 - (localMean(state) - state.hopMs) / state.missMs;
+export const breakEvenRatio = (state: State): number => 1 - (localMean(state) - state.hopMs) / state.missMs;

@@ -36,7 +36,7 @@ export interface Step {
 }
 
 /** Scales the steps to an interview of the given length. */
-export function stepsOf(minutes: number): Step[] {
+export function scheduleSteps(minutes: number): Step[] {
   const scaled = (end: number) => Math.round((end * minutes) / 45);
   return plan.map(({ name, goal, end }, index) => ({
     name,
@@ -47,13 +47,13 @@ export function stepsOf(minutes: number): Step[] {
 }
 
 /** The index of the current step and its remaining seconds; `undefined` once the time is up. */
-export function stepAt({ minutes, at }: State): { index: number; left: number } | undefined {
-  const steps = stepsOf(minutes);
+export function stepAt({ minutes, at }: State): { index: number; remainingS: number } | undefined {
+  const steps = scheduleSteps(minutes);
   const index = steps.findIndex(({ to }) => at < to * 60);
   const step = steps[index];
-  return step && { index, left: step.to * 60 - at };
+  return step && { index, remainingS: step.to * 60 - at };
 }
 
 /** Formats seconds as `7:05`. */
-export const clock = (seconds: number): string =>
+export const formatClock = (seconds: number): string =>
   `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

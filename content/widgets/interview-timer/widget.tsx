@@ -5,27 +5,27 @@ import { usePlayer } from '../../../src/figures/parts/player.ts';
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { clock, knobs, stepAt, stepsOf, type State } from './model.ts';
+import { formatClock, knobs, stepAt, scheduleSteps, type State } from './model.ts';
 
 /** The steps of a design interview, with a timer that shows the current one. */
-export function InterviewTimer(start: Start<typeof knobs>) {
-  const widget = useWidget('interview-timer', knobs, start);
+export function InterviewTimer(props: Start<typeof knobs>) {
+  const widget = useWidget('interview-timer', knobs, props);
   const { state, bind, set } = widget;
   const end = state.minutes * 60;
   const at = Math.min(state.at, end);
-  const now = stepAt(state);
+  const current = stepAt(state);
 
   // Uses the system clock, because browsers throttle timers in background tabs while the interview continues.
-  const counted = useRef(0);
+  const countedUntil = useRef(0);
   const { playing, play, pause } = usePlayer(() => {
-    const seconds = Math.floor((Date.now() - counted.current) / 1000);
-    counted.current += seconds * 1000;
+    const seconds = Math.floor((Date.now() - countedUntil.current) / 1000);
+    countedUntil.current += seconds * 1000;
     const next = Math.min(at + seconds, end);
     if (next !== at) set({ at: next });
     return next < end;
   }, 250);
   const begin = () => {
-    counted.current = Date.now();
+    countedUntil.current = Date.now();
     play();
   };
 
@@ -34,28 +34,28 @@ export function InterviewTimer(start: Start<typeof knobs>) {
       <Knobs>
         <Knob of={bind('minutes')} label="Minutes for the design" />
       </Knobs>
-      <Steps minutes={state.minutes} at={at} current={now?.index} />
+      <StepTable minutes={state.minutes} at={at} current={current?.index} />
       <Controls>
-        <Button main disabled={!now} onPress={playing.value ? pause : begin}>
+        <Button main disabled={!current} onPress={playing.value ? pause : begin}>
           {playing.value ? 'Pause' : at > 0 ? 'Go on' : 'Start the clock'}
         </Button>
-        <Button disabled={!now} onPress={() => set({ at: at + (now?.left ?? 0) })}>
+        <Button disabled={!current} onPress={() => set({ at: at + (current?.remainingS ?? 0) })}>
           Next step
         </Button>
       </Controls>
       <Readouts
         values={[
-          ['Time', clock(at)],
-          ['Left of this step', clock(now?.left ?? 0)],
+          ['Time', formatClock(at)],
+          ['Left of this step', formatClock(current?.remainingS ?? 0)],
         ]}
       />
-      <Said>{sentence(state)}</Said>
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }
 
-function Steps({ minutes, at, current }: { minutes: number; at: number; current: number | undefined }) {
-  const steps = stepsOf(minutes);
+function StepTable({ minutes, at, current }: { minutes: number; at: number; current: number | undefined }) {
+  const steps = scheduleSteps(minutes);
   const longest = Math.max(...steps.map(({ from, to }) => to - from));
   return (
     <BarTable
@@ -78,9 +78,9 @@ function Steps({ minutes, at, current }: { minutes: number; at: number; current:
 }
 
 /** Changes only when the step does, so that screen readers announce it once per step. */
-function sentence(state: State): string {
-  const now = stepAt(state);
-  const step = now && stepsOf(state.minutes)[now.index];
+function summarise(state: State): string {
+  const current = stepAt(state);
+  const step = current && scheduleSteps(state.minutes)[current.index];
   return step
     ? `${step.name}: ${step.to - step.from} minutes, until minute ${step.to}. By then, have ${step.goal}.`
     : 'The time is over. Say in one sentence what you would do next, and stop.';

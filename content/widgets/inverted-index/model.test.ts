@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { documents, indexOf, intersect, knobs, search, termsOf, type State } from './model.ts';
+import { documents, buildIndex, intersect, knobs, search, tokenise, type State } from './model.ts';
 
-const words = [...new Set(documents.flatMap((text) => termsOf(text, 'exact')))];
+const words = [...new Set(documents.flatMap((text) => tokenise(text, 'exact')))];
 
 test('the index returns the same results as a full scan', () => {
   for (const forms of ['exact', 'stems'] as const)
@@ -9,19 +9,19 @@ test('the index returns the same results as a full scan', () => {
       for (const first of words)
         for (const second of words) {
           const state: State = { query: `${first} ${second}`, match, forms };
-          const asked = termsOf(state.query, forms);
-          const read = documents.flatMap((text, place) => {
-            const has = (term: string) => termsOf(text, forms).includes(term);
-            return (match === 'all' ? asked.every(has) : asked.some(has)) ? [place + 1] : [];
+          const queryTerms = tokenise(state.query, forms);
+          const scanned = documents.flatMap((text, position) => {
+            const has = (term: string) => tokenise(text, forms).includes(term);
+            return (match === 'all' ? queryTerms.every(has) : queryTerms.some(has)) ? [position + 1] : [];
           });
-          expect(search(state).found, JSON.stringify(state)).toEqual(read);
+          expect(search(state).found, JSON.stringify(state)).toEqual(scanned);
         }
 });
 
 test('as in the lesson, no page has both words, but one has both stems', () => {
   expect(search({ query: 'order refund', match: 'all', forms: 'exact' }).found).toEqual([]);
   expect(search({ query: 'order refund', match: 'all', forms: 'stems' }).found).toEqual([3]);
-  expect(indexOf('stems').get('refund')).toEqual([3, 4, 8]);
+  expect(buildIndex('stems').get('refund')).toEqual([3, 4, 8]);
 });
 
 test('intersection keeps the IDs that are in both lists', () => {

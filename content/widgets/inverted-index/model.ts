@@ -34,17 +34,17 @@ export type State = StateOf<typeof knobs>;
  * Splits a text into lower-case terms, optionally stemmed. The stemmer is crude but sufficient for these
  * titles.
  */
-export function termsOf(text: string, forms: State['forms']): string[] {
+export function tokenise(text: string, forms: State['forms']): string[] {
   const words = text.toLowerCase().match(/[a-z]+/g) ?? [];
   return forms === 'exact' ? words : words.map((word) => word.replace(/(?<=...)(led|ed|s)$/, ''));
 }
 
 /** Maps each term to its posting list: the IDs of the documents that contain it, in ascending order. */
-export function indexOf(forms: State['forms']): Map<string, number[]> {
+export function buildIndex(forms: State['forms']): Map<string, number[]> {
   const index = new Map<string, number[]>();
-  documents.forEach((text, place) => {
-    for (const term of new Set(termsOf(text, forms)))
-      index.set(term, [...(index.get(term) ?? []), place + 1]);
+  documents.forEach((text, position) => {
+    for (const term of new Set(tokenise(text, forms)))
+      index.set(term, [...(index.get(term) ?? []), position + 1]);
   });
   return index;
 }
@@ -61,14 +61,14 @@ export function intersect(a: readonly number[], b: readonly number[]): number[] 
   return both;
 }
 
-export interface Result {
+export interface SearchResult {
   terms: readonly { term: string; postings: readonly number[] }[];
   found: readonly number[];
 }
 
-export function search({ query, match, forms }: State): Result {
-  const index = indexOf(forms);
-  const terms = [...new Set(termsOf(query, forms))].map((term) => ({
+export function search({ query, match, forms }: State): SearchResult {
+  const index = buildIndex(forms);
+  const terms = [...new Set(tokenise(query, forms))].map((term) => ({
     term,
     postings: index.get(term) ?? [],
   }));

@@ -5,7 +5,7 @@ import { counted } from '../../../src/figures/parts/quantity.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { documents, knobs, search, type Result, type State } from './model.ts';
+import { documents, knobs, search, type SearchResult, type State } from './model.ts';
 import './widget.css';
 
 const examples = ['order refund', 'card', 'refund card'].map((query) => [query, query] as const);
@@ -19,8 +19,8 @@ const forms = [
 ] as const;
 
 /** Search with an inverted index: shows the posting list of each word and how the lists are combined. */
-export function InvertedIndex(start: Start<typeof knobs>) {
-  const widget = useWidget('inverted-index', knobs, start);
+export function InvertedIndex(props: Start<typeof knobs>) {
+  const widget = useWidget('inverted-index', knobs, props);
   const { state, set } = widget;
   const result = search(state);
   return (
@@ -51,22 +51,22 @@ export function InvertedIndex(start: Start<typeof knobs>) {
       />
       <Postings result={result} />
       <ol class="index-pages">
-        {documents.map((text, place) => (
-          <li key={text} class={result.found.includes(place + 1) ? 'is-found' : undefined}>
+        {documents.map((text, position) => (
+          <li key={text} class={result.found.includes(position + 1) ? 'is-found' : undefined}>
             {text}
-            {result.found.includes(place + 1) && <span class="visually-hidden"> (found)</span>}
+            {result.found.includes(position + 1) && <span class="visually-hidden"> (found)</span>}
           </li>
         ))}
       </ol>
-      <Said>{sentence(state, result)}</Said>
+      <Said>{summarise(state, result)}</Said>
     </WidgetFrame>
   );
 }
 
-const numbers = documents.map((_, place) => place + 1);
+const documentIds = documents.map((_, position) => position + 1);
 
 /** One row per posting list, followed by the result. */
-function Postings({ result: { terms, found } }: { result: Result }) {
+function Postings({ result: { terms, found } }: { result: SearchResult }) {
   const rows = [...terms.map(({ term, postings }) => [term, postings] as const), ['found', found] as const];
   return (
     <div>
@@ -79,7 +79,7 @@ function Postings({ result: { terms, found } }: { result: Result }) {
               <td>
                 <span class="visually-hidden">{postings.join(', ') || 'none'}</span>
                 <span class="index-places" aria-hidden="true">
-                  {numbers.map((page) => (
+                  {documentIds.map((page) => (
                     <i key={page} class={postings.includes(page) ? 'has-word' : undefined}>
                       {postings.includes(page) ? page : ''}
                     </i>
@@ -95,15 +95,15 @@ function Postings({ result: { terms, found } }: { result: Result }) {
   );
 }
 
-function sentence({ match }: State, { terms, found }: Result): string {
+function summarise({ match }: State, { terms, found }: SearchResult): string {
   const unknown = terms.filter(({ postings }) => postings.length === 0).map(({ term }) => `“${term}”`);
-  const read = terms.reduce((sum, { postings }) => sum + postings.length, 0);
-  const walked = `The index was asked for ${counted(terms.length, 'word')} and gave ${counted(read, 'number')}; no page was read.`;
+  const postingsRead = terms.reduce((sum, { postings }) => sum + postings.length, 0);
+  const cost = `The index was asked for ${counted(terms.length, 'word')} and gave ${counted(postingsRead, 'number')}; no page was read.`;
   if (found.length > 0)
-    return `${found.length === 1 ? 'Page' : 'Pages'} ${listed(found)} ${found.length === 1 ? 'is' : 'are'} found. ${walked}`;
+    return `${found.length === 1 ? 'Page' : 'Pages'} ${listed(found)} ${found.length === 1 ? 'is' : 'are'} found. ${cost}`;
   const why =
     unknown.length > 0
       ? `${listed(unknown)} ${unknown.length === 1 ? 'is' : 'are'} not in the index`
       : 'the lists have no number in common';
-  return `Nothing is found, because ${why}${match === 'all' ? '' : ' at all'}. ${walked}`;
+  return `Nothing is found, because ${why}${match === 'all' ? '' : ' at all'}. ${cost}`;
 }

@@ -1,6 +1,13 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, type Knob } from '../../../src/figures/parts/knobs.ts';
-import { plots, type Change, type Fields, type Story, type Table, type Who } from './stories.ts';
+import {
+  scenarios,
+  type Update,
+  type Doctor,
+  type ScenarioName,
+  type Table,
+  type TransactionId,
+} from './stories.ts';
 
 export type Level = 'committed' | 'repeatable' | 'serializable';
 
@@ -15,32 +22,33 @@ const order: Knob<string> = {
 };
 
 export const knobs = {
-  story: choiceKnob<Story>('leave', ['leave', 'nights', 'report']),
+  story: choiceKnob<ScenarioName>('leave', ['leave', 'nights', 'report']),
   level: choiceKnob<Level>('committed', ['committed', 'repeatable', 'serializable']),
   order,
 };
 export type State = StateOf<typeof knobs>;
 
 /** The result of one statement. */
-export interface Event {
-  who: Who;
+export interface StatementEvent {
+  transactionId: TransactionId;
   label: string;
-  is: 'done' | 'waits' | 'failed';
+  status: 'done' | 'blocked' | 'aborted';
 }
 
 export interface Transaction {
   /** The index of its next statement. */
   next: number;
   /** The values that its reads returned. */
-  read: number[];
+  reads: number[];
   /** The table, and the number of commits, at the time of its first statement. */
-  begun?: { table: Table; commits: number };
-  changes: Record<string, Partial<Fields>>;
-  is: 'running' | 'waiting' | 'committed' | 'failed';
+  snapshot?: { table: Table; commits: number };
+  changes: Record<string, Partial<Doctor>>;
+  status: 'running' | 'waiting' | 'committed' | 'aborted';
 }
 
-const fresh = (): Transaction => ({ next: 0, read: [], changes: {}, is: 'running' });
-export const otherThan = (who: Who): Who => (who === 'a' ? 'b' : 'a');
+const newTransaction = (): Transaction => ({ next: 0, reads: [], changes: {}, status: 'running' });
+export const otherTransaction = (transactionId: TransactionId): TransactionId =>
+  transactionId === 'a' ? 'b' : 'a';
 
 /**
  * Models two PostgreSQL transactions statement by statement, with snapshots, row locks and serialisation
@@ -49,86 +57,94 @@ export const otherThan = (who: Who): Who => (who === 'a' ? 'b' : 'a');
 export class Database {
   /** The committed state. */
   readonly table: Table;
-  readonly events: Event[] = [];
-  readonly people: Record<Who, Transaction> = { a: fresh(), b: fresh() };
+  readonly events: StatementEvent[] = [];
+  readonly transactions: Record<TransactionId, Transaction> = { a: newTransaction(), b: newTransaction() };
   /** The rows changed by each commit. */
   readonly #commits: string[][] = [];
-  readonly #plot;
+  readonly #scenario;
   readonly #level;
 
   constructor({ story, level }: Pick<State, 'story' | 'level'>) {
-    this.#plot = plots[story];
+    this.#scenario = scenarios[story];
     this.#level = level;
-    this.table = structuredClone(this.#plot.table);
+    this.table = structuredClone(this.#scenario.table);
   }
 
   /**
    * Runs a transaction's next statement. An aborted transaction restarts; a blocked or committed one does
    * nothing.
    */
-  step(who: Who): void {
-    if (this.people[who].is === 'failed') this.people[who] = fresh();
-    if (this.people[who].is === 'running') this.#run(who);
+  step(transactionId: TransactionId): void {
+    if (this.transactions[transactionId].status === 'aborted')
+      this.transactions[transactionId] = newTransaction();
+    if (this.transactions[transactionId].status === 'running') this.#run(transactionId);
   }
 
-  #run(who: Who): void {
-    const me = this.people[who];
-    const statement = this.#plot.statements[who][me.next];
+  #run(transactionId: TransactionId): void {
+    const transaction = this.transactions[transactionId];
+    const statement = this.#scenario.statements[transactionId][transaction.next];
     if (!statement) return;
-    me.begun ??= { table: structuredClone(this.table), commits: this.#commits.length };
-    if (statement.does === 'commit') return this.#commit(who);
-    if (statement.does === 'write') return this.#write(who, statement.of(me.read));
-    const found = statement.of(this.#level === 'committed' ? this.table : me.begun.table);
-    me.read.push(found);
-    this.#done(who, statement.label(found));
+    transaction.snapshot ??= { table: structuredClone(this.table), commits: this.#commits.length };
+    if (statement.kind === 'commit') return this.#commit(transactionId);
+    if (statement.kind === 'write') return this.#write(transactionId, statement.run(transaction.reads));
+    const value = statement.run(this.#level === 'committed' ? this.table : transaction.snapshot.table);
+    transaction.reads.push(value);
+    this.#complete(transactionId, statement.label(value));
   }
 
-  #write(who: Who, { row, change, label }: Change): void {
-    const me = this.people[who];
-    if (!change) return this.#done(who, label);
-    const other = this.people[otherThan(who)];
-    if (other.is === 'running' && other.changes[row]) {
-      me.is = 'waiting';
-      this.events.push({ who, label: 'waits for a lock', is: 'waits' });
+  #write(transactionId: TransactionId, { row, change, label }: Update): void {
+    const transaction = this.transactions[transactionId];
+    if (!change) return this.#complete(transactionId, label);
+    const other = this.transactions[otherTransaction(transactionId)];
+    if (other.status === 'running' && other.changes[row]) {
+      transaction.status = 'waiting';
+      this.events.push({ transactionId, label: 'waits for a lock', status: 'blocked' });
       return;
     }
-    const missed = this.#missed(me);
-    if (this.#level === 'serializable' && missed.length > 0) return this.#fail(who);
-    if (this.#level === 'repeatable' && missed.includes(row)) return this.#fail(who);
-    me.is = 'running';
-    me.changes[row] = change;
-    this.#done(who, label);
+    const changed = this.#changedSinceSnapshot(transaction);
+    if (this.#level === 'serializable' && changed.length > 0) return this.#abort(transactionId);
+    if (this.#level === 'repeatable' && changed.includes(row)) return this.#abort(transactionId);
+    transaction.status = 'running';
+    transaction.changes[row] = change;
+    this.#complete(transactionId, label);
   }
 
-  #commit(who: Who): void {
-    const me = this.people[who];
-    const rows = Object.keys(me.changes);
+  #commit(transactionId: TransactionId): void {
+    const transaction = this.transactions[transactionId];
+    const rows = Object.keys(transaction.changes);
     // In these scenarios, two writers always read what the other writes, so no serial order exists.
-    if (this.#level === 'serializable' && rows.length > 0 && this.#missed(me).length > 0)
-      return this.#fail(who);
-    for (const [row, change] of Object.entries(me.changes)) Object.assign(this.table[row] ?? {}, change);
+    if (
+      this.#level === 'serializable' &&
+      rows.length > 0 &&
+      this.#changedSinceSnapshot(transaction).length > 0
+    )
+      return this.#abort(transactionId);
+    for (const [row, change] of Object.entries(transaction.changes))
+      Object.assign(this.table[row] ?? {}, change);
     if (rows.length > 0) this.#commits.push(rows);
-    me.is = 'committed';
-    this.#done(who, 'commits');
-    if (this.people[otherThan(who)].is === 'waiting') this.#run(otherThan(who));
+    transaction.status = 'committed';
+    this.#complete(transactionId, 'commits');
+    if (this.transactions[otherTransaction(transactionId)].status === 'waiting')
+      this.#run(otherTransaction(transactionId));
   }
 
   /** Rows changed by commits since the transaction's snapshot. */
-  #missed = ({ begun }: Transaction): string[] => this.#commits.slice(begun?.commits).flat();
+  #changedSinceSnapshot = ({ snapshot }: Transaction): string[] =>
+    this.#commits.slice(snapshot?.commits).flat();
 
-  #done(who: Who, label: string): void {
-    this.people[who].next += 1;
-    this.events.push({ who, label, is: 'done' });
+  #complete(transactionId: TransactionId, label: string): void {
+    this.transactions[transactionId].next += 1;
+    this.events.push({ transactionId, label, status: 'done' });
   }
 
-  #fail(who: Who): void {
-    this.people[who] = { ...fresh(), is: 'failed' };
-    this.events.push({ who, label: 'error 40001', is: 'failed' });
+  #abort(transactionId: TransactionId): void {
+    this.transactions[transactionId] = { ...newTransaction(), status: 'aborted' };
+    this.events.push({ transactionId, label: 'error 40001', status: 'aborted' });
   }
 }
 
-export function play(state: State): Database {
+export function simulate(state: State): Database {
   const database = new Database(state);
-  for (const who of state.order) database.step(who as Who);
+  for (const transactionId of state.order) database.step(transactionId as TransactionId);
   return database;
 }

@@ -1,33 +1,36 @@
-export type Story = 'leave' | 'nights' | 'report';
+export type ScenarioName = 'leave' | 'nights' | 'report';
 
 /** Ana's transaction and Ben's. */
-export type Who = 'a' | 'b';
+export type TransactionId = 'a' | 'b';
 
 /** A row of the doctors table. */
-export interface Fields {
+export interface Doctor {
   onCall: boolean;
   /** Nights on call this month. */
   nights: number;
 }
-export type Table = Record<string, Fields>;
+export type Table = Record<string, Doctor>;
 
 /** An update of one row, based on what the transaction has read. Without `change` it is a no-op. */
-export interface Change {
+export interface Update {
   row: string;
-  change?: Partial<Fields>;
+  change?: Partial<Doctor>;
   label: string;
 }
 
 export type Statement =
-  | { does: 'read'; of: (table: Table) => number; label: (found: number) => string }
-  | { does: 'write'; of: (read: readonly number[]) => Change }
-  | { does: 'commit' };
+  | { kind: 'read'; run: (table: Table) => number; label: (value: number) => string }
+  | { kind: 'write'; run: (reads: readonly number[]) => Update }
+  | { kind: 'commit' };
 
-interface Plot {
+interface Scenario {
   table: Table;
-  statements: Readonly<Record<Who, readonly Statement[]>>;
+  statements: Readonly<Record<TransactionId, readonly Statement[]>>;
   /** Describes the anomaly, if any, in the table or in the values read after both transactions commit. */
-  wrong: (table: Table, read: Readonly<Record<Who, readonly number[]>>) => string | undefined;
+  findAnomaly: (
+    table: Table,
+    reads: Readonly<Record<TransactionId, readonly number[]>>,
+  ) => string | undefined;
 }
 
 const doctors: Table = {
@@ -35,37 +38,37 @@ const doctors: Table = {
   Ben: { onCall: true, nights: 3 },
   Cem: { onCall: false, nights: 4 },
 };
-const commit: Statement = { does: 'commit' };
+const commit: Statement = { kind: 'commit' };
 
 const count = (isOn: boolean): Statement => ({
-  does: 'read',
-  of: (table) => Object.values(table).filter(({ onCall }) => onCall === isOn).length,
-  label: (found) => `${isOn ? 'on call' : 'off'}: ${found}`,
+  kind: 'read',
+  run: (table) => Object.values(table).filter(({ onCall }) => onCall === isOn).length,
+  label: (value) => `${isOn ? 'on call' : 'off'}: ${value}`,
 });
 const leave = (row: string): Statement => ({
-  does: 'write',
-  of: ([onCall = 2]) =>
+  kind: 'write',
+  run: ([onCall = 2]) =>
     onCall >= 2 ? { row, change: { onCall: false }, label: `${row}: off` } : { row, label: 'stays' },
 });
 const readNights: Statement = {
-  does: 'read',
-  of: ({ Cem }) => Cem?.nights ?? 0,
-  label: (found) => `Cem’s nights: ${found}`,
+  kind: 'read',
+  run: ({ Cem }) => Cem?.nights ?? 0,
+  label: (value) => `Cem’s nights: ${value}`,
 };
 const addNight: Statement = {
-  does: 'write',
-  of: ([nights = 0]) => ({ row: 'Cem', change: { nights: nights + 1 }, label: `Cem: ${nights + 1}` }),
+  kind: 'write',
+  run: ([nights = 0]) => ({ row: 'Cem', change: { nights: nights + 1 }, label: `Cem: ${nights + 1}` }),
 };
 
 /**
  * `leave` is write skew: each doctor goes home if another is on call. `nights` is a lost update: both give
  * Cem a night. `report` is read skew: Ana counts while Ben leaves.
  */
-export const plots: Readonly<Record<Story, Plot>> = {
+export const scenarios: Readonly<Record<ScenarioName, Scenario>> = {
   leave: {
     table: doctors,
     statements: { a: [count(true), leave('Ana'), commit], b: [count(true), leave('Ben'), commit] },
-    wrong: (table) =>
+    findAnomaly: (table) =>
       Object.values(table).some(({ onCall }) => onCall)
         ? undefined
         : 'Nobody is on call: each of them left because the other one was there.',
@@ -73,13 +76,13 @@ export const plots: Readonly<Record<Story, Plot>> = {
   nights: {
     table: doctors,
     statements: { a: [readNights, addNight, commit], b: [readNights, addNight, commit] },
-    wrong: ({ Cem }) =>
+    findAnomaly: ({ Cem }) =>
       Cem?.nights === 6 ? undefined : 'Cem got two nights more, and the table says one: an update is lost.',
   },
   report: {
     table: doctors,
     statements: { a: [count(true), count(false), commit], b: [leave('Ben'), commit] },
-    wrong: (_, { a: [on = 0, off = 0] }) =>
+    findAnomaly: (_, { a: [on = 0, off = 0] }) =>
       on + off === 3
         ? undefined
         : `Ana’s report counts ${on + off} doctors, and there are 3: Ben is in it twice.`,

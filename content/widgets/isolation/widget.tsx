@@ -3,8 +3,8 @@ import { Exchange, type Message } from '../../../src/figures/parts/exchange.tsx'
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { knobs, otherThan, play, type Database, type State } from './model.ts';
-import { plots, type Table, type Who } from './stories.ts';
+import { knobs, otherTransaction, simulate, type Database, type State } from './model.ts';
+import { scenarios, type Table, type TransactionId } from './stories.ts';
 import './widget.css';
 
 const stories = [
@@ -17,13 +17,13 @@ const levels = [
   ['repeatable', 'repeatable read'],
   ['serializable', 'serializable'],
 ] as const;
-const names: Readonly<Record<Who, string>> = { a: 'Ana', b: 'Ben' };
+const names: Readonly<Record<TransactionId, string>> = { a: 'Ana', b: 'Ben' };
 
 /** Two transactions on the doctors table. The reader chooses the interleaving and the isolation level. */
-export function Isolation(start: Start<typeof knobs>) {
-  const widget = useWidget('isolation', knobs, start);
+export function Isolation(props: Start<typeof knobs>) {
+  const widget = useWidget('isolation', knobs, props);
   const { state, set } = widget;
-  const database = play(state);
+  const database = simulate(state);
   const { order } = state;
   return (
     <WidgetFrame of={widget}>
@@ -41,43 +41,45 @@ export function Isolation(start: Start<typeof knobs>) {
       />
       <Exchange
         parties={[{ name: 'Ana' }, { name: 'database' }, { name: 'Ben' }]}
-        messages={messagesOf(database)}
+        messages={buildMessages(database)}
         done={database.events.length}
         room={6}
       />
-      <Doctors table={database.table} />
+      <DoctorsTable table={database.table} />
       <Controls>
-        {(['a', 'b'] as const).map((who) => (
+        {(['a', 'b'] as const).map((transactionId) => (
           <Button
-            key={who}
+            key={transactionId}
             main
-            disabled={!canGoOn(database, who) || !knobs.order.holds(order + who)}
-            onPress={() => set({ order: order + who })}
+            disabled={!canStep(database, transactionId) || !knobs.order.holds(order + transactionId)}
+            onPress={() => set({ order: order + transactionId })}
           >
-            {database.people[who].is === 'failed' ? `${names[who]} tries again` : `${names[who]} goes on`}
+            {database.transactions[transactionId].status === 'aborted'
+              ? `${names[transactionId]} tries again`
+              : `${names[transactionId]} goes on`}
           </Button>
         ))}
         <Button disabled={order === ''} onPress={() => set({ order: order.slice(0, -1) })}>
           Back
         </Button>
       </Controls>
-      <Said>{sentence(state, database)}</Said>
+      <Said>{summarise(state, database)}</Said>
     </WidgetFrame>
   );
 }
 
-const canGoOn = ({ people }: Database, who: Who): boolean =>
-  people[who].is === 'running' || people[who].is === 'failed';
+const canStep = ({ transactions }: Database, transactionId: TransactionId): boolean =>
+  transactions[transactionId].status === 'running' || transactions[transactionId].status === 'aborted';
 
-const messagesOf = ({ events }: Database): Message[] =>
-  events.map(({ who, label, is }) => ({
-    from: who === 'a' ? 0 : 2,
+const buildMessages = ({ events }: Database): Message[] =>
+  events.map(({ transactionId, label, status }) => ({
+    from: transactionId === 'a' ? 0 : 2,
     to: 1,
     label,
-    wrong: is === 'failed',
+    wrong: status === 'aborted',
   }));
 
-function Doctors({ table }: { table: Table }) {
+function DoctorsTable({ table }: { table: Table }) {
   return (
     <table class="isolation-doctors">
       <caption>The table, as everybody else sees it</caption>
@@ -101,17 +103,23 @@ function Doctors({ table }: { table: Table }) {
   );
 }
 
-function sentence({ story }: State, { people, table, events }: Database) {
+function summarise({ story }: State, { transactions, table, events }: Database) {
   const last = events.at(-1);
-  if (people.a.is === 'committed' && people.b.is === 'committed') {
-    const wrong = plots[story].wrong(table, { a: people.a.read, b: people.b.read });
-    return wrong === undefined ? 'Both have committed, and everything is right.' : <strong>{wrong}</strong>;
+  if (transactions.a.status === 'committed' && transactions.b.status === 'committed') {
+    const anomaly = scenarios[story].findAnomaly(table, { a: transactions.a.reads, b: transactions.b.reads });
+    return anomaly === undefined ? (
+      'Both have committed, and everything is right.'
+    ) : (
+      <strong>{anomaly}</strong>
+    );
   }
-  const waiting = (['a', 'b'] as const).find((who) => people[who].is === 'waiting');
+  const waiting = (['a', 'b'] as const).find(
+    (transactionId) => transactions[transactionId].status === 'waiting',
+  );
   if (waiting)
-    return `${names[waiting]} has to wait until ${names[otherThan(waiting)]}’s transaction ends: both change the same row.`;
-  if (last?.is === 'failed')
-    return `The database has undone ${names[last.who]}’s transaction, and says so. The program has to run it again from the start.`;
+    return `${names[waiting]} has to wait until ${names[otherTransaction(waiting)]}’s transaction ends: both change the same row.`;
+  if (last?.status === 'aborted')
+    return `The database has undone ${names[last.transactionId]}’s transaction, and says so. The program has to run it again from the start.`;
   if (events.length <= 2 && story !== 'report')
     return 'Both have read the same, and neither has changed anything yet. Who goes on?';
   if (events.length <= 1)

@@ -1,6 +1,6 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, decades, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import { rungs, type Rung } from './numbers.ts';
+import { operations, type Operation } from './numbers.ts';
 
 export const knobs = {
   show: choiceKnob('all', ['all', 'processor', 'disk', 'network']),
@@ -12,22 +12,23 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** The real duration that corresponds to one second on the human scale. */
-const oneSecond = 0.5e-9;
+const humanSecond = 0.5e-9;
 
 /** The operations that match the filter, fastest first, with their latencies scaled for display. */
-export function ladder({ show, as, times }: State): Rung[] {
-  const factor = (as === 'human' ? 1 / oneSecond : 1) * times;
-  const shown = rungs.filter(({ kinds }) => show === 'all' || kinds.includes(show));
-  return shown.map((rung) => ({
-    ...rung,
-    ...(rung.then !== undefined && { then: rung.then * factor }),
-    now: [rung.now[0] * factor, rung.now[1] * factor] as const,
+export function selectOperations({ show, as, times }: State): Operation[] {
+  const factor = (as === 'human' ? 1 / humanSecond : 1) * times;
+  const matching = operations.filter(({ categories }) => show === 'all' || categories.includes(show));
+  return matching.map((operation) => ({
+    ...operation,
+    ...(operation.in2012 !== undefined && { in2012: operation.in2012 * factor }),
+    in2025: [operation.in2025[0] * factor, operation.in2025[1] * factor] as const,
   }));
 }
 
-export const middle = ([least, most]: Rung['now']): number => Math.sqrt(least * most);
+export const geometricMean = ([min, max]: Operation['in2025']): number => Math.sqrt(min * max);
 
 /**
  * The speedup since 2012, using the geometric mean of the range; `undefined` if there is no figure for 2012.
  */
-export const faster = ({ then, now }: Rung): number | undefined => then && then / middle(now);
+export const speedupSince2012 = ({ in2012, in2025 }: Operation): number | undefined =>
+  in2012 && in2012 / geometricMean(in2025);

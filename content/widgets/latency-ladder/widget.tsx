@@ -3,11 +3,11 @@ import { duration, rounded } from '../../../src/figures/parts/quantity.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { faster, knobs, ladder, middle, type State } from './model.ts';
-import type { Rung } from './numbers.ts';
+import { speedupSince2012, knobs, selectOperations, geometricMean, type State } from './model.ts';
+import type { Operation } from './numbers.ts';
 import './widget.css';
 
-const shows = [
+const filters = [
   ['all', 'everything'],
   ['processor', 'processor and memory'],
   ['disk', 'disks'],
@@ -20,25 +20,25 @@ const scales = [
 ] as const;
 
 /** Latencies from the L1 cache to a transatlantic round trip, in 2012 and 2025, on a logarithmic scale. */
-export function LatencyLadder(start: Start<typeof knobs>) {
-  const widget = useWidget('latency-ladder', knobs, start);
+export function LatencyLadder(props: Start<typeof knobs>) {
+  const widget = useWidget('latency-ladder', knobs, props);
   const { state, set } = widget;
-  const rows = ladder(state);
+  const rows = selectOperations(state);
   return (
     <WidgetFrame of={widget}>
-      <Choice label="Show" options={shows} value={state.show} onChange={(show) => set({ show })} />
+      <Choice label="Show" options={filters} value={state.show} onChange={(show) => set({ show })} />
       <Choice label="Times" options={scales} value={state.as} onChange={(as) => set({ as })} />
       <Knobs>
         <Knob of={widget.bind('times')} label="Repeated" print={(times) => `${rounded(times)} ×`} />
       </Knobs>
-      <Ladder rows={rows} />
-      <Said>{sentence(rows, state)}</Said>
+      <LatencyTable rows={rows} />
+      <Said>{summarise(rows, state)}</Said>
     </WidgetFrame>
   );
 }
 
-function Ladder({ rows }: { rows: readonly Rung[] }) {
-  const all = rows.flatMap(({ then, now }) => [then ?? now[0], ...now]);
+function LatencyTable({ rows }: { rows: readonly Operation[] }) {
+  const all = rows.flatMap(({ in2012, in2025 }) => [in2012 ?? in2025[0], ...in2025]);
   const axis: Axis = {
     name: 'time',
     min: 10 ** Math.floor(Math.log10(Math.min(...all))),
@@ -64,8 +64,8 @@ function Ladder({ rows }: { rows: readonly Rung[] }) {
             {ticks.map((tick, index) => (
               <span
                 key={tick}
-                class={isKept(index, ticks.length) ? undefined : 'is-spare'}
-                style={at(axis, tick)}
+                class={isLabelled(index, ticks.length) ? undefined : 'is-spare'}
+                style={positionStyle(axis, tick)}
               >
                 {duration(tick, 1)}
               </span>
@@ -74,8 +74,8 @@ function Ladder({ rows }: { rows: readonly Rung[] }) {
         </tr>
       </thead>
       <tbody role="rowgroup">
-        {rows.map((rung) => (
-          <Row key={rung.name} rung={rung} axis={axis} ticks={ticks} />
+        {rows.map((operation) => (
+          <OperationRow key={operation.name} operation={operation} axis={axis} ticks={ticks} />
         ))}
       </tbody>
     </table>
@@ -83,50 +83,52 @@ function Ladder({ rows }: { rows: readonly Rung[] }) {
 }
 
 /** With many ticks, only every third is labelled, so that the labels do not overlap. */
-const isKept = (index: number, count: number): boolean => count < 6 || index % 3 === 0;
+const isLabelled = (index: number, count: number): boolean => count < 6 || index % 3 === 0;
 
-const at = (axis: Axis, value: number) => ({ left: `${placeOn(axis, value)}%` });
+const positionStyle = (axis: Axis, value: number) => ({ left: `${placeOn(axis, value)}%` });
 
-interface RowProps {
-  rung: Rung;
+interface OperationRowProps {
+  operation: Operation;
   axis: Axis;
   ticks: readonly number[];
 }
 
-function Row({ rung: { name, then, now, note }, axis, ticks }: RowProps) {
-  const [from, to] = [placeOn(axis, now[0]), placeOn(axis, now[1])];
+function OperationRow({ operation: { name, in2012, in2025, note }, axis, ticks }: OperationRowProps) {
+  const [from, to] = [placeOn(axis, in2025[0]), placeOn(axis, in2025[1])];
   return (
     <tr role="row">
       <th role="rowheader" scope="row" class="ladder-name">
         {name}
       </th>
-      <td role="cell">{then === undefined ? '–' : duration(then, 2)}</td>
-      <td role="cell">{range(now)}</td>
+      <td role="cell">{in2012 === undefined ? '–' : duration(in2012, 2)}</td>
+      <td role="cell">{formatRange(in2025)}</td>
       <td role="cell" class="ladder-chart" title={note}>
         <span class="visually-hidden">{note}</span>
         {ticks.map((tick) => (
-          <i key={tick} class="ladder-tick" style={at(axis, tick)} />
+          <i key={tick} class="ladder-tick" style={positionStyle(axis, tick)} />
         ))}
         <i class="ladder-now" style={{ left: `${from}%`, width: `${to - from}%` }} />
-        {then !== undefined && <i class="ladder-then" style={at(axis, then)} />}
+        {in2012 !== undefined && <i class="ladder-then" style={positionStyle(axis, in2012)} />}
       </td>
     </tr>
   );
 }
 
 /** Formats a range such as `50–100 µs`, giving the unit once if both ends share it. */
-function range([least, most]: Rung['now']): string {
-  const [from = '', to = ''] = [duration(least, 2), duration(most, 2)];
+function formatRange([min, max]: Operation['in2025']): string {
+  const [from = '', to = ''] = [duration(min, 2), duration(max, 2)];
   if (from === to) return from;
   const [number = '', unit = ''] = from.split('\u00a0');
   return to.endsWith(`\u00a0${unit}`) ? `${number}–${to}` : `${from} – ${to}`;
 }
 
-function sentence(rows: readonly Rung[], { times }: State): string {
-  const moved = rows.reduce((best, rung) => ((faster(rung) ?? 0) > (faster(best) ?? 0) ? rung : best));
+function summarise(rows: readonly Operation[], { times }: State): string {
+  const mostImproved = rows.reduce((best, operation) =>
+    (speedupSince2012(operation) ?? 0) > (speedupSince2012(best) ?? 0) ? operation : best,
+  );
   const [first, last] = [rows[0], rows.at(-1)];
   if (!first || !last) return '';
-  const span = middle(last.now) / middle(first.now);
+  const span = geometricMean(last.in2025) / geometricMean(first.in2025);
   const each = times > 1 ? `The times are for ${rounded(times)} of each, one after the other. ` : '';
-  return `${each}The last line takes ${rounded(span, 1)} times as long as the first. The biggest change since 2012 is “${moved.name}”, now ${rounded(faster(moved) ?? 1, 2)} times as fast.`;
+  return `${each}The last line takes ${rounded(span, 1)} times as long as the first. The biggest change since 2012 is “${mostImproved.name}”, now ${rounded(speedupSince2012(mostImproved) ?? 1, 2)} times as fast.`;
 }

@@ -1,30 +1,35 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../src/figures/parts/random.ts';
-import { chanceOfWaiting, steady, type State } from './model.ts';
-import { curveSays, endless } from './say.ts';
+import { erlangC, steadyState, type State } from './model.ts';
+import { describeCurve, explainUnboundedQueue } from './say.ts';
 
 const station: State = { rate: 50, serviceMs: 10, workers: 1, varies: 'both' };
 
 test('a 10 ms worker responds in 20 to 1,000 ms at 50 to 99 % utilisation, and has unbounded latency at 100 %', () => {
-  const ms = (rate: number) => Math.round(steady({ ...station, rate }).time * 1000);
+  const ms = (rate: number) => Math.round(steadyState({ ...station, rate }).responseTime * 1000);
   expect([50, 80, 90, 95, 99].map(ms)).toEqual([20, 50, 100, 200, 1000]);
-  expect(steady({ ...station, rate: 100 }).time).toBe(Infinity);
+  expect(steadyState({ ...station, rate: 100 }).responseTime).toBe(Infinity);
 });
 
 test('L = λ W holds, and every request in the system is either waiting or in service', () => {
   for (const varies of ['both', 'arrivals', 'nothing'] as const) {
-    const { inside, time, waiting, atWork } = steady({ rate: 200, serviceMs: 400, workers: 100, varies });
-    expect(inside).toBeCloseTo(200 * time);
-    expect(inside - 200 * waiting).toBeCloseTo(atWork);
-    expect(atWork).toBeCloseTo(80);
+    const { inSystem, responseTime, waitTime, inService } = steadyState({
+      rate: 200,
+      serviceMs: 400,
+      workers: 100,
+      varies,
+    });
+    expect(inSystem).toBeCloseTo(200 * responseTime);
+    expect(inSystem - 200 * waitTime).toBeCloseTo(inService);
+    expect(inService).toBeCloseTo(80);
   }
 });
 
 test('constant service times halve the wait, and regular arrivals then remove it', () => {
-  const wait = (varies: State['varies']) => steady({ ...station, rate: 90, varies }).waiting;
+  const wait = (varies: State['varies']) => steadyState({ ...station, rate: 90, varies }).waitTime;
   expect(wait('arrivals')).toBeCloseTo(wait('both') / 2);
   expect(wait('nothing')).toBe(0);
-  expect(steady({ ...station, rate: 100, varies: 'nothing' }).time).toBeCloseTo(0.01);
+  expect(steadyState({ ...station, rate: 100, varies: 'nothing' }).responseTime).toBeCloseTo(0.01);
 });
 
 test('at exactly 100 % utilisation the queue is unbounded, and the summary attributes it to randomness', () => {
@@ -34,10 +39,12 @@ test('at exactly 100 % utilisation the queue is unbounded, and the summary attri
     [300, 10, 3],
     [700, 20, 14],
   ] as const)
-    expect(steady({ rate, serviceMs, workers, varies: 'both' }).time, `${workers} workers`).toBe(Infinity);
-  expect(endless({ ...station, rate: 100 })).toContain('by chance alone');
-  expect(endless({ ...station, rate: 101 })).toContain('only 100 can be served');
-  expect(curveSays({ ...station, varies: 'nothing' })).not.toContain('rises');
+    expect(steadyState({ rate, serviceMs, workers, varies: 'both' }).responseTime, `${workers} workers`).toBe(
+      Infinity,
+    );
+  expect(explainUnboundedQueue({ ...station, rate: 100 })).toContain('by chance alone');
+  expect(explainUnboundedQueue({ ...station, rate: 101 })).toContain('only 100 can be served');
+  expect(describeCurve({ ...station, varies: 'nothing' })).not.toContain('rises');
 });
 
 test('at 100 % utilisation, a simulated queue grows with the square root of time', () => {
@@ -66,5 +73,5 @@ test('Erlang C matches the probability of waiting in a simulation of three worke
     if ((free[first] ?? 0) > now) waited += 1;
     free[first] = Math.max(now, free[first] ?? 0) + draw(2.4);
   }
-  expect(waited / 200_000).toBeCloseTo(chanceOfWaiting(3, 2.4), 2);
+  expect(waited / 200_000).toBeCloseTo(erlangC(3, 2.4), 2);
 });

@@ -15,40 +15,47 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** Steady-state means, with times in seconds. Values are `Infinity` if there is no steady state. */
-export interface Steady {
+export interface SteadyState {
   /** From 0 to 1. */
-  busy: number;
-  waiting: number;
-  time: number;
-  inside: number;
-  atWork: number;
+  utilisation: number;
+  waitTime: number;
+  responseTime: number;
+  inSystem: number;
+  inService: number;
 }
 
 /** The wait relative to M/M/c when there is less randomness (Pollaczek–Khinchine; exact for one worker). */
-const shareOfWait = { both: 1, arrivals: 0.5, nothing: 0 };
+const waitFactor = { both: 1, arrivals: 0.5, nothing: 0 };
 
 /** Solves an M/M/c queue with Erlang C, scaled by `waitFactor`, and applies Little's law, L = λ W (1961). */
-export function steady({ rate, serviceMs, workers, varies }: State): Steady {
+export function steadyState({ rate, serviceMs, workers, varies }: State): SteadyState {
   const service = serviceMs / 1000;
-  const busy = (rate * serviceMs) / (1000 * workers); // multiplies first, so that saturation is exactly 1
-  const isTooMuch = varies === 'nothing' ? busy > 1 : busy >= 1;
-  if (isTooMuch) return { busy: 1, waiting: Infinity, time: Infinity, inside: Infinity, atWork: workers };
+  const utilisation = (rate * serviceMs) / (1000 * workers); // multiplies first, so that saturation is exactly 1
+  const isOverloaded = varies === 'nothing' ? utilisation > 1 : utilisation >= 1;
+  if (isOverloaded)
+    return {
+      utilisation: 1,
+      waitTime: Infinity,
+      responseTime: Infinity,
+      inSystem: Infinity,
+      inService: workers,
+    };
   const wait =
-    varies === 'nothing' ? 0 : (chanceOfWaiting(workers, rate * service) * service) / (workers * (1 - busy));
-  const waiting = wait * shareOfWait[varies];
-  const time = waiting + service;
-  return { busy, waiting, time, inside: rate * time, atWork: rate * service };
+    varies === 'nothing' ? 0 : (erlangC(workers, rate * service) * service) / (workers * (1 - utilisation));
+  const waitTime = wait * waitFactor[varies];
+  const responseTime = waitTime + service;
+  return { utilisation, waitTime, responseTime, inSystem: rate * responseTime, inService: rate * service };
 }
 
 /**
  * The probability that an arrival finds all workers busy, for an offered load below `workers` (A. K. Erlang,
  * 1917).
  */
-export function chanceOfWaiting(workers: number, load: number): number {
+export function erlangC(workers: number, load: number): number {
   let blocked = 1; // the Erlang B recurrence
   for (let count = 1; count <= workers; count += 1) blocked = (load * blocked) / (count + load * blocked);
   return blocked / (1 - (load / workers) * (1 - blocked));
 }
 
 /** Maximum throughput, in requests per second. */
-export const capacityOf = ({ serviceMs, workers }: State): number => (1000 * workers) / serviceMs;
+export const maxThroughput = ({ serviceMs, workers }: State): number => (1000 * workers) / serviceMs;

@@ -5,20 +5,20 @@ import { duration, exact, percent, rounded } from '../../../src/figures/parts/qu
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { capacityOf, knobs, steady, type State, type Steady } from './model.ts';
-import { curveSays, endless } from './say.ts';
+import { maxThroughput, knobs, steadyState, type State, type SteadyState } from './model.ts';
+import { describeCurve, explainUnboundedQueue } from './say.ts';
 
-const chances = [
+const randomnessOptions = [
   ['both', 'arrivals and work'],
   ['arrivals', 'arrivals only'],
   ['nothing', 'nothing'],
 ] as const;
 
 /** Little's law: the number of requests in the system, and how response time grows with utilisation. */
-export function LittlesLaw(start: Start<typeof knobs>) {
-  const widget = useWidget('littles-law', knobs, start);
+export function LittlesLaw(props: Start<typeof knobs>) {
+  const widget = useWidget('littles-law', knobs, props);
   const { state, bind } = widget;
-  const now = steady(state);
+  const current = steadyState(state);
   return (
     <WidgetFrame of={widget}>
       <Knobs>
@@ -28,45 +28,47 @@ export function LittlesLaw(start: Start<typeof knobs>) {
       </Knobs>
       <Choice
         label="What varies"
-        options={chances}
+        options={randomnessOptions}
         value={state.varies}
         onChange={(varies) => widget.set({ varies })}
       />
-      <Curve state={state} now={now} />
+      <ResponseTimePlot state={state} current={current} />
       <Crowd
         groups={[
-          { name: 'being served', count: now.atWork, hue: 'own' },
-          { name: 'waiting', count: now.inside - now.atWork, hue: 'other', look: 'ring' },
+          { name: 'being served', count: current.inService, hue: 'own' },
+          { name: 'waiting', count: current.inSystem - current.inService, hue: 'other', look: 'ring' },
         ]}
       />
-      <Said>{sentence(state, now)}</Said>
+      <Said>{summarise(state, current)}</Said>
     </WidgetFrame>
   );
 }
 
-function sentence(state: State, { busy, time, inside }: Steady) {
-  if (!Number.isFinite(time)) return endless(state);
+function summarise(state: State, { utilisation, responseTime, inSystem }: SteadyState) {
+  if (!Number.isFinite(responseTime)) return explainUnboundedQueue(state);
   return (
     <>
-      {state.workers === 1 ? 'The worker is' : 'The workers are'} busy {percent(busy)} of the time.{' '}
-      <strong>L = λ W:</strong> {exact(state.rate)} a second × {duration(time)} ={' '}
-      <strong>{rounded(inside, 3)} inside</strong>.
+      {state.workers === 1 ? 'The worker is' : 'The workers are'} busy {percent(utilisation)} of the time.{' '}
+      <strong>L = λ W:</strong> {exact(state.rate)} a second × {duration(responseTime)} ={' '}
+      <strong>{rounded(inSystem, 3)} inside</strong>.
     </>
   );
 }
 
 /** Plots response time against arrival rate. */
-function Curve({ state, now }: { state: State; now: Steady }) {
-  const capacity = capacityOf(state);
+function ResponseTimePlot({ state, current }: { state: State; current: SteadyState }) {
+  const capacity = maxThroughput(state);
   const service = state.serviceMs / 1000;
-  const highest = roundUp(Math.max(20 * service, Number.isFinite(now.time) ? now.time * 1.1 : 0));
+  const yMax = roundUp(
+    Math.max(20 * service, Number.isFinite(current.responseTime) ? current.responseTime * 1.1 : 0),
+  );
   const x: Axis = { name: 'arrivals per second', min: 0, max: capacity * 1.3, print: exact };
-  const y: Axis = { name: 'mean response time', min: 0, max: highest, print: (value) => duration(value) };
+  const y: Axis = { name: 'mean response time', min: 0, max: yMax, print: (value) => duration(value) };
   return (
     <Plot
       x={x}
       y={y}
-      says={curveSays(state)}
+      says={describeCurve(state)}
       marks={[
         {
           kind: 'rule',
@@ -75,10 +77,17 @@ function Curve({ state, now }: { state: State; now: Steady }) {
           dash: true,
           name: `limit: ${rounded(capacity, 3)}`,
           side: 'right',
-          at: [capacity, highest * 0.94],
+          at: [capacity, yMax * 0.94],
         },
         { kind: 'line', points: curve(state, capacity), hue: 'own' },
-        { kind: 'dot', x: state.rate, y: now.time, hue: 'own', name: duration(now.time), side: 'left' },
+        {
+          kind: 'dot',
+          x: state.rate,
+          y: current.responseTime,
+          hue: 'own',
+          name: duration(current.responseTime),
+          side: 'left',
+        },
       ]}
     />
   );
@@ -88,5 +97,5 @@ function Curve({ state, now }: { state: State; now: Steady }) {
 const curve = (state: State, capacity: number): Point[] =>
   Array.from({ length: 120 }, (_, index): Point => {
     const rate = capacity * (1 - (1 - index / 119.5) ** 2);
-    return [rate, steady({ ...state, rate }).time];
+    return [rate, steadyState({ ...state, rate }).responseTime];
   });

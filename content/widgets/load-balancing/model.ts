@@ -20,24 +20,24 @@ export const knobs = {
   at: numberKnob(75, evenly(0, 100, 0.5)),
 };
 export type State = StateOf<typeof knobs>;
-export type Run = Omit<State, 'at'>;
+export type Settings = Omit<State, 'at'>;
 
 /** The lab's name for each policy. */
-const ways = {
+const labPolicies = {
   'round robin': 'round-robin',
   random: 'random',
   'two choices': 'two-choices',
   'least connections': 'least-busy',
 } as const;
-export type Policy = keyof typeof ways;
-export const policies = Object.keys(ways) as Policy[];
+export type Policy = keyof typeof labPolicies;
+export const policies = Object.keys(labPolicies) as Policy[];
 
 const [shortMs, longMs] = [10, 2_000];
 
 /** The number of evenly spaced samples taken during a run. */
-const moments = 200;
+const sampleCount = 200;
 
-export interface Outcome {
+export interface PolicyResult {
   policy: Policy;
   /** Latency percentiles, in seconds. */
   median: number;
@@ -50,47 +50,59 @@ export interface Outcome {
 /**
  * Runs the lab's simulator with the same requests for every policy. A server handles one request at a time.
  */
-export function outcomeOf(policy: Policy, { load, servers, slow, weak }: Run): Outcome {
-  const few = Math.min(weak, servers);
+export function simulatePolicy(policy: Policy, { load, servers, slow, weak }: Settings): PolicyResult {
+  const slowServers = Math.min(weak, servers);
   const meanMs = shortMs + (slow / 100) * (longMs - shortMs);
-  const perSecond = ((servers - few / 2) * (load / 100) * 1_000) / meanMs;
-  const design = designOf(policy, { perSecond, servers, rare: slow / 100 });
-  const weakness = { does: 'slow', times: 2, share: 1, instances: few, atMs: 0, forMs: 3_600_000 } as const;
+  const perSecond = ((servers - slowServers / 2) * (load / 100) * 1_000) / meanMs;
+  const design = buildDesign(policy, { perSecond, servers, rare: slow / 100 });
+  const slowdown = {
+    does: 'slow',
+    times: 2,
+    share: 1,
+    instances: slowServers,
+    atMs: 0,
+    forMs: 3_600_000,
+  } as const;
   const seconds = requests / perSecond;
-  const result = simulate(design, {
-    ...{ seconds, seed, moments, watch: 'servers' },
-    faults: few > 0 ? [{ ...weakness, part: 'servers' }] : [],
+  const run = simulate(design, {
+    ...{ seconds, seed, moments: sampleCount, watch: 'servers' },
+    faults: slowServers > 0 ? [{ ...slowdown, part: 'servers' }] : [],
   });
   return {
     ...{ policy, seconds },
-    median: result.latencyMs.p50 / 1_000,
-    p99: result.latencyMs.p99 / 1_000,
-    queues: result.moments.map(({ present = [] }) => present),
+    median: run.latencyMs.p50 / 1_000,
+    p99: run.latencyMs.p99 / 1_000,
+    queues: run.moments.map(({ present = [] }) => present),
   };
 }
 
 /** `at` is a percentage of the run. */
-export const queuesAt = ({ queues }: Outcome, at: number): readonly number[] =>
+export const queuesAt = ({ queues }: PolicyResult, at: number): readonly number[] =>
   queues[Math.max(0, Math.round((at / 100) * queues.length) - 1)] ?? [];
 
-interface Servers {
+interface DesignOptions {
   perSecond: number;
   servers: number;
   rare: number;
 }
 
-function designOf(policy: Policy, { perSecond, servers, rare }: Servers): Design {
-  const patient = { timeoutMs: 600_000, tries: 1, backoffMs: 0, cancels: false } as const;
-  const once = { when: 'always', times: 1, together: false, size: 1, ...patient } as const;
+function buildDesign(policy: Policy, { perSecond, servers, rare }: DesignOptions): Design {
+  const noTimeout = { timeoutMs: 600_000, tries: 1, backoffMs: 0, cancels: false } as const;
+  const singleCall = { when: 'always', times: 1, together: false, size: 1, ...noTimeout } as const;
   const buyers = { perSecond, writes: 0, keys: 1, skew: 0, daily: 0, connected: 0 };
-  const alone = { cores: 1, slots: 1_000_000, queue: 0, connections: 1, connectMs: 0 };
+  const singleCore = { cores: 1, slots: 1_000_000, queue: 0, connections: 1, connectMs: 0 };
   return {
     objective: { p99Ms: 600_000, errors: 1, queuedMs: 1 },
     parts: {
-      buyers: { kind: 'clients', calls: [{ ...once, to: 'balancer' }], ...buyers },
-      balancer: { kind: 'balancer', ms: 0, policy: ways[policy], calls: [{ ...once, to: 'servers' }] },
+      buyers: { kind: 'clients', calls: [{ ...singleCall, to: 'balancer' }], ...buyers },
+      balancer: {
+        kind: 'balancer',
+        ms: 0,
+        policy: labPolicies[policy],
+        calls: [{ ...singleCall, to: 'servers' }],
+      },
       servers: {
-        ...{ kind: 'service', calls: [], instances: servers, ...alone },
+        ...{ kind: 'service', calls: [], instances: servers, ...singleCore },
         ...{ ms: shortMs, spread: 0, rare, rareMs: longMs },
       },
     },

@@ -6,47 +6,47 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useInSight } from '../../../src/figures/parts/use-in-sight.ts';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { knobs, outcomeOf, policies, queuesAt, type Outcome, type Policy } from './model.ts';
-import { momentSentence, sentence } from './say.ts';
+import { knobs, simulatePolicy, policies, queuesAt, type PolicyResult, type Policy } from './model.ts';
+import { summariseMoment, summarise } from './say.ts';
 import './widget.css';
 
-const share = (value: number) => percent(value / 100);
-const seconds = (value: number) => duration(value, 2);
+const formatPercent = (value: number) => percent(value / 100);
+const formatSeconds = (value: number) => duration(value, 2);
 
-interface Shown {
+interface DisplayProps {
   /** Shows only this policy instead of all four. */
   only?: Policy;
 }
 
 /** Four load-balancing policies side by side, with the same arrivals: queue lengths and latencies. */
-export function LoadBalancing({ only, ...start }: Start<typeof knobs> & Shown) {
-  const widget = useWidget('load-balancing', knobs, start);
+export function LoadBalancing({ only, ...props }: Start<typeof knobs> & DisplayProps) {
+  const widget = useWidget('load-balancing', knobs, props);
   const { state, bind, set } = widget;
   const { load, servers, slow, weak, at } = state;
-  const outcomes = useMemo(
-    () => (only ? [only] : policies).map((policy) => outcomeOf(policy, { load, servers, slow, weak })),
+  const results = useMemo(
+    () => (only ? [only] : policies).map((policy) => simulatePolicy(policy, { load, servers, slow, weak })),
     [only, load, servers, slow, weak],
   );
-  const now = ((outcomes[0]?.seconds ?? 0) * at) / 100;
-  const queues = outcomes.map((outcome) => queuesAt(outcome, at));
-  const most = Math.max(10, ...queues.flat());
+  const now = ((results[0]?.seconds ?? 0) * at) / 100;
+  const queues = results.map((result) => queuesAt(result, at));
+  const maxQueue = Math.max(10, ...queues.flat());
   const player = usePlayer(() => (set({ at: Math.min(100, at + 0.5) }), at < 99.5), 250);
   const host = useInSight<HTMLDivElement>(player.pause);
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('load')} label="Load" print={share} />
-        <Knob of={bind('slow')} label="Requests that take 2 s" print={share} />
+        <Knob of={bind('load')} label="Load" print={formatPercent} />
+        <Knob of={bind('slow')} label="Requests that take 2 s" print={formatPercent} />
         {!only && <Knob of={bind('servers')} label="Servers" />}
         {!only && <Knob of={bind('weak')} label="Servers at half speed" />}
       </Knobs>
       <div class="balancers" ref={host}>
-        {outcomes.map((outcome, index) => (
-          <Panel
-            key={outcome.policy}
-            outcome={outcome}
+        {results.map((result, index) => (
+          <PolicyPanel
+            key={result.policy}
+            result={result}
             counts={queues[index] ?? []}
-            most={most}
+            maxQueue={maxQueue}
             weak={weak}
           />
         ))}
@@ -62,20 +62,20 @@ export function LoadBalancing({ only, ...start }: Start<typeof knobs> & Shown) {
           {player.playing.value ? 'Pause' : 'Play'}
         </Button>
       </Controls>
-      <Said quiet={player.playing.value}>{only ? momentSentence(queues[0] ?? []) : sentence(outcomes)}</Said>
+      <Said quiet={player.playing.value}>{only ? summariseMoment(queues[0] ?? []) : summarise(results)}</Said>
     </WidgetFrame>
   );
 }
 
-interface PanelProps {
-  outcome: Outcome;
+interface PolicyPanelProps {
+  result: PolicyResult;
   counts: readonly number[];
   /** The longest queue in any panel, so that all panels share one scale. */
-  most: number;
+  maxQueue: number;
   weak: number;
 }
 
-function Panel({ outcome: { policy, median, p99 }, counts, most, weak }: PanelProps) {
+function PolicyPanel({ result: { policy, median, p99 }, counts, maxQueue, weak }: PolicyPanelProps) {
   return (
     <div role="group" aria-label={policy}>
       <p class="balancer-name">{policy}</p>
@@ -84,7 +84,7 @@ function Panel({ outcome: { policy, median, p99 }, counts, most, weak }: PanelPr
           <span key={server} class={server < weak ? 'is-weak' : undefined}>
             <i
               class={count > 1 ? 'is-waiting' : undefined}
-              style={{ height: count > 0 ? `max(4px, ${(count / most) * 100}%)` : 0 }}
+              style={{ height: count > 0 ? `max(4px, ${(count / maxQueue) * 100}%)` : 0 }}
             />
           </span>
         ))}
@@ -93,9 +93,9 @@ function Panel({ outcome: { policy, median, p99 }, counts, most, weak }: PanelPr
         <dt>longest queue</dt>
         <dd>{Math.max(...counts)}</dd>
         <dt>half take up to</dt>
-        <dd>{seconds(median)}</dd>
+        <dd>{formatSeconds(median)}</dd>
         <dt>99 % take up to</dt>
-        <dd>{seconds(p99)}</dd>
+        <dd>{formatSeconds(p99)}</dd>
       </dl>
     </div>
   );

@@ -21,114 +21,115 @@ export type State = StateOf<typeof knobs>;
  * One thread's activity over a period: other work, waiting for a lock, the critical section, or a failed
  * attempt.
  */
-export interface Stretch {
+export interface Interval {
   thread: number;
   from: number;
   to: number;
-  is: 'outside' | 'waiting' | 'inside' | 'wasted';
+  kind: 'outside' | 'waiting' | 'inside' | 'wasted';
 }
 
-export interface Outcome {
+export interface Simulation {
   /** Completed operations per microsecond, over all threads. */
   rate: number;
   /** Fractions of the total thread time. */
   waiting: number;
   wasted: number;
-  stretches: Stretch[];
+  intervals: Interval[];
 }
 
 /** Enough for two significant digits, and few enough to simulate again on every slider step. */
-const turns = 2000;
+const operationCount = 2000;
 
 /**
  * Each operation picks a stripe, and the time between operations is exponential. Deterministic for a given
  * state.
  */
-export function play(state: State): Outcome {
+export function simulate(state: State): Simulation {
   const { threads, heldUs } = state;
-  const draw = dice(state);
+  const draw = createRandomDraws(state);
   // A lock is requested at the start of an operation, but a compare-and-swap happens `heldUs` after the read.
-  const lead = state.mode === 'optimistic' ? heldUs : 0;
-  const book = openBook();
-  const next = (thread: number, from: number): Turn => {
-    const to = from + draw.away();
-    book.add(thread, from, to, 'outside');
-    return { at: to + lead, stripe: draw.stripe() };
+  const delay = state.mode === 'optimistic' ? heldUs : 0;
+  const recorder = createRecorder();
+  const next = (thread: number, from: number): Attempt => {
+    const to = from + draw.outsideTime();
+    recorder.add(thread, from, to, 'outside');
+    return { at: to + delay, stripe: draw.stripe() };
   };
   const ready = Array.from({ length: threads }, (_, thread) => next(thread, 0));
-  const free = Array.from({ length: state.stripes }, () => 0);
+  const freeAt = Array.from({ length: state.stripes }, () => 0);
   let [done, end] = [0, 0];
-  while (done < turns) {
-    const thread = first(ready, draw.lot);
-    const turn = ready[thread];
-    if (!turn) break;
-    const since = free[turn.stripe] ?? 0;
-    if (lead > 0 && since > turn.at - heldUs + 1e-9) {
+  while (done < operationCount) {
+    const thread = pickNextThread(ready, draw.tieBreak);
+    const attempt = ready[thread];
+    if (!attempt) break;
+    const since = freeAt[attempt.stripe] ?? 0;
+    if (delay > 0 && since > attempt.at - heldUs + 1e-9) {
       // Another thread has swapped since this one read, so it retries immediately.
-      book.add(thread, turn.at - heldUs, turn.at, 'wasted');
-      turn.at += heldUs;
+      recorder.add(thread, attempt.at - heldUs, attempt.at, 'wasted');
+      attempt.at += heldUs;
       continue;
     }
-    const from = lead > 0 ? turn.at - heldUs : Math.max(turn.at, since);
-    book.add(thread, turn.at, from, 'waiting');
-    book.add(thread, from, from + heldUs, 'inside');
-    free[turn.stripe] = from + heldUs;
+    const from = delay > 0 ? attempt.at - heldUs : Math.max(attempt.at, since);
+    recorder.add(thread, attempt.at, from, 'waiting');
+    recorder.add(thread, from, from + heldUs, 'inside');
+    freeAt[attempt.stripe] = from + heldUs;
     end = Math.max(end, from + heldUs);
     done += 1;
     ready[thread] = next(thread, from + heldUs);
   }
   const all = end * threads;
-  const { waiting, wasted } = book.sums;
+  const { waiting, wasted } = recorder.sums;
   // A finite run can slightly exceed the long-run maximum by chance.
-  const rate = Math.min(done / end, freeRate(state));
-  return { rate, waiting: waiting / all, wasted: wasted / all, stretches: book.stretches };
+  const rate = Math.min(done / end, uncontendedRate(state));
+  return { rate, waiting: waiting / all, wasted: wasted / all, intervals: recorder.intervals };
 }
 
-interface Turn {
+interface Attempt {
   at: number;
   stripe: number;
 }
 
 /** Picks the thread that is ready first, so locks are granted in FIFO order. Ties are broken randomly. */
-function first(ready: readonly Turn[], lot: () => number): number {
+function pickNextThread(ready: readonly Attempt[], tieBreak: () => number): number {
   let [best, earliest, ties] = [0, Infinity, 0];
   ready.forEach(({ at }, thread) => {
     if (at > earliest + 1e-9) return;
     ties = at < earliest - 1e-9 ? 1 : ties + 1;
     if (ties === 1) earliest = at;
-    if (ties === 1 || lot() * ties < 1) best = thread;
+    if (ties === 1 || tieBreak() * ties < 1) best = thread;
   });
   return best;
 }
 
 /** Random draws for the time outside the lock, the next stripe and tie-breaking. */
-function dice({ outsideUs, hot, stripes }: State) {
+function createRandomDraws({ outsideUs, hot, stripes }: State) {
   const random = seededRandom(3);
   return {
-    lot: seededRandom(5),
-    away: () => -outsideUs * Math.log(1 - random()),
+    tieBreak: seededRandom(5),
+    outsideTime: () => -outsideUs * Math.log(1 - random()),
     stripe: () => (random() * 100 < hot ? 0 : Math.floor(random() * stripes)),
   };
 }
 
 /** Records the first 4,000 intervals, and the total time of each kind. */
-function openBook() {
-  const stretches: Stretch[] = [];
+function createRecorder() {
+  const intervals: Interval[] = [];
   const sums = { outside: 0, waiting: 0, inside: 0, wasted: 0 };
-  const add = (thread: number, from: number, to: number, is: Stretch['is']) => {
+  const add = (thread: number, from: number, to: number, kind: Interval['kind']) => {
     if (to <= from) return;
-    sums[is] += to - from;
-    if (stretches.length < 4000) stretches.push({ thread, from, to, is });
+    sums[kind] += to - from;
+    if (intervals.length < 4000) intervals.push({ thread, from, to, kind });
   };
-  return { stretches, sums, add };
+  return { intervals, sums, add };
 }
 
 /** Operations per microsecond without contention. */
-export const freeRate = ({ threads, heldUs, outsideUs }: State): number => threads / (heldUs + outsideUs);
+export const uncontendedRate = ({ threads, heldUs, outsideUs }: State): number =>
+  threads / (heldUs + outsideUs);
 
 /**
  * The most operations per microsecond that the busiest lock allows. The same limit applies to
  * compare-and-swap.
  */
-export const lockLimit = ({ heldUs, stripes, hot }: State): number =>
+export const maxLockRate = ({ heldUs, stripes, hot }: State): number =>
   1 / (heldUs * (hot / 100 + (1 - hot / 100) / stripes));

@@ -12,15 +12,15 @@ export interface Page {
  * The leaf pages on disk, in key order, and the one cached page. Internal pages are assumed to be in memory
  * and cost nothing.
  */
-export interface Tree {
+export interface BTree {
   disk: readonly Page[];
-  held: Page;
+  cached: Page;
   /** Whether the cached page has changes that are not on disk. */
-  changed: boolean;
+  dirty: boolean;
 }
 
 /** The disk I/O of one operation, by page ID. */
-export interface TreeDeed {
+export interface BTreeIo {
   read?: number;
   written: readonly number[];
   /** The page that was full, and its new sibling. */
@@ -29,33 +29,33 @@ export interface TreeDeed {
   found?: boolean;
 }
 
-const first: Page = { id: 1, from: 0, keys: [] };
-export const emptyTree: Tree = { disk: [first], held: first, changed: false };
+const firstPage: Page = { id: 1, from: 0, keys: [] };
+export const emptyTree: BTree = { disk: [firstPage], cached: firstPage, dirty: false };
 
 /** Looks up a key. Reads at most one page, and writes the evicted page if it is dirty. */
-export function readTree(tree: Tree, key: number): { tree: Tree; did: TreeDeed } {
+export function readTree(tree: BTree, key: number): { tree: BTree; io: BTreeIo } {
   const fetched = fetchPage(tree, key);
-  return { tree: fetched.tree, did: { ...fetched.did, found: fetched.tree.held.keys.includes(key) } };
+  return { tree: fetched.tree, io: { ...fetched.io, found: fetched.tree.cached.keys.includes(key) } };
 }
 
 /**
  * Inserts a key into its cached page. A full page is split, and the half without the key is written
  * immediately.
  */
-export function writeTree(tree: Tree, key: number): { tree: Tree; did: TreeDeed } {
-  const { tree: ready, did } = fetchPage(tree, key);
-  const keys = [...new Set([...ready.held.keys, key])].sort((a, b) => a - b);
+export function writeTree(tree: BTree, key: number): { tree: BTree; io: BTreeIo } {
+  const { tree: ready, io } = fetchPage(tree, key);
+  const keys = [...new Set([...ready.cached.keys, key])].sort((a, b) => a - b);
   if (keys.length <= pageSize)
-    return { tree: { ...ready, held: { ...ready.held, keys }, changed: true }, did };
-  return split(ready, keys, key, did);
+    return { tree: { ...ready, cached: { ...ready.cached, keys }, dirty: true }, io };
+  return split(ready, keys, key, io);
 }
 
-function fetchPage({ disk, held, changed }: Tree, key: number): { tree: Tree; did: TreeDeed } {
-  const page = disk.findLast(({ from }) => from <= key) ?? first;
-  if (page.id === held.id) return { tree: { disk, held, changed }, did: { written: [] } };
+function fetchPage({ disk, cached, dirty }: BTree, key: number): { tree: BTree; io: BTreeIo } {
+  const page = disk.findLast(({ from }) => from <= key) ?? firstPage;
+  if (page.id === cached.id) return { tree: { disk, cached, dirty }, io: { written: [] } };
   return {
-    tree: { disk: changed ? put(disk, held) : disk, held: page, changed: false },
-    did: { read: page.id, written: changed ? [held.id] : [] },
+    tree: { disk: dirty ? writePage(disk, cached) : disk, cached: page, dirty: false },
+    io: { read: page.id, written: dirty ? [cached.id] : [] },
   };
 }
 
@@ -63,19 +63,19 @@ function fetchPage({ disk, held, changed }: Tree, key: number): { tree: Tree; di
  * Splits a page in half, except that a new highest key starts its own page. As in PostgreSQL and InnoDB, this
  * keeps pages full under sequential inserts.
  */
-function split({ disk, held }: Tree, keys: readonly number[], key: number, did: TreeDeed) {
-  const isLast = held.id === disk.at(-1)?.id && key === keys.at(-1);
+function split({ disk, cached }: BTree, keys: readonly number[], key: number, io: BTreeIo) {
+  const isLast = cached.id === disk.at(-1)?.id && key === keys.at(-1);
   const middle = isLast ? pageSize : Math.ceil(keys.length / 2);
-  const low: Page = { ...held, keys: keys.slice(0, middle) };
+  const low: Page = { ...cached, keys: keys.slice(0, middle) };
   const added = keys.slice(middle);
   const high: Page = { id: disk.length + 1, from: added[0] ?? 0, keys: added };
   const [kept, done] = added.includes(key) ? [high, low] : [low, high];
-  const all = disk.flatMap((page) => (page.id === held.id ? [page, { ...high, keys: [] }] : [page]));
+  const all = disk.flatMap((page) => (page.id === cached.id ? [page, { ...high, keys: [] }] : [page]));
   return {
-    tree: { disk: put(all, done), held: kept, changed: true },
-    did: { ...did, written: [...did.written, done.id], split: [low.id, high.id] as const },
+    tree: { disk: writePage(all, done), cached: kept, dirty: true },
+    io: { ...io, written: [...io.written, done.id], split: [low.id, high.id] as const },
   };
 }
 
-const put = (disk: readonly Page[], written: Page): Page[] =>
+const writePage = (disk: readonly Page[], written: Page): Page[] =>
   disk.map((page) => (page.id === written.id ? written : page));

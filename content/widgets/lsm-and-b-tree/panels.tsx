@@ -2,33 +2,33 @@ import type { ComponentChildren } from 'preact';
 import { useGlide } from '../../../src/figures/parts/glide.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { pageSize, type Page } from './b-tree.ts';
-import { filesOf, memtableSize, type File, type Row } from './lsm-tree.ts';
-import type { Moment } from './model.ts';
-import { lsmSays, treeSays } from './words.ts';
+import { filesNewestFirst, memtableSize, type SortedFile, type Entry } from './lsm-tree.ts';
+import type { Snapshot } from './model.ts';
+import { describeLsm, describeTree } from './words.ts';
 
 interface PanelProps {
-  moment: Moment;
+  snapshot: Snapshot;
   playing: boolean;
 }
 
 /** The B-tree’s cached page, and its pages on disk in key order. */
-export function TreePanel({ moment, playing }: PanelProps) {
-  const { tree, did, turn } = moment;
-  const { read, written = [], split } = did?.tree ?? {};
+export function TreePanel({ snapshot, playing }: PanelProps) {
+  const { tree, io, operation } = snapshot;
+  const { read, written = [], split } = io?.tree ?? {};
   const host = useGlide<HTMLDivElement>();
-  const cells = ({ keys }: Page, name: string): Cell[] =>
-    keys.map((key) => ({ id: `${name}${key}`, key, isAsked: key === turn?.key }));
+  const cells = ({ keys }: Page, name: string): KeyCell[] =>
+    keys.map((key) => ({ id: `${name}${key}`, key, isCurrentKey: key === operation?.key }));
   const look = ({ id }: Page) => (written.includes(id) ? 'written' : id === read ? 'read' : undefined);
   const note = (page: Page) => look(page) ?? (page.id === split?.[1] ? 'new' : undefined);
   return (
-    <Panel name="B-tree: updates in place" says={treeSays(moment)} playing={playing}>
-      <div class="engine" role="img" aria-label={treeTold(moment)} ref={host}>
+    <Panel name="B-tree: updates in place" description={describeTree(snapshot)} playing={playing}>
+      <div class="engine" role="img" aria-label={treeAltText(snapshot)} ref={host}>
         <p>in memory</p>
         <Box
-          name={`page ${tree.held.id}`}
-          note={tree.changed ? 'changed' : undefined}
-          cells={cells(tree.held, 'm')}
-          room={pageSize}
+          name={`page ${tree.cached.id}`}
+          note={tree.dirty ? 'changed' : undefined}
+          cells={cells(tree.cached, 'm')}
+          slots={pageSize}
         />
         <p>on the disk</p>
         <div class="engine-disk">
@@ -38,9 +38,9 @@ export function TreePanel({ moment, playing }: PanelProps) {
               name={`page ${page.id}`}
               note={note(page)}
               look={look(page)}
-              isOld={page.id === tree.held.id && tree.changed}
+              isStale={page.id === tree.cached.id && tree.dirty}
               cells={cells(page, 'd')}
-              room={pageSize}
+              slots={pageSize}
             />
           ))}
         </div>
@@ -50,32 +50,32 @@ export function TreePanel({ moment, playing }: PanelProps) {
 }
 
 /** The memtable, the flushed files and the compacted file. */
-export function LsmPanel({ moment, playing }: PanelProps) {
-  const { lsm, did, turn } = moment;
-  const { looked = [], found, flushed, gone = [], into } = did?.lsm ?? {};
+export function LsmPanel({ snapshot, playing }: PanelProps) {
+  const { lsm, io, operation } = snapshot;
+  const { searched = [], found, flushed, compacted = [], compactedInto } = io?.lsm ?? {};
   const host = useGlide<HTMLDivElement>();
-  const newest = newestTurns(moment);
-  const cells = (rows: readonly Row[], name = ''): Cell[] =>
+  const newest = newestVersions(snapshot);
+  const cells = (rows: readonly Entry[], name = ''): KeyCell[] =>
     rows.map((row) => ({
-      id: `${name}${row.key}-${row.turn}`,
+      id: `${name}${row.key}-${row.version}`,
       key: row.key,
-      isAsked: row.key === turn?.key,
-      isOld: newest.get(row.key) !== row.turn,
+      isCurrentKey: row.key === operation?.key,
+      isStale: newest.get(row.key) !== row.version,
     }));
-  const note = ({ id }: File) => {
-    if (id === flushed?.id || id === into?.id) return 'written';
-    if (!looked.includes(id)) return undefined;
-    return found && id === looked.at(-1) ? 'found here' : 'searched';
+  const note = ({ id }: SortedFile) => {
+    if (id === flushed?.id || id === compactedInto?.id) return 'written';
+    if (!searched.includes(id)) return undefined;
+    return found && id === searched.at(-1) ? 'found here' : 'searched';
   };
-  const look = (file: File) => (note(file) === 'written' ? 'written' : note(file) ? 'read' : undefined);
+  const look = (file: SortedFile) => (note(file) === 'written' ? 'written' : note(file) ? 'read' : undefined);
   return (
-    <Panel name="LSM tree: writes new files" says={lsmSays(moment)} playing={playing}>
-      <div class="engine" role="img" aria-label={lsmTold(moment)} ref={host}>
+    <Panel name="LSM tree: writes new files" description={describeLsm(snapshot)} playing={playing}>
+      <div class="engine" role="img" aria-label={lsmAltText(snapshot)} ref={host}>
         <p>in memory</p>
-        <Box name="memtable" cells={cells(lsm.memtable)} room={memtableSize} />
+        <Box name="memtable" cells={cells(lsm.memtable)} slots={memtableSize} />
         <p>on the disk</p>
         <div class="engine-disk">
-          {filesOf(lsm).map((file) => (
+          {filesNewestFirst(lsm).map((file) => (
             <Box
               key={file.id}
               name={file === lsm.merged ? `file ${file.id}, merged` : `file ${file.id}`}
@@ -84,7 +84,7 @@ export function LsmPanel({ moment, playing }: PanelProps) {
               cells={cells(file.rows)}
             />
           ))}
-          {gone.map((file) => (
+          {compacted.map((file) => (
             <Box
               key={file.id}
               name={`file ${file.id}`}
@@ -99,13 +99,13 @@ export function LsmPanel({ moment, playing }: PanelProps) {
   );
 }
 
-interface Cell {
+interface KeyCell {
   /** Identifies the cell during animation. */
   id: string;
   key: number;
-  isAsked: boolean;
+  isCurrentKey: boolean;
   /** The key has since been overwritten. */
-  isOld?: boolean;
+  isStale?: boolean;
 }
 
 interface BoxProps {
@@ -113,22 +113,26 @@ interface BoxProps {
   note?: string | undefined;
   look?: 'read' | 'written' | 'gone' | undefined;
   /** The page in memory is newer than this one. */
-  isOld?: boolean;
-  cells: readonly Cell[];
+  isStale?: boolean;
+  cells: readonly KeyCell[];
   /** The number of slots to draw, including empty ones. */
-  room?: number;
+  slots?: number;
 }
 
-function Box({ name, note, look, isOld = false, cells, room = 0 }: BoxProps) {
-  const empty = Math.max(0, room - cells.length);
+function Box({ name, note, look, isStale = false, cells, slots = 0 }: BoxProps) {
+  const empty = Math.max(0, slots - cells.length);
   return (
-    <div class={`engine-box${look ? ` is-${look}` : ''}${isOld ? ' is-old' : ''}`}>
+    <div class={`engine-box${look ? ` is-${look}` : ''}${isStale ? ' is-old' : ''}`}>
       <b>
         {name} {note && <em>{note}</em>}
       </b>
       <span>
-        {cells.map(({ id, key, isAsked, isOld: isPast }) => (
-          <i key={id} data-key={id} class={`${isAsked ? 'is-asked' : ''} ${isPast ? 'is-past' : ''}`}>
+        {cells.map(({ id, key, isCurrentKey, isStale: isOverwritten }) => (
+          <i
+            key={id}
+            data-key={id}
+            class={`${isCurrentKey ? 'is-asked' : ''} ${isOverwritten ? 'is-past' : ''}`}
+          >
             {key}
           </i>
         ))}
@@ -142,36 +146,36 @@ function Box({ name, note, look, isOld = false, cells, room = 0 }: BoxProps) {
 
 interface FrameProps {
   name: string;
-  says: string;
+  description: string;
   playing: boolean;
   children: ComponentChildren;
 }
 
-function Panel({ name, says, playing, children }: FrameProps) {
+function Panel({ name, description, playing, children }: FrameProps) {
   return (
     <div role="group" aria-label={name}>
       <p class="engine-name">{name}</p>
-      <Said quiet={playing}>{says}</Said>
+      <Said quiet={playing}>{description}</Said>
       {children}
     </div>
   );
 }
 
 /** Maps each key to the index of the operation that last wrote it. */
-function newestTurns({ lsm }: Moment): Map<number, number> {
-  const rows = [...lsm.memtable, ...filesOf(lsm).flatMap((file) => file.rows)];
-  return new Map(rows.toSorted((a, b) => a.turn - b.turn).map(({ key, turn }) => [key, turn]));
+function newestVersions({ lsm }: Snapshot): Map<number, number> {
+  const rows = [...lsm.memtable, ...filesNewestFirst(lsm).flatMap((file) => file.rows)];
+  return new Map(rows.toSorted((a, b) => a.version - b.version).map(({ key, version }) => [key, version]));
 }
 
-const keysTold = (keys: readonly number[]): string => keys.join(' ') || 'nothing';
+const formatKeys = (keys: readonly number[]): string => keys.join(' ') || 'nothing';
 
-const treeTold = ({ tree: { held, changed, disk } }: Moment): string =>
-  `In memory: page ${held.id}${changed ? ', changed' : ''}, ${keysTold(held.keys)}. On the disk: ${disk
-    .map(({ id, keys }) => `page ${id}, ${keysTold(keys)}`)
+const treeAltText = ({ tree: { cached, dirty, disk } }: Snapshot): string =>
+  `In memory: page ${cached.id}${dirty ? ', changed' : ''}, ${formatKeys(cached.keys)}. On the disk: ${disk
+    .map(({ id, keys }) => `page ${id}, ${formatKeys(keys)}`)
     .join('; ')}.`;
 
-const lsmTold = ({ lsm }: Moment): string => {
-  const told = (rows: readonly Row[]) => keysTold(rows.map(({ key }) => key));
-  const files = filesOf(lsm).map(({ id, rows }) => `file ${id}, ${told(rows)}`);
-  return `In memory: ${told(lsm.memtable)}. On the disk: ${files.join('; ') || 'nothing'}.`;
+const lsmAltText = ({ lsm }: Snapshot): string => {
+  const formatRows = (rows: readonly Entry[]) => formatKeys(rows.map(({ key }) => key));
+  const files = filesNewestFirst(lsm).map(({ id, rows }) => `file ${id}, ${formatRows(rows)}`);
+  return `In memory: ${formatRows(lsm.memtable)}. On the disk: ${files.join('; ') || 'nothing'}.`;
 };

@@ -2,7 +2,7 @@ import { Lanes, type Arrow, type Lane, type Moment } from '../../../src/figures/
 import './widget.css';
 
 interface Cause {
-  what: string;
+  title: string;
   service: readonly Moment[];
   /** When the network loses a message. */
   lostAt?: number;
@@ -14,17 +14,17 @@ const [shop, network, service] = [0, 1, 2];
 const request: Arrow = { from: [shop, 2], to: [service, 22], hue: 'own' };
 const charge: Moment = { at: 32, hue: 'own', name: 'charges', side: 'below' };
 const crash = (at: number): Moment => ({ at, hue: 'other', look: 'cross', name: 'crashes', side: 'right' });
-const answer = (to: Arrow['to']): Arrow => ({ from: [service, charge.at], to, hue: 'own' });
+const response = (to: Arrow['to']): Arrow => ({ from: [service, charge.at], to, hue: 'own' });
 
 const causes: readonly Cause[] = [
-  { what: 'The request is lost', service: [], lostAt: 12, arrows: [{ ...request, to: [network, 12] }] },
-  { what: 'The service crashes before it charges', service: [crash(26)], arrows: [request] },
-  { what: 'The service crashes after it has charged', service: [charge, crash(48)], arrows: [request] },
-  { what: 'The answer is lost', service: [charge], lostAt: 42, arrows: [request, answer([network, 42])] },
-  { what: 'The answer is still coming', service: [charge], arrows: [request, answer([shop, 100])] },
+  { title: 'The request is lost', service: [], lostAt: 12, arrows: [{ ...request, to: [network, 12] }] },
+  { title: 'The service crashes before it charges', service: [crash(26)], arrows: [request] },
+  { title: 'The service crashes after it has charged', service: [charge, crash(48)], arrows: [request] },
+  { title: 'The answer is lost', service: [charge], lostAt: 42, arrows: [request, response([network, 42])] },
+  { title: 'The answer is still coming', service: [charge], arrows: [request, response([shop, 100])] },
 ];
 
-const waiting: Lane = {
+const clientLane: Lane = {
   name: 'shop',
   spans: [{ from: 2, to: 70, hue: 'ink', look: 'dashed' }],
   moments: [
@@ -38,11 +38,11 @@ export function NoAnswer() {
   return (
     <div class="figure-body no-answer">
       {causes.map((cause) => (
-        <div key={cause.what}>
-          <p>{cause.what}</p>
+        <div key={cause.title}>
+          <p>{cause.title}</p>
           <Lanes
             time={{ name: '', min: 0, max: 100, ticks: [] }}
-            lanes={lanesOf(cause)}
+            lanes={buildLanes(cause)}
             arrows={cause.arrows}
             says={`The shop sends and waits until its timeout. The card is ${cause.service.includes(charge) ? 'charged' : 'not charged'}.`}
           />
@@ -52,8 +52,8 @@ export function NoAnswer() {
   );
 }
 
-function lanesOf({ lostAt, service: moments }: Cause): Lane[] {
+function buildLanes({ lostAt, service: moments }: Cause): Lane[] {
   const lost: Moment[] =
     lostAt === undefined ? [] : [{ at: lostAt, hue: 'other', look: 'cross', name: 'lost', side: 'right' }];
-  return [waiting, { name: 'network', moments: lost }, { name: 'service', moments }];
+  return [clientLane, { name: 'network', moments: lost }, { name: 'service', moments }];
 }

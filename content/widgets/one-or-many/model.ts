@@ -1,6 +1,6 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import { steady } from '../littles-law/model.ts';
+import { steadyState } from '../littles-law/model.ts';
 
 export const knobs = {
   servers: wholeKnob(1, 1, 4),
@@ -10,14 +10,14 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** Peak load, in requests per second. */
-export const rush = 6;
+export const peakRate = 6;
 
 /**
  * Response time in seconds, with `rate` Poisson arrivals per second and a constant service time. Returns
  * `Infinity` at or above the capacity.
  */
-export const timeAt = ({ servers, workMs }: State, rate: number): number =>
-  steady({ rate, serviceMs: workMs, workers: servers, varies: 'arrivals' }).time;
+export const responseTime = ({ servers, workMs }: State, rate: number): number =>
+  steadyState({ rate, serviceMs: workMs, workers: servers, varies: 'arrivals' }).responseTime;
 
 /** Maximum throughput, in requests per second. */
-export const limitOf = ({ servers, workMs }: State): number => (1000 * servers) / workMs;
+export const maxThroughput = ({ servers, workMs }: State): number => (1000 * servers) / workMs;

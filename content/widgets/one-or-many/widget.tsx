@@ -4,7 +4,7 @@ import { duration, rounded } from '../../../src/figures/parts/quantity.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { knobs, limitOf, rush, timeAt, type State } from './model.ts';
+import { knobs, maxThroughput, peakRate, responseTime, type State } from './model.ts';
 
 /** Starts slightly below zero, so that the dot at zero does not cover the y-axis labels. */
 const x: Axis = {
@@ -21,30 +21,35 @@ const y: Axis = {
 };
 
 /** Latency against load: the effect of a second server, compared with that of less work per request. */
-export function OneOrMany(start: Start<typeof knobs>) {
-  const widget = useWidget('one-or-many', knobs, start);
+export function OneOrMany(props: Start<typeof knobs>) {
+  const widget = useWidget('one-or-many', knobs, props);
   const { state, bind } = widget;
-  const before: State = { servers: knobs.servers.start, workMs: knobs.workMs.start };
+  const baseline: State = { servers: knobs.servers.start, workMs: knobs.workMs.start };
   return (
     <WidgetFrame of={widget}>
       <Knobs>
         <Knob of={bind('servers')} label="Servers" />
         <Knob of={bind('workMs')} label="Work per map" print={(ms) => duration(ms / 1000)} />
       </Knobs>
-      <Plot x={x} y={y} says={sentence(state)} marks={[...marksBefore(before, state), ...marksOf(state)]} />
-      <Said>{sentence(state)}</Said>
+      <Plot
+        x={x}
+        y={y}
+        says={summarise(state)}
+        marks={[...baselineMarks(baseline, state), ...buildMarks(state)]}
+      />
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }
 
 /** The initial curve, shown for comparison once a setting has changed. */
-const marksBefore = (before: State, now: State): Mark[] =>
-  before.servers === now.servers && before.workMs === now.workMs
+const baselineMarks = (baseline: State, current: State): Mark[] =>
+  baseline.servers === current.servers && baseline.workMs === current.workMs
     ? []
     : [
         {
           kind: 'line',
-          points: curve(before),
+          points: curve(baseline),
           hue: 'soft',
           dash: true,
           name: 'before',
@@ -53,9 +58,9 @@ const marksBefore = (before: State, now: State): Mark[] =>
         },
       ];
 
-function marksOf(state: State): Mark[] {
-  const [alone, inRush] = [timeAt(state, 0), timeAt(state, rush)];
-  const tooMany = inRush > y.max;
+function buildMarks(state: State): Mark[] {
+  const [alone, atPeak] = [responseTime(state, 0), responseTime(state, peakRate)];
+  const isOffChart = atPeak > y.max;
   return [
     {
       kind: 'line',
@@ -68,31 +73,31 @@ function marksOf(state: State): Mark[] {
     { kind: 'dot', x: 0, y: alone, hue: 'own' },
     {
       kind: 'rule',
-      x: rush,
+      x: peakRate,
       hue: 'other',
       dash: true,
       name: 'Friday, 10:00',
       side: 'right',
-      at: [rush, 0.94],
+      at: [peakRate, 0.94],
     },
-    ...(tooMany ? [] : [{ kind: 'dot', x: rush, y: inRush, hue: 'other' } as const]),
+    ...(isOffChart ? [] : [{ kind: 'dot', x: peakRate, y: atPeak, hue: 'other' } as const]),
   ];
 }
 
 /** Samples more densely near the capacity, where the curve bends. */
 const curve = (state: State): Point[] =>
   Array.from({ length: 100 }, (_, index): Point => {
-    const rate = limitOf(state) * (1 - (1 - index / 99.5) ** 2);
-    return [rate, timeAt(state, rate)];
+    const rate = maxThroughput(state) * (1 - (1 - index / 99.5) ** 2);
+    return [rate, responseTime(state, rate)];
   });
 
-const named = ['One server', 'Two servers', 'Three servers', 'Four servers'];
+const serverCountLabels = ['One server', 'Two servers', 'Three servers', 'Four servers'];
 
-function sentence(state: State): string {
-  const inRush = timeAt(state, rush);
-  const alone = `For a single buyer, a map takes ${duration(timeAt(state, 0))}.`;
-  const limit = `${named[state.servers - 1]} can make ${rounded(limitOf(state), 2)} maps a second`;
-  return Number.isFinite(inRush)
-    ? `${alone} ${limit}. In Friday’s rush, with ${rush} a second, each map takes ${duration(inRush, 2)}.`
-    : `${alone} ${limit}. In Friday’s rush, ${rush} a second are requested, and the queue grows for as long as that lasts.`;
+function summarise(state: State): string {
+  const atPeak = responseTime(state, peakRate);
+  const alone = `For a single buyer, a map takes ${duration(responseTime(state, 0))}.`;
+  const limit = `${serverCountLabels[state.servers - 1]} can make ${rounded(maxThroughput(state), 2)} maps a second`;
+  return Number.isFinite(atPeak)
+    ? `${alone} ${limit}. In Friday’s rush, with ${peakRate} a second, each map takes ${duration(atPeak, 2)}.`
+    : `${alone} ${limit}. In Friday’s rush, ${peakRate} a second are requested, and the queue grows for as long as that lasts.`;
 }

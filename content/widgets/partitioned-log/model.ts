@@ -3,14 +3,14 @@ import { choiceKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
 export const partitionCount = 4;
 /** Messages per partition. All of them exist from the start. */
-export const length = 8;
+export const partitionLength = 8;
 /** Messages that a consumer fetches and commits together. */
-export const batch = 4;
+export const batchSize = 4;
 /**
  * When consumer 1 crashes, and the delay until its partitions are reassigned, in seconds. A message takes one
  * second.
  */
-export const death = { at: 6, noticedAfter: 3 };
+export const crash = { at: 6, detectedAfter: 3 };
 
 export const knobs = {
   consumers: wholeKnob(2, 1, 6),
@@ -33,21 +33,21 @@ export interface Partition {
   end: number;
 }
 
-export const isDead = (consumer: number, at: number): boolean => consumer === 1 && at >= death.at;
+export const isDead = (consumer: number, at: number): boolean => consumer === 1 && at >= crash.at;
 
 /** Simulates the consumer group up to second `at`. */
-export function playGroup({ consumers, commit, at }: State): Partition[] {
+export function simulateGroup({ consumers, commit, at }: State): Partition[] {
   const partitions = Array.from({ length: partitionCount }, (_, index) => ({
     owner: (index % consumers) + 1,
     committed: 0,
-    reads: Array.from({ length }, () => 0),
+    reads: Array.from({ length: partitionLength }, () => 0),
     position: 0,
     end: 0,
   }));
   for (let second = 0; second < at; second += 1) {
-    if (second === death.at + death.noticedAfter) handOver(partitions, consumers);
+    if (second === crash.at + crash.detectedAfter) rebalance(partitions, consumers);
     for (let consumer = 1; consumer <= consumers; consumer += 1)
-      if (!isDead(consumer, second)) work(partitions, consumer, commit);
+      if (!isDead(consumer, second)) consumeOne(partitions, consumer, commit);
   }
   return partitions;
 }
@@ -55,12 +55,14 @@ export function playGroup({ consumers, commit, at }: State): Partition[] {
 /**
  * Processes one message from the current batch, or starts a batch in the partition that is furthest behind.
  */
-function work(partitions: readonly Partition[], consumer: number, commit: State['commit']) {
-  const own = partitions.filter(({ owner, position }) => owner === consumer && position < length);
-  const begun = own.find(({ position, end }) => position < end);
-  const partition = begun ?? own.toSorted((a, b) => a.position - b.position)[0];
+function consumeOne(partitions: readonly Partition[], consumer: number, commit: State['commit']) {
+  const assigned = partitions.filter(
+    ({ owner, position }) => owner === consumer && position < partitionLength,
+  );
+  const inProgress = assigned.find(({ position, end }) => position < end);
+  const partition = inProgress ?? assigned.toSorted((a, b) => a.position - b.position)[0];
   if (!partition) return;
-  if (!begun) partition.end = Math.min(length, partition.position + batch);
+  if (!inProgress) partition.end = Math.min(partitionLength, partition.position + batchSize);
   if (commit === 'before') partition.committed = partition.end;
   partition.reads = partition.reads.map((reads, offset) =>
     offset === partition.position ? reads + 1 : reads,
@@ -73,7 +75,7 @@ function work(partitions: readonly Partition[], consumer: number, commit: State[
  * Reassigns each partition of the crashed consumer to the least loaded one, which resumes at the committed
  * offset.
  */
-function handOver(partitions: readonly Partition[], consumers: number) {
+function rebalance(partitions: readonly Partition[], consumers: number) {
   const alive = Array.from({ length: consumers - 1 }, (_, index) => index + 2);
   const load = (consumer: number) => partitions.filter(({ owner }) => owner === consumer).length;
   for (const partition of partitions.filter(({ owner }) => owner === 1)) {
@@ -83,10 +85,10 @@ function handOver(partitions: readonly Partition[], consumers: number) {
   }
 }
 
-export type Fate = 'unread' | 'once' | 'open' | 'twice' | 'lost';
+export type MessageStatus = 'unread' | 'once' | 'open' | 'twice' | 'lost';
 
 /** `open` means processed but not committed. `lost` means committed but never processed. */
-export function fateOf(partition: Partition, offset: number, at: number): Fate {
+export function messageStatus(partition: Partition, offset: number, at: number): MessageStatus {
   const reads = partition.reads[offset] ?? 0;
   if (reads > 1) return 'twice';
   if (reads === 1) return offset < partition.committed ? 'once' : 'open';
@@ -94,9 +96,9 @@ export function fateOf(partition: Partition, offset: number, at: number): Fate {
   return offset < partition.committed && passed ? 'lost' : 'unread';
 }
 
-export function tally(partitions: readonly Partition[], at: number): Record<Fate, number> {
-  const sum = { unread: 0, once: 0, open: 0, twice: 0, lost: 0 };
+export function countByStatus(partitions: readonly Partition[], at: number): Record<MessageStatus, number> {
+  const counts = { unread: 0, once: 0, open: 0, twice: 0, lost: 0 };
   for (const partition of partitions)
-    partition.reads.forEach((_, offset) => (sum[fateOf(partition, offset, at)] += 1));
-  return sum;
+    partition.reads.forEach((_, offset) => (counts[messageStatus(partition, offset, at)] += 1));
+  return counts;
 }

@@ -5,8 +5,8 @@ import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { knobs, neighbours, partition, type Partitioned, type State } from './model.ts';
-import { nameOf, partitions, sentence, times } from './say.ts';
+import { knobs, rangeQuerySize, partition, type Partitioning, type State } from './model.ts';
+import { partitionLabel, formatPartitions, summarise, formatFactor } from './say.ts';
 
 const keys = [
   ['uniform', 'random numbers'],
@@ -21,11 +21,11 @@ const schemes = [
 ] as const;
 
 /** Range and hash partitioning: the distribution of data and writes, and the cost of a range query. */
-export function Partitions(start: Start<typeof knobs>) {
-  const widget = useWidget('partitions', knobs, start);
+export function Partitions(props: Start<typeof knobs>) {
+  const widget = useWidget('partitions', knobs, props);
   const { state, bind, set } = widget;
-  const outcome = useMemo(() => partition(state), [state]);
-  const isStar = state.keys === 'star';
+  const result = useMemo(() => partition(state), [state]);
+  const hasHotKey = state.keys === 'star';
   return (
     <WidgetFrame of={widget}>
       <Choice label="Keys" options={keys} value={state.keys} onChange={(id) => set({ keys: id })} />
@@ -37,8 +37,8 @@ export function Partitions(start: Start<typeof knobs>) {
       />
       <Knobs>
         <Knob of={bind('n')} label="Partitions" />
-        {isStar && <Knob of={bind('hot')} label="Star’s share" print={(share) => percent(share / 100)} />}
-        {isStar && (
+        {hasHotKey && <Knob of={bind('hot')} label="Star’s share" print={(share) => percent(share / 100)} />}
+        {hasHotKey && (
           <Knob
             of={bind('salt')}
             label="Star is split into"
@@ -46,21 +46,21 @@ export function Partitions(start: Start<typeof knobs>) {
           />
         )}
       </Knobs>
-      <Loads state={state} outcome={outcome} />
+      <LoadPlot state={state} result={result} />
       <Readouts
         values={[
-          ['busiest partition', `${times(outcome.skew)} × mean`],
-          [`${neighbours} neighbouring keys are on`, partitions(outcome.range)],
-          ...(isStar ? ([['the star is on', partitions(outcome.starOn)]] as const) : []),
+          ['busiest partition', `${formatFactor(result.skew)} × mean`],
+          [`${rangeQuerySize} neighbouring keys are on`, formatPartitions(result.queryFanOut)],
+          ...(hasHotKey ? ([['the star is on', formatPartitions(result.hotKeyFanOut)]] as const) : []),
         ]}
       />
-      <Said>{sentence(state, outcome)}</Said>
+      <Said>{summarise(state, result)}</Said>
     </WidgetFrame>
   );
 }
 
 /** A partition is hot above this multiple of its fair share. */
-const hotFrom = 1.5;
+const hotThreshold = 1.5;
 
 const unit: Readonly<Record<State['keys'], string>> = {
   uniform: 'number',
@@ -69,15 +69,15 @@ const unit: Readonly<Record<State['keys'], string>> = {
   star: 'customer',
 };
 
-function Loads({ state, outcome }: { state: State; outcome: Partitioned }) {
+function LoadPlot({ state, result }: { state: State; result: Partitioning }) {
   const { n, scheme } = state;
-  const { stored, writes } = outcome;
+  const { stored, writes } = result;
   const x: Axis = {
     name: scheme === 'hash' ? 'partition' : `first ${unit[state.keys]} of the range`,
     min: -0.1,
     max: n + 0.15, // keeps the last tick away from the edge, where its label would be shifted
     ticks: writes.map((_, index) => index + 0.5),
-    print: (at) => nameOf(at - 0.5, outcome, state),
+    print: (at) => partitionLabel(at - 0.5, result, state),
   };
   const top = Math.max(...writes, ...stored);
   const y: Axis = {
@@ -86,43 +86,43 @@ function Loads({ state, outcome }: { state: State; outcome: Partitioned }) {
     max: Math.min(1, roundUp(top * 1.1)),
     print: percent,
   };
-  const isHot = (share: number) => share * n > hotFrom;
+  const isHot = (share: number) => share * n > hotThreshold;
   return (
     <div>
       <Plot
         x={x}
         y={y}
         height={12}
-        says={sentence(state, outcome)}
+        says={summarise(state, result)}
         marks={[
           {
             kind: 'bars',
             hue: 'soft',
             bars: stored.map((share, index) => [index + 0.12, index + 0.46, share]),
           },
-          { kind: 'bars', hue: 'own', bars: barsOf(writes, (share) => !isHot(share)) },
-          { kind: 'bars', hue: 'other', bars: barsOf(writes, isHot) },
+          { kind: 'bars', hue: 'own', bars: writeBars(writes, (share) => !isHot(share)) },
+          { kind: 'bars', hue: 'other', bars: writeBars(writes, isHot) },
           { kind: 'rule', y: 1 / n, hue: 'ink', dash: true },
-          ...highest(writes, isHot),
+          ...hotPartitionLabel(writes, isHot),
         ]}
       />
       <p class="figure-key">
-        Left bar: share of stored data · right bar: share of new writes, orange if over {hotFrom} times the
-        fair share · dashed: fair share, {`${rounded(100 / n, 3)}\u00a0%`}
+        Left bar: share of stored data · right bar: share of new writes, orange if over {hotThreshold} times
+        the fair share · dashed: fair share, {`${rounded(100 / n, 3)}\u00a0%`}
       </p>
     </div>
   );
 }
 
-const barsOf = (shares: readonly number[], isIn: (share: number) => boolean) =>
+const writeBars = (shares: readonly number[], isIn: (share: number) => boolean) =>
   shares.flatMap((share, index) => (isIn(share) ? [[index + 0.5, index + 0.88, share] as const] : []));
 
 /** Labels the highest bar if its partition is hot. */
-function highest(writes: readonly number[], isHot: (share: number) => boolean): Mark[] {
-  const most = Math.max(...writes);
-  const index = writes.indexOf(most);
+function hotPartitionLabel(writes: readonly number[], isHot: (share: number) => boolean): Mark[] {
+  const max = Math.max(...writes);
+  const index = writes.indexOf(max);
   const isRight = index >= writes.length / 2;
-  if (!isHot(most)) return [];
-  const at = [index + (isRight ? 0.5 : 0.88), most * 0.95] as const;
-  return [{ kind: 'rule', x: -1, hue: 'other', name: percent(most), at, side: isRight ? 'left' : 'right' }];
+  if (!isHot(max)) return [];
+  const at = [index + (isRight ? 0.5 : 0.88), max * 0.95] as const;
+  return [{ kind: 'rule', x: -1, hue: 'other', name: percent(max), at, side: isRight ? 'left' : 'right' }];
 }

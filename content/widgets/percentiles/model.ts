@@ -14,69 +14,69 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** The range of the axis, in ms. It covers nearly all requests at both ends of every slider. */
-export const shown = [1, 200_000] as const;
+export const axisRange = [1, 200_000] as const;
 
 /** The standard deviation of the logarithm of the fast requests' latency. */
 const spread = 0.35;
 /** The minimum latency of a slow request, as a fraction of their mean. The remainder is exponential. */
-const leastSlow = 0.3;
+const minSlowFraction = 0.3;
 
 /**
  * The share of requests that take at most `ms`. Fast ones are log-normal, and slow ones shifted exponential.
  */
-export function shareWithin(ms: number, { typicalMs, slow, slowMs }: State): number {
+export function requestCdf(ms: number, { typicalMs, slow, slowMs }: State): number {
   if (ms <= 0) return 0;
   const center = Math.log(typicalMs) - spread ** 2 / 2; // so that the mean is `typicalMs`
-  const quick = normal((Math.log(ms) - center) / spread);
-  const over = ms / slowMs - leastSlow;
-  const late = over <= 0 ? 0 : 1 - Math.exp(-over / (1 - leastSlow));
-  return (1 - slow / 100) * quick + (slow / 100) * late;
+  const fastShare = normalCdf((Math.log(ms) - center) / spread);
+  const over = ms / slowMs - minSlowFraction;
+  const slowShare = over <= 0 ? 0 : 1 - Math.exp(-over / (1 - minSlowFraction));
+  return (1 - slow / 100) * fastShare + (slow / 100) * slowShare;
 }
 
 /** The share of pages that take at most `ms`. A page waits for its slowest request. */
-export const pagesWithin = (ms: number, state: State): number => shareWithin(ms, state) ** state.fanOut;
+export const pageCdf = (ms: number, state: State): number => requestCdf(ms, state) ** state.fanOut;
 
 /**
  * The page latency at a quantile, in ms, with a tolerance of a thousandth of the remaining tail. Without it,
  * the p99 of 99 % fast and 1 % slow requests would fall in the gap between the two groups.
  */
 export function percentile(share: number, state: State): number {
-  const enough = share - (1 - share) / 1000;
-  let [least, most] = [1e-3, 1e8];
+  const target = share - (1 - share) / 1000;
+  let [min, max] = [1e-3, 1e8];
   for (let round = 0; round < 60; round += 1) {
-    const middle = Math.sqrt(least * most);
-    if (pagesWithin(middle, state) < enough) least = middle;
-    else most = middle;
+    const middle = Math.sqrt(min * max);
+    if (pageCdf(middle, state) < target) min = middle;
+    else max = middle;
   }
-  return most;
+  return max;
 }
 
 /** The mean page latency in ms, as the integral of the survival function. */
 export function mean(state: State): number {
-  const [least, ratio] = [0.01, 1.01];
-  let [sum, at] = [least, least];
+  const [min, ratio] = [0.01, 1.01];
+  let [sum, at] = [min, min];
   while (at < 1e7) {
     const next = at * ratio;
-    sum += (next - at) * (1 - pagesWithin(Math.sqrt(at * next), state));
+    sum += (next - at) * (1 - pageCdf(Math.sqrt(at * next), state));
     at = next;
   }
   return sum;
 }
 
 /** The share of pages that wait for at least one slow request. */
-export const meetsSlow = ({ slow, fanOut }: State): number => 1 - (1 - slow / 100) ** fanOut;
+export const slowPageShare = ({ slow, fanOut }: State): number => 1 - (1 - slow / 100) ** fanOut;
 
 /** The share of pages in each of `count` logarithmic bins from `min` to `max` ms. */
-export function bins(least: number, most: number, count: number, state: State) {
-  const edge = (index: number) => least * (most / least) ** (index / count);
+export function bins(min: number, max: number, count: number, state: State) {
+  const edge = (index: number) => min * (max / min) ** (index / count);
   return Array.from({ length: count }, (_, index) => {
     const [from, to] = [edge(index), edge(index + 1)];
-    return [from, to, pagesWithin(to, state) - pagesWithin(from, state)] as const;
+    return [from, to, pageCdf(to, state) - pageCdf(from, state)] as const;
   });
 }
 
 /** The standard normal CDF, to seven digits (Abramowitz and Stegun, 26.2.17). */
-function normal(value: number): number {
+function normalCdf(value: number): number {
   const t = 1 / (1 + 0.231_641_9 * Math.abs(value));
   const tail =
     t *

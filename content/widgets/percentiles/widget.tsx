@@ -4,10 +4,10 @@ import { duration, percent, rounded } from '../../../src/figures/parts/quantity.
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { bins, knobs, mean, meetsSlow, pagesWithin, percentile, shown, type State } from './model.ts';
+import { bins, knobs, mean, slowPageShare, pageCdf, percentile, axisRange, type State } from './model.ts';
 
-const ms = (value: number) => duration(value / 1000, 2);
-const told = [
+const formatMs = (value: number) => duration(value / 1000, 2);
+const quantiles = [
   ['p50', 0.5],
   ['p95', 0.95],
   ['p99', 0.99],
@@ -15,44 +15,44 @@ const told = [
 ] as const;
 
 /** A latency distribution with its mean and percentiles, and how fan-out amplifies the tail. */
-export function Percentiles(start: Start<typeof knobs>) {
-  const widget = useWidget('percentiles', knobs, start);
+export function Percentiles(props: Start<typeof knobs>) {
+  const widget = useWidget('percentiles', knobs, props);
   const { state, bind } = widget;
   const average = mean(state);
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('typicalMs')} label="Typical time" print={ms} />
+        <Knob of={bind('typicalMs')} label="Typical time" print={formatMs} />
         <Knob of={bind('slow')} label="Slow requests" print={(share) => percent(share / 100)} />
-        <Knob of={bind('slowMs')} label="Time of a slow one" print={ms} />
+        <Knob of={bind('slowMs')} label="Time of a slow one" print={formatMs} />
         <Knob of={bind('fanOut')} label="Requests per page" />
       </Knobs>
       <Histogram state={state} average={average} />
       <Readouts
         values={[
-          ['mean', ms(average)] as const,
-          ...told.map(([name, share]) => [name, ms(percentile(share, state))] as const),
+          ['mean', formatMs(average)] as const,
+          ...quantiles.map(([name, share]) => [name, formatMs(percentile(share, state))] as const),
         ]}
       />
-      <Said>{sentence(state, average)}</Said>
+      <Said>{summarise(state, average)}</Said>
     </WidgetFrame>
   );
 }
 
 function Histogram({ state, average }: { state: State; average: number }) {
-  const [least, most] = shown;
-  const bars = bins(least, most, 90, state);
+  const [min, max] = axisRange;
+  const bars = bins(min, max, 90, state);
   const top = roundUp(Math.max(...bars.map(([, , share]) => share)) * 1.25);
   const x: Axis = {
     name:
       state.fanOut > 1
         ? 'time per page, each step ten times the last'
         : 'time per request, each step ten times the last',
-    min: least,
-    max: most,
+    min,
+    max,
     log: true,
     ticks: [1, 10, 100, 1000, 10_000, 100_000],
-    print: ms,
+    print: formatMs,
   };
   const y: Axis = {
     name: state.fanOut > 1 ? 'share of pages' : 'share of requests',
@@ -61,7 +61,7 @@ function Histogram({ state, average }: { state: State; average: number }) {
     print: percent,
   };
   // Each label has its own height, so that they do not overlap.
-  const rules: Mark[] = told.map(([name, share], index) => ({
+  const rules: Mark[] = quantiles.map(([name, share], index) => ({
     kind: 'rule',
     x: percentile(share, state),
     hue: 'ink',
@@ -73,7 +73,7 @@ function Histogram({ state, average }: { state: State; average: number }) {
     <Plot
       x={x}
       y={y}
-      says={sentence(state, average)}
+      says={summarise(state, average)}
       marks={[
         { kind: 'bars', bars, hue: 'own' },
         ...rules,
@@ -83,10 +83,10 @@ function Histogram({ state, average }: { state: State; average: number }) {
   );
 }
 
-function sentence(state: State, average: number): string {
-  const near = pagesWithin(average * 1.2, state) - pagesWithin(average * 0.8, state);
-  const over = 100_000 * (1 - pagesWithin(1000, state));
-  const [what, slow] = [state.fanOut > 1 ? 'pages' : 'requests', meetsSlow(state)];
+function summarise(state: State, average: number): string {
+  const near = pageCdf(average * 1.2, state) - pageCdf(average * 0.8, state);
+  const over = 100_000 * (1 - pageCdf(1000, state));
+  const [what, slow] = [state.fanOut > 1 ? 'pages' : 'requests', slowPageShare(state)];
   const page =
     state.fanOut > 1
       ? ` A page waits for ${state.fanOut} requests, and on ${percent(slow)} of pages at least one of them is slow.`

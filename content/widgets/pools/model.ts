@@ -13,43 +13,43 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** Mean occupancy of the pools. A queue that grows without limit is `Infinity`. */
-export interface Pools {
+export interface PoolUsage {
   /** Completed requests per second. */
-  done: number;
+  throughput: number;
   /** Connections in use, and connections that the offered load would need. */
-  connected: number;
+  connectionsInUse: number;
   connectionsNeeded: number;
   /** Threads that are waiting for a connection, working outside the database, or idle. */
   waiting: number;
   working: number;
-  free: number;
+  idleThreads: number;
   /** Requests waiting for a thread. */
-  outside: number;
-  narrow: 'nothing' | 'threads' | 'connections';
+  queued: number;
+  bottleneck: 'nothing' | 'threads' | 'connections';
 }
 
 /**
  * Applies Little's law to a thread pool in front of a connection pool. Arrivals are regular, so a queue is
  * empty while its pool is large enough, and otherwise backs up into the pool before it.
  */
-export function pools({ rate, threads, connections, elsewhereMs, databaseMs }: State): Pools {
+export function poolUsage({ rate, threads, connections, elsewhereMs, databaseMs }: State): PoolUsage {
   const [elsewhere, database] = [elsewhereMs / 1000, databaseMs / 1000];
-  const byThreads = threads / (elsewhere + database);
-  const byConnections = connections / database;
-  const done = Math.min(rate, byThreads, byConnections);
-  const [connected, working] = [done * database, done * elsewhere];
-  const isTooMuch = done < rate;
-  const narrow = !isTooMuch ? 'nothing' : byConnections < byThreads ? 'connections' : 'threads';
+  const threadLimit = threads / (elsewhere + database);
+  const connectionLimit = connections / database;
+  const throughput = Math.min(rate, threadLimit, connectionLimit);
+  const [connectionsInUse, working] = [throughput * database, throughput * elsewhere];
+  const isOverloaded = throughput < rate;
+  const bottleneck = !isOverloaded ? 'nothing' : connectionLimit < threadLimit ? 'connections' : 'threads';
   // Once arrivals exceed throughput, every thread holds a request and the rest queue outside.
-  const waiting = narrow === 'connections' ? threads - connected - working : 0;
+  const waiting = bottleneck === 'connections' ? threads - connectionsInUse - working : 0;
   return {
-    done,
-    connected,
+    throughput,
+    connectionsInUse,
     connectionsNeeded: rate * database,
     waiting,
     working,
-    free: isTooMuch ? 0 : threads - connected - working,
-    outside: isTooMuch ? Infinity : 0,
-    narrow,
+    idleThreads: isOverloaded ? 0 : threads - connectionsInUse - working,
+    queued: isOverloaded ? Infinity : 0,
+    bottleneck,
   };
 }

@@ -3,48 +3,48 @@ import { duration, rounded } from '../../../src/figures/parts/quantity.ts';
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { knobs, pools } from './model.ts';
-import { sentence } from './say.ts';
+import { knobs, poolUsage } from './model.ts';
+import { summarise } from './say.ts';
 
-const ms = (value: number) => duration(value / 1000, 2);
+const formatMs = (value: number) => duration(value / 1000, 2);
 
 /** A thread pool in front of a connection pool: where requests queue, and which pool is the bottleneck. */
-export function Pools(start: Start<typeof knobs>) {
-  const widget = useWidget('pools', knobs, start);
+export function Pools(props: Start<typeof knobs>) {
+  const widget = useWidget('pools', knobs, props);
   const { state, bind } = widget;
-  const outcome = pools(state);
+  const usage = poolUsage(state);
   return (
     <WidgetFrame of={widget}>
       <Knobs>
         <Knob of={bind('rate')} label="Requests per second" />
-        <Knob of={bind('elsewhereMs')} label="Time outside database" print={ms} />
-        <Knob of={bind('databaseMs')} label="Time in database" print={ms} />
+        <Knob of={bind('elsewhereMs')} label="Time outside database" print={formatMs} />
+        <Knob of={bind('databaseMs')} label="Time in database" print={formatMs} />
         <Knob of={bind('threads')} label="Threads" />
         <Knob of={bind('connections')} label="Connections" />
       </Knobs>
       <Crowd
         most={240}
         groups={[
-          { name: 'waiting for a thread', count: outcome.outside, hue: 'other', look: 'cross' },
+          { name: 'waiting for a thread', count: usage.queued, hue: 'other', look: 'cross' },
           {
             name: 'have a thread, waiting for a connection',
-            count: outcome.waiting,
+            count: usage.waiting,
             hue: 'other',
             look: 'ring',
           },
-          { name: 'using a connection', count: outcome.connected, hue: 'own' },
-          { name: 'working outside the database', count: outcome.working, hue: 'third' },
-          { name: 'idle threads', count: outcome.free, hue: 'soft', look: 'ring' },
+          { name: 'using a connection', count: usage.connectionsInUse, hue: 'own' },
+          { name: 'working outside the database', count: usage.working, hue: 'third' },
+          { name: 'idle threads', count: usage.idleThreads, hue: 'soft', look: 'ring' },
         ]}
       />
       <Readouts
         values={[
-          ['finished per second', rounded(outcome.done, 3)],
-          ['connections needed', rounded(outcome.connectionsNeeded, 3)],
+          ['finished per second', rounded(usage.throughput, 3)],
+          ['connections needed', rounded(usage.connectionsNeeded, 3)],
           ['threads needed', rounded((state.rate * (state.elsewhereMs + state.databaseMs)) / 1000, 3)],
         ]}
       />
-      <Said>{sentence(state, outcome)}</Said>
+      <Said>{summarise(state, usage)}</Said>
     </WidgetFrame>
   );
 }

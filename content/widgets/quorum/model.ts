@@ -1,20 +1,20 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
-const most = 7;
+const maxReplicas = 7;
 
 export const knobs = {
-  n: wholeKnob(3, 1, most),
+  n: wholeKnob(3, 1, maxReplicas),
   /** The write and read quorum sizes. `clampQuorums` caps them at N. */
-  w: wholeKnob(2, 1, most),
-  r: wholeKnob(1, 1, most),
+  w: wholeKnob(2, 1, maxReplicas),
+  r: wholeKnob(1, 1, maxReplicas),
   /** Downtime of each replica, in percent. */
   down: numberKnob(1, [0, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20]),
 };
 export type State = StateOf<typeof knobs>;
 
 /** Caps W and R at N. */
-export const within = (state: State): State => ({
+export const clampQuorums = (state: State): State => ({
   ...state,
   w: Math.min(state.w, state.n),
   r: Math.min(state.r, state.n),
@@ -29,21 +29,21 @@ export function subsets(n: number, size: number, from = 0): number[][] {
 }
 
 /** One possible read quorum, and how many of its replicas have the write. The first W replicas have it. */
-export interface Read {
-  answers: readonly number[];
-  seen: number;
+export interface ReadQuorum {
+  responders: readonly number[];
+  overlap: number;
 }
 
 /** All read quorums, starting with those that miss the write. */
-export const reads = ({ n, w, r }: Omit<State, 'down'>): Read[] =>
+export const readQuorums = ({ n, w, r }: Omit<State, 'down'>): ReadQuorum[] =>
   subsets(n, r)
-    .map((answers) => ({ answers, seen: answers.filter((replica) => replica < w).length }))
-    .sort((a, b) => a.seen - b.seen);
+    .map((responders) => ({ responders, overlap: responders.filter((replica) => replica < w).length }))
+    .sort((a, b) => a.overlap - b.overlap);
 
 /** The probability that at least `needed` of `n` replicas are up, assuming independent failures. */
-export function available(n: number, needed: number, away: number): number {
+export function quorumAvailability(n: number, needed: number, downtime: number): number {
   let sum = 0;
-  for (let up = needed; up <= n; up += 1) sum += choose(n, up) * (1 - away) ** up * away ** (n - up);
+  for (let up = needed; up <= n; up += 1) sum += choose(n, up) * (1 - downtime) ** up * downtime ** (n - up);
   return sum;
 }
 

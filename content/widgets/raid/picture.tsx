@@ -1,6 +1,6 @@
-import { diskCount, stripesOf, type Cell, type Stripe } from './layout.ts';
-import { fateOf, readingOf, type State } from './model.ts';
-import { nameOf } from './say.ts';
+import { diskCount, buildStripes, type Chunk, type Stripe } from './layout.ts';
+import { chunkStatus, planRead, type State } from './model.ts';
+import { chunkLabel } from './say.ts';
 import './widget.css';
 
 interface DisksProps {
@@ -32,8 +32,8 @@ export function Disks({ state, onPress, onRead }: DisksProps) {
           </tr>
         </thead>
         <tbody>
-          {stripesOf(state.level).map((stripe, index) => (
-            <Row key={index} stripe={stripe} state={state} onRead={onRead} />
+          {buildStripes(state.level).map((stripe, index) => (
+            <StripeRow key={index} stripe={stripe} state={state} onRead={onRead} />
           ))}
         </tbody>
       </table>
@@ -46,18 +46,26 @@ export function Disks({ state, onPress, onRead }: DisksProps) {
   );
 }
 
-function Row({ stripe, state, onRead }: { stripe: Stripe; state: State; onRead: (block: number) => void }) {
+function StripeRow({
+  stripe,
+  state,
+  onRead,
+}: {
+  stripe: Stripe;
+  state: State;
+  onRead: (block: number) => void;
+}) {
   return (
     <tr>
-      {stripe.map((cell) => (
+      {stripe.map((chunk) => (
         <td
-          key={cell.disk}
-          class={lookOf(cell, stripe, state)}
-          onClick={() => cell.kind === 'data' && onRead(cell.block)}
+          key={chunk.disk}
+          class={chunkClasses(chunk, stripe, state)}
+          onClick={() => chunk.kind === 'data' && onRead(chunk.block)}
         >
           <span>
-            {nameOf(cell)}
-            <span class="visually-hidden">{inWords[fateOf(stripe, cell.disk, state)]}</span>
+            {chunkLabel(chunk)}
+            <span class="visually-hidden">{statusLabels[chunkStatus(stripe, chunk.disk, state)]}</span>
           </span>
         </td>
       ))}
@@ -65,17 +73,19 @@ function Row({ stripe, state, onRead }: { stripe: Stripe; state: State; onRead: 
   );
 }
 
-const inWords = { there: '', rebuilt: ', can be rebuilt', lost: ', lost' };
+const statusLabels = { there: '', rebuilt: ', can be rebuilt', lost: ', lost' };
 
-function lookOf(cell: Cell, stripe: Stripe, state: State): string {
-  const { block, sources } = readingOf(state);
-  const isSource = sources.some((source) => source.disk === cell.disk && nameOf(source) === nameOf(cell));
-  const isAsked = cell.kind === 'data' && cell.block === block;
+function chunkClasses(chunk: Chunk, stripe: Stripe, state: State): string {
+  const { block, sources } = planRead(state);
+  const isSource = sources.some(
+    (source) => source.disk === chunk.disk && chunkLabel(source) === chunkLabel(chunk),
+  );
+  const isRequested = chunk.kind === 'data' && chunk.block === block;
   return [
-    `is-${cell.kind === 'data' ? 'data' : 'parity'}`,
-    `is-${fateOf(stripe, cell.disk, state)}`,
+    `is-${chunk.kind === 'data' ? 'data' : 'parity'}`,
+    `is-${chunkStatus(stripe, chunk.disk, state)}`,
     isSource ? 'is-source' : '',
-    isAsked ? 'is-asked' : '',
+    isRequested ? 'is-asked' : '',
   ]
     .filter((name) => name !== '')
     .join(' ');

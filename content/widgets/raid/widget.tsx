@@ -4,9 +4,17 @@ import { exact, rounded } from '../../../src/figures/parts/quantity.ts';
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { exposed, knobs, readingOf, roomOf, survivors, writesFor, type State } from './model.ts';
+import {
+  rebuildRisk,
+  knobs,
+  planRead,
+  capacity,
+  countSurvivable,
+  writePenalty,
+  type State,
+} from './model.ts';
 import { Disks } from './picture.tsx';
-import { blockCount, hours, sentence } from './say.ts';
+import { blockCount, formatRebuildTime, summarise } from './say.ts';
 
 const levels = [
   ['0', '0'],
@@ -17,41 +25,41 @@ const levels = [
 ] as const;
 
 /** RAID levels: which disk failures they survive, how degraded reads work, and how long a rebuild takes. */
-export function Raid(start: Start<typeof knobs>) {
-  const widget = useWidget('raid', knobs, start);
+export function Raid(props: Start<typeof knobs>) {
+  const widget = useWidget('raid', knobs, props);
   const { state, set } = widget;
   const { level, dead } = state;
-  const press = (disk: number) =>
+  const toggleDisk = (disk: number) =>
     set({ dead: dead.includes(disk) ? dead.filter((other) => other !== disk) : [...dead, disk] });
   const steps = evenly(1, blockCount(level), 1);
   return (
     <WidgetFrame of={widget}>
       <Choice label="RAID level" options={levels} value={level} onChange={(id) => set({ level: id })} />
-      <Disks state={state} onPress={press} onRead={(read) => set({ read })} />
+      <Disks state={state} onPress={toggleDisk} onRead={(read) => set({ read })} />
       <Knobs>
-        <Knob of={{ ...widget.bind('read'), steps, value: readingOf(state).block }} label="Block to read" />
+        <Knob of={{ ...widget.bind('read'), steps, value: planRead(state).block }} label="Block to read" />
         <Knob of={widget.bind('tb')} label="Disk size" print={(tb) => `${exact(tb)} TB`} />
         <Knob of={widget.bind('mbs')} label="Disk speed" print={(mb) => `${exact(mb)} MB/s`} />
       </Knobs>
-      <Numbers state={state} />
-      <Said>{sentence(state)}</Said>
+      <LevelStats state={state} />
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }
 
 /** The capacity, write penalty and fault tolerance of the level. */
-function Numbers({ state }: { state: State }) {
-  const { room, raw } = roomOf(state);
-  const { tb } = exposed(state);
-  const writes = writesFor(state.level);
-  const counts = [1, 2, 3].map((count) => ({ count, ...survivors(state.level, count) }));
+function LevelStats({ state }: { state: State }) {
+  const { usable, raw } = capacity(state);
+  const { tb } = rebuildRisk(state);
+  const writes = writePenalty(state.level);
+  const counts = [1, 2, 3].map((count) => ({ count, ...countSurvivable(state.level, count) }));
   return (
     <>
       <Readouts
         values={[
-          ['usable space', `${exact(room)} of ${exact(raw)} TB`],
+          ['usable space', `${exact(usable)} of ${exact(raw)} TB`],
           ['disk operations per small write', exact(writes)],
-          ['time to fill a new disk', hours(state)],
+          ['time to fill a new disk', formatRebuildTime(state)],
           ...(tb > 0 ? ([['to be read without an error', `${rounded(tb)} TB`]] as const) : []),
         ]}
       />

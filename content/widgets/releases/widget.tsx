@@ -6,60 +6,67 @@ import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx'
 import {
   blueGreen,
   canary,
-  installMin,
+  deployMin,
   knobs,
   rolling,
   type Release,
-  type Span,
+  type ServerSpan,
   type State,
 } from './model.ts';
 import '../../../src/figures/parts/plot.css';
 import './widget.css';
 
-const minutes = (value: number) => `${value}\u00a0min`;
-const requests = (value: number) => rounded(value < 10 ? Math.round(value) : value);
-const atWorst = ({ worst }: Release) =>
-  worst === 1 ? 'all requests' : `up to ${percent(worst)} of requests`;
-const wayBack = ({ backMin }: Release) => (backMin === 0 ? 'a few seconds' : minutes(backMin));
+const formatMinutes = (value: number) => `${value}\u00a0min`;
+const formatRequests = (value: number) => rounded(value < 10 ? Math.round(value) : value);
+const formatPeakShare = ({ peakShare }: Release) =>
+  peakShare === 1 ? 'all requests' : `up to ${percent(peakShare)} of requests`;
+const formatRollback = ({ rollbackMin }: Release) =>
+  rollbackMin === 0 ? 'a few seconds' : formatMinutes(rollbackMin);
 
 /** One faulty version under three deployment strategies: their impact, cost and rollback time. */
-export function Releases(start: Start<typeof knobs>) {
-  const widget = useWidget('releases', knobs, start);
+export function Releases(props: Start<typeof knobs>) {
+  const widget = useWidget('releases', knobs, props);
   const { state, bind } = widget;
-  const ways = [
+  const strategies = [
     ['Rolling upgrade', rolling(state)],
     ['Canary release', canary(state)],
     ['Blue-green deployment', blueGreen(state)],
   ] as const;
   const time: Axis = {
     name: 'minutes since the new version got its first request',
-    min: -installMin,
-    max: state.noticedMin + Math.max(...ways.map(([, { backMin }]) => backMin)) + installMin,
+    min: -deployMin,
+    max: state.noticedMin + Math.max(...strategies.map(([, { rollbackMin }]) => rollbackMin)) + deployMin,
   };
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('noticedMin')} label="Fault is noticed after" print={minutes} />
+        <Knob of={bind('noticedMin')} label="Fault is noticed after" print={formatMinutes} />
         <Knob of={bind('share')} label="Canary gets" print={(share) => percent(share / 100)} />
-        <Knob of={bind('watchMin')} label="Canary is watched for" print={minutes} />
+        <Knob of={bind('watchMin')} label="Canary is watched for" print={formatMinutes} />
       </Knobs>
       <div class="releases">
-        {ways.map(([name, release]) => (
-          <Way key={name} name={name} release={release} time={time} noticedMin={state.noticedMin} />
+        {strategies.map(([name, release]) => (
+          <StrategyTimeline
+            key={name}
+            name={name}
+            release={release}
+            time={time}
+            noticedMin={state.noticedMin}
+          />
         ))}
-        <Minutes time={time} />
+        <TimeAxis time={time} />
       </div>
       <p class="figure-key">
         Each row is a server. Thin: old version · thick: new version · outline: stands by · gap: being
         changed. Upright line: the fault is noticed. 1,000 requests a second; the new version fails 4 in
         1,000.
       </p>
-      <Said>{sentence(state)}</Said>
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }
 
-interface WayProps {
+interface StrategyTimelineProps {
   name: string;
   release: Release;
   time: Axis;
@@ -67,15 +74,15 @@ interface WayProps {
 }
 
 /** The figures for one strategy, above a timeline of its servers. */
-function Way({ name, release, time, noticedMin }: WayProps) {
+function StrategyTimeline({ name, release, time, noticedMin }: StrategyTimelineProps) {
   const rows = release.fleet.length;
   return (
     <div>
       <p class="releases-name">
         <strong>{name}</strong>
-        <span>{requests(release.failures)} failures</span>
-        <span>{atWorst(release)}</span>
-        <span>for {minutes(release.metMin)}</span>
+        <span>{formatRequests(release.failures)} failures</span>
+        <span>{formatPeakShare(release)}</span>
+        <span>for {formatMinutes(release.exposureMin)}</span>
         <span>{rows} servers</span>
       </p>
       <svg
@@ -86,7 +93,7 @@ function Way({ name, release, time, noticedMin }: WayProps) {
         aria-label={`${name}: what each of ${rows} servers does, minute by minute`}
       >
         {release.fleet.flatMap((spans, row) =>
-          spans.map((span) => <Cell key={`${row} ${span.from}`} span={span} row={row} time={time} />),
+          spans.map((span) => <SpanBar key={`${row} ${span.from}`} span={span} row={row} time={time} />),
         )}
         <path class="releases-noticed" d={`M${placeOn(time, noticedMin)} 0V${rows}`} />
       </svg>
@@ -96,15 +103,15 @@ function Way({ name, release, time, noticedMin }: WayProps) {
 
 const thickness = { old: 0.3, new: 0.8, idle: 0.5 };
 
-function Cell({ span: { from, to, does }, row, time }: { span: Span; row: number; time: Axis }) {
+function SpanBar({ span: { from, to, runs }, row, time }: { span: ServerSpan; row: number; time: Axis }) {
   const [left, right] = [placeOn(time, from), placeOn(time, Math.min(to, time.max))];
-  const height = thickness[does];
+  const height = thickness[runs];
   return (
-    <rect class={`is-${does}`} x={left} y={row + (1 - height) / 2} width={right - left} height={height} />
+    <rect class={`is-${runs}`} x={left} y={row + (1 - height) / 2} width={right - left} height={height} />
   );
 }
 
-function Minutes({ time }: { time: Axis }) {
+function TimeAxis({ time }: { time: Axis }) {
   return (
     <div class="releases-minutes" aria-hidden="true">
       {ticksOf(time).map((tick) => (
@@ -121,10 +128,11 @@ function Minutes({ time }: { time: Axis }) {
   );
 }
 
-function sentence(state: State): string {
+function summarise(state: State): string {
   const { noticedMin, watchMin } = state;
-  const [upgrade, bird, switched] = [rolling(state), canary(state), blueGreen(state)];
-  const begin = `The rolling upgrade makes ${requests(upgrade.failures)} requests fail, and going back takes ${wayBack(upgrade)}. With blue-green, ${requests(switched.failures)} fail, and going back takes ${wayBack(switched)}.`;
-  if (noticedMin <= watchMin) return `${begin} The canary stops at ${requests(bird.failures)}.`;
-  return `${begin} The canary was watched for only ${minutes(watchMin)}, so the other servers were already getting the new version: ${requests(bird.failures)} fail, and going back takes ${wayBack(bird)}.`;
+  const [upgrade, canaryRelease, blueGreenRelease] = [rolling(state), canary(state), blueGreen(state)];
+  const opening = `The rolling upgrade makes ${formatRequests(upgrade.failures)} requests fail, and going back takes ${formatRollback(upgrade)}. With blue-green, ${formatRequests(blueGreenRelease.failures)} fail, and going back takes ${formatRollback(blueGreenRelease)}.`;
+  if (noticedMin <= watchMin)
+    return `${opening} The canary stops at ${formatRequests(canaryRelease.failures)}.`;
+  return `${opening} The canary was watched for only ${formatMinutes(watchMin)}, so the other servers were already getting the new version: ${formatRequests(canaryRelease.failures)} fail, and going back takes ${formatRollback(canaryRelease)}.`;
 }

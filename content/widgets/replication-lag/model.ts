@@ -16,42 +16,42 @@ export const knobs = {
 };
 export type State = StateOf<typeof knobs>;
 
-export type Node = 'leader' | 'A' | 'B';
-export const countOfReads = 6;
+export type Replica = 'leader' | 'A' | 'B';
+export const readCount = 6;
 /** The time of the only write, in ms. All other times are relative to it. */
 export const writtenAt = 0;
 
 /** One read: when it was sent and completed, which node served it, and whether it saw the write. */
 export interface Read {
-  asked: number;
-  answered: number;
-  node: Node;
-  sees: boolean;
+  sentAt: number;
+  completedAt: number;
+  node: Replica;
+  seesWrite: boolean;
   /** A violation of read-your-writes or of monotonic reads. */
   anomaly?: 'own write missing' | 'gone again';
 }
 
 /** When the write reaches a node. */
-export const hasFrom = (node: Node, { lagAMs, lagBMs }: State): number =>
+export const replicatedAt = (node: Replica, { lagAMs, lagBMs }: State): number =>
   node === 'leader' ? 0 : node === 'A' ? lagAMs : lagBMs;
 
 /** Alternates between B and A. The sticky policy always uses B. */
-function nodeFor(turn: number, { policy }: State): Node {
+function routeRead(index: number, { policy }: State): Replica {
   if (policy === 'leader') return 'leader';
-  return policy === 'sticky' || turn % 2 === 0 ? 'B' : 'A';
+  return policy === 'sticky' || index % 2 === 0 ? 'B' : 'A';
 }
 
 /** A user's reads after a write. With a token, a read waits until its node has the write. */
-export function readsOf(state: State): Read[] {
+export function simulateReads(state: State): Read[] {
   let seen = false;
-  return Array.from({ length: countOfReads }, (_, turn): Read => {
-    const asked = (turn + 1) * state.everyMs;
-    const node = nodeFor(turn, state);
-    const has = hasFrom(node, state);
-    const answered = state.policy === 'token' ? Math.max(asked, has) : asked;
-    const sees = has <= answered;
-    const anomaly = sees ? undefined : seen ? 'gone again' : 'own write missing';
-    seen ||= sees;
-    return { asked, answered, node, sees, ...(anomaly && { anomaly }) };
+  return Array.from({ length: readCount }, (_, index): Read => {
+    const sentAt = (index + 1) * state.everyMs;
+    const node = routeRead(index, state);
+    const availableAt = replicatedAt(node, state);
+    const completedAt = state.policy === 'token' ? Math.max(sentAt, availableAt) : sentAt;
+    const seesWrite = availableAt <= completedAt;
+    const anomaly = seesWrite ? undefined : seen ? 'gone again' : 'own write missing';
+    seen ||= seesWrite;
+    return { sentAt, completedAt, node, seesWrite, ...(anomaly && { anomaly }) };
   });
 }

@@ -8,13 +8,13 @@ import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/wid
 import {
   capacity,
   endS,
-  history,
+  simulate,
   knobs,
-  limitS,
-  recovery,
+  timeoutS,
+  recoveryTime,
   spike,
-  whileFailing,
-  type Second,
+  amplifiedLoad,
+  type SecondStats,
   type State,
 } from './model.ts';
 
@@ -25,10 +25,10 @@ const guards = [
 ] as const;
 
 /** A ten-second load spike, and whether the system recovers while clients retry. */
-export function RetryStorm(start: Start<typeof knobs>) {
-  const widget = useWidget('retry-storm', knobs, start);
+export function RetryStorm(props: Start<typeof knobs>) {
+  const widget = useWidget('retry-storm', knobs, props);
   const { state, bind, set } = widget;
-  const seconds = useMemo(() => history(state), [state]);
+  const seconds = useMemo(() => simulate(state), [state]);
   return (
     <WidgetFrame of={widget}>
       <Choice
@@ -43,28 +43,28 @@ export function RetryStorm(start: Start<typeof knobs>) {
         <Knob
           of={bind('bound')}
           label="Queue limit"
-          print={(places) => (places === 0 ? 'none' : exact(places))}
+          print={(length) => (length === 0 ? 'none' : exact(length))}
         />
       </Knobs>
-      <Answers seconds={seconds} />
-      <Queue seconds={seconds} />
-      <Said>{sentence(state, recovery(state, seconds))}</Said>
+      <GoodputPlot seconds={seconds} />
+      <QueuePlot seconds={seconds} />
+      <Said>{summarise(state, recoveryTime(state, seconds))}</Said>
     </WidgetFrame>
   );
 }
 
-const clock: Axis = { name: 'seconds', min: 0, max: endS, ticks: [0, 15, 30, 60, 90, 120] };
-const pointsOf = (seconds: readonly Second[], of: (second: Second) => number): Point[] =>
+const timeAxis: Axis = { name: 'seconds', min: 0, max: endS, ticks: [0, 15, 30, 60, 90, 120] };
+const toPoints = (seconds: readonly SecondStats[], of: (second: SecondStats) => number): Point[] =>
   seconds.map((second, index) => [index + 0.5, of(second)]);
 
-function Answers({ seconds }: { seconds: readonly Second[] }) {
-  const sent = pointsOf(seconds, (second) => second.sent);
-  const most = Math.max(capacity * 1.4, ...sent.map(([, rate]) => rate));
-  const y: Axis = { name: 'requests a second', min: 0, max: roundUp(most), print: exact };
-  const inTime = pointsOf(seconds, (second) => second.inTime);
+function GoodputPlot({ seconds }: { seconds: readonly SecondStats[] }) {
+  const sent = toPoints(seconds, (second) => second.sent);
+  const max = Math.max(capacity * 1.4, ...sent.map(([, rate]) => rate));
+  const y: Axis = { name: 'requests a second', min: 0, max: roundUp(max), print: exact };
+  const inTime = toPoints(seconds, (second) => second.inTime);
   return (
     <Plot
-      x={clock}
+      x={timeAxis}
       y={y}
       height={12}
       says="Requests sent and answers in time, second by second"
@@ -104,14 +104,14 @@ function Answers({ seconds }: { seconds: readonly Second[] }) {
   );
 }
 
-function Queue({ seconds }: { seconds: readonly Second[] }) {
-  const waiting = pointsOf(seconds, ({ queue }) => queue);
-  const inTime = capacity * limitS;
-  const most = Math.max(inTime * 1.5, ...waiting.map(([, places]) => places));
+function QueuePlot({ seconds }: { seconds: readonly SecondStats[] }) {
+  const waiting = toPoints(seconds, ({ queue }) => queue);
+  const inTime = capacity * timeoutS;
+  const max = Math.max(inTime * 1.5, ...waiting.map(([, length]) => length));
   return (
     <Plot
-      x={clock}
-      y={{ name: 'requests in the queue', min: 0, max: roundUp(most), print: rounded }}
+      x={timeAxis}
+      y={{ name: 'requests in the queue', min: 0, max: roundUp(max), print: rounded }}
       height={7}
       says="Requests waiting in the queue"
       marks={[
@@ -121,8 +121,8 @@ function Queue({ seconds }: { seconds: readonly Second[] }) {
           y: inTime,
           hue: 'soft',
           dash: true,
-          name: most < 20 * inTime ? `above ${exact(inTime)}: too late` : undefined,
-          at: [endS, inTime + most * 0.09],
+          name: max < 20 * inTime ? `above ${exact(inTime)}: too late` : undefined,
+          at: [endS, inTime + max * 0.09],
           side: 'left',
         },
       ]}
@@ -130,17 +130,17 @@ function Queue({ seconds }: { seconds: readonly Second[] }) {
   );
 }
 
-function sentence(state: State, after: number): string {
+function summarise(state: State, recoveryS: number): string {
   const { load, tries, guard } = state;
-  const sent = exact(whileFailing(state));
+  const sent = exact(amplifiedLoad(state));
   const sum =
     guard === 'none'
       ? `${exact(load)} × ${tries} = ${sent} requests a second`
       : `${sent} requests a second, retries included,`;
-  if (after === Infinity) {
-    const much = whileFailing(state) > capacity ? 'more than' : 'all of';
-    return `It never recovers by itself. Nobody is answered in time, and ${sum} are ${much} the ${exact(capacity)} that the server can do.`;
+  if (recoveryS === Infinity) {
+    const comparison = amplifiedLoad(state) > capacity ? 'more than' : 'all of';
+    return `It never recovers by itself. Nobody is answered in time, and ${sum} are ${comparison} the ${exact(capacity)} that the server can do.`;
   }
-  if (after === 0) return 'As soon as the spike is over, every answer is in time again.';
-  return `${duration(after, 2)} after the spike, every answer is in time again.`;
+  if (recoveryS === 0) return 'As soon as the spike is over, every answer is in time again.';
+  return `${duration(recoveryS, 2)} after the spike, every answer is in time again.`;
 }

@@ -1,16 +1,16 @@
-import { blocksOf, columnOf, type State, type Value } from './model.ts';
+import { groupByBlock, encodeColumn, type State, type StoredValue } from './model.ts';
 import { columns, ticketsBy, type Column } from './tickets.ts';
 
-interface PictureProps {
+interface DiagramProps {
   state: State;
-  values: readonly Value[];
+  values: readonly StoredValue[];
 }
 
 /** The drawn tickets, visually grouped by block. */
-export function Table({ state, values }: PictureProps) {
+export function TicketTable({ state, values }: DiagramProps) {
   const tickets = ticketsBy(state.sort);
   const isRepeated = (row: number, column: Column) =>
-    isInRuns(column, state) && tickets[row]?.[column] === tickets[row - 1]?.[column];
+    isRunLengthEncoded(column, state) && tickets[row]?.[column] === tickets[row - 1]?.[column];
   return (
     <table class={`tickets by-${state.layout}`}>
       <caption class="visually-hidden">Tickets; what lies in one block stands together</caption>
@@ -29,7 +29,7 @@ export function Table({ state, values }: PictureProps) {
             {columns.map((column, index) => {
               const value = values[row * columns.length + index];
               return (
-                <td key={column} class={value && lookOf(value, state)}>
+                <td key={column} class={value && cellClasses(value, state)}>
                   {value?.exists && (isRepeated(row, column) ? '″' : ticket[column])}
                 </td>
               );
@@ -42,10 +42,10 @@ export function Table({ state, values }: PictureProps) {
 }
 
 /** The same values in disk order, block by block. */
-export function Disk({ state, values }: PictureProps) {
-  const blocks = blocksOf(values);
+export function DiskBlocks({ state, values }: DiagramProps) {
+  const blocks = groupByBlock(values);
   const numbers = blocks.map((_, block) => String(block + 1));
-  const met = numbers.filter((_, block) => blocks[block]?.some(({ use }) => use !== 'none'));
+  const touched = numbers.filter((_, block) => blocks[block]?.some(({ use }) => use !== 'none'));
   const names = state.layout === 'columns' ? columns : numbers;
   return (
     <>
@@ -53,12 +53,12 @@ export function Disk({ state, values }: PictureProps) {
       <div
         class="tickets-disk"
         role="img"
-        aria-label={`${blocks.length} blocks, of which are ${state.query === 'insert' ? 'written' : 'read'}: ${met.join(', ')}`}
+        aria-label={`${blocks.length} blocks, of which are ${state.query === 'insert' ? 'written' : 'read'}: ${touched.join(', ')}`}
       >
-        {blocks.map((inside, block) => (
+        {blocks.map((blockValues, block) => (
           <span key={block}>
-            {inside.map((value) => (
-              <i key={`${value.row}${value.column}`} class={lookOf(value, state)} />
+            {blockValues.map((value) => (
+              <i key={`${value.row}${value.column}`} class={cellClasses(value, state)} />
             ))}
           </span>
         ))}
@@ -72,17 +72,18 @@ export function Disk({ state, values }: PictureProps) {
         {state.query === 'insert'
           ? 'Dark: the new ticket · pale: in the same block, and written again with it.'
           : 'Dark: needed · pale: in the same block, and read for nothing · outlined: not read.'}
-        {columns.some((column) => isInRuns(column, state)) && ' ″: the same as above, and not stored again.'}
+        {columns.some((column) => isRunLengthEncoded(column, state)) &&
+          ' ″: the same as above, and not stored again.'}
       </p>
     </>
   );
 }
 
-const isInRuns = (column: Column, state: State): boolean =>
-  state.layout === 'columns' && columnOf(column, state).coding === 'runs';
+const isRunLengthEncoded = (column: Column, state: State): boolean =>
+  state.layout === 'columns' && encodeColumn(column, state).coding === 'runs';
 
-function lookOf({ exists, use }: Value, { query }: State): string {
+function cellClasses({ exists, use }: StoredValue, { query }: State): string {
   if (!exists) return 'is-empty';
   if (use === 'none') return 'is-unread';
-  return `${use === 'wanted' ? 'is-wanted' : 'is-along'}${query === 'insert' ? ' is-written' : ''}`;
+  return `${use === 'needed' ? 'is-wanted' : 'is-along'}${query === 'insert' ? ' is-written' : ''}`;
 }

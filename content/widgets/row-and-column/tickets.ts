@@ -4,9 +4,9 @@ export type Column = (typeof columns)[number];
 
 export type Ticket = Readonly<Record<Column, string>>;
 
-export type Sort = 'day' | 'city';
+export type SortOrder = 'day' | 'city';
 
-const written = `
+const ticketData = `
   1 1 Bern 12A 40 card Ada yes | 2 1 Oslo 3C 60 card Bo yes | 3 1 Bern 7B 40 cash Cy no
   4 2 Rome 1A 90 card Dee yes | 5 2 Bern 9D 40 card Eli yes | 6 2 Oslo 4C 60 gift Flo no
   7 3 Bern 2B 55 card Gus yes | 8 3 Bern 8A 40 card Hal yes | 9 3 Rome 5C 90 cash Ida yes
@@ -15,7 +15,7 @@ const written = `
   16 6 Rome 7D 90 card Pia no`;
 
 /** Fifteen tickets in order of sale, and one that is not yet inserted. */
-const all: readonly Ticket[] = written
+const allTickets: readonly Ticket[] = ticketData
   .split(/[|\n]/)
   .filter((line) => line.trim() !== '')
   .map((line) => {
@@ -24,8 +24,8 @@ const all: readonly Ticket[] = written
   });
 
 /** The index of the new ticket, which is last in either sort order. */
-export const newTicket = all.length - 1;
+export const newTicketIndex = allTickets.length - 1;
 
 /** The tickets sorted by day (the order of sale), or by city and then day. */
-export const ticketsBy = (sort: Sort): readonly Ticket[] =>
-  sort === 'day' ? all : all.toSorted((a, b) => a.city.localeCompare(b.city));
+export const ticketsBy = (sort: SortOrder): readonly Ticket[] =>
+  sort === 'day' ? allTickets : allTickets.toSorted((a, b) => a.city.localeCompare(b.city));

@@ -4,19 +4,19 @@ import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
-  bitsIn,
-  bytesFor,
-  columnOf,
-  distinctIn,
+  dictionaryBits,
+  queryBytes,
+  encodeColumn,
+  distinctValues,
   knobs,
-  runsIn,
-  touchedBy,
-  valuesOf,
+  expectedRuns,
+  touchedBlocks,
+  layOutValues,
   type State,
 } from './model.ts';
-import { Disk, Table } from './picture.tsx';
+import { DiskBlocks, TicketTable } from './picture.tsx';
 import { columns, type Column } from './tickets.ts';
-import { sentence } from './words.ts';
+import { summarise } from './words.ts';
 import './widget.css';
 
 const layouts = [
@@ -41,20 +41,20 @@ const sorts = [
 ] as const;
 
 /** Row and column storage of one table: which blocks a query reads, and how well a column compresses. */
-export function RowAndColumn(start: Start<typeof knobs>) {
-  const widget = useWidget('row-and-column', knobs, start);
+export function RowAndColumn(props: Start<typeof knobs>) {
+  const widget = useWidget('row-and-column', knobs, props);
   const { state, bind, set } = widget;
-  const values = valuesOf(state);
-  const { blocks, share } = touchedBy(values);
+  const values = layOutValues(state);
+  const { blocks, share } = touchedBlocks(values);
   return (
     <WidgetFrame of={widget}>
       <Choice label="Stored" options={layouts} value={state.layout} onChange={(layout) => set({ layout })} />
       <Choice label="Query" options={queries} value={state.query} onChange={(query) => set({ query })} />
       <div>
-        <Table state={state} values={values} />
-        <Disk state={state} values={values} />
+        <TicketTable state={state} values={values} />
+        <DiskBlocks state={state} values={values} />
       </div>
-      <Said>{sentence(state, values)}</Said>
+      <Said>{summarise(state, values)}</Said>
       <Knobs>
         <Knob of={bind('rows')} label="Tickets in the table" print={rounded} />
       </Knobs>
@@ -68,8 +68,8 @@ export function RowAndColumn(start: Start<typeof knobs>) {
             state.query === 'insert' ? 'share of them that is new' : 'share of them that is needed',
             percent(share),
           ],
-          [`with ${rounded(state.rows)} tickets, by rows`, bytes(bytesFor('rows', state))],
-          ['by columns', bytes(bytesFor('columns', state))],
+          [`with ${rounded(state.rows)} tickets, by rows`, bytes(queryBytes('rows', state))],
+          ['by columns', bytes(queryBytes('columns', state))],
         ]}
       />
       {state.layout === 'columns' && (
@@ -81,7 +81,7 @@ export function RowAndColumn(start: Start<typeof knobs>) {
             onChange={(coding) => set({ coding })}
           />
           <Choice label="Sorted by" options={sorts} value={state.sort} onChange={(sort) => set({ sort })} />
-          <Sizes state={state} />
+          <ColumnSizes state={state} />
         </>
       )}
     </WidgetFrame>
@@ -89,10 +89,10 @@ export function RowAndColumn(start: Start<typeof knobs>) {
 }
 
 /** The encoding and size of each column of the whole table. */
-function Sizes({ state }: { state: State }) {
-  const plain = columnOf('price', { ...state, coding: 'none' }).bytes;
-  const sizes = columns.map((column) => ({ column, ...columnOf(column, state) }));
-  const most = Math.max(plain, ...sizes.map((size) => size.bytes));
+function ColumnSizes({ state }: { state: State }) {
+  const plain = encodeColumn('price', { ...state, coding: 'none' }).bytes;
+  const sizes = columns.map((column) => ({ column, ...encodeColumn(column, state) }));
+  const max = Math.max(plain, ...sizes.map((size) => size.bytes));
   return (
     <div>
       <BarTable
@@ -100,22 +100,26 @@ function Sizes({ state }: { state: State }) {
         heads={['column', 'distinct values', 'stored as', 'size']}
         rows={sizes.map(({ column, coding, bytes: size }) => ({
           name: column,
-          cells: [exact(distinctIn(column, state.rows)), howWritten[coding](column, state), bytes(size)],
-          bars: [size > plain ? longer(size / most) : { share: size / most, hue: 'own' }],
+          cells: [
+            exact(distinctValues(column, state.rows)),
+            encodingLabels[coding](column, state),
+            bytes(size),
+          ],
+          bars: [size > plain ? oversizedBar(size / max) : { share: size / max, hue: 'own' }],
         }))}
       />
-      {most > plain && <p class="figure-key">Hatched: longer than without compression.</p>}
+      {max > plain && <p class="figure-key">Hatched: longer than without compression.</p>}
     </div>
   );
 }
 
-const longer = (share: number) => ({ share, hue: 'other', look: 'hatched' }) as const;
+const oversizedBar = (share: number) => ({ share, hue: 'other', look: 'hatched' }) as const;
 
-const howWritten = {
+const encodingLabels = {
   none: () => '8 bytes each',
   dictionary(column: Column, { rows }: State) {
-    const bits = bitsIn(column, rows);
+    const bits = dictionaryBits(column, rows);
     return `${bits} ${bits === 1 ? 'bit' : 'bits'} each`;
   },
-  runs: (column: Column, state: State) => `${rounded(runsIn(column, state), 3)} runs`,
+  runs: (column: Column, state: State) => `${rounded(expectedRuns(column, state), 3)} runs`,
 };

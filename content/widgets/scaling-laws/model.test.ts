@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ceilingOf, speedup, summitOf } from './model.ts';
-import { sentence } from './say.ts';
+import { amdahlLimit, speedup, optimalProcessors } from './model.ts';
+import { summarise } from './say.ts';
 
 test('the speedup approaches but never reaches 20 with 5 % serial work, and 2 with 50 %', () => {
   for (const [serial, ceiling] of [
@@ -9,7 +9,7 @@ test('the speedup approaches but never reaches 20 with 5 % serial work, and 2 wi
     [25, 4],
     [50, 2],
   ] as const) {
-    expect(ceilingOf({ serial })).toBe(ceiling);
+    expect(amdahlLimit({ serial })).toBe(ceiling);
     const far = speedup(100_000, { serial, crosstalk: 0 });
     expect(far).toBeLessThan(ceiling);
     expect(far).toBeCloseTo(ceiling, 1);
@@ -23,28 +23,28 @@ test('a speedup of 5.9 on 8 processors implies 5 % serial work, and a speedup of
 
 test('with 0.1 % crosstalk, the speedup peaks at 9 on 31 processors', () => {
   const law = { serial: 5, crosstalk: 0.1 };
-  expect(summitOf(law)).toBeCloseTo(30.8, 1);
+  expect(optimalProcessors(law)).toBeCloseTo(30.8, 1);
   expect(speedup(31, law)).toBeCloseTo(9, 1);
   const all = Array.from({ length: 256 }, (_, index) => speedup(index + 1, law));
-  expect(all.indexOf(Math.max(...all)) + 1).toBe(Math.round(summitOf(law)));
+  expect(all.indexOf(Math.max(...all)) + 1).toBe(Math.round(optimalProcessors(law)));
 });
 
 test('the speedup is 1 on one processor, and for fully serial work', () => {
   expect(speedup(1, { serial: 7, crosstalk: 1 })).toBe(1);
   expect(speedup(64, { serial: 100, crosstalk: 0 })).toBe(1);
-  expect(summitOf({ serial: 100, crosstalk: 1 })).toBe(1);
+  expect(optimalProcessors({ serial: 100, crosstalk: 1 })).toBe(1);
 });
 
 test('the reported speedup never exceeds the processor count, and the optimum is an integer', () => {
   for (const processors of [1, 2, 96, 128, 192, 256]) {
-    const said = sentence({ serial: 0, crosstalk: 0, processors });
-    expect(said).toContain(`the work of ${processors}, so 100`);
+    const summary = summarise({ serial: 0, crosstalk: 0, processors });
+    expect(summary).toContain(`the work of ${processors}, so 100`);
   }
   for (const crosstalk of [0.001, 0.1, 1]) {
     const law = { serial: 0, crosstalk };
     const all = Array.from({ length: 400 }, (_, index) => speedup(index + 1, law));
     const best = all.indexOf(Math.max(...all)) + 1;
-    expect(sentence({ ...law, processors: 256 })).toContain(
+    expect(summarise({ ...law, processors: 256 })).toContain(
       best > 256 ? `More than ${best}` : `The best number is ${best},`,
     );
   }

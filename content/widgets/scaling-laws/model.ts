@@ -31,9 +31,9 @@ export function speedup(count: number, { serial, crosstalk }: Omit<State, 'proce
 }
 
 /** Amdahl's limit on the speedup, 1/α. */
-export const ceilingOf = ({ serial }: Pick<State, 'serial'>): number =>
+export const amdahlLimit = ({ serial }: Pick<State, 'serial'>): number =>
   serial === 0 ? Infinity : 100 / serial;
 
 /** The processor count with the highest speedup, √((1 − α)/β), not rounded; `Infinity` without crosstalk. */
-export const summitOf = ({ serial, crosstalk }: Omit<State, 'processors'>): number =>
+export const optimalProcessors = ({ serial, crosstalk }: Omit<State, 'processors'>): number =>
   crosstalk === 0 ? Infinity : Math.max(1, Math.sqrt((1 - serial / 100) / (crosstalk / 100)));

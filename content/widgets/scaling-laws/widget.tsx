@@ -4,65 +4,72 @@ import { exact, percent, rounded } from '../../../src/figures/parts/quantity.ts'
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { ceilingOf, knobs, speedup, summitOf, type State } from './model.ts';
-import { sentence } from './say.ts';
+import { amdahlLimit, knobs, speedup, optimalProcessors, type State } from './model.ts';
+import { summarise } from './say.ts';
 
-const most = 256;
-const share = (value: number) => percent(value / 100);
+const maxProcessors = 256;
+const formatPercent = (value: number) => percent(value / 100);
 
 /** Speedup against processor count under Amdahl's law and the universal scalability law. */
-export function ScalingLaws(start: Start<typeof knobs>) {
-  const widget = useWidget('scaling-laws', knobs, start);
+export function ScalingLaws(props: Start<typeof knobs>) {
+  const widget = useWidget('scaling-laws', knobs, props);
   const { state, bind } = widget;
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('serial')} label="Serial share, α" print={share} />
-        <Knob of={bind('crosstalk')} label="Cost per pair, β" print={share} />
+        <Knob of={bind('serial')} label="Serial share, α" print={formatPercent} />
+        <Knob of={bind('crosstalk')} label="Cost per pair, β" print={formatPercent} />
         <Knob of={bind('processors')} label="Processors" />
       </Knobs>
-      <Curves state={state} />
-      <Said>{sentence(state)}</Said>
+      <SpeedupPlot state={state} />
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }
 
 const curve = (state: State): Point[] =>
   Array.from({ length: 128 }, (_, index) => {
-    const count = 1 + (index / 127) * (most - 1);
+    const count = 1 + (index / 127) * (maxProcessors - 1);
     return [count, speedup(count, state)];
   });
 
 /** The label goes below the dot, or beside it where it would otherwise cover the x-axis. */
-const sideOf = (height: number, place: number): 'below' | 'left' | 'right' =>
-  height > 0.15 ? 'below' : place > 0.7 ? 'left' : 'right';
+const labelSide = (height: number, position: number): 'below' | 'left' | 'right' =>
+  height > 0.15 ? 'below' : position > 0.7 ? 'left' : 'right';
 
-function Curves({ state }: { state: State }) {
-  const [ceiling, summit] = [ceilingOf(state), summitOf(state)];
+function SpeedupPlot({ state }: { state: State }) {
+  const [ceiling, optimum] = [amdahlLimit(state), optimalProcessors(state)];
   const amdahl = { ...state, crosstalk: 0 };
-  const highest = roundUp(Math.min(most, 1.15 * Math.min(ceiling, speedup(most, amdahl) * 1.3)));
-  const now = speedup(state.processors, state);
-  const x: Axis = { name: 'processors', min: 0, max: most, ticks: [1, 32, 64, 96, 128, 160, 192, 224, 256] };
-  const y: Axis = { name: 'speed-up', min: 0, max: highest };
+  const yMax = roundUp(
+    Math.min(maxProcessors, 1.15 * Math.min(ceiling, speedup(maxProcessors, amdahl) * 1.3)),
+  );
+  const current = speedup(state.processors, state);
+  const x: Axis = {
+    name: 'processors',
+    min: 0,
+    max: maxProcessors,
+    ticks: [1, 32, 64, 96, 128, 160, 192, 224, 256],
+  };
+  const y: Axis = { name: 'speed-up', min: 0, max: yMax };
   const marks: Mark[] = [
     {
       kind: 'line',
       points: [
         [0, 0],
-        [most, most],
+        [maxProcessors, maxProcessors],
       ],
       hue: 'soft',
       dash: true,
       name: 'ideal',
-      at: [highest * 0.82, highest * 0.82],
-      side: highest > 150 ? 'left' : 'right',
+      at: [yMax * 0.82, yMax * 0.82],
+      side: yMax > 150 ? 'left' : 'right',
     },
     {
       kind: 'rule',
       y: ceiling,
       hue: 'soft',
       name: `ceiling 1/α = ${rounded(ceiling, 3)}`,
-      at: [most, Math.min(ceiling + highest * 0.05, 1e9)],
+      at: [maxProcessors, Math.min(ceiling + yMax * 0.05, 1e9)],
       side: 'left',
     },
     ...(state.crosstalk > 0
@@ -73,7 +80,7 @@ function Curves({ state }: { state: State }) {
             hue: 'third',
             dash: true,
             name: 'Amdahl, β = 0',
-            at: [most, speedup(most, amdahl) - highest * 0.06],
+            at: [maxProcessors, speedup(maxProcessors, amdahl) - yMax * 0.06],
             side: 'left',
           } as const,
         ]
@@ -83,30 +90,30 @@ function Curves({ state }: { state: State }) {
       points: curve(state),
       hue: 'own',
       name: state.crosstalk > 0 ? 'Gunther' : 'Amdahl',
-      at: [most, speedup(most, state) + highest * (state.crosstalk > 0 ? 0.08 : -0.06)],
+      at: [maxProcessors, speedup(maxProcessors, state) + yMax * (state.crosstalk > 0 ? 0.08 : -0.06)],
       side: 'left',
     },
-    ...(summit <= most
+    ...(optimum <= maxProcessors
       ? [
           {
             kind: 'dot',
-            x: summit,
-            y: speedup(summit, state),
+            x: optimum,
+            y: speedup(optimum, state),
             hue: 'other',
             open: true,
-            name: `summit at ${exact(Math.round(summit))}`,
-            side: summit < most / 4 ? 'right' : 'above',
+            name: `summit at ${exact(Math.round(optimum))}`,
+            side: optimum < maxProcessors / 4 ? 'right' : 'above',
           } as const,
         ]
       : []),
     {
       kind: 'dot',
       x: state.processors,
-      y: now,
+      y: current,
       hue: 'own',
-      name: rounded(now, 3),
-      side: sideOf(now / highest, state.processors / most),
+      name: rounded(current, 3),
+      side: labelSide(current / yMax, state.processors / maxProcessors),
     },
   ];
-  return <Plot x={x} y={y} marks={marks} says={sentence(state)} height={16} />;
+  return <Plot x={x} y={y} marks={marks} says={summarise(state)} height={16} />;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { capacity, keylessWork, sentence } from './model.ts';
+import { capacity, keylessWorkShare, summarise } from './model.ts';
 
 test('the capacities match the output of the lesson’s program', () => {
   const rates = [10, 100, 1_000].map((machines) => Math.round(capacity({ keyless: 1, machines })));
@@ -7,7 +7,7 @@ test('the capacities match the output of the lesson’s program', () => {
 });
 
 test('of 100 queries on 100 nodes, the keyless one makes 100 lookups and the others 99 in total', () => {
-  expect(keylessWork({ keyless: 1, machines: 100 })).toBeCloseTo(100 / 199);
+  expect(keylessWorkShare({ keyless: 1, machines: 100 })).toBeCloseTo(100 / 199);
 });
 
 test('one keyless query in a thousand halves the throughput of a thousand nodes', () => {
@@ -17,6 +17,6 @@ test('one keyless query in a thousand halves the throughput of a thousand nodes'
 });
 
 test('the summary gives a limit only if there is one', () => {
-  expect(sentence({ keyless: 10, machines: 10 })).toContain('approaches 50,000.');
-  expect(sentence({ keyless: 0, machines: 1_000 })).toContain('twice as many');
+  expect(summarise({ keyless: 10, machines: 10 })).toContain('approaches 50,000.');
+  expect(summarise({ keyless: 0, machines: 1_000 })).toContain('twice as many');
 });

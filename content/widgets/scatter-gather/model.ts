@@ -10,20 +10,21 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** Queries per second. */
-const perMachine = 5_000;
+const nodeCapacity = 5_000;
 
 /** The mean number of nodes that a query goes to. */
-const asked = ({ keyless, machines }: State): number => 1 + (keyless / 100) * (machines - 1);
+const meanFanOut = ({ keyless, machines }: State): number => 1 + (keyless / 100) * (machines - 1);
 
 /** Total throughput, in queries per second. */
-export const capacity = (state: State): number => (state.machines * perMachine) / asked(state);
+export const capacity = (state: State): number => (state.machines * nodeCapacity) / meanFanOut(state);
 
 /** The share of all work that is caused by queries without a partition key. */
-export const keylessWork = (state: State): number => ((state.keyless / 100) * state.machines) / asked(state);
+export const keylessWorkShare = (state: State): number =>
+  ((state.keyless / 100) * state.machines) / meanFanOut(state);
 
-export function sentence(state: State): string {
+export function summarise(state: State): string {
   const done = `${rounded(state.machines)} machines answer ${rounded(capacity(state), 3)} queries a second.`;
   if (state.keyless === 0) return `${done} Twice the machines would answer twice as many.`;
-  const limit = rounded((100 * perMachine) / state.keyless, 3);
-  return `${done} Those without the key make ${percent(keylessWork(state))} of the work. With more and more machines, the rate approaches ${limit}.`;
+  const limit = rounded((100 * nodeCapacity) / state.keyless, 3);
+  return `${done} Those without the key make ${percent(keylessWorkShare(state))} of the work. With more and more machines, the rate approaches ${limit}.`;
 }

@@ -4,14 +4,14 @@ import { exact } from '../../../src/figures/parts/quantity.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { capacity, knobs, sentence } from './model.ts';
+import { capacity, knobs, summarise } from './model.ts';
 
 const curve = (keyless: number): Point[] =>
   evenly(0, 1_000, 10).map((machines) => [machines, capacity({ keyless, machines }) / 1e6]);
 
 /** How throughput scales with the number of nodes when some queries must go to all of them. */
-export function ScatterGather(start: Start<typeof knobs>) {
-  const widget = useWidget('scatter-gather', knobs, start);
+export function ScatterGather(props: Start<typeof knobs>) {
+  const widget = useWidget('scatter-gather', knobs, props);
   const { state, bind } = widget;
   return (
     <WidgetFrame of={widget}>
@@ -22,14 +22,14 @@ export function ScatterGather(start: Start<typeof knobs>) {
       <Plot
         x={{ name: 'machines', min: 0, max: 1_000, ticks: evenly(0, 1_000, 250), print: exact }}
         y={{ name: 'million queries a second', min: 0, max: 5 }}
-        says={sentence(state)}
+        says={summarise(state)}
         marks={[
           { kind: 'line', points: curve(0), hue: 'soft', dash: true, name: 'the data sheet', at: [820, 4.5] },
           { kind: 'line', points: curve(state.keyless), hue: 'own' },
           { kind: 'dot', x: state.machines, y: capacity(state) / 1e6, hue: 'own' },
         ]}
       />
-      <Said>{sentence(state)}</Said>
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }

@@ -1,6 +1,6 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import { reads } from '../quorum/model.ts';
+import { readQuorums } from '../quorum/model.ts';
 
 export const replicas = 3;
 
@@ -18,11 +18,11 @@ export type State = StateOf<typeof knobs>;
  * and exponential, and reads are instantaneous.
  */
 export function staleShare({ w, r, delayMs }: State, afterMs: number): number {
-  const all = reads({ n: replicas, w, r });
-  const missed = all.filter(({ seen }) => seen === 0).length / all.length;
+  const all = readQuorums({ n: replicas, w, r });
+  const missed = all.filter(({ overlap }) => overlap === 0).length / all.length;
   return missed * Math.exp((-r * afterMs) / delayMs);
 }
 
 /** Milliseconds after the acknowledgement until at most `share` of the reads are stale. */
-export const msUntil = (state: State, share: number): number =>
+export const timeToConsistency = (state: State, share: number): number =>
   Math.max(0, (state.delayMs / state.r) * Math.log(staleShare(state, 0) / share));

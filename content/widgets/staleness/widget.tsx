@@ -4,47 +4,47 @@ import { percent } from '../../../src/figures/parts/quantity.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { knobs, msUntil, replicas, staleShare, type State } from './model.ts';
+import { knobs, timeToConsistency, replicas, staleShare, type State } from './model.ts';
 
-const shownMs = 80;
-const ms = (value: number): string => `${Math.round(value)}\u00a0ms`;
-const curve = (state: State): Point[] => evenly(0, shownMs, 0.5).map((at) => [at, staleShare(state, at)]);
+const plotMs = 80;
+const formatMs = (value: number): string => `${Math.round(value)}\u00a0ms`;
+const curve = (state: State): Point[] => evenly(0, plotMs, 0.5).map((at) => [at, staleShare(state, at)]);
 
 /** How long reads can be stale after a write is acknowledged. */
-export function Staleness(start: Start<typeof knobs>) {
-  const widget = useWidget('staleness', knobs, start);
+export function Staleness(props: Start<typeof knobs>) {
+  const widget = useWidget('staleness', knobs, props);
   const { state, bind } = widget;
   return (
     <WidgetFrame of={widget}>
       <Knobs>
         <Knob of={bind('w')} label="A write waits for (W)" />
         <Knob of={bind('r')} label="A read waits for (R)" />
-        <Knob of={bind('delayMs')} label="Mean delay of a write" print={ms} />
+        <Knob of={bind('delayMs')} label="Mean delay of a write" print={formatMs} />
       </Knobs>
       <Plot
         x={{
           name: 'time since the confirmation',
           min: 0,
-          max: shownMs,
-          ticks: evenly(0, shownMs, 20),
-          print: ms,
+          max: plotMs,
+          ticks: evenly(0, plotMs, 20),
+          print: formatMs,
         }}
         y={{ name: 'stale reads', min: 0, max: 0.75, ticks: evenly(0, 0.75, 0.25), print: percent }}
-        says={sentence(state)}
+        says={summarise(state)}
         marks={[
           { kind: 'line', points: curve({ ...state, w: 1, r: 1 }), hue: 'soft', dash: true },
           { kind: 'line', points: curve(state), hue: 'own' },
         ]}
       />
       <p class="figure-key">Solid: your setting · dashed: W = 1 and R = 1. There are {replicas} replicas.</p>
-      <Said>{sentence(state)}</Said>
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }
 
-function sentence(state: State): string {
-  const atFirst = staleShare(state, 0);
-  return atFirst === 0
+function summarise(state: State): string {
+  const initialShare = staleShare(state, 0);
+  return initialShare === 0
     ? `No read after the confirmation is stale, because R + W = ${state.r + state.w} is more than N = ${replicas}.`
-    : `At the confirmation, ${percent(atFirst)} of reads are stale. After ${ms(msUntil(state, 0.001))} it is one in a thousand.`;
+    : `At the confirmation, ${percent(initialShare)} of reads are stale. After ${formatMs(timeToConsistency(state, 0.001))} it is one in a thousand.`;
 }

@@ -4,8 +4,8 @@ import { choiceKnob, numberKnob } from '../../../src/figures/parts/knobs.ts';
 /**
  * The absolute lifetime of a session, and the lifetime of a refresh token that is not renewed, in minutes.
  */
-export const sessionLife = 12 * 60;
-export const refreshLife = 30 * 24 * 60;
+export const sessionLifetime = 12 * 60;
+export const refreshLifetime = 30 * 24 * 60;
 
 export const knobs = {
   /** Minutes until the owner notices and logs out everywhere. */
@@ -21,7 +21,7 @@ export type State = StateOf<typeof knobs>;
 
 export type Credential = 'session' | 'access' | 'refresh';
 
-export interface Stay {
+export interface Exposure {
   /**
    * Minutes of access for the attacker in the worst case, where the credential is stolen just as it is
    * issued.
@@ -31,18 +31,23 @@ export interface Stay {
 }
 
 /** How long each stolen credential remains usable. */
-export function staysOf({ noticed, access, refresh, check }: State): Record<Credential, Stay> {
-  const revocable = (life: number): Stay =>
-    noticed <= life ? { minutes: noticed, end: 'revoked' } : { minutes: life, end: 'expired' };
+export function exposuresByCredential({
+  noticed,
+  access,
+  refresh,
+  check,
+}: State): Record<Credential, Exposure> {
+  const revocable = (lifetime: number): Exposure =>
+    noticed <= lifetime ? { minutes: noticed, end: 'revoked' } : { minutes: lifetime, end: 'expired' };
   // When its access token expires, the owner's client presents the same refresh token, which reveals the
   // reuse.
-  const reused = refresh === 'once' && access < Math.min(noticed, refreshLife);
-  const last: Stay = reused ? { minutes: access, end: 'reuse noticed' } : revocable(refreshLife);
+  const reused = refresh === 'once' && access < Math.min(noticed, refreshLifetime);
+  const last: Exposure = reused ? { minutes: access, end: 'reuse noticed' } : revocable(refreshLifetime);
   // The last access token outlives the refresh token, unless it is on the revocation list.
-  const outlives = check === 'list' && last.end !== 'expired' ? 0 : access;
+  const extraMinutes = check === 'list' && last.end !== 'expired' ? 0 : access;
   return {
-    session: revocable(sessionLife),
+    session: revocable(sessionLifetime),
     access: check === 'list' ? revocable(access) : { minutes: access, end: 'expired' },
-    refresh: { ...last, minutes: last.minutes + outlives },
+    refresh: { ...last, minutes: last.minutes + extraMinutes },
   };
 }

@@ -17,9 +17,9 @@ export const knobs = {
 };
 export type State = StateOf<typeof knobs>;
 
-export interface Event {
-  happened: number;
-  arrived: number;
+export interface ClickEvent {
+  eventTime: number;
+  arrivalTime: number;
 }
 
 /**
@@ -59,56 +59,56 @@ const clicks: readonly (readonly [happened: number, delay: number])[] = [
   [294, 2],
 ];
 
-export const events: readonly Event[] = clicks
-  .map(([happened, delay]) => ({ happened, arrived: happened + delay }))
-  .sort((a, b) => a.arrived - b.arrived);
+export const events: readonly ClickEvent[] = clicks
+  .map(([eventTime, delay]) => ({ eventTime, arrivalTime: eventTime + delay }))
+  .sort((a, b) => a.arrivalTime - b.arrivalTime);
 
 /** An event is counted on time, corrects a result that was already emitted, or is dropped. */
-export type Fate = 'counted' | 'corrects' | 'dropped';
+export type EventStatus = 'counted' | 'corrects' | 'dropped';
 
-export interface Window {
+export interface TumblingWindow {
   from: number;
-  fates: readonly Fate[];
+  statuses: readonly EventStatus[];
   /** When the watermark passed the end of the window; `undefined` while it is open. */
-  closed: number | undefined;
+  closedAt: number | undefined;
 }
 
-export interface Outcome {
-  seen: readonly (Event & { fate: Fate })[];
-  windows: readonly Window[];
+export interface Simulation {
+  processed: readonly (ClickEvent & { status: EventStatus })[];
+  windows: readonly TumblingWindow[];
   /** Each advance of the watermark: its processing time and the new value. */
-  watermark: readonly { since: number; stands: number }[];
+  watermark: readonly { advancedAt: number; value: number }[];
 }
 
 /** Processes the events that have arrived by `at`, in arrival order. */
-export function play({ wait, late, at }: State): Outcome {
-  const seen: (Event & { fate: Fate })[] = [];
-  const watermark = [{ since: 0, stands: -wait }];
-  for (const event of events.filter(({ arrived }) => arrived <= at)) {
-    const stands = watermark.at(-1)?.stands ?? -wait;
-    const end = (Math.floor(event.happened / windowS) + 1) * windowS;
-    const fate = stands < end ? 'counted' : stands < end + late ? 'corrects' : 'dropped';
-    seen.push({ ...event, fate });
-    if (event.happened - wait > stands)
-      watermark.push({ since: event.arrived, stands: event.happened - wait });
+export function simulate({ wait, late, at }: State): Simulation {
+  const processed: (ClickEvent & { status: EventStatus })[] = [];
+  const watermark = [{ advancedAt: 0, value: -wait }];
+  for (const event of events.filter(({ arrivalTime }) => arrivalTime <= at)) {
+    const value = watermark.at(-1)?.value ?? -wait;
+    const end = (Math.floor(event.eventTime / windowS) + 1) * windowS;
+    const status = value < end ? 'counted' : value < end + late ? 'corrects' : 'dropped';
+    processed.push({ ...event, status });
+    if (event.eventTime - wait > value)
+      watermark.push({ advancedAt: event.arrivalTime, value: event.eventTime - wait });
   }
-  const windows = Array.from({ length: endS / windowS }, (_, index): Window => {
+  const windows = Array.from({ length: endS / windowS }, (_, index): TumblingWindow => {
     const from = index * windowS;
     return {
       from,
-      fates: seen
-        .filter(({ happened }) => happened >= from && happened < from + windowS)
-        .map(({ fate }) => fate),
-      closed: watermark.find(({ stands }) => stands >= from + windowS)?.since,
+      statuses: processed
+        .filter(({ eventTime }) => eventTime >= from && eventTime < from + windowS)
+        .map(({ status }) => status),
+      closedAt: watermark.find(({ value }) => value >= from + windowS)?.advancedAt,
     };
   });
-  return { seen, windows, watermark };
+  return { processed, windows, watermark };
 }
 
 /** The mean delay from the end of a window to its result, over the closed windows. */
-export function delayOf(windows: readonly Window[]): number | undefined {
-  const delays = windows.flatMap(({ from, closed }) =>
-    closed === undefined ? [] : [closed - from - windowS],
+export function meanResultDelay(windows: readonly TumblingWindow[]): number | undefined {
+  const delays = windows.flatMap(({ from, closedAt }) =>
+    closedAt === undefined ? [] : [closedAt - from - windowS],
   );
   return delays.length > 0 ? delays.reduce((sum, delay) => sum + delay, 0) / delays.length : undefined;
 }

@@ -5,65 +5,83 @@ import { counted, duration } from '../../../src/figures/parts/quantity.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { delayOf, endS, knobs, play, windowS } from './model.ts';
-import type { Fate, Outcome, State, Window } from './model.ts';
+import { meanResultDelay, endS, knobs, simulate, windowS } from './model.ts';
+import type { EventStatus, Simulation, State, TumblingWindow } from './model.ts';
 
-const seconds = (value: number) => duration(value, 3);
+const formatSeconds = (value: number) => duration(value, 3);
 /** Formats a time as `12:01`, or as `12:01:05` if it has seconds. */
-const clock = (at: number) => {
+const formatClock = (at: number) => {
   const [minutes, rest] = [Math.floor(at / 60), at % 60];
-  const two = (value: number) => String(value).padStart(2, '0');
-  return `12:${two(minutes)}${rest ? `:${two(rest)}` : ''}`;
+  const pad = (value: number) => String(value).padStart(2, '0');
+  return `12:${pad(minutes)}${rest ? `:${pad(rest)}` : ''}`;
 };
 
 /**
  * Late and out-of-order clicks in one-minute windows: when each window closes, and which clicks are dropped.
  */
-export function StreamWindows(start: Start<typeof knobs>) {
-  const widget = useWidget('stream-windows', knobs, start);
+export function StreamWindows(props: Start<typeof knobs>) {
+  const widget = useWidget('stream-windows', knobs, props);
   const { state, bind } = widget;
-  const outcome = play(state);
+  const result = simulate(state);
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('wait')} label="The watermark waits for" print={seconds} />
-        <Knob of={bind('late')} label="Corrections for another" print={seconds} />
-        <Knob of={bind('at')} label="Now" print={clock} />
+        <Knob of={bind('wait')} label="The watermark waits for" print={formatSeconds} />
+        <Knob of={bind('late')} label="Corrections for another" print={formatSeconds} />
+        <Knob of={bind('at')} label="Now" print={formatClock} />
       </Knobs>
-      <Picture outcome={outcome} state={state} />
+      <Diagram result={result} state={state} />
       <BarTable
         caption="The windows, one for each minute"
         heads={['Clicks of', 'result at', 'count']}
-        rows={outcome.windows.map(rowOf)}
+        rows={result.windows.map(windowRow)}
       />
-      <Said>{sentence(outcome)}</Said>
+      <Said>{summarise(result)}</Said>
     </WidgetFrame>
   );
 }
 
 const minutes = Array.from({ length: endS / windowS + 1 }, (_, index) => index * windowS);
-const happened: Axis = { name: 'when the click happened', min: 0, max: endS, ticks: minutes, print: clock };
-const arrived: Axis = { name: 'when it arrived', min: 0, max: endS, ticks: minutes, print: clock };
+const eventTimeAxis: Axis = {
+  name: 'when the click happened',
+  min: 0,
+  max: endS,
+  ticks: minutes,
+  print: formatClock,
+};
+const arrivalTimeAxis: Axis = {
+  name: 'when it arrived',
+  min: 0,
+  max: endS,
+  ticks: minutes,
+  print: formatClock,
+};
 
-function Picture({ outcome: { seen, watermark }, state: { at } }: { outcome: Outcome; state: State }) {
-  const stairs = watermark.flatMap(({ since, stands }, index) => [
-    [stands, since] as const,
-    [stands, watermark[index + 1]?.since ?? at] as const,
+function Diagram({ result: { processed, watermark }, state: { at } }: { result: Simulation; state: State }) {
+  const watermarkSteps = watermark.flatMap(({ advancedAt, value }, index) => [
+    [value, advancedAt] as const,
+    [value, watermark[index + 1]?.advancedAt ?? at] as const,
   ]);
   const marks: Mark[] = [
     ...minutes.slice(1, -1).map((x): Mark => ({ kind: 'rule', x, hue: 'soft', dash: true })),
-    { kind: 'line', points: stairs.filter(([x]) => x >= 0), hue: 'ink' },
-    ...seen.map((event): Mark => ({
+    { kind: 'line', points: watermarkSteps.filter(([x]) => x >= 0), hue: 'ink' },
+    ...processed.map((event): Mark => ({
       kind: 'dot',
-      x: event.happened,
-      y: event.arrived,
-      hue: hues[event.fate],
-      open: event.fate === 'dropped',
+      x: event.eventTime,
+      y: event.arrivalTime,
+      hue: hues[event.status],
+      open: event.status === 'dropped',
     })),
   ];
   return (
     <div>
-      <Plot x={happened} y={arrived} marks={marks} says={told(seen)} height={17} />
+      <Plot
+        x={eventTimeAxis}
+        y={arrivalTimeAxis}
+        marks={marks}
+        says={describeEvents(processed)}
+        height={17}
+      />
       <p class="figure-key">
         Line: the watermark · disc: counted in time · green disc: corrects a result · ring: dropped. The
         higher a click is, the later it arrived.
@@ -73,47 +91,50 @@ function Picture({ outcome: { seen, watermark }, state: { at } }: { outcome: Out
 }
 
 const hues = { counted: 'own', corrects: 'third', dropped: 'other' } as const;
-const count = (fate: Fate, fates: readonly Fate[]) => fates.filter((one) => one === fate).length;
+const count = (status: EventStatus, statuses: readonly EventStatus[]) =>
+  statuses.filter((one) => one === status).length;
 
-function told(seen: Outcome['seen']): string {
-  const wrong = seen.filter(({ fate }) => fate !== 'counted');
+function describeEvents(processed: Simulation['processed']): string {
+  const lateEvents = processed.filter(({ status }) => status !== 'counted');
   return [
-    `${counted(seen.length, 'click')} arrived.`,
-    ...wrong.map(
+    `${counted(processed.length, 'click')} arrived.`,
+    ...lateEvents.map(
       (event) =>
-        `The one of ${clock(event.happened)} arrived at ${clock(event.arrived)} and ${event.fate === 'dropped' ? 'was dropped' : 'corrected a result'}.`,
+        `The one of ${formatClock(event.eventTime)} arrived at ${formatClock(event.arrivalTime)} and ${event.status === 'dropped' ? 'was dropped' : 'corrected a result'}.`,
     ),
   ].join(' ');
 }
 
-function rowOf({ from, fates, closed }: Window): BarRow {
-  const [inTime, corrects, dropped] = (['counted', 'corrects', 'dropped'] as const).map((fate) =>
-    count(fate, fates),
+function windowRow({ from, statuses, closedAt }: TumblingWindow): BarRow {
+  const [inTime, corrects, dropped] = (['counted', 'corrects', 'dropped'] as const).map((status) =>
+    count(status, statuses),
   ) as [number, number, number];
-  const most = 6;
+  const max = 6;
   return {
-    name: clock(from),
+    name: formatClock(from),
     cells: [
-      closed === undefined ? 'still open' : clock(closed),
+      closedAt === undefined ? 'still open' : formatClock(closedAt),
       `${inTime}${corrects ? `, then ${inTime + corrects}` : ''}${dropped ? `; ${dropped} dropped` : ''}`,
     ],
     bars: [
-      { share: inTime / most, hue: 'own' },
-      { share: corrects / most, hue: 'third' },
-      { share: dropped / most, hue: 'other', look: 'hatched' },
+      { share: inTime / max, hue: 'own' },
+      { share: corrects / max, hue: 'third' },
+      { share: dropped / max, hue: 'other', look: 'hatched' },
     ],
   };
 }
 
-function sentence({ seen, windows }: Outcome): string {
-  const fates = seen.map(({ fate }) => fate);
-  const [dropped, corrects] = [count('dropped', fates), count('corrects', fates)];
-  const delay = delayOf(windows);
+function summarise({ processed, windows }: Simulation): string {
+  const statuses = processed.map(({ status }) => status);
+  const [dropped, corrects] = [count('dropped', statuses), count('corrects', statuses)];
+  const delay = meanResultDelay(windows);
   if (delay === undefined) return 'No window has closed yet, so there is no result.';
-  const ready = `A result is there ${seconds(Math.round(delay))} after the end of its minute, on average`;
+  const ready = `A result is there ${formatSeconds(Math.round(delay))} after the end of its minute, on average`;
   const lost = dropped
-    ? `${dropped} of ${counted(seen.length, 'click')} came too late and ${dropped === 1 ? 'is' : 'are'} missing`
+    ? `${dropped} of ${counted(processed.length, 'click')} came too late and ${dropped === 1 ? 'is' : 'are'} missing`
     : 'no click is missing';
-  const mended = corrects ? ` ${counted(corrects, 'click')} corrected a result that was out already.` : '';
-  return `${ready}, and ${lost}.${mended}`;
+  const corrections = corrects
+    ? ` ${counted(corrects, 'click')} corrected a result that was out already.`
+    : '';
+  return `${ready}, and ${lost}.${corrections}`;
 }

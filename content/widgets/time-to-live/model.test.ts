@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../src/figures/parts/random.ts';
-import { herd, hitRatio, staleShare, uselessShare } from './model.ts';
+import { stampedeSize, hitRatio, staleShare, unchangedReloadShare } from './model.ts';
 
 test('ten reads per second with a TTL of one minute give a hit ratio of 99.8 %', () => {
   expect(hitRatio({ rate: 10, ttlS: 60 })).toBeCloseTo(0.998, 3);
@@ -13,37 +13,37 @@ test('with a TTL of one hour and a change every five minutes, the entry is stale
 });
 
 test('with a TTL of five minutes and hourly changes, 11 of 12 reloads are unnecessary', () => {
-  expect(uselessShare({ rate: 10, ttlS: 300, changeS: 3600 })).toBeCloseTo(11 / 12, 2);
+  expect(unchangedReloadShare({ rate: 10, ttlS: 300, changeS: 3600 })).toBeCloseTo(11 / 12, 2);
 });
 
 test('a stampede is the first read plus all reads during the load: 1,001 in 2 s at 500 per second', () => {
-  expect(herd({ rate: 500, loadS: 2 })).toBe(1001);
-  expect(herd({ rate: 10, loadS: 0.2 })).toBe(3);
-  expect(herd({ rate: 10, loadS: 0 })).toBe(1);
+  expect(stampedeSize({ rate: 500, loadS: 2 })).toBe(1001);
+  expect(stampedeSize({ rate: 10, loadS: 0.2 })).toBe(3);
+  expect(stampedeSize({ rate: 10, loadS: 0 })).toBe(1);
 });
 
 test('a rarely read entry has almost always changed by the next load', () => {
-  expect(uselessShare({ rate: 0.0001, ttlS: 60, changeS: 300 })).toBeCloseTo(0.024, 3);
+  expect(unchangedReloadShare({ rate: 0.0001, ttlS: 60, changeS: 300 })).toBeCloseTo(0.024, 3);
 });
 
 test('the formulas match a simulation of random reads and changes', () => {
   const random = seededRandom(11);
   const wait = (mean: number) => -mean * Math.log(1 - random());
   const [rate, ttlS, changeS] = [0.5, 8, 20];
-  let [now, change, loaded, loadedVersion, version] = [0, wait(changeS), -Infinity, 0, 0];
-  let [reads, hits, stale, useless] = [0, 0, 0, 0];
+  let [now, overrides, loaded, loadedVersion, version] = [0, wait(changeS), -Infinity, 0, 0];
+  let [reads, hits, stale, unchanged] = [0, 0, 0, 0];
   for (; reads < 500_000; reads += 1) {
     now += wait(1 / rate);
-    for (; change < now; change += wait(changeS)) version += 1;
+    for (; overrides < now; overrides += wait(changeS)) version += 1;
     if (now - loaded < ttlS) {
       hits += 1;
       if (loadedVersion !== version) stale += 1;
     } else {
-      if (loadedVersion === version) useless += 1;
+      if (loadedVersion === version) unchanged += 1;
       [loaded, loadedVersion] = [now, version];
     }
   }
   expect(hits / reads).toBeCloseTo(hitRatio({ rate, ttlS }), 2);
   expect(stale / hits).toBeCloseTo(staleShare({ ttlS, changeS }), 2);
-  expect(useless / (reads - hits)).toBeCloseTo(uselessShare({ rate, ttlS, changeS }), 2);
+  expect(unchanged / (reads - hits)).toBeCloseTo(unchangedReloadShare({ rate, ttlS, changeS }), 2);
 });

@@ -4,47 +4,47 @@ import { duration, percent, rounded } from '../../../src/figures/parts/quantity.
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { herd, hitRatio, knobs, staleShare, uselessShare, type State } from './model.ts';
+import { stampedeSize, hitRatio, knobs, staleShare, unchangedReloadShare, type State } from './model.ts';
 
-const time = (value: number) => (value === 0 ? 'none' : duration(value, 2));
-const often = (rate: number) => (rate >= 1 ? `${rounded(rate)}/s` : `1 per ${duration(1 / rate, 2)}`);
+const formatTime = (value: number) => (value === 0 ? 'none' : duration(value, 2));
+const formatRate = (rate: number) => (rate >= 1 ? `${rounded(rate)}/s` : `1 per ${duration(1 / rate, 2)}`);
 
 /** The effect of the TTL on the hit ratio and the share of stale reads. */
-export function TimeToLive(start: Start<typeof knobs>) {
-  const widget = useWidget('time-to-live', knobs, start);
+export function TimeToLive(props: Start<typeof knobs>) {
+  const widget = useWidget('time-to-live', knobs, props);
   const { state, bind } = widget;
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={bind('rate')} label="Reads of the entry" print={often} />
-        <Knob of={bind('ttlS')} label="Time to live" print={time} />
-        <Knob of={bind('changeS')} label="Original changes every" print={time} />
-        <Knob of={bind('loadS')} label="Time to reload" print={time} />
+        <Knob of={bind('rate')} label="Reads of the entry" print={formatRate} />
+        <Knob of={bind('ttlS')} label="Time to live" print={formatTime} />
+        <Knob of={bind('changeS')} label="Original changes every" print={formatTime} />
+        <Knob of={bind('loadS')} label="Time to reload" print={formatTime} />
       </Knobs>
-      <Lines state={state} />
-      <Said>{sentence(state)}</Said>
+      <TtlPlot state={state} />
+      <Said>{summarise(state)}</Said>
     </WidgetFrame>
   );
 }
 
 const [shortest, longest] = [0.1, 86_400];
 /** The height of a label with its padding, as a fraction of the plot's height. */
-const lineOfText = 0.1;
+const labelHeight = 0.1;
 const curve = (of: (ttlS: number) => number): Point[] =>
   Array.from({ length: 100 }, (_, index) => {
     const ttlS = shortest * (longest / shortest) ** (index / 99);
     return [ttlS, of(ttlS)];
   });
 
-function Lines({ state }: { state: State }) {
+function TtlPlot({ state }: { state: State }) {
   const { rate, changeS, ttlS } = state;
-  const hits = (of: number) => hitRatio({ rate, ttlS: of });
-  const stale = (of: number) => staleShare({ changeS, ttlS: of });
+  const hits = (ttl: number) => hitRatio({ rate, ttlS: ttl });
+  const stale = (ttl: number) => staleShare({ changeS, ttlS: ttl });
   // Keeps the two labels a line apart when the dots meet.
   const [low = 0, high = 0] = [hits(ttlS), stale(ttlS)].sort((a, b) => a - b);
-  const lower = Math.max(0, Math.min(low, high - lineOfText));
+  const lower = Math.max(0, Math.min(low, high - labelHeight));
   // The upper label goes above its curve, which is flat near 100 % and would cross it.
-  const upper = Math.max(high, lower + lineOfText) + lineOfText / 2;
+  const upper = Math.max(high, lower + labelHeight) + labelHeight / 2;
   const isHitAbove = hits(ttlS) >= stale(ttlS);
   const side = ttlS > 60 ? 'left' : 'right';
   const x: Axis = {
@@ -58,7 +58,7 @@ function Lines({ state }: { state: State }) {
   const y: Axis = {
     name: 'share of reads',
     min: 0,
-    max: 1 + lineOfText,
+    max: 1 + labelHeight,
     print: percent,
     ticks: [0, 0.25, 0.5, 0.75, 1],
   };
@@ -66,7 +66,7 @@ function Lines({ state }: { state: State }) {
     <Plot
       x={x}
       y={y}
-      says={sentence(state)}
+      says={summarise(state)}
       marks={[
         { kind: 'rule', x: ttlS, hue: 'soft', dash: true },
         {
@@ -93,14 +93,14 @@ function Lines({ state }: { state: State }) {
   );
 }
 
-function sentence(state: State): string {
+function summarise(state: State): string {
   const { ttlS, loadS } = state;
-  const useless = percent(uselessShare(state));
+  const unchanged = percent(unchangedReloadShare(state));
   if (ttlS === 0)
-    return `Nothing is kept, so every read loads the value, and ${useless} of the loads find it unchanged.`;
-  const hits = `${percent(hitRatio(state))} of reads are hits, and ${percent(staleShare(state))} of the hits are out of date, by ${time(ttlS + loadS)} at most.`;
-  const loads = `${useless} of reloads fetch a value that has not changed.`;
-  return herd(state) < 1.5
+    return `Nothing is kept, so every read loads the value, and ${unchanged} of the loads find it unchanged.`;
+  const hits = `${percent(hitRatio(state))} of reads are hits, and ${percent(staleShare(state))} of the hits are out of date, by ${formatTime(ttlS + loadS)} at most.`;
+  const loads = `${unchanged} of reloads fetch a value that has not changed.`;
+  return stampedeSize(state) < 1.5
     ? `${hits} ${loads}`
-    : `${hits} ${loads} Whenever the entry expires, ${rounded(herd(state))} reads on average reload it at the same time, unless they wait for the first one.`;
+    : `${hits} ${loads} Whenever the entry expires, ${rounded(stampedeSize(state))} reads on average reload it at the same time, unless they wait for the first one.`;
 }

@@ -12,120 +12,122 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 export type Participant = 'stock' | 'payments';
-export type Node = 'coordinator' | Participant;
-export type Outcome = 'commit' | 'abort';
+export type NodeName = 'coordinator' | Participant;
+export type Decision = 'commit' | 'abort';
 export const participants: readonly Participant[] = ['stock', 'payments'];
 
 /** In ms. */
-export const times = { end: 800, restart: 400, write: 20, timeout: 300, stock: 40, payments: 60 };
+export const timing = { end: 800, restart: 400, write: 20, timeout: 300, stock: 40, payments: 60 };
 
 export interface Message {
-  from: Node;
-  to: Node;
-  says: 'prepare' | 'yes' | 'ask' | Outcome;
-  sent: number;
-  arrives: number;
+  from: NodeName;
+  to: NodeName;
+  type: 'prepare' | 'yes' | 'ask' | Decision;
+  sentAt: number;
+  arrivesAt: number;
   lost: boolean;
 }
 
-export interface Held {
+export interface ParticipantState {
   /** When its rows were locked and unlocked. Without `to`, they are still locked. */
-  from?: number;
-  to?: number;
+  lockedAt?: number;
+  unlockedAt?: number;
   /** When it logged its yes vote. From then on, it cannot decide alone. */
-  prepared?: number;
-  outcome?: Outcome;
+  preparedAt?: number;
+  outcome?: Decision;
 }
 
-export interface Run {
+export interface Simulation {
   messages: Message[];
-  held: Record<Participant, Held>;
+  participantStates: Record<Participant, ParticipantState>;
   /** The decision in the coordinator's log, and when it was written. */
-  decision?: { is: Outcome; at: number };
+  decision?: { outcome: Decision; at: number };
 }
 
 /** Simulates two-phase commit with presumed abort, message by message, with at most one crash. */
-export function run({ who, atMs: crash, back }: State): Run {
-  const result: Run = { messages: [], held: { stock: {}, payments: {} } };
-  const { messages, held } = result;
-  const isBack = back === 'yes' ? crash + times.restart : Infinity;
-  const events: { at: number; act: () => void }[] = [];
-  const at = (time: number, act: () => void) => events.push({ at: time, act });
+export function simulate({ who, atMs: crash, back }: State): Simulation {
+  const result: Simulation = { messages: [], participantStates: { stock: {}, payments: {} } };
+  const { messages, participantStates } = result;
+  const restartAt = back === 'yes' ? crash + timing.restart : Infinity;
+  const events: { at: number; action: () => void }[] = [];
+  const schedule = (time: number, action: () => void) => events.push({ at: time, action });
   /** Schedules work that `node` starts now and finishes at `time`, unless it crashes in between. */
-  const work = (node: Node, now: number, time: number, act: () => void) => {
-    if (who !== node || crash <= now || crash > time) at(time, act);
+  const work = (node: NodeName, now: number, time: number, action: () => void) => {
+    if (who !== node || crash <= now || crash > time) schedule(time, action);
   };
 
-  const send = (from: Node, to: Node, says: Message['says'], sent: number) => {
-    const arrives = sent + times[from === 'coordinator' ? (to as Participant) : from];
-    const lost = who === to && arrives >= crash && arrives < isBack;
-    messages.push({ from, to, says, sent, arrives, lost });
+  const send = (from: NodeName, to: NodeName, type: Message['type'], sentAt: number) => {
+    const arrivesAt = sentAt + timing[from === 'coordinator' ? (to as Participant) : from];
+    const lost = who === to && arrivesAt >= crash && arrivesAt < restartAt;
+    messages.push({ from, to, type, sentAt, arrivesAt, lost });
     if (!lost)
-      at(arrives, () =>
-        to === 'coordinator' ? hear(from as Participant, says, arrives) : obey(to, says, arrives),
+      schedule(arrivesAt, () =>
+        to === 'coordinator'
+          ? coordinatorReceive(from as Participant, type, arrivesAt)
+          : participantReceive(to, type, arrivesAt),
       );
   };
 
   const votes = new Set<Participant>();
-  const hear = (from: Participant, says: Message['says'], now: number) => {
-    if (says === 'ask') {
-      if (result.decision) send('coordinator', from, result.decision.is, now);
+  const coordinatorReceive = (from: Participant, type: Message['type'], now: number) => {
+    if (type === 'ask') {
+      if (result.decision) send('coordinator', from, result.decision.outcome, now);
       return;
     }
     votes.add(from);
     if (votes.size === participants.length) decide('commit', now);
   };
-  const decide = (is: Outcome, now: number) => {
+  const decide = (outcome: Decision, now: number) => {
     if (result.decision) return;
-    const written = now + times.write;
+    const written = now + timing.write;
     work('coordinator', now, written, () => {
-      result.decision = { is, at: written };
-      announce(is, written);
+      result.decision = { outcome, at: written };
+      broadcast(outcome, written);
     });
   };
   /** Notifies the participants one at a time, so that a crash can happen in between. */
-  const announce = (is: Outcome, now: number) => {
-    send('coordinator', 'stock', is, now);
-    work('coordinator', now, now + 20, () => send('coordinator', 'payments', is, now + 20));
+  const broadcast = (outcome: Decision, now: number) => {
+    send('coordinator', 'stock', outcome, now);
+    work('coordinator', now, now + 20, () => send('coordinator', 'payments', outcome, now + 20));
   };
 
-  const obey = (node: Participant, says: Message['says'], now: number) => {
-    const mine = held[node];
-    if (says === 'prepare') {
-      mine.from = now;
-      work(node, now, now + times.write, () => {
-        mine.prepared = now + times.write;
-        send(node, 'coordinator', 'yes', mine.prepared);
+  const participantReceive = (node: Participant, type: Message['type'], now: number) => {
+    const participant = participantStates[node];
+    if (type === 'prepare') {
+      participant.lockedAt = now;
+      work(node, now, now + timing.write, () => {
+        participant.preparedAt = now + timing.write;
+        send(node, 'coordinator', 'yes', participant.preparedAt);
       });
-    } else if (mine.outcome === undefined && (says === 'commit' || says === 'abort')) {
-      mine.outcome = says;
-      if (mine.from !== undefined) mine.to = now;
+    } else if (participant.outcome === undefined && (type === 'commit' || type === 'abort')) {
+      participant.outcome = type;
+      if (participant.lockedAt !== undefined) participant.unlockedAt = now;
     }
   };
 
   for (const node of participants) send('coordinator', node, 'prepare', 0);
-  work('coordinator', 0, times.timeout, () => decide('abort', times.timeout));
+  work('coordinator', 0, timing.timeout, () => decide('abort', timing.timeout));
   if (who === 'payments') {
-    at(crash, () => {
-      const mine = held.payments;
-      if (mine.prepared !== undefined) return; // the vote and its locks survive in the log
-      mine.outcome = 'abort';
-      if (mine.from !== undefined) mine.to = crash;
+    schedule(crash, () => {
+      const participant = participantStates.payments;
+      if (participant.preparedAt !== undefined) return; // the vote and its locks survive in the log
+      participant.outcome = 'abort';
+      if (participant.lockedAt !== undefined) participant.unlockedAt = crash;
     });
-    at(isBack, () => {
-      if (held.payments.outcome === undefined) send('payments', 'coordinator', 'ask', isBack);
+    schedule(restartAt, () => {
+      if (participantStates.payments.outcome === undefined) send('payments', 'coordinator', 'ask', restartAt);
     });
   }
   if (who === 'coordinator')
-    at(isBack, () => {
-      result.decision ??= { is: 'abort', at: isBack };
-      announce(result.decision.is, isBack);
+    schedule(restartAt, () => {
+      result.decision ??= { outcome: 'abort', at: restartAt };
+      broadcast(result.decision.outcome, restartAt);
     });
 
   for (;;) {
     events.sort((a, b) => a.at - b.at);
     const next = events.shift();
-    if (!next || next.at > times.end) return result;
-    next.act();
+    if (!next || next.at > timing.end) return result;
+    next.action();
   }
 }

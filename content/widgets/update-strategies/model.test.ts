@@ -1,49 +1,49 @@
 import { expect, test } from 'vitest';
-import { knobs, play, type State } from './model.ts';
-import { plots, type Story, type Strategy } from './stories.ts';
+import { knobs, simulate, type State } from './model.ts';
+import { scenarios, type ScenarioName, type Strategy } from './stories.ts';
 
-const wrongs = (strategy: Strategy, story: Story) =>
-  play({ strategy, story }).flatMap(({ wrong = [] }) => wrong);
-const last = (strategy: Strategy, story: Story) => play({ strategy, story }).at(-1)?.after;
+const anomalies = (strategy: Strategy, story: ScenarioName) =>
+  simulate({ strategy, story }).flatMap(({ anomaly = [] }) => anomaly);
+const last = (strategy: Strategy, story: ScenarioName) => simulate({ strategy, story }).at(-1)?.after;
 
 test('a reader that loads before a write and fills the cache after it leaves a stale price', () => {
   expect(last('aside', 'race')).toMatchObject({ cache: 10, store: 12 });
-  expect(wrongs('aside', 'race')).toEqual(['The reader gets 10, but the database has 12.']);
+  expect(anomalies('aside', 'race')).toEqual(['The reader gets 10, but the database has 12.']);
 });
 
 test('two writers that update the cache in reverse order leave a stale price', () => {
   expect(last('aside-set', 'race')).toMatchObject({ cache: 12, store: 14 });
-  expect(wrongs('aside-set', 'race')).toHaveLength(1);
+  expect(anomalies('aside-set', 'race')).toHaveLength(1);
 });
 
 test('write-through keeps cache and database consistent, and a cache crash loses nothing', () => {
   for (const story of ['write', 'race', 'crash'] as const) {
-    expect(wrongs('through', story), story).toEqual([]);
+    expect(anomalies('through', story), story).toEqual([]);
     const { cache, store } = last('through', story) ?? {};
     expect(cache).toBe(store);
   }
 });
 
 test('write-behind loses an acknowledged write if the cache crashes before flushing', () => {
-  expect(wrongs('behind', 'crash')).toEqual(['The clerk was told that 12 is saved, but it is lost.']);
+  expect(anomalies('behind', 'crash')).toEqual(['The clerk was told that 12 is saved, but it is lost.']);
   expect(last('behind', 'crash')?.store).toBe(10);
-  expect(wrongs('behind', 'write')).toHaveLength(1);
+  expect(anomalies('behind', 'write')).toHaveLength(1);
 });
 
 test('a writer that crashes between database and cache leaves a stale price, with either delete or set', () => {
   for (const strategy of ['aside', 'aside-set'] as const)
-    expect(wrongs(strategy, 'crash'), strategy).toHaveLength(1);
+    expect(anomalies(strategy, 'crash'), strategy).toHaveLength(1);
 });
 
 test('an entry that is refreshed during a write stays stale until the next refresh', () => {
   expect(last('ahead', 'race')).toMatchObject({ cache: 10, store: 12 });
-  expect(wrongs('ahead', 'race')).toHaveLength(1);
+  expect(anomalies('ahead', 'race')).toHaveLength(1);
 });
 
 test('every scenario fits within the range of the step knob', () => {
-  for (const strategy of Object.keys(plots) as Strategy[])
+  for (const strategy of Object.keys(scenarios) as Strategy[])
     for (const story of ['write', 'race', 'crash'] as const) {
-      const state: State = { strategy, story, at: play({ strategy, story }).length };
+      const state: State = { strategy, story, at: simulate({ strategy, story }).length };
       expect(knobs.at.holds(state.at), `${strategy} ${story}`).toBe(true);
     }
 });

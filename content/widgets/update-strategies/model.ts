@@ -1,139 +1,143 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import { plots, type Act, type Story, type Strategy, type Who } from './stories.ts';
+import { scenarios, type Action, type ScenarioName, type Strategy, type Actor } from './stories.ts';
 
 export const knobs = {
   strategy: choiceKnob<Strategy>('aside', ['aside', 'aside-set', 'through', 'behind', 'ahead']),
-  story: choiceKnob<Story>('write', ['write', 'race', 'crash']),
+  story: choiceKnob<ScenarioName>('write', ['write', 'race', 'crash']),
   /** The number of steps done. */
   at: wholeKnob(0, 0, 7),
 };
 export type State = StateOf<typeof knobs>;
 
 /** The prices in the cache and the database after a step. */
-export interface World {
+export interface StoreState {
   cache: number | undefined;
   store: number;
   /** Whether the cache has a price that is not yet in the database. */
-  isAhead: boolean;
+  isDirty: boolean;
   /** The last price that was acknowledged to a writer. */
-  promised: number;
+  acknowledged: number;
 }
 
-export type Column = Who | 'store';
+export type Participant = Actor | 'store';
 
 /** One executed step, and the state after it. */
 export interface Step {
-  from: Column;
-  to: Column;
+  from: Participant;
+  to: Participant;
   /** The text on the arrow. */
   label: string;
   /** A sentence that describes the anomaly, if there is one. */
-  wrong?: string;
-  after: World;
+  anomaly?: string;
+  after: StoreState;
 }
 
-export const before = (isCached: boolean): World => ({
+export const initialState = (isCached: boolean): StoreState => ({
   cache: isCached ? 10 : undefined,
   store: 10,
-  isAhead: false,
-  promised: 10,
+  isDirty: false,
+  acknowledged: 10,
 });
 
 /** Runs a scenario. Anomalies are detected from the state, not scripted. */
-export function play({ strategy, story }: Pick<State, 'strategy' | 'story'>): Step[] {
-  const { acts, isCached } = plots[strategy][story];
-  let world = before(isCached);
-  const hands = new Map<Who, number>();
+export function simulate({ strategy, story }: Pick<State, 'strategy' | 'story'>): Step[] {
+  const { actions, isCached } = scenarios[strategy][story];
+  let current = initialState(isCached);
+  const loadedValues = new Map<Actor, number>();
   let pending: number | undefined; // the latest price written, not yet acknowledged
-  return acts.map((act) => {
-    const { step, next } = perform(act, world, hands, strategy);
-    if (act.does === 'write' || act.does === 'set') pending = act.value;
-    const promised = act.does === 'told' ? (pending ?? next.promised) : next.promised;
-    world = { ...next, promised };
-    return { ...step, after: world };
+  return actions.map((action) => {
+    const { step, next } = applyAction(action, current, loadedValues, strategy);
+    if (action.kind === 'write' || action.kind === 'set') pending = action.value;
+    const acknowledged = action.kind === 'ack' ? (pending ?? next.acknowledged) : next.acknowledged;
+    current = { ...next, acknowledged };
+    return { ...step, after: current };
   });
 }
 
-type Told = Omit<Step, 'after'>;
+type StepMessage = Omit<Step, 'after'>;
 
-function perform(
-  act: Act,
-  world: World,
-  hands: Map<Who, number>,
+function applyAction(
+  action: Action,
+  current: StoreState,
+  loadedValues: Map<Actor, number>,
   strategy: Strategy,
-): { step: Told; next: World } {
-  const { who } = act;
-  const { cache, store } = world;
-  const arrow = (to: Column, label: string, wrong?: string): Told => ({
-    from: who,
+): { step: StepMessage; next: StoreState } {
+  const { actor } = action;
+  const { cache, store } = current;
+  const arrow = (to: Participant, label: string, anomaly?: string): StepMessage => ({
+    from: actor,
     to,
     label,
-    ...(wrong && { wrong }),
+    ...(anomaly && { anomaly }),
   });
-  switch (act.does) {
-    case 'look':
+  switch (action.kind) {
+    case 'get':
       return {
-        step: arrow('cache', cache === undefined ? 'asks: miss' : `asks: ${cache}`, staleness(cache, world)),
-        next: world,
+        step: arrow(
+          'cache',
+          cache === undefined ? 'asks: miss' : `asks: ${cache}`,
+          describeStaleRead(cache, current),
+        ),
+        next: current,
       };
     case 'load':
-      hands.set(who, store);
-      return { step: arrow('store', `loads ${store}`, lostness(store, world)), next: world };
+      loadedValues.set(actor, store);
+      return { step: arrow('store', `loads ${store}`, describeLostWrite(store, current)), next: current };
     case 'put':
       return {
-        step: arrow('cache', `${who === 'cache' ? 'keeps' : 'puts'} ${hands.get(who) ?? store}`),
-        next: { ...world, cache: hands.get(who) ?? store },
+        step: arrow('cache', `${actor === 'cache' ? 'keeps' : 'puts'} ${loadedValues.get(actor) ?? store}`),
+        next: { ...current, cache: loadedValues.get(actor) ?? store },
       };
     case 'report':
       return {
         step: arrow(
           'store',
           `reads ${store}`,
-          store === world.promised
+          store === current.acknowledged
             ? undefined
-            : `Whoever reads the database directly gets ${store}, although ${world.promised} was confirmed.`,
+            : `Whoever reads the database directly gets ${store}, although ${current.acknowledged} was confirmed.`,
         ),
-        next: world,
+        next: current,
       };
     case 'write':
-      return { step: arrow('store', `writes ${act.value}`), next: { ...world, store: act.value } };
+      return { step: arrow('store', `writes ${action.value}`), next: { ...current, store: action.value } };
     case 'set':
       return {
-        step: arrow('cache', `sets ${act.value}`),
-        next: { ...world, cache: act.value, isAhead: strategy === 'behind' || strategy === 'through' },
+        step: arrow('cache', `sets ${action.value}`),
+        next: { ...current, cache: action.value, isDirty: strategy === 'behind' || strategy === 'through' },
       };
-    case 'drop':
-      return { step: arrow('cache', 'deletes'), next: { ...world, cache: undefined } };
-    case 'pass':
+    case 'invalidate':
+      return { step: arrow('cache', 'deletes'), next: { ...current, cache: undefined } };
+    case 'flush':
       return {
         step: arrow('store', `writes ${cache ?? store}`),
-        next: { ...world, store: cache ?? store, isAhead: false },
+        next: { ...current, store: cache ?? store, isDirty: false },
       };
-    case 'renew':
-      return { step: arrow('store', `loads ${store}`), next: { ...world, cache: store } };
-    case 'told':
+    case 'refresh':
+      return { step: arrow('store', `loads ${store}`), next: { ...current, cache: store } };
+    case 'ack':
       return {
         step: {
           from: strategy === 'through' || strategy === 'behind' ? 'cache' : 'store',
-          to: who,
+          to: actor,
           label: 'done',
         },
-        next: world,
+        next: current,
       };
     case 'crash':
       return {
-        step: arrow(who, 'crashes'),
-        next: who === 'cache' ? { ...world, cache: undefined, isAhead: false } : world,
+        step: arrow(actor, 'crashes'),
+        next: actor === 'cache' ? { ...current, cache: undefined, isDirty: false } : current,
       };
   }
 }
 
 /** A hit is stale if it differs from the database and is not a pending write. */
-const staleness = (cache: number | undefined, { store, isAhead }: World): string | undefined =>
-  cache === undefined || cache === store || isAhead
+const describeStaleRead = (cache: number | undefined, { store, isDirty }: StoreState): string | undefined =>
+  cache === undefined || cache === store || isDirty
     ? undefined
     : `The reader gets ${cache}, but the database has ${store}.`;
 
-const lostness = (store: number, { promised }: World): string | undefined =>
-  store < promised ? `The clerk was told that ${promised} is saved, but it is lost.` : undefined;
+const describeLostWrite = (store: number, { acknowledged }: StoreState): string | undefined =>
+  store < acknowledged ? `The clerk was told that ${acknowledged} is saved, but it is lost.` : undefined;

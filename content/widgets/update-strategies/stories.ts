@@ -1,8 +1,8 @@
 export type Strategy = 'aside' | 'aside-set' | 'through' | 'behind' | 'ahead';
-export type Story = 'write' | 'race' | 'crash';
+export type ScenarioName = 'write' | 'race' | 'crash';
 
 /** One of the two users, or the cache itself. */
-export type Who = 'one' | 'other' | 'cache';
+export type Actor = 'one' | 'other' | 'cache';
 
 /**
  * One step of a scenario. `get` reads the cache, `load` reads the database after a miss, and `put` caches the
@@ -10,70 +10,85 @@ export type Who = 'one' | 'other' | 'cache';
  * the cache. `flush` writes from the cache to the database, and `refresh` reloads the cache. `ack`
  * acknowledges a write.
  */
-export type Act =
-  | { who: Who; does: 'look' | 'load' | 'put' | 'report' | 'drop' | 'pass' | 'renew' | 'told' | 'crash' }
-  | { who: Who; does: 'write' | 'set'; value: number };
+export type Action =
+  | {
+      actor: Actor;
+      kind: 'get' | 'load' | 'put' | 'report' | 'invalidate' | 'flush' | 'refresh' | 'ack' | 'crash';
+    }
+  | { actor: Actor; kind: 'write' | 'set'; value: number };
 
 /** The two users, whether the price is cached initially, and the steps. */
-export interface Plot {
-  people: readonly [one: string, other: string];
+export interface Scenario {
+  users: readonly [one: string, other: string];
   isCached: boolean;
-  acts: readonly Act[];
+  actions: readonly Action[];
 }
 
 const clerk = 'clerk';
-const look = (who: Who = 'other'): Act => ({ who, does: 'look' });
-const load = (who: Who = 'other'): Act => ({ who, does: 'load' });
-const put = (who: Who = 'other'): Act => ({ who, does: 'put' });
-const write = (value = 12, who: Who = 'one'): Act => ({ who, does: 'write', value });
-const set = (value = 12, who: Who = 'one'): Act => ({ who, does: 'set', value });
-const drop: Act = { who: 'one', does: 'drop' };
-const told = (who: Who = 'one'): Act => ({ who, does: 'told' });
-const pass: Act = { who: 'cache', does: 'pass' };
-const renew: Act = { who: 'cache', does: 'renew' };
-const report: Act = { who: 'other', does: 'report' };
-const crash = (who: Who): Act => ({ who, does: 'crash' });
+const get = (actor: Actor = 'other'): Action => ({ actor, kind: 'get' });
+const load = (actor: Actor = 'other'): Action => ({ actor, kind: 'load' });
+const put = (actor: Actor = 'other'): Action => ({ actor, kind: 'put' });
+const write = (value = 12, actor: Actor = 'one'): Action => ({ actor, kind: 'write', value });
+const set = (value = 12, actor: Actor = 'one'): Action => ({ actor, kind: 'set', value });
+const invalidate: Action = { actor: 'one', kind: 'invalidate' };
+const ack = (actor: Actor = 'one'): Action => ({ actor, kind: 'ack' });
+const flush: Action = { actor: 'cache', kind: 'flush' };
+const refresh: Action = { actor: 'cache', kind: 'refresh' };
+const report: Action = { actor: 'other', kind: 'report' };
+const crash = (actor: Actor): Action => ({ actor, kind: 'crash' });
 
-const reading = (...acts: Act[]): Plot => ({ people: [clerk, 'reader'], isCached: true, acts });
-const missing = (...acts: Act[]): Plot => ({ people: [clerk, 'reader'], isCached: false, acts });
-const twoClerks = (...acts: Act[]): Plot => ({ people: [clerk, 'colleague'], isCached: true, acts });
+const withWarmCache = (...actions: Action[]): Scenario => ({
+  users: [clerk, 'reader'],
+  isCached: true,
+  actions,
+});
+const withColdCache = (...actions: Action[]): Scenario => ({
+  users: [clerk, 'reader'],
+  isCached: false,
+  actions,
+});
+const twoClerks = (...actions: Action[]): Scenario => ({
+  users: [clerk, 'colleague'],
+  isCached: true,
+  actions,
+});
 
 /**
  * For each strategy: a single write, the worst interleaving of two operations, and a crash at the worst
  * moment.
  */
-export const plots: Readonly<Record<Strategy, Readonly<Record<Story, Plot>>>> = {
+export const scenarios: Readonly<Record<Strategy, Readonly<Record<ScenarioName, Scenario>>>> = {
   aside: {
-    write: reading(write(), look(), drop, told(), look(), load(), put()),
-    race: missing(look(), load(), write(), drop, told(), put(), look()),
-    crash: reading(write(), crash('one'), look()),
+    write: withWarmCache(write(), get(), invalidate, ack(), get(), load(), put()),
+    race: withColdCache(get(), load(), write(), invalidate, ack(), put(), get()),
+    crash: withWarmCache(write(), crash('one'), get()),
   },
   'aside-set': {
-    write: reading(write(), look(), set(), told(), look()),
+    write: withWarmCache(write(), get(), set(), ack(), get()),
     race: twoClerks(
       write(12, 'one'),
       write(14, 'other'),
       set(14, 'other'),
-      told('other'),
+      ack('other'),
       set(12, 'one'),
-      told(),
-      look(),
+      ack(),
+      get(),
     ),
-    crash: reading(write(), crash('one'), look()),
+    crash: withWarmCache(write(), crash('one'), get()),
   },
   through: {
-    write: reading(set(), pass, told(), look()),
-    race: twoClerks(set(12, 'one'), pass, told(), set(14, 'other'), pass, told('other'), look()),
-    crash: reading(set(), pass, told(), crash('cache'), look(), load(), put()),
+    write: withWarmCache(set(), flush, ack(), get()),
+    race: twoClerks(set(12, 'one'), flush, ack(), set(14, 'other'), flush, ack('other'), get()),
+    crash: withWarmCache(set(), flush, ack(), crash('cache'), get(), load(), put()),
   },
   behind: {
-    write: reading(set(), told(), look(), report, pass, report),
-    race: twoClerks(set(12, 'one'), told(), set(14, 'other'), told('other'), report, pass, report),
-    crash: reading(set(), told(), crash('cache'), look(), load(), put()),
+    write: withWarmCache(set(), ack(), get(), report, flush, report),
+    race: twoClerks(set(12, 'one'), ack(), set(14, 'other'), ack('other'), report, flush, report),
+    crash: withWarmCache(set(), ack(), crash('cache'), get(), load(), put()),
   },
   ahead: {
-    write: reading(write(), told(), look(), renew, look()),
-    race: reading(load('cache'), write(), told(), put('cache'), look()),
-    crash: reading(write(), told(), crash('cache'), look(), load(), put()),
+    write: withWarmCache(write(), ack(), get(), refresh, get()),
+    race: withWarmCache(load('cache'), write(), ack(), put('cache'), get()),
+    crash: withWarmCache(write(), ack(), crash('cache'), get(), load(), put()),
   },
 };

@@ -3,8 +3,8 @@ import { Exchange, type Message, type Party } from '../../../src/figures/parts/e
 import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { before, knobs, play, type Column, type State, type Step } from './model.ts';
-import { plots, type Strategy } from './stories.ts';
+import { initialState, knobs, simulate, type Participant, type State, type Step } from './model.ts';
+import { scenarios, type Strategy } from './stories.ts';
 
 const strategies = [
   ['aside', 'cache-aside, delete'],
@@ -19,7 +19,7 @@ const stories = [
   ['crash', 'a crash'],
 ] as const;
 
-const how: Readonly<Record<Strategy, string>> = {
+const strategyDescriptions: Readonly<Record<Strategy, string>> = {
   aside: 'The clerk writes to the database, then deletes the cache entry.',
   'aside-set': 'The clerk writes to the database, then updates the cache entry.',
   through: 'The clerk writes to the cache, which writes to the database before it confirms.',
@@ -28,10 +28,10 @@ const how: Readonly<Record<Strategy, string>> = {
 };
 
 /** Cache update strategies, step by step, showing where stale reads and lost writes occur. */
-export function UpdateStrategies(start: Start<typeof knobs>) {
-  const widget = useWidget('update-strategies', knobs, start);
+export function UpdateStrategies(props: Start<typeof knobs>) {
+  const widget = useWidget('update-strategies', knobs, props);
   const { state, set } = widget;
-  const steps = play(state);
+  const steps = simulate(state);
   const done = Math.min(state.at, steps.length);
   return (
     <WidgetFrame of={widget}>
@@ -47,7 +47,7 @@ export function UpdateStrategies(start: Start<typeof knobs>) {
         value={state.story}
         onChange={(story) => set({ story, at: 0 })}
       />
-      <Picture state={state} steps={steps} done={done} />
+      <Diagram state={state} steps={steps} done={done} />
       <Controls>
         <Button main disabled={done === steps.length} onPress={() => set({ at: done + 1 })}>
           Step
@@ -59,39 +59,39 @@ export function UpdateStrategies(start: Start<typeof knobs>) {
           Skip to the end
         </Button>
       </Controls>
-      <Said>{sentence(state, steps, done)}</Said>
+      <Said>{summarise(state, steps, done)}</Said>
     </WidgetFrame>
   );
 }
 
-const columns: readonly Column[] = ['one', 'other', 'cache', 'store'];
+const columns: readonly Participant[] = ['one', 'other', 'cache', 'store'];
 
-function Picture({ state, steps, done }: { state: State; steps: readonly Step[]; done: number }) {
-  const { people, isCached } = plots[state.strategy][state.story];
-  const { cache, store, isAhead } = steps[done - 1]?.after ?? before(isCached);
-  const isStale = cache !== undefined && cache !== store && !isAhead;
+function Diagram({ state, steps, done }: { state: State; steps: readonly Step[]; done: number }) {
+  const { users, isCached } = scenarios[state.strategy][state.story];
+  const { cache, store, isDirty } = steps[done - 1]?.after ?? initialState(isCached);
+  const isStale = cache !== undefined && cache !== store && !isDirty;
   const parties: Party[] = [
-    { name: people[0] },
-    { name: people[1] },
+    { name: users[0] },
+    { name: users[1] },
     { name: 'cache', holds: cache === undefined ? '–' : String(cache), wrong: isStale ? 'stale' : undefined },
-    { name: 'database', holds: String(store), wrong: isAhead ? 'behind' : undefined },
+    { name: 'database', holds: String(store), wrong: isDirty ? 'behind' : undefined },
   ];
-  const messages = steps.map(({ from, to, label, wrong }): Message => ({
+  const messages = steps.map(({ from, to, label, anomaly }): Message => ({
     from: columns.indexOf(from),
     to: columns.indexOf(to),
     label,
-    wrong: wrong !== undefined,
+    wrong: anomaly !== undefined,
   }));
   return <Exchange parties={parties} messages={messages} done={done} />;
 }
 
-function sentence(state: State, steps: readonly Step[], done: number) {
+function summarise(state: State, steps: readonly Step[], done: number) {
   const step = steps[done - 1];
-  if (!step) return how[state.strategy];
-  const wrong = steps.slice(0, done).filter((one) => one.wrong !== undefined);
-  if (step.wrong) return <strong>{step.wrong}</strong>;
-  if (done < steps.length) return how[state.strategy];
-  return wrong.length > 0
-    ? `${wrong.length === 1 ? 'One thing went' : 'Some things went'} wrong. ${wrong.map((one) => one.wrong).join(' ')}`
-    : `All went well: nobody saw an old price, and nothing was lost. ${how[state.strategy]}`;
+  if (!step) return strategyDescriptions[state.strategy];
+  const anomalies = steps.slice(0, done).filter((step) => step.anomaly !== undefined);
+  if (step.anomaly) return <strong>{step.anomaly}</strong>;
+  if (done < steps.length) return strategyDescriptions[state.strategy];
+  return anomalies.length > 0
+    ? `${anomalies.length === 1 ? 'One thing went' : 'Some things went'} wrong. ${anomalies.map((step) => step.anomaly).join(' ')}`
+    : `All went well: nobody saw an old price, and nothing was lost. ${strategyDescriptions[state.strategy]}`;
 }

@@ -4,13 +4,13 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
-  eventsOf,
-  history,
-  isWrongByClock,
+  stampEvents,
+  script,
+  violatesCausality,
   knobs,
-  machines,
-  relation,
-  type Event,
+  nodes,
+  causalOrder,
+  type StampedEvent,
   type State,
 } from './model.ts';
 
@@ -23,11 +23,11 @@ const clocks = [
 /**
  * Three nodes that exchange messages: which events happen before, after or concurrently with a chosen one.
  */
-export function VectorClocks(start: Start<typeof knobs>) {
-  const widget = useWidget('vector-clocks', knobs, start);
+export function VectorClocks(props: Start<typeof knobs>) {
+  const widget = useWidget('vector-clocks', knobs, props);
   const { state, bind, set } = widget;
-  const events = eventsOf(state.aheadMs);
-  const chosen = events[state.event - 1] ?? (events[0] as Event);
+  const events = stampEvents(state.aheadMs);
+  const chosen = events[state.event - 1] ?? (events[0] as StampedEvent);
   return (
     <WidgetFrame of={widget}>
       <Choice
@@ -40,61 +40,61 @@ export function VectorClocks(start: Start<typeof knobs>) {
         <Knob
           of={bind('event')}
           label="Compare with event"
-          print={(place) => history[place - 1]?.name ?? ''}
+          print={(position) => script[position - 1]?.name ?? ''}
         />
-        <Knob of={bind('aheadMs')} label="B’s clock" print={tellAhead} />
+        <Knob of={bind('aheadMs')} label="B’s clock" print={formatSkew} />
       </Knobs>
-      <Picture events={events} chosen={chosen} clock={state.clock} />
-      <Said>{sentence(events, chosen, state)}</Said>
+      <Diagram events={events} chosen={chosen} clock={state.clock} />
+      <Said>{summarise(events, chosen, state)}</Said>
     </WidgetFrame>
   );
 }
 
-const tellAhead = (ms: number): string =>
+const formatSkew = (ms: number): string =>
   ms === 0 ? 'is right' : `is ${Math.abs(ms)} ms ${ms > 0 ? 'ahead' : 'behind'}`;
 
-const stampOf = ({ wall, lamport, vector }: Event, clock: State['clock']): string =>
+const formatTimestamp = ({ wall, lamport, vector }: StampedEvent, clock: State['clock']): string =>
   clock === 'wall' ? String(wall) : clock === 'lamport' ? String(lamport) : vector.join(' ');
 
-const time: Axis = {
+const timeAxis: Axis = {
   name: 'true time in ms, which no machine knows',
   min: 0,
   max: 265,
   ticks: [0, 50, 100, 150, 200, 250],
 };
 
-function Picture({
+function Diagram({
   events,
   chosen,
   clock,
 }: {
-  events: readonly Event[];
-  chosen: Event;
+  events: readonly StampedEvent[];
+  chosen: StampedEvent;
   clock: State['clock'];
 }) {
-  const moments = (event: Event): Moment[] => {
-    const is = relation(event, chosen);
-    const wrong = clock === 'wall' && isWrongByClock(event, chosen);
-    const hue = is === 'same' ? 'ink' : wrong ? 'other' : is === 'neither' ? 'soft' : 'own';
-    const look = wrong ? 'cross' : is === 'neither' ? 'ring' : 'disc';
+  const moments = (event: StampedEvent): Moment[] => {
+    const order = causalOrder(event, chosen);
+    const wrong = clock === 'wall' && violatesCausality(event, chosen);
+    const hue = order === 'same' ? 'ink' : wrong ? 'other' : order === 'concurrent' ? 'soft' : 'own';
+    const look = wrong ? 'cross' : order === 'concurrent' ? 'ring' : 'disc';
     return [
       { at: event.at, hue, look, name: event.name },
-      { at: event.at, hue, look, name: stampOf(event, clock), side: 'below' },
+      { at: event.at, hue, look, name: formatTimestamp(event, clock), side: 'below' },
     ];
   };
-  const lanes = machines.map((name): Lane => ({
+  const lanes = nodes.map((name): Lane => ({
     name,
-    spans: [{ from: time.min, to: time.max, hue: 'soft', look: 'line' }],
-    moments: events.filter(({ on }) => on === name).flatMap(moments),
+    spans: [{ from: timeAxis.min, to: timeAxis.max, hue: 'soft', look: 'line' }],
+    moments: events.filter(({ node }) => node === name).flatMap(moments),
   }));
   const arrows = events.flatMap((event): Arrow[] => {
     const sender = events.find(({ name }) => name === event.from);
-    const end = (one: Event) => [machines.indexOf(one.on), one.at] as const;
+    const end = (one: StampedEvent) => [nodes.indexOf(one.node), one.at] as const;
     return sender ? [{ from: end(sender), to: end(event), hue: 'ink' }] : [];
   });
   return (
     <div>
-      <Lanes time={time} lanes={lanes} arrows={arrows} says={tell(events, chosen)} height={4} />
+      <Lanes time={timeAxis} lanes={lanes} arrows={arrows} says={describeOrder(events, chosen)} height={4} />
       <p class="figure-key">
         Disc: before or after {chosen.name} for certain · ring: neither · cross: the clocks say the opposite
         of the truth
@@ -103,31 +103,31 @@ function Picture({
   );
 }
 
-const list = (names: readonly string[]): string =>
+const formatNames = (names: readonly string[]): string =>
   names.length < 2 ? (names[0] ?? 'nothing') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
-const named = (events: readonly Event[], test: (event: Event) => boolean): string[] =>
+const namesWhere = (events: readonly StampedEvent[], test: (event: StampedEvent) => boolean): string[] =>
   events.filter(test).map(({ name }) => name);
 
-function tell(events: readonly Event[], chosen: Event): string {
-  const those = (is: ReturnType<typeof relation>) =>
-    list(named(events, (event) => relation(event, chosen) === is));
-  return `Before ${chosen.name}: ${those('before')}. After it: ${those('after')}. Neither: ${those('neither')}.`;
+function describeOrder(events: readonly StampedEvent[], chosen: StampedEvent): string {
+  const namesWith = (order: ReturnType<typeof causalOrder>) =>
+    formatNames(namesWhere(events, (event) => causalOrder(event, chosen) === order));
+  return `Before ${chosen.name}: ${namesWith('before')}. After it: ${namesWith('after')}. Neither: ${namesWith('concurrent')}.`;
 }
 
-function sentence(events: readonly Event[], chosen: Event, { clock }: State): string {
-  const neither = named(events, (event) => relation(event, chosen) === 'neither');
-  const wrong = named(events, (event) => isWrongByClock(event, chosen));
-  const judged = {
+function summarise(events: readonly StampedEvent[], chosen: StampedEvent, { clock }: State): string {
+  const concurrent = namesWhere(events, (event) => causalOrder(event, chosen) === 'concurrent');
+  const wrong = namesWhere(events, (event) => violatesCausality(event, chosen));
+  const verdicts = {
     wall:
       wrong.length > 0
-        ? `The clocks put ${list(wrong)} on the wrong side.`
+        ? `The clocks put ${formatNames(wrong)} on the wrong side.`
         : 'The clocks happen to agree with that.',
     lamport:
-      neither.length > 0
-        ? `The numbers never contradict that, but they order ${list(neither)} as well, where there is no order.`
+      concurrent.length > 0
+        ? `The numbers never contradict that, but they order ${formatNames(concurrent)} as well, where there is no order.`
         : 'The numbers agree with that.',
     vector: 'The vectors say exactly that: before is smaller or equal in every place.',
   };
-  return `${tell(events, chosen)} ${judged[clock]}`;
+  return `${describeOrder(events, chosen)} ${verdicts[clock]}`;
 }
