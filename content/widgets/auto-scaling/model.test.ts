@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fixedFleet, maxGrowth, simulate, knobs, safeUtilisation, totals, type State } from './model.ts';
-import { summarise } from './say.ts';
+import { summarise } from './summary.ts';
 
 const initial = Object.fromEntries(Object.entries(knobs).map(([name, knob]) => [name, knob.start])) as State;
 const totalsFor = (overrides: Partial<State>) => totals(simulate({ ...initial, ...overrides }));

@@ -1,6 +1,6 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import { generateLoad, ticksPerMinute, type LoadPattern } from './loads.ts';
+import { generateLoad, ticksPerMinute, type LoadPattern } from './load-patterns.ts';
 
 export const knobs = {
   load: choiceKnob<LoadPattern>('sale', ['sale', 'day', 'steady']),

@@ -5,8 +5,8 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { dollarsPerHour, fixedFleet, simulate, knobs, totals, type Sample, type State } from './model.ts';
-import { CapacityPlot } from './course.tsx';
-import { summarise } from './say.ts';
+import { CapacityPlot } from './capacity-plot.tsx';
+import { summarise } from './summary.ts';
 import './widget.css';
 
 const loads = [

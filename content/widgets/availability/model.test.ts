@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { downtime, seriesAvailability, knobs, componentAvailability, type Component } from './model.ts';
-import { describeWorstComponents, describeTarget } from './say.ts';
+import { describeWorstComponents, describeTarget } from './summary.ts';
 
 const part = (up: number, copies = 1): Component => ({ name: 'part', up, copies });
 

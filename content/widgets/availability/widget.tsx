@@ -12,7 +12,7 @@ import {
   componentAvailability,
   type Component,
 } from './model.ts';
-import { describeWorstComponents, describeTarget } from './say.ts';
+import { describeWorstComponents, describeTarget } from './summary.ts';
 import './widget.css';
 
 /** Availability of replicated components in series, and the resulting downtime. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { simulate, timeline, type State } from './model.ts';
-import { summarise } from './say.ts';
+import { summarise } from './summary.ts';
 
 const initial: State = { burst: 1500, after: 900, capacity: 1000, bound: 0, patienceS: 10, retries: 0 };
 const sum = (state: State, field: 'useful' | 'wasted' | 'rejected') =>

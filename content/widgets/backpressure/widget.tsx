@@ -6,7 +6,7 @@ import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { simulate, knobs, timeline, type SecondStats, type State } from './model.ts';
-import { summarise, total } from './say.ts';
+import { summarise, total } from './summary.ts';
 
 const formatRate = (value: number) => `${exact(value)}/s`;
 const formatBound = (value: number) => (value === 0 ? 'none' : exact(value));

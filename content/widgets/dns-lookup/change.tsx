@@ -3,7 +3,7 @@ import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, effectiveTtl, countStale, expiryTimes, resolvers, type State } from './change-model.ts';
-import { PropagationPlot } from './course.tsx';
+import { PropagationPlot } from './propagation-plot.tsx';
 import './widget.css';
 
 const formatSeconds = (value: number) => duration(value, 3);

@@ -12,7 +12,7 @@ import {
   type DnsMessage,
   type Participant,
 } from './model.ts';
-import { formatMinutes, formatMs, formatSeconds, summarise } from './say.ts';
+import { formatMinutes, formatMs, formatSeconds, summarise } from './summary.ts';
 
 /** A DNS lookup, message by message: which servers are queried, what is cached, and for how long. */
 export function DnsLookup(props: Start<typeof knobs>) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatLarge, formatBytes } from './large.ts';
+import { formatLarge, formatBytes } from './format.ts';
 import { estimate, knobs, nearestPowerOfTwo, type State } from './model.ts';
 
 const photos = Object.fromEntries(

@@ -3,7 +3,7 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { estimate, knobs, nearestPowerOfTwo, periodSeconds, type State } from './model.ts';
-import { formatLarge, formatBytes } from './large.ts';
+import { formatLarge, formatBytes } from './format.ts';
 import { PowersOfTwo } from './powers.tsx';
 import './widget.css';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measured } from './measured.ts';
+import { measured } from './heartbeat-gaps.ts';
 import {
   applyTimeouts,
   countFalseAlarms,

@@ -1,6 +1,6 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, decades, numberKnob } from '../../../src/figures/parts/knobs.ts';
-import { intervalMs, measured } from './measured.ts';
+import { intervalMs, measured } from './heartbeat-gaps.ts';
 
 export const knobs = {
   /** The monitored process. */

@@ -5,7 +5,7 @@ import { counted, duration } from '../../../src/figures/parts/quantity.ts';
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
-import { durationMinutes } from './measured.ts';
+import { durationMinutes } from './heartbeat-gaps.ts';
 import { countFalseAlarms, knobs, detectionTime, downsample, monitor, type Heartbeat } from './model.ts';
 
 const formatMs = (value: number) => duration(value / 1000, 2);

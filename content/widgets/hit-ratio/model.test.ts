@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { localMean, meanLatency, sharedMean, breakEvenRatio, type State } from './model.ts';
-import { summarise } from './say.ts';
+import { summarise } from './summary.ts';
 
 const initial: State = { local: 45, shared: 70, localMs: 0, hopMs: 0.5, missMs: 20 };
 

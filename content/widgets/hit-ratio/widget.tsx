@@ -5,7 +5,7 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, localMean, meanLatency, sharedMean, type State } from './model.ts';
-import { formatMean, summarise } from './say.ts';
+import { formatMean, summarise } from './summary.ts';
 
 const formatPercent = (value: number) => percent(value / 100);
 const formatMs = (value: number) => duration(value / 1000, 2);

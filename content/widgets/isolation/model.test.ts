@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Database, simulate, type StatementEvent, type Level, type State } from './model.ts';
-import { scenarios, type ScenarioName, type TransactionId } from './stories.ts';
+import { scenarios, type ScenarioName, type TransactionId } from './scenarios.ts';
 import postgres from './postgres.json' with { type: 'json' };
 
 /**

@@ -7,7 +7,7 @@ import {
   type ScenarioName,
   type Table,
   type TransactionId,
-} from './stories.ts';
+} from './scenarios.ts';
 
 export type Level = 'committed' | 'repeatable' | 'serializable';
 

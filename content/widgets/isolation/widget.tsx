@@ -4,7 +4,7 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, otherTransaction, simulate, type Database, type State } from './model.ts';
-import { scenarios, type Table, type TransactionId } from './stories.ts';
+import { scenarios, type Table, type TransactionId } from './scenarios.ts';
 import './widget.css';
 
 const stories = [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { knobs, speedupSince2012, selectOperations, geometricMean, type State } from './model.ts';
-import { operations } from './numbers.ts';
+import { operations } from './latencies.ts';
 
 const initial: State = { show: 'all', as: 'time', times: 1 };
 const findOperation = (name: string, state: State = initial) =>

@@ -1,6 +1,6 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, decades, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import { operations, type Operation } from './numbers.ts';
+import { operations, type Operation } from './latencies.ts';
 
 export const knobs = {
   show: choiceKnob('all', ['all', 'processor', 'disk', 'network']),

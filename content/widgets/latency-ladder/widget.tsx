@@ -4,7 +4,7 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { speedupSince2012, knobs, selectOperations, geometricMean, type State } from './model.ts';
-import type { Operation } from './numbers.ts';
+import type { Operation } from './latencies.ts';
 import './widget.css';
 
 const filters = [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../src/figures/parts/random.ts';
 import { erlangC, steadyState, type State } from './model.ts';
-import { describeCurve, explainUnboundedQueue } from './say.ts';
+import { describeCurve, explainUnboundedQueue } from './summary.ts';
 
 const station: State = { rate: 50, serviceMs: 10, workers: 1, varies: 'both' };
 

@@ -6,7 +6,7 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { maxThroughput, knobs, steadyState, type State, type SteadyState } from './model.ts';
-import { describeCurve, explainUnboundedQueue } from './say.ts';
+import { describeCurve, explainUnboundedQueue } from './summary.ts';
 
 const randomnessOptions = [
   ['both', 'arrivals and work'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { simulatePolicy, policies, queuesAt, type Policy, type Settings } from './model.ts';
-import { summariseMoment, summarise } from './say.ts';
+import { summariseMoment, summarise } from './summary.ts';
 
 const initial: Settings = { load: 70, servers: 10, slow: 1, weak: 0 };
 const p99 = (policy: Policy, run: Settings) => simulatePolicy(policy, run).p99;

@@ -7,7 +7,7 @@ import { useInSight } from '../../../src/figures/parts/use-in-sight.ts';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, simulatePolicy, policies, queuesAt, type PolicyResult, type Policy } from './model.ts';
-import { summariseMoment, summarise } from './say.ts';
+import { summariseMoment, summarise } from './summary.ts';
 import './widget.css';
 
 const formatPercent = (value: number) => percent(value / 100);

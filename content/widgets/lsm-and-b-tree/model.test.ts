@@ -11,7 +11,7 @@ import {
   parseOperations,
   type Operation,
 } from './model.ts';
-import { describeLsm, summarise, describeTree } from './words.ts';
+import { describeLsm, summarise, describeTree } from './summary.ts';
 
 const scattered = selectWorkload({ keys: 'scattered', own: '' });
 const amplificationsAfter = (operations: readonly Operation[], together: number) => {

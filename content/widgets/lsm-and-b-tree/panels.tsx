@@ -4,7 +4,7 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { pageSize, type Page } from './b-tree.ts';
 import { filesNewestFirst, memtableSize, type SortedFile, type Entry } from './lsm-tree.ts';
 import type { Snapshot } from './model.ts';
-import { describeLsm, describeTree } from './words.ts';
+import { describeLsm, describeTree } from './summary.ts';
 
 interface PanelProps {
   snapshot: Snapshot;

@@ -17,7 +17,7 @@ import {
 } from './model.ts';
 import type { Amplification, Snapshot, State, Operation } from './model.ts';
 import { LsmPanel, TreePanel } from './panels.tsx';
-import { summarise } from './words.ts';
+import { summarise } from './summary.ts';
 import './widget.css';
 
 const choices = [

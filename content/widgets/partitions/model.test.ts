@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { hash, partition, splitBoundaries, type State } from './model.ts';
-import { partitionLabel } from './say.ts';
+import { partitionLabel } from './summary.ts';
 
 const initial: State = { keys: 'uniform', scheme: 'range', n: 8, hot: 20, salt: 1 };
 const partitionWith = (overrides: Partial<State>) => partition({ ...initial, ...overrides });

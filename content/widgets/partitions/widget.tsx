@@ -6,7 +6,7 @@ import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, rangeQuerySize, partition, type Partitioning, type State } from './model.ts';
-import { partitionLabel, formatPartitions, summarise, formatFactor } from './say.ts';
+import { partitionLabel, formatPartitions, summarise, formatFactor } from './summary.ts';
 
 const keys = [
   ['uniform', 'random numbers'],

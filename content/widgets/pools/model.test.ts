@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { poolUsage, type State } from './model.ts';
-import { summarise } from './say.ts';
+import { summarise } from './summary.ts';
 
 const initial: State = { rate: 1000, threads: 200, connections: 20, elsewhereMs: 40, databaseMs: 10 };
 

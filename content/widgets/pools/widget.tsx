@@ -4,7 +4,7 @@ import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, poolUsage } from './model.ts';
-import { summarise } from './say.ts';
+import { summarise } from './summary.ts';
 
 const formatMs = (value: number) => duration(value / 1000, 2);
 

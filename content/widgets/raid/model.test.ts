@@ -11,7 +11,7 @@ import {
   writePenalty,
   type State,
 } from './model.ts';
-import { chunkLabel, summarise } from './say.ts';
+import { chunkLabel, summarise } from './summary.ts';
 
 const levels: readonly RaidLevel[] = ['0', '10', '5', '6'];
 const initial = Object.fromEntries(Object.entries(knobs).map(([name, knob]) => [name, knob.start])) as State;

@@ -13,8 +13,8 @@ import {
   writePenalty,
   type State,
 } from './model.ts';
-import { Disks } from './picture.tsx';
-import { blockCount, formatRebuildTime, summarise } from './say.ts';
+import { Disks } from './diagram.tsx';
+import { blockCount, formatRebuildTime, summarise } from './summary.ts';
 
 const levels = [
   ['0', '0'],

@@ -10,7 +10,7 @@ import {
   type State,
 } from './model.ts';
 import { columns, newTicketIndex, ticketsBy } from './tickets.ts';
-import { summarise } from './words.ts';
+import { summarise } from './summary.ts';
 
 const initial: State = { layout: 'rows', query: 'sum', rows: 200_000_000, coding: 'none', sort: 'day' };
 const blocks = (overrides: Partial<State>) =>

@@ -14,9 +14,9 @@ import {
   layOutValues,
   type State,
 } from './model.ts';
-import { DiskBlocks, TicketTable } from './picture.tsx';
+import { DiskBlocks, TicketTable } from './diagram.tsx';
 import { columns, type Column } from './tickets.ts';
-import { summarise } from './words.ts';
+import { summarise } from './summary.ts';
 import './widget.css';
 
 const layouts = [

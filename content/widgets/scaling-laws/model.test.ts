@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { amdahlLimit, speedup, optimalProcessors } from './model.ts';
-import { summarise } from './say.ts';
+import { summarise } from './summary.ts';
 
 test('the speedup approaches but never reaches 20 with 5 % serial work, and 2 with 50 %', () => {
   for (const [serial, ceiling] of [

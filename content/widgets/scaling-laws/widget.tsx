@@ -5,7 +5,7 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { amdahlLimit, knobs, speedup, optimalProcessors, type State } from './model.ts';
-import { summarise } from './say.ts';
+import { summarise } from './summary.ts';
 
 const maxProcessors = 256;
 const formatPercent = (value: number) => percent(value / 100);

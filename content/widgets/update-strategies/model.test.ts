@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { knobs, simulate, type State } from './model.ts';
-import { scenarios, type ScenarioName, type Strategy } from './stories.ts';
+import { scenarios, type ScenarioName, type Strategy } from './scenarios.ts';
 
 const anomalies = (strategy: Strategy, story: ScenarioName) =>
   simulate({ strategy, story }).flatMap(({ anomaly = [] }) => anomaly);

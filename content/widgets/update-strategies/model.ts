@@ -1,6 +1,6 @@
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import { scenarios, type Action, type ScenarioName, type Strategy, type Actor } from './stories.ts';
+import { scenarios, type Action, type ScenarioName, type Strategy, type Actor } from './scenarios.ts';
 
 export const knobs = {
   strategy: choiceKnob<Strategy>('aside', ['aside', 'aside-set', 'through', 'behind', 'ahead']),

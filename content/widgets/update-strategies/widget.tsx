@@ -4,7 +4,7 @@ import { Said } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { initialState, knobs, simulate, type Participant, type State, type Step } from './model.ts';
-import { scenarios, type Strategy } from './stories.ts';
+import { scenarios, type Strategy } from './scenarios.ts';
 
 const strategies = [
   ['aside', 'cache-aside, delete'],

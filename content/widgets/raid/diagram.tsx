@@ -1,6 +1,6 @@
 import { diskCount, buildStripes, type Chunk, type Stripe } from './layout.ts';
 import { chunkStatus, planRead, type State } from './model.ts';
-import { chunkLabel } from './say.ts';
+import { chunkLabel } from './summary.ts';
 import './widget.css';
 
 interface DisksProps {

@@ -2,7 +2,7 @@ import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx';
 import { exact } from '../../../src/figures/parts/quantity.ts';
 import { serverCapacity, fixedFleet, type Sample, type State } from './model.ts';
-import { summarise } from './say.ts';
+import { summarise } from './summary.ts';
 
 const formatTime = (minute: number): string =>
   `${Math.floor(minute / 60)}:${String(Math.round(minute % 60)).padStart(2, '0')}`;

@@ -1,5 +1,5 @@
 import { counted, duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { steadyLoad } from './loads.ts';
+import { steadyLoad } from './load-patterns.ts';
 import {
   serverCapacity,
   serversNeeded,
