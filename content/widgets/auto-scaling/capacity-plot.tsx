@@ -16,27 +16,27 @@ const ticks: Readonly<Record<State['load'], readonly number[]>> = {
 const labelMinute: Readonly<Record<State['load'], number>> = { sale: 624, day: 1200, steady: 660 };
 
 /** Plots load, capacity and rejected requests over the time of day. */
-export function CapacityPlot({ state, moments }: { state: State; moments: readonly Sample[] }) {
-  const { servers } = fixedFleet(moments, state);
+export function CapacityPlot({ state, samples }: { state: State; samples: readonly Sample[] }) {
+  const { servers } = fixedFleet(samples, state);
   const x: Axis = {
     name: 'time of day',
-    min: moments[0]?.minute ?? 0,
-    max: moments.at(-1)?.minute ?? 1,
+    min: samples[0]?.minute ?? 0,
+    max: samples.at(-1)?.minute ?? 1,
     ticks: ticks[state.load],
     print: formatTime,
   };
-  const y: Axis = { name: 'requests a second', min: 0, max: axisMax(moments, servers), print: exact };
-  const plotted = downsample(moments);
+  const y: Axis = { name: 'requests a second', min: 0, max: axisMax(samples, servers), print: exact };
+  const plotted = downsample(samples);
   const load = plotted.map(({ minute, load: value }): Point => [minute, value]);
-  const maxRunning = Math.max(...moments.map(({ running }) => running));
-  const labelSample = moments.find(({ minute }) => minute >= labelMinute[state.load]);
+  const maxRunning = Math.max(...samples.map(({ running }) => running));
+  const labelSample = samples.find(({ minute }) => minute >= labelMinute[state.load]);
   return (
     <div>
       <Plot
         x={x}
         y={y}
         height={16}
-        says={summarise(state, moments)}
+        says={summarise(state, samples)}
         marks={[
           {
             kind: 'area',
@@ -63,7 +63,7 @@ export function CapacityPlot({ state, moments }: { state: State; moments: readon
           },
           {
             kind: 'line',
-            points: capacitySteps(moments),
+            points: capacitySteps(samples),
             hue: 'own',
             name: 'capacity',
             at: [labelMinute[state.load], maxRunning * serverCapacity],

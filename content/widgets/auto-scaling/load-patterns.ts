@@ -4,14 +4,14 @@ export type LoadPattern = 'sale' | 'day' | 'steady';
 export const ticksPerMinute = 4;
 
 /** The base load and the peak load, in requests per second. */
-export const baseLoad = 140;
-export const peakLoad = 1400;
+const baseLoad = 140;
+const peakLoad = 1400;
 /** The constant load, chosen to be above the default target for two servers and well below it for three. */
 export const steadyLoad = 145;
 
 const hour = 60;
 /** The start and end of the sale, in minutes since midnight, and the half-life of the load afterwards. */
-export const sale = { startMinute: 10 * hour, endMinute: 10 * hour + 30, halfLifeMin: 5 };
+const sale = { startMinute: 10 * hour, endMinute: 10 * hour + 30, halfLifeMin: 5 };
 
 const timeRanges: Readonly<Record<LoadPattern, readonly [from: number, to: number]>> = {
   sale: [9 * hour + 55, 11 * hour],

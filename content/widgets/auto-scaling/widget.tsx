@@ -37,7 +37,7 @@ export function AutoScaling(props: Start<typeof knobs>) {
         <Knob of={bind('above')} label="Add more if busy over" print={formatPercent} />
         <Knob of={bind('startMin')} label="Start-up time" print={formatMinutes} />
       </Knobs>
-      <CapacityPlot state={state} moments={samples} />
+      <CapacityPlot state={state} samples={samples} />
       <Choice
         label="Scale by"
         options={measures}
@@ -51,16 +51,16 @@ export function AutoScaling(props: Start<typeof knobs>) {
         <Knob of={bind('least')} label="Fewest machines" />
         <Knob of={bind('most')} label="Most machines" />
       </Knobs>
-      <CostTable state={state} moments={samples} />
+      <CostTable state={state} samples={samples} />
       <Said>{summarise(state, samples)}</Said>
     </WidgetFrame>
   );
 }
 
 /** Compares auto-scaling with a fixed fleet that is sized for the peak. */
-function CostTable({ state, moments }: { state: State; moments: readonly Sample[] }) {
-  const { rejected, hours, launches } = totals(moments);
-  const fixed = fixedFleet(moments, state);
+function CostTable({ state, samples }: { state: State; samples: readonly Sample[] }) {
+  const { rejected, hours, launches } = totals(samples);
+  const fixed = fixedFleet(samples, state);
   const max = Math.max(hours, fixed.hours);
   const row = (
     name: string,

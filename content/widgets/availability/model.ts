@@ -52,7 +52,7 @@ export const knobs = {
    */
   shared: numberKnob(0, [0, 1, 2, 5, 10, 20, 50, 100]),
 };
-export type State = StateOf<typeof knobs>;
+type State = StateOf<typeof knobs>;
 
 /**
  * The probability that at least one replica is up. Uses the beta-factor model of common-cause failures: the

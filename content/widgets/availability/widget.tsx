@@ -1,3 +1,4 @@
+import { plural } from '../../../src/domain/text.ts';
 import { BarTable, type BarRow } from '../../../src/figures/parts/bar-table.tsx';
 import { duration, percent } from '../../../src/figures/parts/quantity.ts';
 import { Said } from '../../../src/figures/parts/readouts.tsx';
@@ -62,7 +63,7 @@ function ChainItem({ part, onChange }: { part: Component; onChange: (to: Partial
         />
       </Knobs>
       <p class="availability-count">
-        <span>{copies === 1 ? '1 copy' : `${copies} copies`}</span>
+        <span>{plural(copies, 'copy', 'copies')}</span>
         <button
           type="button"
           class="needs-script"

@@ -25,7 +25,7 @@ export const endS = 60;
 const maxStallTicks = 3 * maxDelayS * ticksPerSecond;
 
 /** A tenth of a second. */
-export interface Tick {
+interface Tick {
   /** Requests sent to the server, including during the outage. */
   sent: number;
   /** Clients connected so far. */

@@ -15,7 +15,7 @@ export const knobs = {
 };
 export type State = StateOf<typeof knobs>;
 
-export type Address = 'old' | 'new';
+type Address = 'old' | 'new';
 export type Participant = 'browser' | 'resolver' | 'root' | 'tld' | 'shop';
 
 /** A query, a referral to another name server, or an address with its TTL. */

@@ -20,7 +20,7 @@ const serviceMs = 10;
 const smoothing = 0.5;
 
 /** A request that a server accepted. Times are in milliseconds. */
-export interface ServedRequest {
+interface ServedRequest {
   arrival: number;
   start: number;
   end: number;

@@ -21,7 +21,7 @@ export type State = StateOf<typeof knobs>;
 /** When the leader crashes, in ms after the first write. */
 export const crashAt = 300;
 
-export interface Write {
+interface Write {
   at: number;
   /** When the client received the acknowledgement; `undefined` if the leader crashed first. */
   ackedAt?: number;

@@ -27,7 +27,7 @@ const plan = [
   },
 ] as const;
 
-export interface Step {
+interface Step {
   name: string;
   goal: string;
   /** In whole minutes from the start. */

@@ -35,7 +35,7 @@ export interface StatementEvent {
   status: 'done' | 'blocked' | 'aborted';
 }
 
-export interface Transaction {
+interface Transaction {
   /** The index of its next statement. */
   next: number;
   /** The values that its reads returned. */

@@ -18,7 +18,7 @@ export interface Update {
   label: string;
 }
 
-export type Statement =
+type Statement =
   | { kind: 'read'; run: (table: Table) => number; label: (value: number) => string }
   | { kind: 'write'; run: (reads: readonly number[]) => Update }
   | { kind: 'commit' };

@@ -1,4 +1,4 @@
-export type Category = 'processor' | 'disk' | 'network';
+type Category = 'processor' | 'disk' | 'network';
 
 /** An operation with its latency in seconds: the figure from 2012, and a range for about 2025. */
 export interface Operation {

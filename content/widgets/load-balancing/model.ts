@@ -19,7 +19,7 @@ export const knobs = {
   /** The time shown, as a percentage of the run. */
   at: numberKnob(75, evenly(0, 100, 0.5)),
 };
-export type State = StateOf<typeof knobs>;
+type State = StateOf<typeof knobs>;
 export type Settings = Omit<State, 'at'>;
 
 /** The lab's name for each policy. */

@@ -1,4 +1,5 @@
 import { useMemo } from 'preact/hooks';
+import { plural } from '../../../src/domain/text.ts';
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
 import { Lanes, type Span } from '../../../src/figures/parts/lanes.tsx';
@@ -99,14 +100,14 @@ function ThreadTimeline({ state, result: { intervals } }: { state: State; result
 function ThroughputTable({ state, result }: { state: State; result: Simulation }) {
   const uncontended = uncontendedRate(state);
   const counts = [...new Set([1, 4, 16, 64, state.stripes])].sort((a, b) => a - b);
-  const what = state.mode === 'lock' ? ['lock', 'locks'] : ['record', 'records'];
+  const noun = state.mode === 'lock' ? 'lock' : 'record';
   const rows = useMemo(
     () =>
       counts.map((stripes) => {
         const isChosen = stripes === state.stripes;
         const { rate } = isChosen ? result : simulate({ ...state, stripes });
         return {
-          name: `${stripes} ${what[stripes === 1 ? 0 : 1]}`,
+          name: plural(stripes, noun),
           cells: [formatRate(rate)],
           bars: [{ share: rate / uncontended, hue: isChosen ? ('own' as const) : ('soft' as const) }],
           strong: isChosen,

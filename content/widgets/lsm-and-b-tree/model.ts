@@ -75,7 +75,7 @@ export const selectWorkload = ({ keys, own }: Pick<State, 'keys' | 'own'>): read
   keys === 'own' ? parseOperations(own) : workloads[keys];
 
 /** Running totals, including the rows written to disk and the pages or files searched by reads. */
-export interface IoCounts {
+interface IoCounts {
   writes: number;
   reads: number;
   written: { tree: number; lsm: number };

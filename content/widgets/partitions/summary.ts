@@ -1,3 +1,4 @@
+import { plural } from '../../../src/domain/text.ts';
 import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { keyGap, keySpace, hotKey } from './keys.ts';
 import { rangeQuerySize, type Partitioning, type State } from './model.ts';
@@ -23,8 +24,7 @@ function namePrefix(position: number): string {
   return `${letter(Math.floor(position * 26 + 1e-6))}${second > 0 ? letter(second).toLowerCase() : ''}`;
 }
 
-export const formatPartitions = (count: number): string =>
-  `${count} ${count === 1 ? 'partition' : 'partitions'}`;
+export const formatPartitions = (count: number): string => plural(count, 'partition');
 
 /** Formats a multiple of the mean, with an extra digit close to 1: `2.4`, `1.04`. */
 export const formatFactor = (factor: number): string => rounded(factor, factor > 1 && factor < 1.2 ? 3 : 2);

@@ -114,8 +114,8 @@ function LoadPlot({ state, result }: { state: State; result: Partitioning }) {
   );
 }
 
-const writeBars = (shares: readonly number[], isIn: (share: number) => boolean) =>
-  shares.flatMap((share, index) => (isIn(share) ? [[index + 0.5, index + 0.88, share] as const] : []));
+const writeBars = (shares: readonly number[], include: (share: number) => boolean) =>
+  shares.flatMap((share, index) => (include(share) ? [[index + 0.5, index + 0.88, share] as const] : []));
 
 /** Labels the highest bar if its partition is hot. */
 function hotPartitionLabel(writes: readonly number[], isHot: (share: number) => boolean): Mark[] {

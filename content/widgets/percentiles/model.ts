@@ -24,7 +24,7 @@ const minSlowFraction = 0.3;
 /**
  * The share of requests that take at most `ms`. Fast ones are log-normal, and slow ones shifted exponential.
  */
-export function requestCdf(ms: number, { typicalMs, slow, slowMs }: State): number {
+function requestCdf(ms: number, { typicalMs, slow, slowMs }: State): number {
   if (ms <= 0) return 0;
   const center = Math.log(typicalMs) - spread ** 2 / 2; // so that the mean is `typicalMs`
   const fastShare = normalCdf((Math.log(ms) - center) / spread);

@@ -37,16 +37,16 @@ export const knobs = {
   mbs: numberKnob(200, [50, 100, 150, 200, 250, 300, 500, 1000, 2000]),
 };
 export type State = StateOf<typeof knobs>;
-export type ArrayHealth = Pick<State, 'level' | 'dead'>;
+type ArrayHealth = Pick<State, 'level' | 'dead'>;
 
 /** A cell is on a working disk, can be reconstructed from other disks, or is lost. */
-export type ChunkStatus = 'there' | 'rebuilt' | 'lost';
+type ChunkStatus = 'there' | 'rebuilt' | 'lost';
 
 /**
  * The cells needed to read a cell: itself, its mirror, or as many others as the stripe has data blocks. Empty
  * if the cell is lost.
  */
-export function readSources(stripe: Stripe, disk: number, { level, dead }: ArrayHealth): readonly Chunk[] {
+function readSources(stripe: Stripe, disk: number, { level, dead }: ArrayHealth): readonly Chunk[] {
   const chunk = stripe.find((other) => other.disk === disk);
   const alive = stripe.filter((other) => !dead.includes(other.disk));
   if (!chunk) return [];
@@ -64,7 +64,7 @@ export function chunkStatus(stripe: Stripe, disk: number, state: ArrayHealth): C
 }
 
 /** Where a block is stored, and which cells are read to get it. */
-export interface ReadPlan {
+interface ReadPlan {
   block: number;
   locations: readonly Chunk[];
   stripe: Stripe;
@@ -137,7 +137,7 @@ export function writePenalty(level: RaidLevel): number {
 export const rebuildSeconds = ({ tb, mbs }: Pick<State, 'tb' | 'mbs'>): number => (tb * 1e12) / (mbs * 1e6);
 
 /** The specified rate of unrecoverable read errors is one in this many bits. */
-export const bitsPerError = 1e15;
+const bitsPerError = 1e15;
 
 /**
  * The terabytes that a rebuild must read without any redundancy, and the probability of a read error in them.

@@ -8,7 +8,7 @@ export const chunkLabel = ({ kind, block }: Chunk): string =>
   kind === 'data' ? String(block) : `${kind.toUpperCase()}${block}`;
 
 /** The failed disks that exist at this RAID level. */
-export const failedDisks = ({ level, dead }: Pick<State, 'level' | 'dead'>): number[] =>
+const failedDisks = ({ level, dead }: Pick<State, 'level' | 'dead'>): number[] =>
   dead.filter((disk) => disk <= diskCount(level)).toSorted((a, b) => a - b);
 
 /** The number of data blocks displayed. */

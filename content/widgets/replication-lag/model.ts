@@ -19,7 +19,7 @@ export type State = StateOf<typeof knobs>;
 export type Replica = 'leader' | 'A' | 'B';
 export const readCount = 6;
 /** The time of the only write, in ms. All other times are relative to it. */
-export const writtenAt = 0;
+const writtenAt = 0;
 
 /** One read: when it was sent and completed, which node served it, and whether it saw the write. */
 export interface Read {

@@ -12,24 +12,20 @@ export const knobs = {
   sort: choiceKnob<SortOrder>('day', ['day', 'city']),
 };
 export type State = StateOf<typeof knobs>;
-export type Layout = State['layout'];
+type Layout = State['layout'];
 
 /** Values per drawn block: one row, or half a column. */
-export const blockSize = columns.length;
+const blockSize = columns.length;
 
 /** The index of the disk block that contains a value. */
-export const blockIndex = (layout: Layout, row: number, column: number): number =>
+const blockIndex = (layout: Layout, row: number, column: number): number =>
   layout === 'rows' ? row : column * 2 + Math.floor(row / blockSize);
 
 export const queriedTicket = '7';
 export const queriedCity = 'Oslo';
 
 /** Whether the query must read or write the value in this row and column. */
-export function isNeeded(
-  { query, sort }: Pick<State, 'query' | 'sort'>,
-  row: number,
-  column: Column,
-): boolean {
+function isNeeded({ query, sort }: Pick<State, 'query' | 'sort'>, row: number, column: Column): boolean {
   const ticket = ticketsBy(sort)[row];
   if (query === 'insert') return row === newTicketIndex;
   if (!ticket || row === newTicketIndex) return false;
@@ -121,10 +117,10 @@ export function expectedRuns(column: Column, { rows, sort }: Pick<State, 'rows' 
   return 1 + (rows - 1) * (1 - 1 / distinct);
 }
 
-export type Encoding = 'none' | 'dictionary' | 'runs';
+type Encoding = 'none' | 'dictionary' | 'runs';
 
 /** A column's encoding and its size in bytes. */
-export interface EncodedColumn {
+interface EncodedColumn {
   coding: Encoding;
   bytes: number;
 }

@@ -2,7 +2,7 @@
 export const columns = ['ticket', 'day', 'city', 'seat', 'price', 'paid', 'buyer', 'used'] as const;
 export type Column = (typeof columns)[number];
 
-export type Ticket = Readonly<Record<Column, string>>;
+type Ticket = Readonly<Record<Column, string>>;
 
 export type SortOrder = 'day' | 'city';
 

@@ -1,3 +1,4 @@
+import { plural } from '../../../src/domain/text.ts';
 import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
 import { bytes, exact, percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
@@ -119,7 +120,7 @@ const encodingLabels = {
   none: () => '8 bytes each',
   dictionary(column: Column, { rows }: State) {
     const bits = dictionaryBits(column, rows);
-    return `${bits} ${bits === 1 ? 'bit' : 'bits'} each`;
+    return `${plural(bits, 'bit')} each`;
   },
   runs: (column: Column, state: State) => `${rounded(expectedRuns(column, state), 3)} runs`,
 };

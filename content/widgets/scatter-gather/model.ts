@@ -7,7 +7,7 @@ export const knobs = {
   keyless: numberKnob(1, [0, 0.01, 0.03, 0.1, 0.3, 1, 3, 10]),
   machines: numberKnob(100, [10, 20, 50, 100, 200, 300, 500, 700, 1_000]),
 };
-export type State = StateOf<typeof knobs>;
+type State = StateOf<typeof knobs>;
 
 /** Queries per second. */
 const nodeCapacity = 5_000;

@@ -17,7 +17,7 @@ export const knobs = {
 };
 export type State = StateOf<typeof knobs>;
 
-export interface ClickEvent {
+interface ClickEvent {
   eventTime: number;
   arrivalTime: number;
 }

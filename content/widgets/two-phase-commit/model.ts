@@ -13,13 +13,13 @@ export type State = StateOf<typeof knobs>;
 
 export type Participant = 'stock' | 'payments';
 export type NodeName = 'coordinator' | Participant;
-export type Decision = 'commit' | 'abort';
+type Decision = 'commit' | 'abort';
 export const participants: readonly Participant[] = ['stock', 'payments'];
 
 /** In ms. */
 export const timing = { end: 800, restart: 400, write: 20, timeout: 300, stock: 40, payments: 60 };
 
-export interface Message {
+interface Message {
   from: NodeName;
   to: NodeName;
   type: 'prepare' | 'yes' | 'ask' | Decision;

@@ -11,7 +11,7 @@ export const knobs = {
 export type State = StateOf<typeof knobs>;
 
 /** The prices in the cache and the database after a step. */
-export interface StoreState {
+interface StoreState {
   cache: number | undefined;
   store: number;
   /** Whether the cache has a price that is not yet in the database. */

@@ -18,7 +18,7 @@ export type Action =
   | { actor: Actor; kind: 'write' | 'set'; value: number };
 
 /** The two users, whether the price is cached initially, and the steps. */
-export interface Scenario {
+interface Scenario {
   users: readonly [one: string, other: string];
   isCached: boolean;
   actions: readonly Action[];

@@ -67,7 +67,7 @@ export function stampEvents(aheadMs: number): StampedEvent[] {
   });
 }
 
-export type CausalOrder = 'before' | 'after' | 'concurrent' | 'same';
+type CausalOrder = 'before' | 'after' | 'concurrent' | 'same';
 
 /** The happens-before relation of `one` to `other`, from their vector clocks alone. */
 export function causalOrder(one: StampedEvent, other: StampedEvent): CausalOrder {
