@@ -1,4 +1,3 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { numberKnob, type Knob } from '../../../src/figures/parts/knobs.ts';
 
 /** A component that every request passes through, with one or more replicas. */
@@ -52,7 +51,6 @@ export const knobs = {
    */
   shared: numberKnob(0, [0, 1, 2, 5, 10, 20, 50, 100]),
 };
-type State = StateOf<typeof knobs>;
 
 /**
  * The probability that at least one replica is up. Uses the beta-factor model of common-cause failures: the

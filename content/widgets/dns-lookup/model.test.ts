@@ -24,9 +24,9 @@ test('the first lookup starts at the root, the next is a cache hit, and a later 
 });
 
 test('a cached record returns the old address until it expires', () => {
-  expect(resolve({ ...state, askMin: 45 })).toMatchObject({ received: 'old', now: 'new', leftS: 900 });
-  expect(resolve({ ...state, askMin: 29 })).toMatchObject({ received: 'old', now: 'old' });
-  expect(resolve({ ...state, askMin: 60 })).toMatchObject({ received: 'new', now: 'new' });
+  expect(resolve({ ...state, askMin: 45 })).toMatchObject({ received: 'old', current: 'new', leftS: 900 });
+  expect(resolve({ ...state, askMin: 29 })).toMatchObject({ received: 'old', current: 'old' });
+  expect(resolve({ ...state, askMin: 60 })).toMatchObject({ received: 'new', current: 'new' });
   expect(resolve({ ...state, askMin: 45, ttlS: 60 })).toMatchObject({
     received: 'new',
     cached: 'delegation',

@@ -18,8 +18,6 @@ export type State = StateOf<typeof knobs>;
 
 export type Replica = 'leader' | 'A' | 'B';
 export const readCount = 6;
-/** The time of the only write, in ms. All other times are relative to it. */
-const writtenAt = 0;
 
 /** One read: when it was sent and completed, which node served it, and whether it saw the write. */
 export interface Read {
@@ -31,7 +29,7 @@ export interface Read {
   anomaly?: 'own write missing' | 'gone again';
 }
 
-/** When the write reaches a node. */
+/** When the write reaches a node. All times are in ms after the write. */
 export const replicatedAt = (node: Replica, { lagAMs, lagBMs }: State): number =>
   node === 'leader' ? 0 : node === 'A' ? lagAMs : lagBMs;
 

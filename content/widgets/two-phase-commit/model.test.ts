@@ -44,12 +44,17 @@ test('a coordinator crash blocks both participants before the decision, and one 
 test('if a participant crashes before voting, the other holds its locks until the timeout', () => {
   const { participantStates, decision } = simulate({ who: 'payments', atMs: 70, back: 'no' });
   expect(decision).toEqual({ outcome: 'abort', at: 320 });
-  expect(participantStates.stock).toEqual({ from: 40, preparedAt: 60, outcome: 'abort', to: 360 });
+  expect(participantStates.stock).toEqual({
+    lockedAt: 40,
+    preparedAt: 60,
+    outcome: 'abort',
+    unlockedAt: 360,
+  });
 });
 
 test('without a crash, both participants hold their locks for at least 160 ms and commit', () => {
   const { participantStates, decision } = simulate({ who: 'nobody', atMs: 120, back: 'no' });
   expect(decision).toEqual({ outcome: 'commit', at: 160 });
-  expect(participantStates.stock).toMatchObject({ from: 40, to: 200, outcome: 'commit' });
-  expect(participantStates.payments).toMatchObject({ from: 60, to: 240, outcome: 'commit' });
+  expect(participantStates.stock).toMatchObject({ lockedAt: 40, unlockedAt: 200, outcome: 'commit' });
+  expect(participantStates.payments).toMatchObject({ lockedAt: 60, unlockedAt: 240, outcome: 'commit' });
 });
