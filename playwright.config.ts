@@ -4,16 +4,23 @@ import { findBrowser } from './e2e/support/browser.ts';
 const { executablePath, args, env } = await findBrowser();
 const port = Number(process.env['LOCKSTEP_TEST_PORT'] ?? 4391);
 
-/** Browser journeys against the built site, as a learner gets it. */
+/** Browser tests against the built site, as a learner gets it. */
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
+  // `npm run test:slow` runs the tests that have `@slow` in their title, and `npm test` all others.
+  projects: [
+    { name: 'fast', grepInvert: /@slow/ },
+    { name: 'slow', grep: /@slow/ },
+  ],
   workers: 2,
-  timeout: 60_000,
-  expect: { timeout: 10_000 },
+  fullyParallel: true,
+  // These limits only catch what hangs: they leave room for a busy machine.
+  timeout: 120_000,
+  expect: { timeout: 30_000 },
+  // A test that passes only on a retry has a race, in the test or in the product.
+  retries: 0,
   forbidOnly: Boolean(process.env['CI']),
-  // A machine that does other work as well may starve a browser: what passes at the second try is listed as flaky.
-  retries: 1,
   reporter: [['list']],
   outputDir: '.cache/e2e',
   use: {
@@ -31,7 +38,7 @@ export default defineConfig({
     command: `node e2e/support/serve.ts ${String(port)}`,
     url: `http://localhost:${String(port)}`,
     reuseExistingServer: false,
-    // It builds the site first: a minute or two on two cores, several on busy ones.
+    // It builds the site first if the sources have changed, which can take minutes on a busy machine.
     timeout: 600_000,
     stdout: 'ignore',
   },

@@ -1,16 +1,23 @@
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
+import { toPosixPath } from '../../src/domain/text.ts';
 import { kataTarget } from '../../src/integrations/kata-target.ts';
 
-const kata = join(process.cwd(), 'katas/lru-cache');
+const katas = join(process.cwd(), 'katas');
 
-/** What `./lru-cache` means to `importer` when the suites are pointed at `target`. */
-const resolve = async (target: string | undefined, importer: string, source = './lru-cache') => {
+/** The file, relative to its kata, that `source` resolves to in `importer` when the suites are pointed at `target`. */
+async function resolve(
+  target: string | undefined,
+  importer: string,
+  source = './lru-cache',
+  slug = 'lru-cache',
+): Promise<string | undefined> {
   const { resolveId } = kataTarget(target) as unknown as {
     resolveId: (source: string, importer: string) => Promise<string | undefined>;
   };
-  return (await resolveId(source, join(kata, importer)))?.slice(kata.length + 1);
-};
+  const file = await resolveId(source, join(katas, slug, importer));
+  return file && toPosixPath(relative(join(katas, slug), file));
+}
 
 it('leads suites and samples to the code they are pointed at, and to the solution by default', async () => {
   expect(await resolve(undefined, 'hidden/store.test.ts')).toBe('solution/lru-cache.ts');
@@ -21,15 +28,10 @@ it('leads suites and samples to the code they are pointed at, and to the solutio
 });
 
 it('leads a file of the solution to what an impostor has in place of another one', async () => {
-  const katas = join(process.cwd(), 'katas');
-  const { resolveId } = kataTarget('impostors/delete-before-insert') as unknown as {
-    resolveId: (source: string, importer: string) => Promise<string | undefined>;
-  };
-  const from = async (importer: string, source: string) =>
-    (await resolveId(source, join(katas, 'ot-editor', importer)))?.slice(katas.length + 1);
-  const changed = 'ot-editor/impostors/delete-before-insert';
-  expect(await from('solution/ot-editor.ts', './operation.ts')).toBe(`${changed}/operation.ts`);
-  expect(await from('solution/ot-editor.ts', './compose.ts')).toBe('ot-editor/solution/compose.ts');
+  const impostor = 'impostors/delete-before-insert';
+  const fromEntry = (source: string) => resolve(impostor, 'solution/ot-editor.ts', source, 'ot-editor');
+  expect(await fromEntry('./operation.ts')).toBe(`${impostor}/operation.ts`);
+  expect(await fromEntry('./compose.ts')).toBe('solution/compose.ts');
 });
 
 it('leaves alone what is there, what is no file of a kata, and what the kata does not have', async () => {

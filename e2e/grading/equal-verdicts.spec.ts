@@ -1,6 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, readFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
@@ -8,7 +7,7 @@ import type { Page } from '@playwright/test';
 import { writeNodeEngine } from '../../src/loaders/bundles/engine-bundle.ts';
 import { loadKatas } from '../../src/loaders/katas/katas.ts';
 import type { LoadedImpostor, LoadedKata } from '../../src/loaders/katas/katas.ts';
-import { root } from '../../src/loaders/root.ts';
+import { packageFolder, root } from '../../src/loaders/root.ts';
 import { bundleSuites } from '../../src/loaders/bundles/suite-bundle.ts';
 import type { Files } from '../../src/domain/files.ts';
 import type { Report } from '../../src/domain/report.ts';
@@ -41,11 +40,11 @@ const sample = (impostors: LoadedImpostor[], stages: readonly string[]): LoadedI
     ? impostors
     : [stages[1], stages.at(-1)].flatMap((id) => impostors.filter(({ stage }) => stage === id).slice(0, 1));
 
-test.describe.configure({ mode: 'parallel' });
-
 for (const kata of await loadKatas()) {
   const targets = targetsOf(kata);
-  test(`every runtime and plain Vitest agree on ${kata.kata.slug}, test by test`, async ({ page }) => {
+  test(`every runtime and plain Vitest agree on ${kata.kata.slug}, test by test${kata.kata.slug === 'lru-cache' ? '' : ' @slow'}`, async ({
+    page,
+  }) => {
     test.setTimeout(600_000);
     const plain = await runPlainVitest(kata, targets);
     const host = await startHost();
@@ -140,15 +139,18 @@ function targetsOf({ kata, starter, solution, impostors }: LoadedKata): Target[]
  * catches it.
  */
 async function runPlainVitest({ kata }: LoadedKata, targets: Target[]): Promise<PlainOutcomes> {
-  const output = join(await mkdtemp(join(tmpdir(), 'plain-vitest-')), 'outcomes.json');
+  const output = test.info().outputPath('outcomes.json');
   const config = join(import.meta.dirname, 'plain-vitest/vitest.config.ts');
+  const vitest = join(packageFolder('vitest'), 'vitest.mjs');
   const projects: PlainProject[] = targets.map(({ name, caughtBy }) => {
     const stages = kata.stages.filter(({ id }) => caughtBy === undefined || caughtBy.stage === id);
-    return { name, include: stages.map(({ suite }) => `katas/${kata.slug}/hidden/${suite}`) };
+    const include = stages.map(({ suite }) => `katas/${kata.slug}/hidden/${suite}`);
+    // An impostor may hang. It gets the longest time that the engine allows on a slow machine.
+    return { name, include, testTimeout: caughtBy ? 6 * kata.limits.testMs : 120_000 };
   });
   const env = { ...process.env, PLAIN_PROJECTS: JSON.stringify(projects), PLAIN_OUTPUT: output };
   // It ends with code 1, as the starter and the impostors fail: what counts is whether it wrote its outcomes.
-  const ended = await promisify(execFile)('npx', ['vitest', 'run', '--config', config], {
+  const ended = await promisify(execFile)(process.execPath, [vitest, 'run', '--config', config], {
     cwd: root,
     env,
     maxBuffer: 1e9,

@@ -4,6 +4,7 @@ import { launch } from 'puppeteer-core';
 import type { Page } from 'puppeteer-core';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { startChangingHost } from '../support/changing-host.ts';
+import { editorKeys, submitInPage } from '../support/kata-page.ts';
 import { expectNodesNumbers } from '../support/lab-numbers.ts';
 import { wholeJourney } from '../support/whole-journey.ts';
 
@@ -26,7 +27,7 @@ const preferences = {
 test.skip(firefox === undefined, 'No Firefox is installed; LOCKSTEP_FIREFOX can name one.');
 
 /** One start for all of it: that takes long. */
-test('Firefox goes the whole journey, and gives a wrong, a right and a looping solution their verdicts', async () => {
+test('Firefox goes the whole journey, and gives a wrong, a right and a looping solution their verdicts @slow', async () => {
   test.setTimeout(240_000);
   const { solution } = await loadKata(`${katasDir}/lru-cache`);
   const right = solution['lru-cache.ts'] ?? '';
@@ -55,30 +56,17 @@ test('Firefox goes the whole journey, and gives a wrong, a right and a looping s
 async function submit(page: Page, code: string) {
   await page.evaluate((text) => navigator.clipboard.writeText(text), code);
   await page.click('.monaco-editor .view-lines');
-  for (const key of ['a', 'v', 'Home'] as const) {
-    await page.keyboard.down('Control');
+  for (const key of ['a', 'v', editorKeys.startKey] as const) {
+    await page.keyboard.down(editorKeys.modifier);
     await page.keyboard.press(key);
-    await page.keyboard.up('Control');
+    await page.keyboard.up(editorKeys.modifier);
   }
   // Puppeteer's own waiting evaluates text, which the site's policy forbids.
   const shown = () =>
     page.evaluate(() => document.querySelector('.view-lines')?.textContent.replaceAll('\u00A0', ' '));
   await expect.poll(shown).toContain(code.trim().split('\n')[0]?.trim().slice(0, 30));
-  return page.evaluate(async () => {
-    const buttons = [...document.querySelectorAll<HTMLButtonElement>('.actions button')];
-    const button = buttons.find(({ textContent }) => textContent === 'Submit');
-    // Until the button has changed, the verdict on the page is that of the submission before.
-    await new Promise((resolve) => {
-      new MutationObserver(resolve).observe(button as Node, {
-        subtree: true,
-        childList: true,
-        characterData: true,
-      });
-      button?.click();
-    });
-    const wait = (): Promise<unknown> => new Promise((resolve) => setTimeout(resolve, 50));
-    do await wait();
-    while (button?.textContent !== 'Submit' || !document.querySelector('.verdict .outcome'));
+  await page.evaluate(submitInPage);
+  return page.evaluate(() => {
     const tests = (outcome: string): string[] =>
       [...document.querySelectorAll(`.test[data-outcome=${outcome}]`)].map((test) => test.textContent);
     return {

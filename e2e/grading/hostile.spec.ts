@@ -43,7 +43,7 @@ test('the Worker gives the line of a syntax error that only the browser finds', 
   ]);
 });
 
-test('no hostile submission passes in Node', async () => {
+test('no hostile submission passes in Node @slow', async () => {
   const runtime = createNodeRuntime(await writeNodeEngine());
   for (const hostile of hostiles) check(hostile, await grade(requestFor(hostile), runtime));
 });

@@ -10,6 +10,8 @@ type Grade = (request: GradeRequest) => Promise<Report>;
 declare global {
   interface Window {
     gradeInWorker: Grade;
+    /** Set once the Worker has started a test. */
+    hasStartedTest?: boolean;
     gradeInWebContainer: Grade;
     bootWebContainer: () => Promise<void>;
   }
@@ -17,7 +19,10 @@ declare global {
 
 const worker = createWorkerRuntime({ sandboxUrl: '/sandbox.html', engineUrl: '/engine/worker.js' });
 worker.warm();
-window.gradeInWorker = (request) => grade(request, worker);
+window.gradeInWorker = (request) =>
+  grade(request, worker, ({ type }) => {
+    if (type === 'test-started') window.hasStartedTest = true;
+  });
 
 const boot = createWebContainerBoot({ engineUrl: '/engine/node.mjs', timeoutMs: 30_000 });
 const settled = new Promise<void>((resolve, reject) => {

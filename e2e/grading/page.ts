@@ -15,10 +15,13 @@ export async function openGradingPage(page: Page, script = 'in-page.ts'): Promis
     define: { 'import.meta.env': '{}' },
   });
   // The page's policy allows no script but those of the site: this one comes from there, too.
-  await page.route('/in-page.js', (route) =>
-    route.fulfill({ contentType: 'text/javascript', body: outputFiles[0]?.text ?? '' }),
-  );
+  // The route is on the context, which also sees the request once the service worker has taken control.
+  await page
+    .context()
+    .route('/in-page.js', (route) =>
+      route.fulfill({ contentType: 'text/javascript', body: outputFiles[0]?.text ?? '' }),
+    );
   await page.goto('/');
   await page.addScriptTag({ type: 'module', url: '/in-page.js' });
-  await page.waitForFunction(() => 'gradeInWorker' in window, undefined, { timeout: 30_000 });
+  await page.waitForFunction(() => 'gradeInWorker' in window, undefined);
 }

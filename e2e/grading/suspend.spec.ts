@@ -21,10 +21,10 @@ const request = {
 
 test.skip(process.platform === 'win32', 'There are no signals that stop a process on Windows.');
 
-test('a right solution passes though the computer slept meanwhile', async ({ page, browser }) => {
+test('a right solution passes though the computer slept meanwhile @slow', async ({ page, browser }) => {
   await openGradingPage(page);
   const verdict = page.evaluate((job) => window.gradeInWorker(job), request);
-  await new Promise((resolve) => setTimeout(resolve, 1_000));
+  await page.waitForFunction(() => window.hasStartedTest);
   const renderers = await renderersOf(browser);
   for (const id of renderers) process.kill(id, 'SIGSTOP');
   await new Promise((resolve) => setTimeout(resolve, 8_000));

@@ -16,7 +16,7 @@ test('loads nothing where the page is not cross-origin isolated', async ({ lab, 
   expect(await lab.frames()).toBe(0);
 });
 
-test('says that the host cannot be reached, long before the time is up', async ({ lab }) => {
+test('says that the host cannot be reached, long before the time is up @slow', async ({ lab }) => {
   const gone = await startHost();
   await gone.close();
   await lab.openFor(gone.origin);
@@ -24,7 +24,7 @@ test('says that the host cannot be reached, long before the time is up', async (
   expect(await lab.frames()).toBe(0);
 });
 
-test('boots at the second try when the network is back', async ({ lab, page }) => {
+test('boots at the second try when the network is back @slow', async ({ lab, page }) => {
   await lab.open();
   await page.route('**/headless?*', (route) => route.abort('internetdisconnected'));
   expect(await lab.boot()).toMatchObject({ state: 'failed', problem: 'unreachable' });
@@ -33,7 +33,7 @@ test('boots at the second try when the network is back', async ({ lab, page }) =
   expect((await lab.grade(requestFor(submissions.passing))).state).toBe('passed');
 });
 
-test('boots a second container with the site’s API key', async ({ lab, page }) => {
+test('boots a second container with the site’s API key @slow', async ({ lab, page }) => {
   const keys: (string | null)[] = [];
   page.on('request', (request) => {
     const { pathname, searchParams } = new URL(request.url());
@@ -48,7 +48,7 @@ test('boots a second container with the site’s API key', async ({ lab, page })
   expect(new Set(keys)).toEqual(new Set([apiKey]));
 });
 
-test('gives up on a host that never answers', async ({ lab }) => {
+test('gives up on a host that never answers @slow', async ({ lab }) => {
   await lab.open({ mood: 'silent' });
   const status = await lab.boot(3_000);
   expect(status).toMatchObject({ state: 'failed', problem: 'timeout', canRetry: true });

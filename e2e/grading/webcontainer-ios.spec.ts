@@ -8,7 +8,7 @@ test.use({
     'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15',
 });
 
-test('an iPad starts a WebContainer only when it is chosen', async ({ page }) => {
+test('an iPad starts a WebContainer only when it is chosen @slow', async ({ page }) => {
   const host = await startHost();
   try {
     await page.addInitScript(() => Object.defineProperty(navigator, 'maxTouchPoints', { value: 5 }));
@@ -19,7 +19,7 @@ test('an iPad starts a WebContainer only when it is chosen', async ({ page }) =>
     const option = page.locator('.runtime option[value="webcontainer"]');
     await expect(option).toHaveText('WebContainer');
     await page.locator('.runtime select').selectOption('webcontainer');
-    await expect(option).toHaveText('WebContainer, ready', { timeout: 30_000 });
+    await expect(option).toHaveText('WebContainer, ready');
   } finally {
     await host.close();
   }

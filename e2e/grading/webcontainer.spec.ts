@@ -26,8 +26,9 @@ const ways: Record<string, HostOptions> = {
 };
 
 for (const [way, options] of Object.entries(ways)) {
-  test(`gives the verdicts of the node runtime, ${way}`, async ({ lab }) => {
-    test.slow();
+  test(`gives the verdicts of the node runtime, ${way}${way === 'through pipes' ? '' : ' @slow'}`, async ({
+    lab,
+  }) => {
     const host = await lab.open(options);
     expect(await lab.boot()).toEqual({ state: 'ready' });
     for (const [name, code] of Object.entries(submissions)) {
@@ -44,10 +45,11 @@ for (const [way, options] of Object.entries(ways)) {
 }
 
 for (const badDescriptors of [false, true]) {
-  test(`lets no hostile submission pass${badDescriptors ? ', where only `process.stdout` can write' : ''}`, async ({
+  test(`lets no hostile submission pass${badDescriptors ? ', where only `process.stdout` can write' : ''} @slow`, async ({
     lab,
   }) => {
-    test.slow();
+    // Each endless loop is given up to six times its limit on a busy machine.
+    test.setTimeout(240_000);
     await lab.open({ terminal: true, badDescriptors });
     await lab.boot();
     const path = 'stage.hidden.test.ts';
@@ -75,7 +77,7 @@ test('ends a loop and goes on with the tests after it', async ({ lab }) => {
   expect(outcomes).toEqual(['passed', 'timeout', 'passed', 'passed']);
 });
 
-test('replaces a container that cannot kill a loop, once the run is over', async ({ lab, page }) => {
+test('replaces a container that cannot kill a loop, once the run is over @slow', async ({ lab, page }) => {
   const host = await lab.open({ stubborn: true });
   await lab.boot();
   const before = host.containers()[0]?.root;
@@ -88,11 +90,12 @@ test('replaces a container that cannot kill a loop, once the run is over', async
   expect((await lab.grade(requestFor(submissions.passing))).state).toBe('passed');
 });
 
-test('keeps the suites off the file system, and the file system clean', async ({ lab, page }) => {
+test('keeps the suites off the file system, and the file system clean @slow', async ({ lab, page }) => {
   const host = await lab.open();
   await lab.boot();
   const root = host.containers()[0]?.root ?? '';
-  const running = lab.grade(requestFor(submissions.looping));
+  // The loop keeps the run's files in place while they are read.
+  const running = lab.grade(requestFor(submissions.looping, 4_000));
   await page.evaluate(() => fixture.saw('test-started', 2));
   const entries = await readdir(root, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile());

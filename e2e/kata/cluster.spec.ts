@@ -6,7 +6,7 @@ const { solution, impostors } = await loadKata(`${katasDir}/raft-election`);
 const right = solution['raft-node.ts'] ?? '';
 const half = impostors.find(({ name }) => name === 'half-is-enough')?.files['raft-node.ts'] ?? '';
 
-test('a cluster of the learner’s nodes is crashed and healed by keyboard, and a link brings the run back', async ({
+test('a cluster of the learner’s nodes is crashed and healed by keyboard, and a link brings the run back @slow', async ({
   page,
 }) => {
   await openKata(page, 'raft-election');
@@ -14,7 +14,7 @@ test('a cluster of the learner’s nodes is crashed and healed by keyboard, and 
   await page.getByRole('tab', { name: 'Figure' }).click();
   const figure = page.locator('#pane-figure figure');
   const row = (text: string) => figure.getByRole('row', { name: text });
-  await expect(row('n1 down')).toBeVisible({ timeout: 20_000 });
+  await expect(row('n1 down')).toBeVisible();
   await figure.getByRole('button', { name: 'Restart' }).press('Enter');
   await expect(row('n1 up follower 1 n1')).toBeVisible();
   await expect(figure.getByText('No faults now.')).toBeVisible();
@@ -23,27 +23,29 @@ test('a cluster of the learner’s nodes is crashed and healed by keyboard, and 
   await figure.getByRole('button', { name: /^n4/ }).press('Enter');
   await figure.getByRole('button', { name: 'Cut off' }).press('Enter');
   await expect(figure.locator('.figure-said')).toContainText('from now on: n4 cut off from the others');
+  const before = await figure.locator('.figure-said').textContent();
   await figure.getByRole('button', { name: 'Next change' }).press('Enter');
+  await expect(figure.locator('.figure-said')).not.toHaveText(before ?? '');
   const said = await figure.locator('.figure-said').textContent();
   await figure.getByRole('link', { name: 'Link to this state' }).press('Enter');
   await expect(page).toHaveURL(/#w-raft=nodes=5,seed=30,at=\d+,faults=400-402:crash:n1;403:partition:n4$/);
   await page.reload();
-  await expect(figure.locator('.figure-said')).toHaveText(said ?? '', { timeout: 20_000 });
+  await expect(figure.locator('.figure-said')).toHaveText(said ?? '');
 });
 
-test('a node that takes half for a majority is told so, and then shows two leaders in one term', async ({
+test('a node that takes half for a majority is told so, and then shows two leaders in one term @slow', async ({
   page,
 }) => {
   await openKata(page, 'raft-election');
   await fillEditor(page, half);
   await page.getByRole('tab', { name: 'Figure' }).click();
   const figure = page.locator('#pane-figure figure');
-  await figure.getByLabel('Situation').selectOption('Cut in half', { timeout: 20_000 });
+  await figure.getByLabel('Situation').selectOption('Cut in half');
   await figure.getByLabel('Speed').selectOption('1/5');
   await figure.getByRole('button', { name: 'Play' }).click();
-  await expect(figure.getByRole('alert')).toContainText('with 2 of 4 votes', { timeout: 20_000 });
+  await expect(figure.getByRole('alert')).toContainText('with 2 of 4 votes');
   await figure.getByRole('button', { name: 'Play' }).click();
-  await expect(figure.getByRole('alert')).toContainText('Two leaders in term 1', { timeout: 20_000 });
+  await expect(figure.getByRole('alert')).toContainText('Two leaders in term 1');
   await expect(figure.getByRole('row', { name: 'leader 1' })).toHaveCount(2);
   await expect(figure.getByRole('button', { name: 'Play' })).toBeVisible();
 });

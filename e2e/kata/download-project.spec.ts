@@ -19,7 +19,7 @@ async function runVitest(cwd: string): Promise<string> {
   return stderr + stdout;
 }
 
-test('a kata can be saved as a project, in which Vitest runs the learner’s tests', async ({ page }, {
+test('a kata can be saved as a project, in which Vitest runs the learner’s tests @slow', async ({ page }, {
   outputDir,
 }) => {
   await openKata(page);

@@ -31,7 +31,7 @@ test('a failure has its hints beside it, and the solution is shown to those who 
   await expect(dialog.locator('.line-insert').first()).toBeVisible();
 });
 
-test('a kata that is solved says what was built, compares it, and leads on; the history knows what each attempt passed', async ({
+test('a kata that is solved says what was built, compares it, and leads on; the history knows what each attempt passed @slow', async ({
   page,
 }) => {
   await openKata(page);

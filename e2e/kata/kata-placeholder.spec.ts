@@ -31,7 +31,7 @@ for (const width of [1366, 360]) {
   test.describe(`${String(width)} px`, () => {
     test.use({ viewport: { width, height: 640 } });
 
-    test('code is there before the editor, which takes its place without a jump and with the caret where one clicked', async ({
+    test(`code is there before the editor, which takes its place without a jump and with the caret where one clicked${width < 900 ? ' @slow' : ''}`, async ({
       page,
     }) => {
       const release = await holdEditor(page);
@@ -57,12 +57,17 @@ for (const width of [1366, 360]) {
   });
 }
 
-test('whoever comes back sees their own code printed, and never the starter’s', async ({ page }) => {
-  await openKata(page);
-  await fillEditor(page, 'export const mine = 1;\n');
-  await expect(page.locator('.save-state')).toHaveText('Saved');
-  await holdEditor(page);
-  await page.reload();
-  await expect(page.locator('.printed .line').first()).toHaveText('export const mine = 1;');
-  await expect(page.locator('.printed .line').first().locator('span').first()).toHaveText(/^export/);
+test.describe('without a service worker', () => {
+  // After the first visit it would serve the file that this test holds back, and the editor would replace the placeholder.
+  test.use({ serviceWorkers: 'block' });
+
+  test('whoever comes back sees their own code printed, and never the starter’s @slow', async ({ page }) => {
+    await openKata(page);
+    await fillEditor(page, 'export const mine = 1;\n');
+    await expect(page.locator('.save-state')).toHaveText('Saved');
+    await holdEditor(page);
+    await page.reload();
+    await expect(page.locator('.printed .line').first()).toHaveText('export const mine = 1;');
+    await expect(page.locator('.printed .line').first().locator('span').first()).toHaveText(/^export/);
+  });
 });

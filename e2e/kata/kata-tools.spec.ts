@@ -21,7 +21,7 @@ test('one of the learner’s tests can be run alone', async ({ page }) => {
   await expect(page.locator('.verdict')).toContainText('1 test passed');
 });
 
-test('a file of one’s own is added, graded, renamed where it is imported, kept, deleted and brought back', async ({
+test('a file of one’s own is added, graded, renamed where it is imported, kept, deleted and brought back @slow', async ({
   page,
 }) => {
   await openKata(page);
@@ -58,7 +58,7 @@ test('a file of one’s own is added, graded, renamed where it is imported, kept
   await expect(page.locator('.monaco-editor .view-line').first()).toHaveText(/two\s=\s2/);
 });
 
-test('Ctrl+S formats and saves, and a question mark lists all keys, but not where one types it', async ({
+test('Ctrl+S formats and saves, and a question mark lists all keys, but not where one types it @slow', async ({
   page,
 }) => {
   await openKata(page);
@@ -73,7 +73,7 @@ test('Ctrl+S formats and saves, and a question mark lists all keys, but not wher
   await expect(page.getByRole('dialog', { name: 'Keys' })).toContainText('Format the file, and save');
 });
 
-test('after a reload, caret, scroll and open hints are as they were; problems and failures are found by key', async ({
+test('after a reload, caret, undo, scroll and open hints are as they were; problems and failures are found by key @slow', async ({
   page,
 }) => {
   await openKata(page);
@@ -96,7 +96,7 @@ test('after a reload, caret, scroll and open hints are as they were; problems an
 });
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  test(`the editor’s menu has a ground and a border when it is ${colorScheme}`, async ({ page }) => {
+  test(`the editor’s menu has a ground and a border when it is ${colorScheme} @slow`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await openKata(page);
     await page.locator('.printed').waitFor({ state: 'detached' });
@@ -111,7 +111,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 test.describe('a window as large as a phone’s at 400 %', () => {
   test.use({ viewport: { width: 320, height: 256 } });
 
-  test('every part can be reached, and nothing lies outside', async ({ page }) => {
+  test('every part can be reached, and nothing lies outside @slow', async ({ page }) => {
     await page.goto('/katas/lru-cache/');
     for (const [tab, inside] of [
       ['Code', '.monaco-editor .view-line'],

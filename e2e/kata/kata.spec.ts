@@ -35,7 +35,9 @@ test('a wrong solution is told what was done, expected, received and why; a righ
   await expect(page.getByRole('main')).toContainText('✓ passed');
 });
 
-test('code that loops for ever is named, and the tests after it get their verdicts', async ({ page }) => {
+test('code that loops for ever is named, and the tests after it get their verdicts @slow', async ({
+  page,
+}) => {
   // A loop is given up to six times as long on a busy machine.
   test.setTimeout(150_000);
   await openKata(page);
@@ -99,7 +101,7 @@ test('two tabs do not overwrite each other', async ({ page, context }) => {
   await expect(page.locator('.monaco-editor').first()).toContainText('export const two');
 });
 
-test('a browser that forbids storage is told so, and work goes on', async ({ page }) => {
+test('a browser that forbids storage is told so, and work goes on @slow', async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException('The operation is insecure.', 'SecurityError');
@@ -118,7 +120,7 @@ test('the keyboard reaches the editor and leaves it again', async ({ page }) => 
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   const inEditor = () => document.activeElement?.closest('.monaco-editor') !== null;
-  expect(await page.evaluate(inEditor)).toBe(false);
+  await expect.poll(() => page.evaluate(inEditor)).toBe(false);
 });
 
 test('a WebContainer starts when somebody begins to work, and then gives the verdict', async ({ page }) => {
@@ -129,7 +131,7 @@ test('a WebContainer starts when somebody begins to work, and then gives the ver
     await expect(page.getByText('the servers of StackBlitz')).toBeVisible();
     expect(page.frames().map((frame) => new URL(frame.url()).origin)).not.toContain(host.origin);
     await fillEditor(page, right);
-    await expect(page.getByText('WebContainer is ready')).toBeVisible({ timeout: 30_000 });
+    await expect(page.getByText('WebContainer is ready')).toBeVisible();
     await submit(page);
     await expect(page.locator('.verdict')).toContainText('All 5 stages passed');
     await expect(page.locator('.verdict')).toContainText('a WebContainer');
@@ -138,12 +140,12 @@ test('a WebContainer starts when somebody begins to work, and then gives the ver
   }
 });
 
-test('where none boots, the Worker gives the verdict and the page says why', async ({ page }) => {
+test('where none boots, the Worker gives the verdict and the page says why @slow', async ({ page }) => {
   await page.route('https://webcontainer.invalid/**', (route) => route.abort());
   await standIn(page, 'https://webcontainer.invalid');
   await openKata(page);
   await submit(page);
-  await expect(page.getByText('WebContainer is not available')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('WebContainer is not available')).toBeVisible();
   await submit(page);
   await expect(page.locator('.verdict')).toContainText('a Web Worker');
   await expect(page.locator('.verdict')).toContainText('could not be reached');

@@ -26,8 +26,6 @@ export function createApp({ store, baseUrl }: Env): App {
 }
 `;
 
-test.describe.configure({ timeout: 120_000 });
-
 const pane = (page: Page): Locator => page.locator('#pane-requests');
 const newest = (page: Page): Locator => pane(page).locator('.exchange').first();
 
@@ -68,13 +66,15 @@ test('requests reach the learner’s handler, whose state lasts until the code c
   await expect(pane(page).locator('.note').first()).toContainText('restarted with your new code');
 });
 
-test('a handler that throws or loops is told with its place, and the page stays alive', async ({ page }) => {
+test('a handler that throws or loops is told with its place, and the page stays alive @slow', async ({
+  page,
+}) => {
   await open(page);
   await send(page, 'GET', '/throws');
   await expect(newest(page)).toContainText('no links today');
   await expect(newest(page).getByRole('button', { name: 'Show app.ts, line 7' })).toBeVisible();
   await send(page, 'GET', '/loops');
-  await expect(newest(page)).toContainText('still at work after', { timeout: 15_000 });
+  await expect(newest(page)).toContainText('still at work after');
   await newest(page)
     .getByRole('button', { name: /app\.ts, line 4/ })
     .click();
@@ -82,7 +82,7 @@ test('a handler that throws or loops is told with its place, and the page stays 
   await expect(newest(page)).toContainText('404 Not Found');
 });
 
-test('what cannot be sent is said in words, and nothing is sent', async ({ page }) => {
+test('what cannot be sent is said in words, and nothing is sent @slow', async ({ page }) => {
   await open(page);
   await pane(page).getByRole('button', { name: 'Visit' }).click();
   await pane(page).getByLabel('Headers').press('ControlOrMeta+Enter');
@@ -91,12 +91,14 @@ test('what cannot be sent is said in words, and nothing is sent', async ({ page 
   await expect(page.locator('.verdict')).toHaveCount(0);
 });
 
-test('a WebContainer serves the same code over HTTP, with a preview that follows it', async ({ page }) => {
+test('a WebContainer serves the same code over HTTP, with a preview that follows it @slow', async ({
+  page,
+}) => {
   const host = await startHost();
   try {
     await standIn(page, host.origin);
     await open(page);
-    await expect(page.getByText('WebContainer is ready')).toBeVisible({ timeout: 30_000 });
+    await expect(page.getByText('WebContainer is ready')).toBeVisible();
     await pane(page).getByLabel('Answered by').selectOption('webcontainer');
     await send(page);
     await expect(newest(page)).toContainText('201 Created');
@@ -120,7 +122,7 @@ test('a WebContainer serves the same code over HTTP, with a preview that follows
     await expect(preview.locator('body')).toContainText('nothing here');
 
     await send(page, 'GET', '/loops');
-    await expect(newest(page)).toContainText('still at work after', { timeout: 15_000 });
+    await expect(newest(page)).toContainText('still at work after');
     await send(page, 'GET', '/made');
     await expect(newest(page)).toContainText('404 Not Found');
   } finally {

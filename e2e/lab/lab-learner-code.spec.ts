@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import type { Files } from '../../src/domain/files.ts';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
-import { databaseName } from '../../src/domain/storage-names.ts';
+import { putRecords } from '../support/stored-data.ts';
 
 const cached = '/lessons/designs/url-shortener/#w-url-shortener=load=10,step=2';
 const said = '.lab-told:not(.is-busy) .figure-said';
@@ -12,22 +12,15 @@ const patient = { timeout: 45_000 };
 async function pass(page: Page, slug: string, code?: Files): Promise<void> {
   const { kata, solution } = await loadKata(`${katasDir}/${slug}`);
   await page.goto('/katas/');
-  await page.evaluate(
-    async ([database, name, passed, texts]) => {
-      const request = indexedDB.open(database);
-      await new Promise((resolve) => (request.onsuccess = resolve));
-      const change = request.result.transaction(['workspaces', 'results'], 'readwrite');
-      change.objectStore('results').put({ slug: name, passed, hints: {} });
-      const workspace = { slug: name, files: texts, kataVersion: 1, revision: 1, updatedAt: 1 };
-      change.objectStore('workspaces').put(workspace);
-      await new Promise((resolve) => (change.oncomplete = resolve));
-      request.result.close();
-    },
-    [databaseName, slug, kata.stages.map(({ id }) => id), code ?? solution] as const,
-  );
+  await putRecords(page, {
+    results: { slug, passed: kata.stages.map(({ id }) => id), hints: {} },
+    workspaces: { slug, files: code ?? solution, kataVersion: 1, revision: 1, updatedAt: 1 },
+  });
 }
 
-test('the system you built is the URL shortener, and fills up as katas are passed', async ({ page }) => {
+test('the system you built is the URL shortener, and fills up as katas are passed @slow', async ({
+  page,
+}) => {
   const [pieces, yours] = [page.locator('.lab-pieces'), page.locator('.lab-part:has(.lab-own) strong')];
   await page.goto('/lab/built/');
   await expect(page.locator('.standfirst')).toContainText('A URL shortener');
@@ -56,6 +49,7 @@ test('own code is chosen, shared and undone; who has not passed the kata is told
   await expect(yours).toBeVisible();
   await expect(lab.locator(said)).toContainText('The objective holds.');
   await lab.getByRole('link', { name: 'Link to this state' }).press('Enter');
+  await expect(page).toHaveURL(/own=lru-cache/);
   await lab.getByRole('button', { name: 'Undo' }).press('Enter');
   await expect(yours).toBeHidden();
   await page.reload();
@@ -69,14 +63,18 @@ for (const [slug, part] of Object.entries({
   'rate-limiter': 'Rate limiter',
   'job-queue': 'Counts',
 })) {
-  test(`what the code of ${slug} throws is a fault of its part`, async ({ page }) => {
+  test(`what the code of ${slug} throws is a fault of its part${slug === 'lru-cache' ? '' : ' @slow'}`, async ({
+    page,
+  }) => {
     await pass(page, slug, { [`${slug}.ts`]: 'throw new Error("lost")' });
     await page.goto('/lab/built/');
     await expect(page.locator(said)).toContainText(`${part}: your code threw Error: lost`);
   });
 }
 
-test('a part that loops is stopped and named, and the design runs again without it', async ({ page }) => {
+test('a part that loops is stopped and named, and the design runs again without it @slow', async ({
+  page,
+}) => {
   await pass(page, 'hash-ring');
   await pass(page, 'lru-cache', { 'lru-cache.ts': 'export class LruCache { get() { for (;;); } }' });
   await page.goto('/lab/built/');

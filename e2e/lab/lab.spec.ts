@@ -38,6 +38,7 @@ test('a design is loaded until it gives way, changed and shared, all by keyboard
   await expect(lab.locator('.figure-said')).toContainText('First to give way: Redirects.');
 
   await lab.getByRole('link', { name: 'Link to this state' }).press('Enter');
+  await expect(lab.locator('.widget-end')).toContainText('Link copied.');
   const copied = new URL(await page.evaluate(() => navigator.clipboard.readText()));
   expect(copied.hash).toBe('#w-url-shortener=load=10000,step=2,incident=0');
   const other = await context.newPage();
@@ -77,6 +78,7 @@ test('a design of one’s own is built, kept, shared and taken from text', async
   await expect(sheet.getByText('Saved in this browser.')).toBeVisible();
 
   await sheet.getByRole('link', { name: 'Link to this state' }).press('Enter');
+  await expect(page).toHaveURL(/#w-sheet=/);
   await page.reload();
   await expect(sheet.locator('.figure-said')).toContainText('First to give way: Database.');
 
@@ -92,7 +94,7 @@ test('a design of one’s own is built, kept, shared and taken from text', async
   await expect(sheet.getByRole('button', { name: /^Database/ })).toBeVisible();
 });
 
-test('prices are seen with their date, changed, shared and undone', async ({ page }) => {
+test('prices are seen with their date, changed, shared and undone @slow', async ({ page }) => {
   await page.goto('/lab/url-shortener/');
   const lab = page.locator('astro-island:not([ssr]) .widget');
   const [bill, price] = [lab.locator('.figure-readouts'), lab.getByLabel('Database, 4 cores')];

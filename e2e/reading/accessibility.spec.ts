@@ -1,13 +1,8 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import type { Page } from '@playwright/test';
+import { axeViolations } from '../support/axe.ts';
 
-const rules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-
-async function violations(page: Page): Promise<string[]> {
-  const found = await new AxeBuilder({ page }).withTags(rules).analyze();
-  return found.violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`);
-}
+/** The fast set scans the main templates once, spread over both themes; the slow set scans the rest. */
+const fastScans = { light: ['/', '/lab/url-shortener/', 'kata'], dark: ['/lessons/caching/lru/', '/katas/'] };
 
 for (const [colorScheme, width] of [
   ['light', 360],
@@ -15,6 +10,7 @@ for (const [colorScheme, width] of [
 ] as const) {
   test.describe(`${colorScheme}, ${String(width)} px`, () => {
     test.use({ colorScheme, viewport: { width, height: 800 } });
+    const tagOf = (scan: string): string => (fastScans[colorScheme].includes(scan) ? '' : ' @slow');
 
     for (const path of [
       '/',
@@ -33,29 +29,29 @@ for (const [colorScheme, width] of [
       '/guide/publishing/',
       '/no-such-page',
     ]) {
-      test(`axe finds nothing on ${path}`, async ({ page }) => {
+      test(`axe finds nothing on ${path}${tagOf(path)}`, async ({ page }) => {
         await page.goto(path);
-        expect(await violations(page)).toEqual([]);
+        expect(await axeViolations(page)).toEqual([]);
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
       });
     }
 
-    test('axe finds nothing in the search’s results', async ({ page }) => {
+    test(`axe finds nothing in the search’s results${tagOf('search')}`, async ({ page }) => {
       await page.goto('/');
       await page.keyboard.press('/');
       await page.keyboard.type('cache');
       await page.locator('.search-results a').first().waitFor();
-      expect(await violations(page)).toEqual([]);
+      expect(await axeViolations(page)).toEqual([]);
     });
 
-    test('axe finds nothing on a kata with a verdict', async ({ page }) => {
+    test(`axe finds nothing on a kata with a verdict${tagOf('kata')}`, async ({ page }) => {
       await page.goto('/katas/lru-cache/');
       if (width < 900) await page.getByRole('tab', { name: 'Code' }).click();
       await page.locator('.monaco-editor .view-line').first().waitFor();
       await page.keyboard.press('ControlOrMeta+Shift+Enter');
       if (width < 900) await page.getByRole('tab', { name: 'Results' }).click();
-      await expect(page.locator('.verdict .outcome')).toBeVisible({ timeout: 30_000 });
-      expect(await violations(page)).toEqual([]);
+      await expect(page.locator('.verdict .outcome')).toBeVisible();
+      expect(await axeViolations(page)).toEqual([]);
     });
   });
 }

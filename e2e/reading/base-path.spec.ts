@@ -9,15 +9,17 @@ import { eraseEverything, restore } from '../support/stored-data.ts';
 const base = '/my-course/';
 const folder = join(root, '.cache/site-below-a-path');
 
+// One worker runs this file, so that its site is built once.
+test.describe.configure({ mode: 'default' });
+
 test.beforeAll(() => {
   test.setTimeout(600_000); // it builds the site once more
   buildSite(folder, base);
 });
 
-test('below a path, a lesson runs its code, the search leads on, and a kata has its editor', async ({
+test('below a path, a lesson runs its code, the search leads on, and a kata has its editor @slow', async ({
   page,
 }) => {
-  test.slow();
   using host = await startPagesHost({ [base]: folder });
   const missing: string[] = [];
   page.on('response', (response) => response.status() >= 400 && missing.push(response.url()));
@@ -25,19 +27,18 @@ test('below a path, a lesson runs its code, the search leads on, and a kata has 
   await page.getByRole('link', { name: 'LRU caching' }).first().click();
   const code = page.locator('runnable-code').first();
   await code.getByRole('button', { name: 'Run' }).click();
-  await expect(code).toContainText(/It printed \d+ lines?/, { timeout: 30_000 });
+  await expect(code).toContainText(/It printed \d+ lines?/);
   await page.keyboard.press('/');
   await page.keyboard.type('hash ring');
   await page.locator('.search-results a', { hasText: 'A hash ring' }).click();
   await expect(page).toHaveURL(new RegExp(`${base}katas/hash-ring/$`));
-  await expect(page.locator('.monaco-editor').first()).toBeVisible({ timeout: 30_000 });
+  await expect(page.locator('.monaco-editor').first()).toBeVisible();
   expect(missing).toEqual([]);
 });
 
-test('two courses on one origin both find the work of an earlier release, and share nothing after that', async ({
+test('two courses on one origin both find the work of an earlier release, and share nothing after that @slow', async ({
   page,
 }) => {
-  test.slow();
   using host = await startPagesHost({ '/': siteFolder, [base]: folder });
   const [outer, inner] = [`${host.origin}/`, host.origin + base];
   const code = page.locator('.monaco-editor .view-lines').first();
@@ -47,12 +48,12 @@ test('two courses on one origin both find the work of an earlier release, and sh
   await page.goto(`${inner}lessons/caching/gone-bad/`);
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await page.goto(`${inner}katas/lru-cache/`);
-  await expect(code).toContainText('My cache, so far', { timeout: 30_000 });
+  await expect(code).toContainText('My cache, so far');
   await fillEditor(page, '// Only in the inner course.');
   await expect(page.locator('.save-state')).toHaveText('Saved');
 
   await page.goto(`${outer}katas/lru-cache/`);
-  await expect(code).toContainText('My cache, so far', { timeout: 30_000 });
+  await expect(code).toContainText('My cache, so far');
   await page.goto(`${outer}progress/`);
   await expect(summary).toContainText(/^3 of .* 2 of \d+ stages/);
   await eraseEverything(page);
@@ -65,7 +66,7 @@ test('two courses on one origin both find the work of an earlier release, and sh
   const kata = `${inner}katas/lru-cache/`;
   await page.evaluate(() => navigator.serviceWorker.ready);
   await page.goto(kata);
-  await expect(code).toContainText('Only in the inner course', { timeout: 30_000 });
+  await expect(code).toContainText('Only in the inner course');
 
   await page.goto(`${outer}offline/`);
   await page.locator('.keep-forget').click();

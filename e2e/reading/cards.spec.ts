@@ -1,6 +1,6 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
+import { axeViolations } from '../support/axe.ts';
 
 const lesson = '/lessons/caching/lru/';
 const left = (page: Page) => page.locator('card-session').getByRole('status');
@@ -48,8 +48,8 @@ test('a rating can be taken back, and what was rated is there after a reload', a
   await page.reload();
   await expect(left(page)).toHaveText('4 cards left today.');
   await page.keyboard.press('Space');
-  const found = await new AxeBuilder({ page }).include('main').analyze();
-  expect(found.violations).toEqual([]);
+  await expect(page.getByRole('group', { name: 'Answer' })).toBeVisible();
+  expect(await axeViolations(page, 'main')).toEqual([]);
 });
 
 test('without JavaScript the page says what cards are, and has the deck for Anki', async ({ browser }) => {

@@ -20,7 +20,7 @@ test.beforeEach(({ page }) =>
 test('a page does all that it does within its policy', async ({ page }) => {
   await openKata(page, 'lru-cache');
   await page.getByRole('button', { name: 'Submit' }).click();
-  await expect(page.locator('.verdict')).toContainText('stage', { timeout: 30_000 });
+  await expect(page.locator('.verdict')).toContainText('stage');
   expect(await refused(page)).toEqual([]);
   for (const address of ['/', '/lab/url-shortener/', '/lessons/caching/lru/', '/cards/', '/progress/']) {
     await page.goto(address, { waitUntil: 'load' });
@@ -35,6 +35,6 @@ test('a script that the page was not built with does not run', async ({ page }) 
     script.textContent = 'globalThis.stolen = true';
     document.body.append(script);
   });
+  await expect.poll(() => refused(page)).toEqual([expect.stringMatching(/^script-src-elem inline/)]);
   expect(await page.evaluate(() => (globalThis as unknown as Seen).stolen)).toBe(undefined);
-  expect(await refused(page)).toEqual([expect.stringMatching(/^script-src-elem inline/)]);
 });

@@ -19,7 +19,7 @@ for (const isSecure of [true, false]) {
       if (!isSecure) await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
     });
 
-    test('the code of a brief and a failure are copied whole', async ({ page }) => {
+    test('the code of a brief and a failure are copied whole @slow', async ({ page }) => {
       await openKata(page);
       const block = page.locator('#pane-brief pre.astro-code').first();
       const lines = await block.locator('.line').allTextContents();
@@ -31,7 +31,7 @@ for (const isSecure of [true, false]) {
       expect(text.replaceAll('`', '')).toContain(await failure.locator('.failure-message').innerText());
     });
 
-    test('a design, the link to it and a trace in words are copied', async ({ page }) => {
+    test('a design, the link to it and a trace in words are copied @slow', async ({ page }) => {
       await page.goto('/lab/sheet/');
       await page.locator('astro-island:not([ssr])').waitFor();
       const design = page.locator('.lab-text');

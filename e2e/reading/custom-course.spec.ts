@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import type { Server } from 'node:http';
 import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -8,14 +9,17 @@ import { root } from '../../src/loaders/root.ts';
 import { buildSite, serveFolder } from '../support/serve.ts';
 import { importFile } from '../support/stored-data.ts';
 
-const port = 4394;
+const siteUrl = 'https://course.example';
 const base = '/my-course/';
-const home = `http://localhost:${String(port)}${base}`;
+let home: string;
 let temp: string;
 let server: Server;
 
 const lockstep = (...words: string[]): string =>
   execFileSync(process.execPath, [join(root, 'bin/lockstep.mjs'), ...words], { encoding: 'utf8' });
+
+// One worker runs this file, so that its site is built once.
+test.describe.configure({ mode: 'default' });
 
 test.beforeAll(async () => {
   test.setTimeout(300_000); // It builds a site.
@@ -31,10 +35,11 @@ test.beforeAll(async () => {
   await writeFile(kata, JSON.stringify(json));
   lockstep('check', '--course', course);
   buildSite(join(course, 'dist'), base, course, {
-    SITE_URL: new URL(home).origin,
+    SITE_URL: siteUrl,
     PUBLIC_SOURCE: 'https://source.example/edit',
   });
-  server = await serveFolder(port, join(course, 'dist'), base);
+  server = await serveFolder(0, join(course, 'dist'), base);
+  home = `http://localhost:${String((server.address() as AddressInfo).port)}${base}`;
 });
 
 test.afterAll(async () => {
@@ -42,26 +47,29 @@ test.afterAll(async () => {
   await rm(temp, { recursive: true });
 });
 
-test('a lesson has its canonical address, a preview and a link to its source, and is in feed and sitemap', async ({
+test('a lesson has its canonical address, a preview and a link to its source, and is in feed and sitemap @slow', async ({
   page,
 }) => {
-  const lesson = `${home}lessons/queues/waiting/`;
+  const path = 'lessons/queues/waiting/';
+  const published = siteUrl + base;
   const read = async (file: string): Promise<string> => (await page.request.get(home + file)).text();
-  await page.goto(lesson);
-  await expect(page.locator('link[rel=canonical]')).toHaveAttribute('href', lesson);
+  await page.goto(home + path);
+  await expect(page.locator('link[rel=canonical]')).toHaveAttribute('href', published + path);
   await expect(page.getByRole('link', { name: 'Improve this page' })).toHaveAttribute(
     'href',
     'https://source.example/edit/content/lessons/queues/waiting.mdx',
   );
   const preview = await page.locator('meta[property="og:image"]').getAttribute('content');
-  expect((await page.request.get(preview ?? '')).headers()['content-type']).toBe('image/png');
-  for (const url of [home, lesson]) {
+  expect(preview).toContain(published);
+  const image = await page.request.get(preview?.replace(published, home) ?? '');
+  expect(image.headers()['content-type']).toBe('image/png');
+  for (const url of [published, published + path]) {
     expect(await read('feed.xml')).toContain(`<link>${url}</link>`);
     expect(await read('sitemap-0.xml')).toContain(`<loc>${url}</loc>`);
   }
 });
 
-test('a new course holds, and its pages work below a path', async ({ page }) => {
+test('a new course holds, and its pages work below a path @slow', async ({ page }) => {
   await page.goto(home);
   await expect(page).toHaveTitle('My course');
   await expect(page.getByRole('navigation', { name: 'Site' })).toHaveText(/Lessons\s*Katas\s*Cards$/);
@@ -74,14 +82,14 @@ test('a new course holds, and its pages work below a path', async ({ page }) => 
   await expect(page.getByText('96', { exact: true })).toBeVisible();
 });
 
-test('a picture that lies beside its lesson is shown', async ({ page }) => {
+test('a picture that lies beside its lesson is shown @slow', async ({ page }) => {
   await page.goto(`${home}lessons/queues/bounds/`);
   const picture = page.getByRole('img', { name: 'Our mark' });
   await picture.scrollIntoViewIfNeeded();
   await expect(picture).toHaveJSProperty('naturalWidth', 192);
 });
 
-test('a pass of a stage that was split since counts for both parts, and its anchor still exists', async ({
+test('a pass of a stage that was split since counts for both parts, and its anchor still exists @slow', async ({
   page,
 }) => {
   const file = join(temp, 'export.json');

@@ -16,17 +16,16 @@ test('a snippet keeps its text and its caret over a reload, until it is reset', 
   await page.getByRole('button', { name: 'Reset to the original' }).click();
   await page.reload();
   await page.getByText('or press Enter in it').waitFor({ state: 'attached' });
-  expect(await keptIn(page)).toBe('[]');
+  await expect.poll(() => keptIn(page)).toBe('[]');
 });
 
 const keptIn = (page: Page): Promise<string> =>
   page.evaluate(() => JSON.stringify(Object.values(sessionStorage)));
 
-test('erasing takes drafts from other tabs, also from one that is away from the site', async ({
+test('erasing takes drafts and steps of undo from other tabs, also from one that is away from the site @slow', async ({
   page,
   context,
 }) => {
-  test.slow();
   const [reading, away, solving] = [
     await context.newPage(),
     await context.newPage(),
@@ -53,12 +52,12 @@ test('erasing takes drafts from other tabs, also from one that is away from the 
   solving.on('dialog', (dialog) => void dialog.accept());
   for (const tab of [reading, away, solving]) {
     await tab.goto('/glossary/');
-    expect(await keptIn(tab)).not.toContain('secret');
+    await expect.poll(() => keptIn(tab)).not.toContain('secret');
   }
 
   // What is written afterwards stays.
   await away.goto(lesson);
   const lines = await typeInSnippet(away, '//later');
   await away.reload();
-  await expect(lines).toContainText('//later', { timeout: 30_000 });
+  await expect(lines).toContainText('//later');
 });

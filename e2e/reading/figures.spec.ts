@@ -5,7 +5,9 @@ import { fillEditor, openKata } from '../support/kata-page.ts';
 const { solution } = await loadKata(`${katasDir}/lru-cache`);
 const right = solution['lru-cache.ts'] ?? '';
 
-test('a figure shows the learner’s own code at work, by keyboard, and what stops it', async ({ page }) => {
+test('a figure shows the learner’s own code at work, by keyboard, and what stops it @slow', async ({
+  page,
+}) => {
   await openKata(page);
   await page.getByRole('tab', { name: 'Brief' }).press('ArrowRight');
   const figure = page.locator('#pane-figure figure');
@@ -31,9 +33,7 @@ test('a figure shows the learner’s own code at work, by keyboard, and what sto
 
   await fillEditor(page, right.replace('return this.#use(key)?.value;', 'while (true) {}'));
   // A slow computer is given up to six times the 2,000 ms.
-  await expect(page.locator('#pane-figure')).toContainText(/Your code was still at work after \d+000 ms/, {
-    timeout: 25_000,
-  });
+  await expect(page.locator('#pane-figure')).toContainText(/Your code was still at work after \d+000 ms/);
 
   await fillEditor(page, right.replace('entry?.use.unlink();\n    entry?.use.insertAfter(this.#byUse);', ''));
   await expect(said).toContainText('Request 3, A: hit. A stays at place 2.');
@@ -42,7 +42,7 @@ test('a figure shows the learner’s own code at work, by keyboard, and what sto
 });
 
 for (const { kata } of (await loadKatas()).filter(({ live }) => live)) {
-  test(`the figure of ${kata.slug} stands a starter, narrow and in the dark, and keeps the page quiet`, async ({
+  test(`the figure of ${kata.slug} stands a starter, narrow and in the dark, and keeps the page quiet${kata.slug === 'lru-cache' ? '' : ' @slow'}`, async ({
     page,
   }) => {
     const errors: string[] = [];
@@ -53,7 +53,7 @@ for (const { kata } of (await loadKatas()).filter(({ live }) => live)) {
     await page.getByRole('tab', { name: 'Figure' }).click();
     const pane = page.locator('#pane-figure');
     await expect(pane.locator('.figure-body').last()).toBeVisible();
-    await expect(pane).not.toContainText('Running the code', { timeout: 15_000 });
+    await expect(pane).not.toContainText('Running the code');
     const overflow = await pane.evaluate((element) => element.scrollWidth - element.clientWidth);
     expect(overflow).toBeLessThanOrEqual(0);
     expect(errors).toEqual([]);

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { openKata } from '../support/kata-page.ts';
+import { editorKeys, openKata } from '../support/kata-page.ts';
 import { siteFolder } from '../support/serve.ts';
 
 const mostBytes = 90_000;
@@ -24,10 +24,10 @@ test('a lesson with formulas has 90 kB of fonts at most', async ({ page }) => {
   await expectFewFonts(page, 'formula-italic');
 });
 
-test('so has a kata, with the icons of its editor’s suggestions and search', async ({ page }) => {
+test('so has a kata, with the icons of its editor’s suggestions and search @slow', async ({ page }) => {
   await openKata(page);
   await page.locator('.monaco-editor .view-line').first().click();
-  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.press(`ControlOrMeta+${editorKeys.endKey}`);
   await page.keyboard.type('Math.');
   await page.locator('.suggest-widget .suggest-icon').first().waitFor();
   await page.keyboard.press('ControlOrMeta+F');

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { axeViolations } from '../support/axe.ts';
 import { lesson, typeInSnippet } from '../support/lesson-page.ts';
 
 const pages = {
@@ -21,10 +21,10 @@ test('a question mark lists the keys of the page that one is on', async ({ page 
   }
   await page.getByRole('button', { name: 'Keys' }).click();
   await expect(keys).not.toContainText('The next lesson');
-  expect((await new AxeBuilder({ page }).include('#keys').analyze()).violations).toEqual([]);
+  expect(await axeViolations(page, '#keys')).toEqual([]);
 });
 
-test('in the search and in a snippet it is a letter', async ({ page }) => {
+test('in the search and in a snippet it is a letter @slow', async ({ page }) => {
   await page.goto(lesson);
   await page.keyboard.press('/');
   await page.keyboard.type('why?');

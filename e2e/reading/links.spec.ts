@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { toPosixPath } from '../../src/domain/text.ts';
 import { siteFolder } from '../support/serve.ts';
 import released from '../support/stored/939ed66/anchors.json' with { type: 'json' };
 
@@ -77,5 +78,5 @@ async function listFiles(): Promise<string[]> {
   const entries = await readdir(siteFolder, { recursive: true, withFileTypes: true });
   return entries
     .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name).slice(siteFolder.length).replaceAll('\\', '/'));
+    .map((entry) => toPosixPath(join(entry.parentPath, entry.name).slice(siteFolder.length)));
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { keyPrefix } from '../../src/domain/storage-names.ts';
+import { axeViolations } from '../support/axe.ts';
 import { importFile } from '../support/stored-data.ts';
 
 const lesson = '/lessons/caching/lru/';
@@ -30,12 +30,11 @@ test('what was done is listed, leaves in one file, is erased, and comes back', a
   await page.getByRole('dialog').getByRole('button', { name: 'Erase everything' }).click();
   await expect(page.getByText('Everything is erased.')).toBeVisible();
   await expect(done).toBeHidden();
-  expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
+  await expect.poll(() => page.evaluate(() => sessionStorage.length)).toBe(0);
 
   await importFile(page, file);
   await expect(done).toHaveText(/read .* 1 of \d+ questions/);
-  const found = await new AxeBuilder({ page }).include('main').analyze();
-  expect(found.violations).toEqual([]);
+  expect(await axeViolations(page, 'main')).toEqual([]);
 });
 
 test('an export of the first release is read here as well, and a file that is none changes nothing', async ({

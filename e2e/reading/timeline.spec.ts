@@ -38,7 +38,7 @@ const runChaos = async (page: Page): Promise<void> => {
   await page.keyboard.press('ControlOrMeta+Enter');
 };
 
-test('a failed simulation is shown as a timeline that the keyboard goes through, and survives a reload', async ({
+test('a failed simulation is shown as a timeline that the keyboard goes through, and survives a reload @slow', async ({
   page,
 }) => {
   await runChaos(page);

@@ -39,12 +39,13 @@ const systemBrowsers = [
 ];
 
 /**
- * Finds a Chromium: the path in `LOCKSTEP_CHROMIUM` (or `npm` for the packaged one), one on the system,
+ * Finds a Chromium: the path in `LOCKSTEP_CHROMIUM` (or `npm` or `playwright` for theirs), one on the system,
  * Playwright's own, or the one that comes from npm (Linux on x64), so that a fresh machine needs nothing else.
  */
 export async function findBrowser(): Promise<Browser> {
   const wish = process.env['LOCKSTEP_CHROMIUM'];
   if (wish === 'npm') return unpackBrowser();
+  if (wish === 'playwright') return { args: flags };
   if (wish !== undefined && wish !== '') return { executablePath: wish, args: flags };
   const system = systemBrowsers.find((path) => existsSync(path));
   if (system !== undefined) return { executablePath: system, args: flags };

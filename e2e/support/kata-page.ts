@@ -1,5 +1,11 @@
 import type { Page } from '@playwright/test';
 
+/** Monaco's keys: with the modifier, `startKey` and `endKey` go to the start and the end of a file. */
+export const editorKeys =
+  process.platform === 'darwin'
+    ? ({ modifier: 'Meta', startKey: 'ArrowUp', endKey: 'ArrowDown' } as const)
+    : ({ modifier: 'Control', startKey: 'Home', endKey: 'End' } as const);
+
 /** Opens a kata and waits until the editor can be typed in. */
 export async function openKata(page: Page, slug = 'lru-cache', fragment = ''): Promise<void> {
   await page.goto(`/katas/${slug}/${fragment}`);
@@ -16,7 +22,7 @@ export async function fillEditor(page: Page, text: string): Promise<void> {
     .click({ position: { x: 200, y: 20 } });
   await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.press('ControlOrMeta+V');
-  await page.keyboard.press('ControlOrMeta+Home');
+  await page.keyboard.press(`ControlOrMeta+${editorKeys.startKey}`);
   await page.waitForFunction(
     (line) =>
       document
@@ -30,25 +36,26 @@ export async function fillEditor(page: Page, text: string): Promise<void> {
   );
 }
 
-/** Clicks Submit and waits for the verdict; returns the ms between the two, as the page measures them. */
-export function submit(page: Page): Promise<number> {
-  return page.evaluate(async () => {
-    const buttons = [...document.querySelectorAll<HTMLButtonElement>('.actions button')];
-    const button = buttons.find(({ textContent }) => textContent === 'Submit');
-    if (!button) throw new Error('There is no Submit button.');
-    const start = performance.now();
-    const isOver = (): boolean =>
-      button.textContent === 'Submit' && document.querySelector('.verdict .outcome') !== null;
-    return new Promise<number>((resolve) => {
-      button.click();
-      requestAnimationFrame(() => {
-        const observer = new MutationObserver(() => {
-          if (!isOver()) return;
-          observer.disconnect();
-          resolve(performance.now() - start);
-        });
-        observer.observe(document.body, { subtree: true, childList: true, characterData: true });
-      });
+/** Clicks Submit and waits for the verdict. Returns the time between the two in ms, as the page measures it. */
+export const submit = (page: Page): Promise<number> => page.evaluate(submitInPage);
+
+/** The part of `submit` that runs in the page. Puppeteer, which drives Firefox, uses it too. */
+export function submitInPage(): Promise<number> {
+  const buttons = [...document.querySelectorAll<HTMLButtonElement>('.actions button')];
+  const button = buttons.find(({ textContent }) => textContent === 'Submit');
+  if (!button) throw new Error('There is no Submit button.');
+  const start = performance.now();
+  return new Promise((resolve) => {
+    // Until the button has changed to Stop and back, any verdict on the page belongs to the previous submission.
+    let hasStarted = false;
+    const observer = new MutationObserver(() => {
+      const isRunning = button.textContent !== 'Submit';
+      hasStarted ||= isRunning;
+      if (!hasStarted || isRunning || !document.querySelector('.verdict .outcome')) return;
+      observer.disconnect();
+      resolve(performance.now() - start);
     });
+    observer.observe(document.body, { subtree: true, childList: true, characterData: true });
+    button.click();
   });
 }

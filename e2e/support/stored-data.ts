@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
+import { databaseName } from '../../src/domain/storage-names.ts';
 
 /** The releases whose stored data and exports are in `stored/`. */
 export const releases = ['939ed66', 'adc4c62'] as const;
@@ -74,6 +75,23 @@ export async function restore(page: Page, release: Release, home = '/'): Promise
   );
 }
 
+/** Puts one record into each of the named stores of the learner's database. The open page must use that database. */
+export async function putRecords(page: Page, records: Readonly<Record<string, object>>): Promise<void> {
+  // Opening it before the page has created it would create an empty one.
+  await untilDatabaseExists(page, databaseName);
+  await page.evaluate(
+    async ([name, byStore]) => {
+      const request = indexedDB.open(name);
+      await new Promise((resolve) => (request.onsuccess = resolve));
+      const transaction = request.result.transaction(Object.keys(byStore), 'readwrite');
+      for (const [store, record] of Object.entries(byStore)) transaction.objectStore(store).put(record);
+      await new Promise((resolve) => (transaction.oncomplete = resolve));
+      request.result.close();
+    },
+    [databaseName, records] as const,
+  );
+}
+
 /** Imports an export on the progress page, which must be open. */
 export async function importFile(page: Page, file: string): Promise<void> {
   const choosing = page.waitForEvent('filechooser');
@@ -88,7 +106,10 @@ export async function eraseEverything(page: Page): Promise<void> {
 }
 
 /** Waits until Workbox has created its own database, which is when it deletes a database named like its cache. */
-export async function untilWorkboxStarted(page: Page): Promise<void> {
+export const untilWorkboxStarted = (page: Page): Promise<void> =>
+  untilDatabaseExists(page, 'workbox-expiration');
+
+async function untilDatabaseExists(page: Page, database: string): Promise<void> {
   const names = async (): Promise<unknown[]> => (await indexedDB.databases()).map(({ name }) => name);
-  await expect.poll(() => page.evaluate(names), { timeout: 60_000 }).toContain('workbox-expiration');
+  await expect.poll(() => page.evaluate(names), { timeout: 60_000 }).toContain(database);
 }

@@ -7,6 +7,7 @@ import { root } from '../../../src/loaders/root.ts';
 export interface PlainProject {
   name: string;
   include: string[];
+  testTimeout: number;
 }
 
 const projects = JSON.parse(process.env['PLAIN_PROJECTS'] ?? '[]') as PlainProject[];
@@ -17,9 +18,9 @@ export default defineConfig({
   cacheDir: join(root, '.cache/plain-vitest'),
   test: {
     reporters: [join(import.meta.dirname, 'outcomes-reporter.ts')],
-    projects: projects.map(({ name, include }) => ({
+    projects: projects.map(({ name, include, testTimeout }) => ({
       plugins: [kataTarget(name)],
-      test: { root, name, include, testTimeout: 120_000 },
+      test: { root, name, include, testTimeout },
     })),
   },
 });

@@ -1,6 +1,6 @@
 /** The test host's side of the client's hidden frame: Comlink towards the client, HTTP towards the host. */
 // @ts-expect-error -- the client brings its Comlink along without types
-import { Comlink as clientsComlink } from '../../node_modules/@webcontainer/api/dist/vendor/index.js';
+import { Comlink as clientsComlink } from '../../../node_modules/@webcontainer/api/dist/vendor/index.js';
 import type { PortEvent } from './ports.ts';
 
 const Comlink = clientsComlink as {
