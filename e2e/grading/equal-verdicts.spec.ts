@@ -20,7 +20,7 @@ import { standIn } from '../support/webcontainer-host/stand-in.ts';
 import type { PlainProject } from './plain-vitest/vitest.config.ts';
 import { endingOf } from './plain-vitest/outcomes-reporter.ts';
 import type { Endings, PlainOutcomes } from './plain-vitest/outcomes-reporter.ts';
-import { openGradingPage } from './page.ts';
+import { openGradingPage } from './grading-page.ts';
 
 type Grader = (files: Files, stages: StageSuite[]) => Promise<Report>;
 

@@ -5,7 +5,7 @@ import type { Page } from 'puppeteer-core';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { startChangingHost } from '../support/changing-host.ts';
 import { editorKeys, submitInPage } from '../support/kata-page.ts';
-import { expectNodesNumbers } from '../support/lab-numbers.ts';
+import { expectNodesNumbers } from '../support/lab-results.ts';
 import { wholeJourney } from '../support/whole-journey.ts';
 
 const firefox = [

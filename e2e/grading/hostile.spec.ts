@@ -5,9 +5,9 @@ import { compileModule } from '../../src/grading/compile/compile.ts';
 import { grade } from '../../src/grading/core/grade.ts';
 import type { GradeRequest } from '../../src/grading/core/grade.ts';
 import { createNodeRuntime } from '../../src/grading/runtimes/node/runtime.ts';
-import { filesOf, hostiles, suite } from './hostile.ts';
-import type { Hostile } from './hostile.ts';
-import { openGradingPage } from './page.ts';
+import { filesOf, hostiles, suite } from './hostile-submissions.ts';
+import type { Hostile } from './hostile-submissions.ts';
+import { openGradingPage } from './grading-page.ts';
 
 const stage = {
   id: 'stage',

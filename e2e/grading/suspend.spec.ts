@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import type { Browser } from '@playwright/test';
-import { openGradingPage } from './page.ts';
+import { openGradingPage } from './grading-page.ts';
 
 const suite = (id: string, body: string) => ({
   id,

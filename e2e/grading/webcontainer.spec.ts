@@ -2,7 +2,7 @@ import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { compileModule } from '../../src/grading/compile/compile.ts';
-import { filesOf, hostiles, suite } from './hostile.ts';
+import { filesOf, hostiles, suite } from './hostile-submissions.ts';
 import type { Fixture } from '../support/webcontainer-host/fixture/in-page.ts';
 import {
   nodeVerdict,

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { tellSheet } from '../../src/lab/ui/sheet-link.ts';
 import { emptySheet } from '../../src/lab/ui/sheet.ts';
-import { expectNodesNumbers } from '../support/lab-numbers.ts';
+import { expectNodesNumbers } from '../support/lab-results.ts';
 
 const lesson = '/lessons/designs/url-shortener/';
 

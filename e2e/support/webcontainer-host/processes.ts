@@ -26,7 +26,7 @@ export function createProcesses(
   ports: ReturnType<typeof createPorts>,
   { node = process.execPath, terminal, stubborn, badDescriptors }: HostOptions,
 ) {
-  const preloads = ['tell-ports.mjs', ...(badDescriptors ? ['bad-descriptors.mjs'] : [])].map(preload);
+  const preloads = ['report-ports.mjs', ...(badDescriptors ? ['bad-descriptors.mjs'] : [])].map(preload);
   const running = new Map<number, { child: ChildProcess; print: (data: Buffer) => void }>();
 
   const run = async ({ command, args, env }: RunRequest, response: ServerResponse): Promise<void> => {
