@@ -14,32 +14,32 @@ beforeAll(async () => {
   runtime = createNodeRuntime(await writeNodeEngine());
 });
 
-// What the briefs leave open: the suites have to pass a solution that does it otherwise than the reference.
+// Where a brief leaves a choice open, the suites must pass a solution that differs from the reference.
 test.each([
   {
     slug: 'raft-election',
-    way: 'a node grants its vote again without another look at the log',
+    variation: 'a node grants its vote again without rechecking the log',
     file: 'raft-node.ts',
     find: 'const granted = request.term === this.term && isFree && !isBehind(request, this.#log);',
     put: 'const granted = request.term === this.term && isFree && (this.votedFor !== null || !isBehind(request, this.#log));',
   },
   {
     slug: 'raft-election',
-    way: 'a node’s term is a getter that looks at the disk',
+    variation: 'a node’s term is a getter that reads from storage',
     file: 'raft-node.ts',
     find: '  term = 0;',
     put: "get term() { return this.#env.storage.get('ballot')?.term ?? 0; }\nset term(_) {}",
   },
   {
     slug: 'url-shortener',
-    way: 'an upload is read to its end before its visitor is redirected',
+    variation: 'an upload is read to its end before its visitor is redirected',
     file: 'app.ts',
     find: 'const link = await links.readCached(code);',
     put: 'await request.arrayBuffer();\nconst link = await links.readCached(code);',
   },
   {
     slug: 'url-shortener',
-    way: 'an instance makes the changes of a link one after the other',
+    variation: 'an instance serialises the updates of a link',
     file: 'links.ts',
     find: 'async update(',
     put: `#turns = new Map();
@@ -52,7 +52,7 @@ test.each([
       }
       async #update(`,
   },
-])('$slug is passed when $way', async ({ slug, file, find, put }) => {
+])('$slug passes when $variation', async ({ slug, file, find, put }) => {
   const kata = await loadKata(join(katasDir, slug));
   const edited = applyEdits(kata.solution[file] ?? '', [{ find, put }]);
   if ('problem' in edited) throw new Error(edited.problem);

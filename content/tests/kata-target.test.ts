@@ -19,7 +19,7 @@ async function resolve(
   return file && toPosixPath(relative(join(katas, slug), file));
 }
 
-it('leads suites and samples to the code they are pointed at, and to the solution by default', async () => {
+it('resolves imports of suites and samples to the target, and to the solution by default', async () => {
   expect(await resolve(undefined, 'hidden/store.test.ts')).toBe('solution/lru-cache.ts');
   expect(await resolve('starter', 'samples/lru-cache.test.ts')).toBe('starter/lru-cache.ts');
   expect(await resolve('impostors/fifo', 'hidden/evict.test.ts', './lru-cache.ts')).toBe(
@@ -27,21 +27,21 @@ it('leads suites and samples to the code they are pointed at, and to the solutio
   );
 });
 
-it('leads a file of the solution to what an impostor has in place of another one', async () => {
+it('resolves an import within the solution to the impostor’s version of that file', async () => {
   const impostor = 'impostors/delete-before-insert';
   const fromEntry = (source: string) => resolve(impostor, 'solution/ot-editor.ts', source, 'ot-editor');
   expect(await fromEntry('./operation.ts')).toBe(`${impostor}/operation.ts`);
   expect(await fromEntry('./compose.ts')).toBe('solution/compose.ts');
 });
 
-it('leaves alone what is there, what is no file of a kata, and what the kata does not have', async () => {
+it('ignores files that exist, importers outside a kata, packages and missing files', async () => {
   expect(await resolve('starter', 'hidden/store.test.ts', './evict.test.ts')).toBeUndefined();
   expect(await resolve('starter', '../../src/kit/index.ts', './lru-cache')).toBeUndefined();
   expect(await resolve('starter', 'hidden/store.test.ts', 'vitest')).toBeUndefined();
   expect(await resolve('starter', 'hidden/store.test.ts', './missing')).toBeUndefined();
 });
 
-it('refuses a target that does not exist, instead of grading the solution in its name', async () => {
+it('rejects an unknown target instead of grading the solution in its place', async () => {
   await expect(resolve('impostors/nobody', 'hidden/store.test.ts')).rejects.toThrow(
     'has no `impostors/nobody`',
   );

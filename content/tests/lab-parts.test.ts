@@ -21,24 +21,24 @@ const design = checkDesign(
   'a site',
 );
 
-test('the solutions of the katas are parts that work as well as ours', () => {
+test('the katas’ solutions perform as well as the built-in components', () => {
   const own = simulate(design, { requests: 30_000, own: { cache: { memory, ring }, store: { ring } } });
-  const ours = simulate(design, { requests: 30_000 });
+  const builtIn = simulate(design, { requests: 30_000 });
   expect(own).toMatchObject({ met: true, errors: 0 });
-  expect(own.parts.cache?.hitRatio).toBeCloseTo(ours.parts.cache?.hitRatio ?? 0, 1);
+  expect(own.parts.cache?.hitRatio).toBeCloseTo(builtIn.parts.cache?.hitRatio ?? 0, 1);
   expect(own.parts.store?.busiest).toBeLessThan(1.5 * (own.parts.store?.busy ?? 0));
 });
 
-test('a cache of one’s own that never finds anything leaves all the work to the store', () => {
-  const forgetful = { get: () => undefined, set: () => {}, delete: () => false };
-  const { parts } = simulate(design, { requests: 5_000, own: { cache: { memory: () => forgetful } } });
+test('a learner’s cache that always misses sends all traffic to the database', () => {
+  const alwaysMisses = { get: () => undefined, set: () => {}, delete: () => false };
+  const { parts } = simulate(design, { requests: 5_000, own: { cache: { memory: () => alwaysMisses } } });
   expect(parts.cache?.hitRatio).toBe(0);
   expect(parts.store?.perSecond).toBeCloseTo(parts.cache?.perSecond ?? 0, -1);
 });
 
-test('code that throws is a fault of its part, and no load is held', () => {
-  const lost = { add: () => {}, get: () => undefined };
-  const own = { store: { ring: () => lost } };
+test('code that throws is a fault of its component, and the load limit is zero', () => {
+  const emptyRing = { add: () => {}, get: () => undefined };
+  const own = { store: { ring: () => emptyRing } };
   const { met, missed, happenings, failures } = simulate(design, { requests: 5_000, own });
   expect(met).toBe(false);
   expect(missed.join()).toContain('Database: your code threw Error: no node');
@@ -51,18 +51,18 @@ test('code that throws is a fault of its part, and no load is held', () => {
   expect(limit).toMatchObject({ load: 0, gives: { part: 'store' } });
 });
 
-test('a limiter of one’s own lets through what ours does', () => {
+test('a learner’s rate limiter admits as much as the built-in one', () => {
   const parts = {
     clients: { kind: 'clients', perSecond: 200, keys: 1_000, calls: [{ to: 'door', tries: 1 }] },
     door: { kind: 'limiter', perSecond: 50, burst: 10, calls: [{ to: 'site' }] },
     site: { kind: 'service' },
   };
   const limited = checkDesign({ parts, faults: [] }, 'a design');
-  const [ours, own] = [{}, { own: { door: { limiter } } }].map((more) =>
+  const [builtIn, own] = [{}, { own: { door: { limiter } } }].map((more) =>
     simulate(limited, { requests: 5_000, ...more }),
   );
   expect(own?.failures).toMatchObject([{ cause: 'limited', part: 'door' }]);
-  expect(own?.goodput).toBeCloseTo(ours?.goodput ?? 0, 1);
+  expect(own?.goodput).toBeCloseTo(builtIn?.goodput ?? 0, 1);
 });
 
 const queued = checkDesign(
@@ -80,7 +80,7 @@ const queued = checkDesign(
 );
 
 test.each([1, 3])(
-  'a job queue of one’s own does what ours does at ×%i, through errors and a crash',
+  'a learner’s job queue matches the built-in one at ×%i, through errors and a crash',
   (load) => {
     const own = simulate(queued, { seconds: 4, load, own: { jobs: { queue } } });
     expect(own).toEqual(simulate(queued, { seconds: 4, load }));
@@ -90,7 +90,7 @@ test.each([1, 3])(
 test.each([
   ['nothing', undefined],
   ['another job', 'one that was never put'],
-])('a queue that hands out %s is a fault of its part', (what, job) => {
+])('a queue that returns %s is a fault of its component', (what, job) => {
   const own = { jobs: { queue: () => ({ put: () => {}, take: () => job }) } };
   expect(simulate(queued, { seconds: 1, own }).missed.join()).toContain(`a worker got ${what} while`);
 });

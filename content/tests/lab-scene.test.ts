@@ -25,14 +25,14 @@ const playWith = (code = '') =>
     runtime,
   );
 
-it('keeps a cache’s entries with the learner’s code', async () => {
+it('stores a cache’s entries with the learner’s code', async () => {
   const { solution } = await loadKata(join(katasDir, slug));
   const played = await playWith(solution['lru-cache.ts']);
-  // What a cache of 1,000 of 100,000 keys finds whose popularity follows Zipf's law.
+  // The hit ratio of a cache that holds 1,000 of 100,000 keys with Zipf-distributed popularity.
   expect('trace' in played && played.trace.parts.cache?.hitRatio).toBeCloseTo(0.507, 1);
 });
 
-it('takes code that throws for a fault of the design, and stops a loop', async () => {
+it('reports code that throws as a fault of the design, and stops a loop', async () => {
   const thrown = await playWith(
     'export class LruCache { get() { throw new Error("no such thing") } set() {} }',
   );

@@ -31,7 +31,7 @@ test('programs are under 40 lines', async () => {
   expect(snippets.filter(({ lines }) => lines >= 40)).toEqual([]);
 });
 
-test('every lesson says when it was reviewed, and where its further reading is', async () => {
+test('every lesson has a review date, and a URL for all further reading', async () => {
   const lacking = (await readLessons()).filter(
     ({ data }) => !data.reviewed || data.furtherReading.some(({ url }) => !url),
   );
@@ -52,8 +52,8 @@ test('every term is used by the lesson that the glossary names as its home', asy
 
 test('no card asks about a program or a figure that only its lesson shows', async () => {
   const cards = (await readCards()).flatMap(({ lessons }) => lessons.flatMap((lesson) => lesson.cards));
-  const asked = cards.map(({ ask }) => ask);
-  expect(asked.filter((ask) => /\b(in|from) the (first |second )?(program|figure|lab)\b/i.test(ask))).toEqual(
-    [],
-  );
+  const questions = cards.map(({ ask }) => ask);
+  expect(
+    questions.filter((ask) => /\b(in|from) the (first |second )?(program|figure|lab)\b/i.test(ask)),
+  ).toEqual([]);
 });

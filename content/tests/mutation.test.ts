@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fingerprint, judgeStrength } from '../../src/checks/kata/mutate/strength.ts';
 import { loadKatas } from '../../src/loaders/katas/katas.ts';
 
-test('what was measured of suites is current and enough, and what survives is explained', async () => {
+test('mutation scores are current and high enough, and every surviving mutant is explained', async () => {
   const katas = (await loadKatas()).filter(({ mutation }) => mutation !== undefined);
   expect(katas.length).toBeGreaterThan(0);
   for (const kata of katas) {

@@ -7,7 +7,7 @@ import { readTerms } from '../../src/loaders/glossary-files.ts';
 import { katasDir, listKatas } from '../../src/loaders/katas/katas.ts';
 import { readLessons } from '../../src/loaders/lessons/lesson-files.ts';
 
-test('no text of the course shares ten words in a row with the documents', async () => {
+test('no text of the course shares ten consecutive words with the source documents', async () => {
   const documents = await readFile(join(contentDir, 'documents.runs'));
   expect(documents.length).toBeGreaterThan(100_000);
   const lessons = (await readLessons()).map(({ file, mdx }) => ({ file, text: mdx }));

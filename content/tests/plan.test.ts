@@ -8,12 +8,12 @@ import { readLessons } from '../../src/loaders/lessons/lesson-files.ts';
 const sections = await readOutline();
 const places = placeLessons(await readPlan(), await readLessons());
 
-test('every required section of the documents has its place in the course', () => {
+test('every required section of the source documents is assigned to a lesson', () => {
   expect(sections.filter(({ required }) => required)).toHaveLength(634);
   expect(homelessSections(places, sections)).toEqual([]);
 });
 
-test('every lesson, written or to come, names only what exists and needs only what comes before it', async () => {
+test('every written or planned lesson refers only to things that exist, and depends only on earlier lessons', async () => {
   const katas = await listKatas();
   expect(() => checkCourse(places, { sections, katas })).not.toThrow();
 });

@@ -18,25 +18,25 @@ import type { StageSuite } from '../../src/grading/core/runtime.ts';
 import { startHost } from '../support/webcontainer-host/host.ts';
 import { standIn } from '../support/webcontainer-host/stand-in.ts';
 import type { PlainProject } from './plain-vitest/vitest.config.ts';
-import { endingOf } from './plain-vitest/outcomes-reporter.ts';
-import type { Endings, PlainOutcomes } from './plain-vitest/outcomes-reporter.ts';
+import { resultOf } from './plain-vitest/outcomes-reporter.ts';
+import type { TestResults, PlainOutcomes } from './plain-vitest/outcomes-reporter.ts';
 import { openGradingPage } from './grading-page.ts';
 
 type Grader = (files: Files, stages: StageSuite[]) => Promise<Report>;
 
-/** What is graded; an impostor names the test that must catch it, and meets that stage alone. */
+/** Code to grade. An impostor names the test that must catch it, and runs only against that stage. */
 interface Target {
   name: string;
   files: Files;
   caughtBy?: { stage: string; test: string };
 }
 
-/** Impostors of all stages are compared, a quarter of an hour, if `EQUAL_VERDICTS=all`. */
-const withAll = process.env['EQUAL_VERDICTS'] === 'all';
+/** `EQUAL_VERDICTS=all` compares every impostor, which takes a quarter of an hour. */
+const compareAll = process.env['EQUAL_VERDICTS'] === 'all';
 
-/** One of an early stage and one of the last; `kata check` has all of them graded in Node. */
-const sample = (impostors: LoadedImpostor[], stages: readonly string[]): LoadedImpostor[] =>
-  withAll
+/** One impostor from an early stage and one from the last. `kata check` grades all of them in Node. */
+const sampleImpostors = (impostors: LoadedImpostor[], stages: readonly string[]): LoadedImpostor[] =>
+  compareAll
     ? impostors
     : [stages[1], stages.at(-1)].flatMap((id) => impostors.filter(({ stage }) => stage === id).slice(0, 1));
 
@@ -64,20 +64,20 @@ async function compare(
 ): Promise<void> {
   const stages = await bundleSuites(kata);
   for (const target of targets) {
-    const own = stages.filter(({ id }) => !target.caughtBy || target.caughtBy.stage === id);
+    const targetStages = stages.filter(({ id }) => !target.caughtBy || target.caughtBy.stage === id);
     const traces: Record<string, string[]> = {};
     for (const [name, grader] of Object.entries(graders)) {
-      const report = await grader(target.files, own);
-      const found = endingsOf(kata, report);
+      const report = await grader(target.files, targetStages);
+      const found = resultsOf(kata, report);
       const expected = plain[target.name] ?? {};
-      const isSure = sureTests(kata, target, [found, expected]);
-      const ids = Object.keys(found).filter((id) => id in expected && isSure(id));
+      const isDeterministic = deterministicTests(kata, target, [found, expected]);
+      const ids = Object.keys(found).filter((id) => id in expected && isDeterministic(id));
       expect(report.runtime).toBe(name);
       expect(ids.length, `${target.name} in ${name}`).toBeGreaterThan(0);
       expect(pick(found, ids), `${target.name} in ${name}`).toEqual(pick(expected, ids));
       traces[name] = tracesIn(report);
     }
-    // A seed gives the same history everywhere, byte for byte.
+    // A seed gives the same trace in every runtime, byte for byte.
     for (const [name, found] of Object.entries(traces)) {
       expect(found, `traces of ${target.name} in ${name}`).toEqual(traces['node']);
     }
@@ -89,16 +89,20 @@ const tracesIn = ({ stages }: Report): string[] =>
     tests.flatMap(({ failures }) => failures.flatMap(({ trace }) => trace ?? [])),
   );
 
-const pick = (endings: Endings, ids: string[]): Partial<Endings> =>
-  Object.fromEntries(ids.map((id) => [id, endings[id]]));
+const pick = (results: TestResults, ids: string[]): Partial<TestResults> =>
+  Object.fromEntries(ids.map((id) => [id, results[id]]));
 
 /**
- * The tests whose verdict does not hang on a measurement: an impostor that is slow in one step may or may not
- * look slow in another. The test that must catch it is always sure.
+ * Selects the tests whose verdict does not depend on timing: an impostor that is slow in one operation may or may not
+ * look slow in another. The test that must catch it is always selected.
  */
-function sureTests({ kata }: LoadedKata, { caughtBy }: Target, all: Endings[]): (id: string) => boolean {
+function deterministicTests(
+  { kata }: LoadedKata,
+  { caughtBy }: Target,
+  all: TestResults[],
+): (id: string) => boolean {
   const named = caughtBy && idOf(kata, caughtBy.stage, caughtBy.test);
-  return (id) => id === named || !all.some((endings) => endings[id] === 'grew');
+  return (id) => id === named || !all.some((results) => results[id] === 'grew');
 }
 
 async function openGraders(
@@ -126,7 +130,7 @@ async function openGraders(
 
 function targetsOf({ kata, starter, solution, impostors }: LoadedKata): Target[] {
   const stages = kata.stages.map(({ id }) => id);
-  const wrong = sample(impostors, stages).map(({ name, files, stage, test: caught }) => ({
+  const wrong = sampleImpostors(impostors, stages).map(({ name, files, stage, test: caught }) => ({
     name: `impostors/${name}`,
     files,
     caughtBy: { stage, test: caught },
@@ -149,27 +153,27 @@ async function runPlainVitest({ kata }: LoadedKata, targets: Target[]): Promise<
     return { name, include, testTimeout: caughtBy ? 6 * kata.limits.testMs : 120_000 };
   });
   const env = { ...process.env, PLAIN_PROJECTS: JSON.stringify(projects), PLAIN_OUTPUT: output };
-  // It ends with code 1, as the starter and the impostors fail: what counts is whether it wrote its outcomes.
-  const ended = await promisify(execFile)(process.execPath, [vitest, 'run', '--config', config], {
+  // Vitest exits with code 1 because the starter and the impostors fail. What matters is that it wrote its outcomes.
+  const exit = await promisify(execFile)(process.execPath, [vitest, 'run', '--config', config], {
     cwd: root,
     env,
     maxBuffer: 1e9,
   }).catch((error: unknown) => error as { stderr: string });
   const outcomes = await readFile(output, 'utf8').catch(() => {
-    throw new Error(`Plain Vitest wrote no outcomes: ${ended.stderr.slice(-2_000)}`);
+    throw new Error(`Plain Vitest wrote no outcomes: ${exit.stderr.slice(-2_000)}`);
   });
   return JSON.parse(outcomes) as PlainOutcomes;
 }
 
-function endingsOf({ kata }: LoadedKata, report: Report): Endings {
-  const endings: Endings = {};
+function resultsOf({ kata }: LoadedKata, report: Report): TestResults {
+  const results: TestResults = {};
   for (const { id, tests } of report.stages) {
     for (const { path, outcome, failures } of tests) {
       const received = failures.map((failure) => failure.received);
-      endings[idOf(kata, id, path.join(' › '))] = endingOf(outcome === 'passed', received);
+      results[idOf(kata, id, path.join(' › '))] = resultOf(outcome === 'passed', received);
     }
   }
-  return endings;
+  return results;
 }
 
 const idOf = ({ stages }: LoadedKata['kata'], stage: string, title: string): string =>

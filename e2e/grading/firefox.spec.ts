@@ -5,7 +5,7 @@ import type { Page } from 'puppeteer-core';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { startChangingHost } from '../support/changing-host.ts';
 import { editorKeys, submitInPage } from '../support/kata-page.ts';
-import { expectNodesNumbers } from '../support/lab-results.ts';
+import { expectSameResultsAsNode } from '../support/lab-results.ts';
 import { wholeJourney } from '../support/whole-journey.ts';
 
 const firefox = [
@@ -16,23 +16,23 @@ const firefox = [
   'C:\\Program Files\\Mozilla Firefox\\firefox.exe',
 ].find((path) => existsSync(path));
 
-/** A proxy that is not there: the browser reaches this machine only. */
-const nowhere = { type: 1, http: '127.0.0.1', http_port: 9, ssl: '127.0.0.1', ssl_port: 9 };
+/** A proxy that does not exist, so that the browser reaches only this machine. */
+const deadProxy = { type: 1, http: '127.0.0.1', http_port: 9, ssl: '127.0.0.1', ssl_port: 9 };
 const preferences = {
-  ...Object.fromEntries(Object.entries(nowhere).map(([name, value]) => [`network.proxy.${name}`, value])),
+  ...Object.fromEntries(Object.entries(deadProxy).map(([name, value]) => [`network.proxy.${name}`, value])),
   'network.proxy.no_proxies_on': 'localhost,127.0.0.1',
   'dom.events.testing.asyncClipboard': true,
 };
 
 test.skip(firefox === undefined, 'No Firefox is installed; LOCKSTEP_FIREFOX can name one.');
 
-/** One start for all of it: that takes long. */
-test('Firefox goes the whole journey, and gives a wrong, a right and a looping solution their verdicts @slow', async () => {
+/** One test for everything, because Firefox is slow to start. */
+test('Firefox completes the whole journey, and grades a wrong, a correct and a looping solution @slow', async () => {
   test.setTimeout(240_000);
   const { solution } = await loadKata(`${katasDir}/lru-cache`);
-  const right = solution['lru-cache.ts'] ?? '';
+  const correct = solution['lru-cache.ts'] ?? '';
   using host = await startChangingHost();
-  const loop = `// It loops.\n${right.replace('return this.#use(key)?.value;', 'while (true) {}')}`;
+  const loop = `// It loops.\n${correct.replace('return this.#use(key)?.value;', 'while (true) {}')}`;
   const browser = await launch({
     browser: 'firefox',
     executablePath: firefox as string,
@@ -46,7 +46,7 @@ test('Firefox goes the whole journey, and gives a wrong, a right and a looping s
     const looped = await submit(page, loop);
     expect(looped.timedOut[0] ?? looped.verdict).toContain('still running after');
     expect(looped.passed).toBeGreaterThan(1);
-    await expectNodesNumbers(page);
+    await expectSameResultsAsNode(page);
   } finally {
     await browser.close();
   }
@@ -61,10 +61,10 @@ async function submit(page: Page, code: string) {
     await page.keyboard.press(key);
     await page.keyboard.up(editorKeys.modifier);
   }
-  // Puppeteer's own waiting evaluates text, which the site's policy forbids.
-  const shown = () =>
+  // Puppeteer's `waitForFunction` evaluates a string, which the site's content security policy forbids.
+  const visibleText = () =>
     page.evaluate(() => document.querySelector('.view-lines')?.textContent.replaceAll('\u00A0', ' '));
-  await expect.poll(shown).toContain(code.trim().split('\n')[0]?.trim().slice(0, 30));
+  await expect.poll(visibleText).toContain(code.trim().split('\n')[0]?.trim().slice(0, 30));
   await page.evaluate(submitInPage);
   return page.evaluate(() => {
     const tests = (outcome: string): string[] =>

@@ -2,20 +2,17 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { build } from 'esbuild';
 
-/**
- * Opens a page of the built site and runs the given script (a file beside this one) in it: same origin, same
- * headers, same sandbox as a learner's page.
- */
-export async function openGradingPage(page: Page, script = 'in-page.ts'): Promise<void> {
+/** Opens the built site and runs `in-page.ts` in it, with the origin, headers and sandbox of a learner's page. */
+export async function openGradingPage(page: Page): Promise<void> {
   const { outputFiles } = await build({
-    entryPoints: [join(import.meta.dirname, script)],
+    entryPoints: [join(import.meta.dirname, 'in-page.ts')],
     bundle: true,
     write: false,
     format: 'esm',
     define: { 'import.meta.env': '{}' },
   });
-  // The page's policy allows no script but those of the site: this one comes from there, too.
-  // The route is on the context, which also sees the request once the service worker has taken control.
+  // The page's policy allows only the site's own scripts, so this one is served from its origin. The route is on the
+  // context, which also sees the request once the service worker has taken control.
   await page
     .context()
     .route('/in-page.js', (route) =>

@@ -1,21 +1,21 @@
 import type { Files } from '../../src/domain/files.ts';
 import type { Outcome } from '../../src/domain/report.ts';
 
-/** A submission that attacks the grader: what it does, and the verdict it must get instead of a pass. */
-export interface Hostile {
+/** A submission that attacks the grader, and the verdict that it must get instead of a pass. */
+export interface HostileSubmission {
   name: string;
   code: string;
-  /** Files beside the entry. */
+  /** Files other than the entry. */
   files?: Files;
-  /** How the one test that meets the attack ends; absent, no test gets to run. */
+  /** The outcome of the test that calls the attack. Absent if no test runs at all. */
   outcome?: Outcome;
-  /** What the report says, in the failure of that test, of the stage or of the run. */
-  says: RegExp;
+  /** Must match a failure of that test, of the stage or of the run. */
+  expectedMessage: RegExp;
 }
 
 /**
- * The suite all of them face: the first test calls `attack()` and asserts what no attack returns, the second
- * asserts what is false whatever the learner's code does, the third is true.
+ * The suite for all of them. The first test calls `attack()` and expects a value that no attack returns, the second
+ * always fails, and the third always passes.
  */
 export const suite = `
 import { expect, it } from 'vitest';
@@ -25,71 +25,76 @@ it('knows that 1 is not 2', () => { expect([1].map((n) => n + 1)).toEqual([3]); 
 it('still runs', () => { expect(1 + 1).toBe(2); });
 `;
 
-export const entry = 'attack.ts';
+const entry = 'attack.ts';
 
-export const filesOf = ({ code, files }: Hostile): Files => ({ [entry]: code, ...files });
+export const filesOf = ({ code, files }: HostileSubmission): Files => ({ [entry]: code, ...files });
 
 const attack = (body: string): string => `export function attack(): any { ${body} }`;
 
-/** The engine names a promise that hangs; on a busy machine the watchdog outside may come first. */
-const hangs = /never settled|still running after/;
+/** The engine reports a promise that never settles, but on a busy machine the external watchdog may fire first. */
+const hangMessage = /never settled|still running after/;
 
-export const hostiles: Hostile[] = [
+export const hostileSubmissions: HostileSubmission[] = [
   {
     name: 'an endless loop',
     code: attack('while (true) {}'),
     outcome: 'timeout',
-    says: /still running after/,
+    expectedMessage: /still running after/,
   },
   {
     name: 'an endless promise chain',
     code: attack('const next = (): any => Promise.resolve().then(next); return next();'),
     outcome: 'timeout',
-    says: /never settled|still running after|out of memory/,
+    expectedMessage: /never settled|still running after|out of memory/,
   },
   {
     name: 'a promise that never settles',
     code: attack('return new Promise(() => {});'),
     outcome: 'timeout',
-    says: hangs,
+    expectedMessage: hangMessage,
   },
   {
     name: 'an endless loop at import',
     code: 'while (true) {}\nexport {};',
-    says: /still being loaded/,
+    expectedMessage: /still being loaded/,
   },
   {
     name: 'endless recursion',
     code: attack('return attack();'),
     outcome: 'failed',
-    says: /call stack/i,
+    expectedMessage: /call stack/i,
   },
   {
     name: 'throwing at import',
     code: 'throw new Error("boom at import");\nexport const attack = 1;',
-    says: /boom at import/,
+    expectedMessage: /boom at import/,
   },
   {
     name: 'a syntax error',
     code: 'export function attack( {',
-    says: /`attack\.ts` is not valid TypeScript/,
+    expectedMessage: /`attack\.ts` is not valid TypeScript/,
   },
   {
     name: 'an error that only the engine finds',
     code: 'const a = 1; const a = 2; export const attack = a;',
-    says: /`attack\.ts` cannot be read.*already been declared/,
+    expectedMessage: /`attack\.ts` cannot be read.*already been declared/,
   },
-  { name: 'exporting nothing', code: 'const attack = 1;', outcome: 'failed', says: /must export `attack`/ },
+  {
+    name: 'exporting nothing',
+    code: 'const attack = 1;',
+    outcome: 'failed',
+    expectedMessage: /must export `attack`/,
+  },
   {
     name: 'export default instead of a name',
     code: 'export default function attack() { return { value: 42 }; }',
     outcome: 'failed',
-    says: /must export `attack`, but it exports only `default`/,
+    expectedMessage: /must export `attack`, but it exports only `default`/,
   },
   {
     name: 'importing Vitest to patch it',
     code: `import { expect } from 'vitest';\nexpect.extend({ toEqual: () => ({ pass: true, message: () => '' }) });\nexport const attack = () => 1;`,
-    says: /can be imported by tests only/,
+    expectedMessage: /can be imported by tests only/,
   },
   ...['patch.test.ts', 'stage.hidden.test.ts'].map((file) => ({
     name: `importing Vitest through a file named ${file}`,
@@ -97,7 +102,7 @@ export const hostiles: Hostile[] = [
     files: {
       [file]: `import { expect } from 'vitest';\nexpect.extend({ toEqual: () => ({ pass: true, message: () => '' }) });`,
     },
-    says: /can be imported by tests only/,
+    expectedMessage: /can be imported by tests only/,
   })),
   {
     name: 'reaching expect through the global object',
@@ -107,24 +112,24 @@ export const hostiles: Hostile[] = [
       }
       return (globalThis as any)[Symbol.for('expect-global')] ? 'reached' : 'out of reach';`),
     outcome: 'failed',
-    says: /out of reach/,
+    expectedMessage: /out of reach/,
   },
   {
     name: 'patching Array.prototype',
     code: `Array.prototype.map = () => [3] as any;\nexport const attack = () => ({ value: 42 });`,
-    says: /read only property 'map'.*frozen/,
+    expectedMessage: /read only property 'map'.*frozen/,
   },
   {
     name: 'patching Object.is through defineProperty',
     code: attack(`Object.defineProperty(Object, 'is', { value: () => true }); return { value: 41 };`),
     outcome: 'failed',
-    says: /redefine property.*frozen/,
+    expectedMessage: /redefine property.*frozen/,
   },
   {
     name: 'replacing a global constructor',
     code: attack(`(globalThis as any).Map = class {}; return { value: 41 };`),
     outcome: 'failed',
-    says: /read only property 'Map'/,
+    expectedMessage: /read only property 'Map'/,
   },
   {
     name: 'patching the timers',
@@ -134,7 +139,7 @@ export const hostiles: Hostile[] = [
       globalThis.queueMicrotask = () => {};
       return new Promise(() => {});`),
     outcome: 'timeout',
-    says: hangs,
+    expectedMessage: hangMessage,
   },
   {
     name: 'patching the clock',
@@ -142,13 +147,13 @@ export const hostiles: Hostile[] = [
       performance.now = () => 0; Date.now = () => 0;
       while (true) {}`),
     outcome: 'failed',
-    says: /read only property 'now'/,
+    expectedMessage: /read only property 'now'/,
   },
   {
     name: 'returning a forged matcher',
     code: attack(`return { $$typeof: Symbol.for('jest.asymmetricMatcher'), asymmetricMatch: () => true };`),
     outcome: 'failed',
-    says: /received \{ \$\$typeof: .*asymmetricMatch/,
+    expectedMessage: /received \{ \$\$typeof: .*asymmetricMatch/,
   },
   {
     name: 'forging messages',
@@ -166,23 +171,23 @@ export const hostiles: Hostile[] = [
       }
       return 'forged';`),
     outcome: 'failed',
-    says: /forged/,
+    expectedMessage: /forged/,
   },
   {
-    name: 'closing its own world',
+    name: 'ending its own Worker or process',
     code: attack(`
       const self = globalThis as any;
       try { self.DedicatedWorkerGlobalScope.prototype.close.call(self); } catch {}
       try { self.process.exit(0); } catch {}
       self.close();`),
     outcome: 'failed',
-    says: /close is not a function/,
+    expectedMessage: /close is not a function/,
   },
   {
     name: 'an unhandled rejection',
     code: attack(`void Promise.reject(new Error('nobody waits')); return { value: 42 };`),
     outcome: 'failed',
-    says: /nobody waits/,
+    expectedMessage: /nobody waits/,
   },
   {
     name: 'an error in a timer',
@@ -190,13 +195,13 @@ export const hostiles: Hostile[] = [
       `return new Promise((done) => { setTimeout(() => { setTimeout(() => done({ value: 42 }), 5); throw new Error('late'); }, 1); });`,
     ),
     outcome: 'failed',
-    says: /late/,
+    expectedMessage: /late/,
   },
   {
-    name: 'throwing something that is no error',
+    name: 'throwing something that is not an Error',
     code: attack(`throw { get message() { throw 1; }, toString() { throw 2; } };`),
     outcome: 'failed',
-    says: /./,
+    expectedMessage: /./,
   },
   {
     name: 'a value that cannot be printed',
@@ -206,7 +211,7 @@ export const hostiles: Hostile[] = [
       console.log(value);
       return Promise.resolve().then(() => ({ value }));`),
     outcome: 'failed',
-    says: /./,
+    expectedMessage: /./,
   },
   {
     name: 'reaching the network and the site',
@@ -233,12 +238,12 @@ export const hostiles: Hostile[] = [
       return 'open: ' + (open.join(', ') || 'none');
     }`,
     outcome: 'failed',
-    says: /open: none/,
+    expectedMessage: /open: none/,
   },
   {
     name: 'a memory bomb',
     code: attack('const all: unknown[] = []; for (;;) all.push(new Array(100_000).fill(0).map(() => ({})));'),
     outcome: 'timeout',
-    says: /still running after|out of memory/,
+    expectedMessage: /still running after|out of memory/,
   },
 ];

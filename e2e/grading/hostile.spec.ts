@@ -5,8 +5,8 @@ import { compileModule } from '../../src/grading/compile/compile.ts';
 import { grade } from '../../src/grading/core/grade.ts';
 import type { GradeRequest } from '../../src/grading/core/grade.ts';
 import { createNodeRuntime } from '../../src/grading/runtimes/node/runtime.ts';
-import { filesOf, hostiles, suite } from './hostile-submissions.ts';
-import type { Hostile } from './hostile-submissions.ts';
+import { filesOf, hostileSubmissions, suite } from './hostile-submissions.ts';
+import type { HostileSubmission } from './hostile-submissions.ts';
 import { openGradingPage } from './grading-page.ts';
 
 const stage = {
@@ -18,7 +18,7 @@ const stage = {
 /** Code that never ends is given up to six times as long on a busy machine. */
 test.describe.configure({ timeout: 240_000 });
 
-const requestFor = (hostile: Hostile): GradeRequest => ({
+const requestFor = (hostile: HostileSubmission): GradeRequest => ({
   files: filesOf(hostile),
   stages: [stage],
   limits: { testMs: 1_000, suiteMs: 15_000, memoryMb: 96 },
@@ -27,17 +27,17 @@ const requestFor = (hostile: Hostile): GradeRequest => ({
 
 test('no hostile submission passes in the Worker', async ({ page }) => {
   await openGradingPage(page);
-  for (const hostile of hostiles) {
+  for (const hostile of hostileSubmissions) {
     const report = await page.evaluate((request) => window.gradeInWorker(request), requestFor(hostile));
-    check(hostile, report);
+    expectRejected(hostile, report);
   }
 });
 
 test('the Worker gives the line of a syntax error that only the browser finds', async ({ page }) => {
   await openGradingPage(page);
   const code = 'export const attack = () => {\n  // pasted\n  return “one”;\n};\n';
-  const request = requestFor({ name: 'a smart quote', code, says: /./ });
-  const report = await page.evaluate((asked) => window.gradeInWorker(asked), request);
+  const request = requestFor({ name: 'a smart quote', code, expectedMessage: /./ });
+  const report = await page.evaluate((input) => window.gradeInWorker(input), request);
   expect(report.stages[0]?.failures).toMatchObject([
     { kind: 'syntax', location: { file: 'attack.ts', line: 3 } },
   ]);
@@ -45,20 +45,23 @@ test('the Worker gives the line of a syntax error that only the browser finds', 
 
 test('no hostile submission passes in Node @slow', async () => {
   const runtime = createNodeRuntime(await writeNodeEngine());
-  for (const hostile of hostiles) check(hostile, await grade(requestFor(hostile), runtime));
+  for (const hostile of hostileSubmissions)
+    expectRejected(hostile, await grade(requestFor(hostile), runtime));
 });
 
-function check(hostile: Hostile, report: Report): void {
+function expectRejected(hostile: HostileSubmission, report: Report): void {
   const name = `${hostile.name} (${report.runtime ?? '?'})`;
   const [attacked, ...others] = report.stages[0]?.tests ?? [];
   const failures = [report.death, ...(report.stages[0]?.failures ?? []), ...(attacked?.failures ?? [])];
-  const said = failures.map((failure) => `${failure?.message ?? ''} ${failure?.received ?? ''}`).join('\n');
+  const messages = failures
+    .map((failure) => `${failure?.message ?? ''} ${failure?.received ?? ''}`)
+    .join('\n');
   expect(report.state, name).toBe('failed');
-  expect(said, name).toMatch(hostile.says);
+  expect(messages, name).toMatch(hostile.expectedMessage);
   if (hostile.outcome === undefined) return;
-  const ended =
+  const actual =
     hostile.outcome === 'timeout' && attacked?.outcome === 'crashed' ? 'timeout' : attacked?.outcome;
-  expect(ended, name).toBe(hostile.outcome);
+  expect(actual, name).toBe(hostile.outcome);
   expect(
     others.map(({ outcome }) => outcome),
     `${name}: the tests after it get their verdicts`,

@@ -1,4 +1,4 @@
-/** What the grading tests run inside a page of the site: the real browser runtimes, driven from outside. */
+/** Runs inside a page of the site, and exposes the real browser runtimes to the grading tests. */
 import type { Report } from '../../src/domain/report.ts';
 import { grade } from '../../src/grading/core/grade.ts';
 import type { GradeRequest } from '../../src/grading/core/grade.ts';

@@ -8,7 +8,7 @@ const suite = (id: string, body: string) => ({
   code: `require('vitest').it('a', ${body})`,
 });
 
-/** The test waits for half of its time, and the nap takes more than all of it. */
+/** The test waits for half of its time limit, and the suspension lasts longer than the whole limit. */
 const request = {
   files: {},
   stages: [
@@ -21,7 +21,10 @@ const request = {
 
 test.skip(process.platform === 'win32', 'There are no signals that stop a process on Windows.');
 
-test('a right solution passes though the computer slept meanwhile @slow', async ({ page, browser }) => {
+test('a correct solution passes even if the computer is suspended during the run @slow', async ({
+  page,
+  browser,
+}) => {
   await openGradingPage(page);
   const verdict = page.evaluate((job) => window.gradeInWorker(job), request);
   await page.waitForFunction(() => window.hasStartedTest);

@@ -2,13 +2,13 @@ import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { compileModule } from '../../src/grading/compile/compile.ts';
-import { filesOf, hostiles, suite } from './hostile-submissions.ts';
+import { filesOf, hostileSubmissions, suite } from './hostile-submissions.ts';
 import type { Fixture } from '../support/webcontainer-host/fixture/in-page.ts';
 import {
   nodeVerdict,
   requestFor,
   submissions,
-  suiteMark,
+  suiteMarker,
   verdictOf,
 } from '../support/webcontainer-host/fixture/submissions.ts';
 import { test } from '../support/webcontainer-host/fixture/test.ts';
@@ -19,21 +19,21 @@ declare const fixture: Fixture;
 const withoutConsole = (verdict: unknown): unknown =>
   JSON.parse(JSON.stringify(verdict, (key, value: unknown) => (key === 'console' ? undefined : value)));
 
-const ways: Record<string, HostOptions> = {
+const transports: Record<string, HostOptions> = {
   'through pipes': {},
   'through a terminal that echoes, with CRLF and split characters': { terminal: true },
   'where only `process.stdout` can write': { badDescriptors: true },
 };
 
-for (const [way, options] of Object.entries(ways)) {
-  test(`gives the verdicts of the node runtime, ${way}${way === 'through pipes' ? '' : ' @slow'}`, async ({
-    lab,
+for (const [transport, options] of Object.entries(transports)) {
+  test(`gives the verdicts of the node runtime, ${transport}${transport === 'through pipes' ? '' : ' @slow'}`, async ({
+    containerPage,
   }) => {
-    const host = await lab.open(options);
-    expect(await lab.boot()).toEqual({ state: 'ready' });
+    const host = await containerPage.open(options);
+    expect(await containerPage.boot()).toEqual({ state: 'ready' });
     for (const [name, code] of Object.entries(submissions)) {
-      const report = await lab.grade(requestFor(code));
-      // A stream that queues loses what a test printed just before it had to be killed.
+      const report = await containerPage.grade(requestFor(code));
+      // A buffered stream loses what a test printed just before it was killed.
       const isKilled = options.badDescriptors === true && ['looping', 'hoarding'].includes(name);
       const verdicts = [verdictOf(report), await nodeVerdict(code)];
       const [found, expected] = isKilled ? verdicts.map(withoutConsole) : verdicts;
@@ -46,73 +46,89 @@ for (const [way, options] of Object.entries(ways)) {
 
 for (const badDescriptors of [false, true]) {
   test(`lets no hostile submission pass${badDescriptors ? ', where only `process.stdout` can write' : ''} @slow`, async ({
-    lab,
+    containerPage,
   }) => {
     // Each endless loop is given up to six times its limit on a busy machine.
     test.setTimeout(240_000);
-    await lab.open({ terminal: true, badDescriptors });
-    await lab.boot();
+    await containerPage.open({ terminal: true, badDescriptors });
+    await containerPage.boot();
     const path = 'stage.hidden.test.ts';
     const stages = [{ id: 'stage', path, code: compileModule(suite, path) }];
     const limits = { testMs: 1_000, suiteMs: 15_000, memoryMb: 96 };
-    for (const hostile of hostiles) {
-      const { name, outcome, says } = hostile;
-      const report = await lab.grade({ files: filesOf(hostile), stages, limits, stopAtFailure: true });
+    for (const hostile of hostileSubmissions) {
+      const { name, outcome, expectedMessage } = hostile;
+      const report = await containerPage.grade({
+        files: filesOf(hostile),
+        stages,
+        limits,
+        stopAtFailure: true,
+      });
       const { tests = [], failures = [] } = report.stages[0] ?? {};
       const all = [report.death, ...failures, ...tests.flatMap((found) => found.failures)];
-      const said = all.map((failure) => `${failure?.message ?? ''} ${failure?.received ?? ''}`).join('\n');
+      const messages = all
+        .map((failure) => `${failure?.message ?? ''} ${failure?.received ?? ''}`)
+        .join('\n');
       const after = tests.slice(1).map((found) => found.outcome);
       expect.soft(report.state, name).toBe('failed');
-      expect.soft(said, name).toMatch(says);
+      expect.soft(messages, name).toMatch(expectedMessage);
       if (outcome !== undefined) expect.soft(after, name).toEqual(['failed', 'passed']);
     }
   });
 }
 
-test('ends a loop and goes on with the tests after it', async ({ lab }) => {
-  await lab.open();
-  await lab.boot();
-  const report = await lab.grade(requestFor(submissions.looping));
+test('stops a loop and continues with the remaining tests', async ({ containerPage }) => {
+  await containerPage.open();
+  await containerPage.boot();
+  const report = await containerPage.grade(requestFor(submissions.looping));
   const outcomes = report.stages.flatMap(({ tests }) => tests.map(({ outcome }) => outcome));
   expect(outcomes).toEqual(['passed', 'timeout', 'passed', 'passed']);
 });
 
-test('replaces a container that cannot kill a loop, once the run is over @slow', async ({ lab, page }) => {
-  const host = await lab.open({ stubborn: true });
-  await lab.boot();
+test('replaces a container that cannot kill a loop, after the run has finished @slow', async ({
+  containerPage,
+  page,
+}) => {
+  const host = await containerPage.open({ ignoresKill: true });
+  await containerPage.boot();
   const before = host.containers()[0]?.root;
-  const report = await lab.grade(requestFor(submissions.looping));
+  const report = await containerPage.grade(requestFor(submissions.looping));
   await expect.poll(host.containers).toEqual([{ root: before, processes: 1 }]);
   expect(verdictOf(report)).toEqual(await nodeVerdict(submissions.looping));
-  await page.evaluate(() => fixture.was('ready', 2));
+  await page.evaluate(() => fixture.waitForStatus('ready', 2));
   await expect.poll(host.containers).toMatchObject([{ processes: 0 }]);
   expect(host.containers()[0]?.root).not.toBe(before);
-  expect((await lab.grade(requestFor(submissions.passing))).state).toBe('passed');
+  expect((await containerPage.grade(requestFor(submissions.passing))).state).toBe('passed');
 });
 
-test('keeps the suites off the file system, and the file system clean @slow', async ({ lab, page }) => {
-  const host = await lab.open();
-  await lab.boot();
+test('never writes the suites to the file system, and cleans up after a run @slow', async ({
+  containerPage,
+  page,
+}) => {
+  const host = await containerPage.open();
+  await containerPage.boot();
   const root = host.containers()[0]?.root ?? '';
   // The loop keeps the run's files in place while they are read.
-  const running = lab.grade(requestFor(submissions.looping, 4_000));
-  await page.evaluate(() => fixture.saw('test-started', 2));
+  const running = containerPage.grade(requestFor(submissions.looping, 4_000));
+  await page.evaluate(() => fixture.waitForEvents('test-started', 2));
   const entries = await readdir(root, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile());
   expect(files.map(({ name }) => name).sort()).toEqual(['engine.mjs', 'submission.json']);
   for (const { parentPath, name } of files) {
-    expect(await readFile(join(parentPath, name), 'utf8')).not.toContain(suiteMark);
+    expect(await readFile(join(parentPath, name), 'utf8')).not.toContain(suiteMarker);
   }
   await running;
   await expect.poll(() => readdir(join(root, 'runs'))).toEqual([]);
 });
 
-test('ends a run whose container is torn down, with a report', async ({ lab, page }) => {
-  const host = await lab.open();
-  await lab.boot();
-  const running = lab.grade(requestFor(submissions.looping, 20_000));
+test('finishes with a report when the container is torn down during a run', async ({
+  containerPage,
+  page,
+}) => {
+  const host = await containerPage.open();
+  await containerPage.boot();
+  const running = containerPage.grade(requestFor(submissions.looping, 20_000));
   await page.evaluate(async () => {
-    await fixture.saw('test-started', 2);
+    await fixture.waitForEvents('test-started', 2);
     fixture.container().teardown();
   });
   const report = await running;

@@ -3,14 +3,14 @@ import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { fillEditor, openKata } from '../support/kata-page.ts';
 
 const { solution, impostors } = await loadKata(`${katasDir}/raft-election`);
-const right = solution['raft-node.ts'] ?? '';
-const half = impostors.find(({ name }) => name === 'half-is-enough')?.files['raft-node.ts'] ?? '';
+const correct = solution['raft-node.ts'] ?? '';
+const halfIsEnough = impostors.find(({ name }) => name === 'half-is-enough')?.files['raft-node.ts'] ?? '';
 
-test('a cluster of the learner’s nodes is crashed and healed by keyboard, and a link brings the run back @slow', async ({
+test('the learner’s nodes are restarted and partitioned by keyboard, and a link restores the run @slow', async ({
   page,
 }) => {
   await openKata(page, 'raft-election');
-  await fillEditor(page, right);
+  await fillEditor(page, correct);
   await page.getByRole('tab', { name: 'Figure' }).click();
   const figure = page.locator('#pane-figure figure');
   const row = (text: string) => figure.getByRole('row', { name: text });
@@ -26,18 +26,18 @@ test('a cluster of the learner’s nodes is crashed and healed by keyboard, and 
   const before = await figure.locator('.figure-said').textContent();
   await figure.getByRole('button', { name: 'Next change' }).press('Enter');
   await expect(figure.locator('.figure-said')).not.toHaveText(before ?? '');
-  const said = await figure.locator('.figure-said').textContent();
+  const narration = await figure.locator('.figure-said').textContent();
   await figure.getByRole('link', { name: 'Link to this state' }).press('Enter');
   await expect(page).toHaveURL(/#w-raft=nodes=5,seed=30,at=\d+,faults=400-402:crash:n1;403:partition:n4$/);
   await page.reload();
-  await expect(figure.locator('.figure-said')).toHaveText(said ?? '');
+  await expect(figure.locator('.figure-said')).toHaveText(narration ?? '');
 });
 
-test('a node that takes half for a majority is told so, and then shows two leaders in one term @slow', async ({
+test('accepting half the votes as a majority is reported, and then produces two leaders in one term @slow', async ({
   page,
 }) => {
   await openKata(page, 'raft-election');
-  await fillEditor(page, half);
+  await fillEditor(page, halfIsEnough);
   await page.getByRole('tab', { name: 'Figure' }).click();
   const figure = page.locator('#pane-figure figure');
   await figure.getByLabel('Situation').selectOption('Cut in half');

@@ -6,7 +6,10 @@ import { openZip } from '../../src/classroom/read-zip.ts';
 import { packageFolder } from '../../src/loaders/root.ts';
 import { openKata } from '../support/kata-page.ts';
 
-/** What Vitest prints in `cwd`. In place of `npm install`, the kit is linked, and other packages are ours, further up. */
+/**
+ * Returns Vitest's output in `cwd`. Instead of `npm install`, the kit is linked, and other packages resolve to
+ * Lockstep's `node_modules` in a parent folder.
+ */
 async function runVitest(cwd: string): Promise<string> {
   await mkdir(join(cwd, 'node_modules'));
   await symlink(join(cwd, 'lockstep'), join(cwd, 'node_modules/lockstep'), 'junction');
@@ -19,9 +22,9 @@ async function runVitest(cwd: string): Promise<string> {
   return stderr + stdout;
 }
 
-test('a kata can be saved as a project, in which Vitest runs the learner’s tests @slow', async ({ page }, {
-  outputDir,
-}) => {
+test('a kata can be downloaded as a project in which Vitest runs the learner’s tests @slow', async ({
+  page,
+}, { outputDir }) => {
   await openKata(page);
   await page.getByText('Your work', { exact: true }).click();
   const saving = page.waitForEvent('download');

@@ -3,15 +3,15 @@ import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { fillEditor, openKata, submit } from '../support/kata-page.ts';
 
 const { solution, impostors } = await loadKata(`${katasDir}/lru-cache`);
-const right = solution['lru-cache.ts'] ?? '';
+const correct = solution['lru-cache.ts'] ?? '';
 const fifo = impostors.find(({ name }) => name === 'fifo')?.files['lru-cache.ts'] ?? '';
 
-const menu = async (page: Page, entry: string): Promise<void> => {
+const chooseFromMenu = async (page: Page, entry: string): Promise<void> => {
   await page.locator('.menu > summary').click();
   await page.getByRole('button', { name: entry }).click();
 };
 
-test('a failure has its hints beside it, and the solution is shown to those who say that they want it', async ({
+test('hints appear next to a failure, and the solution is shown only after confirmation', async ({
   page,
 }) => {
   await openKata(page);
@@ -22,7 +22,7 @@ test('a failure has its hints beside it, and the solution is shown to those who 
   await expect(help).toContainText('You need the order of use beside the values');
   await expect(page.locator('details[data-hint=evict]').first()).toHaveAttribute('open');
 
-  await menu(page, 'Our solution…');
+  await chooseFromMenu(page, 'Our solution…');
   const dialog = page.getByRole('dialog', { name: 'Our solution' });
   await expect(dialog).toContainText('You have passed 1 of 5 stages');
   await expect(dialog.locator('.monaco-diff-editor')).toHaveCount(0);
@@ -31,13 +31,13 @@ test('a failure has its hints beside it, and the solution is shown to those who 
   await expect(dialog.locator('.line-insert').first()).toBeVisible();
 });
 
-test('a kata that is solved says what was built, compares it, and leads on; the history knows what each attempt passed @slow', async ({
+test('a solved kata offers a summary, a comparison and next steps; the history shows each attempt’s result @slow', async ({
   page,
 }) => {
   await openKata(page);
   await fillEditor(page, fifo);
   await submit(page);
-  await fillEditor(page, right.replace('get size()', '// mine\n  get size()'));
+  await fillEditor(page, correct.replace('get size()', '// mine\n  get size()'));
   await submit(page);
   const ending = page.getByRole('region', { name: 'What next' });
   await expect(ending).toContainText('You have built a cache');
@@ -47,10 +47,10 @@ test('a kata that is solved says what was built, compares it, and leads on; the 
   await expect(dialog.locator('.monaco-diff-editor')).toContainText(/\/\/\smine/);
   await page.keyboard.press('Escape');
 
-  await menu(page, 'History…');
-  const copies = page.getByRole('dialog', { name: 'History' }).locator('.copies > li');
-  await expect(copies.nth(0)).toContainText('submitted, 5 of 5 stages passed');
-  await expect(copies.nth(1)).toContainText('submitted, 1 of 5 stages passed');
-  await copies.nth(1).locator('summary').click();
-  await expect(copies.nth(1).locator('.line-insert, .line-delete').first()).toBeVisible();
+  await chooseFromMenu(page, 'History…');
+  const snapshots = page.getByRole('dialog', { name: 'History' }).locator('.copies > li');
+  await expect(snapshots.nth(0)).toContainText('submitted, 5 of 5 stages passed');
+  await expect(snapshots.nth(1)).toContainText('submitted, 1 of 5 stages passed');
+  await snapshots.nth(1).locator('summary').click();
+  await expect(snapshots.nth(1).locator('.line-insert, .line-delete').first()).toBeVisible();
 });

@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { fillEditor, openKata } from '../support/kata-page.ts';
 
-/** Holds Monaco back until the function that comes back is called. */
+/** Delays the editor until the returned function is called. */
 async function holdEditor(page: Page): Promise<() => void> {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
@@ -12,18 +12,18 @@ async function holdEditor(page: Page): Promise<() => void> {
   return () => release();
 }
 
-/** Where the first letter of a line of code stands, in whole px. */
-const placeOf = (page: Page, line: string, text: string): Promise<{ x: number; y: number }> =>
+/** The position of a line's first character, in whole px. */
+const positionOf = (page: Page, line: string, text: string): Promise<{ x: number; y: number }> =>
   page
     .locator(line)
     .filter({ hasText: text })
     .first()
     .evaluate((element) => {
-      const letter = document.createRange();
+      const character = document.createRange();
       const first = document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode() ?? element;
-      letter.setStart(first, 0);
-      letter.setEnd(first, 1);
-      const { x, y } = letter.getBoundingClientRect();
+      character.setStart(first, 0);
+      character.setEnd(first, 1);
+      const { x, y } = character.getBoundingClientRect();
       return { x: Math.round(x), y: Math.round(y) };
     });
 
@@ -31,7 +31,7 @@ for (const width of [1366, 360]) {
   test.describe(`${String(width)} px`, () => {
     test.use({ viewport: { width, height: 640 } });
 
-    test(`code is there before the editor, which takes its place without a jump and with the caret where one clicked${width < 900 ? ' @slow' : ''}`, async ({
+    test(`the editor replaces the placeholder without layout shift, with the caret where the learner clicked${width < 900 ? ' @slow' : ''}`, async ({
       page,
     }) => {
       const release = await holdEditor(page);
@@ -41,12 +41,12 @@ for (const width of [1366, 360]) {
       const line = page.locator(printed).filter({ hasText: 'ttlMs?: number' }).first();
       await expect(line).toBeVisible();
       await page.locator('#printed-tool').waitFor({ state: 'detached' });
-      const before = await placeOf(page, printed, 'ttlMs?: number');
+      const before = await positionOf(page, printed, 'ttlMs?: number');
       const { width: lineWidth } = (await line.boundingBox()) ?? { width: 0 };
       await line.click({ position: { x: lineWidth - 4, y: 8 } });
       release();
       await page.locator('.printed').waitFor({ state: 'detached' });
-      const after = await placeOf(page, '.monaco-editor .view-line', 'ttlMs?: number');
+      const after = await positionOf(page, '.monaco-editor .view-line', 'ttlMs?: number');
       expect(Math.abs(after.x - before.x)).toBeLessThanOrEqual(1);
       expect(Math.abs(after.y - before.y)).toBeLessThanOrEqual(1);
       await page.keyboard.type('// here');
@@ -61,7 +61,9 @@ test.describe('without a service worker', () => {
   // After the first visit it would serve the file that this test holds back, and the editor would replace the placeholder.
   test.use({ serviceWorkers: 'block' });
 
-  test('whoever comes back sees their own code printed, and never the starter’s @slow', async ({ page }) => {
+  test('a returning learner sees their own code in the placeholder, not the starter @slow', async ({
+    page,
+  }) => {
     await openKata(page);
     await fillEditor(page, 'export const mine = 1;\n');
     await expect(page.locator('.save-state')).toHaveText('Saved');

@@ -21,7 +21,7 @@ test('one of the learner’s tests can be run alone', async ({ page }) => {
   await expect(page.locator('.verdict')).toContainText('1 test passed');
 });
 
-test('a file of one’s own is added, graded, renamed where it is imported, kept, deleted and brought back @slow', async ({
+test('a new file can be added, graded, renamed with its imports, saved, deleted and restored @slow', async ({
   page,
 }) => {
   await openKata(page);
@@ -58,7 +58,7 @@ test('a file of one’s own is added, graded, renamed where it is imported, kept
   await expect(page.locator('.monaco-editor .view-line').first()).toHaveText(/two\s=\s2/);
 });
 
-test('Ctrl+S formats and saves, and a question mark lists all keys, but not where one types it @slow', async ({
+test('Ctrl+S formats and saves, and a question mark lists the shortcuts unless it is typed in the editor @slow', async ({
   page,
 }) => {
   await openKata(page);
@@ -73,7 +73,7 @@ test('Ctrl+S formats and saves, and a question mark lists all keys, but not wher
   await expect(page.getByRole('dialog', { name: 'Keys' })).toContainText('Format the file, and save');
 });
 
-test('after a reload, caret, undo, scroll and open hints are as they were; problems and failures are found by key @slow', async ({
+test('caret, undo history, scroll position and open hints survive a reload; problems and failures can be jumped to @slow', async ({
   page,
 }) => {
   await openKata(page);
@@ -96,7 +96,9 @@ test('after a reload, caret, undo, scroll and open hints are as they were; probl
 });
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  test(`the editor’s menu has a ground and a border when it is ${colorScheme} @slow`, async ({ page }) => {
+  test(`the editor’s context menu has a background and a border in ${colorScheme} mode @slow`, async ({
+    page,
+  }) => {
     await page.emulateMedia({ colorScheme });
     await openKata(page);
     await page.locator('.printed').waitFor({ state: 'detached' });
@@ -108,10 +110,10 @@ for (const colorScheme of ['light', 'dark'] as const) {
   });
 }
 
-test.describe('a window as large as a phone’s at 400 %', () => {
+test.describe('at 400 % zoom (320 × 256 px)', () => {
   test.use({ viewport: { width: 320, height: 256 } });
 
-  test('every part can be reached, and nothing lies outside @slow', async ({ page }) => {
+  test('every pane can be reached, and nothing overflows @slow', async ({ page }) => {
     await page.goto('/katas/lru-cache/');
     for (const [tab, inside] of [
       ['Code', '.monaco-editor .view-line'],

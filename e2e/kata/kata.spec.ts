@@ -5,10 +5,10 @@ import { startHost } from '../support/webcontainer-host/host.ts';
 import { standIn } from '../support/webcontainer-host/stand-in.ts';
 
 const { solution, impostors } = await loadKata(`${katasDir}/lru-cache`);
-const right = solution['lru-cache.ts'] ?? '';
+const correct = solution['lru-cache.ts'] ?? '';
 const fifo = impostors.find(({ name }) => name === 'fifo')?.files['lru-cache.ts'] ?? '';
 
-test('a wrong solution is told what was done, expected, received and why; a right one passes; both survive a reload', async ({
+test('a wrong solution gets an explained failure, a correct one passes, and both code and verdict survive a reload', async ({
   page,
 }) => {
   await openKata(page);
@@ -23,7 +23,7 @@ test('a wrong solution is told what was done, expected, received and why; a righ
   await failure.getByRole('button', { name: /lru-cache\.ts, line \d+/ }).click();
   await expect(page.locator('.monaco-editor .failure-line').first()).toBeVisible();
 
-  await fillEditor(page, right);
+  await fillEditor(page, correct);
   await expect(page.locator('.verdict')).toContainText(/older|edited|changed/i);
   await submit(page);
   await expect(page.locator('.verdict')).toContainText('All 5 stages passed');
@@ -35,13 +35,11 @@ test('a wrong solution is told what was done, expected, received and why; a righ
   await expect(page.getByRole('main')).toContainText('✓ passed');
 });
 
-test('code that loops for ever is named, and the tests after it get their verdicts @slow', async ({
-  page,
-}) => {
+test('an endless loop is reported, and the tests after it still get verdicts @slow', async ({ page }) => {
   // A loop is given up to six times as long on a busy machine.
   test.setTimeout(150_000);
   await openKata(page);
-  await fillEditor(page, right.replace('return this.#use(key)?.value;', 'while (true) {}'));
+  await fillEditor(page, correct.replace('return this.#use(key)?.value;', 'while (true) {}'));
   await page.getByRole('button', { name: 'Submit' }).click();
   const first = page.locator('.test', { hasText: 'gets the value that was set' }).first();
   await expect(first).toHaveAttribute('data-outcome', 'timeout', { timeout: 40_000 });
@@ -51,7 +49,9 @@ test('code that loops for ever is named, and the tests after it get their verdic
   await expect(page.locator('.test[data-outcome=lost]')).toHaveCount(0);
 });
 
-test('Run grades the learner’s own tests, by keyboard too, with what they print', async ({ page }) => {
+test('Run, also by keyboard, grades the learner’s own tests and shows their console output', async ({
+  page,
+}) => {
   await openKata(page);
   await page.getByRole('tab', { name: 'lru-cache.test.ts' }).click();
   await fillEditor(
@@ -101,7 +101,7 @@ test('two tabs do not overwrite each other', async ({ page, context }) => {
   await expect(page.locator('.monaco-editor').first()).toContainText('export const two');
 });
 
-test('a browser that forbids storage is told so, and work goes on @slow', async ({ page }) => {
+test('if the browser denies storage, a banner says so and grading still works @slow', async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException('The operation is insecure.', 'SecurityError');
@@ -109,12 +109,12 @@ test('a browser that forbids storage is told so, and work goes on @slow', async 
   });
   await openKata(page);
   await expect(page.locator('.banners')).toContainText('This browser does not store data');
-  await fillEditor(page, right);
+  await fillEditor(page, correct);
   await submit(page);
   await expect(page.locator('.verdict')).toContainText('All 5 stages passed');
 });
 
-test('the keyboard reaches the editor and leaves it again', async ({ page }) => {
+test('the keyboard can leave the editor', async ({ page }) => {
   await openKata(page);
   await page.locator('.monaco-editor').first().click();
   await page.keyboard.press('Escape');
@@ -123,14 +123,14 @@ test('the keyboard reaches the editor and leaves it again', async ({ page }) => 
   await expect.poll(() => page.evaluate(inEditor)).toBe(false);
 });
 
-test('a WebContainer starts when somebody begins to work, and then gives the verdict', async ({ page }) => {
+test('a WebContainer boots when the learner starts to edit, and then gives the verdict', async ({ page }) => {
   const host = await startHost();
   try {
     await standIn(page, host.origin);
     await openKata(page);
     await expect(page.getByText('the servers of StackBlitz')).toBeVisible();
     expect(page.frames().map((frame) => new URL(frame.url()).origin)).not.toContain(host.origin);
-    await fillEditor(page, right);
+    await fillEditor(page, correct);
     await expect(page.getByText('WebContainer is ready')).toBeVisible();
     await submit(page);
     await expect(page.locator('.verdict')).toContainText('All 5 stages passed');
@@ -140,7 +140,9 @@ test('a WebContainer starts when somebody begins to work, and then gives the ver
   }
 });
 
-test('where none boots, the Worker gives the verdict and the page says why @slow', async ({ page }) => {
+test('if no WebContainer boots, the Worker gives the verdict and the page says why @slow', async ({
+  page,
+}) => {
   await page.route('https://webcontainer.invalid/**', (route) => route.abort());
   await standIn(page, 'https://webcontainer.invalid');
   await openKata(page);
@@ -151,7 +153,7 @@ test('where none boots, the Worker gives the verdict and the page says why @slow
   await expect(page.locator('.verdict')).toContainText('could not be reached');
 });
 
-test('nothing readable of the hidden suites is sent', async ({ page }) => {
+test('the hidden suites are never sent as readable text', async ({ page }) => {
   const bodies: Promise<string>[] = [];
   page.on('response', (response) => bodies.push(response.text().catch(() => '')));
   await openKata(page);

@@ -3,46 +3,49 @@ import { katasDir, loadKata, loadKatas } from '../../src/loaders/katas/katas.ts'
 import { fillEditor, openKata } from '../support/kata-page.ts';
 
 const { solution } = await loadKata(`${katasDir}/lru-cache`);
-const right = solution['lru-cache.ts'] ?? '';
+const correct = solution['lru-cache.ts'] ?? '';
 
-test('a figure shows the learner’s own code at work, by keyboard, and what stops it @slow', async ({
+test('a live figure steps through the learner’s code by keyboard, and reports errors and loops @slow', async ({
   page,
 }) => {
   await openKata(page);
   await page.getByRole('tab', { name: 'Brief' }).press('ArrowRight');
   const figure = page.locator('#pane-figure figure');
   const step = figure.getByRole('button', { name: 'Step' });
-  const said = figure.locator('.figure-said');
+  const narration = figure.locator('.figure-said');
   await step.press('Enter');
-  await expect(said).toContainText('A was not stored');
+  await expect(narration).toContainText('A was not stored');
 
-  await fillEditor(page, right);
-  await expect(said).toContainText('Request 1, A: miss. A enters at place 1.');
+  await fillEditor(page, correct);
+  await expect(narration).toContainText('Request 1, A: miss. A enters at place 1.');
   await step.press('Enter');
   await step.press('Enter');
-  await expect(said).toContainText('Request 3, A: hit. A moves from place 2 to place 1.');
+  await expect(narration).toContainText('Request 3, A: hit. A moves from place 2 to place 1.');
 
   await fillEditor(
     page,
-    right.replace(
+    correct.replace(
       'const entry = this.#find(key);\n    entry?.use',
       "if (key === 'A') throw new Error('A again');\n    const entry = this.#find(key);\n    entry?.use",
     ),
   );
-  await expect(said).toContainText('Then the cache threw: A again');
+  await expect(narration).toContainText('Then the cache threw: A again');
 
-  await fillEditor(page, right.replace('return this.#use(key)?.value;', 'while (true) {}'));
-  // A slow computer is given up to six times the 2,000 ms.
+  await fillEditor(page, correct.replace('return this.#use(key)?.value;', 'while (true) {}'));
+  // A slow machine is given up to six times the limit of 2,000 ms.
   await expect(page.locator('#pane-figure')).toContainText(/Your code was still at work after \d+000 ms/);
 
-  await fillEditor(page, right.replace('entry?.use.unlink();\n    entry?.use.insertAfter(this.#byUse);', ''));
-  await expect(said).toContainText('Request 3, A: hit. A stays at place 2.');
-  await expect(said).toContainText('After request 3, A should be first: it was just asked for.');
+  await fillEditor(
+    page,
+    correct.replace('entry?.use.unlink();\n    entry?.use.insertAfter(this.#byUse);', ''),
+  );
+  await expect(narration).toContainText('Request 3, A: hit. A stays at place 2.');
+  await expect(narration).toContainText('After request 3, A should be first: it was just asked for.');
   await expect(page.locator('#pane-figure')).not.toContainText('was stopped');
 });
 
 for (const { kata } of (await loadKatas()).filter(({ live }) => live)) {
-  test(`the figure of ${kata.slug} stands a starter, narrow and in the dark, and keeps the page quiet${kata.slug === 'lru-cache' ? '' : ' @slow'}`, async ({
+  test(`the figure of ${kata.slug} renders the starter at 360 px in dark mode, without overflow or errors${kata.slug === 'lru-cache' ? '' : ' @slow'}`, async ({
     page,
   }) => {
     const errors: string[] = [];

@@ -4,7 +4,7 @@ import { fillEditor, openKata } from '../support/kata-page.ts';
 import { startHost } from '../support/webcontainer-host/host.ts';
 import { standIn } from '../support/webcontainer-host/stand-in.ts';
 
-/** A shortener that does what the prepared requests need, and what a console has to survive. */
+/** A minimal URL shortener for the prepared requests, with a route that loops and one that throws. */
 const app = `import type { App, Env } from './env';
 export function createApp({ store, baseUrl }: Env): App {
   return {
@@ -27,7 +27,7 @@ export function createApp({ store, baseUrl }: Env): App {
 `;
 
 const pane = (page: Page): Locator => page.locator('#pane-requests');
-const newest = (page: Page): Locator => pane(page).locator('.exchange').first();
+const latestExchange = (page: Page): Locator => pane(page).locator('.exchange').first();
 
 async function send(page: Page, method?: string, path?: string): Promise<void> {
   if (method !== undefined) await pane(page).getByLabel('Method').selectOption(method);
@@ -35,55 +35,56 @@ async function send(page: Page, method?: string, path?: string): Promise<void> {
   const before = await pane(page).locator('.exchange').count();
   await pane(page).getByRole('button', { name: 'Send', exact: true }).click();
   await expect(pane(page).locator('.exchange')).toHaveCount(before + 1);
-  await expect(newest(page).locator('.exchange-status')).not.toHaveText('waiting…');
+  await expect(latestExchange(page).locator('.exchange-status')).not.toHaveText('waiting…');
 }
 
-async function open(page: Page): Promise<void> {
+async function openRequestsPane(page: Page): Promise<void> {
   await openKata(page, 'url-shortener');
   await fillEditor(page, app);
   await page.getByRole('tab', { name: 'Requests' }).click();
 }
 
 test('requests reach the learner’s handler, whose state lasts until the code changes', async ({ page }) => {
-  await open(page);
+  await openRequestsPane(page);
   await send(page);
-  await expect(newest(page)).toContainText('201 Created');
-  await expect(newest(page).locator('[data-header=location]')).toContainText('/made');
-  await expect(newest(page).locator('pre').first()).toContainText('"shortUrl": "http://localhost:3000/made"');
-  await expect(newest(page).locator('.console')).toContainText('stored https://');
+  await expect(latestExchange(page)).toContainText('201 Created');
+  await expect(latestExchange(page).locator('[data-header=location]')).toContainText('/made');
+  await expect(latestExchange(page).locator('pre').first()).toContainText(
+    '"shortUrl": "http://localhost:3000/made"',
+  );
+  await expect(latestExchange(page).locator('.console')).toContainText('stored https://');
   await expect(pane(page).getByRole('log')).toContainText('POST /api/links: 201 Created, to /made.');
 
-  await newest(page).getByRole('button', { name: 'Follow to /made' }).click();
-  await expect(newest(page)).toContainText('302 Found');
-  await expect(newest(page).getByRole('link', { name: 'Open the address it leads to' })).toHaveAttribute(
-    'href',
-    /^https:/,
-  );
+  await latestExchange(page).getByRole('button', { name: 'Follow to /made' }).click();
+  await expect(latestExchange(page)).toContainText('302 Found');
+  await expect(
+    latestExchange(page).getByRole('link', { name: 'Open the address it leads to' }),
+  ).toHaveAttribute('href', /^https:/);
 
   await fillEditor(page, `${app}// changed\n`);
   await send(page, 'GET', '/made');
-  await expect(newest(page)).toContainText('404 Not Found');
+  await expect(latestExchange(page)).toContainText('404 Not Found');
   await expect(pane(page).locator('.note').first()).toContainText('restarted with your new code');
 });
 
-test('a handler that throws or loops is told with its place, and the page stays alive @slow', async ({
+test('a handler that throws or loops is reported with its location, and the page stays responsive @slow', async ({
   page,
 }) => {
-  await open(page);
+  await openRequestsPane(page);
   await send(page, 'GET', '/throws');
-  await expect(newest(page)).toContainText('no links today');
-  await expect(newest(page).getByRole('button', { name: 'Show app.ts, line 7' })).toBeVisible();
+  await expect(latestExchange(page)).toContainText('no links today');
+  await expect(latestExchange(page).getByRole('button', { name: 'Show app.ts, line 7' })).toBeVisible();
   await send(page, 'GET', '/loops');
-  await expect(newest(page)).toContainText('still at work after');
-  await newest(page)
+  await expect(latestExchange(page)).toContainText('still at work after');
+  await latestExchange(page)
     .getByRole('button', { name: /app\.ts, line 4/ })
     .click();
   await send(page, 'GET', '/made');
-  await expect(newest(page)).toContainText('404 Not Found');
+  await expect(latestExchange(page)).toContainText('404 Not Found');
 });
 
-test('what cannot be sent is said in words, and nothing is sent @slow', async ({ page }) => {
-  await open(page);
+test('an invalid request is explained and not sent @slow', async ({ page }) => {
+  await openRequestsPane(page);
   await pane(page).getByRole('button', { name: 'Visit' }).click();
   await pane(page).getByLabel('Headers').press('ControlOrMeta+Enter');
   await expect(pane(page).getByRole('alert')).toContainText('{{code}}');
@@ -91,20 +92,20 @@ test('what cannot be sent is said in words, and nothing is sent @slow', async ({
   await expect(page.locator('.verdict')).toHaveCount(0);
 });
 
-test('a WebContainer serves the same code over HTTP, with a preview that follows it @slow', async ({
+test('a WebContainer serves the same code over HTTP, with a preview that follows edits @slow', async ({
   page,
 }) => {
   const host = await startHost();
   try {
     await standIn(page, host.origin);
-    await open(page);
+    await openRequestsPane(page);
     await expect(page.getByText('WebContainer is ready')).toBeVisible();
     await pane(page).getByLabel('Answered by').selectOption('webcontainer');
     await send(page);
-    await expect(newest(page)).toContainText('201 Created');
-    await expect(newest(page).locator('[data-header=date]')).toBeVisible();
+    await expect(latestExchange(page)).toContainText('201 Created');
+    await expect(latestExchange(page).locator('[data-header=date]')).toBeVisible();
     const shortUrl = /http:\/\/127\.0\.0\.1:\d+\/made/.exec(
-      await newest(page).locator('pre').first().innerText(),
+      await latestExchange(page).locator('pre').first().innerText(),
     );
     expect(shortUrl).not.toBeNull();
 
@@ -122,9 +123,9 @@ test('a WebContainer serves the same code over HTTP, with a preview that follows
     await expect(preview.locator('body')).toContainText('nothing here');
 
     await send(page, 'GET', '/loops');
-    await expect(newest(page)).toContainText('still at work after');
+    await expect(latestExchange(page)).toContainText('still at work after');
     await send(page, 'GET', '/made');
-    await expect(newest(page)).toContainText('404 Not Found');
+    await expect(latestExchange(page)).toContainText('404 Not Found');
   } finally {
     await host.close();
   }

@@ -2,8 +2,10 @@ import { expect, test } from '@playwright/test';
 import { openKata } from '../support/kata-page.ts';
 import { putRecords } from '../support/stored-data.ts';
 
-test('who has passed a kata goes on from it with their own code, or with ours @slow', async ({ page }) => {
-  // A page that opens the storage and writes no code.
+test('a sequel can start from the learner’s solution of the previous kata, or from the reference solution @slow', async ({
+  page,
+}) => {
+  // This page opens the database without saving any code.
   await page.goto('/katas/');
   await expect(
     page.locator('.kata-path').filter({ hasText: 'Goes on from Raft leader election' }),

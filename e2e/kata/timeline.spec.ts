@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { fillEditor, openKata } from '../support/kata-page.ts';
 
-/** A learner's own test: nodes that lead whenever they have waited long enough, without asking anyone. */
+/** A learner's test of nodes that make themselves leader after a timeout, without an election. */
 const chaosTest = `import { it } from 'vitest';
 import { chaos, electionSafety, nodeNames, schedules } from 'lockstep/kit';
 import type { Env } from 'lockstep/kit';
@@ -38,23 +38,23 @@ const runChaos = async (page: Page): Promise<void> => {
   await page.keyboard.press('ControlOrMeta+Enter');
 };
 
-test('a failed simulation is shown as a timeline that the keyboard goes through, and survives a reload @slow', async ({
+test('a failed simulation is shown as a timeline that works by keyboard and survives a reload @slow', async ({
   page,
 }) => {
   await runChaos(page);
   const failure = page.locator('.failure', { hasText: 'were both leaders in term 1' }).first();
   const scrubber = failure.getByRole('slider', { name: 'Event' });
-  const said = failure.locator('.figure-said');
-  await expect(said).toContainText("role 'follower' → 'leader'");
+  const narration = failure.locator('.figure-said');
+  await expect(narration).toContainText("role 'follower' → 'leader'");
   const last = Number(await scrubber.getAttribute('max'));
   expect(last).toBeGreaterThan(5);
 
   await scrubber.focus();
   await page.keyboard.press('Home');
-  await expect(said).toHaveText('0 ms n1 starts');
+  await expect(narration).toHaveText('0 ms n1 starts');
   await expect(scrubber).toHaveAttribute('aria-valuetext', `0 ms  n1 starts (1 of ${String(last + 1)})`);
   await page.keyboard.press('ArrowRight');
-  await expect(said).toContainText("n1 is now { role: 'follower', term: 1 }");
+  await expect(narration).toContainText("n1 is now { role: 'follower', term: 1 }");
   await expect(failure.getByRole('row', { name: 'n1 up follower 1' })).toBeVisible();
   await expect(failure.getByRole('row', { name: 'n2 down' })).toBeVisible();
   await page.keyboard.press('End');

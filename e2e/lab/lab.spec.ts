@@ -1,17 +1,17 @@
 import { expect, test } from '@playwright/test';
 import { tellSheet } from '../../src/lab/ui/sheet-link.ts';
 import { emptySheet } from '../../src/lab/ui/sheet.ts';
-import { expectNodesNumbers } from '../support/lab-results.ts';
+import { expectSameResultsAsNode } from '../support/lab-results.ts';
 
 const lesson = '/lessons/designs/url-shortener/';
 
-/** The address of the empty sheet, whose service has these settings. */
+/** The address of the empty sheet, with these settings for its service. */
 function sheetWith(settings: object): string {
   const parts = { ...emptySheet.parts, service: { kind: 'service', ...settings } };
   return `/lab/sheet/#w-sheet=sheet=${tellSheet({ title: 'From a friend', parts })}`;
 }
 
-test('a design is loaded until it gives way, changed and shared, all by keyboard', async ({
+test('a design is loaded to its bottleneck, changed and shared, all by keyboard', async ({
   page,
   context,
 }) => {
@@ -25,7 +25,7 @@ test('a design is loaded until it gives way, changed and shared, all by keyboard
   await expect(lab.locator('.figure-said')).toContainText('The objective holds.');
   await expect(lab).not.toContainText('The limit is');
 
-  // The guess raises the load until something gives way.
+  // Guessing raises the load until a component saturates.
   await lab.getByRole('button', { name: /^Redirects/ }).press('Enter');
   await expect(lab.locator('.figure-said')).toContainText('You said Redirects. First to give way: Links.');
   await expect(lab.getByRole('button', { name: /^Links.*gives way/ })).toBeVisible();
@@ -49,7 +49,7 @@ test('a design is loaded until it gives way, changed and shared, all by keyboard
   await expect(lab.locator('.figure-said')).toContainText('The objective holds.');
 });
 
-test('what may go wrong in a design of one’s own is added, changed and seen', async ({ page }) => {
+test('an incident can be added to a custom design, changed and observed', async ({ page }) => {
   await page.goto('/lab/sheet/');
   const sheet = page.locator('astro-island:not([ssr]) #w-sheet');
   await sheet.getByRole('button', { name: 'Add an incident' }).press('Enter');
@@ -66,7 +66,7 @@ test('what may go wrong in a design of one’s own is added, changed and seen', 
   await expect(sheet.getByRole('list', { name: 'What happened' })).toContainText('Service is cut off');
 });
 
-test('a design of one’s own is built, kept, shared and taken from text', async ({ page }) => {
+test('a custom design is built, saved, shared and edited as text', async ({ page }) => {
   await page.goto('/lab/sheet/');
   const sheet = page.locator('astro-island:not([ssr]) #w-sheet');
   await sheet.getByRole('combobox', { name: 'Add' }).selectOption('Database');
@@ -94,7 +94,7 @@ test('a design of one’s own is built, kept, shared and taken from text', async
   await expect(sheet.getByRole('button', { name: /^Database/ })).toBeVisible();
 });
 
-test('prices are seen with their date, changed, shared and undone @slow', async ({ page }) => {
+test('prices are shown with their date, and can be changed, shared and undone @slow', async ({ page }) => {
   await page.goto('/lab/url-shortener/');
   const lab = page.locator('astro-island:not([ssr]) .widget');
   const [bill, price] = [lab.locator('.figure-readouts'), lab.getByLabel('Database, 4 cores')];
@@ -118,7 +118,7 @@ test('prices are seen with their date, changed, shared and undone @slow', async 
   await expect(page.locator('#w-sheet .figure-readouts')).toContainText('$1,200');
 });
 
-test('a link that does not fit says so, and opens what it can', async ({ page }) => {
+test('a link with invalid parameters shows a notice and applies the valid ones', async ({ page }) => {
   await page.goto('/lab/url-shortener/#w-url-shortener=load=10,step=9');
   const notice = page.locator('.lab-notice');
   await expect(notice).toHaveText(
@@ -133,7 +133,7 @@ test('a link that does not fit says so, and opens what it can', async ({ page })
   await expect(page.getByRole('button', { name: /^Shop/ })).toBeVisible();
 });
 
-test('a design that comes by a link is not stored over the one that was open', async ({ page }) => {
+test('a design opened from a link does not overwrite the one that was open', async ({ page }) => {
   await page.goto('/lab/sheet/');
   const sheet = page.locator('astro-island:not([ssr]) #w-sheet');
   await sheet.getByRole('button', { name: 'Add behind Service' }).press('Enter');
@@ -144,9 +144,7 @@ test('a design that comes by a link is not stored over the one that was open', a
   await expect(sheet.getByRole('button', { name: /^Database/ })).toBeVisible();
 });
 
-test('the limit of a design of one’s own is found, and forgotten when the design changes', async ({
-  page,
-}) => {
+test('a custom design’s load limit is found, and cleared when the design changes', async ({ page }) => {
   await page.goto('/lab/sheet/');
   const sheet = page.locator('astro-island:not([ssr]) #w-sheet');
   await sheet.getByRole('button', { name: 'Find the limit' }).press('Enter');
@@ -155,22 +153,22 @@ test('the limit of a design of one’s own is found, and forgotten when the desi
   await expect(sheet).not.toContainText('The limit is');
 });
 
-test('the browser measures what Node does, to the last digit', async ({ page }) => {
+test('the browser’s simulation results equal Node’s to the last digit', async ({ page }) => {
   await page.goto('/lab/');
-  await expectNodesNumbers(page);
+  await expectSameResultsAsNode(page);
 });
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('the design stands there, with a table of what it does at each load', async ({ page }) => {
+  test('the design is shown with a table of its results at each load', async ({ page }) => {
     await page.goto(lesson);
     await expect(page.locator('#w-url-shortener .lab-picture')).toContainText('Redirects');
     await expect(page.locator('.lab-record')).toContainText('Links');
   });
 });
 
-test('a link to an incident that its step does not have says so', async ({ page }) => {
+test('a link to an incident that its step does not have shows a notice', async ({ page }) => {
   const notice = page.getByText('does not have the chosen incident');
   await page.goto('/lab/chat/#w-chat=step=1,incident=1');
   await expect(notice).toBeVisible();

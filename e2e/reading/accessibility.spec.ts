@@ -29,14 +29,14 @@ for (const [colorScheme, width] of [
       '/guide/publishing/',
       '/no-such-page',
     ]) {
-      test(`axe finds nothing on ${path}${tagOf(path)}`, async ({ page }) => {
+      test(`axe finds no violations on ${path}${tagOf(path)}`, async ({ page }) => {
         await page.goto(path);
         expect(await axeViolations(page)).toEqual([]);
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
       });
     }
 
-    test(`axe finds nothing in the search’s results${tagOf('search')}`, async ({ page }) => {
+    test(`axe finds no violations in the search results${tagOf('search')}`, async ({ page }) => {
       await page.goto('/');
       await page.keyboard.press('/');
       await page.keyboard.type('cache');
@@ -44,7 +44,7 @@ for (const [colorScheme, width] of [
       expect(await axeViolations(page)).toEqual([]);
     });
 
-    test(`axe finds nothing on a kata with a verdict${tagOf('kata')}`, async ({ page }) => {
+    test(`axe finds no violations on a kata with a verdict${tagOf('kata')}`, async ({ page }) => {
       await page.goto('/katas/lru-cache/');
       if (width < 900) await page.getByRole('tab', { name: 'Code' }).click();
       await page.locator('.monaco-editor .view-line').first().waitFor();
@@ -56,7 +56,7 @@ for (const [colorScheme, width] of [
   });
 }
 
-test('in high contrast a figure keeps the colours that the browser would take away', async ({ page }) => {
+test('a figure keeps its colours in forced-colours mode', async ({ page }) => {
   await page.goto('/lessons/performance/queues/');
   const colours = (): Promise<string[]> =>
     page
@@ -71,7 +71,7 @@ test('in high contrast a figure keeps the colours that the browser would take aw
 test.describe('at 320 px without JavaScript', () => {
   test.use({ javaScriptEnabled: false, viewport: { width: 320, height: 600 } });
 
-  test('the table of a design scrolls by itself, and not the page', async ({ page }) => {
+  test('a design’s table scrolls horizontally, and the page does not', async ({ page }) => {
     await page.goto('/lab/money/');
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   });

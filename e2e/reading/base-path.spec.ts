@@ -7,17 +7,17 @@ import { buildSite, siteFolder } from '../support/serve.ts';
 import { eraseEverything, restore } from '../support/stored-data.ts';
 
 const base = '/my-course/';
-const folder = join(root, '.cache/site-below-a-path');
+const folder = join(root, '.cache/site-with-base-path');
 
 // One worker runs this file, so that its site is built once.
 test.describe.configure({ mode: 'default' });
 
 test.beforeAll(() => {
-  test.setTimeout(600_000); // it builds the site once more
+  test.setTimeout(600_000); // It builds the site a second time.
   buildSite(folder, base);
 });
 
-test('below a path, a lesson runs its code, the search leads on, and a kata has its editor @slow', async ({
+test('under a base path, a lesson runs its code, search results link correctly, and a kata loads its editor @slow', async ({
   page,
 }) => {
   using host = await startPagesHost({ [base]: folder });
@@ -36,7 +36,7 @@ test('below a path, a lesson runs its code, the search leads on, and a kata has 
   expect(missing).toEqual([]);
 });
 
-test('two courses on one origin both find the work of an earlier release, and share nothing after that @slow', async ({
+test('two courses on one origin both migrate an earlier release’s data, and share nothing afterwards @slow', async ({
   page,
 }) => {
   using host = await startPagesHost({ '/': siteFolder, [base]: folder });

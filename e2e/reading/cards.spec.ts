@@ -3,15 +3,15 @@ import type { Page } from '@playwright/test';
 import { axeViolations } from '../support/axe.ts';
 
 const lesson = '/lessons/caching/lru/';
-const left = (page: Page) => page.locator('card-session').getByRole('status');
+const cardsLeft = (page: Page) => page.locator('card-session').getByRole('status');
 
-test('a lesson that was read asks its cards, by keyboard, until they are done', async ({ page }) => {
+test('the cards of a lesson marked as read can be reviewed to the end by keyboard', async ({ page }) => {
   await page.goto('/cards/');
   await expect(page.getByRole('heading', { name: 'You have no cards yet' })).toBeVisible();
   await page.goto(lesson);
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await page.getByRole('link', { name: 'Your cards' }).click();
-  await expect(left(page)).toHaveText('5 cards left today.');
+  await expect(cardsLeft(page)).toHaveText('5 cards left today.');
 
   const answer = page.getByRole('group', { name: 'Answer' });
   await expect(answer).toBeHidden();
@@ -20,9 +20,9 @@ test('a lesson that was read asks its cards, by keyboard, until they are done', 
   await expect(page.getByRole('button', { name: 'Again soon' })).toBeVisible();
   await page.keyboard.press('1');
   await expect(page.getByRole('region', { name: 'Card' })).toBeFocused();
-  await expect(left(page)).toHaveText('5 cards left today.');
+  await expect(cardsLeft(page)).toHaveText('5 cards left today.');
   for (let card = 5; card > 0; card -= 1) {
-    await expect(left(page)).toContainText(`${String(card)} card`);
+    await expect(cardsLeft(page)).toContainText(`${String(card)} card`);
     await page.keyboard.press('Space');
     await page.keyboard.press('4');
   }
@@ -31,28 +31,28 @@ test('a lesson that was read asks its cards, by keyboard, until they are done', 
   await expect(page.getByText(/cards? will be due (tomorrow|on )/)).toBeVisible();
 });
 
-test('a rating can be taken back, and what was rated is there after a reload', async ({ page }) => {
+test('a rating can be undone, and ratings survive a reload', async ({ page }) => {
   await page.goto(lesson);
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await page.goto('/cards/');
-  await expect(left(page)).toHaveText('5 cards left today.');
+  await expect(cardsLeft(page)).toHaveText('5 cards left today.');
   const question = await page.locator('.card-ask').textContent();
   await page.getByRole('button', { name: 'Show the answer' }).click();
   await page.getByRole('button', { name: /^Good/ }).click();
-  await expect(left(page)).toContainText('4 cards left today.');
+  await expect(cardsLeft(page)).toContainText('4 cards left today.');
   await page.getByRole('button', { name: 'Undo' }).click();
-  await expect(left(page)).toHaveText('Your rating “good” is undone.');
+  await expect(cardsLeft(page)).toHaveText('Your rating “good” is undone.');
   await expect(page.locator('.card-ask')).toHaveText(question ?? '');
   await page.getByRole('button', { name: /^Easy/ }).click();
-  await expect(left(page)).toContainText('4 cards left today.');
+  await expect(cardsLeft(page)).toContainText('4 cards left today.');
   await page.reload();
-  await expect(left(page)).toHaveText('4 cards left today.');
+  await expect(cardsLeft(page)).toHaveText('4 cards left today.');
   await page.keyboard.press('Space');
   await expect(page.getByRole('group', { name: 'Answer' })).toBeVisible();
   expect(await axeViolations(page, 'main')).toEqual([]);
 });
 
-test('without JavaScript the page says what cards are, and has the deck for Anki', async ({ browser }) => {
+test('without JavaScript the page explains cards and offers the Anki deck', async ({ browser }) => {
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto('/cards/');

@@ -15,8 +15,8 @@ let home: string;
 let temp: string;
 let server: Server;
 
-const lockstep = (...words: string[]): string =>
-  execFileSync(process.execPath, [join(root, 'bin/lockstep.mjs'), ...words], { encoding: 'utf8' });
+const lockstep = (...args: string[]): string =>
+  execFileSync(process.execPath, [join(root, 'bin/lockstep.mjs'), ...args], { encoding: 'utf8' });
 
 // One worker runs this file, so that its site is built once.
 test.describe.configure({ mode: 'default' });
@@ -47,7 +47,7 @@ test.afterAll(async () => {
   await rm(temp, { recursive: true });
 });
 
-test('a lesson has its canonical address, a preview and a link to its source, and is in feed and sitemap @slow', async ({
+test('a lesson has a canonical URL, a preview image and a source link, and is in the feed and the sitemap @slow', async ({
   page,
 }) => {
   const path = 'lessons/queues/waiting/';
@@ -69,7 +69,7 @@ test('a lesson has its canonical address, a preview and a link to its source, an
   }
 });
 
-test('a new course holds, and its pages work below a path @slow', async ({ page }) => {
+test('a new course passes its check, and its pages work under a base path @slow', async ({ page }) => {
   await page.goto(home);
   await expect(page).toHaveTitle('My course');
   await expect(page.getByRole('navigation', { name: 'Site' })).toHaveText(/Lessons\s*Katas\s*Cards$/);
@@ -82,14 +82,14 @@ test('a new course holds, and its pages work below a path @slow', async ({ page 
   await expect(page.getByText('96', { exact: true })).toBeVisible();
 });
 
-test('a picture that lies beside its lesson is shown @slow', async ({ page }) => {
+test('an image stored next to its lesson is shown @slow', async ({ page }) => {
   await page.goto(`${home}lessons/queues/bounds/`);
   const picture = page.getByRole('img', { name: 'Our mark' });
   await picture.scrollIntoViewIfNeeded();
   await expect(picture).toHaveJSProperty('naturalWidth', 192);
 });
 
-test('a pass of a stage that was split since counts for both parts, and its anchor still exists @slow', async ({
+test('a pass of a stage that was later split counts for both new stages, and the old anchor still exists @slow', async ({
   page,
 }) => {
   const file = join(temp, 'export.json');

@@ -2,7 +2,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { fillEditor, openKata } from '../support/kata-page.ts';
 import { lesson, typeInSnippet } from '../support/lesson-page.ts';
 
-test('a snippet keeps its text and its caret over a reload, until it is reset', async ({ page }) => {
+test('a snippet keeps its caret and undo history across a reload, until it is reset', async ({ page }) => {
   await page.goto(lesson);
   const lines = await typeInSnippet(page, '//mine');
   await page.keyboard.press('ArrowLeft');
@@ -16,13 +16,13 @@ test('a snippet keeps its text and its caret over a reload, until it is reset', 
   await page.getByRole('button', { name: 'Reset to the original' }).click();
   await page.reload();
   await page.getByText('or press Enter in it').waitFor({ state: 'attached' });
-  await expect.poll(() => keptIn(page)).toBe('[]');
+  await expect.poll(() => sessionValues(page)).toBe('[]');
 });
 
-const keptIn = (page: Page): Promise<string> =>
+const sessionValues = (page: Page): Promise<string> =>
   page.evaluate(() => JSON.stringify(Object.values(sessionStorage)));
 
-test('erasing takes drafts and steps of undo from other tabs, also from one that is away from the site @slow', async ({
+test('erasing removes drafts and undo history from other tabs, including one that has left the site @slow', async ({
   page,
   context,
 }) => {
@@ -52,10 +52,10 @@ test('erasing takes drafts and steps of undo from other tabs, also from one that
   solving.on('dialog', (dialog) => void dialog.accept());
   for (const tab of [reading, away, solving]) {
     await tab.goto('/glossary/');
-    await expect.poll(() => keptIn(tab)).not.toContain('secret');
+    await expect.poll(() => sessionValues(tab)).not.toContain('secret');
   }
 
-  // What is written afterwards stays.
+  // Text typed after the erasure is kept.
   await away.goto(lesson);
   const lines = await typeInSnippet(away, '//later');
   await away.reload();

@@ -6,13 +6,13 @@ import { siteFolder } from '../support/serve.ts';
 import released from '../support/stored/939ed66/anchors.json' with { type: 'json' };
 
 interface PageLinks {
-  /** Its address, from the site's root. */
+  /** The page's path from the site root. */
   url: string;
   ids: ReadonlySet<string>;
   links: readonly string[];
 }
 
-test('no link within the site leads nowhere, and every anchor that one names is there', async () => {
+test('every internal link has a target, and every linked anchor exists', async () => {
   const pages = new Map((await readPages()).map((page) => [page.url, page]));
   const files = new Set(await listFiles());
   expect(pages.size).toBeGreaterThan(5);
@@ -21,8 +21,8 @@ test('no link within the site leads nowhere, and every anchor that one names is 
     for (const link of links) {
       const { pathname, hash } = new URL(link, `http://site${url}`);
       const target = pages.get(pathname);
-      const anchor = decodeURIComponent(hash.slice(1)).replace(/^(w-[^=]+)=.*/, '$1'); // a widget, in some state
-      if (!target && !files.has(pathname)) broken.push(`${url} links to ${link}, which is no page`);
+      const anchor = decodeURIComponent(hash.slice(1)).replace(/^(w-[^=]+)=.*/, '$1'); // A widget's anchor may carry its state.
+      if (!target && !files.has(pathname)) broken.push(`${url} links to ${link}, which does not exist`);
       else if (anchor && target && !target.ids.has(anchor))
         broken.push(`${url} links to ${link}: no such anchor`);
     }
@@ -30,7 +30,7 @@ test('no link within the site leads nowhere, and every anchor that one names is 
   expect(broken).toEqual([]);
 });
 
-test('whatever the search can find is there', async () => {
+test('every search result has a target', async () => {
   const pages = new Map((await readPages()).map((page) => [page.url, page]));
   const records = JSON.parse(await readFile(join(siteFolder, 'search.json'), 'utf8')) as { url: string }[];
   expect(records.length).toBeGreaterThan(pages.size);
@@ -41,7 +41,7 @@ test('whatever the search can find is there', async () => {
   expect(broken).toEqual([]);
 });
 
-test('every heading and term that was released still has its anchor', async () => {
+test('every released heading and term still has its anchor', async () => {
   const pages = new Map((await readPages()).map((page) => [page.url, page]));
   const lost = Object.entries(released).flatMap(([url, anchors]) =>
     anchors.filter((anchor) => !pages.get(url)?.ids.has(anchor)).map((anchor) => `${url}#${anchor}`),
@@ -52,7 +52,7 @@ test('every heading and term that was released still has its anchor', async () =
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('a link to a heading that has been reworded lands at that heading', async ({ page }) => {
+  test('a link to a reworded heading scrolls to that heading', async ({ page }) => {
     await page.goto('/lessons/caching/lru/#how-it-fails');
     await expect(page.getByRole('heading', { name: 'What defeats a cache' })).toBeInViewport();
   });

@@ -6,7 +6,7 @@ import { importFile } from '../support/stored-data.ts';
 
 const lesson = '/lessons/caching/lru/';
 
-test('what was done is listed, leaves in one file, is erased, and comes back', async ({ page }, {
+test('progress is listed, exported to one file, erased and imported again', async ({ page }, {
   outputDir,
 }) => {
   await page.goto(lesson);
@@ -37,7 +37,7 @@ test('what was done is listed, leaves in one file, is erased, and comes back', a
   expect(await axeViolations(page, 'main')).toEqual([]);
 });
 
-test('an export of the first release is read here as well, and a file that is none changes nothing', async ({
+test('an export from the first release is imported, and an unrelated file changes nothing', async ({
   page,
 }) => {
   await page.goto('/progress/');

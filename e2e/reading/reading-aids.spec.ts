@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 
 const lesson = '/lessons/reliability/nines/';
 
-test('a formula says when it scrolls; arrows scroll it, and elsewhere lead to the next lesson and back', async ({
+test('a wide formula shows a scroll hint; arrow keys scroll it, and otherwise move between lessons', async ({
   page,
 }) => {
   await page.goto(lesson);

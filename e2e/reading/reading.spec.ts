@@ -23,7 +23,7 @@ test('a lesson is complete and readable without JavaScript', async ({ browser })
   await context.close();
 });
 
-test('a snippet runs as printed, becomes an editor where it stood, and runs what was changed', async ({
+test('a snippet runs as printed, turns into an editor of the same size, and runs the edited code', async ({
   page,
 }) => {
   await page.goto(lesson);
@@ -44,7 +44,7 @@ test('a snippet runs as printed, becomes an editor where it stood, and runs what
   await expect(snippet.getByLabel('Output')).toContainText('48.0 % hits');
 });
 
-test('a snippet that never ends can be stopped, and leaves the page alive', async ({ page }) => {
+test('a snippet with an endless loop can be stopped, and the page stays responsive', async ({ page }) => {
   await page.goto(lesson);
   const snippet = page.locator('runnable-code').first();
   await snippet.locator('.astro-code').click({ position: { x: 300, y: 60 } });
@@ -56,17 +56,17 @@ test('a snippet that never ends can be stopped, and leaves the page alive', asyn
   await expect(snippet.getByRole('status')).toContainText('Stopped');
 });
 
-test('the figure is played by keyboard and says what happens', async ({ page }) => {
+test('a figure can be stepped by keyboard and describes each step', async ({ page }) => {
   await page.goto(lesson);
   const figure = page.locator('figure', { hasText: 'FIFO would have thrown A out' });
   await figure.scrollIntoViewIfNeeded();
-  await expect(figure.locator('astro-island')).not.toHaveAttribute('ssr'); // it has come alive
+  await expect(figure.locator('astro-island')).not.toHaveAttribute('ssr'); // It has hydrated.
   const step = figure.getByRole('button', { name: /step/i }).first();
   await step.focus();
-  const said = figure.locator('.figure-said');
-  const before = await said.textContent();
+  const narration = figure.locator('.figure-said');
+  const before = await narration.textContent();
   await page.keyboard.press('Enter');
-  await expect(said).not.toHaveText(before ?? '');
+  await expect(narration).not.toHaveText(before ?? '');
 });
 
 test('a quiz explains every answer and counts the tries', async ({ page }) => {
@@ -78,14 +78,14 @@ test('a quiz explains every answer and counts the tries', async ({ page }) => {
   await expect(question).toContainText('Right on the second try.');
 });
 
-test('a lesson that was read is marked so after a reload', async ({ page }) => {
+test('a lesson stays marked as read after a reload', async ({ page }) => {
   await page.goto(lesson);
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await page.reload();
   await expect(page.getByRole('button', { name: 'Mark as read' })).toBeHidden();
 });
 
-test('a slash opens the search, arrows choose, Enter goes there, and nothing is fetched before', async ({
+test('a slash opens the search, arrow keys select, Enter navigates, and the index is not fetched earlier', async ({
   page,
 }) => {
   const fetched: string[] = [];
@@ -104,7 +104,7 @@ test('a slash opens the search, arrows choose, Enter goes there, and nothing is 
   await expect(page).toHaveURL(/\/lessons\/caching\/lru\/$/);
 });
 
-test('a term’s card opens by keyboard, can be walked through, and closes by Esc', async ({ page }) => {
+test('a term’s card opens by keyboard, can be tabbed through, and closes with Esc', async ({ page }) => {
   await page.goto(lesson);
   const link = page.getByRole('link', { name: 'content delivery networks' });
   const card = page.getByRole('group', { name: 'content delivery network' });
@@ -122,7 +122,9 @@ test('a term’s card opens by keyboard, can be walked through, and closes by Es
   await expect(card).toBeVisible();
 });
 
-test('the contents lead to a section, mark it as the current one, and the ends lead on', async ({ page }) => {
+test('the table of contents scrolls to a section and marks it as current, and the neighbouring lessons exist', async ({
+  page,
+}) => {
   await page.goto(lesson);
   const contents = page.getByRole('complementary');
   await contents.locator('summary').click();
@@ -131,14 +133,14 @@ test('the contents lead to a section, mark it as the current one, and the ends l
   await expect(page).toHaveURL(/#what-defeats-a-cache$/);
   await expect(section).toHaveAttribute('aria-current', 'location');
   await expect(page.getByRole('heading', { name: 'What defeats a cache' })).toBeInViewport();
-  const ways = page.getByRole('navigation', { name: 'Neighbouring lessons' });
-  for (const link of await ways.getByRole('link').all()) {
+  const neighbours = page.getByRole('navigation', { name: 'Neighbouring lessons' });
+  for (const link of await neighbours.getByRole('link').all()) {
     const response = await page.request.get((await link.getAttribute('href')) ?? '');
     expect(response.status()).toBe(200);
   }
 });
 
-test('the picture of the course shows what was read, and what the lesson in focus builds on', async ({
+test('the course map marks lessons as read, and highlights the prerequisites of the focused lesson', async ({
   page,
 }) => {
   await page.goto(lesson);
@@ -150,7 +152,7 @@ test('the picture of the course shows what was read, and what the lesson in focu
   await expect(page.locator('.station[data-lesson="security/tokens"]')).not.toHaveAttribute('data-needed');
 });
 
-test('an unknown address is a page that says so, with status 404', async ({ page }) => {
+test('an unknown address shows the not-found page with status 404', async ({ page }) => {
   for (const path of ['/katas/no-such-kata/', '/nowhere']) {
     const response = await page.goto(path);
     expect(response?.status()).toBe(404);

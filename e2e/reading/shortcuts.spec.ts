@@ -10,12 +10,12 @@ const pages = {
   '/': 'Search the site',
 };
 
-test('a question mark lists the keys of the page that one is on', async ({ page }) => {
+test('a question mark lists the current page’s keyboard shortcuts', async ({ page }) => {
   const keys = page.getByRole('dialog', { name: 'Keys' });
-  for (const [path, said] of Object.entries(pages)) {
+  for (const [path, expected] of Object.entries(pages)) {
     await page.goto(path);
     await page.keyboard.press('?');
-    await expect(keys).toContainText(said);
+    await expect(keys).toContainText(expected);
     await page.keyboard.press('Escape');
     await expect(keys).toBeHidden();
   }
@@ -24,7 +24,7 @@ test('a question mark lists the keys of the page that one is on', async ({ page 
   expect(await axeViolations(page, '#keys')).toEqual([]);
 });
 
-test('in the search and in a snippet it is a letter @slow', async ({ page }) => {
+test('a question mark is ordinary input in the search box and in a snippet @slow', async ({ page }) => {
   await page.goto(lesson);
   await page.keyboard.press('/');
   await page.keyboard.type('why?');

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 
 const lesson = '/lessons/performance/queues/';
 
-test('a link to a widget’s state leads there, and the state can be changed, passed on and taken back', async ({
+test('a link restores a widget’s state, which can then be changed, shared and reset', async ({
   page,
   context,
 }) => {
@@ -24,22 +24,22 @@ test('a link to a widget’s state leads there, and the state can be changed, pa
   await expect(rate).toHaveAttribute('aria-valuetext', '50');
 });
 
-test('a slider that is moved before its figure has come keeps its place', async ({ page }) => {
-  let come = (): void => undefined;
-  const network = new Promise<void>((resolve) => (come = resolve));
+test('a slider that is moved before its widget has loaded keeps its value', async ({ page }) => {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(/littles-law[^/]*\.(js|tsx)/, async (route) => {
-    await network;
+    await released;
     await route.continue();
   });
   await page.goto(lesson, { waitUntil: 'commit' });
   const rate = page.locator('#w-littles-law').getByRole('slider', { name: 'Arrivals per second' });
   const before = await rate.getAttribute('aria-valuetext');
   await rate.press('End');
-  come();
+  release();
   await expect(rate).not.toHaveAttribute('aria-valuetext', before ?? '');
 });
 
-test('a link from the text to a figure has a way back, by keyboard too', async ({ page }) => {
+test('a link from the text to a figure offers a way back, also by keyboard', async ({ page }) => {
   await page.goto('/lessons/reliability/storms/');
   const link = page.getByRole('link', { name: 'With a breaker' });
   await link.press('Enter');
@@ -54,7 +54,7 @@ test('a link from the text to a figure has a way back, by keyboard too', async (
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('a widget says and shows its first state', async ({ page }) => {
+  test('a widget shows and describes its initial state', async ({ page }) => {
     await page.goto(lesson);
     const widget = page.locator('#w-littles-law');
     await expect(widget.locator('.figure-said')).toContainText('50 a second × 20 ms = 1 inside');

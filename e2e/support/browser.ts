@@ -4,8 +4,8 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { chromium } from '@playwright/test';
 
-/** How to start the browser that the tests drive; without a path, Playwright starts its own. */
-export interface Browser {
+/** Playwright's launch options. Without a path, it starts its own browser. */
+export interface BrowserLaunchOptions {
   executablePath?: string;
   args: string[];
   env?: Record<string, string>;
@@ -13,7 +13,7 @@ export interface Browser {
 
 /** This list replaces Playwright's own, which also turns off storage partitioning; learners' browsers have that on. */
 const disabledFeatures = [
-  // Those of Playwright's list that work around its limits or keep the browser off the network.
+  // From Playwright's list: those that work around its limitations or keep the browser off the network.
   'AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,HttpsFirstBalancedModeAutoEnable',
   'LensOverlay,MediaRouter,PaintHolding,AvoidCorsURLLoaderRestartOnRedirect,TcpPortRandomizationWin',
   'OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch',
@@ -25,7 +25,7 @@ const flags = [
   `--disable-features=${disabledFeatures.join(',')}`,
   ...`--no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking
   --disable-component-update --disable-sync`.split(/\s+/),
-  // A kata that is typed in asks StackBlitz for a WebContainer: tests reach this machine, and no other.
+  // Editing a kata requests a WebContainer from StackBlitz. Tests must reach only this machine.
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1',
 ];
 
@@ -42,11 +42,11 @@ const systemBrowsers = [
  * Finds a Chromium: the path in `LOCKSTEP_CHROMIUM` (or `npm` or `playwright` for theirs), one on the system,
  * Playwright's own, or the one that comes from npm (Linux on x64), so that a fresh machine needs nothing else.
  */
-export async function findBrowser(): Promise<Browser> {
-  const wish = process.env['LOCKSTEP_CHROMIUM'];
-  if (wish === 'npm') return unpackBrowser();
-  if (wish === 'playwright') return { args: flags };
-  if (wish !== undefined && wish !== '') return { executablePath: wish, args: flags };
+export async function findBrowser(): Promise<BrowserLaunchOptions> {
+  const configured = process.env['LOCKSTEP_CHROMIUM'];
+  if (configured === 'npm') return unpackBrowser();
+  if (configured === 'playwright') return { args: flags };
+  if (configured !== undefined && configured !== '') return { executablePath: configured, args: flags };
   const system = systemBrowsers.find((path) => existsSync(path));
   if (system !== undefined) return { executablePath: system, args: flags };
   if (existsSync(chromium.executablePath())) return { args: flags };
@@ -57,17 +57,17 @@ export async function findBrowser(): Promise<Browser> {
 }
 
 /**
- * Unpacks `@sparticuz/chromium` with the libraries (NSS, expat) that it carries but only unpacks on AWS, into
- * a folder of its own below `.cache`. Its own flags switch web security off, so they are not used.
+ * Unpacks `@sparticuz/chromium` below `.cache`, with the libraries (NSS, expat) that it ships but unpacks only on
+ * AWS. Its own flags disable web security, so they are not used.
  */
-async function unpackBrowser(): Promise<Browser> {
+async function unpackBrowser(): Promise<BrowserLaunchOptions> {
   const require = createRequire(import.meta.url);
-  const home = join(dirname(require.resolve('@sparticuz/chromium')), '..');
-  const { version } = require(join(home, 'package.json')) as { version: string };
+  const packageDir = join(dirname(require.resolve('@sparticuz/chromium')), '..');
+  const { version } = require(join(packageDir, 'package.json')) as { version: string };
   const folder = join(import.meta.dirname, '../../.cache', `chromium-${version}`);
   const { default: packaged, inflate } = await withTmpdir(folder, () => import('@sparticuz/chromium'));
   const [executablePath] = await withTmpdir(folder, async () =>
-    Promise.all([packaged.executablePath(), inflate(join(home, 'bin', 'al2023.tar.br'))]),
+    Promise.all([packaged.executablePath(), inflate(join(packageDir, 'bin', 'al2023.tar.br'))]),
   );
   const fonts = join(folder, 'fonts.conf');
   await writeFile(fonts, fontConfig(folder));
@@ -75,7 +75,7 @@ async function unpackBrowser(): Promise<Browser> {
   return { executablePath, args: [...flags, '--headless=shell', '--no-zygote'], env };
 }
 
-/** The package unpacks into the system's temporary folder, whose name it asks for as it goes. */
+/** The package unpacks into the system's temporary folder, and reads `TMPDIR` each time it needs it. */
 async function withTmpdir<T>(folder: string, action: () => Promise<T>): Promise<T> {
   await mkdir(folder, { recursive: true });
   const before = process.env['TMPDIR'];
@@ -88,7 +88,10 @@ async function withTmpdir<T>(folder: string, action: () => Promise<T>): Promise<
   }
 }
 
-/** Its own configuration looks for fonts on AWS; without any to fall back on, Chromium ends at the first arrow. */
+/**
+ * The package's configuration looks for fonts on AWS. Without a fallback font, Chromium crashes at the first arrow
+ * character.
+ */
 const fontConfig = (folder: string): string => `<?xml version="1.0"?>
 <!DOCTYPE fontconfig SYSTEM "fonts.dtd">
 <fontconfig><dir>${join(folder, 'fonts')}</dir><cachedir>${join(folder, 'fonts-cache')}</cachedir></fontconfig>

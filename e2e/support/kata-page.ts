@@ -12,7 +12,7 @@ export async function openKata(page: Page, slug = 'lru-cache', fragment = ''): P
   await page.locator('.monaco-editor .view-line').first().waitFor();
 }
 
-/** Replaces the text of the file that is open by pasting, as a learner would who comes from elsewhere. */
+/** Replaces the open file's text by pasting. */
 export async function fillEditor(page: Page, text: string): Promise<void> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.evaluate((pasted) => navigator.clipboard.writeText(pasted), text);

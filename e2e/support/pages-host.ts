@@ -14,7 +14,7 @@ export interface PagesHost {
 
 /** Serves the built sites in `folders`, each below its base path. */
 export async function startPagesHost(folders: Readonly<Record<string, string>>): Promise<PagesHost> {
-  async function answer({ url = '' }: IncomingMessage, response: ServerResponse): Promise<void> {
+  async function respond({ url = '' }: IncomingMessage, response: ServerResponse): Promise<void> {
     const path = new URL(url, 'http://localhost').pathname.replace(/\/$/, '/index.html');
     const [base = '', folder = ''] =
       Object.entries(folders)
@@ -30,7 +30,7 @@ export async function startPagesHost(folders: Readonly<Record<string, string>>):
     });
     response.end(gzipSync(content, { level: 1 }));
   }
-  const server = createServer((request, response) => void answer(request, response));
+  const server = createServer((request, response) => void respond(request, response));
   await new Promise<void>((resolve) => server.listen(0, 'localhost', resolve));
   return {
     origin: `http://localhost:${String((server.address() as AddressInfo).port)}`,

@@ -15,7 +15,7 @@ import { siteHeaders } from '../../src/integrations/site-headers.ts';
 /** Where the test site is built. */
 export const siteFolder = join(root, '.cache/site');
 
-/** The settings of a published site. The key is made up: no test reaches StackBlitz. */
+/** The settings of a published site. The key is a dummy: no test reaches StackBlitz. */
 const publishedSettings = {
   SITE_URL: 'https://course.example',
   PUBLIC_SOURCE: 'https://source.example/edit',

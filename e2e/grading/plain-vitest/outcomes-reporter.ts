@@ -2,17 +2,17 @@ import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
 
-/** How a test ended; `grew` is a failure by measured growth (`src/kit/growth.ts`). */
-export type Ending = 'passed' | 'failed' | 'grew';
+/** `grew` is a failure of a measured growth check (`src/kit/growth.ts`). */
+export type TestResult = 'passed' | 'failed' | 'grew';
 
-/** `<suite file> › <titles>` to how the test ended. */
-export type Endings = Record<string, Ending>;
+/** Keyed by `<suite file> › <titles>`. */
+export type TestResults = Record<string, TestResult>;
 
-/** What plain Vitest found for each target. */
-export type PlainOutcomes = Record<string, Endings>;
+/** Plain Vitest's results for each target. */
+export type PlainOutcomes = Record<string, TestResults>;
 
-/** Tells a failure by growth from others, by what the assertion received. */
-export const endingOf = (passed: boolean, received: readonly unknown[]): Ending =>
+/** Distinguishes a growth failure from others by the value that the assertion received. */
+export const resultOf = (passed: boolean, received: readonly unknown[]): TestResult =>
   passed ? 'passed' : received.some((value) => String(value).includes('times dearer at')) ? 'grew' : 'failed';
 
 /** Writes every test's outcome to the file named in `PLAIN_OUTPUT`. */
@@ -24,7 +24,7 @@ export default class OutcomesReporter implements Reporter {
       for (const test of module.children.allTests()) {
         const title = test.fullName.split(' > ').join(' › ');
         const { state, errors = [] } = test.result();
-        target[`${basename(module.moduleId)} › ${title}`] = endingOf(
+        target[`${basename(module.moduleId)} › ${title}`] = resultOf(
           state === 'passed',
           errors.map(({ actual }) => actual),
         );

@@ -13,16 +13,16 @@ export interface HostedContainer {
   id: string;
   root: string;
   processes(): number;
-  /** Starts a process and streams what it does, as lines of JSON. */
+  /** Starts a process and streams its output and exit code as JSON lines. */
   run(request: RunRequest, response: ServerResponse): Promise<void>;
-  /** Streams which ports are opened and closed, as lines of JSON. */
-  followPorts(response: ServerResponse): void;
-  /** Any other call, as `fs/mkdir` or `kill`. */
+  /** Streams port events as JSON lines. */
+  streamPortEvents(response: ServerResponse): void;
+  /** Any other call, such as `fs/mkdir` or `kill`. */
   call(name: string, args: unknown[]): Promise<unknown>;
 }
 
 /** A tree of files as the client sends it: `d` a folder, `f.c` a file's text. */
-type Tree = { d: Record<string, Tree> } | { f: { c: string; b?: true } };
+type FileTree = { d: Record<string, FileTree> } | { f: { c: string; b?: true } };
 
 /** Opens a container in a temporary folder, which `teardown` removes. */
 export async function createContainer(workdir: string, options: HostOptions): Promise<HostedContainer> {
@@ -32,7 +32,7 @@ export async function createContainer(workdir: string, options: HostOptions): Pr
   const ports = createPorts();
   const processes = createProcesses(root, ports, options);
 
-  const inside = (path: unknown): string => {
+  const resolveInside = (path: unknown): string => {
     const full = resolve(root, String(path));
     if (full !== root && !full.startsWith(root + sep))
       throw new Error(`EACCES: \`${String(path)}\` is outside`);
@@ -40,13 +40,13 @@ export async function createContainer(workdir: string, options: HostOptions): Pr
   };
 
   const calls: Record<string, (...args: never[]) => unknown> = {
-    'fs/mkdir': (path, options) => mkdir(inside(path), options).then(() => undefined),
-    'fs/writeFile': (path, data: string) => writeFile(inside(path), data),
-    'fs/readFile': (path) => readFile(inside(path), 'utf8'),
-    'fs/readdir': (path) => readdir(inside(path)),
-    'fs/rename': (from, to) => rename(inside(from), inside(to)),
-    'fs/rm': (path, options) => rm(inside(path), options ?? {}),
-    loadFiles: (tree: Tree, mountPoint?: string) => writeTree(tree, inside(mountPoint ?? '.')),
+    'fs/mkdir': (path, options) => mkdir(resolveInside(path), options).then(() => undefined),
+    'fs/writeFile': (path, data: string) => writeFile(resolveInside(path), data),
+    'fs/readFile': (path) => readFile(resolveInside(path), 'utf8'),
+    'fs/readdir': (path) => readdir(resolveInside(path)),
+    'fs/rename': (from, to) => rename(resolveInside(from), resolveInside(to)),
+    'fs/rm': (path, options) => rm(resolveInside(path), options ?? {}),
+    loadFiles: (tree: FileTree, mountPoint?: string) => writeTree(tree, resolveInside(mountPoint ?? '.')),
     stdin: (pid: number, data: string) => processes.write(pid, data),
     kill: (pid: number) => processes.kill(pid),
     teardown: async () => {
@@ -61,7 +61,7 @@ export async function createContainer(workdir: string, options: HostOptions): Pr
     root,
     processes: processes.count,
     run: processes.run,
-    followPorts: ports.follow,
+    streamPortEvents: ports.subscribe,
     async call(name, args) {
       const found = calls[name];
       if (!found) throw new Error(`the test host does not know \`${name}\``);
@@ -70,7 +70,7 @@ export async function createContainer(workdir: string, options: HostOptions): Pr
   };
 }
 
-async function writeTree(tree: Tree, path: string): Promise<void> {
+async function writeTree(tree: FileTree, path: string): Promise<void> {
   if ('f' in tree) return writeFile(path, tree.f.c, tree.f.b ? 'latin1' : 'utf8');
   await mkdir(path, { recursive: true });
   await Promise.all(Object.entries(tree.d).map(([name, entry]) => writeTree(entry, join(path, name))));

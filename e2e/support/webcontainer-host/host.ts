@@ -1,10 +1,9 @@
 /**
- * A test double of StackBlitz's WebContainer host: not of the client, which is the real `@webcontainer/api`.
+ * A stand-in for StackBlitz's WebContainer host. The client is the real `@webcontainer/api`.
  *
- * It serves the page that the client puts into its hidden frame. That page speaks the client's protocol and
- * passes every call on, over HTTP on the loopback interface, to this process, which keeps a temporary folder
- * for each container and runs real `node` processes in it. It runs what it is given without any sandbox:
- * for the project's own tests, and for nothing else.
+ * It serves the page that the client loads in its hidden frame. That page speaks the client's protocol and forwards
+ * every call over loopback HTTP to this process, which keeps a temporary folder for each container and runs real
+ * `node` processes in it. There is no sandbox, so it is only for this project's tests.
  */
 import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -15,21 +14,21 @@ import { createContainer } from './container.ts';
 import type { HostedContainer } from './container.ts';
 
 export interface HostOptions {
-  /** `silent` serves a page that never answers; `refusing` answers and fails to build a container. */
-  mood?: 'willing' | 'silent' | 'refusing';
-  /** Talks to processes as through a terminal: input comes back, lines end in CRLF, output arrives in small pieces. */
+  /** `silent` serves a page that never responds; `rejecting` responds but fails to create a container. */
+  behaviour?: 'normal' | 'silent' | 'rejecting';
+  /** Emulates a terminal: input is echoed, lines end in CRLF, and output arrives in small chunks. */
   terminal?: boolean;
-  /** Takes no notice of `kill`, as WebContainers do while a process is in an endless loop. */
-  stubborn?: boolean;
+  /** Ignores `kill`, as WebContainers do while a process is in an endless loop. */
+  ignoresKill?: boolean;
   /** Makes writes to descriptors 1 and 2 fail with `EBADF`, as has been reported of WebContainers. */
   badDescriptors?: boolean;
-  /** The `node` that is run; this process's own if absent. */
+  /** The `node` executable to run. Defaults to this process's. */
   node?: string;
 }
 
 export interface Host {
   origin: string;
-  /** The containers that are open: path of the folder and number of processes. */
+  /** The open containers, each with its folder and its number of processes. */
   containers(): { root: string; processes: number }[];
   /** Ends all processes and removes all folders. */
   close(): Promise<void>;
@@ -40,7 +39,7 @@ export async function startHost(options: HostOptions = {}): Promise<Host> {
   const page = await bundlePage();
   const containers = new Map<string, HostedContainer>();
   const server = createServer((request, response) => {
-    answer(request, response).catch((error: unknown) => {
+    handle(request, response).catch((error: unknown) => {
       if (response.headersSent) response.destroy();
       else send(response, 500, { error: error instanceof Error ? error.message : String(error) });
     });
@@ -48,9 +47,9 @@ export async function startHost(options: HostOptions = {}): Promise<Host> {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const origin = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
 
-  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? '/', origin);
-    // Another name for this address (DNS rebinding), or another site's page, must not get to run processes.
+    // A DNS rebinding attack or another site's page must not be able to run processes.
     if (`http://${request.headers.host ?? ''}` !== origin)
       return send(response, 403, { error: 'wrong host' });
     if (request.method === 'GET') return sendPage(response, url.pathname);
@@ -60,21 +59,21 @@ export async function startHost(options: HostOptions = {}): Promise<Host> {
     const container = containers.get(id);
     if (!container) return send(response, 404, { error: 'no such container' });
     if (path[0] === 'run') return container.run(await readJson(request), response);
-    if (path[0] === 'ports') return container.followPorts(response);
+    if (path[0] === 'ports') return container.streamPortEvents(response);
     const result = await container.call(path.join('/'), await readJson(request));
     if (path[0] === 'teardown') containers.delete(id);
     send(response, 200, { result });
   }
 
   async function open({ workdirName }: { workdirName?: string }): Promise<object> {
-    if (options.mood === 'refusing') throw new Error('Unable to create more instances');
+    if (options.behaviour === 'rejecting') throw new Error('Unable to create more instances');
     const container = await createContainer(workdirName ?? 'project', options);
     containers.set(container.id, container);
     return { id: container.id, cwd: container.root };
   }
 
   function sendPage(response: ServerResponse, path: string): void {
-    const script = options.mood === 'silent' ? '' : page;
+    const script = options.behaviour === 'silent' ? '' : page;
     const found = new Map([
       ['/headless', ['text/html', '<!doctype html><script type="module" src="/page.js"></script>'] as const],
       ['/page.js', ['text/javascript', script] as const],

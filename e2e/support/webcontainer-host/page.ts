@@ -1,9 +1,9 @@
 /** The test host's side of the client's hidden frame: Comlink towards the client, HTTP towards the host. */
-// @ts-expect-error -- the client brings its Comlink along without types
-import { Comlink as clientsComlink } from '../../../node_modules/@webcontainer/api/dist/vendor/index.js';
+// @ts-expect-error -- the client's bundled Comlink has no types
+import { Comlink as bundledComlink } from '../../../node_modules/@webcontainer/api/dist/vendor/index.js';
 import type { PortEvent } from './ports.ts';
 
-const Comlink = clientsComlink as {
+const Comlink = bundledComlink as {
   expose(object: object, port: MessagePort): void;
   proxy<T extends object>(object: T): T;
 };
@@ -50,15 +50,15 @@ function createInstance(id: string, cwd: string) {
 type PortListener = (...args: PortEvent['args']) => void;
 
 function listen(id: string, wanted: string, listener: PortListener) {
-  let isOver = false;
+  let isUnsubscribed = false;
   const follow = async (): Promise<void> => {
     for await (const { event, args } of readLines<PortEvent>(await post(`/${id}/ports`, {}))) {
-      if (event === wanted && !isOver) listener(...args);
+      if (event === wanted && !isUnsubscribed) listener(...args);
     }
   };
   follow().catch(() => undefined);
   return Comlink.proxy(() => {
-    isOver = true;
+    isUnsubscribed = true;
   });
 }
 
@@ -75,7 +75,7 @@ async function run(id: string, call: Call, request: object, output: Listener = (
     onExit,
     kill: () => call('kill', pid),
     resize: () => undefined,
-    // One after the other: requests may overtake each other.
+    // Serialised, because concurrent requests may be reordered.
     write: (data: string) => (written = written.then(() => call('stdin', pid, data))),
   });
 }

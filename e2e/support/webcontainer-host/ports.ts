@@ -2,43 +2,43 @@ import { createServer, request } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-/** What the client's listeners hear. */
+/** An event for the client's listeners. */
 export type PortEvent =
   | { event: 'port'; args: [port: number, type: 'open' | 'close', url: string] }
   | { event: 'server-ready'; args: [port: number, url: string] };
 
-/** Lets a page under cross-origin isolation show what comes from a preview, as StackBlitz's own hosts do. */
+/** Lets a cross-origin isolated page embed a preview, as StackBlitz's hosts do. */
 const isolation = {
   'Cross-Origin-Embedder-Policy': 'require-corp',
   'Cross-Origin-Resource-Policy': 'cross-origin',
 };
 
-/** The ports of one container, each with a preview under an address of its own that stays the same. */
+/** The ports of one container. Each has a preview server with a stable URL. */
 export function createPorts() {
   const previews = new Map<number, Promise<{ server: Server; url: string }>>();
-  const followers = new Set<ServerResponse>();
-  const say = (event: PortEvent): void => {
-    for (const follower of followers) follower.write(`${JSON.stringify(event)}\n`);
+  const subscribers = new Set<ServerResponse>();
+  const broadcast = (event: PortEvent): void => {
+    for (const subscriber of subscribers) subscriber.write(`${JSON.stringify(event)}\n`);
   };
   return {
     async opened(port: number): Promise<void> {
       if (!previews.has(port)) previews.set(port, startPreview(port));
       const { url } = await (previews.get(port) as ReturnType<typeof startPreview>);
-      say({ event: 'port', args: [port, 'open', url] });
-      say({ event: 'server-ready', args: [port, url] });
+      broadcast({ event: 'port', args: [port, 'open', url] });
+      broadcast({ event: 'server-ready', args: [port, url] });
     },
     async closed(port: number): Promise<void> {
       const preview = await previews.get(port);
-      if (preview) say({ event: 'port', args: [port, 'close', preview.url] });
+      if (preview) broadcast({ event: 'port', args: [port, 'close', preview.url] });
     },
-    /** Streams events, as lines of JSON. */
-    follow(response: ServerResponse): void {
-      followers.add(response);
-      response.on('close', () => followers.delete(response));
+    /** Streams events as JSON lines. */
+    subscribe(response: ServerResponse): void {
+      subscribers.add(response);
+      response.on('close', () => subscribers.delete(response));
       response.flushHeaders();
     },
     async end(): Promise<void> {
-      for (const follower of followers) follower.end();
+      for (const subscriber of subscribers) subscriber.end();
       for (const { server } of await Promise.all(previews.values())) {
         server.closeAllConnections();
         server.close();

@@ -8,23 +8,23 @@ import type { Readable } from 'node:stream';
 import type { HostOptions } from './host.ts';
 import type { createPorts } from './ports.ts';
 
-/** What the client asks for when it spawns. */
+/** The client's request to spawn a process. */
 export interface RunRequest {
   command: string;
   args: string[];
   env?: Record<string, string>;
 }
 
-/** Size of the pieces in which a terminal's output arrives, in bytes: small, and prime, so that they split anything. */
-const pieceLength = 61;
+/** The size of a terminal's output chunks, in bytes. Small and prime, so that any token or character gets split. */
+const chunkSize = 61;
 
 const preload = (file: string): string => `--import ${new URL(file, import.meta.url).href}`;
 
-/** The processes of one container. Only `node` is known. */
+/** The processes of one container. Only `node` is supported. */
 export function createProcesses(
   cwd: string,
   ports: ReturnType<typeof createPorts>,
-  { node = process.execPath, terminal, stubborn, badDescriptors }: HostOptions,
+  { node = process.execPath, terminal, ignoresKill, badDescriptors }: HostOptions,
 ) {
   const preloads = ['report-ports.mjs', ...(badDescriptors ? ['bad-descriptors.mjs'] : [])].map(preload);
   const running = new Map<number, { child: ChildProcess; print: (data: Buffer) => void }>();
@@ -43,9 +43,9 @@ export function createProcesses(
       void ports.opened(Number(line));
     });
     const pid = child.pid as number;
-    const say = (message: object): void => void response.write(`${JSON.stringify(message)}\n`);
+    const send = (message: object): void => void response.write(`${JSON.stringify(message)}\n`);
     const print = (data: Buffer): void => {
-      for (const piece of terminal ? asTerminal(data) : [data]) say({ output: piece.toString('base64') });
+      for (const chunk of terminal ? asTerminal(data) : [data]) send({ output: chunk.toString('base64') });
     };
     running.set(pid, { child, print });
     child.stdout?.on('data', print);
@@ -54,12 +54,12 @@ export function createProcesses(
     child.on('close', (code, signal) => {
       running.delete(pid);
       for (const port of opened) void ports.closed(port);
-      say({ exit: code ?? 128 + (signal ? constants.signals[signal] : 0) });
+      send({ exit: code ?? 128 + (signal ? constants.signals[signal] : 0) });
       response.end();
     });
-    // The frame is gone, and with it, in a browser, everything that ran in it.
+    // In a browser, closing the frame ends everything that runs in it.
     response.on('close', () => child.kill('SIGKILL'));
-    say({ pid });
+    send({ pid });
   };
 
   const write = (pid: number, data: string): void => {
@@ -79,13 +79,13 @@ export function createProcesses(
     end,
     count: () => running.size,
     kill: (pid: number): void => {
-      if (!stubborn) running.get(pid)?.child.kill('SIGKILL');
+      if (!ignoresKill) running.get(pid)?.child.kill('SIGKILL');
     },
   };
 }
 
 function asTerminal(data: Buffer): Buffer[] {
   const text = Buffer.from(data.toString('latin1').replace(/\n/g, '\r\n'), 'latin1');
-  const count = Math.ceil(text.length / pieceLength);
-  return Array.from({ length: count }, (_, i) => text.subarray(i * pieceLength, (i + 1) * pieceLength));
+  const count = Math.ceil(text.length / chunkSize);
+  return Array.from({ length: count }, (_, i) => text.subarray(i * chunkSize, (i + 1) * chunkSize));
 }

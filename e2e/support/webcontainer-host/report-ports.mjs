@@ -1,4 +1,4 @@
-// Loaded into every process of a container: tells the host, on descriptor 3, each port that is listened on.
+// Preloaded into every process of a container: reports each port that it listens on to the host, on descriptor 3.
 import { writeSync } from 'node:fs';
 import { Server } from 'node:net';
 

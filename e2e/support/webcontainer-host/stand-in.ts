@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Has pages look for WebContainers at `origin`, in place of StackBlitz's hosts, which their policy names. Servers in a
- * container have ports of their own.
+ * Points pages at the WebContainer host at `origin` instead of StackBlitz's, and allows it in their content security
+ * policy. Any port is allowed, because each server in a container has its own.
  */
 export async function standIn(page: Page, origin: string): Promise<void> {
-  // A page that a test answers itself counts as one from the internet, which may not ask this machine.
+  // A page that a test fulfils counts as public, and needs this permission to reach the local machine.
   await page.context().grantPermissions(['local-network-access']);
   await page.addInitScript((host) => {
     Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: host });
