@@ -1,5 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './e2e/support/browser.ts';
+import { skipPrecacheCookie } from './e2e/support/serve.ts';
 
 const { executablePath, args, env } = await findBrowser();
 const port = Number(process.env['LOCKSTEP_TEST_PORT'] ?? 4391);
@@ -28,6 +29,22 @@ export default defineConfig({
     viewport: { width: 1280, height: 800 },
     // As on a published site. A test that blocks it says why.
     serviceWorkers: 'allow',
+    // Only the test site's own server reads it: the hosts that tests start serve the service worker unchanged.
+    storageState: {
+      cookies: [
+        {
+          name: skipPrecacheCookie,
+          value: '1',
+          domain: 'localhost',
+          path: '/',
+          expires: -1,
+          httpOnly: true,
+          secure: false,
+          sameSite: 'Lax',
+        },
+      ],
+      origins: [],
+    },
     launchOptions: {
       args,
       ...(executablePath && { executablePath }),

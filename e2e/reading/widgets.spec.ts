@@ -27,7 +27,7 @@ test('a link restores a widget’s state, which can then be changed, shared and 
 test('a slider that is moved before its widget has loaded keeps its value', async ({ page }) => {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/littles-law[^/]*\.(js|tsx)/, async (route) => {
+  await page.context().route(/littles-law[^/]*\.(js|tsx)/, async (route) => {
     await released;
     await route.continue();
   });

@@ -22,6 +22,14 @@ const publishedSettings = {
   PUBLIC_WEBCONTAINER_KEY: 'wc_test_key',
 };
 
+/**
+ * A browser with this cookie gets the site's service worker with one change: while it installs, it does not download
+ * the hashed files in advance. It still controls pages and caches what they request. The download costs every new
+ * browser context seconds of CPU, and matters only offline.
+ */
+export const skipPrecacheCookie = 'skip-precache';
+const skipPrecache = 'Cache.prototype.add = async () => {};\n';
+
 /** Builds the site of `course` into `folder`, to be served below the path `base`. */
 export function buildSite(
   folder: string,
@@ -91,6 +99,10 @@ export async function serveFolder(port: number, folder: string, base: string): P
     };
     if (!request.url?.startsWith(base)) return sendNotFound();
     request.url = request.url.slice(base.length - 1);
+    if (request.url === '/offline.js' && request.headers.cookie?.includes(skipPrecacheCookie)) {
+      response.writeHead(200, { 'Content-Type': 'text/javascript', ...siteHeaders });
+      return void response.end(skipPrecache + readFileSync(join(folder, 'offline.js'), 'utf8'));
+    }
     serve(request, response, sendNotFound);
   });
   await new Promise<void>((resolve) => server.listen(port, 'localhost', resolve));
