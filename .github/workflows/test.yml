@@ -26,8 +26,7 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      # The Firefox test uses the runner's own Firefox, and is skipped if there is none.
-      - run: npx playwright install --with-deps --only-shell chromium
+      # On Linux, Chromium comes with `npm ci`. The Firefox test uses the runner's Firefox, and is skipped without one.
+      - if: runner.os != 'Linux'
+        run: npx playwright install chromium
       - run: npm run ${{ matrix.script }}
-        env:
-          LOCKSTEP_CHROMIUM: playwright

@@ -39,18 +39,16 @@ const systemBrowsers = [
 ];
 
 /**
- * Finds a Chromium: the path in `LOCKSTEP_CHROMIUM` (or `npm` or `playwright` for theirs), one on the system,
- * Playwright's own, or the one that comes from npm (Linux on x64), so that a fresh machine needs nothing else.
+ * Finds a Chromium. `LOCKSTEP_CHROMIUM` names one by its path. Otherwise the order is the headless shell from npm
+ * (Linux on x64), Playwright's own, and one on the system: the first two have pinned versions and use less CPU.
  */
 export async function findBrowser(): Promise<BrowserLaunchOptions> {
   const configured = process.env['LOCKSTEP_CHROMIUM'];
-  if (configured === 'npm') return unpackBrowser();
-  if (configured === 'playwright') return { args: flags };
-  if (configured !== undefined && configured !== '') return { executablePath: configured, args: flags };
+  if (configured) return { executablePath: configured, args: flags };
+  if (process.platform === 'linux' && process.arch === 'x64') return unpackBrowser();
+  if (existsSync(chromium.executablePath())) return { args: flags };
   const system = systemBrowsers.find((path) => existsSync(path));
   if (system !== undefined) return { executablePath: system, args: flags };
-  if (existsSync(chromium.executablePath())) return { args: flags };
-  if (process.platform === 'linux' && process.arch === 'x64') return unpackBrowser();
   throw new Error(
     'The browser tests found no Chromium. Install Chrome, run `npx playwright install chromium`, or set LOCKSTEP_CHROMIUM to a path.',
   );
