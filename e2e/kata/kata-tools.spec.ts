@@ -73,7 +73,7 @@ test('Ctrl+S formats and saves, and a question mark lists the shortcuts unless i
   await expect(page.getByRole('dialog', { name: 'Keys' })).toContainText('Format the file, and save');
 });
 
-test('caret, undo history, scroll position and open hints survive a reload; problems and failures can be jumped to @slow', async ({
+test('caret, scroll position and open hints survive a reload; problems and failures can be jumped to @slow', async ({
   page,
 }) => {
   await openKata(page);

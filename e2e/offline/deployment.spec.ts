@@ -16,11 +16,10 @@ async function run(page: Page): Promise<void> {
 const hasWaitingWorker = (page: Page): Promise<boolean> =>
   page.evaluate(async () => Boolean((await navigator.serviceWorker.ready).waiting));
 
-test('after a deployment an old tab keeps working, a new tab is all new, and visited pages open offline', async ({
+test('after a deployment an old tab keeps working, a new tab is all new, and visited pages open offline @slow', async ({
   page: old,
   context,
 }) => {
-  test.slow();
   using host = await startChangingHost();
   await old.goto(host.origin + lesson);
   await untilKept(old, lesson);
@@ -59,10 +58,9 @@ test('after a deployment an old tab keeps working, a new tab is all new, and vis
   await run(later);
 });
 
-test('an old kata tab still grades, offers a reload for a removed file, and keeps the code', async ({
+test('an old kata tab still grades, offers a reload for a removed file, and keeps the code @slow', async ({
   page,
 }) => {
-  test.slow();
   using host = await startChangingHost();
   await page.goto(host.origin + kata);
   await page.getByRole('button', { name: 'Do without it' }).click();
@@ -80,13 +78,12 @@ test('an old kata tab still grades, offers a reload for a removed file, and keep
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await reloadFromBanner(page);
   await expect(page.locator('html')).toHaveAttribute('data-new');
-  await expect(page.locator('#editor .view-lines')).toContainText('mine', { timeout: 30_000 });
+  await expect(page.locator('#editor .view-lines')).toContainText('mine');
 });
 
-test('a kata whose grader was removed before it loaded offers a reload, and grades after it', async ({
+test('a kata whose grader was removed before it loaded offers a reload, and grades after it @slow', async ({
   page,
 }) => {
-  test.slow();
   using host = await startChangingHost();
   host.unreachable = /sandbox/;
   await page.goto(host.origin + kata);
@@ -99,7 +96,7 @@ test('a kata whose grader was removed before it loaded offers a reload, and grad
   await reloadFromBanner(page);
   await page.locator('#editor .view-line').first().waitFor({ state: 'attached' });
   await page.getByRole('button', { name: 'Submit' }).click();
-  await expect(page.locator('.verdict')).toContainText('0 of 5 stages', { timeout: 30_000 });
+  await expect(page.locator('.verdict')).toContainText('0 of 5 stages');
 });
 
 test('cards that were reworded after their index was fetched are shown in the new wording', async ({

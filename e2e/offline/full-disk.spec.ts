@@ -28,7 +28,6 @@ test('code and results from while the disk is full survive a reload, and are sav
   page,
   context,
 }) => {
-  test.slow();
   await fillDisk(page);
   await openKata(page);
   await fillEditor(page, solutionCode);

@@ -59,8 +59,7 @@ test('cards are retried, although the browser never noticed that it was offline'
   await page.getByText('You have no cards yet').waitFor();
 });
 
-test('each tool of a kata says what is missing, and Reload keeps the code', async ({ page }) => {
-  test.slow();
+test('each tool of a kata says what is missing, and Reload keeps the code @slow', async ({ page }) => {
   using host = await startChangingHost();
   host.unreachable = /\/set-up\./;
   await page.goto(host.origin + kata);
@@ -83,22 +82,20 @@ test('each tool of a kata says what is missing, and Reload keeps the code', asyn
   await page.locator('#editor .squiggly-error').first().waitFor();
   await page.keyboard.insertText('/*last*/');
   await reloadFromBanner(page);
-  await expect(page.locator('#editor .view-lines')).toContainText('/*last*/export const mine', {
-    timeout: 30_000,
-  });
+  await expect(page.locator('#editor .view-lines')).toContainText('/*last*/export const mine');
 });
 
-test('Reload keeps an edited snippet', async ({ page }) => {
+test('Reload keeps an edited snippet @slow', async ({ page }) => {
   using host = await startChangingHost();
   host.unreachable = /SiteSearch/;
   await page.goto(host.origin + lesson);
   const lines = await typeInSnippet(page, '//mine');
   host.unreachable = undefined;
   await reloadFromBanner(page);
-  await expect(lines).toContainText('random(3);//mine', { timeout: 30_000 });
+  await expect(lines).toContainText('random(3);//mine');
 });
 
-test('a reload keeps a request that is being written', async ({ page }) => {
+test('a reload keeps a request that is being written @slow', async ({ page }) => {
   await page.goto('/katas/url-shortener/');
   await page.getByRole('button', { name: 'Do without it' }).click();
   await page.getByRole('tab', { name: 'Requests' }).click();

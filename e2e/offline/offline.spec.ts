@@ -1,6 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { everything, startChangingHost } from '../support/changing-host.ts';
 import { fillEditor, submit } from '../support/kata-page.ts';
+import { skipPrecacheCookie } from '../support/serve.ts';
 import { wholeJourney } from '../support/whole-journey.ts';
 
 const lesson = '/lessons/caching/lru/';
@@ -9,20 +10,21 @@ const lesson = '/lessons/caching/lru/';
 async function untilLessonCached(page: Page): Promise<void> {
   await page.evaluate(() => navigator.serviceWorker.ready);
   const isCached = (path: string) => caches.match(path).then(Boolean);
-  await expect.poll(() => page.evaluate(isCached, lesson), { timeout: 30_000 }).toBe(true);
+  await expect.poll(() => page.evaluate(isCached, lesson)).toBe(true);
 }
 
 async function runFirstSnippet(page: Page): Promise<void> {
   const code = page.locator('runnable-code').first();
   await code.getByRole('button', { name: 'Run' }).click();
-  await expect(code).toContainText(/It printed \d+ lines?/, { timeout: 30_000 });
+  await expect(code).toContainText(/It printed \d+ lines?/);
 }
 
 test('a visited lesson opens offline and runs its code, and other pages list what is cached', async ({
   page,
   context,
 }) => {
-  test.slow();
+  // This test needs the service worker's precache.
+  await context.clearCookies({ name: skipPrecacheCookie });
   await page.goto(lesson);
   await untilLessonCached(page);
   await context.setOffline(true);
@@ -40,7 +42,6 @@ test('a visited lesson opens offline and runs its code, and other pages list wha
 });
 
 test('first visit, read, run, solve, go offline, read on, come back, continue', async ({ page }) => {
-  test.slow();
   using host = await startChangingHost();
   await wholeJourney(page, host, async (code) => {
     await fillEditor(page, code);
@@ -50,7 +51,10 @@ test('first visit, read, run, solve, go offline, read on, come back, continue', 
   });
 });
 
-test('the course download is atomic, and afterwards any kata works offline', async ({ page, context }) => {
+test('the course download is atomic, and afterwards any kata works offline @slow', async ({
+  page,
+  context,
+}) => {
   test.setTimeout(240_000);
   using host = await startChangingHost();
   await page.goto(`${host.origin}/offline/`);

@@ -75,10 +75,9 @@ const summary = (sentence: string): RegExp => new RegExp(sentence.replaceAll(/of
 for (const release of releases) {
   const expected = expectedOf(release);
 
-  test(`data stored by ${release} survives the service worker’s start and a browser restart`, async ({
+  test(`data stored by ${release} survives the service worker’s start and a browser restart @slow`, async ({
     restart,
   }) => {
-    test.slow();
     let page = await restart();
     await restore(page, release);
     await page.goto('/');
@@ -93,10 +92,9 @@ for (const release of releases) {
     await expect(page.getByLabel('Your name or student number')).toHaveValue(expected.handInName ?? '');
   });
 
-  test(`an imported backup from ${release} survives the service worker’s start and a browser restart`, async ({
+  test(`an imported backup from ${release} survives the service worker’s start and a browser restart @slow`, async ({
     restart,
   }) => {
-    test.slow();
     const page = await restart();
     // The import has to be stored before the worker starts, as it is on a slow network.
     let startWorker = (): void => undefined;
@@ -114,7 +112,7 @@ for (const release of releases) {
   });
 }
 
-test('an import on a kata’s page shows the code from the file', async ({ page }) => {
+test('an import on a kata’s page shows the code from the file @slow', async ({ page }) => {
   await openKata(page);
   const choosing = page.waitForEvent('filechooser');
   await chooseFromWorkMenu(page, 'Import a file…');
@@ -147,7 +145,7 @@ test('one kata is handed in as a file with the learner’s name', async ({ page 
   expect({ name, workspaces }).toMatchObject({ name: 'Ada Lovelace', workspaces: [{ slug: 'lru-cache' }] });
 });
 
-test('the first edit requests persistent storage, and Safari’s users are offered the export', async ({
+test('the first edit requests persistent storage, and Safari’s users are offered the export @slow', async ({
   page,
 }) => {
   let requests = 0;

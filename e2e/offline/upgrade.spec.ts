@@ -27,20 +27,17 @@ async function oldWorker(downloadMs: number): Promise<(path: string, text: strin
   return (path, text) => (path === '/offline.js' ? (outputFiles[0]?.text ?? '') : text);
 }
 
-test('a browser with the old service worker keeps its work and its offline pages', async ({ page }) => {
-  test.slow();
+test('a browser with the old service worker keeps its work and its offline pages @slow', async ({ page }) => {
   using host = await startChangingHost();
   host.rewrite = await oldWorker(0);
   await page.goto(host.origin + lesson);
-  await expect
-    .poll(() => page.evaluate((path) => caches.match(path).then(Boolean), lesson), { timeout: 30_000 })
-    .toBe(true);
+  await expect.poll(() => page.evaluate((path) => caches.match(path).then(Boolean), lesson)).toBe(true);
   await untilWorkboxStarted(page);
   await restore(page, '939ed66', `${host.origin}/`);
 
   host.rewrite = undefined;
   await page.goto(`${host.origin}/katas/lru-cache/`);
-  await expect(page.locator('.view-lines').first()).toContainText('My cache, so far', { timeout: 30_000 });
+  await expect(page.locator('.view-lines').first()).toContainText('My cache, so far');
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
   await untilKept(page, lesson);
   host.unreachable = everything;
@@ -48,7 +45,7 @@ test('a browser with the old service worker keeps its work and its offline pages
   await expect(page.locator('read-mark')).toContainText('Read on December 18, 2026');
 });
 
-test('on a slow connection, an old worker that has cached nothing yet does not delete the work', async ({
+test('on a slow connection, an old worker that has cached nothing yet does not delete the work @slow', async ({
   page,
 }) => {
   using host = await startChangingHost();
@@ -60,14 +57,12 @@ test('on a slow connection, an old worker that has cached nothing yet does not d
       .then(async () => void (await navigator.serviceWorker.ready)),
   );
   await page.goto(`${host.origin}/glossary/`);
-  await expect
-    .poll(() => page.evaluate(() => caches.match('/glossary/').then(Boolean)), { timeout: 30_000 })
-    .toBe(true);
+  await expect.poll(() => page.evaluate(() => caches.match('/glossary/').then(Boolean))).toBe(true);
   await page.goto(`${host.origin}/katas/`);
   await expect(page.locator('[data-kata-progress="lru-cache"]')).toHaveText(', 1 passed');
 });
 
-test('code that only the journal still holds is restored and saved', async ({ page }) => {
+test('code that only the journal still holds is restored and saved @slow', async ({ page }) => {
   await page.goto('/favicon.svg');
   const entry = JSON.stringify({
     files: { 'lru-cache.ts': '// From the journal.' },

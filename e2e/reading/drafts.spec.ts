@@ -2,7 +2,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { fillEditor, openKata } from '../support/kata-page.ts';
 import { lesson, typeInSnippet } from '../support/lesson-page.ts';
 
-test('a snippet keeps its caret and undo history across a reload, until it is reset', async ({ page }) => {
+test('a snippet keeps its text and caret across a reload, until it is reset', async ({ page }) => {
   await page.goto(lesson);
   const lines = await typeInSnippet(page, '//mine');
   await page.keyboard.press('ArrowLeft');
@@ -22,7 +22,7 @@ test('a snippet keeps its caret and undo history across a reload, until it is re
 const sessionValues = (page: Page): Promise<string> =>
   page.evaluate(() => JSON.stringify(Object.values(sessionStorage)));
 
-test('erasing removes drafts and undo history from other tabs, including one that has left the site @slow', async ({
+test('erasing removes drafts from other tabs, including one that has left the site @slow', async ({
   page,
   context,
 }) => {
