@@ -4,7 +4,7 @@ import { everything, startChangingHost } from '../support/changing-host.ts';
 import { fillEditor, submit } from '../support/kata-page.ts';
 import { lesson } from '../support/lesson-page.ts';
 import { reloadBanner, reloadFromBanner } from '../support/reload-banner.ts';
-import { untilKept } from '../support/whole-journey.ts';
+import { untilCached } from '../support/whole-journey.ts';
 
 const kata = '/katas/lru-cache/';
 
@@ -22,7 +22,7 @@ test('after a deployment an old tab keeps working, a new tab is all new, and vis
 }) => {
   using host = await startChangingHost();
   await old.goto(host.origin + lesson);
-  await untilKept(old, lesson);
+  await untilCached(old, lesson);
   await old.evaluate(
     async (name) => (await caches.open(name)).put('/_astro/unused.js', new Response()),
     cacheName,
@@ -65,7 +65,7 @@ test('an old kata tab still grades, offers a reload for a removed file, and keep
   await page.goto(host.origin + kata);
   await page.getByRole('button', { name: 'Do without it' }).click();
   await fillEditor(page, 'export const mine = 1;\n');
-  await untilKept(page, kata, 'ts.worker');
+  await untilCached(page, kata, 'ts.worker');
   host.deploy();
   await submit(page);
   await expect(page.locator('.verdict')).toContainText('0 of 5 stages');

@@ -41,7 +41,7 @@ test('a visited lesson opens offline and runs its code, and other pages list wha
   await expect(page.locator('article.lesson')).toBeVisible();
 });
 
-test('first visit, read, run, solve, go offline, read on, come back, continue', async ({ page }) => {
+test('first visit, read, run, solve, go offline, keep reading, reconnect, resume', async ({ page }) => {
   using host = await startChangingHost();
   await wholeJourney(page, host, async (code) => {
     await fillEditor(page, code);

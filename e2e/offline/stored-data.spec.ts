@@ -3,14 +3,14 @@ import { expect, test as base, type Page } from '@playwright/test';
 import { fillEditor, openKata } from '../support/kata-page.ts';
 import {
   eraseEverything,
-  expectedOf,
+  expectedStateOf,
   importFile,
   releases,
-  restore,
+  restoreStorage,
   storedFile,
   untilWorkboxStarted,
 } from '../support/stored-data.ts';
-import { untilKept } from '../support/whole-journey.ts';
+import { untilCached } from '../support/whole-journey.ts';
 
 /** `restart` closes the browser if it runs, and starts it on a profile on disk; other tests keep their storage in memory. */
 const test = base.extend<{ restart: () => Promise<Page> }>({
@@ -34,7 +34,7 @@ async function chooseFromWorkMenu(page: Page, entry: string): Promise<void> {
   await page.getByRole('button', { name: entry }).click();
 }
 
-async function expectWork(page: Page, expected: ReturnType<typeof expectedOf>): Promise<void> {
+async function expectWork(page: Page, expected: ReturnType<typeof expectedStateOf>): Promise<void> {
   const editor = page.locator('.monaco-editor .view-lines').first();
   for (const { slug, text, verdict, stagesPassed, attempts, hintsOpen = 0, files = {} } of expected.katas) {
     await openKata(page, slug);
@@ -73,15 +73,15 @@ async function expectWork(page: Page, expected: ReturnType<typeof expectedOf>): 
 const summary = (sentence: string): RegExp => new RegExp(sentence.replaceAll(/of \d+/g, 'of \\d+'));
 
 for (const release of releases) {
-  const expected = expectedOf(release);
+  const expected = expectedStateOf(release);
 
   test(`data stored by ${release} survives the service worker’s start and a browser restart @slow`, async ({
     restart,
   }) => {
     let page = await restart();
-    await restore(page, release);
+    await restoreStorage(page, release);
     await page.goto('/');
-    await untilKept(page, '/');
+    await untilCached(page, '/');
     await untilWorkboxStarted(page);
     await expectWork(page, expected);
     page = await restart();
@@ -122,7 +122,7 @@ test('an import on a kata’s page shows the code from the file @slow', async ({
 });
 
 test('erasing the only course of an origin also removes what an earlier release stored', async ({ page }) => {
-  await restore(page, 'adc4c62');
+  await restoreStorage(page, 'adc4c62');
   await page.goto('/progress/');
   await expect(page.locator('.progress-sum')).toContainText('3 of');
   await eraseEverything(page);

@@ -4,8 +4,8 @@ import { root } from '../../src/loaders/root.ts';
 import { everything, startChangingHost } from '../support/changing-host.ts';
 import { openKata } from '../support/kata-page.ts';
 import { lesson } from '../support/lesson-page.ts';
-import { restore, untilWorkboxStarted } from '../support/stored-data.ts';
-import { untilKept } from '../support/whole-journey.ts';
+import { restoreStorage, untilWorkboxStarted } from '../support/stored-data.ts';
+import { untilCached } from '../support/whole-journey.ts';
 
 /** The part of format 1's service worker that matters here: its cache has the name of the learner's database. */
 async function oldWorker(downloadMs: number): Promise<(path: string, text: string) => string> {
@@ -27,19 +27,21 @@ async function oldWorker(downloadMs: number): Promise<(path: string, text: strin
   return (path, text) => (path === '/offline.js' ? (outputFiles[0]?.text ?? '') : text);
 }
 
-test('a browser with the old service worker keeps its work and its offline pages @slow', async ({ page }) => {
+test('a browser with the old service worker keeps the learner’s work and offline pages @slow', async ({
+  page,
+}) => {
   using host = await startChangingHost();
   host.rewrite = await oldWorker(0);
   await page.goto(host.origin + lesson);
   await expect.poll(() => page.evaluate((path) => caches.match(path).then(Boolean), lesson)).toBe(true);
   await untilWorkboxStarted(page);
-  await restore(page, '939ed66', `${host.origin}/`);
+  await restoreStorage(page, '939ed66', `${host.origin}/`);
 
   host.rewrite = undefined;
   await page.goto(`${host.origin}/katas/lru-cache/`);
   await expect(page.locator('.view-lines').first()).toContainText('My cache, so far');
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-  await untilKept(page, lesson);
+  await untilCached(page, lesson);
   host.unreachable = everything;
   await page.goto(host.origin + lesson);
   await expect(page.locator('read-mark')).toContainText('Read on December 18, 2026');
@@ -50,7 +52,7 @@ test('on a slow connection, an old worker that has cached nothing yet does not d
 }) => {
   using host = await startChangingHost();
   host.rewrite = await oldWorker(5_000);
-  await restore(page, '939ed66', `${host.origin}/`);
+  await restoreStorage(page, '939ed66', `${host.origin}/`);
   await page.evaluate(() =>
     navigator.serviceWorker
       .register('/offline.js')

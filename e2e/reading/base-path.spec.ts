@@ -4,7 +4,7 @@ import { root } from '../../src/loaders/root.ts';
 import { fillEditor } from '../support/kata-page.ts';
 import { startPagesHost } from '../support/pages-host.ts';
 import { buildSite, siteFolder } from '../support/serve.ts';
-import { eraseEverything, restore } from '../support/stored-data.ts';
+import { eraseEverything, restoreStorage } from '../support/stored-data.ts';
 
 const base = '/my-course/';
 const folder = join(root, '.cache/site-with-base-path');
@@ -43,7 +43,7 @@ test('two courses on one origin both migrate an earlier release’s data, and sh
   const [outer, inner] = [`${host.origin}/`, host.origin + base];
   const code = page.locator('.monaco-editor .view-lines').first();
   const summary = page.locator('.progress-sum');
-  await restore(page, '939ed66', outer);
+  await restoreStorage(page, '939ed66', outer);
 
   await page.goto(`${inner}lessons/caching/gone-bad/`);
   await page.getByRole('button', { name: 'Mark as read' }).click();

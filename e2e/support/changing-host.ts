@@ -23,7 +23,7 @@ export interface ChangingHost {
 
 export const everything = /^/;
 
-export const textTypes: Record<string, string> = {
+export const textContentTypes: Record<string, string> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.css': 'text/css',
@@ -44,7 +44,9 @@ export async function startChangingHost(): Promise<ChangingHost> {
   async function read(file: string): Promise<Buffer | string | undefined> {
     if (isDeployed && toNewVersion(file) !== file) return undefined;
     const content = await readFile(join(siteFolder, file.replace('.new.', '.'))).catch(() => undefined);
-    return content && isDeployed && extname(file) in textTypes ? toNewVersion(content.toString()) : content;
+    return content && isDeployed && extname(file) in textContentTypes
+      ? toNewVersion(content.toString())
+      : content;
   }
   async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname } = new URL(request.url ?? '', host.origin);
@@ -53,11 +55,13 @@ export async function startChangingHost(): Promise<ChangingHost> {
     const file = pathname.replace(/\/$/, '/index.html');
     const found = await read(file);
     const content =
-      found && host.rewrite && extname(file) in textTypes ? host.rewrite(pathname, found.toString()) : found;
+      found && host.rewrite && extname(file) in textContentTypes
+        ? host.rewrite(pathname, found.toString())
+        : found;
     // The browser's HTTP cache would hide files that the service worker lacks.
     const headers = {
       'Cache-Control': 'no-store',
-      'Content-Type': textTypes[extname(file)] ?? 'application/octet-stream',
+      'Content-Type': textContentTypes[extname(file)] ?? 'application/octet-stream',
     };
     response.writeHead(content === undefined ? 404 : 200, headers).end(content);
   }

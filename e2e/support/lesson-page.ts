@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 /** A lesson with one snippet. */
 export const lesson = '/lessons/caching/lru/';
 
-/** Clicks behind a line of its snippet, which takes the editor, and types there; gives the editor's lines. */
+/** Clicks after a line of the lesson's snippet, which loads the editor, and types there. Returns the editor's lines. */
 export async function typeInSnippet(page: Page, text: string): Promise<Locator> {
   await page.locator('runnable-code .line', { hasText: 'const luck' }).click({ position: { x: 560, y: 8 } });
   await page.getByText('Esc, then Tab to leave the editor').waitFor();

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { textTypes } from './changing-host.ts';
+import { textContentTypes } from './changing-host.ts';
 
 /** A host like GitHub Pages: several sites on one origin, gzip, ten minutes of caching and no isolation headers. */
 export interface PagesHost {
@@ -25,7 +25,7 @@ export async function startPagesHost(folders: Readonly<Record<string, string>>):
     response.writeHead(200, {
       'Cache-Control': 'max-age=600',
       'Content-Encoding': 'gzip',
-      'Content-Type': textTypes[extname(path)] ?? 'application/octet-stream',
+      'Content-Type': textContentTypes[extname(path)] ?? 'application/octet-stream',
       Vary: 'Accept-Encoding',
     });
     response.end(gzipSync(content, { level: 1 }));

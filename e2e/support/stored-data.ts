@@ -8,7 +8,7 @@ export const releases = ['939ed66', 'adc4c62'] as const;
 type Release = (typeof releases)[number];
 
 /** A dump of a browser's storage. */
-interface Dump {
+interface StorageDump {
   localStorage: Record<string, string>;
   databases: {
     name: string;
@@ -24,7 +24,7 @@ interface Dump {
 }
 
 /** What the learner saw when the dump and the export were made. */
-interface Expected {
+interface ExpectedState {
   katas: {
     slug: string;
     text: string[];
@@ -46,10 +46,10 @@ export const storedFile = (release: Release, name: string): string =>
   join(import.meta.dirname, 'stored', release, name);
 const read = <T>(release: Release, name: string): T =>
   JSON.parse(readFileSync(storedFile(release, name), 'utf8')) as T;
-export const expectedOf = (release: Release): Expected => read(release, 'expected.json');
+export const expectedStateOf = (release: Release): ExpectedState => read(release, 'expected.json');
 
 /** Restores a release's dump in the origin of `home`, from a file that runs none of the site's scripts. */
-export async function restore(page: Page, release: Release, home = '/'): Promise<void> {
+export async function restoreStorage(page: Page, release: Release, home = '/'): Promise<void> {
   await page.goto(`${home}favicon.svg`);
   await page.evaluate(
     async (dump) => {
@@ -71,7 +71,7 @@ export async function restore(page: Page, release: Release, home = '/'): Promise
         request.result.close();
       }
     },
-    read<Dump>(release, 'storage.json'),
+    read<StorageDump>(release, 'storage.json'),
   );
 }
 
@@ -94,9 +94,9 @@ export async function putRecords(page: Page, records: Readonly<Record<string, ob
 
 /** Imports an export on the progress page, which must be open. */
 export async function importFile(page: Page, file: string): Promise<void> {
-  const choosing = page.waitForEvent('filechooser');
+  const chooser = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Import a file…' }).click();
-  await (await choosing).setFiles(file);
+  await (await chooser).setFiles(file);
 }
 
 /** Erases everything on the progress page, which must be open. */
