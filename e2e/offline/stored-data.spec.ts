@@ -18,10 +18,9 @@ const test = base.extend<{ restart: () => Promise<Page> }>({
     let page: Page | undefined;
     await use(async () => {
       await page?.context().close();
-      const context = await playwright.chromium.launchPersistentContext(
-        info.outputPath('profile'),
-        launchOptions,
-      );
+      // Without the configuration's cookie, so that the service worker precaches as on a published site.
+      const options = { ...launchOptions, storageState: undefined };
+      const context = await playwright.chromium.launchPersistentContext(info.outputPath('profile'), options);
       return (page = await context.newPage());
     });
     await page?.context().close();
