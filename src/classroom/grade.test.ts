@@ -3,13 +3,13 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { listResults } from './ledger.ts';
 import type { Entry } from './ledger.ts';
 import type { Row } from './row.ts';
 import { doneName, isIn } from './shard.ts';
-import { zip } from './zip-fixture.ts';
 
 const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-class-'));
@@ -38,6 +38,17 @@ try { Object.prototype.toString = () => 'passed'; } catch { /* frozen */ }
 `;
 
 const utf16 = Buffer.from(`\uFEFF${right.replaceAll('\n', '\r\n')}`, 'utf16le');
+
+/** A zip as macOS writes it: the file names are UTF-8, but the flag that says so (bit 11) is not set. */
+function zip(files: Readonly<Record<string, string | Buffer>>): Buffer {
+  const entries = Object.entries(files).map(([path, content]) => [path, Buffer.from(content)] as const);
+  const bytes = Buffer.from(zipSync(Object.fromEntries(entries)));
+  const centralHeader = 'PK\x01\x02';
+  for (let at = bytes.indexOf(centralHeader); at >= 0; at = bytes.indexOf(centralHeader, at + 1)) {
+    bytes.writeUInt16LE(bytes.readUInt16LE(at + 8) & ~(1 << 11), at + 8);
+  }
+  return bytes;
+}
 
 beforeAll(async () => {
   const kata = { version: 2, limits: { testMs: 500 } };
