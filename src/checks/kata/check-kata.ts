@@ -18,7 +18,6 @@ import { openMemory } from '../cache.ts';
 import { createNotes } from './check-results.ts';
 import type { Check, Notes } from './check-results.ts';
 import { recallPassedStages } from './passed-stages.ts';
-import { budgetS, judgeCost, processorTime } from './processor-time.ts';
 import { prove } from './prove.ts';
 import { releaseReminders } from './released.ts';
 import { findOffences } from './rules/suite-rules.ts';
@@ -47,7 +46,6 @@ export async function checkKata(
   const notes = createNotes(tell);
   const result = (tests: Row[]): KataResult => ({ slug: basename(dir), checks: notes.checks, tests });
 
-  const before = await processorTime();
   const kata = await notes.attempt('the folder is whole', () => loadKata(dir));
   if (!kata) return result([]);
   if (kata.impostors.length === 0) notes.remind('the suites are proven', [noImpostors]);
@@ -75,23 +73,12 @@ export async function checkKata(
     notes.note('the suites are as strong as `mutation.json` says, and what they miss is explained', found);
   }
   const passed = recallPassedStages(kata, suites, engine, await openMemory(`kata-check/${kata.kata.slug}`));
-  const ready = await processorTime();
   const { tests, trialsOf } = await withPool(engine, async (shared) => {
     const trialsOf = startTrials(kata, suites, { fresh: runtime, shared }, quick, passed.known);
     return { tests: await prove(kata, hidden, trialsOf, notes, quick), trialsOf };
   });
-  if (quick) return result(tests);
-  const after = await processorTime();
-  await passed.keep(trialsOf, (after ?? 0) - (ready ?? 0));
-  if (before !== undefined && after !== undefined) noteCost(notes, after - before, passed.savedS);
+  if (!quick) await passed.save(trialsOf);
   return result(tests);
-}
-
-function noteCost({ note }: Notes, spentS: number, savedS: number): void {
-  const [whole, budget] = [spentS + savedS, budgetS()];
-  const earlier = savedS > 0 ? `; ${savedS.toFixed(0)} of them in earlier checks` : '';
-  const about = `${whole.toFixed(0)} of ${String(budget)} s${earlier}`;
-  note('the proof keeps to its budget of processor time', judgeCost(whole, budget), about);
 }
 
 async function checkServer(kata: LoadedKata, runtime: Runtime, notes: Notes): Promise<void> {

@@ -26,36 +26,33 @@ async function recall(name: string, change: Partial<typeof usual> = {}) {
   return recallPassedStages(kata, suites, engine, await openMemory(`${folder}/${name}`));
 }
 
-/** A proof of 8 s in which only the impostor ran, a quarter of the time in `up`. */
-async function prove(name: string, outcome: 'passed' | 'failed') {
-  const stages = [{ ...stage('up', { adds: outcome }), durationMs: 25 }, stage('down', { takes: 'passed' })];
-  const ran = trial(stages);
-  const trials = [{ ...ran, report: { ...ran.report, durationMs: 100 } }];
-  await (await recall(name)).keep(async (subject) => (subject === 'impostors/late' ? trials : []), 8);
+/** Saves a check in which the impostor had this outcome in `up`, and passed its own stage. */
+async function saveCheck(name: string, outcome: 'passed' | 'failed') {
+  const trials = [trial([stage('up', { adds: outcome }), stage('down', { takes: 'passed' })])];
+  await (await recall(name)).save(async (subject) => (subject === 'impostors/late' ? trials : []));
 }
 
-it('remembers an earlier stage that an impostor passed and what it cost, and never its own stage', async () => {
-  await prove('passes', 'passed');
-  const { known, savedS } = await recall('passes', { down: 'another suite' });
+it('caches an earlier stage that an impostor passed, but never its own stage', async () => {
+  await saveCheck('passes', 'passed');
+  const { known } = await recall('passes', { down: 'another suite' });
   expect([...known]).toEqual([['impostors/late', ['up']]]);
-  expect(savedS).toBe(2);
 });
 
-it('still remembers it after a proof in which it did not run', async () => {
-  await prove('twice', 'passed');
-  await (await recall('twice')).keep(async () => [], 1);
-  expect((await recall('twice')).savedS).toBe(2);
+it('keeps the entry after a check that skipped the stage', async () => {
+  await saveCheck('twice', 'passed');
+  await (await recall('twice')).save(async () => []);
+  expect([...(await recall('twice')).known]).toEqual([['impostors/late', ['up']]]);
 });
 
-it('does not remember a stage that failed', async () => {
-  await prove('fails', 'failed');
+it('does not cache a stage that failed', async () => {
+  await saveCheck('fails', 'failed');
   expect((await recall('fails')).known.size).toBe(0);
 });
 
 it.each([{ engine: 'b.cjs' }, { code: 'other' }, { up: 'other' }, { testMs: 500 }])(
   'runs the stage again after a change to %o',
   async (change) => {
-    await prove('changes', 'passed');
+    await saveCheck('changes', 'passed');
     expect((await recall('changes', change)).known.size).toBe(0);
   },
 );

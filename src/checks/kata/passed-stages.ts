@@ -1,6 +1,7 @@
 /**
- * Most of a proof shows that impostors pass the stages before their own. That stays true until the impostor, the stage’s
- * suite, the limits or the engine change, so it is shown once. The stage that must catch an impostor runs each time.
+ * Most of a full check goes into showing that impostors pass the stages before their own. That result holds until the
+ * impostor, the stage's suite, the limits or the engine change, so it is cached. The stage that must catch an impostor
+ * always runs.
  */
 import { basename } from 'node:path';
 import type { LoadedImpostor, LoadedKata } from '../../loaders/katas/katas.ts';
@@ -8,53 +9,42 @@ import type { StageSuite } from '../../grading/core/runtime.ts';
 import type { Memory } from '../cache.ts';
 import type { TrialsOf } from './trials.ts';
 
-/** What earlier proofs have shown of a kata’s impostors. */
-export interface PassedStages {
-  /** By subject, the stages that need not run again. */
+interface PassedStages {
+  /** The stages that need not run again, by subject. */
   known: ReadonlyMap<string, readonly string[]>;
-  /** The seconds of processor time that they took: the budget is for the whole proof. */
-  savedS: number;
-  /** Adds what has been passed now, in trials that took `spentS` seconds of processor time in all. */
-  keep(trialsOf: TrialsOf, spentS: number): Promise<void>;
+  /** Adds the stages that were passed in these trials and writes the cache. */
+  save(trialsOf: TrialsOf): Promise<void>;
 }
 
-/** Looks up in `memory` what the impostors of a kata have passed, with these suites and the engine at this path. */
+/** Looks up the stages that a kata's impostors have passed with these suites and the engine at this path. */
 export function recallPassedStages(
   { kata, impostors }: LoadedKata,
   suites: readonly StageSuite[],
   engine: string,
-  memory: Memory,
+  cache: Memory,
 ): PassedStages {
   const earlier = impostors.flatMap((impostor) =>
-    before(impostor, suites).map((suite) => ({
+    earlierSuites(impostor, suites).map((suite) => ({
       subject: `impostors/${impostor.name}`,
       stage: suite.id,
-      about: [basename(engine), kata.limits, suite, impostor.files],
+      inputs: [basename(engine), kata.limits, suite, impostor.files],
     })),
   );
   const known = new Map<string, string[]>();
-  let savedS = 0;
-  for (const { subject, stage, about } of earlier) {
-    const seconds = memory.find(about);
-    if (typeof seconds !== 'number') continue;
-    known.set(subject, [...(known.get(subject) ?? []), stage]);
-    savedS += seconds;
+  for (const { subject, stage, inputs } of earlier) {
+    if (cache.find(inputs) === true) known.set(subject, [...(known.get(subject) ?? []), stage]);
   }
-  const keep: PassedStages['keep'] = async (trialsOf, spentS) => {
-    const subjects = ['starter', 'solution', ...impostors.map(({ name }) => `impostors/${name}`)];
-    const all = (await Promise.all(subjects.map((subject) => trialsOf(subject)))).flat();
-    const allMs = all.reduce((sum, { report }) => sum + (report.durationMs ?? 0), 0);
-    for (const { subject, stage, about } of earlier) {
+  const save: PassedStages['save'] = async (trialsOf) => {
+    for (const { subject, stage, inputs } of earlier) {
       const [trial] = await trialsOf(subject);
-      const ran = trial?.report.stages.find(({ id }) => id === stage);
-      if (ran?.state === 'passed') memory.keep(about, (spentS * (ran.durationMs ?? 0)) / allMs);
+      if (trial?.report.stages.find(({ id }) => id === stage)?.state === 'passed') cache.keep(inputs, true);
     }
-    await memory.save();
+    await cache.save();
   };
-  return { known, savedS, keep };
+  return { known, save };
 }
 
-const before = ({ stage }: LoadedImpostor, suites: readonly StageSuite[]): StageSuite[] =>
+const earlierSuites = ({ stage }: LoadedImpostor, suites: readonly StageSuite[]): StageSuite[] =>
   suites.slice(
     0,
     suites.findIndex(({ id }) => id === stage),
