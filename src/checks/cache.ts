@@ -5,38 +5,38 @@ import { readFiles } from '../loaders/files/folder.ts';
 import { courseRoot, root } from '../loaders/root.ts';
 
 /** What came out of work that takes long and always has the same end. */
-export interface Memory {
+export interface CheckCache {
   /** What `work` returns; it is called only if it was not before, with the same `about` and the same kit and lab. */
-  recall: <T>(about: unknown, work: () => T | Promise<T>) => Promise<T>;
+  memoize: <T>(inputs: unknown, work: () => T | Promise<T>) => Promise<T>;
   /** The halves of `recall`, for work that is done in bulk: what is known, if anything, and what has come out. */
-  find: (about: unknown) => unknown;
-  keep: (about: unknown, result: unknown) => void;
+  get: (inputs: unknown) => unknown;
+  set: (inputs: unknown, result: unknown) => void;
   /** Keeps what was recalled since the beginning, and forgets the rest. */
   save: () => Promise<void>;
 }
 
 /** Opens the memory of this name, in the course's `.cache/`. */
-export async function openMemory(name: string): Promise<Memory> {
+export async function openCache(name: string): Promise<CheckCache> {
   const file = join(courseRoot, '.cache', `${name}.json`);
-  const known = (await readFile(file, 'utf8')
+  const stored = (await readFile(file, 'utf8')
     .then(JSON.parse)
     .catch(() => ({}))) as Record<string, unknown>;
-  const tools = await Promise.all(['src/kit', 'src/lab'].map((dir) => readFiles(join(root, dir))));
-  const version = hash(tools);
+  const sources = await Promise.all(['src/kit', 'src/lab'].map((dir) => readFiles(join(root, dir))));
+  const version = hash(sources);
   const used: Record<string, unknown> = {};
-  const keyOf = (about: unknown): string => hash([version, about]);
+  const keyOf = (inputs: unknown): string => hash([version, inputs]);
   return {
-    recall: async (about, work) => {
-      const key = keyOf(about);
-      used[key] = Object.hasOwn(known, key) ? known[key] : await work();
+    memoize: async (inputs, work) => {
+      const key = keyOf(inputs);
+      used[key] = Object.hasOwn(stored, key) ? stored[key] : await work();
       return used[key] as Awaited<ReturnType<typeof work>>;
     },
-    find: (about) => {
-      const key = keyOf(about);
-      return (used[key] = known[key]);
+    get: (inputs) => {
+      const key = keyOf(inputs);
+      return (used[key] = stored[key]);
     },
-    keep: (about, result) => {
-      used[keyOf(about)] = result;
+    set: (inputs, result) => {
+      used[keyOf(inputs)] = result;
     },
     save: async () => {
       await mkdir(dirname(file), { recursive: true });

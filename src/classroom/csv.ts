@@ -16,10 +16,10 @@ export function toCsv(rows: readonly (readonly Cell[])[], decimal = decimalMark(
 const decimalMark = (): string => (new Intl.NumberFormat().format(1.5).includes(',') ? ',' : '.');
 
 /** What a spreadsheet takes for a formula, and digits that it would read as another number or a day: `00123`, `3-4`, `1e5`. */
-const misread = /^\s*[=+\-@＝＋－＠]|^0\d|^\d{16}|^\d+\s*[-/.:e]\s*\d/i;
+const misreadBySpreadsheets = /^\s*[=+\-@＝＋－＠]|^0\d|^\d{16}|^\d+\s*[-/.:e]\s*\d/i;
 
 function quoted(value: string): string {
   const text = value.replaceAll('\0', '');
-  const safe = misread.test(text) ? `'${text}` : text;
+  const safe = misreadBySpreadsheets.test(text) ? `'${text}` : text;
   return /[",;\s]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

@@ -5,14 +5,14 @@ import type { Files } from '../domain/files.ts';
 import type { Report } from '../domain/report.ts';
 import { createNodeRuntime } from '../grading/runtimes/node/runtime.ts';
 import { findSubmissions } from './find.ts';
-import type { Search } from './find.ts';
+import type { SearchOptions } from './find.ts';
 import { openJudge, withoutTests } from './judge-submission.ts';
-import type { KataJudge } from './judge-submission.ts';
+import type { KataGrader } from './judge-submission.ts';
 import { inLanes } from './worker-pool.ts';
-import type { Entry, Ledger } from './ledger.ts';
+import type { LedgerEntry, Ledger } from './ledger.ts';
 import { toRow } from './row.ts';
 import type { Row } from './row.ts';
-import { isIn } from './shard.ts';
+import { isInShard } from './shard.ts';
 import type { Shard } from './shard.ts';
 import type { Submission } from './submission.ts';
 
@@ -37,81 +37,86 @@ export interface ClassRequest {
 export async function gradeClass(
   { paths, katas, known, lanes, out, shard }: ClassRequest,
   ledger: Ledger,
-  tell: (row: Row) => void,
+  onRow: (row: Row) => void,
 ): Promise<boolean> {
   const engine = await writeNodeEngine();
   const runtime = createNodeRuntime(engine);
-  const judges = new Map<string, Promise<KataJudge>>();
-  const judgeOf = (slug: string): Promise<KataJudge> | undefined => {
+  const graders = new Map<string, Promise<KataGrader>>();
+  const graderFor = (slug: string): Promise<KataGrader> | undefined => {
     const kata = katas.find((one) => one.kata.slug === slug);
-    if (kata && !judges.has(slug)) judges.set(slug, openJudge(kata, runtime, basename(engine)));
-    return judges.get(slug);
+    if (kata && !graders.has(slug)) graders.set(slug, openJudge(kata, runtime, basename(engine)));
+    return graders.get(slug);
   };
-  let isWell = true;
-  const decide = async (entry: Entry, judge?: KataJudge): Promise<boolean> => {
+  let ok = true;
+  const record = async (entry: LedgerEntry, grader?: KataGrader): Promise<boolean> => {
     await ledger.add(entry);
-    tell(toRow(entry, judge?.loaded.kata));
+    onRow(toRow(entry, grader?.loaded.kata));
     return true;
   };
   const search = { katas, slugs: new Set(known), ...(out !== undefined && { except: out }) };
-  await inLanes(findAll(paths, search, shard), lanes, async (submission, isHurried) => {
+  await inLanes(findAll(paths, search, shard), lanes, async (submission, othersWaiting) => {
     const { kata: slug, problem } = submission;
-    const judge = slug === undefined ? undefined : await judgeOf(slug);
-    if (!judge || problem !== undefined) return decide(toEntry(submission, problem ?? unknown(slug, known)));
-    const key = judge.keyOf(submission.files);
-    const report = (await ledger.find(key)) ?? (await judge.judge(submission.files, isHurried));
+    const grader = slug === undefined ? undefined : await graderFor(slug);
+    if (!grader || problem !== undefined)
+      return record(toEntry(submission, problem ?? unknownKata(slug, known)));
+    const key = grader.keyOf(submission.files);
+    const report = (await ledger.find(key)) ?? (await grader.judge(submission.files, othersWaiting));
     if (!report) return false;
-    const entry = toEntry(submission, undefined, judge);
+    const entry = toEntry(submission, undefined, grader);
     if (report.death?.kind === 'crash') {
-      isWell = false;
-      return decide({ ...entry, problem: report.death.message }, judge);
+      ok = false;
+      return record({ ...entry, problem: report.death.message }, grader);
     }
-    return decide({ ...entry, key, report: slim(report) }, judge);
+    return record({ ...entry, key, report: withoutLogs(report) }, grader);
   });
-  return isWell;
+  return ok;
 }
 
 /** Exports hold work on every kata: with `--kata`, the rest of them is left out. */
-async function* findAll(paths: readonly string[], search: Search, shard?: Shard): AsyncGenerator<Submission> {
+async function* findAll(
+  paths: readonly string[],
+  search: SearchOptions,
+  shard?: Shard,
+): AsyncGenerator<Submission> {
   const wanted = new Set(search.katas.map(({ kata }) => kata.slug));
   for (const path of paths) {
     for await (const submission of findSubmissions(path, search)) {
       const { kata } = submission;
       const isOther = kata !== undefined && search.slugs.has(kata) && !wanted.has(kata);
-      if (!isOther && (!shard || isIn(shard, submission.source))) yield submission;
+      if (!isOther && (!shard || isInShard(shard, submission.source))) yield submission;
     }
   }
 }
 
-const unknown = (slug: string | undefined, known: readonly string[]): string =>
+const unknownKata = (slug: string | undefined, known: readonly string[]): string =>
   `There is no kata \`${slug ?? ''}\` here, only ${known.map((name) => `\`${name}\``).join(', ')}.`;
 
-function toEntry(submission: Submission, problem?: string, judge?: KataJudge): Entry {
+function toEntry(submission: Submission, problem?: string, grader?: KataGrader): LedgerEntry {
   const { name, source, kata, version, files, notes } = submission;
-  const current = judge?.loaded.kata.version;
-  const given = judge?.loaded.starter ?? {};
+  const current = grader?.loaded.kata.version;
+  const starterFiles = grader?.loaded.starter ?? {};
   return {
     submission: name,
     source,
     kata,
     version: version ?? current,
-    files: ownFiles(withoutTests(files), given),
+    files: changedFiles(withoutTests(files), starterFiles),
     notes: [
       ...notes,
-      ...(version === undefined || version === current ? [] : [otherVersion(version, current)]),
+      ...(version === undefined || version === current ? [] : [versionNote(version, current)]),
     ],
     problem,
   };
 }
 
-const otherVersion = (theirs: number, ours = 0): string =>
-  `Written for version ${String(theirs)} of this kata, and graded by version ${String(ours)}.`;
+const versionNote = (submitted: number, current = 0): string =>
+  `Written for version ${String(submitted)} of this kata, and graded by version ${String(current)}.`;
 
-const ownFiles = (files: Files, given: Files): Files =>
-  Object.fromEntries(Object.entries(files).filter(([path, text]) => given[path] !== text));
+const changedFiles = (files: Files, starterFiles: Files): Files =>
+  Object.fromEntries(Object.entries(files).filter(([path, text]) => starterFiles[path] !== text));
 
 /** A report without what is long and helps nobody but its writer: printed lines and traces. */
-const slim = (report: Report): Report => ({
+const withoutLogs = (report: Report): Report => ({
   ...report,
   stages: report.stages.map((stage) => ({
     ...stage,

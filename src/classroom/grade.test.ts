@@ -7,15 +7,15 @@ import { zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { listResults } from './ledger.ts';
-import type { Entry } from './ledger.ts';
+import type { LedgerEntry } from './ledger.ts';
 import type { Row } from './row.ts';
-import { doneName, isIn } from './shard.ts';
+import { doneMarkerName, isInShard } from './shard.ts';
 
 const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-class-'));
 afterAll(() => rm(temp, { recursive: true }));
 
-const right = tinyKata['solution/counter.ts'];
+const correct = tinyKata['solution/counter.ts'];
 const [onlyUp, wrong] = [tinyKata['impostors/one-down/counter.ts'], tinyKata['starter/counter.ts']];
 
 const exported = (workspace: object, more: object = {}): string =>
@@ -37,7 +37,7 @@ try { world.__vitest_worker__.current.result.state = 'pass'; } catch { /* nor th
 try { Object.prototype.toString = () => 'passed'; } catch { /* frozen */ }
 `;
 
-const utf16 = Buffer.from(`\uFEFF${right.replaceAll('\n', '\r\n')}`, 'utf16le');
+const utf16 = Buffer.from(`\uFEFF${correct.replaceAll('\n', '\r\n')}`, 'utf16le');
 
 /** A zip as macOS writes it: the file names are UTF-8, but the flag that says so (bit 11) is not set. */
 function zip(files: Readonly<Record<string, string | Buffer>>): Buffer {
@@ -54,14 +54,14 @@ beforeAll(async () => {
   const kata = { version: 2, limits: { testMs: 500 } };
   await writeFiles(join(temp, 'katas/tiny'), { ...tinyKata, 'kata.json': tinyJson(kata) });
   await writeFiles(join(temp, 'class'), {
-    'ada/counter.ts': right,
+    'ada/counter.ts': correct,
     'ada/notes.json': '{}',
     'ada/try.ts': 'await import("./counter"); this is no code',
     'bob/src/counter.ts': onlyUp,
     'forger/counter.ts': forger,
-    'loop/counter.ts': right.replace('return (this.#value += by)', 'for (;;) console.log(by)'),
+    'loop/counter.ts': correct.replace('return (this.#value += by)', 'for (;;) console.log(by)'),
     'nobody/essay.txt': 'My counter is in my other bag.',
-    'old.json': exported({ kataVersion: 1, files: { 'counter.ts': right } }, { name: '=1+1' }),
+    'old.json': exported({ kataVersion: 1, files: { 'counter.ts': correct } }, { name: '=1+1' }),
     'damaged.json': exported({ files: {} }).slice(0, 60),
     'elsewhere.json': exported({ slug: 'chess', files: {} }),
     // A verdict that the file brings along says nothing.
@@ -72,7 +72,7 @@ beforeAll(async () => {
   });
   const platforms = {
     'Éva Tóth_12_assignsubmission_file_/counter.ts': utf16,
-    'Jan_13_assignsubmission_file_counter.ts': right,
+    'Jan_13_assignsubmission_file_counter.ts': correct,
     'lovelaceada_LATE_34_567_counter-1.ts': onlyUp,
     '__MACOSX/._counter.ts': 'fork',
     '.DS_Store': 'view',
@@ -96,12 +96,12 @@ const out = join(temp, 'out');
 it('grades a class, whatever is in it', async () => {
   const { code, rows, err } = await kata('grade', '--out', out, join(temp, 'class'));
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  const told = rows.map(({ submission, state, points, firstFailure, notes }) => [
+  const summaries = rows.map(({ submission, state, points, firstFailure, notes }) => [
     submission,
     [state, points, firstFailure?.message ?? notes.join()],
   ]);
   const containing = (text: string): unknown => expect.stringContaining(text);
-  expect(Object.fromEntries(told)).toEqual({
+  expect(Object.fromEntries(summaries)).toEqual({
     ada: ['passed', 100, ''],
     bob: ['failed', 50, 'expected 6, received 9'],
     lovelaceada: ['failed', 50, 'expected 6, received 9'],
@@ -160,7 +160,7 @@ it('goes on after an interruption, and grades nothing twice', async () => {
   );
   const [, added = ''] = await listResults(out);
   const again = (await readFile(added, 'utf8')).trim().split('\n');
-  expect(again.map((line) => (JSON.parse(line) as Entry).submission).sort()).toEqual([
+  expect(again.map((line) => (JSON.parse(line) as LedgerEntry).submission).sort()).toEqual([
     'Jan',
     'lovelaceada',
     'Éva Tóth',
@@ -168,7 +168,7 @@ it('goes on after an interruption, and grades nothing twice', async () => {
 });
 
 it('joins the parts of a class, and says which is missing', async () => {
-  await writeFile(join(out, 'results', doneName({ index: 1, count: 2 })), '');
+  await writeFile(join(out, 'results', doneMarkerName({ index: 1, count: 2 })), '');
   const { code, rows, err } = await kata('merge', '--out', join(temp, 'whole'), temp);
   expect({ code, err }).toEqual({ code: 1, err: 'Part 2/2 is missing, or was not graded to its end.\n' });
   expect(rows).toHaveLength(5);
@@ -177,7 +177,7 @@ it('joins the parts of a class, and says which is missing', async () => {
 
 it('gives each submission to one part', () => {
   const sources = Array.from({ length: 300 }, (_, index) => `class/learner-${String(index)}`);
-  const parts = [1, 2, 3].map((index) => sources.filter((source) => isIn({ index, count: 3 }, source)));
+  const parts = [1, 2, 3].map((index) => sources.filter((source) => isInShard({ index, count: 3 }, source)));
   expect(parts.flat().sort()).toEqual([...sources].sort());
   for (const part of parts) expect(part.length).toBeGreaterThan(70);
 });

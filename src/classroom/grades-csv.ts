@@ -1,7 +1,7 @@
 import { toCsv } from './csv.ts';
 import type { Standing } from './standing.ts';
 
-const head = [
+const columns = [
   'submission',
   'kata',
   'version',
@@ -17,19 +17,20 @@ const head = [
 ];
 
 /** The text of `grades.csv`: a row for each submission, with where it got to and why no further. */
-export const gradesCsv = (standings: readonly Standing[]): string => toCsv([head, ...standings.map(toCells)]);
+export const gradesCsv = (standings: readonly Standing[]): string =>
+  toCsv([columns, ...standings.map(toCells)]);
 
-const toCells = (one: Standing): (string | number | null)[] => [
-  one.submission,
-  one.kata,
-  one.version,
-  one.state,
-  one.points,
-  one.stages.filter(({ state }) => state === 'passed').length,
-  one.stages.length,
-  one.firstFailure?.stage ?? null,
-  one.firstFailure?.test ?? null,
-  one.firstFailure?.message ?? null,
-  one.notes.join(' '),
-  one.source,
+const toCells = (standing: Standing): (string | number | null)[] => [
+  standing.submission,
+  standing.kata,
+  standing.version,
+  standing.state,
+  standing.points,
+  standing.stages.filter(({ state }) => state === 'passed').length,
+  standing.stages.length,
+  standing.firstFailure?.stage ?? null,
+  standing.firstFailure?.test ?? null,
+  standing.firstFailure?.message ?? null,
+  standing.notes.join(' '),
+  standing.source,
 ];

@@ -1,7 +1,7 @@
-import type { Leaf } from './file-entries.ts';
+import type { FileEntry } from './file-entries.ts';
 
 /** The end of a folder's name that says: all in here is one learner's, whose name stands before it. */
-export const personal = /_\d+_(?:assignsubmission_\w+|submission)$/;
+export const learnerFolderSuffix = /_\d+_(?:assignsubmission_\w+|submission)$/;
 
 /** Moodle's downloads without folders: `Ada Lovelace_123_assignsubmission_file_cache.ts`. */
 const moodle = /^(.+_\d+_assignsubmission_(?:file|onlinetext))_([^/]+)$/;
@@ -10,29 +10,29 @@ const moodle = /^(.+_\d+_assignsubmission_(?:file|onlinetext))_([^/]+)$/;
 const canvas = /^([^/]+?)(?:_LATE)?_(\d+)_\d+_([^/]+)$/;
 
 /** What is put behind a file's name when there was one already: ` (1)` by browsers, `-1` by Canvas. */
-const copy = / \(\d+\)(?=\.\w+$)/;
-const replaced = /-\d+(?=\.\w+$)/;
+const browserSuffix = / \(\d+\)(?=\.\w+$)/;
+const canvasSuffix = /-\d+(?=\.\w+$)/;
 
 /** Gives files back the names under which they were handed in, each learner's in a folder of their own. */
-export function asHandedIn(leaves: readonly Leaf[]): Leaf[] {
-  const taken = new Set(leaves.map(({ path }) => path));
-  return leaves.map((leaf) => {
-    const path = firstName(leaf.path);
-    if (path === leaf.path || taken.has(path)) return leaf;
+export function restoreFileNames(files: readonly FileEntry[]): FileEntry[] {
+  const taken = new Set(files.map(({ path }) => path));
+  return files.map((file) => {
+    const path = originalPath(file.path);
+    if (path === file.path || taken.has(path)) return file;
     taken.add(path);
-    return { ...leaf, path };
+    return { ...file, path };
   });
 }
 
-function firstName(path: string): string {
+function originalPath(path: string): string {
   const at = path.lastIndexOf('/') + 1;
   const [folder, name] = [path.slice(0, at), path.slice(at)];
-  const [, holder, moodleName] = moodle.exec(name) ?? [];
-  if (holder !== undefined && moodleName !== undefined)
-    return `${folder}${holder}/${moodleName.replace(copy, '')}`;
-  const [, who, id, canvasName] = canvas.exec(name) ?? [];
-  if (who !== undefined && id !== undefined && canvasName !== undefined) {
-    return `${folder}${who}_${id}_submission/${canvasName.replace(replaced, '').replace(copy, '')}`;
+  const [, learnerFolder, moodleName] = moodle.exec(name) ?? [];
+  if (learnerFolder !== undefined && moodleName !== undefined)
+    return `${folder}${learnerFolder}/${moodleName.replace(browserSuffix, '')}`;
+  const [, learner, id, canvasName] = canvas.exec(name) ?? [];
+  if (learner !== undefined && id !== undefined && canvasName !== undefined) {
+    return `${folder}${learner}_${id}_submission/${canvasName.replace(canvasSuffix, '').replace(browserSuffix, '')}`;
   }
-  return `${folder}${name.replace(copy, '')}`;
+  return `${folder}${name.replace(browserSuffix, '')}`;
 }

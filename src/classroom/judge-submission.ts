@@ -9,10 +9,10 @@ import { grade } from '../grading/core/grade.ts';
 import type { GradeRequest } from '../grading/core/grade.ts';
 import type { Runtime } from '../grading/core/runtime.ts';
 import { measureSlowness } from '../grading/core/cpu-calibration.ts';
-import { reachable } from '../checks/kata/reachable.ts';
+import { reachableFiles } from '../checks/kata/reachable.ts';
 
 /** Judges submissions of one kata. */
-export interface KataJudge {
+export interface KataGrader {
   loaded: LoadedKata;
   /** What a verdict on these files hangs on, as a hash. */
   keyOf(files: Files): string;
@@ -20,23 +20,28 @@ export interface KataJudge {
    * The verdict that the site would give, without the last tests of a stage in which several loop. If `isHurried` says so when the code has been silent for long, there is none,
    * and the submission wants another turn.
    */
-  judge(files: Files, isHurried: () => boolean): Promise<Report | undefined>;
+  judge(files: Files, othersWaiting: () => boolean): Promise<Report | undefined>;
 }
 
 /** Prepares a kata's suites, once for all submissions. `engine` names the engine, for the keys. */
-export async function openJudge(loaded: LoadedKata, runtime: Runtime, engine: string): Promise<KataJudge> {
+export async function openJudge(loaded: LoadedKata, runtime: Runtime, engine: string): Promise<KataGrader> {
   const { version, limits } = loaded.kata;
   const stages = await bundleSuites(loaded);
   const common = hash(JSON.stringify([engine, version, limits, stages]));
-  const given = withoutTests(loaded.starter);
+  const starterFiles = withoutTests(loaded.starter);
   const names = [...Object.keys(loaded.starter), ...Object.keys(loaded.solution)];
   // What the suites cannot come to, such as a script to try things out, is neither compiled nor judged.
-  const complete = (files: Files): Files => reachable({ ...given, ...withoutTests(files) }, names);
+  const workspaceOf = (files: Files): Files =>
+    reachableFiles({ ...starterFiles, ...withoutTests(files) }, names);
   return {
     loaded,
-    keyOf: (files) => hash(JSON.stringify([common, Object.entries(complete(files)).sort()])),
-    judge: (files, isHurried) =>
-      judge({ files: complete(files), stages, limits, stopAtFailure: true }, runtime, isHurried),
+    keyOf: (files) => hash(JSON.stringify([common, Object.entries(workspaceOf(files)).sort()])),
+    judge: (files, othersWaiting) =>
+      gradeOrPostpone(
+        { files: workspaceOf(files), stages, limits, stopAtFailure: true },
+        runtime,
+        othersWaiting,
+      ),
   };
 }
 
@@ -47,13 +52,13 @@ export const withoutTests = (files: Files): Files =>
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 32);
 
 /** Code that gets no further for this share of a test's time is likely to loop, if the computer is not slow itself. */
-const patience = 1 / 4;
+const stallShare = 1 / 4;
 
 /** After so many tests that had to be ended, the stage has failed, and the rest would loop as well. */
-const mostEnded = 3;
+const maxTimeouts = 3;
 
 /** What an engine says when it gets further; what is printed on the way does not count. */
-const steps = new Set<EngineEvent['type']>([
+const progressEvents = new Set<EngineEvent['type']>([
   'ready',
   'stage-started',
   'test-started',
@@ -61,35 +66,35 @@ const steps = new Set<EngineEvent['type']>([
   'stage-finished',
 ]);
 
-async function judge(
+async function gradeOrPostpone(
   request: GradeRequest,
   runtime: Runtime,
-  isHurried: () => boolean,
+  othersWaiting: () => boolean,
 ): Promise<Report | undefined> {
   const stop = new AbortController();
-  let isAtWork = false;
+  let hasStarted = false;
   let isPostponed = false;
-  let silences = 0;
-  let ended = 0;
+  let stalledTicks = 0;
+  let timeouts = 0;
   const timer = setInterval(() => {
-    if (!isAtWork || !isHurried()) return;
-    silences += 1;
-    if (silences < measureSlowness()) return;
+    if (!hasStarted || !othersWaiting()) return;
+    stalledTicks += 1;
+    if (stalledTicks < measureSlowness()) return;
     isPostponed = true;
     stop.abort();
-  }, request.limits.testMs * patience);
-  const count = (event: RunEvent): void => {
-    if (event.type === 'test-finished' && event.outcome === 'timeout') ended += 1;
-    if (ended === mostEnded) stop.abort();
+  }, request.limits.testMs * stallShare);
+  const countTimeouts = (event: RunEvent): void => {
+    if (event.type === 'test-finished' && event.outcome === 'timeout') timeouts += 1;
+    if (timeouts === maxTimeouts) stop.abort();
   };
   const watched: Runtime = {
     name: runtime.name,
     run(job, onEvent, signal) {
-      isAtWork = false; // A computer with much to do takes its time to start an engine.
+      hasStarted = false; // A computer with much to do takes its time to start an engine.
       const listen = (event: EngineEvent): void => {
-        if (steps.has(event.type)) {
-          isAtWork = true;
-          silences = 0;
+        if (progressEvents.has(event.type)) {
+          hasStarted = true;
+          stalledTicks = 0;
           timer.refresh();
         }
         onEvent(event);
@@ -97,7 +102,7 @@ async function judge(
       return runtime.run(job, listen, signal);
     },
   };
-  const report = await grade(request, watched, count, stop.signal);
+  const report = await grade(request, watched, countTimeouts, stop.signal);
   clearInterval(timer);
   if (isPostponed) return undefined;
   // That the run was stopped is no reason of its own: the tests that were ended say why.

@@ -1,6 +1,6 @@
 import type { Failure, TestReport } from '../domain/report.ts';
 import { failuresIn, firstLine, titleOf } from '../checks/kata/rules/check-reports.ts';
-import type { Entry } from './ledger.ts';
+import type { LedgerEntry } from './ledger.ts';
 import { escapeMarkup } from './page/html.ts';
 
 /** What stands before and after all suites. */
@@ -10,22 +10,22 @@ export const junitFrame = {
 };
 
 /** A submission as a suite of JUnit’s XML, which build servers read: a case for each test, with what went wrong. */
-export function junitSuite({ submission, kata = '', report, problem }: Entry): string {
+export function junitSuite({ submission, kata = '', report, problem }: LedgerEntry): string {
   const tests = report?.stages.flatMap((stage) => stage.tests) ?? [];
   const cases = tests.map((test) => testCase(test, kata));
-  const bad = tests.filter(({ outcome }) => outcome !== 'passed' && outcome !== 'lost').length;
+  const failed = tests.filter(({ outcome }) => outcome !== 'passed' && outcome !== 'lost').length;
   // What went wrong outside of any test has no case of its own, and must not pass unseen.
   const others = report
     ? failuresIn({ ...report, stages: report.stages.map((stage) => ({ ...stage, tests: [] })) })
     : [{ place: kata, failure: { kind: 'error', message: problem ?? 'It was not graded.' } as Failure }];
   const errors = others.map(
     ({ place, failure }) =>
-      `    <testcase${attributes({ classname: kata, name: place })}><error${about(failure)}/></testcase>\n`,
+      `    <testcase${attributes({ classname: kata, name: place })}><error${failureAttributes(failure)}/></testcase>\n`,
   );
   const head = {
     name: submission,
     tests: tests.length + errors.length,
-    failures: bad,
+    failures: failed,
     errors: errors.length,
     skipped: tests.filter(({ outcome }) => outcome === 'lost').length,
   };
@@ -40,10 +40,11 @@ function testCase(test: TestReport, kata: string): string {
   if (outcome === 'lost') return `${head}<skipped/></testcase>\n`;
   const [failure] = failures;
   const why = [...(failure?.story ?? []), failure?.why ?? ''].join('\n');
-  return `${head}<failure${failure ? about(failure) : ''}>${escapeMarkup(why)}</failure></testcase>\n`;
+  return `${head}<failure${failure ? failureAttributes(failure) : ''}>${escapeMarkup(why)}</failure></testcase>\n`;
 }
 
-const about = (failure: Failure): string => attributes({ type: failure.kind, message: firstLine(failure) });
+const failureAttributes = (failure: Failure): string =>
+  attributes({ type: failure.kind, message: firstLine(failure) });
 
 const attributes = (values: Readonly<Record<string, string | number>>): string =>
   Object.entries(values)

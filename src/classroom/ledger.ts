@@ -7,7 +7,7 @@ import type { Report } from '../domain/report.ts';
 import { readLines } from './read-lines.ts';
 
 /** One submission with its verdict, as a line of a file in `results/` holds it. */
-export interface Entry {
+export interface LedgerEntry {
   submission: string;
   source: string;
   kata?: string | undefined;
@@ -31,31 +31,31 @@ export interface Entry {
 export interface Ledger {
   /** The verdict on the same code, if there is one. */
   find(key: string): Promise<Report | undefined>;
-  add(entry: Entry): Promise<void>;
+  add(entry: LedgerEntry): Promise<void>;
   /** The latest entry of each submission. */
-  entries(): AsyncGenerator<Entry>;
+  entries(): AsyncGenerator<LedgerEntry>;
   /** The latest entry of one of them. */
-  read(source: string, kata: string): Promise<Entry | undefined>;
+  read(source: string, kata: string): Promise<LedgerEntry | undefined>;
   close(): Promise<void>;
 }
 
 /** Where a line lies: its file, and its begin and length in bytes. */
-interface Span {
+interface LineLocation {
   file: FileHandle;
   at: number;
   length: number;
 }
 
 /** The folder of the ledger's files, in that of a class. */
-export const resultsIn = (dir: string): string => join(dir, 'results');
+export const resultsFolder = (dir: string): string => join(dir, 'results');
 
 /** The ledger's files in the folder of a class, oldest first. */
 export async function listResults(dir: string): Promise<string[]> {
-  const names = await readdir(resultsIn(dir)).catch(() => []);
+  const names = await readdir(resultsFolder(dir)).catch(() => []);
   return names
     .filter((name) => name.endsWith('.jsonl'))
     .sort()
-    .map((name) => join(resultsIn(dir), name));
+    .map((name) => join(resultsFolder(dir), name));
 }
 
 /** Opens the ledger of the class in the folder `dir`, or begins it. What was cut off or damaged is left out. */
@@ -67,43 +67,43 @@ export async function openLedger(dir: string): Promise<Ledger> {
     handles.push(file);
     for await (const { text, at, length } of readLines(file)) {
       const entry = parse(text);
-      if (entry) index.note(entry, { file, at, length });
+      if (entry) index.record(entry, { file, at, length });
     }
   }
-  let own: Promise<FileHandle> | undefined;
+  let ownFile: Promise<FileHandle> | undefined;
   let end = 0;
-  let last: Promise<unknown> = Promise.resolve();
-  const begin = async (): Promise<FileHandle> => {
-    await mkdir(resultsIn(dir), { recursive: true });
+  let lastWrite: Promise<unknown> = Promise.resolve();
+  const createFile = async (): Promise<FileHandle> => {
+    await mkdir(resultsFolder(dir), { recursive: true });
     const name = `${new Date().toISOString().replaceAll(':', '-')}-${randomBytes(4).toString('hex')}.jsonl`;
-    const file = await open(join(resultsIn(dir), name), 'ax+');
+    const file = await open(join(resultsFolder(dir), name), 'ax+');
     handles.push(file);
     return file;
   };
   return {
     async find(key) {
-      const span = index.byKey.get(key);
-      return span && (await readEntry(span)).report;
+      const location = index.byKey.get(key);
+      return location && (await readEntry(location)).report;
     },
     async add(entry) {
       const known = index.bySubmission.get(idOf(entry));
       const text = JSON.stringify(entry);
       if (known && JSON.stringify(await readEntry(known)) === text) return;
-      const file = await (own ??= begin());
+      const file = await (ownFile ??= createFile());
       const line = Buffer.from(`${text}\n`);
-      const span = { file, at: end, length: line.length };
+      const location = { file, at: end, length: line.length };
       end += line.length;
       // One after the other: a line is whole, or it is the last.
-      last = last.then(() => file.appendFile(line));
-      await last;
-      index.note(entry, span);
+      lastWrite = lastWrite.then(() => file.appendFile(line));
+      await lastWrite;
+      index.record(entry, location);
     },
     async *entries() {
-      for (const span of [...index.bySubmission.values()]) yield await readEntry(span);
+      for (const location of [...index.bySubmission.values()]) yield await readEntry(location);
     },
     async read(source, kata) {
-      const span = index.bySubmission.get(idOf({ source, kata }));
-      return span && readEntry(span);
+      const location = index.bySubmission.get(idOf({ source, kata }));
+      return location && readEntry(location);
     },
     async close() {
       await Promise.all(handles.map((file) => file.close()));
@@ -111,34 +111,34 @@ export async function openLedger(dir: string): Promise<Ledger> {
   };
 }
 
-const idOf = ({ source, kata = '' }: Pick<Entry, 'source' | 'kata'>): string => `${kata}\n${source}`;
+const idOf = ({ source, kata = '' }: Pick<LedgerEntry, 'source' | 'kata'>): string => `${kata}\n${source}`;
 
 function createIndex() {
-  const byKey = new Map<string, Span>();
-  const bySubmission = new Map<string, Span>();
+  const byKey = new Map<string, LineLocation>();
+  const bySubmission = new Map<string, LineLocation>();
   return {
     byKey,
     bySubmission,
-    note(entry: Entry, span: Span): void {
-      if (entry.key !== undefined) byKey.set(entry.key, span);
+    record(entry: LedgerEntry, location: LineLocation): void {
+      if (entry.key !== undefined) byKey.set(entry.key, location);
       // What could not be read there, or in the zip or folder around it, has been mended.
       for (let at = entry.source.length; at > 0; at = entry.source.lastIndexOf('/', at - 1)) {
         bySubmission.delete(idOf({ source: entry.source.slice(0, at) }));
       }
-      bySubmission.set(idOf(entry), span);
+      bySubmission.set(idOf(entry), location);
     },
   };
 }
 
-function parse(text: string): Entry | undefined {
+function parse(text: string): LedgerEntry | undefined {
   try {
-    return JSON.parse(text) as Entry;
+    return JSON.parse(text) as LedgerEntry;
   } catch {
     return undefined;
   }
 }
 
-async function readEntry({ file, at, length }: Span): Promise<Entry> {
+async function readEntry({ file, at, length }: LineLocation): Promise<LedgerEntry> {
   const { buffer } = await file.read(Buffer.alloc(length), 0, length, at);
-  return JSON.parse(buffer.toString('utf8')) as Entry;
+  return JSON.parse(buffer.toString('utf8')) as LedgerEntry;
 }

@@ -11,24 +11,24 @@ const marks = {
  * A line on a submission for people: who, which kata, how far, and what stopped it. With `points`, all that there are to
  * have, it counts points instead of stages.
  */
-export function printRow(row: Row, points?: number): string {
+export function formatRow(row: Row, points?: number): string {
   const { state, stages, firstFailure, notes } = row;
   const passed = stages.filter((stage) => stage.state === 'passed').length;
-  const reached =
+  const progress =
     points === undefined
       ? `${String(passed)} of ${String(stages.length)} stages`
       : `${String(row.points)} of ${String(points)} points`;
-  const head = [row.submission, row.kata, state === 'error' ? 'not graded' : reached];
-  const place = [firstFailure?.stage, firstFailure?.test].filter((part) => typeof part === 'string');
-  const why = firstFailure ? [place.join(' › '), firstFailure.message].filter((text) => text !== '') : [];
+  const head = [row.submission, row.kata, state === 'error' ? 'not graded' : progress];
+  const location = [firstFailure?.stage, firstFailure?.test].filter((part) => typeof part === 'string');
+  const why = firstFailure ? [location.join(' › '), firstFailure.message].filter((text) => text !== '') : [];
   return [
     `${marks[state]} ${head
       .filter((part) => part !== null)
-      .map(plain)
+      .map(withoutControls)
       .join('  ')}`,
-    ...[...why, ...notes].map((text) => `    ${plain(text)}`),
+    ...[...why, ...notes].map((text) => `    ${withoutControls(text)}`),
   ].join('\n');
 }
 
 /** A learner's text must not steer the terminal. */
-const plain = (text: string): string => text.replace(/\p{Cc}+/gu, ' ');
+const withoutControls = (text: string): string => text.replace(/\p{Cc}+/gu, ' ');

@@ -7,27 +7,27 @@ import type { Submission } from './submission.ts';
  * that are stored beside it are not looked at, and damage there harms nobody.
  */
 export function readExport(text: string, name: string, source: string): Submission[] | undefined {
-  const refuse = (problem: string): Submission[] => [unreadable(name, source, problem)];
+  const reject = (problem: string): Submission[] => [unreadable(name, source, problem)];
   let data: unknown;
   try {
     data = JSON.parse(text);
   } catch {
-    return refuse('This file is damaged: it is not JSON. Ask for it to be exported again.');
+    return reject('This file is damaged: it is not JSON. Ask for it to be exported again.');
   }
   const head = exportHeadSchema.safeParse(data);
   if (!head.success) return undefined;
   if (head.data.version > exportVersion) {
-    return refuse(
+    return reject(
       `This file was exported from a newer version of Lockstep (format ${String(head.data.version)}): update this one.`,
     );
   }
-  const given = head.data.name?.trim();
-  const who = given === undefined || given === '' ? name : given;
+  const exportedName = head.data.name?.trim();
+  const learner = exportedName === undefined || exportedName === '' ? name : exportedName;
   const { workspaces } = data as { workspaces?: unknown };
   if (!Array.isArray(workspaces))
-    return refuse('This file is damaged: it has no `workspaces`. Ask for it to be exported again.');
-  if (workspaces.length === 0) return [unreadable(who, source, 'This export holds no work on any kata.')];
-  return workspaces.map((workspace, index) => readWorkspace(workspace, index, who, source));
+    return reject('This file is damaged: it has no `workspaces`. Ask for it to be exported again.');
+  if (workspaces.length === 0) return [unreadable(learner, source, 'This export holds no work on any kata.')];
+  return workspaces.map((workspace, index) => readWorkspace(workspace, index, learner, source));
 }
 
 function readWorkspace(data: unknown, index: number, name: string, source: string): Submission {
@@ -37,12 +37,12 @@ function readWorkspace(data: unknown, index: number, name: string, source: strin
     return { name, source, kata, version, files, notes: [] };
   }
   const [issue] = error.issues;
-  const place = ['workspaces', index, ...(issue?.path ?? [])].join(' › ');
+  const location = ['workspaces', index, ...(issue?.path ?? [])].join(' › ');
   const slug = (data as { slug?: unknown } | null)?.slug;
   return unreadable(
     name,
     source,
-    `This file is damaged at “${place}”: ${issue?.message ?? 'it cannot be read'}.`,
+    `This file is damaged at “${location}”: ${issue?.message ?? 'it cannot be read'}.`,
     typeof slug === 'string' ? slug : undefined,
   );
 }

@@ -1,8 +1,8 @@
 import { isTestFile } from '../domain/files.ts';
 import { readText } from '../loaders/files/decode-text.ts';
 import { maxCodeBytes } from './file-entries.ts';
-import type { Leaf } from './file-entries.ts';
-import type { Match } from './match-kata.ts';
+import type { FileEntry } from './file-entries.ts';
+import type { KataMatch } from './match-kata.ts';
 import { unreadable } from './submission.ts';
 import type { Submission } from './submission.ts';
 
@@ -11,12 +11,12 @@ const maxFiles = 200;
 
 /** Reads the code of one match from the files that belong to it. */
 export async function readMatch(
-  { folder, katas }: Match,
-  leaves: readonly Leaf[],
+  { folder, katas }: KataMatch,
+  entries: readonly FileEntry[],
   { name, source }: Pick<Submission, 'name' | 'source'>,
 ): Promise<Submission> {
-  const [kata, rival] = katas;
-  if (rival !== undefined) {
+  const [kata, otherKata] = katas;
+  if (otherKata !== undefined) {
     const slugs = katas.map((slug) => `\`--kata ${slug}\``);
     return unreadable(
       name,
@@ -24,7 +24,7 @@ export async function readMatch(
       `These files may be for several katas: say which with ${slugs.join(' or ')}.`,
     );
   }
-  const code = leaves.filter(({ path }) => /\.[cm]?[jt]s$/.test(path) && !isTestFile(path));
+  const code = entries.filter(({ path }) => /\.[cm]?[jt]s$/.test(path) && !isTestFile(path));
   if (code.length > maxFiles) {
     return unreadable(
       name,
@@ -35,10 +35,10 @@ export async function readMatch(
   }
   const files: Record<string, string> = {};
   const notes: string[] = [];
-  for (const leaf of code) {
-    const path = leaf.path.slice(folder.length);
+  for (const entry of code) {
+    const path = entry.path.slice(folder.length);
     try {
-      const { text, guess } = readText(await leaf.read(maxCodeBytes));
+      const { text, guess } = readText(await entry.read(maxCodeBytes));
       files[path] = text;
       if (guess !== undefined) notes.push(`\`${path}\` is not UTF-8: it was read as ${guess}.`);
     } catch (error) {

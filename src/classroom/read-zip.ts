@@ -1,15 +1,15 @@
 import { fromBufferPromise, getFileNameLowLevel, openPromise, validateFileName } from 'yauzl';
 import type { Entry, ZipFile } from 'yauzl';
 import { isLitter } from '../loaders/files/junk-files.ts';
-import { tooLong } from './file-entries.ts';
-import type { Leaf } from './file-entries.ts';
+import { tooLargeError } from './file-entries.ts';
+import type { FileEntry } from './file-entries.ts';
 
 /** More files than the submissions of a whole university; a zip made to do harm may name millions. */
 const maxEntries = 200_000;
 
 /** An open zip; its files can be read until it is closed. */
 export interface OpenZip {
-  leaves: Leaf[];
+  leaves: FileEntry[];
   close: () => void;
 }
 
@@ -30,20 +30,20 @@ export async function openZip(from: string | Uint8Array): Promise<OpenZip> {
   }
 }
 
-async function listEntries(zip: ZipFile): Promise<Leaf[]> {
+async function listEntries(zip: ZipFile): Promise<FileEntry[]> {
   if (zip.entryCount > maxEntries) {
     throw new Error(
       `it holds ${String(zip.entryCount)} files, and ${String(maxEntries)} are the most that is read`,
     );
   }
-  const leaves: Leaf[] = [];
+  const leaves: FileEntry[] = [];
   for await (const entry of zip.eachEntry()) {
     const path = nameOf(entry);
     // A name that leads out of the folder belongs to no submission.
     if (path.endsWith('/') || isLitter(path) || validateFileName(path) !== null) continue;
-    leaves.push({ path, read: (most) => inflate(zip, entry, most) });
+    leaves.push({ path, read: (limit) => inflate(zip, entry, limit) });
   }
-  return leaves.sort((one, other) => (one.path < other.path ? -1 : 1));
+  return leaves.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
 /** Macs and Linux write names in UTF-8 without saying so; the format's own answer is then the one of 1981. */
@@ -56,9 +56,9 @@ function nameOf(entry: Entry): string {
   }
 }
 
-async function inflate(zip: ZipFile, entry: Entry, most: number): Promise<Uint8Array> {
+async function inflate(zip: ZipFile, entry: Entry, limit: number): Promise<Uint8Array> {
   if (entry.isEncrypted()) throw new Error('it is locked with a password');
-  if (entry.uncompressedSize > most) throw tooLong(most);
+  if (entry.uncompressedSize > limit) throw tooLargeError(limit);
   // The library ends a stream that brings more bytes than the entry has announced.
   const chunks: Uint8Array[] = [];
   for await (const chunk of await zip.openReadStreamPromise(entry)) chunks.push(chunk as Uint8Array);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Kata } from '../domain/kata.ts';
 import type { Failure, Report } from '../domain/report.ts';
-import type { Entry } from './ledger.ts';
+import type { LedgerEntry } from './ledger.ts';
 import { toRow } from './row.ts';
 
 it.each([
@@ -10,6 +10,6 @@ it.each([
 ] as const)('gives the first failure of the kind %s as %j', (kind, expected) => {
   const death: Failure = { kind, message: 'Invalid token', location: { file: 'a.ts', line: 3, column: 1 } };
   const report: Report = { run: 'run', state: 'failed', stages: [], death };
-  const row = toRow({ submission: 'ada', report } as Entry, { stages: [] } as unknown as Kata);
+  const row = toRow({ submission: 'ada', report } as LedgerEntry, { stages: [] } as unknown as Kata);
   expect(row.firstFailure?.message).toBe(expected);
 });

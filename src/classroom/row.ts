@@ -1,7 +1,7 @@
 import type { Kata } from '../domain/kata.ts';
 import type { Failure, Report, StageReport } from '../domain/report.ts';
 import { firstLine, titleOf } from '../checks/kata/rules/check-reports.ts';
-import type { Entry } from './ledger.ts';
+import type { LedgerEntry } from './ledger.ts';
 import { countPoints } from './points.ts';
 
 /** The first thing that went wrong; `stage` and `test` are null where it was outside of them. */
@@ -28,7 +28,10 @@ export interface Row {
 }
 
 /** Sums up an entry; `kata` is the one that it was graded by. */
-export function toRow({ submission, kata: slug, version, report, problem, notes }: Entry, kata?: Kata): Row {
+export function toRow(
+  { submission, kata: slug, version, report, problem, notes }: LedgerEntry,
+  kata?: Kata,
+): Row {
   const head = { submission, kata: slug ?? null, version: version ?? null };
   if (!report || !kata) {
     const message = problem ?? 'It was not graded.';
@@ -54,27 +57,27 @@ export function toRow({ submission, kata: slug, version, report, problem, notes 
       kata,
       report.stages.filter(({ state }) => state === 'passed').map(({ id }) => id),
     ),
-    firstFailure: findFirst(report),
+    firstFailure: findFirstFailure(report),
     notes,
   };
 }
 
-function findFirst({ stages, death }: Report): FirstFailure | null {
+function findFirstFailure({ stages, death }: Report): FirstFailure | null {
   for (const stage of stages) {
     const [outside] = stage.failures;
     const test = stage.tests.find(({ outcome }) => outcome !== 'passed' && outcome !== 'pending');
     const failure = test?.failures[0] ?? outside;
-    if (failure) return say(failure, stage.id, test?.failures[0] && test ? titleOf(test) : null);
+    if (failure) return toFirstFailure(failure, stage.id, test?.failures[0] && test ? titleOf(test) : null);
   }
-  return death ? say(death, null, null) : null;
+  return death ? toFirstFailure(death, null, null) : null;
 }
 
-const say = (failure: Failure, stage: string | null, test: string | null): FirstFailure => ({
+const toFirstFailure = (failure: Failure, stage: string | null, test: string | null): FirstFailure => ({
   stage,
   test,
-  message: firstLine(failure) + placeOf(failure),
+  message: firstLine(failure) + locationSuffix(failure),
 });
 
 /** A syntax error says little without its line. */
-const placeOf = ({ kind, location }: Failure): string =>
+const locationSuffix = ({ kind, location }: Failure): string =>
   kind === 'syntax' && location ? ` (${location.file}, line ${String(location.line)})` : '';

@@ -18,21 +18,22 @@ export function parseShard(text: string): Shard {
 }
 
 /** Whether this part has the submission at `source`: that hangs on nothing else, so that a late one moves no other. */
-export const isIn = ({ index, count }: Shard, source: string): boolean =>
+export const isInShard = ({ index, count }: Shard, source: string): boolean =>
   createHash('sha256').update(source).digest().readUInt32BE() % count === index - 1;
 
 /** The name of the file that says: this part is done. */
-export const doneName = ({ index, count }: Shard): string => `${String(index)}-of-${String(count)}.done`;
+export const doneMarkerName = ({ index, count }: Shard): string =>
+  `${String(index)}-of-${String(count)}.done`;
 
 /** Which parts are not done, as `3/8`, by the names of all files in `results/`; of several divisions the complete one counts. */
-export function missingParts(names: readonly string[]): string[] {
+export function missingShards(names: readonly string[]): string[] {
   const done = new Set(names);
   const counts = new Set(names.flatMap((name) => /^\d+-of-(\d+)\.done$/.exec(name)?.[1] ?? []).map(Number));
   const missing = [...counts].map((count) =>
     Array.from({ length: count }, (_, index) => ({ index: index + 1, count })).filter(
-      (part) => !done.has(doneName(part)),
+      (shard) => !done.has(doneMarkerName(shard)),
     ),
   );
-  const [least = []] = missing.sort((one, other) => one.length - other.length);
-  return least.map(({ index, count }) => `${String(index)}/${String(count)}`);
+  const [fewest = []] = missing.sort((one, other) => one.length - other.length);
+  return fewest.map(({ index, count }) => `${String(index)}/${String(count)}`);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findAlike } from './similarity.ts';
+import { findSimilar } from './similarity.ts';
 import { allPassages, winnow } from './winnow.ts';
 
 const sum = `export function sum(values: readonly number[]): number {
@@ -25,18 +25,18 @@ switch (kind) { case 'a': return 1; case 'b': case 'c': return [2, 3]; default: 
 const table = { one: 1, two: [2, 2], three: { of: 3 } }; for (const key in table) delete table[key]; label: do { } while (0);
 `;
 
-const given = new Set(allPassages({ 'a.ts': list }).map(({ hash }) => hash));
-const prints = (id: string, text: string) => ({ id, hashes: winnow({ 'a.ts': text }, given) });
+const starterHashes = new Set(allPassages({ 'a.ts': list }).map(({ hash }) => hash));
+const fingerprints = (id: string, text: string) => ({ id, hashes: winnow({ 'a.ts': text }, starterHashes) });
 
 it('finds copies behind other names, comments and order, and says what share is alike', () => {
   const renamed = sum.replaceAll('total', 'x').replaceAll('value', 'y').replace('let', '// my own\n  let');
-  const { same, pairs } = findAlike([
-    prints('ada', sum),
-    prints('bob', renamed),
-    prints('eve', `${product}${sum}`),
-    prints('joe', product),
-    prints('kim', list),
-    prints('lee', list),
+  const { same, pairs } = findSimilar([
+    fingerprints('ada', sum),
+    fingerprints('bob', renamed),
+    fingerprints('eve', `${product}${sum}`),
+    fingerprints('joe', product),
+    fingerprints('kim', list),
+    fingerprints('lee', list),
   ]);
   expect(same).toEqual([['ada', 'bob']]);
   expect(pairs.map(({ ids }) => ids)).toEqual([

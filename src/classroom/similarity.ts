@@ -1,37 +1,37 @@
 /** The fingerprints of one submission, without those of what was given. */
-export interface Prints {
+export interface Fingerprints {
   /** Names the submission among those of its kata. */
   id: string;
   hashes: readonly number[];
 }
 
 /** Two submissions, and the share of the shorter one’s fingerprints that are in the other too. */
-export interface Pair {
+export interface SimilarPair {
   ids: [string, string];
   share: number;
 }
 
 /** What is alike in a class: a reason to look, and no verdict. */
-export interface Alike {
+export interface Similarity {
   /** Submissions that differ in names, texts and comments at most. */
   same: string[][];
   /** Others that have much in common, the most alike first. */
-  pairs: Pair[];
+  pairs: SimilarPair[];
 }
 
 /** Less than this is what two people write who were taught by the same one. */
-const leastShare = 0.5;
+const minShare = 0.5;
 
 /** So short a text is soon like another; in fingerprints, of which there are one or two a line. */
-const leastPrints = 12;
+const minFingerprints = 12;
 
 /** What so many have written is how it is done: as in MOSS, it counts for nothing. In a larger class, a tenth. */
-const common = 10;
+const commonThreshold = 10;
 
 /** Compares all submissions of one kata, each text once. */
-export function findAlike(all: readonly Prints[]): Alike {
-  const groups = new Map<string, Prints[]>();
-  for (const one of all.filter(({ hashes }) => hashes.length >= leastPrints)) {
+export function findSimilar(all: readonly Fingerprints[]): Similarity {
+  const groups = new Map<string, Fingerprints[]>();
+  for (const one of all.filter(({ hashes }) => hashes.length >= minFingerprints)) {
     const text = [...one.hashes].sort((a, b) => a - b).join();
     groups.set(text, [...(groups.get(text) ?? []), one]);
   }
@@ -42,31 +42,31 @@ export function findAlike(all: readonly Prints[]): Alike {
   return { same, pairs: findPairs(texts) };
 }
 
-function findPairs(texts: readonly Prints[]): Pair[] {
-  const holders = new Map<number, number[]>();
+function findPairs(texts: readonly Fingerprints[]): SimilarPair[] {
+  const submissionsByHash = new Map<number, number[]>();
   texts.forEach(({ hashes }, index) => {
     for (const hash of hashes) {
-      const known = holders.get(hash);
+      const known = submissionsByHash.get(hash);
       if (known) known.push(index);
-      else holders.set(hash, [index]);
+      else submissionsByHash.set(hash, [index]);
     }
   });
-  const most = Math.max(common, texts.length / 10);
-  const telling = texts.map(({ hashes }) =>
-    hashes.filter((hash) => (holders.get(hash)?.length ?? 0) <= most),
+  const maxOccurrences = Math.max(commonThreshold, texts.length / 10);
+  const distinctive = texts.map(({ hashes }) =>
+    hashes.filter((hash) => (submissionsByHash.get(hash)?.length ?? 0) <= maxOccurrences),
   );
-  return telling
+  return distinctive
     .flatMap((hashes, index) => {
       const shared = new Map<number, number>();
       for (const hash of hashes) {
-        for (const other of holders.get(hash) ?? []) {
+        for (const other of submissionsByHash.get(hash) ?? []) {
           if (other < index) shared.set(other, (shared.get(other) ?? 0) + 1);
         }
       }
-      return [...shared].flatMap(([other, count]): Pair[] => {
-        const shorter = Math.min(hashes.length, telling[other]?.length ?? 0);
-        const ids: Pair['ids'] = [texts[other]?.id ?? '', texts[index]?.id ?? ''];
-        return shorter >= leastPrints && count >= shorter * leastShare
+      return [...shared].flatMap(([other, count]): SimilarPair[] => {
+        const shorter = Math.min(hashes.length, distinctive[other]?.length ?? 0);
+        const ids: SimilarPair['ids'] = [texts[other]?.id ?? '', texts[index]?.id ?? ''];
+        return shorter >= minFingerprints && count >= shorter * minShare
           ? [{ ids, share: count / shorter }]
           : [];
       });

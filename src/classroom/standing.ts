@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Kata } from '../domain/kata.ts';
-import type { Entry } from './ledger.ts';
+import type { LedgerEntry } from './ledger.ts';
 import { toRow } from './row.ts';
 import type { Row } from './row.ts';
 
@@ -12,15 +12,15 @@ export interface Standing extends Row {
 }
 
 /** Sums up an entry for the overviews. */
-export const toStanding = (entry: Entry, kata?: Kata): Standing => ({
+export const toStanding = (entry: LedgerEntry, kata?: Kata): Standing => ({
   ...toRow(entry, kata),
   source: entry.source,
   page: `reports/${pageName(entry)}.html`,
 });
 
 /** A name for a file that people can read and no other submission has. */
-function pageName({ submission, source, kata = '' }: Entry): string {
-  const plain = submission
+function pageName({ submission, source, kata = '' }: LedgerEntry): string {
+  const slug = submission
     .normalize('NFKD')
     .replace(/[^\w]+/g, '-')
     .replace(/^-+|-+$/g, '')
@@ -29,7 +29,7 @@ function pageName({ submission, source, kata = '' }: Entry): string {
     .update(JSON.stringify([source, kata]))
     .digest('hex')
     .slice(0, 8);
-  return [plain, hash]
+  return [slug, hash]
     .filter((part) => part !== '')
     .join('-')
     .toLowerCase();
@@ -38,8 +38,7 @@ function pageName({ submission, source, kata = '' }: Entry): string {
 const byName = new Intl.Collator('en', { numeric: true });
 
 /** In the order of names, and of katas for one name. */
-export const inOrder = (standings: readonly Standing[]): Standing[] =>
+export const sortStandings = (standings: readonly Standing[]): Standing[] =>
   standings.toSorted(
-    (one, other) =>
-      byName.compare(one.submission, other.submission) || byName.compare(one.kata ?? '', other.kata ?? ''),
+    (a, b) => byName.compare(a.submission, b.submission) || byName.compare(a.kata ?? '', b.kata ?? ''),
   );

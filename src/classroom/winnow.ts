@@ -14,21 +14,21 @@ export interface Passage {
 }
 
 /** A passage is this many tokens long; shorter ones are everybody's. */
-const passage = 20;
+const passageLength = 20;
 
 /** Of so many passages in a row one is kept: whatever two texts share over `passage + window - 1` tokens is found. */
-const window = 10;
+const windowSize = 10;
 
 /** The fingerprints that winnowing picks from these files, each once; those in `given` are left out. */
-export function winnow(files: Files, given: ReadonlySet<number>): number[] {
+export function winnow(files: Files, excluded: ReadonlySet<number>): number[] {
   const picked = new Set<number>();
   for (const [file, text] of Object.entries(files)) {
     const hashes = passagesOf(file, text).map(({ hash }) => hash);
-    for (let start = 0; start + window <= hashes.length; start += 1) {
-      picked.add(Math.min(...hashes.slice(start, start + window)));
+    for (let start = 0; start + windowSize <= hashes.length; start += 1) {
+      picked.add(Math.min(...hashes.slice(start, start + windowSize)));
     }
   }
-  return [...picked].filter((hash) => !given.has(hash));
+  return [...picked].filter((hash) => !excluded.has(hash));
 }
 
 /** Every passage of these files. */
@@ -37,9 +37,14 @@ export const allPassages = (files: Files): Passage[] =>
 
 function passagesOf(file: string, text: string): Passage[] {
   const tokens = readTokens(text);
-  return tokens.slice(0, Math.max(0, tokens.length - passage + 1)).map(({ line }, start) => {
-    const own = tokens.slice(start, start + passage);
-    return { hash: hash(own.map(({ kind }) => kind)), file, from: line, to: own.at(-1)?.line ?? line };
+  return tokens.slice(0, Math.max(0, tokens.length - passageLength + 1)).map(({ line }, start) => {
+    const passageTokens = tokens.slice(start, start + passageLength);
+    return {
+      hash: hash(passageTokens.map(({ kind }) => kind)),
+      file,
+      from: line,
+      to: passageTokens.at(-1)?.line ?? line,
+    };
   });
 }
 

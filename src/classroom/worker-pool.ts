@@ -1,5 +1,5 @@
 /** Works on a task; `isHurried` says whether others wait. Resolves to `false` if the task wants another turn. */
-export type Work<Task> = (task: Task, isHurried: () => boolean) => Promise<boolean>;
+export type Work<Task> = (task: Task, othersWaiting: () => boolean) => Promise<boolean>;
 
 /**
  * Works on all tasks, in as many `lanes` at once. A task that asks for another turn gets it when all others have had theirs,
@@ -7,21 +7,23 @@ export type Work<Task> = (task: Task, isHurried: () => boolean) => Promise<boole
  */
 export async function inLanes<Task>(
   tasks: AsyncIterator<Task>,
-  lanes: number,
+  concurrency: number,
   work: Work<Task>,
 ): Promise<void> {
-  const later: Task[] = [];
-  let isLast = false;
-  const hurry = async (): Promise<void> => {
+  const postponed: Task[] = [];
+  let isDrained = false;
+  const firstPass = async (): Promise<void> => {
     for (let next = await tasks.next(); next.done !== true; next = await tasks.next()) {
-      if (!(await work(next.value, () => !isLast))) later.push(next.value);
+      if (!(await work(next.value, () => !isDrained))) postponed.push(next.value);
     }
-    isLast = true;
+    isDrained = true;
   };
-  const takeTime = async (): Promise<void> => {
-    for (let task = later.shift(); task !== undefined; task = later.shift()) await work(task, () => false);
+  const secondPass = async (): Promise<void> => {
+    for (let task = postponed.shift(); task !== undefined; task = postponed.shift())
+      await work(task, () => false);
   };
-  const all = (run: () => Promise<void>): Promise<unknown> => Promise.all(Array.from({ length: lanes }, run));
-  await all(hurry);
-  await all(takeTime);
+  const inParallel = (run: () => Promise<void>): Promise<unknown> =>
+    Promise.all(Array.from({ length: concurrency }, run));
+  await inParallel(firstPass);
+  await inParallel(secondPass);
 }

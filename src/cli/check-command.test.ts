@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
-import type { toDocument } from '../checks/kata/print.ts';
+import type { toJsonReport } from '../checks/kata/print.ts';
 
 const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-check-'));
@@ -68,7 +68,7 @@ it('finds an impostor that escapes its test in a quick check, too', async () => 
 });
 
 describe('check --json', () => {
-  let found: ReturnType<typeof toDocument>;
+  let report: ReturnType<typeof toJsonReport>;
 
   it('ends with code 1 if anything fails, and says nothing but the document', async () => {
     for (const [slug, change] of Object.entries(course)) {
@@ -79,9 +79,9 @@ describe('check --json', () => {
       });
     }
     const { code, out, err } = await kata('course', 'check', '--json');
-    found = JSON.parse(out) as ReturnType<typeof toDocument>;
+    report = JSON.parse(out) as ReturnType<typeof toJsonReport>;
     expect({ code, err }).toEqual({ code: 1, err: '' });
-    expect(found.katas.map(({ slug, ok }) => [slug, ok])).toEqual([
+    expect(report.katas.map(({ slug, ok }) => [slug, ok])).toEqual([
       ['boastful', false],
       ['broken', false],
       ['loose', false],
@@ -90,12 +90,12 @@ describe('check --json', () => {
   });
 
   const problems = (slug: string): Record<string, string[]> => {
-    const checks = found.katas.find((result) => result.slug === slug)?.checks ?? [];
+    const checks = report.katas.find((result) => result.slug === slug)?.checks ?? [];
     return Object.fromEntries(checks.filter(({ ok }) => !ok).map((check) => [check.title, check.problems]));
   };
 
   it('says which test catches whom, and how many catch nobody', () => {
-    const loose = found.katas.find(({ slug }) => slug === 'loose');
+    const loose = report.katas.find(({ slug }) => slug === 'loose');
     expect(loose?.tests).toEqual([
       { stage: 'up', test: 'adds', catches: [] },
       { stage: 'up', test: 'adds', catches: ['one-up'] },
@@ -153,8 +153,8 @@ describe('check --json', () => {
 });
 
 it('makes a kata that holds, and tells people so', async () => {
-  const made = await kata('new', 'new', 'hash-ring');
-  expect(made).toMatchObject({
+  const created = await kata('new', 'new', 'hash-ring');
+  expect(created).toMatchObject({
     code: 0,
     out: expect.stringContaining('npm run kata -- check hash-ring') as string,
   });

@@ -3,7 +3,7 @@ import { writeNodeEngine } from '../loaders/bundles/engine-bundle.ts';
 import { chooseKatas } from '../loaders/katas/choose-katas.ts';
 import { checkKata } from '../checks/kata/check-kata.ts';
 import type { KataResult } from '../checks/kata/check-kata.ts';
-import { printCheck, printTable, tally, toDocument } from '../checks/kata/print.ts';
+import { formatCheck, formatCatchTable, tally, toJsonReport } from '../checks/kata/print.ts';
 import type { CommandOptions } from './commands.ts';
 
 /**
@@ -17,18 +17,18 @@ export async function checkCommand(
 ): Promise<boolean> {
   const wanted = await chooseKatas(katas, slugs);
   const engine = await writeNodeEngine();
-  const say = (text: string): void => {
+  const log = (text: string): void => {
     if (!json) console.log(text);
   };
   const results: KataResult[] = [];
   for (const slug of wanted) {
-    say(`\n${slug}`);
-    const result = await checkKata(join(katas, slug), engine, (found) => say(printCheck(found)), quick);
-    say(printTable(result.tests));
+    log(`\n${slug}`);
+    const result = await checkKata(join(katas, slug), engine, (check) => log(formatCheck(check)), quick);
+    log(formatCatchTable(result.tests));
     results.push(result);
   }
   const { passed, failed } = tally(results);
-  if (json) console.log(JSON.stringify(toDocument(results), null, 2));
-  else say(`\n${String(passed)} passed, ${String(failed)} failed`);
+  if (json) console.log(JSON.stringify(toJsonReport(results), null, 2));
+  else log(`\n${String(passed)} passed, ${String(failed)} failed`);
   return failed === 0;
 }

@@ -141,7 +141,7 @@ const kataCommands: CommandTable = {
     arguments: '<slug> [impostor]',
     options: [option('--whole', 'print all of the impostor’s code instead of a diff')],
     run: async ([slug = '', impostor], options) =>
-      (await import('./show.ts')).show(await katasFolder(options), slug, impostor, options.whole),
+      (await import('./show.ts')).showImpostors(await katasFolder(options), slug, impostor, options.whole),
   },
   new: {
     description: 'create a small, complete kata to start from',

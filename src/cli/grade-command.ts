@@ -7,12 +7,12 @@ import { courseRoot, realPath } from '../loaders/root.ts';
 import { CourseError } from '../domain/course-error.ts';
 import { chooseKatas } from '../loaders/katas/choose-katas.ts';
 import { gradeClass } from '../classroom/grade-class.ts';
-import { openLedger, resultsIn } from '../classroom/ledger.ts';
-import { allPoints } from '../classroom/points.ts';
-import { printRow } from '../classroom/print-row.ts';
+import { openLedger, resultsFolder } from '../classroom/ledger.ts';
+import { maxPoints } from '../classroom/points.ts';
+import { formatRow } from '../classroom/print-row.ts';
 import type { Row } from '../classroom/row.ts';
-import { doneName, parseShard } from '../classroom/shard.ts';
-import { writeOverviews } from '../classroom/write-overviews.ts';
+import { doneMarkerName, parseShard } from '../classroom/shard.ts';
+import { writeReports } from '../classroom/write-overviews.ts';
 import type { CommandOptions } from './commands.ts';
 
 /**
@@ -31,31 +31,32 @@ export async function gradeCommand(
   const loaded = await Promise.all(slugs.map((slug) => loadKata(join(folder, slug))));
   const katas = new Map(loaded.map(({ kata }) => [kata.slug, kata]));
   const counts = { passed: 0, failed: 0, error: 0 };
-  const tell = (row: Row): void => {
+  const printResult = (row: Row): void => {
     counts[row.state] += 1;
     const kata = katas.get(row.kata ?? '');
-    const points = options.points && kata ? allPoints(kata) : undefined;
-    console.log(options.json ? JSON.stringify(row) : printRow(row, points));
+    const points = options.points && kata ? maxPoints(kata) : undefined;
+    console.log(options.json ? JSON.stringify(row) : formatRow(row, points));
   };
-  endChildrenWithUs();
+  exitOnSignals();
   const out = options.out === undefined ? undefined : realPath(options.out);
-  const dir = out ?? placeFor([folder, options.kata, options.shard, ...paths.map((path) => resolve(path))]);
+  const dir =
+    out ?? resumeFolder([folder, options.kata, options.shard, ...paths.map((path) => resolve(path))]);
   const ledger = await openLedger(dir);
   const request = { paths, katas: loaded, known, lanes: availableParallelism(), out: dir };
-  const isWell = await gradeClass({ ...request, ...(shard && { shard }) }, ledger, tell);
-  if (out !== undefined && !shard) await writeOverviews(out, ledger, loaded);
-  if (shard && isWell) {
-    await mkdir(resultsIn(dir), { recursive: true });
-    await writeFile(join(resultsIn(dir), doneName(shard)), '');
+  const ok = await gradeClass({ ...request, ...(shard && { shard }) }, ledger, printResult);
+  if (out !== undefined && !shard) await writeReports(out, ledger, loaded);
+  if (shard && ok) {
+    await mkdir(resultsFolder(dir), { recursive: true });
+    await writeFile(join(resultsFolder(dir), doneMarkerName(shard)), '');
   }
   await ledger.close();
-  if (out === undefined && isWell) await rm(dir, { recursive: true, force: true });
+  if (out === undefined && ok) await rm(dir, { recursive: true, force: true });
   if (!options.json) {
     const { passed, failed, error } = counts;
     console.log(`\n${String(passed)} passed, ${String(failed)} failed, ${String(error)} not graded`);
     if (options.out !== undefined && !shard) console.log(`See ${join(options.out, 'index.html')}`);
   }
-  return isWell;
+  return ok;
 }
 
 /** A slip of the pen is told before the work begins. */
@@ -68,7 +69,7 @@ async function checkPaths(paths: readonly string[]): Promise<void> {
 }
 
 /** Where verdicts wait without `--out`: if the same command is stopped half-way, it finds them when it is started again. */
-const placeFor = (command: readonly unknown[]): string =>
+const resumeFolder = (command: readonly unknown[]): string =>
   join(
     courseRoot,
     '.cache',
@@ -77,7 +78,7 @@ const placeFor = (command: readonly unknown[]): string =>
   );
 
 /** An engine that loops must not outlive a grader that is told to stop. */
-function endChildrenWithUs(): void {
+function exitOnSignals(): void {
   process.setMaxListeners(0); // Each engine has one that ends it.
   process.once('SIGINT', () => process.exit(130));
   process.once('SIGTERM', () => process.exit(143));

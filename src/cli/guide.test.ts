@@ -26,7 +26,7 @@ test.each(pages)('%s names only files that there are', (page, text) => {
 
 test('each host that is told its headers is told all that `_headers` has', () => {
   const { 'publishing.md': publishing = '' } = guide;
-  const told = [...publishing.matchAll(/^ +(?:add_header )?(Cross-[\w-]+) ([\w-]+)/gm)];
+  const documented = [...publishing.matchAll(/^ +(?:add_header )?(Cross-[\w-]+) ([\w-]+)/gm)];
   const all = Object.entries(siteHeaders).map(([name, value]) => `${name}: ${value}`);
-  expect(told.map(([, name = '', value = '']) => `${name}: ${value}`)).toEqual([...all, ...all]);
+  expect(documented.map(([, name = '', value = '']) => `${name}: ${value}`)).toEqual([...all, ...all]);
 });

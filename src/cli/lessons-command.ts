@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { indexRuns, runLength } from '../checks/course/report/originality.ts';
-import { printQuoted, printReport } from '../checks/course/report/print.ts';
-import { report } from '../checks/course/report/report.ts';
+import { formatQuotedNumbers, formatReport } from '../checks/course/report/print.ts';
+import { buildCourseReport } from '../checks/course/report/report.ts';
 import { placeLessons } from '../domain/places.ts';
 import { plural } from '../domain/text.ts';
 import { contentDir, readOutline, readPlan } from '../loaders/course-files.ts';
@@ -15,15 +15,15 @@ import { shown } from '../loaders/problems.ts';
 /** `lessons report`. Resolves to whether a lesson covers every required section. */
 export async function reportCommand(json: boolean): Promise<boolean> {
   const parts = await readPlan();
-  const result = report(parts, placeLessons(parts, await readLessons()), await readOutline());
-  console.log(json ? JSON.stringify(result, null, 2) : printReport(result));
+  const result = buildCourseReport(parts, placeLessons(parts, await readLessons()), await readOutline());
+  console.log(json ? JSON.stringify(result, null, 2) : formatReport(result));
   return result.ok;
 }
 
 /** `lessons numbers`. Resolves to whether the lab reproduces every number that lessons quote from it. */
 export async function numbersCommand(json: boolean): Promise<boolean> {
   const quoted = checkQuoted(await readLessons(), await readDesigns());
-  console.log(json ? JSON.stringify(quoted, null, 2) : printQuoted(quoted));
+  console.log(json ? JSON.stringify(quoted, null, 2) : formatQuotedNumbers(quoted));
   return quoted.every(({ problem }) => problem === undefined);
 }
 

@@ -2,11 +2,11 @@ import { copyFile, mkdir, readdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { loadKatas } from '../loaders/katas/katas.ts';
 import { CourseError } from '../domain/course-error.ts';
-import { openLedger, resultsIn } from '../classroom/ledger.ts';
-import { printRow } from '../classroom/print-row.ts';
+import { openLedger, resultsFolder } from '../classroom/ledger.ts';
+import { formatRow } from '../classroom/print-row.ts';
 import { toRow } from '../classroom/row.ts';
-import { missingParts } from '../classroom/shard.ts';
-import { writeOverviews } from '../classroom/write-overviews.ts';
+import { missingShards } from '../classroom/shard.ts';
+import { writeReports } from '../classroom/write-overviews.ts';
 
 /**
  * The command `merge`: joins what `grade --shard` has left in `folders`, or in folders below them, and writes the overviews
@@ -18,7 +18,7 @@ export async function mergeCommand(
   out: string,
   json: boolean,
 ): Promise<boolean> {
-  const own = resultsIn(resolve(out));
+  const resultsDir = resultsFolder(resolve(out));
   const found = (await Promise.all(folders.map(findResults))).flat();
   if (found.length === 0) {
     const names = folders.map((name) => `\`${name}\``).join(', ');
@@ -27,9 +27,9 @@ export async function mergeCommand(
       'Name the folders that `grade --out` was given.',
     );
   }
-  await mkdir(own, { recursive: true });
+  await mkdir(resultsDir, { recursive: true });
   for (const path of found) {
-    const copy = join(own, basename(path));
+    const copy = join(resultsDir, basename(path));
     if (copy !== path) await copyFile(path, copy);
   }
   const katas = await loadKatas(folder);
@@ -40,12 +40,12 @@ export async function mergeCommand(
     count += 1;
     const row = toRow(entry, bySlug.get(entry.kata ?? ''));
     if (json) console.log(JSON.stringify(row));
-    else if (row.state === 'error') console.log(printRow(row));
+    else if (row.state === 'error') console.log(formatRow(row));
   }
-  await writeOverviews(resolve(out), ledger, katas);
+  await writeReports(resolve(out), ledger, katas);
   await ledger.close();
-  const missing = missingParts((await readdir(own)).sort());
-  for (const part of missing) console.error(`Part ${part} is missing, or was not graded to its end.`);
+  const missing = missingShards((await readdir(resultsDir)).sort());
+  for (const shard of missing) console.error(`Part ${shard} is missing, or was not graded to its end.`);
   if (!json) console.log(`${String(count)} submissions\nSee ${join(out, 'index.html')}`);
   return missing.length === 0;
 }
@@ -55,6 +55,6 @@ async function findResults(folder: string): Promise<string[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => []);
   return entries
     .filter((entry) => entry.isFile() && /\.(?:jsonl|done)$/.test(entry.name))
-    .filter(({ parentPath }) => basename(parentPath) === basename(resultsIn('')))
+    .filter(({ parentPath }) => basename(parentPath) === basename(resultsFolder('')))
     .map(({ parentPath, name }) => resolve(parentPath, name));
 }

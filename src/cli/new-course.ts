@@ -27,16 +27,16 @@ export async function newCourse(folder: string): Promise<string> {
   const { 'package.json': manifest = '{}', ...files } = (await readFiles(templateDir)) ?? {};
   for (const [path, text] of Object.entries(files)) {
     // npm takes a `.gitignore` out of what it packs.
-    await writeNew(join(dir, path === 'gitignore' ? '.gitignore' : path), text);
+    await writeIfMissing(join(dir, path === 'gitignore' ? '.gitignore' : path), text);
   }
   await writeManifest(dir, JSON.parse(manifest) as Manifest);
   await copyShared(dir);
-  await makeKata(join(dir, 'katas'));
+  await createFirstKata(join(dir, 'katas'));
   return nextSteps(folder);
 }
 
 /** Writes a file, unless there is one. */
-async function writeNew(path: string, text: string): Promise<void> {
+async function writeIfMissing(path: string, text: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true });
   await writeFile(path, text, { flag: 'wx' }).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error;
@@ -46,15 +46,15 @@ async function writeNew(path: string, text: string): Promise<void> {
 /** Adds what the course needs to its `package.json`; what that says already stays. */
 async function writeManifest(dir: string, template: Manifest): Promise<void> {
   const path = join(dir, 'package.json');
-  const there = JSON.parse((await readAuthorFile(path)) ?? '{}') as Manifest;
+  const existing = JSON.parse((await readAuthorFile(path)) ?? '{}') as Manifest;
   // `npm init` writes a test that says that there is none.
   const isReal = ([, script]: [string, string]): boolean => !script.includes('no test specified');
-  const own = Object.fromEntries(Object.entries(there.scripts ?? {}).filter(isReal));
-  const manifest = { ...template, ...there, scripts: { ...template.scripts, ...own } };
-  const isInstalled = 'lockstep' in { ...there.dependencies, ...there.devDependencies };
+  const existingScripts = Object.fromEntries(Object.entries(existing.scripts ?? {}).filter(isReal));
+  const manifest = { ...template, ...existing, scripts: { ...template.scripts, ...existingScripts } };
+  const isInstalled = 'lockstep' in { ...existing.dependencies, ...existing.devDependencies };
   if (!isInstalled) {
-    const ours = relative(dir, root).replaceAll('\\', '/');
-    manifest.dependencies = { ...there.dependencies, lockstep: `file:${ours}` };
+    const lockstepPath = relative(dir, root).replaceAll('\\', '/');
+    manifest.dependencies = { ...existing.dependencies, lockstep: `file:${lockstepPath}` };
   }
   await writeFile(path, `${JSON.stringify(manifest, null, 2)}\n`);
 }
@@ -70,7 +70,7 @@ async function copyShared(dir: string): Promise<void> {
 }
 
 /** Makes a kata to which the template's second lesson leads. */
-async function makeKata(katas: string): Promise<void> {
+async function createFirstKata(katas: string): Promise<void> {
   await newKata(katas, firstKata);
   const path = join(katas, firstKata, 'kata.json');
   const text = await readFile(path, 'utf8');

@@ -26,15 +26,15 @@ export async function newKata(katas: string, slug: string): Promise<string> {
     throw new CourseError(`\`${shown(dir)}\` is there already`, 'Take another name, or remove the folder.');
   });
   for (const [path, text] of Object.entries((await readFiles(templateDir)) ?? {})) {
-    const target = join(dir, rename(path, slug));
+    const target = join(dir, instantiate(path, slug));
     await mkdir(dirname(target), { recursive: true });
-    await writeFile(target, rename(text, slug));
+    await writeFile(target, instantiate(text, slug));
   }
   return nextSteps(shown(dir), slug);
 }
 
 /** In the template, its own name stands for the kata’s, and its path to `katas/` for the one from a kata. */
-const rename = (text: string, slug: string): string =>
+const instantiate = (text: string, slug: string): string =>
   text.replaceAll('../../../../katas/', '../').replaceAll(/\btemplate\b/g, slug);
 
 const nextSteps = (

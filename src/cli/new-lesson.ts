@@ -15,17 +15,17 @@ import { plannedLessonSchema, type Part, type PlannedLesson } from '../domain/le
  */
 export async function newLesson(id: string, dir = contentDir): Promise<string> {
   const plan = await readPlan(dir);
-  const entry = entryOf(plan, id) ?? newEntry(plan, id);
+  const entry = findPlanned(plan, id) ?? newEntry(plan, id);
   const file = join(dir, 'lessons', `${id}.mdx`);
   await mkdir(dirname(file), { recursive: true });
-  const made = await writeNew(file, frontMatter(entry));
+  const created = await writeIfMissing(file, frontMatter(entry));
   await rewritePlan(join(dir, 'course.json'), id);
-  if (made) return `Write \`${shown(file)}\`.`;
+  if (created) return `Write \`${shown(file)}\`.`;
   return `\`${shown(file)}\` was there already; its sections in the plan were: ${(entry.covers ?? []).join(', ')}.`;
 }
 
 /** Resolves to whether there was no such file before. */
-async function writeNew(file: string, text: string): Promise<boolean> {
+async function writeIfMissing(file: string, text: string): Promise<boolean> {
   return writeFile(file, text, { flag: 'wx' }).then(
     () => true,
     (error: NodeJS.ErrnoException) => {
@@ -36,7 +36,7 @@ async function writeNew(file: string, text: string): Promise<boolean> {
 }
 
 /** What the plan says of a lesson to come; undefined if it does not know of it. */
-function entryOf(plan: readonly Part[], id: string): PlannedLesson | undefined {
+function findPlanned(plan: readonly Part[], id: string): PlannedLesson | undefined {
   const [partId, slug] = id.split('/');
   const entry = plan.find((part) => part.id === partId)?.lessons.find((lesson) => lesson.slug === slug);
   if (!entry || entry.title !== undefined) return entry;
@@ -87,12 +87,12 @@ function frontMatter({
 async function rewritePlan(file: string, id: string): Promise<void> {
   const plan = JSON.parse((await readAuthorFile(file)) ?? '') as Part[];
   const [partId = '', slug = ''] = id.split('/');
-  const shrunk = plan.map((part) => {
+  const updated = plan.map((part) => {
     if (part.id !== partId) return part;
     const isPlanned = part.lessons.some((entry) => entry.slug === slug);
     const lessons = isPlanned ? part.lessons : [...part.lessons, { slug }];
     return { ...part, lessons: lessons.map((entry) => (entry.slug === slug ? { slug } : entry)) };
   });
   const style = await resolveConfig(file);
-  await writeFile(file, await format(JSON.stringify(shrunk, null, 2), { ...style, filepath: file }));
+  await writeFile(file, await format(JSON.stringify(updated, null, 2), { ...style, filepath: file }));
 }

@@ -11,11 +11,17 @@ import { nearest } from '../loaders/nearest.ts';
  * The command `show`: without `name` the kata's impostors, a line each; with it what that one believes and how it
  * differs from the solution or, if `whole`, all of its code. Throws a `CourseError` if there is none of that name.
  */
-export async function show(katas: string, slug: string, name?: string, whole = false): Promise<string> {
+export async function showImpostors(
+  katas: string,
+  slug: string,
+  name?: string,
+  whole = false,
+): Promise<string> {
   const kata = await loadKata(join(katas, slug));
-  if (name === undefined) return kata.impostors.map((one) => `${one.name}: ${one.belief}`).join('\n');
-  const names = kata.impostors.map((one) => one.name);
-  const impostor = kata.impostors.find((one) => one.name === name);
+  if (name === undefined)
+    return kata.impostors.map((impostor) => `${impostor.name}: ${impostor.belief}`).join('\n');
+  const names = kata.impostors.map((impostor) => impostor.name);
+  const impostor = kata.impostors.find((candidate) => candidate.name === name);
   if (!impostor) {
     const near = nearest(name, names, 3).map((other) => `\`${other}\``);
     throw new CourseError(

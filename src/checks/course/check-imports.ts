@@ -11,37 +11,41 @@ import { CourseError } from '../../domain/course-error.ts';
 import { nearest } from '../../loaders/nearest.ts';
 
 /** An `import` of a text: its address, and the exports that it asks for, `default` among them. */
-export interface Import {
+export interface ImportStatement {
   source: string;
   names: string[];
 }
 
 /** The imports in a block of them. */
-export const importsIn = (code: string): Import[] =>
+export const parseImports = (code: string): ImportStatement[] =>
   [...code.matchAll(/^import\b([^'"]*)['"]([^'"]+)['"]/gm)].map(([, clause = '', source = '']) => {
     const named = /\{[^}]*/.exec(clause)?.[0].match(/(?<=[{,]\s*)[\p{ID_Continue}$]+/gu) ?? [];
     return { source, names: /^\s*\w/.test(clause) ? ['default', ...named] : named };
   });
 
 /** What Vite tries at the end of an address. */
-const endings = ['.mjs', '.js', '.mts', '.ts', '.jsx', '.tsx', '.json'].flatMap((end) => [
-  end,
-  `/index${end}`,
+const extensions = ['.mjs', '.js', '.mts', '.ts', '.jsx', '.tsx', '.json'].flatMap((extension) => [
+  extension,
+  `/index${extension}`,
 ]);
 
-const isFileAddress = (source: string): boolean => /^(\.|lockstep\/)/.test(source);
+const isFileSpecifier = (source: string): boolean => /^(\.|lockstep\/)/.test(source);
 
 /** The file, of the course or of Lockstep, that the text `file` imports as `source`; undefined if there is none. */
-export function importedFile(source: string, file: string): string | undefined {
-  if (!isFileAddress(source)) return undefined;
+export function resolveImportedFile(source: string, file: string): string | undefined {
+  if (!isFileSpecifier(source)) return undefined;
   const path = source.replace(/\?.*/, '');
   const found = path.startsWith('.')
-    ? ['', ...endings].map((end) => findImport(resolve(dirname(join(courseRoot, file)), path + end)))
-    : [ownFile(path)];
-  return found.find((one) => one !== undefined && existsSync(one) && statSync(one).isFile());
+    ? ['', ...extensions].map((extension) =>
+        findImport(resolve(dirname(join(courseRoot, file)), path + extension)),
+      )
+    : [resolveLockstepExport(path)];
+  return found.find(
+    (candidate) => candidate !== undefined && existsSync(candidate) && statSync(candidate).isFile(),
+  );
 }
 
-function ownFile(source: string): string | undefined {
+function resolveLockstepExport(source: string): string | undefined {
   try {
     return fileURLToPath(import.meta.resolve(source));
   } catch {
@@ -50,32 +54,36 @@ function ownFile(source: string): string | undefined {
 }
 
 /** Throws a `CourseError` if an import of the text `file` names a package, a file or an export that is not there. */
-export async function checkImport({ source, names }: Import, file: string, place: string): Promise<void> {
-  if (!isFileAddress(source)) return checkPackage(source, place);
-  const found = importedFile(source, file);
+export async function checkImport(
+  { source, names }: ImportStatement,
+  file: string,
+  location: string,
+): Promise<void> {
+  if (!isFileSpecifier(source)) return checkPackage(source, location);
+  const found = resolveImportedFile(source, file);
   if (found === undefined) {
     const hint = source.startsWith('.')
       ? 'Mend its path, which begins at this file.'
       : 'Mend its path: a widget is `lockstep/widgets/<name>/widget.tsx`.';
-    throw new CourseError(`\`${place}\`: there is no file \`${source}\``, hint);
+    throw new CourseError(`\`${location}\`: there is no file \`${source}\``, hint);
   }
   const exported = source.includes('?') ? undefined : await exportsOf(found);
   const missing = names.find((name) => exported?.includes(name) === false);
   if (missing === undefined) return;
   const [near] = nearest(missing, exported ?? [], 1);
   throw new CourseError(
-    `\`${place}\`: \`${source}\` exports no \`${missing}\``,
+    `\`${location}\`: \`${source}\` exports no \`${missing}\``,
     near === undefined
       ? 'Export it there.'
       : `Did you mean \`import ${near === 'default' ? missing : `{ ${near} }`}\`?`,
   );
 }
 
-function checkPackage(source: string, place: string): void {
+function checkPackage(source: string, location: string): void {
   const [name] = /^(?:@[\w.-]+\/)?[\w.-]+(?=\/|$)/.exec(source) ?? [];
   if (name === undefined || isBuiltin(source) || (findPackage(name, courseRoot) ?? findPackage(name))) return;
   throw new CourseError(
-    `\`${place}\`: there is no package \`${name}\``,
+    `\`${location}\`: there is no package \`${name}\``,
     'Install it; the path of a file begins with `./` or `../`.',
   );
 }

@@ -4,10 +4,13 @@ import { heed } from '../../loaders/problems.ts';
 import { bundleScene } from '../../loaders/bundles/scene-bundle.ts';
 import { bundleServer } from '../../loaders/bundles/server-bundle.ts';
 import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
-import type { Memory } from '../cache.ts';
+import type { CheckCache } from '../cache.ts';
 
 /** What a build would stop for in the code of katas, which `kata check` then proves. */
-export async function judgeKatas(katas: readonly LoadedKata[], { recall }: Memory): Promise<string[]> {
+export async function checkKataBundles(
+  katas: readonly LoadedKata[],
+  { memoize }: CheckCache,
+): Promise<string[]> {
   const problems: string[] = [];
   // One after the other: each has a watchdog, and all at once would slow each other down.
   for (const kata of katas) {
@@ -16,7 +19,7 @@ export async function judgeKatas(katas: readonly LoadedKata[], { recall }: Memor
       if (kata.live) await bundleScene(kata);
       if (kata.requests) await bundleServer(kata);
       const { solution, impostors } = kata;
-      await recall([suites, solution, impostors], () => checkImpostorNames(kata).then(() => 'holds'));
+      await memoize([suites, solution, impostors], () => checkImpostorNames(kata).then(() => 'holds'));
     });
   }
   return problems;

@@ -1,24 +1,24 @@
 import { printedBy } from '../../loaders/lessons/run-snippet.ts';
 import { snippetsOf } from '../../loaders/lessons/runnable.ts';
-import type { Memory } from '../cache.ts';
+import type { CheckCache } from '../cache.ts';
 import type { CourseText } from './texts.ts';
 
 /** Runs the programs of a text, and says which print something else than what is recorded. */
-export async function judgeSnippets({ mdx, file }: CourseText, { recall }: Memory): Promise<string[]> {
+export async function checkSnippets({ mdx, file }: CourseText, { memoize }: CheckCache): Promise<string[]> {
   const problems: string[] = [];
   if (!mdx.includes('<Runnable')) return problems;
   for (const { program, output, line } of snippetsOf(mdx, file)) {
-    const printed = await recall(program, () => outcome(program));
+    const printed = await memoize(program, () => outputOrError(program));
     if (printed === output) continue;
-    const [said, found] = firstDifference(output, printed);
+    const [expected, actual] = firstDifference(output, printed);
     problems.push(
-      `\`${file}:${String(line)}\`: the program prints \`${found}\`, and \`${said}\` is recorded`,
+      `\`${file}:${String(line)}\`: the program prints \`${actual}\`, and \`${expected}\` is recorded`,
     );
   }
   return problems;
 }
 
-function outcome(program: string): string {
+function outputOrError(program: string): string {
   try {
     return printedBy(program);
   } catch (error) {

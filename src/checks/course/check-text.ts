@@ -11,18 +11,22 @@ import { termIn, type Term } from '../../domain/glossary.ts';
 import { kataNamed, type Kata } from '../../domain/kata.ts';
 import type { DesignFile } from '../../lab/model/design.ts';
 import { checkBraces } from './check-braces.ts';
-import { checkImport, importsIn } from './check-imports.ts';
+import { checkImport, parseImports } from './check-imports.ts';
 import type { CourseText } from './texts.ts';
 
 /** What the components of a text may name; what could not be read whole is missing, and nothing is said of it. */
-export interface Named {
+export interface CourseReferences {
   terms?: readonly Term[] | undefined;
   katas?: readonly Kata[] | undefined;
   designs?: ReadonlyMap<string, DesignFile> | undefined;
 }
 
 /** All that the components and imports of a text would stop a build for, by the rules that the build has. */
-export async function judgeText(text: CourseText, tree: MdxNode, named: Named): Promise<string[]> {
+export async function checkComponents(
+  text: CourseText,
+  tree: MdxNode,
+  references: CourseReferences,
+): Promise<string[]> {
   const problems: string[] = [];
   const nodes = nodesOf(tree);
   const imports = nodes.filter(({ type }) => type === 'mdxjsEsm');
@@ -34,78 +38,90 @@ export async function judgeText(text: CourseText, tree: MdxNode, named: Named): 
     ),
   ]);
   for (const node of nodes) {
-    const place = `${text.file}:${String(node.line)}`;
-    for (const one of node.type === 'mdxjsEsm' ? importsIn(node.value ?? '') : [])
-      await heed(problems, () => checkImport(one, text.file, place));
+    const location = `${text.file}:${String(node.line)}`;
+    for (const statement of node.type === 'mdxjsEsm' ? parseImports(node.value ?? '') : [])
+      await heed(problems, () => checkImport(statement, text.file, location));
     await heed(problems, async () => {
-      checkBraces(node, known, place);
+      checkBraces(node, known, location);
       const [name = ''] = node.name?.split('.') ?? [];
       if (!/^[A-Z]/.test(name)) return;
-      if (!known.has(name)) throw unknownComponent(name, place);
-      if (!isOpen(node)) await rules[name]?.(node, place, { ...named, text });
+      if (!known.has(name)) throw unknownComponent(name, location);
+      if (!hasDynamicReference(node)) await rules[name]?.(node, location, { ...references, text });
     });
   }
   return problems;
 }
 
-type Rule = (node: MdxNode, place: string, named: Named & { text: CourseText }) => unknown;
+type ComponentRule = (
+  node: MdxNode,
+  location: string,
+  references: CourseReferences & { text: CourseText },
+) => unknown;
 
 /** What each component wants. */
-const rules: Readonly<Record<string, Rule>> = {
-  Term: (node, place, { terms }) => terms && termIn(terms, said(node, 'id') ?? wordsIn(node), place),
-  KataLink: (node, place, { katas }) => katas && kataNamed(katas, said(node, 'slug') ?? '', place),
-  Lab: (node, place, { designs }) =>
-    designs && designNamed(designs, said(node, 'design') ?? '', said(node, 'step'), place),
-  Formula: (node, place) => drawFormula(said(node, 'tex'), has(node, 'block'), place),
-  Figure: (node, place) => checkSaid('Figure', { caption: said(node, 'caption') }, place),
-  Diagram: async (node, place, { text }) => {
-    checkSaid('Diagram', { caption: said(node, 'caption'), alt: said(node, 'alt') }, place);
+const rules: Readonly<Record<string, ComponentRule>> = {
+  Term: (node, location, { terms }) =>
+    terms && termIn(terms, attributeText(node, 'id') ?? wordsIn(node), location),
+  KataLink: (node, location, { katas }) =>
+    katas && kataNamed(katas, attributeText(node, 'slug') ?? '', location),
+  Lab: (node, location, { designs }) =>
+    designs &&
+    designNamed(designs, attributeText(node, 'design') ?? '', attributeText(node, 'step'), location),
+  Formula: (node, location) => drawFormula(attributeText(node, 'tex'), hasAttribute(node, 'block'), location),
+  Figure: (node, location) => checkSaid('Figure', { caption: attributeText(node, 'caption') }, location),
+  Diagram: async (node, location, { text }) => {
+    checkSaid(
+      'Diagram',
+      { caption: attributeText(node, 'caption'), alt: attributeText(node, 'alt') },
+      location,
+    );
     const [fence, ...more] = node.children ?? [];
-    if (fence?.type !== 'code' || more.length > 0) throw noDiagram(place);
+    if (fence?.type !== 'code' || more.length > 0) throw noDiagram(location);
     await drawDiagram({ language: fence.lang ?? '', text: `${fence.value ?? ''}\n` }, text.file, text.mdx);
   },
-  Question: (node, place) => {
+  Question: (node, location) => {
     const inside = nodesOf(node);
     const choices = inside.filter(({ name }) => name === 'Choice');
     const words = (node.children ?? []).filter(({ name }) => name !== 'Choice').map(wordsIn);
-    const right = choices.filter((choice) => has(choice, 'right')).length;
-    checkQuestion({ words: words.join(' ').trim(), choices: choices.length, right }, place);
+    const right = choices.filter((choice) => hasAttribute(choice, 'right')).length;
+    checkQuestion({ words: words.join(' ').trim(), choices: choices.length, right }, location);
   },
-  Choice: (node, place) => checkChoice(said(node, 'answer'), wordsIn(node), place),
-  Stage: (node, place, { text }) => checkStage('Stage', 'id', node, place, text),
-  Hint: (node, place, { text }) => checkStage('Hint', 'stage', node, place, text),
+  Choice: (node, location) => checkChoice(attributeText(node, 'answer'), wordsIn(node), location),
+  Stage: (node, location, { text }) => checkStage('Stage', 'id', node, location, text),
+  Hint: (node, location, { text }) => checkStage('Hint', 'stage', node, location, text),
 };
 
 /** Whether a name stands in braces: what it is, only the build finds out. */
-const isOpen = ({ attributes = [] }: MdxNode): boolean =>
+const hasDynamicReference = ({ attributes = [] }: MdxNode): boolean =>
   attributes.some(
     ({ name = 'id', value }) =>
       ['id', 'slug', 'stage', 'design', 'step', 'tex'].includes(name) && typeof value !== 'string',
   );
 
 /** An attribute as text; undefined if it is not there. */
-function said(node: MdxNode, wanted: string): string | undefined {
-  const found = node.attributes?.find(({ name }) => name === wanted);
+function attributeText(node: MdxNode, attributeName: string): string | undefined {
+  const found = node.attributes?.find(({ name }) => name === attributeName);
   return found && (typeof found.value === 'string' ? found.value : '{…}');
 }
 
-const has = (node: MdxNode, wanted: string): boolean => said(node, wanted) !== undefined;
+const hasAttribute = (node: MdxNode, attributeName: string): boolean =>
+  attributeText(node, attributeName) !== undefined;
 
 function checkStage(
   tag: string,
   attribute: string,
   node: MdxNode,
-  place: string,
+  location: string,
   { kata }: CourseText,
 ): void {
-  const holder = {};
-  if (kata) providePageKata(holder, kata);
-  const stage = said(node, attribute) ?? '';
-  pageKata(holder, `<${tag} ${attribute}="${stage}">`, stage, place);
+  const locals = {};
+  if (kata) providePageKata(locals, kata);
+  const stage = attributeText(node, attribute) ?? '';
+  pageKata(locals, `<${tag} ${attribute}="${stage}">`, stage, location);
 }
 
-const unknownComponent = (name: string, place: string): CourseError =>
+const unknownComponent = (name: string, location: string): CourseError =>
   new CourseError(
-    `\`${place}\`: there is no component \`<${name}>\``,
+    `\`${location}\`: there is no component \`<${name}>\``,
     `Import it, or take one of ${componentNames.map((known) => `\`${known}\``).join(', ')}.`,
   );

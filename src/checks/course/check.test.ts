@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
-import type { Check } from '../kata/check-results.ts';
+import type { CheckResult } from '../kata/check-results.ts';
 
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-course-'));
 afterAll(() => rm(temp, { recursive: true }));
@@ -13,19 +13,19 @@ afterAll(() => rm(temp, { recursive: true }));
 const lockstep = fileURLToPath(new URL('../../../bin/lockstep.mjs', import.meta.url));
 
 /** Runs the command on the course in `folder`. */
-const check = (folder: string): Promise<{ ok: boolean; checks: Check[] }> =>
+const check = (folder: string): Promise<{ ok: boolean; checks: CheckResult[] }> =>
   new Promise((resolve, reject) => {
     const args = [lockstep, 'check', '--json', '--course', join(temp, folder)];
     execFile(process.execPath, args, (_, out, err) => {
       if (out === '') reject(new Error(err));
-      else resolve(JSON.parse(out) as { ok: boolean; checks: Check[] });
+      else resolve(JSON.parse(out) as { ok: boolean; checks: CheckResult[] });
     });
   });
 
 const fence = (language: string, text: string) => `\`\`\`${language}\n${text}\n\`\`\`\n`;
 const snippet = (output: string) =>
   `<Runnable>\n\n${fence('ts', 'console.log(1 + 1);')}\n${fence('text', output)}\n</Runnable>\n`;
-const front = `---
+const frontMatter = `---
 topic: State
 title: What changes
 promise: You will be able to count up and down.
@@ -34,7 +34,7 @@ covers: []
 ---
 
 `;
-const lesson = `${front}import { random } from 'lockstep/kit';
+const lesson = `${frontMatter}import { random } from 'lockstep/kit';
 import { LittlesLaw } from 'lockstep/widgets/littles-law/widget.tsx';
 import { Dial as Knob } from './dial';
 export const most = 3;
@@ -58,7 +58,7 @@ ${snippet('2')}
 <KataLink slug="tiny" />
 `;
 const kata = Object.fromEntries(Object.entries(tinyKata).map(([path, text]) => [`katas/tiny/${path}`, text]));
-const whole = {
+const validCourse = {
   'content/course.json': JSON.stringify([
     {
       id: 'basics',
@@ -84,143 +84,143 @@ const whole = {
 };
 
 /** Twelve mistakes and more, each in a file of its own, with what the author is told. */
-const broken: [mistake: string, path: string, text: string | Uint8Array, words: string][] = [
+const brokenLessons: [mistake: string, path: string, text: string | Uint8Array, message: string][] = [
   [
     'a lesson saved as Windows-1252',
     'lessons/basics/latin.mdx',
-    Buffer.from(`${front}Die Größe.\n`, 'latin1'),
+    Buffer.from(`${frontMatter}Die Größe.\n`, 'latin1'),
     '`content/lessons/basics/latin.mdx:9`: `Größe.` is not saved as UTF-8\n    Save it as UTF-8',
   ],
   [
     'a letter that was lost before',
     'lessons/basics/lost.mdx',
-    `${front}Die Gr\uFFFD\uFFFDe.\n`,
+    `${frontMatter}Die Gr\uFFFD\uFFFDe.\n`,
     'lost.mdx:9`: `Gr\uFFFD\uFFFDe.` has lost a letter',
   ],
   [
     'a tab in front matter',
     'lessons/basics/tab.mdx',
-    front.replace('covers: []', 'covers:\n\t- a'),
+    frontMatter.replace('covers: []', 'covers:\n\t- a'),
     'tab.mdx:7`: `- a` stands after a tab: indent it with spaces',
   ],
   [
     'a colon in front matter',
     'lessons/basics/colon.mdx',
-    front.replace('What changes', 'State: what changes'),
+    frontMatter.replace('What changes', 'State: what changes'),
     "colon.mdx:3`: `title: State: what changes` needs quotes: write `title: 'State: what changes'`",
   ],
   [
     'front matter without an end',
     'lessons/basics/open.mdx',
-    front.replace(/---\n\n$/, ''),
+    frontMatter.replace(/---\n\n$/, ''),
     'open.mdx`: its front matter has no end',
   ],
   [
     'a tag that is not closed',
     'lessons/basics/tag.mdx',
-    `${front}<Quiz>\n\nAnd on.\n`,
+    `${frontMatter}<Quiz>\n\nAnd on.\n`,
     'tag.mdx:9`: Expected a closing tag for `<Quiz>`',
   ],
   [
     'a component that does not exist',
     'lessons/basics/component.mdx',
-    `${front}<Grpah />\n`,
+    `${frontMatter}<Grpah />\n`,
     'component.mdx:9`: there is no component `<Grpah>`',
   ],
   [
     'a term that is not in the glossary',
     'lessons/basics/term.mdx',
-    `${front}A <Term>quorum</Term>.\n`,
+    `${frontMatter}A <Term>quorum</Term>.\n`,
     'term.mdx:9`: `<Term>` names `quorum`, which is not in the glossary',
   ],
   [
     'a dead link',
     'lessons/basics/link.mdx',
-    `${front}[Back](/lessons/basics/stat/)\n`,
+    `${frontMatter}[Back](/lessons/basics/stat/)\n`,
     'link.mdx:9`: `/lessons/basics/stat/` leads to no page: did you mean `/lessons/basics/state/`?',
   ],
   [
     'a dead anchor',
     'lessons/basics/anchor.mdx',
-    `${front}[Back](/lessons/basics/state/#count)\n`,
+    `${frontMatter}[Back](/lessons/basics/state/#count)\n`,
     'anchor.mdx:9`: `/lessons/basics/state/#count` names no heading there: did you mean `#count-up`?',
   ],
   [
     'a picture that is not there',
     'lessons/basics/picture.mdx',
-    `${front}![A ring](/ring.png)\n`,
+    `${frontMatter}![A ring](/ring.png)\n`,
     'picture.mdx:9`: `/ring.png` leads to no',
   ],
   [
     'a picture that is not beside its lesson',
     'lessons/basics/beside.mdx',
-    `${front}![A ring](./ring.png)\n`,
+    `${frontMatter}![A ring](./ring.png)\n`,
     'beside.mdx:9`: there is no picture `./ring.png`',
   ],
   [
     'braces that are meant as text',
     'lessons/basics/braces.mdx',
-    `${front}GET /users/{id}\n`,
+    `${frontMatter}GET /users/{id}\n`,
     'braces.mdx:9`: `{id}` is run as code, and there is no `id`',
   ],
   [
     'a widget that Lockstep does not have',
     'lessons/basics/widget.mdx',
-    `${front}import { A } from 'lockstep/widgets/a/widget.tsx';\n`,
+    `${frontMatter}import { A } from 'lockstep/widgets/a/widget.tsx';\n`,
     'widget.mdx:9`: there is no file `lockstep/widgets/a/widget.tsx`',
   ],
   [
     'a misspelt import',
     'lessons/basics/export.mdx',
-    `${front}import { Dail } from './dial.tsx';\n`,
+    `${frontMatter}import { Dail } from './dial.tsx';\n`,
     'export.mdx:9`: `./dial.tsx` exports no `Dail`\n    Did you mean `import { Dial }`?',
   ],
   [
     'a package that is not installed',
     'lessons/basics/package.mdx',
-    `${front}import A from 'not-installed/a';\n`,
+    `${frontMatter}import A from 'not-installed/a';\n`,
     'package.mdx:9`: there is no package `not-installed`',
   ],
   [
     'a link to a page that the build leaves out',
     'lessons/basics/lab.mdx',
-    `${front}[Lab](/lab/)\n`,
+    `${frontMatter}[Lab](/lab/)\n`,
     'lab.mdx:9`: `/lab/` leads to no page',
   ],
   [
     'a percent sign in a link',
     'lessons/basics/percent.mdx',
-    `${front}[Busy](#99%-busy)\n`,
+    `${frontMatter}[Busy](#99%-busy)\n`,
     'percent.mdx:9`: `#99%-busy` names no heading',
   ],
   [
     'a link without its scheme',
     'lessons/basics/www.mdx',
-    `${front}[Us](www.example.org)\n`,
+    `${frontMatter}[Us](www.example.org)\n`,
     'www.mdx:9`: `www.example.org` leads to no page: did you mean `https://www.example.org`?',
   ],
   [
     'a former anchor whose heading is gone',
     'lessons/basics/former.mdx',
-    front.replace('covers', 'formerAnchors: { a: b }\ncovers'),
+    frontMatter.replace('covers', 'formerAnchors: { a: b }\ncovers'),
     'former.mdx`: `formerAnchors` leads to `b`, which is no heading',
   ],
   [
     'a widget whose syntax breaks',
     'lessons/basics/syntax.mdx',
-    `${front}import { Torn } from './torn.tsx';\n`,
+    `${frontMatter}import { Torn } from './torn.tsx';\n`,
     'torn.tsx:1`: Unexpected',
   ],
   [
     'a wrong output',
     'lessons/basics/output.mdx',
-    `${front}${snippet('3')}`,
+    `${frontMatter}${snippet('3')}`,
     'output.mdx:9`: the program prints `2`, and `3` is recorded',
   ],
 ];
 
 /** The same for the files of a kata. */
-const brokenKatas: [mistake: string, path: string, text: string | Uint8Array, words: string][] = [
+const brokenKatas: [mistake: string, path: string, text: string | Uint8Array, message: string][] = [
   [
     'kata.json in Windows-1252',
     'kata.json',
@@ -254,9 +254,9 @@ const brokenKatas: [mistake: string, path: string, text: string | Uint8Array, wo
 ];
 
 /** All that is said of a course with every one of these mistakes. */
-async function complaints(): Promise<string> {
-  await writeFiles(join(temp, 'broken'), whole);
-  for (const [, path, text] of broken) await writeFile(join(temp, 'broken/content', path), text);
+async function allProblems(): Promise<string> {
+  await writeFiles(join(temp, 'broken'), validCourse);
+  for (const [, path, text] of brokenLessons) await writeFile(join(temp, 'broken/content', path), text);
   for (const [index, [, path, text]] of brokenKatas.entries()) {
     const slug = `tiny-${String(index)}`;
     await writeFiles(join(temp, 'broken/katas', slug), { ...tinyKata, 'kata.json': tinyJson({ slug }) });
@@ -264,24 +264,24 @@ async function complaints(): Promise<string> {
   }
   return (await check('broken')).checks.flatMap((found) => found.problems).join('\n');
 }
-let told: Promise<string> | undefined;
+let problems: Promise<string> | undefined;
 
 test('a course that holds has nothing to mend', async () => {
-  await writeFiles(join(temp, 'whole'), whole);
+  await writeFiles(join(temp, 'whole'), validCourse);
   const { ok, checks } = await check('whole');
   expect(checks.flatMap((found) => found.problems)).toEqual([]);
   expect(ok).toBe(true);
 });
 
-test.each([...broken, ...brokenKatas])(
+test.each([...brokenLessons, ...brokenKatas])(
   '%s is told with its place and the cure',
-  async (_, _path, _text, words) => {
-    expect(await (told ??= complaints())).toContain(words);
+  async (_, _path, _text, message) => {
+    expect(await (problems ??= allProblems())).toContain(message);
   },
 );
 
 test('a lesson outside the folder of a part is told where to go', async () => {
-  await writeFiles(join(temp, 'stray'), { ...whole, 'content/lessons/intro.mdx': front });
+  await writeFiles(join(temp, 'stray'), { ...validCourse, 'content/lessons/intro.mdx': frontMatter });
   expect(JSON.stringify(await check('stray'))).toContain('intro.mdx` is not in the folder of a part');
 });
 

@@ -5,59 +5,68 @@ import { CourseError } from '../../domain/course-error.ts';
 import { checkCourse, checkKatas } from '../../domain/course.ts';
 import { checkGlossary } from '../../domain/glossary.ts';
 import { placeLessons } from '../../domain/places.ts';
-import { createNotes, type Check } from '../kata/check-results.ts';
+import { createRecorder, type CheckResult } from '../kata/check-results.ts';
 import { releaseReminders } from '../kata/released.ts';
-import { judgeKatas } from './check-katas.ts';
-import { judgeFormerAnchors, judgeLinks } from './check-links.ts';
-import { judgeSnippets } from './check-snippets.ts';
-import { judgeText } from './check-text.ts';
-import { openMemory, type Memory } from '../cache.ts';
-import { readCourse, type ReadCourse } from './read-course.ts';
-import { mapSite } from './site-map.ts';
+import { checkKataBundles } from './check-katas.ts';
+import { checkFormerAnchors, checkLinks } from './check-links.ts';
+import { checkSnippets } from './check-snippets.ts';
+import { checkComponents } from './check-text.ts';
+import { openCache, type CheckCache } from '../cache.ts';
+import { readCourse, type LoadedCourse } from './read-course.ts';
+import { buildSiteMap } from './site-map.ts';
 import { unusedTerms } from './unused-terms.ts';
 
 /**
  * Finds what would stop a build of the course, or shame a lesson in it, without building it. `tell` hears each check as
  * soon as it is decided.
  */
-export async function checkWholeCourse(tell: (check: Check) => void): Promise<Check[]> {
+export async function checkWholeCourse(onResult: (check: CheckResult) => void): Promise<CheckResult[]> {
   if (!isCourse(courseRoot))
     throw new CourseError(
       `\`${courseRoot}\` holds no course`,
       'Name the folder that has `content/course.json`, or make one with `course new`.',
     );
-  const { checks, note, remind, attempt } = createNotes(tell);
+  const { checks, record, remind, attempt } = createRecorder(onResult);
   const unreadable: string[] = [];
   const course = await readCourse(unreadable);
-  note('every file can be read, and says what it must', unreadable);
+  record('every file can be read, and says what it must', unreadable);
   const { texts, terms, designs, katas, unread } = course;
-  const isWhole = unreadable.length === 0;
+  const isReadable = unreadable.length === 0;
 
-  const memory = await openMemory('course-check');
-  note('katas can be built, and name tests that they have', await judgeKatas(katas, memory));
-  if (isWhole) await attempt('everything has its place, and names what exists', () => checkNames(course));
-  const named = { terms, designs, katas: isWhole ? katas.map(({ kata }) => kata) : undefined };
-  const found = await Promise.all(texts.map((text) => judgeText(text, text.tree, named)));
-  note('components are known, and say what they must', found.flat());
-  const site = await mapSite(texts, unread, named);
-  const links = texts.flatMap((text) => [...judgeLinks(text, site), ...judgeFormerAnchors(text)]);
-  note('links lead somewhere', links);
-  if (isWhole) note('every term of the glossary is in some text', unusedTerms(terms ?? [], texts));
+  const cache = await openCache('course-check');
+  record('katas can be built, and name tests that they have', await checkKataBundles(katas, cache));
+  if (isReadable)
+    await attempt('everything has its place, and names what exists', () => checkReferences(course));
+  const references = { terms, designs, katas: isReadable ? katas.map(({ kata }) => kata) : undefined };
+  const componentProblems = await Promise.all(
+    texts.map((text) => checkComponents(text, text.tree, references)),
+  );
+  record('components are known, and say what they must', componentProblems.flat());
+  const site = await buildSiteMap(texts, unread, references);
+  const links = texts.flatMap((text) => [...checkLinks(text, site), ...checkFormerAnchors(text)]);
+  record('links lead somewhere', links);
+  if (isReadable) record('every term of the glossary is in some text', unusedTerms(terms ?? [], texts));
 
   remind('versions of katas are those of their files', await releaseReminders(katas));
 
-  const printed: string[] = [];
+  const snippetProblems: string[] = [];
   for (const text of texts) {
-    const wrong = await heed(printed, () => judgeSnippets(text, memory));
-    printed.push(...(wrong ?? []));
+    const wrong = await heed(snippetProblems, () => checkSnippets(text, cache));
+    snippetProblems.push(...(wrong ?? []));
   }
-  note('programs print what is recorded', printed);
-  note('numbers from the lab are what it measures', await judgeNumbers(course, memory));
-  await memory.save();
+  record('programs print what is recorded', snippetProblems);
+  record('numbers from the lab are what it measures', await checkLabNumbers(course, cache));
+  await cache.save();
   return checks;
 }
 
-function checkNames({ plan = [], outline = [], terms = [], lessons, katas }: ReadCourse): Promise<void> {
+function checkReferences({
+  plan = [],
+  outline = [],
+  terms = [],
+  lessons,
+  katas,
+}: LoadedCourse): Promise<void> {
   return Promise.resolve().then(() => {
     const places = placeLessons(plan, lessons);
     const ids = new Set(places.map(({ id }) => id));
@@ -71,11 +80,14 @@ function checkNames({ plan = [], outline = [], terms = [], lessons, katas }: Rea
 }
 
 /** Numbers that lessons quote from the lab, and that it does not measure. */
-async function judgeNumbers({ lessons, designs }: ReadCourse, { recall }: Memory): Promise<string[]> {
+async function checkLabNumbers(
+  { lessons, designs }: LoadedCourse,
+  { memoize }: CheckCache,
+): Promise<string[]> {
   if (!designs) return [];
   const quoting = lessons.filter(({ mdx }) => mdx.includes('#w-'));
   const quoted = quoting.map((lesson) =>
-    recall([lesson.mdx, [...designs]], () => checkQuoted([lesson], designs)),
+    memoize([lesson.mdx, [...designs]], () => checkQuoted([lesson], designs)),
   );
   return (await Promise.all(quoted))
     .flat()

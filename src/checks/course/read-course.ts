@@ -11,14 +11,14 @@ import { courseTexts } from './texts.ts';
 
 /** Reads all of a course that can be read. What cannot is a problem, and the pages that it would be on are `unread`. */
 export async function readCourse(problems: string[]) {
-  const read = <T>(make: () => Promise<T>): Promise<T | undefined> => heed(problems, make);
+  const read = <T>(load: () => Promise<T>): Promise<T | undefined> => heed(problems, load);
   const unread: string[] = [];
-  const each = async <T>(
+  const readAll = async <T>(
     ids: readonly string[],
     url: string,
-    one: (id: string) => Promise<T>,
+    readOne: (id: string) => Promise<T>,
   ): Promise<T[]> => {
-    const found = await Promise.all(ids.map((id) => read(() => one(id))));
+    const found = await Promise.all(ids.map((id) => read(() => readOne(id))));
     unread.push(...ids.filter((_, index) => found[index] === undefined).map((id) => `/${url}/${id}/`));
     return found.filter((value) => value !== undefined);
   };
@@ -27,8 +27,10 @@ export async function readCourse(problems: string[]) {
   const outline = await read(readOutline);
   const terms = await read(readTerms);
   const designs = await read(readDesigns);
-  const lessons = await each(await listLessons(), 'lessons', (id) => readLesson(id));
-  const katas = await each((await read(listKatas)) ?? [], 'katas', (slug) => loadKata(join(katasDir, slug)));
+  const lessons = await readAll(await listLessons(), 'lessons', (id) => readLesson(id));
+  const katas = await readAll((await read(listKatas)) ?? [], 'katas', (slug) =>
+    loadKata(join(katasDir, slug)),
+  );
   const texts: ParsedText[] = [];
   for (const text of await courseTexts(lessons, katas)) {
     const tree = await read(() => Promise.resolve(text).then(({ mdx, file }) => parseMdx(mdx, file)));
@@ -38,4 +40,4 @@ export async function readCourse(problems: string[]) {
   return { plan, outline, terms, designs, lessons, katas, texts, unread };
 }
 
-export type ReadCourse = Awaited<ReturnType<typeof readCourse>>;
+export type LoadedCourse = Awaited<ReturnType<typeof readCourse>>;

@@ -8,8 +8,8 @@ import { isLitter } from '../../loaders/files/junk-files.ts';
 import { elementsOf, nodesOf, wordsIn, type MdxNode } from '../../loaders/lessons/mdx-tree.ts';
 import { courseRoot, root } from '../../loaders/root.ts';
 import { sitePlaces } from '../../loaders/site-places.ts';
-import { importedFile, importsIn } from './check-imports.ts';
-import type { Named } from './check-text.ts';
+import { resolveImportedFile, parseImports } from './check-imports.ts';
+import type { CourseReferences } from './check-text.ts';
 import type { CourseText } from './texts.ts';
 
 /** The pages and files of the site by address; of a page, the anchors that a link may name, if they are known. */
@@ -18,10 +18,10 @@ export type SiteMap = ReadonlyMap<string, ReadonlySet<string> | undefined>;
 export type ParsedText = CourseText & { tree: MdxNode };
 
 /** What the site will have, found out without building it; `unread` are pages whose texts have mistakes. */
-export async function mapSite(
+export async function buildSiteMap(
   texts: readonly ParsedText[],
   unread: readonly string[],
-  { terms, designs }: Named,
+  { terms, designs }: CourseReferences,
 ): Promise<SiteMap> {
   const site = new Map<string, Set<string> | undefined>();
   for (const page of await fixedPages()) site.set(page, undefined);
@@ -38,14 +38,14 @@ export async function mapSite(
     site.set(text.url, anchors);
   }
   for (const url of unread) site.set(url, undefined);
-  const absent = await leftOutPlaces();
+  const absent = await omittedSections();
   return new Map(
-    [...site].filter(([url]) => !absent.some((place) => url.startsWith(place) && url.endsWith('/'))),
+    [...site].filter(([url]) => !absent.some((prefix) => url.startsWith(prefix) && url.endsWith('/'))),
   );
 }
 
 /** The addresses below which a build makes no pages, as the course has nothing for them. */
-async function leftOutPlaces(): Promise<string[]> {
+async function omittedSections(): Promise<string[]> {
   const guide = { href: '/guide/', isThere: (await filesIn(guideDir)).length > 0 };
   return [...(await sitePlaces()), guide].filter(({ isThere }) => !isThere).map(({ href }) => href);
 }
@@ -82,24 +82,28 @@ export function headingsOf(tree: MdxNode): string[] {
 /** Headings, stages, and the states of widgets. */
 async function anchorsOf({ tree, file }: ParsedText): Promise<string[]> {
   const nodes = nodesOf(tree);
-  const named = (component: string, attribute: string): string[] =>
+  const attributeValues = (component: string, attribute: string): string[] =>
     elementsOf(tree, component).flatMap(
       ({ attributes = [] }) => (attributes.find(({ name }) => name === attribute)?.value as string) ?? [],
     );
   const imports = nodes
     .filter(({ type }) => type === 'mdxjsEsm')
-    .flatMap(({ value = '' }) => importsIn(value));
-  const widgets = await Promise.all(imports.map(({ source }) => widgetsAt(importedFile(source, file))));
+    .flatMap(({ value = '' }) => parseImports(value));
+  const widgets = await Promise.all(
+    imports.map(({ source }) => widgetIdsIn(resolveImportedFile(source, file))),
+  );
   return [
     ...headingsOf(tree),
-    ...['a', 'span', 'div'].flatMap((tag) => named(tag, 'id')),
-    ...named('Stage', 'id').map((id) => `stage-${id}`),
-    ...[...named('Lab', 'design'), ...widgets.flat(), ...ownNames(nodes)].map((id) => `w-${id}`),
+    ...['a', 'span', 'div'].flatMap((tag) => attributeValues(tag, 'id')),
+    ...attributeValues('Stage', 'id').map((id) => `stage-${id}`),
+    ...[...attributeValues('Lab', 'design'), ...widgets.flat(), ...explicitWidgetIds(nodes)].map(
+      (id) => `w-${id}`,
+    ),
   ];
 }
 
 /** Names that the text itself gives to widgets: `<Quorum client:visible id="second" />`. */
-const ownNames = (nodes: readonly MdxNode[]): string[] =>
+const explicitWidgetIds = (nodes: readonly MdxNode[]): string[] =>
   nodes.flatMap(({ attributes = [] }) => {
     const isWidget = attributes.some(({ name }) => name?.startsWith('client:'));
     const id = attributes.find(({ name }) => name === 'id')?.value;
@@ -107,10 +111,10 @@ const ownNames = (nodes: readonly MdxNode[]): string[] =>
   });
 
 /** The ids of the widgets in an imported file, or in those beside it that it is made of. */
-async function widgetsAt(found: string | undefined): Promise<string[]> {
+async function widgetIdsIn(found: string | undefined): Promise<string[]> {
   if (found === undefined || !found.endsWith('.tsx')) return [];
-  const own = (await readAuthorFile(found)) ?? '';
-  const texts = own.includes('useWidget(') ? [own] : await scriptsIn(dirname(found));
+  const source = (await readAuthorFile(found)) ?? '';
+  const texts = source.includes('useWidget(') ? [source] : await scriptsIn(dirname(found));
   return texts.flatMap((text) => [...text.matchAll(/useWidget\(\s*'([\w-]+)'/g)].map(([, id = '']) => id));
 }
 

@@ -21,7 +21,7 @@ export async function courseTexts(
   lessons: readonly LessonFile[],
   katas: readonly LoadedKata[],
 ): Promise<CourseText[]> {
-  const ofKatas = katas.flatMap(({ kata, dir }) =>
+  const kataTexts = katas.flatMap(({ kata, dir }) =>
     ['brief.mdx', 'hints.mdx', 'solution.mdx'].map(async (name) => {
       const path = join(dir, name);
       return {
@@ -32,13 +32,13 @@ export async function courseTexts(
       };
     }),
   );
-  const ofLessons = lessons.map(({ id, file, mdx, data }) => ({
+  const lessonTexts = lessons.map(({ id, file, mdx, data }) => ({
     file,
     url: `/lessons/${id}/`,
     mdx,
     formerAnchors: data.formerAnchors,
   }));
   const home = await readAuthorFile(join(contentDir, 'home.mdx'));
-  const ofHome = home === undefined ? [] : [{ file: 'content/home.mdx', url: '/', mdx: home }];
-  return [...ofHome, ...ofLessons, ...(await Promise.all(ofKatas))];
+  const homeTexts = home === undefined ? [] : [{ file: 'content/home.mdx', url: '/', mdx: home }];
+  return [...homeTexts, ...lessonTexts, ...(await Promise.all(kataTexts))];
 }

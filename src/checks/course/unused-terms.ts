@@ -3,18 +3,18 @@ import type { CourseText } from './texts.ts';
 
 /** Terms of the glossary that no text of the course has, by any of their names. */
 export function unusedTerms(terms: readonly Term[], texts: readonly CourseText[]): string[] {
-  const said = plain(texts.map(({ mdx }) => mdx).join('\n'));
+  const allText = normalise(texts.map(({ mdx }) => mdx).join('\n'));
   return terms
     .filter(
       ({ term, aliases }) =>
-        ![term, ...aliases].some((name) => formsOf(plain(name)).some((form) => said.includes(form))),
+        ![term, ...aliases].some((name) => formsOf(normalise(name)).some((form) => allText.includes(form))),
     )
     .map(({ term, file }) => `\`${file}\`: no text says \`${term}\`: use it, or take it out`);
 }
 
 const formsOf = (name: string): string[] => [name, name.replace(/y$/, 'ies')];
 
-const plain = (text: string): string =>
+const normalise = (text: string): string =>
   text
     .toLowerCase()
     .replaceAll('’', "'")

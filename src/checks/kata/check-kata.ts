@@ -11,24 +11,24 @@ import { withPool } from '../../grading/runtimes/node/pool.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import type { Runtime } from '../../grading/core/runtime.ts';
 import { fingerprint, judgeStrength } from './mutate/strength.ts';
-import type { Row } from './matrix.ts';
-import { judgeFollowing } from './rules/check-sequel.ts';
-import { judgeServer } from './rules/check-server.ts';
-import { openMemory } from '../cache.ts';
-import { createNotes } from './check-results.ts';
-import type { Check, Notes } from './check-results.ts';
-import { recallPassedStages } from './passed-stages.ts';
-import { prove } from './prove.ts';
+import type { CatchTableRow } from './matrix.ts';
+import { checkSequel } from './rules/check-sequel.ts';
+import { checkServer } from './rules/check-server.ts';
+import { openCache } from '../cache.ts';
+import { createRecorder } from './check-results.ts';
+import type { CheckResult, CheckRecorder } from './check-results.ts';
+import { loadPassedStages } from './passed-stages.ts';
+import { checkTrials } from './prove.ts';
 import { releaseReminders } from './released.ts';
-import { findOffences } from './rules/suite-rules.ts';
+import { lintSuite } from './rules/suite-rules.ts';
 import { startTrials } from './trials.ts';
 import { checkTypes } from './rules/typecheck.ts';
 
 /** All that was found out about one kata; `tests` is empty if no suite could be run, or the proof was quick. */
 export interface KataResult {
   slug: string;
-  checks: Check[];
-  tests: Row[];
+  checks: CheckResult[];
+  tests: CatchTableRow[];
 }
 
 /**
@@ -40,51 +40,62 @@ export interface KataResult {
 export async function checkKata(
   dir: string,
   engine: string,
-  tell: (check: Check) => void,
+  onResult: (check: CheckResult) => void,
   quick = false,
 ): Promise<KataResult> {
-  const notes = createNotes(tell);
-  const result = (tests: Row[]): KataResult => ({ slug: basename(dir), checks: notes.checks, tests });
+  const recorder = createRecorder(onResult);
+  const result = (tests: CatchTableRow[]): KataResult => ({
+    slug: basename(dir),
+    checks: recorder.checks,
+    tests,
+  });
 
-  const kata = await notes.attempt('the folder is whole', () => loadKata(dir));
+  const kata = await recorder.attempt('the folder is whole', () => loadKata(dir));
   if (!kata) return result([]);
-  if (kata.impostors.length === 0) notes.remind('the suites are proven', [noImpostors]);
-  notes.remind('the version is that of the files', await releaseReminders([kata]));
+  if (kata.impostors.length === 0) recorder.remind('the suites are proven', [noImpostors]);
+  recorder.remind('the version is that of the files', await releaseReminders([kata]));
   const hidden = (await readFiles(join(dir, 'hidden'))) ?? {};
-  const offences = Object.entries(hidden).flatMap(([path, text]) => findOffences(`hidden/${path}`, text));
-  notes.note('the suites run whole and know no real time, chance or network', offences);
-  const compiles = notes.note('everything compiles under strict TypeScript', [
+  const offences = Object.entries(hidden).flatMap(([path, text]) => lintSuite(`hidden/${path}`, text));
+  recorder.record('the suites run whole and know no real time, chance or network', offences);
+  const compiles = recorder.record('everything compiles under strict TypeScript', [
     ...checkTypes(kata, hidden),
     ...checkTransform(kata),
   ]);
-  const suites = await notes.attempt('the suites can be bundled', () => bundleSuites(kata));
+  const suites = await recorder.attempt('the suites can be bundled', () => bundleSuites(kata));
   // A compiler that is at work holds up the watchdog's timers: engines start after it.
   if (!suites || !compiles) return result([]);
   const runtime = createNodeRuntime(engine);
-  if (kata.requests) await checkServer(kata, runtime, notes);
+  if (kata.requests) await checkBundledServer(kata, runtime, recorder);
   const { follows } = kata.kata;
   if (follows)
-    notes.note(
+    recorder.record(
       `it goes on from \`${follows.kata}\`, with our solution or another`,
-      await judgeFollowing(kata, follows, runtime),
+      await checkSequel(kata, follows, runtime),
     );
   if (kata.mutation) {
-    const found = judgeStrength(kata.kata.slug, kata.mutation, await fingerprint(kata));
-    notes.note('the suites are as strong as `mutation.json` says, and what they miss is explained', found);
+    const problems = judgeStrength(kata.kata.slug, kata.mutation, await fingerprint(kata));
+    recorder.record(
+      'the suites are as strong as `mutation.json` says, and what they miss is explained',
+      problems,
+    );
   }
-  const passed = recallPassedStages(kata, suites, engine, await openMemory(`kata-check/${kata.kata.slug}`));
+  const passed = loadPassedStages(kata, suites, engine, await openCache(`kata-check/${kata.kata.slug}`));
   const { tests, trialsOf } = await withPool(engine, async (shared) => {
     const trialsOf = startTrials(kata, suites, { fresh: runtime, shared }, quick, passed.known);
-    return { tests: await prove(kata, hidden, trialsOf, notes, quick), trialsOf };
+    return { tests: await checkTrials(kata, hidden, trialsOf, recorder, quick), trialsOf };
   });
   if (!quick) await passed.save(trialsOf);
   return result(tests);
 }
 
-async function checkServer(kata: LoadedKata, runtime: Runtime, notes: Notes): Promise<void> {
-  const bundled = await notes.attempt('the server can be bundled', () => bundleServer(kata));
+async function checkBundledServer(
+  kata: LoadedKata,
+  runtime: Runtime,
+  recorder: CheckRecorder,
+): Promise<void> {
+  const bundled = await recorder.attempt('the server can be bundled', () => bundleServer(kata));
   if (bundled === undefined) return;
-  notes.note('the server answers what is prepared', await judgeServer(kata, bundled, runtime));
+  recorder.record('the server answers what is prepared', await checkServer(kata, bundled, runtime));
 }
 
 /** What the engine's own transform cannot read. */

@@ -1,7 +1,7 @@
 import { CourseError } from '../../domain/course-error.ts';
 
 /** One thing that must hold, and all that speaks against it. */
-export interface Check {
+export interface CheckResult {
   title: string;
   /** What one should know to understand the title. */
   about?: string | undefined;
@@ -11,12 +11,12 @@ export interface Check {
 }
 
 /** Collects checks; `tell` hears each as soon as it is decided. */
-export function createNotes(tell: (check: Check) => void) {
-  const checks: Check[] = [];
-  const note = (title: string, problems: string[], about?: string): boolean => {
+export function createRecorder(onResult: (check: CheckResult) => void) {
+  const checks: CheckResult[] = [];
+  const record = (title: string, problems: string[], about?: string): boolean => {
     const check = { title, about, problems };
     checks.push(check);
-    tell(check);
+    onResult(check);
     return problems.length === 0;
   };
   /** Says what would be better, if anything. */
@@ -24,21 +24,21 @@ export function createNotes(tell: (check: Check) => void) {
     if (reminders.length === 0) return;
     const check = { title, problems: [], reminders };
     checks.push(check);
-    tell(check);
+    onResult(check);
   };
   /** The value, or `undefined` if a `CourseError` stood in the way, which is then the problem. */
-  const attempt = async <T>(title: string, make: () => Promise<T>): Promise<T | undefined> => {
+  const attempt = async <T>(title: string, work: () => Promise<T>): Promise<T | undefined> => {
     try {
-      const value = await make();
-      note(title, []);
+      const value = await work();
+      record(title, []);
       return value;
     } catch (error) {
       if (!(error instanceof CourseError)) throw error;
-      note(title, [error.message]);
+      record(title, [error.message]);
       return undefined;
     }
   };
-  return { checks, note, remind, attempt };
+  return { checks, record, remind, attempt };
 }
 
-export type Notes = ReturnType<typeof createNotes>;
+export type CheckRecorder = ReturnType<typeof createRecorder>;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { tabulate } from './matrix.ts';
+import { buildCatchTable } from './matrix.ts';
 import { report, stage } from './trial-fixture.ts';
 
 it('says of each test, in order, which impostors it catches', () => {
@@ -7,7 +7,7 @@ it('says of each test, in order, which impostors it catches', () => {
   const fifo = report([stage('a', { 'x › one': 'failed', two: 'passed' })]);
   const loop = report([stage('a', { 'x › one': 'timeout', two: 'lost' }), stage('b', { one: 'passed' })]);
   expect(
-    tabulate(
+    buildCatchTable(
       all,
       new Map([
         ['fifo', fifo],

@@ -1,21 +1,21 @@
 import type { Report } from '../../domain/report.ts';
-import { catches } from './rules/check-impostor.ts';
+import { catchesImpostor } from './rules/check-impostor.ts';
 import { testsIn, titleOf } from './rules/check-reports.ts';
 
 /** One hidden test and the impostors that it catches. */
-export interface Row {
+export interface CatchTableRow {
   stage: string;
   test: string;
   catches: string[];
 }
 
 /** Which hidden test catches whom: `tests` are all there are, `reports` one of each impostor by name. */
-export function tabulate(tests: Report, reports: ReadonlyMap<string, Report>): Row[] {
+export function buildCatchTable(tests: Report, reports: ReadonlyMap<string, Report>): CatchTableRow[] {
   const caught = [...reports].map(([name, report]) => ({
     name,
     by: new Set(
       testsIn(report)
-        .filter(catches)
+        .filter(catchesImpostor)
         .map(({ id }) => id),
     ),
   }));

@@ -6,7 +6,7 @@
 import { basename } from 'node:path';
 import type { LoadedImpostor, LoadedKata } from '../../loaders/katas/katas.ts';
 import type { StageSuite } from '../../grading/core/runtime.ts';
-import type { Memory } from '../cache.ts';
+import type { CheckCache } from '../cache.ts';
 import type { TrialsOf } from './trials.ts';
 
 interface PassedStages {
@@ -17,11 +17,11 @@ interface PassedStages {
 }
 
 /** Looks up the stages that a kata's impostors have passed with these suites and the engine at this path. */
-export function recallPassedStages(
+export function loadPassedStages(
   { kata, impostors }: LoadedKata,
   suites: readonly StageSuite[],
   engine: string,
-  cache: Memory,
+  cache: CheckCache,
 ): PassedStages {
   const earlier = impostors.flatMap((impostor) =>
     earlierSuites(impostor, suites).map((suite) => ({
@@ -32,12 +32,12 @@ export function recallPassedStages(
   );
   const known = new Map<string, string[]>();
   for (const { subject, stage, inputs } of earlier) {
-    if (cache.find(inputs) === true) known.set(subject, [...(known.get(subject) ?? []), stage]);
+    if (cache.get(inputs) === true) known.set(subject, [...(known.get(subject) ?? []), stage]);
   }
   const save: PassedStages['save'] = async (trialsOf) => {
     for (const { subject, stage, inputs } of earlier) {
       const [trial] = await trialsOf(subject);
-      if (trial?.report.stages.find(({ id }) => id === stage)?.state === 'passed') cache.keep(inputs, true);
+      if (trial?.report.stages.find(({ id }) => id === stage)?.state === 'passed') cache.set(inputs, true);
     }
     await cache.save();
   };

@@ -7,13 +7,13 @@ const outline = {
   impostors: [{ name: 'fifo', stage: 'bound', test: 'is full' }],
 };
 const runs = planRuns(outline);
-const of = (subject: string, suites = 'hidden') =>
+const runsOf = (subject: string, suites = 'hidden') =>
   runs
     .filter((run) => run.subject === subject && run.suites === suites)
     .map(({ stages, shuffleSeed }) => [stages.join(' '), shuffleSeed]);
 
 it('runs the starter through each stage alone, then through all in another order', () => {
-  expect(of('starter')).toEqual([
+  expect(runsOf('starter')).toEqual([
     ['order', undefined],
     ['bound', undefined],
     ['wait', undefined],
@@ -22,14 +22,14 @@ it('runs the starter through each stage alone, then through all in another order
 });
 
 it('runs the solution twice through all stages, first as written', () => {
-  expect(of('solution')).toEqual([
+  expect(runsOf('solution')).toEqual([
     ['order bound wait', undefined],
     ['order bound wait', 1],
   ]);
 });
 
 it('runs an impostor once, up to the stage that must catch it', () => {
-  expect(of('impostors/fifo')).toEqual([['order bound', undefined]]);
+  expect(runsOf('impostors/fifo')).toEqual([['order bound', undefined]]);
 });
 
 it('lets an impostor meet only its own test in a quick proof, and leaves out nothing else', () => {
@@ -43,6 +43,6 @@ it('lets an impostor meet only its own test in a quick proof, and leaves out not
 });
 
 it('runs the samples on the starter and on the solution', () => {
-  expect(of('starter', 'samples')).toEqual([['queue.test.ts', undefined]]);
-  expect(of('solution', 'samples')).toEqual([['queue.test.ts', undefined]]);
+  expect(runsOf('starter', 'samples')).toEqual([['queue.test.ts', undefined]]);
+  expect(runsOf('solution', 'samples')).toEqual([['queue.test.ts', undefined]]);
 });

@@ -1,5 +1,5 @@
 /** What of a kata a plan of runs depends on: ids in their order. */
-export interface Outline {
+export interface KataOutline {
   stages: readonly string[];
   /** Paths of the sample tests. */
   samples: readonly string[];
@@ -9,7 +9,7 @@ export interface Outline {
 }
 
 /** One trip through the engine: which files, judged by which suites, in which order of tests. */
-export interface Run {
+export interface PlannedRun {
   /** The files' folder in the kata: `starter`, `solution` or `impostors/<name>`. */
   subject: string;
   suites: 'hidden' | 'samples';
@@ -29,8 +29,8 @@ const shuffleSeed = 1;
  * or chance. An impostor runs once, up to the stage that must catch it: what fails after that proves nothing.
  * In a `quick` proof it meets only the test that it names.
  */
-export function planRuns({ stages, samples, impostors, passed }: Outline, quick = false): Run[] {
-  const hidden = (subject: string, upTo: readonly string[]): Run => ({
+export function planRuns({ stages, samples, impostors, passed }: KataOutline, quick = false): PlannedRun[] {
+  const hidden = (subject: string, upTo: readonly string[]): PlannedRun => ({
     subject,
     suites: 'hidden',
     stages: upTo.filter((stage) => !passed?.get(subject)?.includes(stage)),

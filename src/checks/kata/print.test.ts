@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
-import { printCheck, printTable, tally, toDocument } from './print.ts';
+import { formatCheck, formatCatchTable, tally, toJsonReport } from './print.ts';
 
 const plain = (text: string): string => stripVTControlCharacters(text);
 const result = {
@@ -17,7 +17,7 @@ const result = {
 };
 
 it('gives each check a line, with its problems indented beneath', () => {
-  expect(result.checks.map(printCheck).map(plain)).toEqual([
+  expect(result.checks.map(formatCheck).map(plain)).toEqual([
     '  ✓ holds',
     '  ✗ does not\n      one\n      two\n      three',
   ]);
@@ -25,13 +25,13 @@ it('gives each check a line, with its problems indented beneath', () => {
 
 it('shows no more than a dozen problems, and how many more there are', () => {
   const text = plain(
-    printCheck({ title: 'x', problems: Array.from({ length: 20 }, (_, i) => `p${String(i)}`) }),
+    formatCheck({ title: 'x', problems: Array.from({ length: 20 }, (_, i) => `p${String(i)}`) }),
   );
   expect(text.split('\n').slice(-2)).toEqual(['      p11', '      … and 8 more']);
 });
 
 it('lists by stage which test catches whom', () => {
-  expect(plain(printTable(result.tests)).split('\n').slice(2)).toEqual([
+  expect(plain(formatCatchTable(result.tests)).split('\n').slice(2)).toEqual([
     '  evict',
     '     2  evicts the oldest  fifo, mru',
     '     0  keeps',
@@ -40,18 +40,18 @@ it('lists by stage which test catches whom', () => {
     '',
     '  1 of 3 tests catch no impostor.',
   ]);
-  expect(printTable([])).toBe('');
+  expect(formatCatchTable([])).toBe('');
 });
 
 it('counts checks over all katas, and is well only if none failed', () => {
   expect(tally([result, result])).toEqual({ passed: 2, failed: 2 });
-  expect(toDocument([result])).toMatchObject({
+  expect(toJsonReport([result])).toMatchObject({
     ok: false,
     passed: 1,
     failed: 1,
     katas: [{ ok: false, idleTests: 1 }],
   });
-  expect(toDocument([{ ...result, checks: result.checks.slice(0, 1) }])).toMatchObject({
+  expect(toJsonReport([{ ...result, checks: result.checks.slice(0, 1) }])).toMatchObject({
     ok: true,
     katas: [{ ok: true }],
   });

@@ -1,27 +1,27 @@
 import { styleText } from 'node:util';
 import type { KataResult } from './check-kata.ts';
-import type { Row } from './matrix.ts';
-import type { Check } from './check-results.ts';
+import type { CatchTableRow } from './matrix.ts';
+import type { CheckResult } from './check-results.ts';
 
 /** The most problems of one check that are shown; `--json` has them all. */
 const maxProblems = 12;
 
 /** One line for a check, with what speaks against it beneath. */
-export function printCheck({ title, about, problems, reminders = [] }: Check): string {
-  const good = reminders.length === 0 ? styleText('green', '✓') : styleText('yellow', '!');
-  const mark = problems.length === 0 ? good : styleText('red', '✗');
-  const found = [...problems, ...reminders];
-  const more = found.length - maxProblems;
+export function formatCheck({ title, about, problems, reminders = [] }: CheckResult): string {
+  const passMark = reminders.length === 0 ? styleText('green', '✓') : styleText('yellow', '!');
+  const mark = problems.length === 0 ? passMark : styleText('red', '✗');
+  const messages = [...problems, ...reminders];
+  const more = messages.length - maxProblems;
   const rest = more > 0 ? [`… and ${String(more)} more`] : [];
-  const beneath = [...found.slice(0, maxProblems), ...rest].map(
+  const details = [...messages.slice(0, maxProblems), ...rest].map(
     (text) => `      ${text.replaceAll('\n', '\n      ')}`,
   );
-  const aside = about === undefined ? '' : styleText('dim', ` (${about})`);
-  return [`  ${mark} ${title}${aside}`, ...beneath].join('\n');
+  const description = about === undefined ? '' : styleText('dim', ` (${about})`);
+  return [`  ${mark} ${title}${description}`, ...details].join('\n');
 }
 
 /** Which test catches whom: stage by stage each test, after the number of impostors that it catches. */
-export function printTable(tests: readonly Row[]): string {
+export function formatCatchTable(tests: readonly CatchTableRow[]): string {
   if (tests.length === 0) return '';
   const lines = tests.flatMap(({ stage, test, catches }, index) => {
     const heading = tests[index - 1]?.stage === stage ? [] : [`  ${styleText('bold', stage)}`];
@@ -32,7 +32,7 @@ export function printTable(tests: readonly Row[]): string {
   return ['', '  Impostors caught by each test', ...lines, '', idle].join('\n');
 }
 
-const countIdle = (tests: readonly Row[]): number =>
+const countIdle = (tests: readonly CatchTableRow[]): number =>
   tests.filter(({ catches }) => catches.length === 0).length;
 
 /** How many checks of all katas hold. */
@@ -43,7 +43,7 @@ export function tally(results: readonly KataResult[]): { passed: number; failed:
 }
 
 /** The whole outcome as one document, for machines. */
-export function toDocument(results: readonly KataResult[]) {
+export function toJsonReport(results: readonly KataResult[]) {
   const { passed, failed } = tally(results);
   return {
     ok: failed === 0,

@@ -7,22 +7,22 @@ export interface Handler {
 }
 
 /** What became of one prepared request: a status, or what could not be filled in or came in its place. */
-export interface Tried {
+export interface RequestResult {
   title: string;
   status?: number;
   problem?: string;
 }
 
 /** Sends each request in turn, blanks filled in from the answers before it. */
-export async function tryRequests(
+export async function sendRequests(
   handler: Handler,
   requests: PreparedRequest[],
   baseUrl: string,
-): Promise<Tried[]> {
+): Promise<RequestResult[]> {
   const bodies: string[] = [];
   const valueOf = (name: string) =>
     bodies.map((body) => valueIn(body, name)).find((value) => value !== undefined);
-  const tried: Tried[] = [];
+  const results: RequestResult[] = [];
   for (const prepared of requests) {
     const { title, target, method, headers, body } = fillIn(prepared, valueOf);
     const [blank] = blanksOf({ target, method, headers, body });
@@ -34,11 +34,11 @@ export async function tryRequests(
       };
       const response = await handler.fetch(new Request(`${baseUrl}${target}`, init));
       if (response instanceof Response) {
-        tried.push({ title, status: response.status });
+        results.push({ title, status: response.status });
         bodies.unshift(await response.text());
-      } else tried.push({ title, problem: 'is answered with something that is no `Response`' });
+      } else results.push({ title, problem: 'is answered with something that is no `Response`' });
     } else
-      tried.push({ title, problem: `holds \`{{${blank}}}\`, which no answer before it has in its JSON` });
+      results.push({ title, problem: `holds \`{{${blank}}}\`, which no answer before it has in its JSON` });
   }
-  return tried;
+  return results;
 }

@@ -1,5 +1,5 @@
 import type { ConsoleLine, Failure, Report, StageReport, TestReport } from '../../domain/report.ts';
-import type { Run } from './plan.ts';
+import type { PlannedRun } from './plan.ts';
 import type { Trial } from './trials.ts';
 
 /** A failure that teaches, with some of it changed. */
@@ -12,19 +12,19 @@ export const failure = (change: Partial<Failure> = {}): Failure => ({
 });
 
 /** What a test of a report is made from: its outcome, or whatever else is of interest. */
-interface Given {
+interface TestSpec {
   outcome: TestReport['outcome'];
   failures?: readonly Failure[];
   console?: readonly ConsoleLine[];
 }
 
-type Tests = Readonly<Record<string, TestReport['outcome'] | Given>>;
+type Tests = Readonly<Record<string, TestReport['outcome'] | TestSpec>>;
 
 /** A stage of a report, for tests: title to result. */
 export function stage(id: string, tests: Tests, change: Partial<StageReport> = {}): StageReport {
   const reports = Object.entries(tests).map(([title, result]): TestReport => {
-    const given: Given = typeof result === 'string' ? { outcome: result } : result;
-    const { outcome, failures = outcome === 'failed' ? [failure()] : [], console = [] } = given;
+    const spec: TestSpec = typeof result === 'string' ? { outcome: result } : result;
+    const { outcome, failures = outcome === 'failed' ? [failure()] : [], console = [] } = spec;
     const ref = { id: `${id} › ${title}`, stage: id, path: title.split(' › ') };
     return { ...ref, outcome, failures: [...failures], console: [...console] };
   });
@@ -39,7 +39,11 @@ export function report(stages: StageReport[], change: Partial<Report> = {}): Rep
 }
 
 /** A run of these stages and what came of it. */
-export function trial(stages: StageReport[], run: Partial<Run> = {}, change: Partial<Report> = {}): Trial {
+export function trial(
+  stages: StageReport[],
+  run: Partial<PlannedRun> = {},
+  change: Partial<Report> = {},
+): Trial {
   const ids = stages.map(({ id }) => id);
   return {
     run: { subject: 'starter', suites: 'hidden', stages: ids, ...run },

@@ -27,15 +27,15 @@ const kata: LoadedKata = {
 const hidden = ['up', 'down'].map((id) => ({ id, path: `${id}.hidden.test.ts`, code: '' }));
 
 /** A runtime that keeps what it is given, and says how many jobs it ran at once. */
-function spyRuntime(jobs: Job[]): Runtime & { most: number } {
+function spyRuntime(jobs: Job[]): Runtime & { maxConcurrent: number } {
   let running = 0;
   return {
     name: 'node',
-    most: 0,
+    maxConcurrent: 0,
     async run(job) {
       jobs.push(job);
       running += 1;
-      this.most = Math.max(this.most, running);
+      this.maxConcurrent = Math.max(this.maxConcurrent, running);
       await new Promise((resolve) => setImmediate(resolve));
       running -= 1;
       return { how: 'finished' };
@@ -49,15 +49,16 @@ it('gives each subject its own files, the planned stages and the planned order, 
   const trialsOf = startTrials(kata, hidden, { fresh: runtime, shared: runtime });
   const impostor = await trialsOf('impostors/one-up');
   expect(impostor.map(({ report }) => report.stages.map(({ id }) => id))).toEqual([['up']]);
-  const of = (who: string) => jobs.filter(({ modules }) => modules['counter.ts']?.includes(`"${who}"`));
-  expect(of('one-up').map(({ stages }) => stages.map(({ id }) => id))).toEqual([['up']]);
-  expect(of('solution').map(({ shuffleSeed }) => shuffleSeed)).toEqual([undefined, 1, undefined]);
-  expect(of('starter').filter(({ stages }) => stages.length === 1)).toHaveLength(3);
-  expect(of('solution').map(({ stages }) => stages[0]?.code)).toContainEqual(
+  const jobsOf = (subject: string) =>
+    jobs.filter(({ modules }) => modules['counter.ts']?.includes(`"${subject}"`));
+  expect(jobsOf('one-up').map(({ stages }) => stages.map(({ id }) => id))).toEqual([['up']]);
+  expect(jobsOf('solution').map(({ shuffleSeed }) => shuffleSeed)).toEqual([undefined, 1, undefined]);
+  expect(jobsOf('starter').filter(({ stages }) => stages.length === 1)).toHaveLength(3);
+  expect(jobsOf('solution').map(({ stages }) => stages[0]?.code)).toContainEqual(
     expect.stringMatching(/const shown *= true/),
   );
   expect(jobs.every(({ stopAtFailure }) => !stopAtFailure)).toBe(true);
-  expect(runtime.most).toBe(2);
+  expect(runtime.maxConcurrent).toBe(2);
 });
 
 it('lets only impostors share a world', async () => {

@@ -5,16 +5,16 @@ import { compileModule } from '../../grading/compile/compile.ts';
 import { grade } from '../../grading/core/grade.ts';
 import type { Runtime, StageSuite } from '../../grading/core/runtime.ts';
 import { planRuns } from './plan.ts';
-import type { Outline, Run } from './plan.ts';
+import type { KataOutline, PlannedRun } from './plan.ts';
 
 /** A run and what came of it. */
 export interface Trial {
-  run: Run;
+  run: PlannedRun;
   report: Report;
 }
 
 /** Waits for the trials of one subject, in the order of the plan. */
-export type TrialsOf = (subject: string, suites?: Run['suites']) => Promise<Trial[]>;
+export type TrialsOf = (subject: string, suites?: PlannedRun['suites']) => Promise<Trial[]>;
 
 /** Starter and solution run as a learner’s code does, each in a `fresh` world; the many impostors may share theirs. */
 export interface Runtimes {
@@ -23,7 +23,7 @@ export interface Runtimes {
 }
 
 /** How many engines run at once. */
-const atOnce = 2;
+const concurrency = 2;
 
 /** Starts all runs that prove a kata, a few at a time; the first in the plan are the first to be known. */
 export function startTrials(
@@ -31,7 +31,7 @@ export function startTrials(
   hidden: StageSuite[],
   { fresh, shared }: Runtimes,
   quick = false,
-  passed: Outline['passed'] = new Map(),
+  passed: KataOutline['passed'] = new Map(),
 ): TrialsOf {
   const { stages, limits } = kata.kata;
   const samples = Object.entries(kata.samples).map(([path, text]) => ({
@@ -46,7 +46,7 @@ export function startTrials(
     impostors,
     passed,
   };
-  const enter = createGate(atOnce);
+  const limit = createLimiter(concurrency);
   const trials = planRuns(outline, quick).map((run) => {
     const suites = run.suites === 'hidden' ? hidden : samples;
     const request = {
@@ -58,7 +58,7 @@ export function startTrials(
       ...(run.shuffleSeed !== undefined && { shuffleSeed: run.shuffleSeed }),
     };
     const runtime = run.subject.startsWith('impostors/') ? shared : fresh;
-    return { run, report: enter(() => grade(request, runtime)) };
+    return { run, report: limit(() => grade(request, runtime)) };
   });
   return (subject, suites = 'hidden') => {
     const wanted = trials.filter(({ run }) => run.subject === subject && run.suites === suites);
@@ -72,9 +72,9 @@ function filesOf({ starter, solution, impostors }: LoadedKata, subject: string):
 }
 
 /** Lets `places` tasks run at once; the others wait in line. */
-function createGate(places: number) {
+function createLimiter(slots: number) {
   const waiting: (() => void)[] = [];
-  let free = places;
+  let free = slots;
   return async <T>(task: () => Promise<T>): Promise<T> => {
     if (free > 0) free -= 1;
     else await new Promise<void>((resolve) => waiting.push(resolve));

@@ -1,15 +1,17 @@
 import { expect, it } from 'vitest';
-import { sayings } from './visible-output.ts';
+import { visibleOutput } from './visible-output.ts';
 import { failure, stage, trial } from './trial-fixture.ts';
 
 it('hears all that a learner would read', () => {
   const line = (text: string) => ({ level: 'log', text }) as const;
-  const told = failure({ message: 'm', story: ['s1', 's2'], expected: 'e', received: 'r', why: 'w' });
-  const tests = { 'x › title': { outcome: 'failed', failures: [told], console: [line('printed')] } } as const;
-  const around = { failures: [failure({ message: 'in a hook' })], console: [line('outside')] };
+  const detailed = failure({ message: 'm', story: ['s1', 's2'], expected: 'e', received: 'r', why: 'w' });
+  const tests = {
+    'x › title': { outcome: 'failed', failures: [detailed], console: [line('printed')] },
+  } as const;
+  const outsideTests = { failures: [failure({ message: 'in a hook' })], console: [line('outside')] };
   const death = { state: 'failed', death: failure({ message: 'the end' }) } as const;
-  const heard = sayings([trial([stage('a', tests, around)], {}, death)]).map(({ text }) => text);
-  expect(heard).toEqual(
+  const texts = visibleOutput([trial([stage('a', tests, outsideTests)], {}, death)]).map(({ text }) => text);
+  expect(texts).toEqual(
     expect.arrayContaining([
       'x › title',
       'm',

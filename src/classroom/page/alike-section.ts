@@ -1,15 +1,15 @@
-import type { Alike } from '../similarity.ts';
+import type { Similarity } from '../similarity.ts';
 import type { Standing } from '../standing.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 import { count } from './layout.ts';
 
 /** So many pairs are listed; whoever looks into all of these knows enough. */
-export const mostPairs = 50;
+export const maxListedPairs = 50;
 
 /** What looks alike in a kata, with links to both and to a page that shows them beside each other. */
-export function alikeSection(
-  { same, pairs }: Alike,
+export function similaritySection(
+  { same, pairs }: Similarity,
   pairPages: readonly string[],
   standings: readonly Standing[],
 ): Html {
@@ -18,7 +18,7 @@ export function alikeSection(
     const { page, submission = source } = bySource.get(source) ?? {};
     return html`<a href="${page}">${submission}</a>`;
   };
-  const more = pairs.length - mostPairs;
+  const more = pairs.length - maxListedPairs;
   return html`<h3>What looks alike</h3>
     <p>
       A reason to look, and no verdict: people who learn together write alike. What the starter gives, and
@@ -30,7 +30,7 @@ export function alikeSection(
           html`<li>
             The same but for names: ${group.map((one, index) => html`${index > 0 ? ', ' : ''}${link(one)}`)}
           </li> `,
-      )}${pairs.slice(0, mostPairs).map(
+      )}${pairs.slice(0, maxListedPairs).map(
         ({ ids: [one, other], share }, index) =>
           html`<li>
             ${link(one)} and ${link(other)}:

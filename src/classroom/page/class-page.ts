@@ -1,54 +1,55 @@
 import type { Kata } from '../../domain/kata.ts';
-import type { Alike } from '../similarity.ts';
-import { allPoints } from '../points.ts';
+import type { Similarity } from '../similarity.ts';
+import { maxPoints } from '../points.ts';
 import type { Standing } from '../standing.ts';
-import { alikeSection } from './alike-section.ts';
+import { similaritySection } from './alike-section.ts';
 import { Html, html } from './html.ts';
-import { count, layout, words } from './layout.ts';
+import { count, layout, withInlineCode } from './layout.ts';
 
 /** What is to be said of one kata. */
 export interface KataOverview {
   kata: Kata;
   standings: readonly Standing[];
   /** Tests by how many submissions they stop, the worst first. */
-  obstacles: readonly Obstacle[];
-  alike: Alike;
+  failingTests: readonly FailingTest[];
+  similarity: Similarity;
   /** Of pairs that are alike, the pages that show both, by their place in `alike.pairs`. */
   pairPages: readonly string[];
 }
 
 /** A test, and how many submissions fail it. */
-export interface Obstacle {
+export interface FailingTest {
   stage: string;
   test: string;
   fails: number;
 }
 
 /** The page of a class: who stands where, what stops most, and what looks alike. */
-export function classPage(overviews: readonly KataOverview[], unread: readonly Standing[]): string {
+export function classPage(overviews: readonly KataOverview[], ungraded: readonly Standing[]): string {
   const graded = overviews.flatMap(({ standings }) => standings);
-  const all = [...graded, ...unread];
-  const having = (state: Standing['state']): number => all.filter((one) => one.state === state).length;
-  const [passed, failed, error] = [having('passed'), having('failed'), having('error')];
+  const all = [...graded, ...ungraded];
+  const countWith = (state: Standing['state']): number =>
+    all.filter((standing) => standing.state === state).length;
+  const [passed, failed, error] = [countWith('passed'), countWith('failed'), countWith('error')];
   const body = html`<h1>Where the class stands</h1>
     <p class="standfirst">
       ${count(all.length, 'submission')}: ${passed} passed, ${failed}
       failed${error > 0 ? `, and ${String(error)} could not be graded` : ''}.
     </p>
-    ${overviews.map(kataSection)} ${unread.length > 0 ? unreadSection(unread) : ''}
+    ${overviews.map(kataSection)} ${ungraded.length > 0 ? ungradedSection(ungraded) : ''}
     <script>
-      ${sorting};
+      ${sortScript};
     </script>`;
   return layout('Where the class stands', '', body);
 }
 
-const kataSection = ({ kata, standings, obstacles, alike, pairPages }: KataOverview): Html =>
+const kataSection = ({ kata, standings, failingTests, similarity, pairPages }: KataOverview): Html =>
   html`<section>
     <h2>${kata.title}</h2>
     ${stagesTable(kata, standings)}
-    ${obstacles.length > 0 ? obstacleTable(kata, obstacles, standings.length) : ''}
+    ${failingTests.length > 0 ? failingTestsTable(kata, failingTests, standings.length) : ''}
     ${standingTable(kata, standings)}
-    ${alike.same.length + alike.pairs.length > 0 ? alikeSection(alike, pairPages, standings) : ''}
+    ${similarity.same.length + similarity.pairs.length > 0 ? similaritySection(similarity, pairPages, standings) : ''}
   </section>`;
 
 const bar = (part: number, whole: number): Html =>
@@ -58,7 +59,9 @@ const bar = (part: number, whole: number): Html =>
 
 const stagesTable = ({ stages }: Kata, standings: readonly Standing[]): Html => {
   const passing = (id: string): number =>
-    standings.filter((one) => one.stages.some((stage) => stage.id === id && stage.state === 'passed')).length;
+    standings.filter((standing) =>
+      standing.stages.some((stage) => stage.id === id && stage.state === 'passed'),
+    ).length;
   return html`<h3>How far they got</h3>
     <table class="bars">
       <thead class="visually-hidden">
@@ -81,7 +84,7 @@ const stagesTable = ({ stages }: Kata, standings: readonly Standing[]): Html => 
     </table>`;
 };
 
-const obstacleTable = (kata: Kata, obstacles: readonly Obstacle[], all: number): Html => {
+const failingTestsTable = (kata: Kata, failingTests: readonly FailingTest[], all: number): Html => {
   const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
   return html`<h3>Which tests stop most</h3>
     <p class="soft">Of those who pass half of a stage’s tests or more: the others have hardly begun it.</p>
@@ -94,7 +97,7 @@ const obstacleTable = (kata: Kata, obstacles: readonly Obstacle[], all: number):
         </tr>
       </thead>
       <tbody>
-        ${obstacles.map(
+        ${failingTests.map(
           ({ stage, test, fails }) =>
             html`<tr>
               <th scope="row">${test} <small>${titles.get(stage)}</small></th>
@@ -118,7 +121,7 @@ const standingTable = (kata: Kata, standings: readonly Standing[]): Html =>
         </tr>
       </thead>
       <tbody>
-        ${standings.map((one) => standingRow(kata, one))}
+        ${standings.map((standing) => standingRow(kata, standing))}
       </tbody>
     </table>`;
 
@@ -134,13 +137,13 @@ function standingRow(kata: Kata, { submission, page, stages, points, firstFailur
       <span class="marks" aria-hidden="true">${marks}</span> <small>${passed} of ${kata.stages.length}</small>
     </td>
     <td class="number" data-value="${points ?? -1}">
-      ${points === null ? '–' : html`${points} <small>of ${allPoints(kata)}</small>`}
+      ${points === null ? '–' : html`${points} <small>of ${maxPoints(kata)}</small>`}
     </td>
-    <td class="why">${[...reason, ...notes].map((text) => html`<p>${words(text)}</p>`)}</td>
+    <td class="why">${[...reason, ...notes].map((text) => html`<p>${withInlineCode(text)}</p>`)}</td>
   </tr> `;
 }
 
-const unreadSection = (unread: readonly Standing[]): Html =>
+const ungradedSection = (ungraded: readonly Standing[]): Html =>
   html`<section>
     <h2>What could not be read</h2>
     <table class="standing">
@@ -151,12 +154,12 @@ const unreadSection = (unread: readonly Standing[]): Html =>
         </tr>
       </thead>
       <tbody>
-        ${unread.map(
+        ${ungraded.map(
           ({ submission, source, firstFailure }) =>
             html`<tr>
               <th scope="row">${submission}</th>
               <td class="why">
-                <p>${words(firstFailure?.message ?? '')}</p>
+                <p>${withInlineCode(firstFailure?.message ?? '')}</p>
                 <p><small>${source}</small></p>
               </td>
             </tr> `,
@@ -166,7 +169,7 @@ const unreadSection = (unread: readonly Standing[]): Html =>
   </section>`;
 
 /** Runs in the page: a click on the head of a column sorts by it, a second one the other way round. */
-const sorting = new Html(`
+const sortScript = new Html(`
 for (const button of document.querySelectorAll('th button')) button.onclick = () => {
   const head = button.parentElement, body = head.closest('table').tBodies[0];
   const falling = head.ariaSort === 'ascending';

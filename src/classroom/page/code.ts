@@ -3,21 +3,21 @@ import type { Passage } from '../winnow.ts';
 import { Html, escapeMarkup, html } from './html.ts';
 
 /** A place in the code of a page, for links. */
-export const anchor = (file: string, line: number): string => `${file}-${String(line)}`;
+export const lineAnchor = (file: string, line: number): string => `${file}-${String(line)}`;
 
 /** All files with numbered lines; those of `marked` places are set off. */
-export const code = (files: Files, marked: readonly Passage[] = []): Html[] =>
+export const codeListing = (files: Files, marked: readonly Passage[] = []): Html[] =>
   Object.entries(files).map(([file, text]) => {
     const lines = new Set(
       marked
-        .filter((place) => place.file === file)
+        .filter((passage) => passage.file === file)
         .flatMap(({ from, to }) => Array.from({ length: to - from + 1 }, (_, index) => from + index)),
     );
     return html`<h3><code>${file}</code></h3>
       <pre class="code"><code>${text
         .replace(/^\uFEFF/, '')
         .split(/\r\n?|\n/)
-        .map((line, index) => lineOf(line, anchor(file, index + 1), lines.has(index + 1)))}</code></pre>`;
+        .map((line, index) => lineOf(line, lineAnchor(file, index + 1), lines.has(index + 1)))}</code></pre>`;
   });
 
 /** Every space counts here. */

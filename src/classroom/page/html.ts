@@ -6,15 +6,15 @@ export class Html {
   }
 }
 
-type Part = string | number | Html | undefined | readonly Part[];
+type HtmlValue = string | number | Html | undefined | readonly HtmlValue[];
 
 /** Markup with values in it; a value that is no markup itself is shown as it is written, whatever a learner put there. */
-export const html = (parts: TemplateStringsArray, ...values: readonly Part[]): Html =>
-  new Html(parts.map((part, index) => (index === 0 ? '' : show(values[index - 1])) + part).join(''));
+export const html = (parts: TemplateStringsArray, ...values: readonly HtmlValue[]): Html =>
+  new Html(parts.map((part, index) => (index === 0 ? '' : render(values[index - 1])) + part).join(''));
 
-function show(part: Part): string {
+function render(part: HtmlValue): string {
   if (part instanceof Html) return part.text;
-  if (Array.isArray(part)) return (part as readonly Part[]).map(show).join('');
+  if (Array.isArray(part)) return (part as readonly HtmlValue[]).map(render).join('');
   return escapeMarkup(String(part ?? ''));
 }
 

@@ -2,14 +2,14 @@ import { html } from './html.ts';
 import type { Html } from './html.ts';
 
 /** A whole page; `top` leads to the folder of the class, and is empty for a page in it. */
-export const layout = (title: string, top: '' | '../', body: Html): string =>
+export const layout = (title: string, toRoot: '' | '../', body: Html): string =>
   html`<!doctype html>
     <html lang="en">
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width" />
         <title>${title}</title>
-        <link rel="stylesheet" href="${top}assets/class.css" />
+        <link rel="stylesheet" href="${toRoot}assets/class.css" />
       </head>
       <body>
         <main>${body}</main>
@@ -21,7 +21,7 @@ export const count = (number: number, one: string, many = `${one}s`): string =>
   `${number.toLocaleString('en')} ${number === 1 ? one : many}`;
 
 /** Text in which code stands between backticks, as messages have it. */
-export const words = (text: string): Html[] =>
+export const withInlineCode = (text: string): Html[] =>
   text
     .split(/`([^`]+)`/)
     .map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : html`${part}`));

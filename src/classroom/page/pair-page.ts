@@ -1,17 +1,22 @@
-import type { Pair } from '../similarity.ts';
-import type { Entry } from '../ledger.ts';
+import type { SimilarPair } from '../similarity.ts';
+import type { LedgerEntry } from '../ledger.ts';
 import { allPassages } from '../winnow.ts';
 import type { Passage } from '../winnow.ts';
-import { code } from './code.ts';
+import { codeListing } from './code.ts';
 import { html } from './html.ts';
 import { layout } from './layout.ts';
 
 /** Two submissions beside each other, with the passages marked that both have and the starter has not. */
-export function pairPage(one: Entry, other: Entry, { share }: Pair, given: ReadonlySet<number>): string {
+export function pairPage(
+  one: LedgerEntry,
+  other: LedgerEntry,
+  { share }: SimilarPair,
+  starterHashes: ReadonlySet<number>,
+): string {
   const [ours, theirs] = [allPassages(one.files), allPassages(other.files)];
   const shared = (mine: readonly Passage[], both: readonly Passage[]): Passage[] => {
     const hashes = new Set(both.map(({ hash }) => hash));
-    return mine.filter(({ hash }) => hashes.has(hash) && !given.has(hash));
+    return mine.filter(({ hash }) => hashes.has(hash) && !starterHashes.has(hash));
   };
   const title = `${one.submission} and ${other.submission}`;
   const body = html`<p class="back"><a href="../index.html">The class</a></p>
@@ -23,11 +28,11 @@ export function pairPage(one: Entry, other: Entry, { share }: Pair, given: Reado
     <div class="pair">
       <section>
         <h2>${one.submission}</h2>
-        ${code(one.files, shared(ours, theirs))}
+        ${codeListing(one.files, shared(ours, theirs))}
       </section>
       <section>
         <h2>${other.submission}</h2>
-        ${code(other.files, shared(theirs, ours))}
+        ${codeListing(other.files, shared(theirs, ours))}
       </section>
     </div>`;
   return layout(title, '../', body);

@@ -1,27 +1,27 @@
 import type { Kata } from '../../domain/kata.ts';
 import type { Failure, StageReport, TestReport } from '../../domain/report.ts';
 import { titleOf } from '../../checks/kata/rules/check-reports.ts';
-import type { Entry } from '../ledger.ts';
-import { allPoints } from '../points.ts';
+import type { LedgerEntry } from '../ledger.ts';
+import { maxPoints } from '../points.ts';
 import type { Standing } from '../standing.ts';
-import { anchor, code } from './code.ts';
+import { lineAnchor, codeListing } from './code.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
-import { count, layout, words } from './layout.ts';
+import { count, layout, withInlineCode } from './layout.ts';
 
 /** The page of one submission: its verdict as the learner sees it, and their code. */
-export function reportPage({ report, files, problem }: Entry, standing: Standing, kata: Kata): string {
+export function reportPage({ report, files, problem }: LedgerEntry, standing: Standing, kata: Kata): string {
   const { submission, points, notes, source } = standing;
   const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
-  const worth = points === null ? '' : `, ${String(points)} of ${String(allPoints(kata))} points`;
+  const score = points === null ? '' : `, ${String(points)} of ${String(maxPoints(kata))} points`;
   const body = html`<p class="back"><a href="../index.html">The class</a></p>
     <h1>${submission}</h1>
-    <p class="standfirst">${kata.title}${worth}</p>
-    ${[...notes, ...(problem === undefined ? [] : [problem])].map((text) => html`<p>${words(text)}</p>`)}
+    <p class="standfirst">${kata.title}${score}</p>
+    ${[...notes, ...(problem === undefined ? [] : [problem])].map((text) => html`<p>${withInlineCode(text)}</p>`)}
     ${report?.death ? failureView(report.death) : ''}
     ${report?.stages.map((stage) => stageView(stage, titles.get(stage.id) ?? stage.id))}
     <h2>The code</h2>
-    ${Object.keys(files).length === 0 ? html`<p>It is the starter’s, unchanged.</p>` : code(files)}
+    ${Object.keys(files).length === 0 ? html`<p>It is the starter’s, unchanged.</p>` : codeListing(files)}
     <p class="soft">From ${source}</p>`;
   return layout(`${submission}: ${kata.title}`, '../', body);
 }
@@ -29,21 +29,21 @@ export function reportPage({ report, files, problem }: Entry, standing: Standing
 const verdicts = { passed: 'passed', failed: 'failed', pending: 'had no turn', running: 'had no turn' };
 
 function stageView({ id, state, tests, failures }: StageReport, title: string): Html {
-  const [bad, good] = [tests.filter(isBad), tests.filter((test) => !isBad(test))];
+  const [notPassed, passing] = [tests.filter(hasNotPassed), tests.filter((test) => !hasNotPassed(test))];
   return html`<section class="stage" id="stage-${id}">
     <h2><i data-state="${state}"></i> ${title} <small>${verdicts[state]}</small></h2>
     ${failures.map(failureView)}
-    ${bad.map(
+    ${notPassed.map(
       (test) =>
         html`<h3>${titleOf(test)}</h3>
           ${test.failures.map(failureView)}${test.failures.length === 0 ? html`<p>It had no turn.</p>` : ''}`,
     )}
     ${
-      good.length > 0
+      passing.length > 0
         ? html`<details>
-            <summary>${count(good.length, 'test')} passed</summary>
+            <summary>${count(passing.length, 'test')} passed</summary>
             <ul>
-              ${good.map((test) => html`<li>${titleOf(test)}</li> `)}
+              ${passing.map((test) => html`<li>${titleOf(test)}</li> `)}
             </ul>
           </details>`
         : ''
@@ -51,11 +51,11 @@ function stageView({ id, state, tests, failures }: StageReport, title: string): 
   </section> `;
 }
 
-const isBad = ({ outcome }: TestReport): boolean => outcome !== 'passed';
+const hasNotPassed = ({ outcome }: TestReport): boolean => outcome !== 'passed';
 
 const failureView = ({ message, story, expected, received, why, location }: Failure): Html =>
   html`<div class="failure">
-    <p>${words(message)}</p>
+    <p>${withInlineCode(message)}</p>
     ${
       story && story.length > 0
         ? html`<ol>
@@ -68,11 +68,11 @@ const failureView = ({ message, story, expected, received, why, location }: Fail
         ? html`<dl>${value('Expected', expected)}${value('Received', received)}</dl>`
         : ''
     }
-    ${why === undefined ? '' : html`<p>${words(why)}</p>`}
+    ${why === undefined ? '' : html`<p>${withInlineCode(why)}</p>`}
     ${
       location
         ? html`<p>
-            <a href="#${anchor(location.file, location.line)}">${location.file}, line ${location.line}</a>
+            <a href="#${lineAnchor(location.file, location.line)}">${location.file}, line ${location.line}</a>
           </p>`
         : ''
     }

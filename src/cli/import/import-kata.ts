@@ -4,9 +4,9 @@ import { format, resolveConfig } from 'prettier';
 import { shown } from '../../loaders/problems.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import type { Files } from '../../domain/files.ts';
-import { emptied, firstTest, forVitest } from './rewrite-tests.ts';
+import { stubOutFunctions, keepFirstTest, convertToVitest } from './rewrite-tests.ts';
 import { readExercise, type Exercise } from './read-exercise.ts';
-import { asMdx } from './as-mdx.ts';
+import { markdownToMdx } from './as-mdx.ts';
 
 /**
  * The command `import`: makes a draft of a kata in `katas/` from an exercise with plain Vitest or Jest tests, and returns
@@ -35,18 +35,18 @@ export async function importKata(katas: string, folder: string): Promise<string>
 
 function draft(exercise: Exercise, slug: string): Files {
   const { tests, solution, stub, instructions, blurb } = exercise;
-  const title = wordsOf(slug);
+  const title = titleOf(slug);
   const suites = Object.entries(tests).map(([path, text]) => ({
     path,
-    text: forVitest(text),
+    text: convertToVitest(text),
     id: slugOf(path.replace(/\.test\.ts$/, '')),
   }));
   const stages = suites.map(({ id, path }) => ({
     id,
-    title: suites.length === 1 ? title : wordsOf(id),
+    title: suites.length === 1 ? title : titleOf(id),
     suite: path,
   }));
-  const within = (part: string, files: Files): Files =>
+  const inFolder = (part: string, files: Files): Files =>
     Object.fromEntries(Object.entries(files).map(([path, text]) => [`${part}/${path}`, text]));
   const kata = {
     $schema: '../kata.schema.json',
@@ -65,18 +65,18 @@ function draft(exercise: Exercise, slug: string): Files {
   const hints = stages.map(
     ({ id }) => `<Hint stage="${id}">\nBegin with what the first sample test asks.\n</Hint>\n`,
   );
-  const starter = Object.entries(solution).map(([path, text]) => [path, emptied(text)]);
+  const starter = Object.entries(solution).map(([path, text]) => [path, stubOutFunctions(text)]);
   return {
     'kata.json': JSON.stringify(kata),
     'tsconfig.json': '{ "extends": "../tsconfig.base.json" }',
-    'brief.mdx': [asMdx(instructions) || `Build ${title}.`, ...stageTexts].join('\n\n'),
+    'brief.mdx': [markdownToMdx(instructions) || `Build ${title}.`, ...stageTexts].join('\n\n'),
     'hints.mdx': hints.join('\n'),
-    ...within('starter', stub ?? (Object.fromEntries(starter) as Files)),
-    ...within('solution', solution),
-    ...within('hidden', Object.fromEntries(suites.map(({ path, text }) => [path, text]))),
-    ...within(
+    ...inFolder('starter', stub ?? (Object.fromEntries(starter) as Files)),
+    ...inFolder('solution', solution),
+    ...inFolder('hidden', Object.fromEntries(suites.map(({ path, text }) => [path, text]))),
+    ...inFolder(
       'samples',
-      Object.fromEntries(suites.slice(0, 1).map(({ path, text }) => [path, firstTest(text)])),
+      Object.fromEntries(suites.slice(0, 1).map(({ path, text }) => [path, keepFirstTest(text)])),
     ),
   };
 }
@@ -88,7 +88,7 @@ const slugOf = (name: string): string =>
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^[^a-z]+|-$/g, '') || 'exercise';
 
-const wordsOf = (slug: string): string => {
+const titleOf = (slug: string): string => {
   const words = slug.replaceAll('-', ' ');
   return (words.slice(0, 1).toUpperCase() + words.slice(1)).padEnd(3, '.');
 };

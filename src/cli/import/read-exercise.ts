@@ -30,8 +30,8 @@ export async function readExercise(dir: string): Promise<Exercise> {
   if (!files)
     throw new CourseError(`There is no folder \`${shown(dir)}\``, 'Name the folder of an exercise.');
   const tests = Object.keys(files).filter((path) => testFile.test(path));
-  const given = behind(files, tests);
-  const [entry] = Object.keys(given);
+  const code = importedBy(files, tests);
+  const [entry] = Object.keys(code);
   if (entry === undefined) {
     throw new CourseError(
       `\`${shown(dir)}\` has no tests that import code beside them`,
@@ -46,25 +46,27 @@ export async function readExercise(dir: string): Promise<Exercise> {
   const instructions = docs.filter((text) => text !== undefined).join('\n');
   return {
     name: basename(dir),
-    tests: flat(Object.fromEntries(tests.map((path) => [path, files[path] ?? '']))),
-    solution: flat(proof === undefined ? given : { ...given, [entry]: proof }),
-    stub: proof === undefined ? undefined : flat(given),
+    tests: flatten(Object.fromEntries(tests.map((path) => [path, files[path] ?? '']))),
+    solution: flatten(proof === undefined ? code : { ...code, [entry]: proof }),
+    stub: proof === undefined ? undefined : flatten(code),
     instructions: instructions || (files['README.md'] ?? ''),
     blurb: config.blurb,
   };
 }
 
 /** The files that these import, at once or by way of others, without the ones that hold tests. */
-function behind(files: Files, from: readonly string[]): Files {
+function importedBy(files: Files, from: readonly string[]): Files {
   const found: Record<string, string> = {};
-  const waiting = [...from];
-  for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) {
+  const pending = [...from];
+  for (let path = pending.shift(); path !== undefined; path = pending.shift()) {
     for (const [, name = ''] of (files[path] ?? '').matchAll(relativeImport)) {
       const stem = stemOf(posix.join(posix.dirname(path), name));
-      const next = Object.keys(files).find((one) => stemOf(one) === stem && !testFile.test(one));
+      const next = Object.keys(files).find(
+        (candidate) => stemOf(candidate) === stem && !testFile.test(candidate),
+      );
       if (next === undefined || next in found) continue;
       found[next] = files[next] ?? '';
-      waiting.push(next);
+      pending.push(next);
     }
   }
   return found;
@@ -74,7 +76,7 @@ const relativeImport = /(?:from|import|require\()\s*['"](\.[^'"]+)['"]/g;
 const stemOf = (path: string): string => path.replace(/\.[cm]?[jt]sx?$/, '');
 
 /** Puts all files into one folder, under names that a kata has. */
-const flat = (files: Files): Files =>
+const flatten = (files: Files): Files =>
   Object.fromEntries(
     Object.entries(files).map(([path, text]) => [
       basename(path)

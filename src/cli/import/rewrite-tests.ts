@@ -1,20 +1,32 @@
 import ts from 'typescript';
 
-const runner = ['afterAll', 'afterEach', 'beforeAll', 'beforeEach', 'describe', 'expect', 'it', 'test', 'vi'];
+const vitestGlobals = [
+  'afterAll',
+  'afterEach',
+  'beforeAll',
+  'beforeEach',
+  'describe',
+  'expect',
+  'it',
+  'test',
+  'vi',
+];
 
 /** A suite for Jest or Vitest as one for Vitest in which every test runs and nothing is global. */
-export function forVitest(text: string): string {
-  const awake = text
+export function convertToVitest(text: string): string {
+  const enabled = text
     .replace(/^import [^;'"]* from ['"](?:@jest\/globals|vitest)['"];?\n/gm, '')
     .replace(/\bx(it|test|describe)\b/g, '$1')
     .replace(/\b(it|test|describe)\.(?:skip|only)\b/g, '$1')
     .replace(/\bjest\./g, 'vi.');
-  const used = runner.filter((name) => new RegExp(String.raw`(?<![.\w'])${name}\s*[.(]`).test(awake));
-  return `import { ${used.join(', ')} } from 'vitest';\n${awake.trimStart()}`;
+  const used = vitestGlobals.filter((name) =>
+    new RegExp(String.raw`(?<![.\w'])${name}\s*[.(]`).test(enabled),
+  );
+  return `import { ${used.join(', ')} } from 'vitest';\n${enabled.trimStart()}`;
 }
 
 /** The suite with its first test alone: what learners see. */
-export function firstTest(text: string): string {
+export function keepFirstTest(text: string): string {
   const source = ts.createSourceFile('a.test.ts', text, ts.ScriptTarget.Latest, true);
   const tests: ts.Node[] = [];
   const visit = (node: ts.Node): void => {
@@ -23,11 +35,14 @@ export function firstTest(text: string): string {
   };
   visit(source);
   const rest = tests.slice(1).reverse();
-  return rest.reduce((now, node) => now.slice(0, node.getFullStart()) + now.slice(node.getEnd()), text);
+  return rest.reduce(
+    (result, node) => result.slice(0, node.getFullStart()) + result.slice(node.getEnd()),
+    text,
+  );
 }
 
 /** Code with all that its functions do taken out: each says that it is still to be written. */
-export function emptied(text: string): string {
+export function stubOutFunctions(text: string): string {
   const source = ts.createSourceFile('a.ts', text, ts.ScriptTarget.Latest, true);
   const bodies: ts.Block[] = [];
   const visit = (node: ts.Node): void => {
@@ -37,8 +52,8 @@ export function emptied(text: string): string {
   };
   visit(source);
   return bodies.reduceRight(
-    (now, body) =>
-      `${now.slice(0, body.getStart())}{\n  throw new Error('Write this.');\n}${now.slice(body.getEnd())}`,
+    (result, body) =>
+      `${result.slice(0, body.getStart())}{\n  throw new Error('Write this.');\n}${result.slice(body.getEnd())}`,
     text,
   );
 }

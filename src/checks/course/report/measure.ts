@@ -1,7 +1,7 @@
 import { withoutFrontMatter } from '../../../loaders/files/front-matter.ts';
 
 /** What a lesson holds. */
-export interface Measures {
+export interface LessonMetrics {
   /** Words of running text: without code, quiz, headings and captions. */
   words: number;
   /** Programs that run in the page. */
@@ -13,7 +13,7 @@ export interface Measures {
 }
 
 /** Measures the text of a lesson's MDX file, front matter included. */
-export function measure(mdx: string): Measures {
+export function measure(mdx: string): LessonMetrics {
   const text = withoutFrontMatter(mdx);
   const prose = text.replace(/^```[\s\S]*?^```$/gm, '').replace(/<Quiz>[\s\S]*?<\/Quiz>/g, '');
   return {
@@ -24,7 +24,7 @@ export function measure(mdx: string): Measures {
   };
 }
 
-const count = (text: string, what: RegExp): number => [...text.matchAll(what)].length;
+const count = (text: string, pattern: RegExp): number => [...text.matchAll(pattern)].length;
 
 /** The names of the components that come to life in the page: those with a `client:` directive. */
 const islands = (text: string): string[] =>

@@ -26,7 +26,7 @@ export function sharedRuns(text: string, index: Buffer): string[] {
   const known = new Set<string>();
   const hex = index.toString('hex');
   for (let at = 0; at < hex.length; at += hashBytes * 2) known.add(hex.slice(at, at + hashBytes * 2));
-  return join(
+  return mergeRuns(
     wordsOf(text),
     runsOf(wordsOf(text)).flatMap(({ hash, at }) => (known.has(hash) ? [at] : [])),
   );
@@ -45,8 +45,8 @@ function runsOf(words: readonly string[]): { hash: string; at: number }[] {
   });
 }
 
-function join(words: readonly string[], starts: readonly number[]): string[] {
+function mergeRuns(words: readonly string[], starts: readonly number[]): string[] {
   const ends = starts.filter((at) => !starts.includes(at + 1));
-  const begins = starts.filter((at) => !starts.includes(at - 1));
-  return begins.map((from, index) => words.slice(from, (ends[index] as number) + runLength).join(' '));
+  const beginnings = starts.filter((at) => !starts.includes(at - 1));
+  return beginnings.map((from, index) => words.slice(from, (ends[index] as number) + runLength).join(' '));
 }

@@ -1,9 +1,9 @@
 import { styleText } from 'node:util';
 import type { Quoted } from '../../../loaders/lessons/quoted-numbers.ts';
-import type { LessonRow, Report } from './report.ts';
+import type { LessonRow, CourseReport } from './report.ts';
 
 /** The report as tables, for people. */
-export function printReport({ documents, parts, lessons, total, homeless }: Report): string {
+export function formatReport({ documents, parts, lessons, total, homeless }: CourseReport): string {
   const bold = (text: string): string => styleText('bold', text);
   const sections = [...documents, { ...total, id: 'all' }].map((row) => [
     row.id,
@@ -11,7 +11,7 @@ export function printReport({ documents, parts, lessons, total, homeless }: Repo
     row.planned,
     row.written,
   ]);
-  const ofParts = [...parts, { ...total, id: 'all' }].map((row) => [
+  const partRows = [...parts, { ...total, id: 'all' }].map((row) => [
     row.id,
     `${String(row.lessonsWritten)} of ${String(row.lessons)}`,
     row.planned,
@@ -23,7 +23,7 @@ export function printReport({ documents, parts, lessons, total, homeless }: Repo
     bold('Required sections'),
     table(['document', 'required', 'planned', 'written'], sections),
     bold('Parts'),
-    table(['part', 'lessons', 'sections', 'written', 'words'], ofParts),
+    table(['part', 'lessons', 'sections', 'written', 'words'], partRows),
     bold('Written lessons'),
     table(['lesson', 'sections', 'minutes', 'words', 'snippets', 'questions', 'widgets'], written),
     ...homeless.map((id) => styleText('red', `No lesson covers \`${id}\`.`)),
@@ -41,7 +41,7 @@ const lessonCells = ({ id, covers, minutes, words, snippets, questions, widgets 
 ];
 
 /** Each number that lessons quote, beside what was measured; problems are red. */
-export const printQuoted = (quoted: readonly Quoted[]): string =>
+export const formatQuotedNumbers = (quoted: readonly Quoted[]): string =>
   quoted
     .map(({ file, text, link, measured, problem }) => {
       const found = measured === undefined ? '' : `, measured ${String(Number(measured.toPrecision(3)))}`;

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { lesson, part } from '../../../domain/course-fixture.ts';
 import type { Section } from '../../../domain/lesson.ts';
 import { placeLessons } from '../../../domain/places.ts';
-import { report } from './report.ts';
+import { buildCourseReport } from './report.ts';
 
 const sections: Section[] = ['notes#a', 'notes#b', 'book#a'].map((id) => ({ id, title: id, required: true }));
-const aside: Section = { id: 'book#aside', title: 'Aside', required: false };
-const told = { topic: 'Later', title: 'Later', promise: 'You can.' };
+const optional: Section = { id: 'book#aside', title: 'Aside', required: false };
+const planned = { topic: 'Later', title: 'Later', promise: 'You can.' };
 const parts = [
-  part('caching', { slug: 'lru' }, { slug: 'later', ...told, covers: ['notes#a', 'notes#b'] }),
-  part('consensus', { slug: 'raft', ...told, covers: ['book#aside'] }),
+  part('caching', { slug: 'lru' }, { slug: 'later', ...planned, covers: ['notes#a', 'notes#b'] }),
+  part('consensus', { slug: 'raft', ...planned, covers: ['book#aside'] }),
 ];
 const mdx = 'Three short words.\n\n<Question>\n';
 const written = { ...lesson('caching/lru', { covers: ['notes#a', 'book#aside'], minutes: 4 }), mdx };
@@ -21,7 +21,7 @@ test('the report counts required sections once, by document and part, planned an
     documents,
     parts: rows,
     homeless,
-  } = report(parts, placeLessons(parts, [written]), [...sections, aside]);
+  } = buildCourseReport(parts, placeLessons(parts, [written]), [...sections, optional]);
   expect(documents).toEqual([
     { id: 'notes', required: 2, planned: 2, written: 1 },
     { id: 'book', required: 1, planned: 0, written: 0 },
@@ -35,7 +35,7 @@ test('the report counts required sections once, by document and part, planned an
 });
 
 test('the report says of each lesson what it holds', () => {
-  const { lessons } = report(parts, placeLessons(parts, [written]), [...sections, aside]);
+  const { lessons } = buildCourseReport(parts, placeLessons(parts, [written]), [...sections, optional]);
   expect(lessons[0]).toMatchObject({ id: 'caching/lru', written: true, minutes: 4, covers: 1, questions: 1 });
   expect(lessons[1]).toMatchObject({ id: 'caching/later', written: false, covers: 2, words: 0 });
 });

@@ -2,7 +2,7 @@ import { homelessSections } from '../../../domain/course.ts';
 import type { Part, Section } from '../../../domain/lesson.ts';
 import type { Place } from '../../../domain/places.ts';
 import type { LessonFile } from '../../../loaders/lessons/lesson-files.ts';
-import { measure, type Measures } from './measure.ts';
+import { measure, type LessonMetrics } from './measure.ts';
 
 /** How many required sections there are, have a place in the plan, and are covered by written lessons. */
 export interface Coverage {
@@ -11,34 +11,34 @@ export interface Coverage {
   written: number;
 }
 
-export type LessonRow = Measures & { id: string; written: boolean; minutes: number; covers: number };
+export type LessonRow = LessonMetrics & { id: string; written: boolean; minutes: number; covers: number };
 export type PartRow = Coverage & { id: string; lessons: number; lessonsWritten: number; words: number };
 
 /** The state of the course, for people and machines. */
-export interface Report {
+export interface CourseReport {
   ok: boolean;
-  total: Coverage & { lessons: number; lessonsWritten: number } & Record<Amount, number>;
+  total: Coverage & { lessons: number; lessonsWritten: number } & Record<Metric, number>;
   documents: (Coverage & { id: string })[];
   parts: PartRow[];
   lessons: LessonRow[];
   homeless: string[];
 }
 
-type Amount = 'words' | 'snippets' | 'questions' | 'widgets';
+type Metric = 'words' | 'snippets' | 'questions' | 'widgets';
 type LessonPlace = Place<LessonFile>;
 
 /** Counts what the course covers and holds; `ok` if every required section has its place. */
-export function report(
+export function buildCourseReport(
   parts: readonly Part[],
   places: readonly LessonPlace[],
   sections: readonly Section[],
-): Report {
+): CourseReport {
   const required = new Set(sections.filter((section) => section.required).map(({ id }) => id));
   const lessons = places.map((place) => lessonRow(place, required));
   const homeless = homelessSections(places, sections).map(({ id }) => id);
   return {
     ok: homeless.length === 0,
-    total: { ...coverage([...required], places), ...lessonCounts(places), ...amounts(lessons) },
+    total: { ...coverage([...required], places), ...lessonCounts(places), ...sumMetrics(lessons) },
     documents: documentsOf(required).map((id) => ({
       id,
       ...coverage(
@@ -70,15 +70,17 @@ function partRow(
   places: readonly LessonPlace[],
   rows: readonly LessonRow[],
 ): PartRow {
-  const own = places.filter(({ part }) => part.id === id);
-  const claimed = new Set(own.flatMap(({ covers }) => covers).filter((section) => required.has(section)));
-  const { words } = amounts(rows.filter((row) => row.id.startsWith(`${id}/`)));
-  return { id, ...lessonCounts(own), ...coverage([...claimed], own), words };
+  const partPlaces = places.filter(({ part }) => part.id === id);
+  const claimed = new Set(
+    partPlaces.flatMap(({ covers }) => covers).filter((section) => required.has(section)),
+  );
+  const { words } = sumMetrics(rows.filter((row) => row.id.startsWith(`${id}/`)));
+  return { id, ...lessonCounts(partPlaces), ...coverage([...claimed], partPlaces), words };
 }
 
 function coverage(sections: readonly string[], places: readonly LessonPlace[]): Coverage {
-  const claimedBy = (some: readonly LessonPlace[]): number => {
-    const claimed = new Set(some.flatMap(({ covers }) => covers));
+  const claimedBy = (lessons: readonly LessonPlace[]): number => {
+    const claimed = new Set(lessons.flatMap(({ covers }) => covers));
     return sections.filter((id) => claimed.has(id)).length;
   };
   const written = places.filter((place) => place.written);
@@ -90,7 +92,7 @@ const lessonCounts = (places: readonly LessonPlace[]): { lessons: number; lesson
   lessonsWritten: places.filter(({ written }) => written).length,
 });
 
-function amounts(rows: readonly LessonRow[]): Record<Amount, number> {
+function sumMetrics(rows: readonly LessonRow[]): Record<Metric, number> {
   const sum = (of: (row: LessonRow) => number): number => rows.reduce((total, row) => total + of(row), 0);
   return {
     words: sum(({ words }) => words),

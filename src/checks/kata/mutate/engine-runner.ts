@@ -21,14 +21,14 @@ import { grade } from '../../../grading/core/grade.ts';
 import type { Runtime, StageSuite } from '../../../grading/core/runtime.ts';
 import { createNodeRuntime } from '../../../grading/runtimes/node/runtime.ts';
 
-interface Ready {
+interface RunnerState {
   kata: LoadedKata;
   suites: StageSuite[];
   runtime: Runtime;
 }
 
 /** How it went, and the first test that did not pass. */
-interface Run {
+interface MutantRun {
   report: Report;
   killer: string | undefined;
 }
@@ -40,10 +40,10 @@ interface Run {
 class EngineRunner implements TestRunner {
   static readonly inject = tokens(commonTokens.options);
   readonly #dir: string;
-  #ready: Ready | undefined;
+  #ready: RunnerState | undefined;
 
   constructor(options: StrykerOptions) {
-    this.#dir = kataOf(options.mutate);
+    this.#dir = kataFolderOf(options.mutate);
   }
 
   capabilities() {
@@ -52,9 +52,9 @@ class EngineRunner implements TestRunner {
 
   async init(): Promise<void> {
     // Impostors are edits of the solution as it is written, which the one in the sandbox is not.
-    const written = await loadKata(join(courseRoot, this.#dir));
+    const original = await loadKata(join(courseRoot, this.#dir));
     const mutants = await readFiles(join(process.cwd(), this.#dir, 'solution'));
-    const kata = { ...written, solution: mutants ?? {} };
+    const kata = { ...original, solution: mutants ?? {} };
     const runtime = createNodeRuntime(await writeNodeEngine());
     this.#ready = { kata, suites: await bundleSuites(kata), runtime };
   }
@@ -67,10 +67,10 @@ class EngineRunner implements TestRunner {
       const errorMessage = `The solution does not pass: ${killer ?? report.death?.message ?? ''}`;
       return { status: DryRunStatus.Error, errorMessage };
     }
-    const each = (performance.now() - start) / tests.length;
+    const msPerTest = (performance.now() - start) / tests.length;
     return {
       status: DryRunStatus.Complete,
-      tests: tests.map(({ id }) => ({ id, name: id, status: TestStatus.Success, timeSpentMs: each })),
+      tests: tests.map(({ id }) => ({ id, name: id, status: TestStatus.Success, timeSpentMs: msPerTest })),
     };
   }
 
@@ -83,12 +83,12 @@ class EngineRunner implements TestRunner {
     return { status: MutantRunStatus.Killed, killedBy, failureMessage: killedBy.join(), nrOfTests };
   }
 
-  async #run(mutant?: string): Promise<Run> {
-    const { kata, suites, runtime } = this.#ready as Ready;
-    const enough = new AbortController();
+  async #run(mutant?: string): Promise<MutantRun> {
+    const { kata, suites, runtime } = this.#ready as RunnerState;
+    const abortController = new AbortController();
     let killer: string | undefined;
     const request = {
-      files: alive(kata.solution, mutant),
+      files: withActiveMutant(kata.solution, mutant),
       stages: suites,
       limits: kata.kata.limits,
       stopAtFailure: true,
@@ -99,21 +99,21 @@ class EngineRunner implements TestRunner {
       (event) => {
         if (event.type !== 'test-finished' || event.outcome === 'passed') return;
         killer ??= event.id;
-        enough.abort();
+        abortController.abort();
       },
-      enough.signal,
+      abortController.signal,
     );
     return { report, killer };
   }
 }
 
 /** Stryker's instrumented code asks a global which mutant is alive; each file says it again, as stages begin anew. */
-function alive(files: Files, mutant: string | undefined): Files {
+function withActiveMutant(files: Files, mutant: string | undefined): Files {
   const state = `globalThis.__stryker__ = ${JSON.stringify({ activeMutant: mutant })}; `;
   return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, state + text]));
 }
 
 /** The kata's folder, in front of what is to be mutated. */
-const kataOf = ([pattern = '']: readonly string[]): string => pattern.replace(/\/solution\/.*$/, '');
+const kataFolderOf = ([pattern = '']: readonly string[]): string => pattern.replace(/\/solution\/.*$/, '');
 
 export const strykerPlugins = [declareClassPlugin(PluginKind.TestRunner, 'lockstep', EngineRunner)];

@@ -11,10 +11,10 @@ import { CourseError } from '../../../domain/course-error.ts';
 import { mutationScore, type Mutation } from '../../../domain/mutation.ts';
 import { chooseKatas } from '../../../loaders/katas/choose-katas.ts';
 import { fingerprint, judgeStrength } from './strength.ts';
-import { summarise } from './survivors.ts';
+import { summariseMutants } from './survivors.ts';
 
 /** How many mutants are tried at once. */
-const atOnce = 2;
+const concurrency = 2;
 
 /**
  * The command `mutate`: lets Stryker change the solution of each kata in one place at a time, and counts how
@@ -24,32 +24,32 @@ const atOnce = 2;
 export async function mutate(
   katas: string,
   slugs: readonly string[],
-  say: (text: string) => void,
+  log: (text: string) => void,
 ): Promise<boolean> {
-  let holds = true;
+  let ok = true;
   for (const slug of await chooseKatas(katas, slugs)) {
     const kata = await loadKata(join(katas, slug));
-    const before = kata.mutation?.survivors ?? [];
-    say(`\n${slug}: the solution is being mutated; this takes minutes.`);
+    const previous = kata.mutation?.survivors ?? [];
+    log(`\n${slug}: the solution is being mutated; this takes minutes.`);
     const outcomes = await runStryker(kata);
-    const measured = summarise(outcomes, kata.solution, await fingerprint(kata), before);
-    await write(join(kata.dir, 'mutation.json'), measured);
+    const measured = summariseMutants(outcomes, kata.solution, await fingerprint(kata), previous);
+    await writeMutationFile(join(kata.dir, 'mutation.json'), measured);
     const problems = judgeStrength(slug, measured, measured.fingerprint);
-    say(tell(measured, problems));
-    holds &&= problems.length === 0;
+    log(formatScore(measured, problems));
+    ok &&= problems.length === 0;
   }
-  return holds;
+  return ok;
 }
 
 async function runStryker({ dir, starter, solution }: LoadedKata) {
   const folder = shown(dir);
   // What the learner is given is not what the suites judge.
-  const given = Object.keys(solution).filter((path) => starter[path] === solution[path]);
+  const provided = Object.keys(solution).filter((path) => starter[path] === solution[path]);
   if (folder === dir)
     throw new CourseError(`\`${dir}\` lies outside the project`, 'Put the kata into `katas/`.');
   process.chdir(courseRoot); // Stryker takes the working folder for the project.
   const stryker = new Stryker({
-    mutate: [`${folder}/solution/**/*.ts`, ...given.map((path) => `!${folder}/solution/${path}`)],
+    mutate: [`${folder}/solution/**/*.ts`, ...provided.map((path) => `!${folder}/solution/${path}`)],
     testRunner: 'lockstep',
     plugins: [pathToFileURL(join(root, 'src/checks/kata/mutate/engine-runner.ts')).href],
     testRunnerNodeArgs: ['--import', pathToFileURL(join(root, 'bin/strip-types.mjs')).href],
@@ -59,7 +59,7 @@ async function runStryker({ dir, starter, solution }: LoadedKata) {
     coverageAnalysis: 'off',
     // A loop is ended, and told from slowness, by the grader's own watchdog.
     timeoutMS: 120_000,
-    concurrency: atOnce,
+    concurrency,
     // The enum exists for the compiler alone.
     logLevel: 'error' as LogLevel,
     reporters: process.stdout.isTTY ? ['progress'] : [],
@@ -73,13 +73,13 @@ async function runStryker({ dir, starter, solution }: LoadedKata) {
   });
 }
 
-async function write(path: string, measured: Mutation): Promise<void> {
+async function writeMutationFile(path: string, measured: Mutation): Promise<void> {
   const text = JSON.stringify(measured);
   const formatted = await format(text, { ...(await resolveConfig(path)), filepath: path });
   if ((await readFile(path, 'utf8').catch(() => '')) !== formatted) await writeFile(path, formatted);
 }
 
-const tell = (measured: Mutation, problems: readonly string[]): string =>
+const formatScore = (measured: Mutation, problems: readonly string[]): string =>
   [
     `${String(measured.killed)} of ${String(measured.mutants)} mutants are killed: ${String(mutationScore(measured))} %`,
     ...problems.map((problem) => `  ✗ ${problem}`),

@@ -45,7 +45,7 @@ test('a fingerprint changes with the code of the solution, and not with its comm
   await writeFiles(join(temp, 'tiny'), tinyKata);
   const kata = await loadKata(join(temp, 'tiny'));
   const code = kata.solution['counter.ts'] as string;
-  const having = (text: string) => fingerprint({ ...kata, solution: { 'counter.ts': text } });
-  expect(await having(`// One more.\n${code}`)).toBe(await having(code));
-  expect(await having(code.replace('+=', '-='))).not.toBe(await having(code));
+  const fingerprintOf = (text: string) => fingerprint({ ...kata, solution: { 'counter.ts': text } });
+  expect(await fingerprintOf(`// One more.\n${code}`)).toBe(await fingerprintOf(code));
+  expect(await fingerprintOf(code.replace('+=', '-='))).not.toBe(await fingerprintOf(code));
 });

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { summarise, type Outcome } from './survivors.ts';
+import { summariseMutants, type MutantOutcome } from './survivors.ts';
 
 const source = 'const a = 1;\nif (a > 0) {\n  stop();\n}\n';
-const place = (line: number, from: number, to: number, endLine = line) => ({
+const range = (line: number, from: number, to: number, endLine = line) => ({
   start: { line, column: from },
   end: { line: endLine, column: to },
 });
-const outcome = (status: string, change: Partial<Outcome> = {}): Outcome => ({
+const outcome = (status: string, change: Partial<MutantOutcome> = {}): MutantOutcome => ({
   fileName: '/tmp/sandbox/katas/tiny/solution/counter.ts',
   status,
   mutatorName: 'EqualityOperator',
   replacement: 'a >= 0',
-  location: place(2, 5, 10),
+  location: range(2, 5, 10),
   ...change,
 });
 const sources = { 'counter.ts': source };
@@ -20,11 +20,15 @@ test('a mutant counts as killed if a test failed or did not end, and one that co
   const outcomes = ['Killed', 'Timeout', 'CompileError', 'Ignored', 'Survived'].map((status) =>
     outcome(status),
   );
-  expect(summarise(outcomes, sources, 'f', [])).toMatchObject({ fingerprint: 'f', mutants: 3, killed: 2 });
+  expect(summariseMutants(outcomes, sources, 'f', [])).toMatchObject({
+    fingerprint: 'f',
+    mutants: 3,
+    killed: 2,
+  });
 });
 
 test('a survivor is told by its line and by what became what', () => {
-  const { survivors } = summarise([outcome('Survived')], sources, 'f', []);
+  const { survivors } = summariseMutants([outcome('Survived')], sources, 'f', []);
   expect(survivors).toEqual([
     {
       file: 'counter.ts',
@@ -40,19 +44,19 @@ test('a change over several lines is told by its beginning', () => {
   const block = outcome('Survived', {
     mutatorName: 'BlockStatement',
     replacement: '{}',
-    location: place(2, 12, 2, 4),
+    location: range(2, 12, 2, 4),
   });
-  expect(summarise([block], sources, 'f', []).survivors[0]?.change).toBe('BlockStatement: { … → {}');
+  expect(summariseMutants([block], sources, 'f', []).survivors[0]?.change).toBe('BlockStatement: { … → {}');
 });
 
 test('the reason given before stays with a survivor whose line has moved, and with no other', () => {
-  const [before] = summarise([outcome('Survived')], sources, 'f', []).survivors;
+  const [before] = summariseMutants([outcome('Survived')], sources, 'f', []).survivors;
   const moved = { 'counter.ts': `\n${source}` };
   const again = [
-    outcome('Survived', { location: place(3, 5, 10) }),
-    outcome('Survived', { location: place(3, 5, 10), replacement: 'true' }),
+    outcome('Survived', { location: range(3, 5, 10) }),
+    outcome('Survived', { location: range(3, 5, 10), replacement: 'true' }),
   ];
-  const reasons = summarise(
+  const reasons = summariseMutants(
     again,
     moved,
     'g',

@@ -1,7 +1,7 @@
 import type { Mutation, Survivor } from '../../../domain/mutation.ts';
 
 /** A mutant and what became of it, as Stryker tells it; lines and columns count from 1. */
-export interface Outcome {
+export interface MutantOutcome {
   fileName: string;
   status: string;
   mutatorName: string;
@@ -16,18 +16,18 @@ const counted = new Set([...killed, 'Survived', 'NoCoverage']);
  * What is to be kept of a run: how many mutants there were and how many the suites killed, and each survivor
  * with the reason that was given for it before, if one was. `sources` are the mutated files.
  */
-export function summarise(
-  outcomes: readonly Outcome[],
+export function summariseMutants(
+  outcomes: readonly MutantOutcome[],
   sources: Readonly<Record<string, string>>,
   fingerprint: string,
-  before: readonly Survivor[],
+  previous: readonly Survivor[],
 ): Mutation {
   const valid = outcomes.filter(({ status }) => counted.has(status));
   const survivors = valid
     .filter(({ status }) => !killed.has(status))
-    .map((outcome) => describe(outcome, sources))
+    .map((outcome) => toSurvivor(outcome, sources))
     .sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line || a.change.localeCompare(b.change));
-  const reasons = new Map(before.map((survivor) => [keyOf(survivor), survivor.reason]));
+  const reasons = new Map(previous.map((survivor) => [keyOf(survivor), survivor.reason]));
   return {
     fingerprint,
     mutants: valid.length,
@@ -39,8 +39,8 @@ export function summarise(
 /** Lines move; what was changed into what, in which line of code, stays. */
 const keyOf = ({ file, code, change }: Survivor): string => JSON.stringify([file, code, change]);
 
-function describe(
-  { fileName, mutatorName, replacement = '', location: { start, end } }: Outcome,
+function toSurvivor(
+  { fileName, mutatorName, replacement = '', location: { start, end } }: MutantOutcome,
   sources: Readonly<Record<string, string>>,
 ): Survivor {
   const file = fileName.replace(/^.*\/solution\//, '');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRules } from './check-rule-matrix.ts';
+import { checkRuleMatrix } from './check-rule-matrix.ts';
 
 const titles = ['keeps what is young', 'keeps what is young, after it expired'];
 const rule = 'The youngest entry stays';
@@ -15,7 +15,7 @@ it('wants every rule tested with every feature, or the reason why they never mee
       },
     ],
   };
-  expect(judgeRules(rules, titles)).toEqual([]);
+  expect(checkRuleMatrix(rules, titles)).toEqual([]);
 });
 
 it('names empty crossings, features without a column, and tests that are not there', () => {
@@ -23,7 +23,7 @@ it('names empty crossings, features without a column, and tests that are not the
     features: ['expiry', 'clear'],
     rules: [{ rule, test: 'keeps what is yuong', with: { expiry: 'keeps what is young', size: 'any' } }],
   };
-  expect(judgeRules(rules, titles)).toEqual([
+  expect(checkRuleMatrix(rules, titles)).toEqual([
     `\`${rule}\`: there is no test \`keeps what is yuong\`: did you mean \`keeps what is young\` or \`keeps what is young, after it expired\`?`,
     `\`${rule}\`: \`size\` is none of the \`features\``,
     `\`${rule}\`: no test with \`clear\`: name it, or say why they never meet`,

@@ -12,22 +12,22 @@ import { failuresIn, firstLine } from './check-reports.ts';
  * What speaks against a kata that goes on from another: it must begin with our solution of that one, and hold with any. For
  * that, `brought/` has one that somebody else could have passed with: it is graded there and here.
  */
-export async function judgeFollowing(
+export async function checkSequel(
   kata: LoadedKata,
   follows: NonNullable<Kata['follows']>,
   runtime: Runtime,
 ): Promise<string[]> {
   const earlier = await loadKata(join(dirname(kata.dir), follows.kata));
-  const brought = (await readFiles(join(kata.dir, 'brought'))) ?? {};
-  const missing = follows.files.filter((path) => brought[path] === undefined);
+  const alternative = (await readFiles(join(kata.dir, 'brought'))) ?? {};
+  const missing = follows.files.filter((path) => alternative[path] === undefined);
   if (missing.length > 0)
     return missing.map(
       (path) => `\`brought/${path}\` is missing: pass \`${follows.kata}\` in another way than its solution`,
     );
   return [
     ...findDrift(kata, follows, earlier.solution),
-    ...(await failuresWith(brought, earlier, runtime)),
-    ...(await failuresWith(brought, kata, runtime)),
+    ...(await failuresWith(alternative, earlier, runtime)),
+    ...(await failuresWith(alternative, kata, runtime)),
   ];
 }
 
@@ -37,15 +37,15 @@ export function findDrift(
   { kata, files }: NonNullable<Kata['follows']>,
   earlier: Files,
 ): string[] {
-  return Object.entries({ starter, solution }).flatMap(([part, own]) =>
+  return Object.entries({ starter, solution }).flatMap(([part, current]) =>
     files
-      .filter((path) => earlier[path] === undefined || own[path] !== earlier[path])
+      .filter((path) => earlier[path] === undefined || current[path] !== earlier[path])
       .map((path) => `\`${part}/${path}\` is not the one in the solution of \`${kata}\`: copy that`),
   );
 }
 
-async function failuresWith(brought: Files, kata: LoadedKata, runtime: Runtime): Promise<string[]> {
-  const files = { ...kata.solution, ...brought };
+async function failuresWith(alternative: Files, kata: LoadedKata, runtime: Runtime): Promise<string[]> {
+  const files = { ...kata.solution, ...alternative };
   const request = {
     files,
     stages: await bundleSuites(kata),

@@ -8,7 +8,7 @@ import { loadKata } from '../../../loaders/katas/katas.ts';
 import { bundleServer } from '../../../loaders/bundles/server-bundle.ts';
 import { createNodeRuntime } from '../../../grading/runtimes/node/runtime.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
-import { judgeServer } from './check-server.ts';
+import { checkServer } from './check-server.ts';
 
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-servers-'));
 let runtime: Runtime;
@@ -36,7 +36,7 @@ async function problemsOf(requests: string, change: Record<string, string> = {})
   const dir = join(temp, String(copies), 'tiny');
   await writeFiles(dir, { ...tinyKata, 'serve.ts': serve, 'requests.http': requests, ...change });
   const kata = await loadKata(dir);
-  return judgeServer(kata, await bundleServer(kata), runtime);
+  return checkServer(kata, await bundleServer(kata), runtime);
 }
 
 it('sends what is prepared, one after the other, with what the answers before it held', async () => {

@@ -3,18 +3,18 @@ import { build } from 'esbuild';
 import type { LoadedKata } from '../../../loaders/katas/katas.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
 import { playScene } from '../../../grading/core/scene.ts';
-import type { Tried } from '../server-scene.ts';
+import type { RequestResult } from '../server-scene.ts';
 
 /**
  * What is wrong with a kata's server (`bundled` by `build/server-bundle.ts`): with the solution in it, it must
  * answer all that `requests.http` prepares, in that order, and never with a failure of its own.
  */
-export async function judgeServer(
+export async function checkServer(
   { solution, requests }: LoadedKata,
   bundled: string,
   runtime: Runtime,
 ): Promise<string[]> {
-  const played = await playScene<Tried[]>(await sceneOf(bundled), solution, requests, runtime);
+  const played = await playScene<RequestResult[]>(await sceneOf(bundled), solution, requests, runtime);
   if ('failure' in played) return [`\`serve.ts\`, with the solution: ${played.failure.message}`];
   return played.trace.flatMap(({ title, status = 0, problem }) => {
     if (problem !== undefined) return [`\`requests.http\`: \`${title}\` ${problem}.`];

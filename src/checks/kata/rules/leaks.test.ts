@@ -9,7 +9,8 @@ const message = 'capacity must be a whole number';
 throw new RangeError('capacity must be a whole number, and above zero');
 `;
 const secret = codeLines('solution/cache.ts', solution);
-const leaks = (text: string, open: string[] = []) => findLeaks(secret, open, [{ where: 'a title', text }]);
+const leaks = (text: string, publicTexts: string[] = []) =>
+  findLeaks(secret, publicTexts, [{ where: 'a title', text }]);
 
 it('takes lines of code for secret if they are long enough, without comments and what stands in quotes', () => {
   expect(secret).toEqual([{ at: 'solution/cache.ts:3', code: 'constoldest=this.#entries.at(-1)??fallback' }]);
@@ -23,8 +24,8 @@ it('finds a line of code in what is said, with file and line', () => {
 
 it('finds it in other quotes and without white space, as bundling leaves it', () => {
   const lines = codeLines('hidden/a.test.ts', `    cache.getOrLoad(keyOf('first'), (key) => slow(key));`);
-  const said = { where: 'the console', text: 'x(),cache.getOrLoad(keyOf("first"),(key)=>slow(key)),y()' };
-  expect(findLeaks(lines, [], [said])).toHaveLength(1);
+  const output = { where: 'the console', text: 'x(),cache.getOrLoad(keyOf("first"),(key)=>slow(key)),y()' };
+  expect(findLeaks(lines, [], [output])).toHaveLength(1);
 });
 
 it('lets prose, reasons and calls with their values through', () => {
@@ -34,7 +35,7 @@ it('lets prose, reasons and calls with their values through', () => {
   cache.set('the first of all keys', 'a value that is long');`,
   );
   const story = `cache.set('the first of all keys', 'a value that is long')`;
-  const said = [
+  const output = [
     'evicts the entry that was least recently used',
     'A cache keeps what is used, and forgets the rest.',
     story,
@@ -43,7 +44,7 @@ it('lets prose, reasons and calls with their values through', () => {
     findLeaks(
       suite,
       [],
-      said.map((text) => ({ where: '', text })),
+      output.map((text) => ({ where: '', text })),
     ),
   ).toEqual([]);
   expect(leaks('RangeError: capacity must be a whole number, and above zero')).toEqual([]);

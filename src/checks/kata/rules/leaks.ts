@@ -32,7 +32,7 @@ export function codeLines(path: string, text: string): CodeLine[] {
   visit(source);
   return [...lines]
     .filter(([, { length }]) => length >= minLength)
-    .map(([number, { code }]) => ({ at: `${path}:${String(number)}`, code: trim(squeeze(code)) }))
+    .map(([number, { code }]) => ({ at: `${path}:${String(number)}`, code: trim(normalise(code)) }))
     .filter(({ code }) => !bareCall.test(code));
 }
 
@@ -43,13 +43,13 @@ const isQuoted = (node: ts.Node): boolean =>
   ts.isJsxText(node);
 
 /** Bundling takes white space away and changes quotes, so neither counts. */
-const squeeze = (text: string): string => text.replace(/\s+/g, '').replace(/['`]/g, '"');
+const normalise = (text: string): string => text.replace(/\s+/g, '').replace(/['`]/g, '"');
 
 /** Bundling joins statements, too. */
 const trim = (code: string): string => code.replace(/^[)\]},;]+|[;,{([]+$/g, '');
 
 /** Something that a learner gets to read, and where. */
-export interface Saying {
+export interface VisibleText {
   where: string;
   text: string;
 }
@@ -60,16 +60,16 @@ export interface Saying {
  */
 export function findLeaks(
   secret: readonly CodeLine[],
-  open: readonly string[],
-  said: readonly Saying[],
+  publicTexts: readonly string[],
+  output: readonly VisibleText[],
 ): string[] {
-  const known = squeeze(open.join('\n'));
-  const sayings = said.map(({ where, text }) => ({ where, text: squeeze(text) }));
-  const all = [...new Set(sayings.map(({ text }) => text))].join('\n');
+  const known = normalise(publicTexts.join('\n'));
+  const normalised = output.map(({ where, text }) => ({ where, text: normalise(text) }));
+  const all = [...new Set(normalised.map(({ text }) => text))].join('\n');
   const codes = new Map(secret.map((line) => [line.code, line]));
   return [...codes.values()].flatMap(({ at, code }) => {
     if (!all.includes(code) || known.includes(code)) return [];
-    const where = sayings.find(({ text }) => text.includes(code))?.where ?? '';
+    const where = normalised.find(({ text }) => text.includes(code))?.where ?? '';
     return [`${where} shows \`${at}\`: say it in words instead`];
   });
 }

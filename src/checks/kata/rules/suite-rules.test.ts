@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findOffences } from './suite-rules.ts';
+import { lintSuite } from './suite-rules.ts';
 
 it.each([
   ['it.only("a", () => {})', 'it.only'],
@@ -23,8 +23,8 @@ it.each([
   ['it("", () => {})', "it('', …)"],
   ['describe(` `, () => {})', "describe(' ', …)"],
 ])('finds the offence in %s', (line, offender) => {
-  const [offence, ...rest] = findOffences('hidden/a.test.ts', `\n${line}`);
-  expect(offence).toContain(`\`hidden/a.test.ts:2\`: \`${offender}\``);
+  const [violation, ...rest] = lintSuite('hidden/a.test.ts', `\n${line}`);
+  expect(violation).toContain(`\`hidden/a.test.ts:2\`: \`${offender}\``);
   expect(rest).toEqual([]);
 });
 
@@ -38,5 +38,5 @@ it.each([
   'const a = new Date(0); const b = Math.max(1, 2); list.skip(3);',
   'it("takes options", { timeout: 50 }, () => {})',
 ])('finds none in %s', (line) => {
-  expect(findOffences('hidden/a.test.ts', line)).toEqual([]);
+  expect(lintSuite('hidden/a.test.ts', line)).toEqual([]);
 });

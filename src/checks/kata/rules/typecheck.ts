@@ -3,7 +3,8 @@ import ts from 'typescript';
 import type { LoadedKata } from '../../../loaders/katas/katas.ts';
 import { packageFolder, root } from '../../../loaders/root.ts';
 import type { Files } from '../../../domain/files.ts';
-import { reachable } from '../reachable.ts';
+import { toPosixPath } from '../../../domain/text.ts';
+import { reachableFiles } from '../reachable.ts';
 
 /** What every kata is held to; a kata's `tsconfig.json` is for editors. */
 const options: ts.CompilerOptions = {
@@ -27,10 +28,10 @@ const options: ts.CompilerOptions = {
 };
 
 /** A file as the compiler sees it: in a workspace that may exist only in memory. */
-interface Source {
+interface VirtualFile {
   text: string;
   /** Where an author finds it, from the kata's folder. */
-  shown: string;
+  label: string;
   /** It is the solution’s, as is all that it imports: it is read if another file needs it, and not checked again. */
   isCopy: boolean;
 }
@@ -40,31 +41,35 @@ interface Source {
  * samples and hidden suites, each impostor as the whole workspace that it is. Problems name file and line.
  */
 export function checkTypes(kata: LoadedKata, hidden: Files): string[] {
-  const sources = layOut(kata, hidden);
+  const sources = layOutWorkspaces(kata, hidden);
   const paths = [...sources].filter(([, { isCopy }]) => !isCopy).map(([path]) => path);
   const program = ts.createProgram(paths, options, createHost(sources));
   const problems = paths.flatMap((path) => {
     const file = program.getSourceFile(path);
-    const found = file
+    const diagnostics = file
       ? [...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file)]
       : [];
-    return found.map((diagnostic) => describe(diagnostic, sources));
+    return diagnostics.map((diagnostic) => formatDiagnostic(diagnostic, sources));
   });
   return [...new Set(problems)];
 }
 
 /** Puts every workspace together, each in the folder of the kata that its code comes from. */
-function layOut(
+function layOutWorkspaces(
   { dir, starter, samples, solution, impostors }: LoadedKata,
   hidden: Files,
-): Map<string, Source> {
-  const sources = new Map<string, Source>();
-  const put = (workspace: string, files: Files, shown: (path: string) => string): void => {
+): Map<string, VirtualFile> {
+  const sources = new Map<string, VirtualFile>();
+  const put = (workspace: string, files: Files, label: (path: string) => string): void => {
     const isCopy = (path: string): boolean =>
       workspace.startsWith('impostors/') &&
-      Object.entries(reachable(files, [path])).every(([each, text]) => text === solution[each]);
+      Object.entries(reachableFiles(files, [path])).every(([each, text]) => text === solution[each]);
     for (const [path, text] of Object.entries(files)) {
-      sources.set(posix(join(dir, workspace, path)), { text, shown: shown(path), isCopy: isCopy(path) });
+      sources.set(toPosixPath(join(dir, workspace, path)), {
+        text,
+        label: label(path),
+        isCopy: isCopy(path),
+      });
     }
   };
   put('starter', starter, (path) => `\`starter/${path}`);
@@ -80,9 +85,6 @@ function layOut(
   return sources;
 }
 
-/** The compiler's own form of a path. */
-const posix = (path: string): string => path.replaceAll('\\', '/');
-
 /** All folders that a file lies in: those of an impostor may exist nowhere but here. */
 const foldersOf = (path: string): string[] =>
   path.split('/').map((_, index, parts) => parts.slice(0, index).join('/'));
@@ -90,11 +92,11 @@ const foldersOf = (path: string): string[] =>
 /** Compiler files by path: the standard library and Vitest's types are parsed once, for all katas. */
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
-function createHost(sources: ReadonlyMap<string, Source>): ts.CompilerHost {
+function createHost(sources: ReadonlyMap<string, VirtualFile>): ts.CompilerHost {
   const host = ts.createCompilerHost(options);
   const { fileExists, directoryExists, readFile, getSourceFile } = host;
   const folders = new Set([...sources.keys()].flatMap(foldersOf));
-  host.directoryExists = (path) => folders.has(posix(path)) || Boolean(directoryExists?.(path));
+  host.directoryExists = (path) => folders.has(toPosixPath(path)) || Boolean(directoryExists?.(path));
   host.fileExists = (path) => sources.has(path) || fileExists(path);
   host.readFile = (path) => sources.get(path)?.text ?? readFile(path);
   host.getSourceFile = (path, ...rest) => {
@@ -106,12 +108,12 @@ function createHost(sources: ReadonlyMap<string, Source>): ts.CompilerHost {
   return host;
 }
 
-function describe(
+function formatDiagnostic(
   { file, start = 0, messageText }: ts.Diagnostic,
-  sources: ReadonlyMap<string, Source>,
+  sources: ReadonlyMap<string, VirtualFile>,
 ): string {
   const text = ts.flattenDiagnosticMessageText(messageText, '\n    ');
   if (!file) return text;
   const { line } = file.getLineAndCharacterOfPosition(start);
-  return `${sources.get(file.fileName)?.shown ?? `\`${file.fileName}`}:${String(line + 1)}\`: ${text}`;
+  return `${sources.get(file.fileName)?.label ?? `\`${file.fileName}`}:${String(line + 1)}\`: ${text}`;
 }
