@@ -4,8 +4,8 @@ import type { LoadedKata } from '../loaders/katas/katas.ts';
 import type { Files } from '../domain/files.ts';
 import type { Report } from '../domain/report.ts';
 import { createNodeRuntime } from '../grading/runtimes/node/runtime.ts';
-import { findSubmissions } from './find.ts';
-import type { SearchOptions } from './find.ts';
+import { findSubmissions } from './submissions/find-submissions.ts';
+import type { SearchOptions } from './submissions/find-submissions.ts';
 import { openJudge, withoutTests } from './judge-submission.ts';
 import type { KataGrader } from './judge-submission.ts';
 import { inLanes } from './worker-pool.ts';
@@ -14,7 +14,7 @@ import { toRow } from './row.ts';
 import type { Row } from './row.ts';
 import { isInShard } from './shard.ts';
 import type { Shard } from './shard.ts';
-import type { Submission } from './submission.ts';
+import type { Submission } from './submissions/submission.ts';
 
 /** What is to be graded, and how. */
 export interface ClassRequest {

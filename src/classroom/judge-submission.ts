@@ -9,7 +9,7 @@ import { grade } from '../grading/core/grade.ts';
 import type { GradeRequest } from '../grading/core/grade.ts';
 import type { Runtime } from '../grading/core/runtime.ts';
 import { measureSlowness } from '../grading/core/cpu-calibration.ts';
-import { reachableFiles } from '../checks/kata/reachable.ts';
+import { reachableFiles } from '../checks/kata/reachable-files.ts';
 
 /** Judges submissions of one kata. */
 export interface KataGrader {

@@ -1,8 +1,8 @@
 import { fromBufferPromise, getFileNameLowLevel, openPromise, validateFileName } from 'yauzl';
 import type { Entry, ZipFile } from 'yauzl';
 import { isLitter } from '../loaders/files/junk-files.ts';
-import { tooLargeError } from './file-entries.ts';
-import type { FileEntry } from './file-entries.ts';
+import { tooLargeError } from './submissions/file-entries.ts';
+import type { FileEntry } from './submissions/file-entries.ts';
 
 /** More files than the submissions of a whole university; a zip made to do harm may name millions. */
 const maxEntries = 200_000;

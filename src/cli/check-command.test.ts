@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
-import type { toJsonReport } from '../checks/kata/print.ts';
+import type { toJsonReport } from '../checks/kata/format.ts';
 
 const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-check-'));

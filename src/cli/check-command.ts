@@ -3,7 +3,7 @@ import { writeNodeEngine } from '../loaders/bundles/engine-bundle.ts';
 import { chooseKatas } from '../loaders/katas/choose-katas.ts';
 import { checkKata } from '../checks/kata/check-kata.ts';
 import type { KataResult } from '../checks/kata/check-kata.ts';
-import { formatCheck, formatCatchTable, tally, toJsonReport } from '../checks/kata/print.ts';
+import { formatCheck, formatCatchTable, tally, toJsonReport } from '../checks/kata/format.ts';
 import type { CommandOptions } from './commands.ts';
 
 /**

@@ -141,7 +141,12 @@ const kataCommands: CommandTable = {
     arguments: '<slug> [impostor]',
     options: [option('--whole', 'print all of the impostor’s code instead of a diff')],
     run: async ([slug = '', impostor], options) =>
-      (await import('./show.ts')).showImpostors(await katasFolder(options), slug, impostor, options.whole),
+      (await import('./show-command.ts')).showImpostors(
+        await katasFolder(options),
+        slug,
+        impostor,
+        options.whole,
+      ),
   },
   new: {
     description: 'create a small, complete kata to start from',
@@ -157,7 +162,7 @@ const kataCommands: CommandTable = {
   },
   schema: {
     description: 'write the JSON Schemas that editors use for the course’s files',
-    run: async (_, options) => (await import('./schema.ts')).writeSchemas(await katasFolder(options)),
+    run: async (_, options) => (await import('./schema-command.ts')).writeSchemas(await katasFolder(options)),
   },
 };
 

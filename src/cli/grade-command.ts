@@ -9,10 +9,10 @@ import { chooseKatas } from '../loaders/katas/choose-katas.ts';
 import { gradeClass } from '../classroom/grade-class.ts';
 import { openLedger, resultsFolder } from '../classroom/ledger.ts';
 import { maxPoints } from '../classroom/points.ts';
-import { formatRow } from '../classroom/print-row.ts';
+import { formatRow } from '../classroom/format-row.ts';
 import type { Row } from '../classroom/row.ts';
 import { doneMarkerName, parseShard } from '../classroom/shard.ts';
-import { writeReports } from '../classroom/write-overviews.ts';
+import { writeReports } from '../classroom/reports/write-reports.ts';
 import type { CommandOptions } from './commands.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { indexRuns, runLength } from '../checks/course/report/originality.ts';
-import { formatQuotedNumbers, formatReport } from '../checks/course/report/print.ts';
+import { formatQuotedNumbers, formatReport } from '../checks/course/report/format.ts';
 import { buildCourseReport } from '../checks/course/report/report.ts';
 import { placeLessons } from '../domain/places.ts';
 import { plural } from '../domain/text.ts';

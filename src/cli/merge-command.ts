@@ -3,10 +3,10 @@ import { basename, join, resolve } from 'node:path';
 import { loadKatas } from '../loaders/katas/katas.ts';
 import { CourseError } from '../domain/course-error.ts';
 import { openLedger, resultsFolder } from '../classroom/ledger.ts';
-import { formatRow } from '../classroom/print-row.ts';
+import { formatRow } from '../classroom/format-row.ts';
 import { toRow } from '../classroom/row.ts';
 import { missingShards } from '../classroom/shard.ts';
-import { writeReports } from '../classroom/write-overviews.ts';
+import { writeReports } from '../classroom/reports/write-reports.ts';
 
 /**
  * The command `merge`: joins what `grade --shard` has left in `folders`, or in folders below them, and writes the overviews

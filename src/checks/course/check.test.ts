@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
-import type { CheckResult } from '../kata/check-results.ts';
+import type { CheckResult } from '../check-results.ts';
 
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-course-'));
 afterAll(() => rm(temp, { recursive: true }));

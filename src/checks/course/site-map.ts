@@ -9,7 +9,7 @@ import { elementsOf, nodesOf, wordsIn, type MdxNode } from '../../loaders/lesson
 import { courseRoot, root } from '../../loaders/root.ts';
 import { sitePlaces } from '../../loaders/site-places.ts';
 import { resolveImportedFile, parseImports } from './check-imports.ts';
-import type { CourseReferences } from './check-text.ts';
+import type { CourseReferences } from './check-components.ts';
 import type { CourseText } from './texts.ts';
 
 /** The pages and files of the site by address; of a page, the anchors that a link may name, if they are known. */

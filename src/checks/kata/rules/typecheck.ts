@@ -4,7 +4,7 @@ import type { LoadedKata } from '../../../loaders/katas/katas.ts';
 import { packageFolder, root } from '../../../loaders/root.ts';
 import type { Files } from '../../../domain/files.ts';
 import { toPosixPath } from '../../../domain/text.ts';
-import { reachableFiles } from '../reachable.ts';
+import { reachableFiles } from '../reachable-files.ts';
 
 /** What every kata is held to; a kata's `tsconfig.json` is for editors. */
 const options: ts.CompilerOptions = {

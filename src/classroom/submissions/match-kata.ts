@@ -1,4 +1,4 @@
-import type { LoadedKata } from '../loaders/katas/katas.ts';
+import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { FileEntry } from './file-entries.ts';
 
 /** A folder that holds somebody's files for a kata. */

@@ -3,7 +3,7 @@
  * Document Fingerprinting”, SIGMOD 2003: the method of MOSS, and of Dolos.
  */
 import ts from 'typescript';
-import type { Files } from '../domain/files.ts';
+import type { Files } from '../../domain/files.ts';
 
 /** A passage of code: its fingerprint, its file, and its first and last line, from 1. */
 export interface Passage {

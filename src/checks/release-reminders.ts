@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { readText } from '../../loaders/files/decode-text.ts';
-import type { LoadedKata } from '../../loaders/katas/katas.ts';
-import { isLitter } from '../../loaders/files/junk-files.ts';
-import type { Kata } from '../../domain/kata.ts';
+import { readText } from '../loaders/files/decode-text.ts';
+import type { LoadedKata } from '../loaders/katas/katas.ts';
+import { isLitter } from '../loaders/files/junk-files.ts';
+import type { Kata } from '../domain/kata.ts';
 
 /**
  * Katas whose starter or suites are not those of the last release, while their `version` is, and stages of that release

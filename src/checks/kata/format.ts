@@ -1,7 +1,7 @@
 import { styleText } from 'node:util';
 import type { KataResult } from './check-kata.ts';
-import type { CatchTableRow } from './matrix.ts';
-import type { CheckResult } from './check-results.ts';
+import type { CatchTableRow } from './catch-table.ts';
+import type { CheckResult } from '../check-results.ts';
 
 /** The most problems of one check that are shown; `--json` has them all. */
 const maxProblems = 12;

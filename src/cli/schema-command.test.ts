@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { katasDir } from '../loaders/katas/katas.ts';
-import { schemaFiles } from './schema.ts';
+import { schemaFiles } from './schema-command.ts';
 
 it('has current JSON Schemas in katas/: if not, run `npm run kata -- schema`', async () => {
   const files = Object.entries(await schemaFiles(katasDir));

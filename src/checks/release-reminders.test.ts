@@ -3,9 +3,9 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { tinyJson, tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
-import { loadKata } from '../../loaders/katas/katas.ts';
-import { releaseReminders } from './released.ts';
+import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { loadKata } from '../loaders/katas/katas.ts';
+import { releaseReminders } from './release-reminders.ts';
 
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-released-'));
 afterAll(() => rm(temp, { recursive: true }));

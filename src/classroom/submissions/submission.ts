@@ -1,4 +1,4 @@
-import type { Files } from '../domain/files.ts';
+import type { Files } from '../../domain/files.ts';
 
 /** Somebody's work on one kata as it was found, or why it cannot be graded. */
 export interface Submission {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lintSuite } from './suite-rules.ts';
+import { lintSuite } from './lint-suite.ts';
 
 it.each([
   ['it.only("a", () => {})', 'it.only'],

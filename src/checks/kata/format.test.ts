@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
-import { formatCheck, formatCatchTable, tally, toJsonReport } from './print.ts';
+import { formatCheck, formatCatchTable, tally, toJsonReport } from './format.ts';
 
 const plain = (text: string): string => stripVTControlCharacters(text);
 const result = {

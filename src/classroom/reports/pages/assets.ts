@@ -1,10 +1,10 @@
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
-import { root } from '../../loaders/root.ts';
+import { root } from '../../../loaders/root.ts';
 
 const styles = join(root, 'src/styles');
-const own = join(root, 'src/classroom/page/class.css');
+const own = join(root, 'src/classroom/reports/pages/class.css');
 
 /** Writes the look of the pages: that of the site, with its typefaces, so that they are whole on any machine. */
 export async function writeAssets(out: string): Promise<void> {

@@ -1,5 +1,5 @@
-import { isTestFile } from '../domain/files.ts';
-import { readText } from '../loaders/files/decode-text.ts';
+import { isTestFile } from '../../domain/files.ts';
+import { readText } from '../../loaders/files/decode-text.ts';
 import { maxCodeBytes } from './file-entries.ts';
 import type { FileEntry } from './file-entries.ts';
 import type { KataMatch } from './match-kata.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { buildCatchTable } from './matrix.ts';
+import { buildCatchTable } from './catch-table.ts';
 import { report, stage } from './trial-fixture.ts';
 
 it('says of each test, in order, which impostors it catches', () => {

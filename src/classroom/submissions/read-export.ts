@@ -1,4 +1,4 @@
-import { exportHeadSchema, exportVersion, workspaceSchema } from '../domain/export.ts';
+import { exportHeadSchema, exportVersion, workspaceSchema } from '../../domain/export.ts';
 import { unreadable } from './submission.ts';
 import type { Submission } from './submission.ts';
 

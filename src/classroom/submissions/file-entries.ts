@@ -1,6 +1,6 @@
 import { readFile, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isLitter } from '../loaders/files/junk-files.ts';
+import { isLitter } from '../../loaders/files/junk-files.ts';
 
 /** A file in a folder or in a zip, which is read when it is needed. `path` is relative, with slashes. */
 export interface FileEntry {

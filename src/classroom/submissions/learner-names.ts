@@ -1,5 +1,5 @@
 import { basename, extname } from 'node:path';
-import { learnerFolderSuffix } from './handed-in.ts';
+import { learnerFolderSuffix } from './lms-file-names.ts';
 
 /** Folders that say what is in them, not whose it is. */
 const genericFolder = /^(?:src|lib|code|starter|solutions?|submission|work|main)$/i;

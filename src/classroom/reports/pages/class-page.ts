@@ -1,8 +1,8 @@
-import type { Kata } from '../../domain/kata.ts';
+import type { Kata } from '../../../domain/kata.ts';
 import type { Similarity } from '../similarity.ts';
-import { maxPoints } from '../points.ts';
+import { maxPoints } from '../../points.ts';
 import type { Standing } from '../standing.ts';
-import { similaritySection } from './alike-section.ts';
+import { similaritySection } from './similarity-section.ts';
 import { Html, html } from './html.ts';
 import { count, layout, withInlineCode } from './layout.ts';
 

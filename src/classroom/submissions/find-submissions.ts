@@ -1,16 +1,16 @@
 import { stat } from 'node:fs/promises';
 import { basename, relative, resolve } from 'node:path';
-import { realPath } from '../loaders/root.ts';
-import { readText } from '../loaders/files/decode-text.ts';
-import type { LoadedKata } from '../loaders/katas/katas.ts';
-import { restoreFileNames } from './handed-in.ts';
+import { realPath } from '../../loaders/root.ts';
+import { readText } from '../../loaders/files/decode-text.ts';
+import type { LoadedKata } from '../../loaders/katas/katas.ts';
+import { restoreFileNames } from './lms-file-names.ts';
 import { diskEntry, listFolder, maxBytes } from './file-entries.ts';
 import type { FileEntry } from './file-entries.ts';
 import { filesByFolder, enclosingFolder, matchKatas } from './match-kata.ts';
-import { uniquePrefixes, stem, learnerName, withoutExtension } from './names.ts';
+import { uniquePrefixes, stem, learnerName, withoutExtension } from './learner-names.ts';
 import { readExport } from './read-export.ts';
 import { readMatch } from './read-match.ts';
-import { openZip } from './read-zip.ts';
+import { openZip } from '../read-zip.ts';
 import { unreadable } from './submission.ts';
 import type { Submission } from './submission.ts';
 

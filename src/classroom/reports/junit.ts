@@ -1,7 +1,7 @@
-import type { Failure, TestReport } from '../domain/report.ts';
-import { failuresIn, firstLine, titleOf } from '../checks/kata/rules/check-reports.ts';
-import type { LedgerEntry } from './ledger.ts';
-import { escapeMarkup } from './page/html.ts';
+import type { Failure, TestReport } from '../../domain/report.ts';
+import { failuresIn, firstLine, titleOf } from '../../checks/kata/rules/check-reports.ts';
+import type { LedgerEntry } from '../ledger.ts';
+import { escapeMarkup } from './pages/html.ts';
 
 /** What stands before and after all suites. */
 export const junitFrame = {

@@ -1,10 +1,10 @@
-import type { Kata } from '../../domain/kata.ts';
-import type { Failure, StageReport, TestReport } from '../../domain/report.ts';
-import { titleOf } from '../../checks/kata/rules/check-reports.ts';
-import type { LedgerEntry } from '../ledger.ts';
-import { maxPoints } from '../points.ts';
+import type { Kata } from '../../../domain/kata.ts';
+import type { Failure, StageReport, TestReport } from '../../../domain/report.ts';
+import { titleOf } from '../../../checks/kata/rules/check-reports.ts';
+import type { LedgerEntry } from '../../ledger.ts';
+import { maxPoints } from '../../points.ts';
 import type { Standing } from '../standing.ts';
-import { lineAnchor, codeListing } from './code.ts';
+import { lineAnchor, codeListing } from './code-listing.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 import { count, layout, withInlineCode } from './layout.ts';

@@ -1,4 +1,4 @@
-import { CourseError } from '../../domain/course-error.ts';
+import { CourseError } from '../domain/course-error.ts';
 
 /** One thing that must hold, and all that speaks against it. */
 export interface CheckResult {

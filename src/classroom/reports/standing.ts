@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import type { Kata } from '../domain/kata.ts';
-import type { LedgerEntry } from './ledger.ts';
-import { toRow } from './row.ts';
-import type { Row } from './row.ts';
+import type { Kata } from '../../domain/kata.ts';
+import type { LedgerEntry } from '../ledger.ts';
+import { toRow } from '../row.ts';
+import type { Row } from '../row.ts';
 
 /** One submission among the others of its class; what is long stays in the ledger. */
 export interface Standing extends Row {
