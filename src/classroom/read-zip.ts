@@ -1,6 +1,7 @@
 import { fromBufferPromise, getFileNameLowLevel, openPromise, validateFileName } from 'yauzl';
 import type { Entry, ZipFile } from 'yauzl';
 import { isLitter } from '../loaders/files/junk-files.ts';
+import { toPosixPath } from '../domain/text.ts';
 import { tooLargeError } from './submissions/file-entries.ts';
 import type { FileEntry } from './submissions/file-entries.ts';
 
@@ -50,7 +51,7 @@ async function listEntries(zip: ZipFile): Promise<FileEntry[]> {
 function nameOf(entry: Entry): string {
   const raw = entry.fileNameRaw;
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(raw).replaceAll('\\', '/');
+    return toPosixPath(new TextDecoder('utf-8', { fatal: true }).decode(raw));
   } catch {
     return getFileNameLowLevel(entry.generalPurposeBitFlag, raw, entry.extraFields, false);
   }

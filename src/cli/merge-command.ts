@@ -7,6 +7,7 @@ import { formatRow } from '../classroom/format-row.ts';
 import { toRow } from '../classroom/row.ts';
 import { missingShards } from '../classroom/shard.ts';
 import { writeReports } from '../classroom/reports/write-reports.ts';
+import { plural } from '../domain/text.ts';
 
 /**
  * The command `merge`: joins what `grade --shard` has left in `folders`, or in folders below them, and writes the overviews
@@ -46,7 +47,7 @@ export async function mergeCommand(
   await ledger.close();
   const missing = missingShards((await readdir(resultsDir)).sort());
   for (const shard of missing) console.error(`Part ${shard} is missing, or was not graded to its end.`);
-  if (!json) console.log(`${String(count)} submissions\nSee ${join(out, 'index.html')}`);
+  if (!json) console.log(`${plural(count, 'submission')}\nSee ${join(out, 'index.html')}`);
   return missing.length === 0;
 }
 

@@ -4,6 +4,7 @@ import { readAuthorFile } from '../loaders/files/read-source.ts';
 import { list, readFiles } from '../loaders/files/folder.ts';
 import { isCourse, realPath, root } from '../loaders/root.ts';
 import { CourseError } from '../domain/course-error.ts';
+import { toPosixPath } from '../domain/text.ts';
 import { newKata } from './new-kata.ts';
 
 const templateDir = join(root, 'src/cli/templates/course');
@@ -53,7 +54,7 @@ async function writeManifest(dir: string, template: Manifest): Promise<void> {
   const manifest = { ...template, ...existing, scripts: { ...template.scripts, ...existingScripts } };
   const isInstalled = 'lockstep' in { ...existing.dependencies, ...existing.devDependencies };
   if (!isInstalled) {
-    const lockstepPath = relative(dir, root).replaceAll('\\', '/');
+    const lockstepPath = toPosixPath(relative(dir, root));
     manifest.dependencies = { ...existing.dependencies, lockstep: `file:${lockstepPath}` };
   }
   await writeFile(path, `${JSON.stringify(manifest, null, 2)}\n`);

@@ -10,7 +10,7 @@ import { CourseError } from '../../domain/course-error.ts';
 import { termIn, type Term } from '../../domain/glossary.ts';
 import { kataNamed, type Kata } from '../../domain/kata.ts';
 import type { DesignFile } from '../../lab/model/design.ts';
-import { checkBraces } from './check-braces.ts';
+import type { MdxNode } from '../../loaders/lessons/mdx-tree.ts';
 import { checkImport, parseImports } from './check-imports.ts';
 import type { CourseText } from './texts.ts';
 
@@ -125,3 +125,35 @@ const unknownComponent = (name: string, location: string): CourseError =>
     `\`${location}\`: there is no component \`<${name}>\``,
     `Import it, or take one of ${componentNames.map((known) => `\`${known}\``).join(', ')}.`,
   );
+
+/** What an expression may begin with, though the text declares it nowhere: keywords, and what Astro gives to MDX. */
+const predefined = new Set(
+  'async await class false function import new null this true typeof void file frontmatter props url getHeadings Fragment'.split(
+    ' ',
+  ),
+);
+
+/** The name at the start of an expression, unless it is the parameter of an arrow function. */
+const leadingName = /^\s*([\p{ID_Start}_$][\p{ID_Continue}$]*)(?![\p{ID_Continue}$]|\s*=>)/u;
+
+/**
+ * Throws a `CourseError` at braces that begin with a name which is not `declared`. Mostly they were meant as text, as
+ * in `GET /users/{id}`; MDX runs them, and the build stops.
+ */
+function checkBraces(node: MdxNode, declared: ReadonlySet<string>, location: string): void {
+  for (const code of expressionsOf(node)) {
+    const [, name] = leadingName.exec(code) ?? [];
+    if (name === undefined || declared.has(name) || predefined.has(name) || name in globalThis) continue;
+    throw new CourseError(
+      `\`${location}\`: \`{${code}}\` is run as code, and there is no \`${name}\``,
+      'If it is text, write `\\{`, or in an attribute quotation marks; otherwise import it.',
+    );
+  }
+}
+
+function expressionsOf({ type, value = '', attributes = [] }: MdxNode): string[] {
+  if (type.endsWith('Expression')) return [value];
+  return attributes.flatMap(
+    (attribute) => (attribute.value as { value?: string } | null | undefined)?.value ?? [],
+  );
+}

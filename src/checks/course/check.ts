@@ -7,14 +7,21 @@ import { checkGlossary } from '../../domain/glossary.ts';
 import { placeLessons } from '../../domain/places.ts';
 import { createRecorder, type CheckResult } from '../check-results.ts';
 import { releaseReminders } from '../release-reminders.ts';
-import { checkKataBundles } from './check-katas.ts';
-import { checkFormerAnchors, checkLinks } from './check-links.ts';
-import { checkSnippets } from './check-snippets.ts';
-import { checkComponents } from './check-components.ts';
 import { openCache, type CheckCache } from '../cache.ts';
+import { checkImpostorNames } from '../../loaders/katas/impostor-names.ts';
+import type { LoadedKata } from '../../loaders/katas/katas.ts';
+import { bundleScene } from '../../loaders/bundles/scene-bundle.ts';
+import { bundleServer } from '../../loaders/bundles/server-bundle.ts';
+import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
+import type { CheckCache } from '../cache.ts';
+import { printedBy } from '../../loaders/lessons/run-snippet.ts';
+import { snippetsOf } from '../../loaders/lessons/runnable.ts';
+import { checkFormerAnchors, checkLinks } from './check-links.ts';
+import { checkComponents } from './check-components.ts';
 import { readCourse, type LoadedCourse } from './read-course.ts';
 import { buildSiteMap } from './site-map.ts';
 import { unusedTerms } from './unused-terms.ts';
+import type { CourseText } from './texts.ts';
 
 /**
  * Finds what would stop a build of the course, or shame a lesson in it, without building it. `tell` hears each check as
@@ -94,4 +101,49 @@ async function checkLabNumbers(
     .flatMap(({ file, text, link, problem }) =>
       problem === undefined ? [] : [`\`${file}\`: [${text}](${link}): ${problem}`],
     );
+}
+
+/** What a build would stop for in the code of katas, which `kata check` then proves. */
+async function checkKataBundles(katas: readonly LoadedKata[], { memoize }: CheckCache): Promise<string[]> {
+  const problems: string[] = [];
+  // One after the other: each has a watchdog, and all at once would slow each other down.
+  for (const kata of katas) {
+    await heed(problems, async () => {
+      const suites = await bundleSuites(kata);
+      if (kata.live) await bundleScene(kata);
+      if (kata.requests) await bundleServer(kata);
+      const { solution, impostors } = kata;
+      await memoize([suites, solution, impostors], () => checkImpostorNames(kata).then(() => 'holds'));
+    });
+  }
+  return problems;
+}
+
+/** Runs the programs of a text, and says which print something else than what is recorded. */
+async function checkSnippets({ mdx, file }: CourseText, { memoize }: CheckCache): Promise<string[]> {
+  const problems: string[] = [];
+  if (!mdx.includes('<Runnable')) return problems;
+  for (const { program, output, line } of snippetsOf(mdx, file)) {
+    const printed = await memoize(program, () => outputOrError(program));
+    if (printed === output) continue;
+    const [expected, actual] = firstDifference(output, printed);
+    problems.push(
+      `\`${file}:${String(line)}\`: the program prints \`${actual}\`, and \`${expected}\` is recorded`,
+    );
+  }
+  return problems;
+}
+
+function outputOrError(program: string): string {
+  try {
+    return printedBy(program);
+  } catch (error) {
+    return String(error);
+  }
+}
+
+function firstDifference(one: string, other: string): [string, string] {
+  const [lines, others] = [one.split('\n'), other.split('\n')];
+  const at = lines.findIndex((line, index) => line !== others[index]);
+  return [lines[at] ?? '', others[at < 0 ? lines.length : at] ?? ''];
 }

@@ -1,6 +1,5 @@
 import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import GithubSlugger from 'github-slugger';
 import { ifMissing, readAuthorFile } from '../../loaders/files/read-source.ts';
 import { guideDir } from '../../loaders/course-files.ts';
 import { joinUnits } from '../../loaders/lessons/joined-units.ts';
@@ -8,9 +7,11 @@ import { isLitter } from '../../loaders/files/junk-files.ts';
 import { elementsOf, nodesOf, wordsIn, type MdxNode } from '../../loaders/lessons/mdx-tree.ts';
 import { courseRoot, root } from '../../loaders/root.ts';
 import { sitePlaces } from '../../loaders/site-places.ts';
+import { toPosixPath } from '../../domain/text.ts';
 import { resolveImportedFile, parseImports } from './check-imports.ts';
 import type { CourseReferences } from './check-components.ts';
 import type { CourseText } from './texts.ts';
+import GithubSlugger from 'github-slugger';
 
 /** The pages and files of the site by address; of a page, the anchors that a link may name, if they are known. */
 export type SiteMap = ReadonlyMap<string, ReadonlySet<string> | undefined>;
@@ -64,11 +65,7 @@ async function filesIn(dir: string): Promise<string[]> {
   const entries = (await readdir(dir, { recursive: true, withFileTypes: true }).catch(ifMissing)) ?? [];
   return entries
     .filter((entry) => entry.isFile())
-    .map((entry) =>
-      join(entry.parentPath, entry.name)
-        .slice(dir.length + 1)
-        .replaceAll('\\', '/'),
-    );
+    .map((entry) => toPosixPath(join(entry.parentPath, entry.name).slice(dir.length + 1)));
 }
 
 /** The anchors of a text's headings, as Astro makes them. */

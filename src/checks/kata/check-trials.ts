@@ -4,17 +4,22 @@ import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { Files } from '../../domain/files.ts';
 import type { Report } from '../../domain/report.ts';
 import { compileModule } from '../../grading/compile/compile.ts';
-import { checkImpostor, checkExplanations } from './rules/check-impostor.ts';
-import { checkDetectionRate } from './rules/check-detection-rate.ts';
-import { checkRuleMatrix } from './rules/check-rule-matrix.ts';
-import { checkSamples, checkSolution, checkStarter, testsIn, titleOf } from './rules/check-reports.ts';
-import { codeLines, findLeaks } from './rules/leaks.ts';
+import type { CheckRecorder } from '../check-results.ts';
+import type { Rules } from '../../domain/rules.ts';
+import { nearest } from '../../loaders/nearest.ts';
+import { checkImpostor, checkExplanations, checkDetectionRate } from './rules/check-impostor.ts';
+import {
+  checkSamples,
+  checkSolution,
+  checkStarter,
+  testsIn,
+  titleOf,
+  checkTitles,
+} from './rules/check-reports.ts';
+import { codeLines, findLeaks, visibleOutput } from './rules/leaks.ts';
 import { buildCatchTable } from './catch-table.ts';
 import type { CatchTableRow } from './catch-table.ts';
-import type { CheckRecorder } from '../check-results.ts';
-import { visibleOutput } from './visible-output.ts';
 import { checkDeterminism } from './rules/determinism.ts';
-import { checkTitles } from './rules/titles.ts';
 import type { Trial, TrialsOf } from './trials.ts';
 
 /** Judges the runs of a kata as they come in, and says which test catches whom; `quick` runs cannot tell what other tests catch. */
@@ -96,3 +101,27 @@ async function publicTexts({ dir, starter, samples }: LoadedKata): Promise<strin
   const prose = ['brief.mdx', 'hints.mdx'].map(async (name) => (await readAuthorFile(join(dir, name))) ?? '');
   return [...Object.values(starter), ...Object.values(samples), ...(await Promise.all(prose))];
 }
+
+/** What is wrong with the matrix of a kata's rules: empty crossings, and tests that are not among `titles`. */
+export function checkRuleMatrix({ features, rules }: Rules, titles: readonly string[]): string[] {
+  const known = new Set(titles);
+  const checkTestExists = (test: string): string[] =>
+    known.has(test)
+      ? []
+      : [`there is no test \`${test}\`: did you mean ${nearest(test, titles, 2).map(quoted).join(' or ')}?`];
+  return rules.flatMap(({ rule, test, with: cells }) => {
+    const unknownFeatures = Object.keys(cells).filter((feature) => !features.includes(feature));
+    const problems = [
+      ...checkTestExists(test),
+      ...unknownFeatures.map((feature) => `\`${feature}\` is none of the \`features\``),
+      ...features.flatMap((feature) => {
+        const cell = cells[feature];
+        if (cell === undefined) return [`no test with \`${feature}\`: name it, or say why they never meet`];
+        return typeof cell === 'string' ? checkTestExists(cell) : [];
+      }),
+    ];
+    return problems.map((problem) => `\`${rule}\`: ${problem}`);
+  });
+}
+
+const quoted = (text: string): string => `\`${text}\``;

@@ -1,14 +1,15 @@
-import { mkdir, open, rename, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, open, rename, writeFile, copyFile, readFile } from 'node:fs/promises';
+import { join, basename } from 'node:path';
+import { createRequire } from 'node:module';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { TestReport } from '../../domain/report.ts';
 import { titleOf } from '../../checks/kata/rules/check-reports.ts';
+import type { LedgerEntry, Ledger } from '../ledger.ts';
+import { root } from '../../loaders/root.ts';
 import { findSimilar } from './similarity.ts';
 import type { Fingerprints } from './similarity.ts';
-import { gradesCsv } from './grades-csv.ts';
+import { gradesCsv } from './csv.ts';
 import { junitFrame, junitSuite } from './junit.ts';
-import type { LedgerEntry, Ledger } from '../ledger.ts';
-import { writeAssets } from './pages/assets.ts';
 import { maxListedPairs } from './pages/similarity-section.ts';
 import { classPage } from './pages/class-page.ts';
 import type { KataOverview, FailingTest } from './pages/class-page.ts';
@@ -118,4 +119,23 @@ async function writeAtomically(
     await file.close();
   }
   await rename(`${path}.part`, path);
+}
+
+const stylesDir = join(root, 'src/styles');
+const reportStyles = join(root, 'src/classroom/reports/pages/class.css');
+
+/** Writes the look of the pages: that of the site, with its typefaces, so that they are whole on any machine. */
+async function writeAssets(out: string): Promise<void> {
+  const dir = join(out, 'assets');
+  await mkdir(dir, { recursive: true });
+  const sheets = ['tokens.css', 'fonts.css', 'base.css'].map((name) => join(stylesDir, name));
+  const texts = await Promise.all([...sheets, reportStyles].map((path) => readFile(path, 'utf8')));
+  const { resolve } = createRequire(join(stylesDir, 'fonts.css'));
+  const css = texts
+    .join('\n')
+    .replace(/url\('([^']+\.woff2)'\)/g, (_, path: string) => `url('${basename(path)}')`);
+  for (const [, path = ''] of texts.join('\n').matchAll(/url\('([^']+\.woff2)'\)/g)) {
+    await copyFile(resolve(path), join(dir, basename(path)));
+  }
+  await writeFile(join(dir, 'class.css'), css);
 }

@@ -3,6 +3,8 @@ import { basename, relative, resolve } from 'node:path';
 import { realPath } from '../../loaders/root.ts';
 import { readText } from '../../loaders/files/decode-text.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
+import { openZip } from '../read-zip.ts';
+import { toPosixPath } from '../../domain/text.ts';
 import { restoreFileNames } from './lms-file-names.ts';
 import { diskEntry, listFolder, maxBytes } from './file-entries.ts';
 import type { FileEntry } from './file-entries.ts';
@@ -10,7 +12,6 @@ import { filesByFolder, enclosingFolder, matchKatas } from './match-kata.ts';
 import { uniquePrefixes, stem, learnerName, withoutExtension } from './learner-names.ts';
 import { readExport } from './read-export.ts';
 import { readMatch } from './read-match.ts';
-import { openZip } from '../read-zip.ts';
 import { unreadable } from './submission.ts';
 import type { Submission } from './submission.ts';
 
@@ -44,7 +45,7 @@ interface SearchPosition {
  * cannot be read comes as a submission with its `problem`. They are read one by one, as they are asked for.
  */
 export async function* findSubmissions(path: string, search: SearchOptions): AsyncGenerator<Submission> {
-  const source = relative(process.cwd(), resolve(path)).replaceAll('\\', '/') || '.';
+  const source = toPosixPath(relative(process.cwd(), resolve(path))) || '.';
   const name = basename(resolve(path));
   const found = await stat(path).catch(() => undefined);
   const position = { source, top: name, inside: '', depth: 0, isBesideCode: false };

@@ -6,7 +6,6 @@ import { CourseError } from '../../domain/course-error.ts';
 import type { Files } from '../../domain/files.ts';
 import { stubOutFunctions, keepFirstTest, convertToVitest } from './rewrite-tests.ts';
 import { readExercise, type Exercise } from './read-exercise.ts';
-import { markdownToMdx } from './as-mdx.ts';
 
 /**
  * The command `import`: makes a draft of a kata in `katas/` from an exercise with plain Vitest or Jest tests, and returns
@@ -108,3 +107,21 @@ See what is still missing:
 
   npm run kata -- check ${slug}
 `;
+
+/** Markdown as MDX that says the same: in MDX, `<` begins a tag and `{` an expression. Code stays as it is. */
+const markdownToMdx = (markdown: string): string =>
+  markdown
+    .replace(/<!--[\s\S]*?-->/g, '')
+    // The page has the kata's title.
+    .replace(/^\s*# .*\n/, '')
+    .split(/(^```[\s\S]*?^```|`[^`\n]+`)/m)
+    .map((piece, index) => (index % 2 === 1 ? piece : escapeProse(piece)))
+    .join('')
+    .trim();
+
+/** Headings of a brief begin with `###`: those above it are the stages. */
+const escapeProse = (prose: string): string =>
+  prose
+    .replace(/<(https?:[^>\s]+)>/g, '[$1]($1)')
+    .replace(/[<{]/g, '\\$&')
+    .replace(/^##? /gm, '### ');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { checkSamples, checkSolution, checkStarter } from './check-reports.ts';
 import { failure, stage, trial } from '../trial-fixture.ts';
+import { checkSamples, checkSolution, checkStarter, checkTitles } from './check-reports.ts';
 
 const passing = stage('order', { 'keeps order': 'passed' });
 const failing = stage('order', { 'keeps order': 'failed' });
@@ -62,4 +62,20 @@ it('wants samples that pass on the solution, and not all on the starter', () => 
 it('wants samples that fail on the starter without a crash', () => {
   const crash = trial([stage('order', {}, { failures: [failure({ kind: 'crash', message: 'Gone.' })] })]);
   expect(checkSamples([trial([passing])], [crash])).toEqual(['on the starter: stage `order`: Gone.']);
+});
+
+const ref = (stage: string, ...path: string[]) => ({ id: '', stage, path });
+
+it('accepts titles that are unique in their stage', () => {
+  expect(checkTitles([ref('a', 'x', 'works'), ref('a', 'y', 'works'), ref('b', 'x', 'works')])).toEqual([]);
+});
+
+it('refuses a title that occurs twice in a stage', () => {
+  expect(checkTitles([ref('a', 'x', 'works'), ref('a', 'x', 'works')])).toEqual([
+    'stage `a` has two tests `x › works`: give each a title of its own',
+  ]);
+});
+
+it('refuses blank titles', () => {
+  expect(checkTitles([ref('a'), ref('a', ' ', 'works'), ref('a', 'x', '')])).toHaveLength(3);
 });

@@ -1,4 +1,4 @@
-import type { Failure, Report, TestReport } from '../../../domain/report.ts';
+import type { Failure, Report, TestReport, TestRef } from '../../../domain/report.ts';
 import type { Trial } from '../trials.ts';
 
 /** A test as an author names it: `describe › test title`. */
@@ -77,3 +77,20 @@ export const testsIn = (report: Report): TestReport[] => report.stages.flatMap((
 /** Where a test stands, for a message. */
 export const describeTest = (test: { stage: string; path: readonly string[] }): string =>
   `stage \`${test.stage}\`, \`${titleOf(test)}\``;
+
+/** Titles stand for the tests that a learner never sees: none is blank, none occurs twice in its stage. */
+export function checkTitles(tests: readonly TestRef[]): string[] {
+  const seen = new Set<string>();
+  return tests.flatMap((test) => {
+    const title = titleOf(test);
+    const key = `${test.stage} › ${title}`;
+    const isDuplicate = seen.has(key);
+    seen.add(key);
+    if (test.path.length === 0 || test.path.some((part) => part.trim() === '')) {
+      return [`stage \`${test.stage}\` has a test with a blank title: say what it proves`];
+    }
+    return isDuplicate
+      ? [`stage \`${test.stage}\` has two tests \`${title}\`: give each a title of its own`]
+      : [];
+  });
+}

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { codeLines, findLeaks } from './leaks.ts';
+import { failure, stage, trial } from '../trial-fixture.ts';
+import { codeLines, findLeaks, visibleOutput } from './leaks.ts';
 
 const solution = `
 /** Removes the oldest of all entries from the list. */
@@ -68,4 +69,30 @@ it('reads lines inside templates, regular expressions and markup as what they ar
     'const text = `one\nconst two = three(four, five, six, seven);\n${eight}`;\nuse(/const a = "b";\\/\\/ c/.exec(input), another);',
   );
   expect(lines.map(({ at }) => at)).toEqual(['a.ts:4']);
+});
+
+it('hears all that a learner would read', () => {
+  const line = (text: string) => ({ level: 'log', text }) as const;
+  const detailed = failure({ message: 'm', story: ['s1', 's2'], expected: 'e', received: 'r', why: 'w' });
+  const tests = {
+    'x › title': { outcome: 'failed', failures: [detailed], console: [line('printed')] },
+  } as const;
+  const outsideTests = { failures: [failure({ message: 'in a hook' })], console: [line('outside')] };
+  const death = { state: 'failed', death: failure({ message: 'the end' }) } as const;
+  const texts = visibleOutput([trial([stage('a', tests, outsideTests)], {}, death)]).map(({ text }) => text);
+  expect(texts).toEqual(
+    expect.arrayContaining([
+      'x › title',
+      'm',
+      's1',
+      's2',
+      'e',
+      'r',
+      'w',
+      'printed',
+      'in a hook',
+      'outside',
+      'the end',
+    ]),
+  );
 });

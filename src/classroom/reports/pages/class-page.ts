@@ -2,9 +2,10 @@ import type { Kata } from '../../../domain/kata.ts';
 import type { Similarity } from '../similarity.ts';
 import { maxPoints } from '../../points.ts';
 import type { Standing } from '../standing.ts';
+import { plural } from '../../../domain/text.ts';
 import { similaritySection } from './similarity-section.ts';
 import { Html, html } from './html.ts';
-import { count, layout, withInlineCode } from './layout.ts';
+import { layout, withInlineCode } from './layout.ts';
 
 /** What is to be said of one kata. */
 export interface KataOverview {
@@ -33,7 +34,7 @@ export function classPage(overviews: readonly KataOverview[], ungraded: readonly
   const [passed, failed, error] = [countWith('passed'), countWith('failed'), countWith('error')];
   const body = html`<h1>Where the class stands</h1>
     <p class="standfirst">
-      ${count(all.length, 'submission')}: ${passed} passed, ${failed}
+      ${plural(all.length, 'submission')}: ${passed} passed, ${failed}
       failed${error > 0 ? `, and ${String(error)} could not be graded` : ''}.
     </p>
     ${overviews.map(kataSection)} ${ungraded.length > 0 ? ungradedSection(ungraded) : ''}

@@ -1,3 +1,5 @@
+import { escapeHtml } from '../../../domain/text.ts';
+
 /** Markup that is safe to put into a page as it is. */
 export class Html {
   readonly text: string;
@@ -18,12 +20,11 @@ function render(part: HtmlValue): string {
   return escapeMarkup(String(part ?? ''));
 }
 
-const signs: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
-
 /** Text for HTML and XML; characters that neither can hold are replaced. */
 export const escapeMarkup = (text: string): string =>
-  text
-    .replace(/\p{Surrogate}/gu, '\uFFFD')
-    // XML 1.0 has no way to write these.
-    .replace(/[\0-\x08\x0B\x0C\x0E-\x1F\uFFFE\uFFFF]/g, '\uFFFD')
-    .replace(/[&<>"']/g, (sign) => signs[sign] ?? sign);
+  escapeHtml(
+    text
+      .replace(/\p{Surrogate}/gu, '\uFFFD')
+      // XML 1.0 cannot represent these.
+      .replace(/[\0-\x08\x0B\x0C\x0E-\x1F\uFFFE\uFFFF]/g, '\uFFFD'),
+  );

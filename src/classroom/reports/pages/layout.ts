@@ -16,10 +16,6 @@ export const layout = (title: string, toRoot: '' | '../', body: Html): string =>
       </body>
     </html> `.text;
 
-/** `1 test`, `2 tests`. */
-export const count = (number: number, one: string, many = `${one}s`): string =>
-  `${number.toLocaleString('en')} ${number === 1 ? one : many}`;
-
 /** Text in which code stands between backticks, as messages have it. */
 export const withInlineCode = (text: string): Html[] =>
   text

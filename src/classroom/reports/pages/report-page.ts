@@ -4,10 +4,11 @@ import { titleOf } from '../../../checks/kata/rules/check-reports.ts';
 import type { LedgerEntry } from '../../ledger.ts';
 import { maxPoints } from '../../points.ts';
 import type { Standing } from '../standing.ts';
+import { plural } from '../../../domain/text.ts';
 import { lineAnchor, codeListing } from './code-listing.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
-import { count, layout, withInlineCode } from './layout.ts';
+import { layout, withInlineCode } from './layout.ts';
 
 /** The page of one submission: its verdict as the learner sees it, and their code. */
 export function reportPage({ report, files, problem }: LedgerEntry, standing: Standing, kata: Kata): string {
@@ -41,7 +42,7 @@ function stageView({ id, state, tests, failures }: StageReport, title: string): 
     ${
       passing.length > 0
         ? html`<details>
-            <summary>${count(passing.length, 'test')} passed</summary>
+            <summary>${plural(passing.length, 'test')} passed</summary>
             <ul>
               ${passing.map((test) => html`<li>${titleOf(test)}</li> `)}
             </ul>

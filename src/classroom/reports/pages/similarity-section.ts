@@ -1,8 +1,8 @@
 import type { Similarity } from '../similarity.ts';
 import type { Standing } from '../standing.ts';
+import { plural } from '../../../domain/text.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
-import { count } from './layout.ts';
 
 /** So many pairs are listed; whoever looks into all of these knows enough. */
 export const maxListedPairs = 50;
@@ -38,5 +38,5 @@ export function similaritySection(
           </li> `,
       )}
     </ul>
-    ${more > 0 ? html`<p>And ${count(more, 'pair')} with less in common.</p>` : ''}`;
+    ${more > 0 ? html`<p>And ${plural(more, 'pair')} with less in common.</p>` : ''}`;
 }

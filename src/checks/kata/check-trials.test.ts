@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkRuleMatrix } from './check-rule-matrix.ts';
+import { checkRuleMatrix } from './check-trials.ts';
 
 const titles = ['keeps what is young', 'keeps what is young, after it expired'];
 const rule = 'The youngest entry stays';
