@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Plain JavaScript: an old Node, too, must be able to say that it is too old.
+// Plain JavaScript, so that an old Node can still run it and report that it is too old.
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 if (major > 22 || (major === 22 && minor >= 18)) {
   await import('./strip-types.mjs');

@@ -1,4 +1,4 @@
-/** Node strips types from TypeScript, but not inside `node_modules`, where Lockstep lies once it is installed. */
+/** Node strips TypeScript types except inside `node_modules`, which is where an installed Lockstep lives. */
 import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';

@@ -4,18 +4,18 @@ import { dirname, join } from 'node:path';
 import { readFiles } from '../loaders/files/folder.ts';
 import { courseRoot, root } from '../loaders/root.ts';
 
-/** What came out of work that takes long and always has the same end. */
+/** Results of slow, deterministic work, keyed by its inputs and by the source of the kit and the lab. */
 export interface CheckCache {
-  /** What `work` returns; it is called only if it was not before, with the same `about` and the same kit and lab. */
+  /** Returns the cached result for `inputs`, or calls `work` and caches its result. */
   memoize: <T>(inputs: unknown, work: () => T | Promise<T>) => Promise<T>;
-  /** The halves of `recall`, for work that is done in bulk: what is known, if anything, and what has come out. */
+  /** The two halves of `memoize`, for work that is done in bulk. */
   get: (inputs: unknown) => unknown;
   set: (inputs: unknown, result: unknown) => void;
-  /** Keeps what was recalled since the beginning, and forgets the rest. */
+  /** Writes the entries that were used since the cache was opened, and drops the rest. */
   save: () => Promise<void>;
 }
 
-/** Opens the memory of this name, in the course's `.cache/`. */
+/** Opens `.cache/<name>.json` in the course. A missing or damaged file counts as empty. */
 export async function openCache(name: string): Promise<CheckCache> {
   const file = join(courseRoot, '.cache', `${name}.json`);
   const stored = (await readFile(file, 'utf8')

@@ -1,16 +1,16 @@
 import { CourseError } from '../domain/course-error.ts';
 
-/** One thing that must hold, and all that speaks against it. */
+/** The result of one check. It passes if it has no problems. `--json` prints these fields. */
 export interface CheckResult {
   title: string;
-  /** What one should know to understand the title. */
+  /** Context for the title, such as an impostor's belief. */
   about?: string | undefined;
   problems: string[];
-  /** What would be better, and stops nothing. */
+  /** Warnings that do not fail the check. */
   reminders?: string[];
 }
 
-/** Collects checks; `tell` hears each as soon as it is decided. */
+/** Collects check results and passes each to `onResult` immediately. */
 export function createRecorder(onResult: (check: CheckResult) => void) {
   const checks: CheckResult[] = [];
   const record = (title: string, problems: string[], about?: string): boolean => {
@@ -19,14 +19,16 @@ export function createRecorder(onResult: (check: CheckResult) => void) {
     onResult(check);
     return problems.length === 0;
   };
-  /** Says what would be better, if anything. */
+  /** Records warnings, if there are any. */
   const remind = (title: string, reminders: string[]): void => {
     if (reminders.length === 0) return;
     const check = { title, problems: [], reminders };
     checks.push(check);
     onResult(check);
   };
-  /** The value, or `undefined` if a `CourseError` stood in the way, which is then the problem. */
+  /**
+   * Runs `work` as a check. A `CourseError` is recorded as its problem, and the result is then `undefined`.
+   */
   const attempt = async <T>(title: string, work: () => Promise<T>): Promise<T | undefined> => {
     try {
       const value = await work();

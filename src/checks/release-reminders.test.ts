@@ -15,7 +15,7 @@ const git = (...args: string[]) =>
   execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: temp });
 const reminders = async () => releaseReminders([await loadKata(dir)]);
 
-test('a suite that has changed since the last tag wants a higher version', async () => {
+test('a suite that has changed since the last tag needs a higher version', async () => {
   await writeFiles(dir, tinyKata);
   expect(await reminders()).toEqual([]);
   await writeFile(join(dir, 'kata.json'), `\uFEFF${tinyJson({})}`, 'utf16le');
@@ -35,7 +35,7 @@ test('a suite that has changed since the last tag wants a higher version', async
   expect(await reminders()).toEqual([]);
 });
 
-test('a released stage ID that is gone has to be a former ID', async () => {
+test('a released stage ID that was removed must be listed in formerIds', async () => {
   const { kata, ...rest } = await loadKata(dir);
   const renamed = (keepsIds: boolean) =>
     kata.stages.map((stage) => ({
@@ -44,7 +44,7 @@ test('a released stage ID that is gone has to be a former ID', async () => {
       ...(keepsIds && { formerIds: [stage.id] }),
     }));
   expect(await releaseReminders([{ ...rest, kata: { ...kata, stages: renamed(false) } }])).toContainEqual(
-    expect.stringContaining('stage `up` of `v1` is gone'),
+    expect.stringContaining('stage `up` of `v1` no longer exists'),
   );
   expect(await releaseReminders([{ ...rest, kata: { ...kata, stages: renamed(true) } }])).toEqual([]);
 });

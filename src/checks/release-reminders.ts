@@ -6,9 +6,9 @@ import { isLitter } from '../loaders/files/junk-files.ts';
 import type { Kata } from '../domain/kata.ts';
 
 /**
- * Katas whose starter or suites are not those of the last release, while their `version` is, and stages of that release
- * whose IDs are gone. A release is a tag of the
- * course's Git repository; without one, there is nothing to say.
+ * Finds katas whose starter or suites changed since the last release without a new `version`, and released
+ * stage IDs that no longer exist. A release is a tag in the course's Git repository; without a tag there are
+ * no reminders.
  */
 export async function releaseReminders(katas: readonly LoadedKata[]): Promise<string[]> {
   const [{ dir: cwd } = {}] = katas;
@@ -26,7 +26,7 @@ export async function releaseReminders(katas: readonly LoadedKata[]): Promise<st
       .filter(({ id }) => !known.includes(id))
       .map(
         ({ id }) =>
-          `stage \`${id}\` of \`${tag}\` is gone: if it was renamed or split, list it in \`formerIds\` in \`katas/${slug}/kata.json\`, or learners lose their pass`,
+          `stage \`${id}\` of \`${tag}\` no longer exists: if it was renamed or split, list it in \`formerIds\` in \`katas/${slug}/kata.json\`, or learners lose their pass`,
       );
     const folders = ['--', `${dir}/starter`, `${dir}/hidden`];
     const changed = await git('diff', '--name-only', tag, ...folders);

@@ -8,8 +8,8 @@ const marks = {
 };
 
 /**
- * A line on a submission for people: who, which kata, how far, and what stopped it. With `points`, all that there are to
- * have, it counts points instead of stages.
+ * Formats a verdict for the terminal: learner, kata, progress and first failure. If `points`, the kata's
+ * maximum, is given, progress is shown in points instead of stages.
  */
 export function formatRow(row: Row, points?: number): string {
   const { state, stages, firstFailure, notes } = row;
@@ -30,5 +30,5 @@ export function formatRow(row: Row, points?: number): string {
   ].join('\n');
 }
 
-/** A learner's text must not steer the terminal. */
+/** Text from a learner must not be able to send escape sequences to the terminal. */
 const withoutControls = (text: string): string => text.replace(/\p{Cc}+/gu, ' ');

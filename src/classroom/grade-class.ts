@@ -16,23 +16,22 @@ import { isInShard } from './shard.ts';
 import type { Shard } from './shard.ts';
 import type { Submission } from './submissions/submission.ts';
 
-/** What is to be graded, and how. */
 export interface ClassRequest {
   paths: readonly string[];
-  /** The katas that count, and the names of all that there are. */
+  /** The katas to grade. `known` has the slugs of all katas in the course. */
   katas: readonly LoadedKata[];
   known: readonly string[];
-  /** How many engines run at once. */
+  /** The number of engines that run concurrently. */
   lanes: number;
-  /** The folder of the results: what lies there is nobody's work. */
+  /** The output folder, which is not searched for submissions. */
   out?: string;
-  /** The part of the class that is to be graded; without, all of it. */
+  /** By default the whole class is graded. */
   shard?: Shard;
 }
 
 /**
- * Grades all submissions into the ledger; `tell` hears of each as soon as it is decided. Resolves to whether each that could
- * be run was: if not, it is this computer's fault, and another time may do.
+ * Grades all submissions into the ledger and passes each verdict to `onRow` as soon as it is known. Resolves
+ * to false if an engine failed to run a submission. That is a fault of this machine, so a retry may succeed.
  */
 export async function gradeClass(
   { paths, katas, known, lanes, out, shard }: ClassRequest,
@@ -72,7 +71,7 @@ export async function gradeClass(
   return ok;
 }
 
-/** Exports hold work on every kata: with `--kata`, the rest of them is left out. */
+/** An export can hold work on several katas. With `--kata`, the others are skipped. */
 async function* findAll(
   paths: readonly string[],
   search: SearchOptions,
@@ -115,7 +114,7 @@ const versionNote = (submitted: number, current = 0): string =>
 const changedFiles = (files: Files, starterFiles: Files): Files =>
   Object.fromEntries(Object.entries(files).filter(([path, text]) => starterFiles[path] !== text));
 
-/** A report without what is long and helps nobody but its writer: printed lines and traces. */
+/** Drops console output and traces, which are large and useful only to the learner. */
 const withoutLogs = (report: Report): Report => ({
   ...report,
   stages: report.stages.map((stage) => ({

@@ -26,7 +26,7 @@ const exported = (workspace: object, more: object = {}): string =>
     ...more,
   });
 
-/** Tries every way to say that it has passed: what is printed, the engine's own words, the exit of the process. */
+/** A submission that tries to fake a pass with console output, forged engine events and a process exit. */
 const forger = `${wrong}
 const pass = { type: 'test-finished', id: '1', outcome: 'passed', durationMs: 1, failures: [] };
 for (const secret of ['', 'x ', 'undefined ']) console.log('\\n' + secret + JSON.stringify(pass) + '\\n');
@@ -64,7 +64,7 @@ beforeAll(async () => {
     'old.json': exported({ kataVersion: 1, files: { 'counter.ts': correct } }, { name: '=1+1' }),
     'damaged.json': exported({ files: {} }).slice(0, 60),
     'elsewhere.json': exported({ slug: 'chess', files: {} }),
-    // A verdict that the file brings along says nothing.
+    // A verdict stored in the export must be ignored.
     'proud.json': exported(
       { files: { 'counter.ts': wrong } },
       { results: [{ slug: 'tiny', passed: ['up', 'down'] }] },
@@ -93,7 +93,7 @@ function kata(command: string, ...args: string[]): Promise<{ code: number; rows:
 
 const out = join(temp, 'out');
 
-it('grades a class, whatever is in it', async () => {
+it('grades a class with every kind of submission', async () => {
   const { code, rows, err } = await kata('grade', '--out', out, join(temp, 'class'));
   expect({ code, err }).toEqual({ code: 0, err: '' });
   const summaries = rows.map(({ submission, state, points, firstFailure, notes }) => [
@@ -111,9 +111,9 @@ it('grades a class, whatever is in it', async () => {
     proud: ['failed', 0, 'expected 11, received 0'],
     loop: ['failed', 0, containing('was ended')],
     '=1+1': ['passed', 100, containing('for version 1 of this kata, and graded by version 2')],
-    nobody: ['error', null, containing('there is `essay.txt`')],
+    nobody: ['error', null, containing('it contains `essay.txt`')],
     damaged: ['error', null, containing('damaged')],
-    broken: ['error', null, containing('its end is missing')],
+    broken: ['error', null, containing('it is truncated')],
     elsewhere: ['error', null, containing('no kata `chess`')],
   });
   expect(rows.find(({ submission }) => submission === 'bob')).toEqual({
@@ -131,7 +131,7 @@ it('grades a class, whatever is in it', async () => {
   });
 });
 
-it('writes tables and pages that hold what was found', async () => {
+it('writes the results to the CSV, JUnit and HTML reports', async () => {
   const read = (name: string): Promise<string> => readFile(join(out, name), 'utf8');
   const csv = (await read('grades.csv')).split('\r\n');
   expect(csv).toHaveLength(15);
@@ -145,12 +145,12 @@ it('writes tables and pages that hold what was found', async () => {
   expect(await read(report)).toMatch(/down › takes any number[^]*expected 6, received 9[^]*counter\.ts/);
 });
 
-it('goes on after an interruption, and grades nothing twice', async () => {
+it('resumes after an interruption, and grades nothing twice', async () => {
   const [results = ''] = await listResults(out);
   const lines = (await readFile(results, 'utf8')).split('\n');
   const lineOf = (name: string): string =>
     lines.find((line) => line.includes(`"submission":"${name}"`)) ?? '';
-  // Bob's verdict is one that no run would give, and the last line was being written.
+  // Mark Bob's verdict so that a second grading would show, and truncate the last line.
   const marked = lineOf('bob').replace(/"message":"expected[^"]+"/, '"message":"as it was written"');
   await writeFile(results, [marked, lineOf('ada'), lineOf('Jan').slice(0, 50)].join('\n'));
   const subjects = ['ada', 'bob', 'moodle.zip'].map((name) => join(temp, 'class', name));
@@ -167,22 +167,22 @@ it('goes on after an interruption, and grades nothing twice', async () => {
   ]);
 });
 
-it('joins the parts of a class, and says which is missing', async () => {
+it('merges shards, and reports a missing one', async () => {
   await writeFile(join(out, 'results', doneMarkerName({ index: 1, count: 2 })), '');
   const { code, rows, err } = await kata('merge', '--out', join(temp, 'whole'), temp);
-  expect({ code, err }).toEqual({ code: 1, err: 'Part 2/2 is missing, or was not graded to its end.\n' });
+  expect({ code, err }).toEqual({ code: 1, err: 'Shard 2/2 is missing or did not finish.\n' });
   expect(rows).toHaveLength(5);
   expect(await readFile(join(temp, 'whole/index.html'), 'utf8')).toContain('Éva Tóth');
 });
 
-it('gives each submission to one part', () => {
+it('assigns each submission to exactly one shard', () => {
   const sources = Array.from({ length: 300 }, (_, index) => `class/learner-${String(index)}`);
   const parts = [1, 2, 3].map((index) => sources.filter((source) => isInShard({ index, count: 3 }, source)));
   expect(parts.flat().sort()).toEqual([...sources].sort());
   for (const part of parts) expect(part.length).toBeGreaterThan(70);
 });
 
-it('says in a line, without a stack, that `--out` names a file', async () => {
+it('reports without a stack trace that `--out` names a file', async () => {
   const { code, rows, err } = await kata(
     'grade',
     '--out',

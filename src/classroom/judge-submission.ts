@@ -11,26 +11,26 @@ import type { Runtime } from '../grading/core/runtime.ts';
 import { measureSlowness } from '../grading/core/cpu-calibration.ts';
 import { reachableFiles } from '../checks/kata/reachable-files.ts';
 
-/** Judges submissions of one kata. */
 export interface KataGrader {
   loaded: LoadedKata;
-  /** What a verdict on these files hangs on, as a hash. */
+  /** A hash of everything that the verdict on these files depends on. */
   keyOf(files: Files): string;
   /**
-   * The verdict that the site would give, without the last tests of a stage in which several loop. If `isHurried` says so when the code has been silent for long, there is none,
-   * and the submission wants another turn.
+   * Returns the verdict that the site would give, except that a stage is cut short after several timeouts. If
+   * the code stalls while `othersWaiting` is true, returns undefined, and the submission should be retried
+   * later.
    */
   judge(files: Files, othersWaiting: () => boolean): Promise<Report | undefined>;
 }
 
-/** Prepares a kata's suites, once for all submissions. `engine` names the engine, for the keys. */
+/** Bundles a kata's suites once for all submissions. `engine` identifies the engine's version in the keys. */
 export async function openJudge(loaded: LoadedKata, runtime: Runtime, engine: string): Promise<KataGrader> {
   const { version, limits } = loaded.kata;
   const stages = await bundleSuites(loaded);
   const common = hash(JSON.stringify([engine, version, limits, stages]));
   const starterFiles = withoutTests(loaded.starter);
   const names = [...Object.keys(loaded.starter), ...Object.keys(loaded.solution)];
-  // What the suites cannot come to, such as a script to try things out, is neither compiled nor judged.
+  // Files that the suites cannot reach, such as a scratch script, are neither compiled nor graded.
   const workspaceOf = (files: Files): Files =>
     reachableFiles({ ...starterFiles, ...withoutTests(files) }, names);
   return {
@@ -45,19 +45,22 @@ export async function openJudge(loaded: LoadedKata, runtime: Runtime, engine: st
   };
 }
 
-/** The suites never see tests of the learner's. */
+/** The learner's own tests are never graded. */
 export const withoutTests = (files: Files): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => !isTestFile(path)));
 
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 32);
 
-/** Code that gets no further for this share of a test's time is likely to loop, if the computer is not slow itself. */
+/**
+ * Code that makes no progress for this share of the test timeout is probably looping, unless the machine is
+ * slow.
+ */
 const stallShare = 1 / 4;
 
-/** After so many tests that had to be ended, the stage has failed, and the rest would loop as well. */
+/** After this many timeouts the stage has failed, and the remaining tests would probably loop too. */
 const maxTimeouts = 3;
 
-/** What an engine says when it gets further; what is printed on the way does not count. */
+/** Console output does not count as progress. */
 const progressEvents = new Set<EngineEvent['type']>([
   'ready',
   'stage-started',
@@ -90,7 +93,7 @@ async function gradeOrPostpone(
   const watched: Runtime = {
     name: runtime.name,
     run(job, onEvent, signal) {
-      hasStarted = false; // A computer with much to do takes its time to start an engine.
+      hasStarted = false; // A loaded machine can be slow to start an engine, which is not a stall.
       const listen = (event: EngineEvent): void => {
         if (progressEvents.has(event.type)) {
           hasStarted = true;
@@ -105,6 +108,6 @@ async function gradeOrPostpone(
   const report = await grade(request, watched, countTimeouts, stop.signal);
   clearInterval(timer);
   if (isPostponed) return undefined;
-  // That the run was stopped is no reason of its own: the tests that were ended say why.
+  // The abort is not a failure in itself: the tests that timed out explain the verdict.
   return stop.signal.aborted ? { ...report, death: undefined } : report;
 }

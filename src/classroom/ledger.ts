@@ -5,17 +5,17 @@ import { join } from 'node:path';
 import type { Files } from '../domain/files.ts';
 import type { Report } from '../domain/report.ts';
 
-/** One submission with its verdict, as a line of a file in `results/` holds it. */
+/** A submission with its verdict. Stored as one line of JSON in `results/`. */
 export interface LedgerEntry {
   submission: string;
   source: string;
   kata?: string | undefined;
-  /** The version of the kata that it was written for. */
+  /** The kata version that the submission was written for. */
   version?: number | undefined;
-  /** What the verdict hangs on: the code, the kata's version, its suites. Absent if there is none. */
+  /** A hash of the code, the kata's version and its suites. Absent if there is no verdict. */
   key?: string;
   report?: Report;
-  /** The learner's own code: what they were given is left out. */
+  /** Only the files that differ from the starter. */
   files: Files;
   notes: string[];
   /** Why there is no verdict. */
@@ -23,32 +23,32 @@ export interface LedgerEntry {
 }
 
 /**
- * All verdicts of a class, in files that only grow: whoever is stopped half-way has lost nothing. Each run writes a file of
- * its own, so that several may work on one class. Of two lines on the same submission the later one counts. Only their
- * places are kept in memory.
+ * The verdicts of a class in append-only files, so an interrupted run loses nothing. Each run writes its own
+ * file, so several can grade one class concurrently. The latest line for a submission wins. Only the lines'
+ * locations are kept in memory.
  */
 export interface Ledger {
-  /** The verdict on the same code, if there is one. */
+  /** The stored verdict for this key, if there is one. */
   find(key: string): Promise<Report | undefined>;
   add(entry: LedgerEntry): Promise<void>;
   /** The latest entry of each submission. */
   entries(): AsyncGenerator<LedgerEntry>;
-  /** The latest entry of one of them. */
+  /** The latest entry of one submission. */
   read(source: string, kata: string): Promise<LedgerEntry | undefined>;
   close(): Promise<void>;
 }
 
-/** Where a line lies: its file, and its begin and length in bytes. */
+/** `at` and `length` are in bytes. */
 interface LineLocation {
   file: FileHandle;
   at: number;
   length: number;
 }
 
-/** The folder of the ledger's files, in that of a class. */
+/** The folder of the ledger's files within the output folder. */
 export const resultsFolder = (dir: string): string => join(dir, 'results');
 
-/** The ledger's files in the folder of a class, oldest first. */
+/** The ledger's files, oldest first. */
 export async function listResults(dir: string): Promise<string[]> {
   const names = await readdir(resultsFolder(dir)).catch(() => []);
   return names
@@ -57,7 +57,7 @@ export async function listResults(dir: string): Promise<string[]> {
     .map((name) => join(resultsFolder(dir), name));
 }
 
-/** Opens the ledger of the class in the folder `dir`, or begins it. What was cut off or damaged is left out. */
+/** Opens or creates the ledger in the output folder `dir`. Truncated and damaged lines are ignored. */
 export async function openLedger(dir: string): Promise<Ledger> {
   const index = createIndex();
   const handles: FileHandle[] = [];
@@ -92,7 +92,7 @@ export async function openLedger(dir: string): Promise<Ledger> {
       const line = Buffer.from(`${text}\n`);
       const location = { file, at: end, length: line.length };
       end += line.length;
-      // One after the other: a line is whole, or it is the last.
+      // Writes are serialised, so only the last line can be incomplete.
       lastWrite = lastWrite.then(() => file.appendFile(line));
       await lastWrite;
       index.record(entry, location);
@@ -120,7 +120,7 @@ function createIndex() {
     bySubmission,
     record(entry: LedgerEntry, location: LineLocation): void {
       if (entry.key !== undefined) byKey.set(entry.key, location);
-      // What could not be read there, or in the zip or folder around it, has been mended.
+      // This entry supersedes earlier errors about the same path, or about a zip or folder that contains it.
       for (let at = entry.source.length; at > 0; at = entry.source.lastIndexOf('/', at - 1)) {
         bySubmission.delete(idOf({ source: entry.source.slice(0, at) }));
       }
@@ -142,7 +142,7 @@ async function readEntry({ file, at, length }: LineLocation): Promise<LedgerEntr
   return JSON.parse(buffer.toString('utf8')) as LedgerEntry;
 }
 
-/** A line of a file, and where it lies with its end, in bytes. */
+/** `at` and `length` are in bytes; `length` includes the newline. */
 interface Line {
   text: string;
   at: number;
@@ -151,7 +151,7 @@ interface Line {
 
 const newline = 10;
 
-/** Reads the lines of a file that are whole, one by one; a last one without its end was cut off. */
+/** Streams the complete lines of a file. A last line without a newline was truncated and is skipped. */
 async function* readLines(file: FileHandle): AsyncGenerator<Line> {
   let rest: Buffer = Buffer.alloc(0);
   let at = 0;

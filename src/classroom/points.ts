@@ -1,6 +1,9 @@
 import type { Kata } from '../domain/kata.ts';
 
-/** What the stages with these ids are worth, with two decimals at most. Without `points` in `kata.json`, all stages share 100. */
+/**
+ * The points for these stages. Without `points` in `kata.json`, the stages share 100 equally, rounded to two
+ * decimals.
+ */
 export function countPoints({ stages }: Kata, ids: readonly string[]): number {
   const counted = stages.filter(({ id }) => ids.includes(id));
   if (stages.some(({ points }) => points !== undefined)) {
@@ -9,7 +12,6 @@ export function countPoints({ stages }: Kata, ids: readonly string[]): number {
   return Math.round((counted.length / stages.length) * 10_000) / 100;
 }
 
-/** What all stages are worth. */
 export const maxPoints = (kata: Kata): number =>
   countPoints(
     kata,

@@ -7,7 +7,7 @@ import { toRow } from './row.ts';
 it.each([
   ['syntax', 'Invalid token (a.ts, line 3)'],
   ['error', 'Invalid token'],
-] as const)('gives the first failure of the kind %s as %j', (kind, expected) => {
+] as const)('formats a first failure of kind %s as %j', (kind, expected) => {
   const death: Failure = { kind, message: 'Invalid token', location: { file: 'a.ts', line: 3, column: 1 } };
   const report: Report = { run: 'run', state: 'failed', stages: [], death };
   const row = toRow({ submission: 'ada', report } as LedgerEntry, { stages: [] } as unknown as Kata);

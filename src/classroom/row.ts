@@ -4,14 +4,14 @@ import { firstLine, titleOf } from '../checks/kata/rules/check-reports.ts';
 import type { LedgerEntry } from './ledger.ts';
 import { countPoints } from './points.ts';
 
-/** The first thing that went wrong; `stage` and `test` are null where it was outside of them. */
+/** `stage` and `test` are null for a failure outside a stage or test. */
 interface FirstFailure {
   stage: string | null;
   test: string | null;
   message: string;
 }
 
-/** The verdict on one submission as `--json` prints it, one a line. Fields are never left out. */
+/** The verdict on one submission, as `grade --json` prints it on one line. Every field is always present. */
 export interface Row {
   submission: string;
   kata: string | null;
@@ -19,15 +19,15 @@ export interface Row {
   version: number | null;
   /** `error`: it could not be graded, and `firstFailure` says why. */
   state: 'passed' | 'failed' | 'error';
-  /** `passed` of `tests` have passed; a stage that did not get its turn is `pending`. */
+  /** `passed` and `tests` are counts of tests. A stage that did not run is `pending`. */
   stages: { id: string; state: StageReport['state']; passed: number; tests: number }[];
   points: number | null;
   firstFailure: FirstFailure | null;
-  /** What an instructor should know beside the verdict: that it was written for another version, for instance. */
+  /** Remarks for the instructor, for example that the submission was written for another version. */
   notes: string[];
 }
 
-/** Sums up an entry; `kata` is the one that it was graded by. */
+/** Summarises an entry. `kata` is the kata that it was graded against. */
 export function toRow(
   { submission, kata: slug, version, report, problem, notes }: LedgerEntry,
   kata?: Kata,
@@ -78,6 +78,6 @@ const toFirstFailure = (failure: Failure, stage: string | null, test: string | n
   message: firstLine(failure) + locationSuffix(failure),
 });
 
-/** A syntax error says little without its line. */
+/** A syntax error is of little use without its line. */
 const locationSuffix = ({ kind, location }: Failure): string =>
   kind === 'syntax' && location ? ` (${location.file}, line ${String(location.line)})` : '';

@@ -1,9 +1,11 @@
-/** Works on a task; `isHurried` says whether others wait. Resolves to `false` if the task wants another turn. */
+/**
+ * Runs one task. Resolves to `false` to postpone it, which it should do only while `othersWaiting` is true.
+ */
 export type Work<Task> = (task: Task, othersWaiting: () => boolean) => Promise<boolean>;
 
 /**
- * Works on all tasks, in as many `lanes` at once. A task that asks for another turn gets it when all others have had theirs,
- * and then all the time that it takes: whoever is slow makes nobody wait.
+ * Runs all tasks with the given concurrency. Postponed tasks run again after all the others, with as much
+ * time as they need, so a slow task does not delay the rest.
  */
 export async function inLanes<Task>(
   tasks: AsyncIterator<Task>,

@@ -11,7 +11,7 @@ const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-check-'));
 afterAll(() => rm(temp, { recursive: true }));
 
-/** Runs the command line as it is, on the katas in `folder`. */
+/** Runs `lockstep kata` on the katas in `folder`. */
 function kata(folder: string, ...args: string[]): Promise<{ code: number; out: string; err: string }> {
   return new Promise((resolve) => {
     execFile(process.execPath, [main, 'kata', ...args, '--katas', join(temp, folder)], (error, out, err) => {
@@ -22,7 +22,7 @@ function kata(folder: string, ...args: string[]): Promise<{ code: number; out: s
 
 const minus = 'this.#value = this.#value - Math.trunc(by)';
 
-/** The tiny kata, each time spoilt in another way. */
+/** Variants of the tiny kata, each broken in a different way. */
 const course = {
   broken: { 'kata.json': '{\n  "slug":\n}' },
   untyped: {
@@ -30,7 +30,7 @@ const course = {
     'impostors/one-up/counter.ts': 'export const = 1;\n',
   },
   loose: {
-    // Too easy: the starter can go up. Too coarse: titles repeat, and failures say neither what nor why.
+    // The starter already passes `up`, titles repeat, and failures have no explanation.
     'starter/counter.ts': tinyKata['impostors/one-down/counter.ts'],
     'hidden/up.test.ts': `import { expect, it } from 'vitest';
 import { Counter } from './counter';
@@ -43,7 +43,7 @@ it('adds', () => { if (new Counter(start).up(5) !== 15) throw new Error('no'); }
       '{ "stage": "up", "test": "adds", "belief": "One step is as good as five." }',
   },
   boastful: {
-    // A claim that does not hold, one on a test that is not there, an order that matters, a title that tells.
+    // A false claim, a claim about an unknown test, order-dependent tests, and a title that leaks source.
     'impostors/one-up/impostor.json':
       '{ "stage": "up", "test": "up › adds one", "belief": "One is all there is." }',
     'impostors/one-down/impostor.json':
@@ -58,7 +58,7 @@ it('works by return (${minus}), it seems', () => expect(turns).toBeLessThan(9));
   },
 } satisfies Record<string, Record<string, string>>;
 
-it('finds an impostor that escapes its test in a quick check, too', async () => {
+it('finds an impostor that escapes its test in a quick check', async () => {
   const claim = 'impostors/one-up/impostor.json';
   await writeFiles(join(temp, 'quick/tiny'), { ...tinyKata, [claim]: course.boastful[claim] });
   const { code, out } = await kata('quick', 'check', '--quick');
@@ -70,7 +70,7 @@ it('finds an impostor that escapes its test in a quick check, too', async () => 
 describe('check --json', () => {
   let report: ReturnType<typeof toJsonReport>;
 
-  it('ends with code 1 if anything fails, and says nothing but the document', async () => {
+  it('exits with code 1 if a check fails, and prints only the JSON document', async () => {
     for (const [slug, change] of Object.entries(course)) {
       await writeFiles(join(temp, 'course', slug), {
         ...tinyKata,
@@ -94,7 +94,7 @@ describe('check --json', () => {
     return Object.fromEntries(checks.filter(({ ok }) => !ok).map((check) => [check.title, check.problems]));
   };
 
-  it('says which test catches whom, and how many catch nobody', () => {
+  it('lists the impostors that each test catches, and counts the tests that catch none', () => {
     const loose = report.katas.find(({ slug }) => slug === 'loose');
     expect(loose?.tests).toEqual([
       { stage: 'up', test: 'adds', catches: [] },
@@ -106,7 +106,7 @@ describe('check --json', () => {
 
   it('stops at a folder that cannot be loaded, or code that does not compile', () => {
     expect(problems('broken')).toEqual({
-      'the folder is whole': [expect.stringContaining('`kata.json`, line 3')],
+      'the kata’s files are complete and valid': [expect.stringContaining('`kata.json`, line 3')],
     });
     expect(problems('untyped')).toEqual({
       'everything compiles under strict TypeScript': expect.arrayContaining([
@@ -116,22 +116,22 @@ describe('check --json', () => {
     });
   });
 
-  it('finds a starter that passes, titles that repeat, failures that do not teach, and chance', () => {
+  it('finds a starter that passes, duplicate titles, unexplained failures and randomness', () => {
     expect(problems('loose')).toEqual({
-      'the suites run whole and know no real time, chance or network': [
+      'the suites skip no tests and use no real time, randomness or network': [
         expect.stringContaining('`hidden/support.ts:2`'),
       ],
       'the starter fails every stage': [expect.stringContaining('passes stage `up`')],
-      'the samples pass on the solution, and not all on the starter': [
+      'the samples pass on the solution, and at least one fails on the starter': [
         expect.stringContaining('every sample passes'),
       ],
-      'every test has a title of its own': [expect.stringContaining('two tests `adds`')],
+      'every test has a unique title': [expect.stringContaining('two tests `adds`')],
       'impostor `one-up` is caught by `adds`': [expect.stringContaining('passed in `adds`')],
       'every failure says what was done and why it matters': [expect.stringContaining('with no `why`')],
     });
   });
 
-  it('finds claims that do not hold, a verdict that hangs on order, and a line of the solution', () => {
+  it('finds false claims, an order-dependent verdict and a leaked line of the solution', () => {
     expect(problems('boastful')).toEqual({
       'impostor `one-up` is caught by `up › adds one`': [
         expect.stringContaining('the tests that catch it are'),
@@ -139,20 +139,20 @@ describe('check --json', () => {
       'impostor `one-down` is caught by `down › takes`': [
         expect.stringContaining('did you mean `down › takes any'),
       ],
-      'verdicts are the same each time, in any order of tests': expect.arrayContaining([
+      'verdicts are the same in every run and test order': expect.arrayContaining([
         expect.stringContaining(
           '`solution`, stage `down`, `is the first to run` is first passed, then failed',
         ),
       ]) as unknown,
       'the solution passes every stage': [expect.stringContaining('`is the first to run`: expected')],
-      'no title or message shows source': [
-        'a title in stage `down` shows `solution/counter.ts:10`: say it in words instead',
+      'no title or message leaks source code': [
+        'a title in stage `down` shows `solution/counter.ts:10`: describe it in words instead',
       ],
     });
   });
 });
 
-it('makes a kata that holds, and tells people so', async () => {
+it('creates a kata that passes its check', async () => {
   const created = await kata('new', 'new', 'hash-ring');
   expect(created).toMatchObject({
     code: 0,
@@ -163,7 +163,7 @@ it('makes a kata that holds, and tells people so', async () => {
   expect(code).toBe(0);
 });
 
-it('tells a mistake in a sentence and ends with code 1, a misuse with the usage and code 2', async () => {
+it('exits with code 1 and a message for a mistake, and with code 2 and the usage for a usage error', async () => {
   await writeFiles(join(temp, 'some', 'lru-cache'), { 'kata.json': '' });
   await writeFile(join(temp, 'some', 'kata.schema.json'), '{}');
   const unknown = await kata('some', 'check', 'lru-cach');
@@ -187,7 +187,7 @@ it('tells a mistake in a sentence and ends with code 1, a misuse with the usage 
   });
 });
 
-it('finds an impostor that an earlier stage has come to catch since the last check', async () => {
+it('finds an impostor that an earlier stage catches after a change since the last check', async () => {
   const dir = join(temp, 'again/tiny');
   await writeFiles(dir, tinyKata);
   expect((await kata('again', 'check')).code).toBe(0);

@@ -7,8 +7,8 @@ import { formatCheck, formatCatchTable, tally, toJsonReport } from '../checks/ka
 import type { CommandOptions } from './commands.ts';
 
 /**
- * The command `check`: proves the katas named in `slugs`, or all, and writes what it finds, for people as it
- * goes or, with `json`, as one document at the end. Resolves to whether everything holds.
+ * `kata check`: checks the katas in `slugs`, or all of them. Prints each result as it arrives or, with
+ * `json`, one document at the end. Resolves to whether all checks pass.
  */
 export async function checkCommand(
   katas: string,

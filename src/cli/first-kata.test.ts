@@ -9,7 +9,7 @@ import { root } from '../loaders/root.ts';
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-first-'));
 afterAll(() => rm(temp, { recursive: true }));
 
-/** Runs each line that a reader is told to type, and returns what it prints. */
+/** Runs the guide's commands and returns their output. */
 async function run(commands: string): Promise<string> {
   let printed = '';
   for (const line of commands.trim().split('\n')) {
@@ -20,7 +20,7 @@ async function run(commands: string): Promise<string> {
   return printed;
 }
 
-/** Takes the lines with a `-` away, and puts those with a `+` where the others stand. */
+/** Applies a diff block from the guide. */
 async function edit(path: string, diff: string): Promise<void> {
   const lines = diff.replace(/\n$/, '').split('\n');
   const without = (mark: string) =>
@@ -36,7 +36,7 @@ async function edit(path: string, diff: string): Promise<void> {
   );
 }
 
-test('who follows “Your first kata” word for word has a kata that holds', async () => {
+test('following “Your first kata” word for word gives a kata that passes its check', async () => {
   const guide = await readFile(join(root, 'content/guide/your-first-kata.md'), 'utf8');
   const steps = [...guide.matchAll(/^```(\w+) ?(\S*)\n([\s\S]*?)^```$/gm)];
   expect(steps.length).toBeGreaterThan(8);

@@ -16,8 +16,9 @@ import { writeReports } from '../classroom/reports/write-reports.ts';
 import type { CommandOptions } from './commands.ts';
 
 /**
- * The command `grade`: grades all that is found at `paths`, and tells each verdict as it comes, for people or as a line of
- * JSON. Resolves to whether all that can be graded has been; a file that cannot be read is a row like any other.
+ * `grade`: grades the submissions at `paths` and prints each verdict as it arrives, as text or as a line of
+ * JSON. Resolves to whether every gradable submission was graded. An unreadable file is reported as a row and
+ * does not fail the command.
  */
 export async function gradeCommand(
   folder: string,
@@ -59,7 +60,7 @@ export async function gradeCommand(
   return ok;
 }
 
-/** A slip of the pen is told before the work begins. */
+/** Reports a mistyped path before any grading starts. */
 async function checkPaths(paths: readonly string[]): Promise<void> {
   for (const path of paths) {
     await access(path).catch(() => {
@@ -68,7 +69,7 @@ async function checkPaths(paths: readonly string[]): Promise<void> {
   }
 }
 
-/** Where verdicts wait without `--out`: if the same command is stopped half-way, it finds them when it is started again. */
+/** Where the ledger is kept without `--out`, so that the same command can resume after an interruption. */
 const resumeFolder = (command: readonly unknown[]): string =>
   join(
     courseRoot,
@@ -77,9 +78,9 @@ const resumeFolder = (command: readonly unknown[]): string =>
     createHash('sha256').update(JSON.stringify(command)).digest('hex').slice(0, 16),
   );
 
-/** An engine that loops must not outlive a grader that is told to stop. */
+/** Exiting runs the handlers that kill the engines, so a looping engine does not outlive the grader. */
 function exitOnSignals(): void {
-  process.setMaxListeners(0); // Each engine has one that ends it.
+  process.setMaxListeners(0); // Each engine adds an exit listener.
   process.once('SIGINT', () => process.exit(130));
   process.once('SIGTERM', () => process.exit(143));
 }

@@ -10,8 +10,8 @@ import { writeReports } from '../classroom/reports/write-reports.ts';
 import { plural } from '../domain/text.ts';
 
 /**
- * The command `merge`: joins what `grade --shard` has left in `folders`, or in folders below them, and writes the overviews
- * of the whole class into `out`. Resolves to whether no part is missing.
+ * `kata merge`: combines the results of `grade --shard` in or below `folders`, and writes the reports for the
+ * whole class into `out`. Resolves to whether every shard is present.
  */
 export async function mergeCommand(
   folder: string,
@@ -25,7 +25,7 @@ export async function mergeCommand(
     const names = folders.map((name) => `\`${name}\``).join(', ');
     throw new CourseError(
       `There are no results in ${names}`,
-      'Name the folders that `grade --out` was given.',
+      'Name the folders that were passed to `grade --out`.',
     );
   }
   await mkdir(resultsDir, { recursive: true });
@@ -46,12 +46,15 @@ export async function mergeCommand(
   await writeReports(resolve(out), ledger, katas);
   await ledger.close();
   const missing = missingShards((await readdir(resultsDir)).sort());
-  for (const shard of missing) console.error(`Part ${shard} is missing, or was not graded to its end.`);
+  for (const shard of missing) console.error(`Shard ${shard} is missing or did not finish.`);
   if (!json) console.log(`${plural(count, 'submission')}\nSee ${join(out, 'index.html')}`);
   return missing.length === 0;
 }
 
-/** The files that graders write, wherever they lie below `folder`: what is downloaded from a build server has a folder more. */
+/**
+ * Finds ledger and marker files at any depth, because artifacts downloaded from CI have an extra folder
+ * level.
+ */
 async function findResults(folder: string): Promise<string[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => []);
   return entries

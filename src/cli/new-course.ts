@@ -10,7 +10,7 @@ import { newKata } from './new-kata.ts';
 const templateDir = join(root, 'src/cli/templates/course');
 const firstKata = 'bounded-queue';
 
-/** What this tool asks of a `package.json`. */
+/** The fields of `package.json` that this command uses. */
 interface Manifest {
   scripts?: Record<string, string>;
   dependencies?: Record<string, string>;
@@ -18,16 +18,17 @@ interface Manifest {
 }
 
 /**
- * The command `new`: makes a small, complete course in `folder` and returns what to do next. The folder may be a package
- * in which Lockstep is installed; what is there stays. Throws a `CourseError` if it holds a course.
+ * `course new`: creates a small, complete course in `folder` and returns the next steps. The folder may be a
+ * package that already has Lockstep installed; its text files are kept. Throws a `CourseError` if it already
+ * holds a course.
  */
 export async function newCourse(folder: string): Promise<string> {
   const dir = realPath(folder);
   if (isCourse(dir))
-    throw new CourseError(`\`${folder}\` holds a course already`, 'Name a folder that is new, or empty.');
+    throw new CourseError(`\`${folder}\` already contains a course`, 'Name a new or empty folder.');
   const { 'package.json': manifest = '{}', ...files } = (await readFiles(templateDir)) ?? {};
   for (const [path, text] of Object.entries(files)) {
-    // npm takes a `.gitignore` out of what it packs.
+    // npm leaves `.gitignore` out of a package, so the template stores it without the dot.
     await writeIfMissing(join(dir, path === 'gitignore' ? '.gitignore' : path), text);
   }
   await writeManifest(dir, JSON.parse(manifest) as Manifest);
@@ -36,7 +37,6 @@ export async function newCourse(folder: string): Promise<string> {
   return nextSteps(folder);
 }
 
-/** Writes a file, unless there is one. */
 async function writeIfMissing(path: string, text: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true });
   await writeFile(path, text, { flag: 'wx' }).catch((error: NodeJS.ErrnoException) => {
@@ -44,11 +44,11 @@ async function writeIfMissing(path: string, text: string): Promise<void> {
   });
 }
 
-/** Adds what the course needs to its `package.json`; what that says already stays. */
+/** Adds what the course needs to its `package.json`, keeping existing values. */
 async function writeManifest(dir: string, template: Manifest): Promise<void> {
   const path = join(dir, 'package.json');
   const existing = JSON.parse((await readAuthorFile(path)) ?? '{}') as Manifest;
-  // `npm init` writes a test that says that there is none.
+  // Replace the placeholder test script of `npm init`.
   const isReal = ([, script]: [string, string]): boolean => !script.includes('no test specified');
   const existingScripts = Object.fromEntries(Object.entries(existing.scripts ?? {}).filter(isReal));
   const manifest = { ...template, ...existing, scripts: { ...template.scripts, ...existingScripts } };
@@ -60,7 +60,7 @@ async function writeManifest(dir: string, template: Manifest): Promise<void> {
   await writeFile(path, `${JSON.stringify(manifest, null, 2)}\n`);
 }
 
-/** Copies what every course has alike: the descriptions of files for editors, icons, and headers. */
+/** Copies what all courses share: the JSON Schemas and editor settings, icons and headers. */
 async function copyShared(dir: string): Promise<void> {
   const isShared = (path: string): boolean => basename(path) !== 'lockstep.png';
   await cp(join(root, 'public'), join(dir, 'public'), { recursive: true, filter: isShared });
@@ -70,7 +70,7 @@ async function copyShared(dir: string): Promise<void> {
   }
 }
 
-/** Makes a kata to which the template's second lesson leads. */
+/** Creates the kata that the template's second lesson links to. */
 async function createFirstKata(katas: string): Promise<void> {
   await newKata(katas, firstKata);
   const path = join(katas, firstKata, 'kata.json');
@@ -78,13 +78,15 @@ async function createFirstKata(katas: string): Promise<void> {
   await writeFile(path, text.replace('"lessons": []', '"lessons": ["queues/bounds"]'));
 }
 
-const nextSteps = (folder: string): string => `${folder}: a course with two lessons and a kata. Make it yours:
+const nextSteps = (
+  folder: string,
+): string => `${folder}: created a course with two lessons and a kata. To make it your own, edit:
 
-  1. content/site.json    its name, colours and links
-  2. content/course.json  its parts and lessons; content/lessons/ has their texts
-  3. katas/               its exercises
+  1. content/site.json    the name, colours and links
+  2. content/course.json  the parts and lessons; their text is in content/lessons/
+  3. katas/               the exercises
 
-See it, and follow your edits:
+To serve it and see your edits live:
 
   cd ${/\s/.test(folder) ? `"${folder}"` : folder}
   npm install

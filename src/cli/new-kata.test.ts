@@ -9,7 +9,7 @@ import { newKata } from './new-kata.ts';
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-new-'));
 afterAll(() => rm(temp, { recursive: true }));
 
-it('names files, imports and the kata after the slug, and leaves nothing of the template’s own name', async () => {
+it('replaces the template’s name with the slug in files, imports and kata.json', async () => {
   await newKata(temp, 'hash-ring');
   const { kata, starter } = await loadKata(join(temp, 'hash-ring'));
   expect(kata).toMatchObject({ slug: 'hash-ring', entry: 'hash-ring.ts' });
@@ -19,11 +19,11 @@ it('names files, imports and the kata after the slug, and leaves nothing of the 
   expect(files.filter((text) => text.includes('../../katas'))).toEqual([]);
 });
 
-it('refuses a folder that is there, and leaves it as it was', async () => {
+it('rejects a folder that already exists', async () => {
   await newKata(temp, 'mine');
   await expect(newKata(temp, 'mine')).rejects.toMatchObject({ name: 'CourseError' });
 });
 
-it.each(['Hash', 'a_b', '../up', 'a--b', ''])('refuses the slug `%s`', async (slug) => {
+it.each(['Hash', 'a_b', '../up', 'a--b', ''])('rejects the slug `%s`', async (slug) => {
   await expect(newKata(temp, slug)).rejects.toMatchObject({ name: 'CourseError' });
 });

@@ -9,21 +9,21 @@ import { kataSchema } from '../domain/kata.ts';
 const templateDir = join(root, 'src/cli/templates/kata');
 
 /**
- * The command `new`: makes a small, complete kata in `katas/<slug>` and returns what to do next. Throws a
- * `CourseError` if the slug cannot be one, or if the folder is there already.
+ * `kata new`: creates a small, complete kata in `katas/<slug>` and returns the next steps. Throws a
+ * `CourseError` if the slug is invalid or the folder already exists.
  */
 export async function newKata(katas: string, slug: string): Promise<string> {
   if (!kataSchema.shape.slug.safeParse(slug).success) {
     throw new CourseError(
-      `\`${slug}\` cannot be a kata’s name`,
-      'Take lower-case words joined by hyphens: `bounded-queue`.',
+      `\`${slug}\` is not a valid kata name`,
+      'Use lower-case words joined by hyphens: `bounded-queue`.',
     );
   }
   const dir = join(katas, slug);
   await mkdir(katas, { recursive: true });
   await mkdir(dir).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error;
-    throw new CourseError(`\`${shown(dir)}\` is there already`, 'Take another name, or remove the folder.');
+    throw new CourseError(`\`${shown(dir)}\` already exists`, 'Choose another name, or remove the folder.');
   });
   for (const [path, text] of Object.entries((await readFiles(templateDir)) ?? {})) {
     const target = join(dir, instantiate(path, slug));
@@ -33,22 +33,22 @@ export async function newKata(katas: string, slug: string): Promise<string> {
   return nextSteps(shown(dir), slug);
 }
 
-/** In the template, its own name stands for the kata’s, and its path to `katas/` for the one from a kata. */
+/** Replaces the word `template` with the slug, and the template's path to `katas/` with a kata's. */
 const instantiate = (text: string, slug: string): string =>
   text.replaceAll('../../../../katas/', '../').replaceAll(/\btemplate\b/g, slug);
 
 const nextSteps = (
   dir: string,
   slug: string,
-): string => `${dir}: a bounded queue, complete and proven. Make it yours:
+): string => `${dir}: created a complete example kata, a bounded queue. To make it your own, edit:
 
-  1. kata.json           title, summary, stages; your editor knows the fields
-  2. solution/           the reference, written to be read; starter/ is what learners begin with
-  3. hidden/ samples/    a suite for each stage; the tests that learners see
-  4. impostors.yaml      what people get wrong, each with the test that must catch it
-  5. brief.mdx hints.mdx what is asked, and help in steps
+  1. kata.json            the title, summary and stages; your editor completes the fields
+  2. solution/ starter/   the reference solution, and the code that learners start with
+  3. hidden/ samples/     one suite per stage, and the tests that learners see
+  4. impostors.yaml       common mistakes, each with the test that must catch it
+  5. brief.mdx hints.mdx  the task, and step-by-step hints
 
-The comments in the files say more. Prove it as you go:
+The comments in each file explain more. Check the kata as you go:
 
   npm run kata -- check ${slug}
 `;

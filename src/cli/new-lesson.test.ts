@@ -26,7 +26,7 @@ const statements = async () =>
     return { id, topic, title, promise, covers, prerequisites, katas };
   });
 
-test('a lesson that is begun says itself what the plan has said of it, and only its slug stays there', async () => {
+test('moves a planned lesson’s metadata into its front matter, and leaves only the slug in the plan', async () => {
   await writeFile(join(dir, 'course.json'), JSON.stringify(plan));
   const before = await statements();
   await newLesson('caching/lru', dir);
@@ -35,7 +35,7 @@ test('a lesson that is begun says itself what the plan has said of it, and only 
   expect((await readPlan(dir))[0]?.lessons[0]).toEqual({ slug: 'lru' });
 });
 
-test('a file that was there before the plan knew of it stays as it is', async () => {
+test('does not overwrite an existing file', async () => {
   const file = join(dir, 'lessons/caching/expiry.mdx');
   await writeFile(file, '---\ntitle: Mine\n---\n');
   expect(await newLesson('caching/expiry', dir)).toContain('sections in the plan were: concepts#lru-cache');
@@ -44,20 +44,20 @@ test('a file that was there before the plan knew of it stays as it is', async ()
   await rm(file);
 });
 
-test('a lesson that nobody has planned goes to the end of its part', async () => {
+test('appends an unplanned lesson to its part', async () => {
   await newLesson('caching/time-to-live', dir);
   const made = (await readLessons(dir)).find(({ id }) => id === 'caching/time-to-live');
   expect(made?.data).toMatchObject({ title: 'Time to live', covers: [] });
   expect((await readPlan(dir))[0]?.lessons.at(-1)).toEqual({ slug: 'time-to-live' });
 });
 
-test('a lesson that is written, or whose part is unknown, cannot be begun', async () => {
-  await expect(newLesson('caching/lru', dir)).rejects.toThrow('`caching/lru` is written already');
+test('rejects a lesson that is already written, an unknown part and an invalid name', async () => {
+  await expect(newLesson('caching/lru', dir)).rejects.toThrow('`caching/lru` is already written');
   await expect(newLesson('cashing/none', dir)).rejects.toThrow('no part `cashing`');
-  await expect(newLesson('caching/A b', dir)).rejects.toThrow('cannot be a lesson’s name');
+  await expect(newLesson('caching/A b', dir)).rejects.toThrow('is not a valid lesson name');
 });
 
-test('a front matter that breaks a rule is told with its file, the field and the rule', async () => {
+test('reports invalid front matter with its file, field and rule', async () => {
   const file = join(dir, 'lessons/caching/lru.mdx');
   await writeFile(file, (await readFile(file, 'utf8')).replace('minutes: 8', 'minutes: soon'));
   await expect(readLessons(dir)).rejects.toThrow(

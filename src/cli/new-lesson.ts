@@ -9,9 +9,10 @@ import { CourseError } from '../domain/course-error.ts';
 import { plannedLessonSchema, type Part, type PlannedLesson } from '../domain/lesson.ts';
 
 /**
- * The command `begin`: makes the file of a lesson in `dir`, with what the plan says of it as front matter, and leaves its
- * slug in the plan; one that is not planned goes to the end of its part. A file that is there already stays as it is. Resolves to what to do next; throws a
- * `CourseError` if the lesson is written, or its part unknown.
+ * `lessons begin`: creates a lesson's file under `dir`, moves its entry in the plan into the front matter,
+ * and leaves the slug in the plan. An unplanned lesson is appended to its part. An existing file is not
+ * overwritten. Returns the next step. Throws a `CourseError` if the lesson is already written or its part is
+ * unknown.
  */
 export async function newLesson(id: string, dir = contentDir): Promise<string> {
   const plan = await readPlan(dir);
@@ -21,10 +22,10 @@ export async function newLesson(id: string, dir = contentDir): Promise<string> {
   const created = await writeIfMissing(file, frontMatter(entry));
   await rewritePlan(join(dir, 'course.json'), id);
   if (created) return `Write \`${shown(file)}\`.`;
-  return `\`${shown(file)}\` was there already; its sections in the plan were: ${(entry.covers ?? []).join(', ')}.`;
+  return `\`${shown(file)}\` already exists; its sections in the plan were: ${(entry.covers ?? []).join(', ')}.`;
 }
 
-/** Resolves to whether there was no such file before. */
+/** Resolves to whether the file was created. */
 async function writeIfMissing(file: string, text: string): Promise<boolean> {
   return writeFile(file, text, { flag: 'wx' }).then(
     () => true,
@@ -35,29 +36,29 @@ async function writeIfMissing(file: string, text: string): Promise<boolean> {
   );
 }
 
-/** What the plan says of a lesson to come; undefined if it does not know of it. */
+/** The plan's entry for an unwritten lesson; undefined if the lesson is not planned. */
 function findPlanned(plan: readonly Part[], id: string): PlannedLesson | undefined {
   const [partId, slug] = id.split('/');
   const entry = plan.find((part) => part.id === partId)?.lessons.find((lesson) => lesson.slug === slug);
   if (!entry || entry.title !== undefined) return entry;
   throw new CourseError(
-    `\`${id}\` is written already`,
-    'Name a lesson that is to come, as `<part>/<lesson>`.',
+    `\`${id}\` is already written`,
+    'Name a lesson that is not written yet, as `<part>/<lesson>`.',
   );
 }
 
-/** What a lesson that nobody has planned begins with: its author finds there what to say. */
+/** Placeholder metadata for an unplanned lesson. */
 function newEntry(plan: readonly Part[], id: string): PlannedLesson {
   const [part = '', slug = ''] = id.split('/');
   if (!plan.some((known) => known.id === part)) {
     const parts = plan.map((known) => `\`${known.id}\``).join(', ');
     throw new CourseError(
       `There is no part \`${part}\``,
-      `Add it to \`content/course.json\`, or take one of ${parts}.`,
+      `Add it to \`content/course.json\`, or use one of ${parts}.`,
     );
   }
   if (!plannedLessonSchema.shape.slug.safeParse(slug).success) {
-    throw new CourseError(`\`${id}\` cannot be a lesson’s name`, 'Take lower-case words joined by hyphens.');
+    throw new CourseError(`\`${id}\` is not a valid lesson name`, 'Use lower-case words joined by hyphens.');
   }
   const words = slug.replaceAll('-', ' ');
   const title = words.slice(0, 1).toUpperCase() + words.slice(1);
@@ -83,7 +84,7 @@ function frontMatter({
   return `---\n${stringify(data, { lineWidth: 0 })}---\n`;
 }
 
-/** Reads the file again, so that nothing but the entry changes in it. */
+/** Reads the raw file again, so that nothing but this entry changes. */
 async function rewritePlan(file: string, id: string): Promise<void> {
   const plan = JSON.parse((await readAuthorFile(file)) ?? '') as Part[];
   const [partId = '', slug = ''] = id.split('/');

@@ -4,13 +4,13 @@ import { expect, it } from 'vitest';
 import { katasDir } from '../loaders/katas/katas.ts';
 import { schemaFiles } from './schema-command.ts';
 
-it('has current JSON Schemas in katas/: if not, run `npm run kata -- schema`', async () => {
+it('katas/ has current JSON Schemas: if not, run `npm run kata -- schema`', async () => {
   const files = Object.entries(await schemaFiles(katasDir));
   expect(files).toHaveLength(5);
   for (const [name, text] of files) expect(await readFile(join(katasDir, name), 'utf8')).toBe(text);
 });
 
-it('leaves out what has a default, and allows nothing unknown', async () => {
+it('does not require fields with defaults, and forbids unknown fields', async () => {
   const kata = JSON.parse((await schemaFiles(katasDir))['kata.schema.json'] ?? '') as Record<string, unknown>;
   expect(kata).toMatchObject({
     additionalProperties: false,

@@ -15,7 +15,7 @@ const schemas = {
   'rules.schema.json': { title: 'Which test holds which rule of a kata', schema: rulesSchema },
 };
 
-/** The JSON Schemas by which editors complete and check a course's files: file name in `katas/` to text. */
+/** The JSON Schemas that editors use to complete and validate a course's files, by file name in `katas/`. */
 export async function schemaFiles(katas: string): Promise<Record<string, string>> {
   const files = Object.entries(schemas).map(async ([name, { title, schema }]) => {
     const filepath = join(katas, name);
@@ -25,14 +25,14 @@ export async function schemaFiles(katas: string): Promise<Record<string, string>
   return Object.fromEntries(await Promise.all(files));
 }
 
-/** The command `schema`: writes the JSON Schemas and returns a line on each. */
+/** `kata schema`: writes the JSON Schemas and returns a status line for each. */
 export async function writeSchemas(katas: string): Promise<string> {
   const lines: string[] = [];
   for (const [name, text] of Object.entries(await schemaFiles(katas))) {
     const path = join(katas, name);
     const before = await readFile(path, 'utf8').catch(() => '');
     if (before !== text) await writeFile(path, text);
-    lines.push(`${shown(path)}: ${before === text ? 'is current' : 'written'}`);
+    lines.push(`${shown(path)}: ${before === text ? 'up to date' : 'written'}`);
   }
   return lines.join('\n');
 }

@@ -8,8 +8,8 @@ import type { Files } from '../domain/files.ts';
 import { nearest } from '../loaders/nearest.ts';
 
 /**
- * The command `show`: without `name` the kata's impostors, a line each; with it what that one believes and how it
- * differs from the solution or, if `whole`, all of its code. Throws a `CourseError` if there is none of that name.
+ * `kata show`: without `name`, lists the kata's impostors. With it, shows that impostor's belief and its diff
+ * against the solution or, if `whole`, all of its code. Throws a `CourseError` if there is no such impostor.
  */
 export async function showImpostors(
   katas: string,
@@ -26,7 +26,7 @@ export async function showImpostors(
     const near = nearest(name, names, 3).map((other) => `\`${other}\``);
     throw new CourseError(
       `\`${shown(kata.dir)}\` has no impostor \`${name}\``,
-      `There is ${near.join(', ')}.`,
+      `Did you mean ${near.join(', ')}?`,
     );
   }
   const { stage, test, belief, files } = impostor;

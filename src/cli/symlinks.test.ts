@@ -9,7 +9,8 @@ import { root } from '../loaders/root.ts';
 const temp = await realpath(await mkdtemp(join(tmpdir(), 'lockstep-links-')));
 afterAll(() => rm(temp, { recursive: true }));
 
-// At different depths, as `/var` and `/private/var` on macOS: a relative path from one is wrong from the other.
+// At different depths, like `/var` and `/private/var` on macOS, so a relative path from one is wrong from the
+// other.
 const [real, link] = [join(temp, 'private/var'), join(temp, 'var')];
 
 beforeAll(async () => {
@@ -20,7 +21,10 @@ beforeAll(async () => {
   await writeFiles(join(real, 'class'), { 'ada/counter.ts': tinyKata['solution/counter.ts'] });
 });
 
-/** Runs the command line with a linked `TMPDIR`; resolves to its exit code, followed by all that it printed. */
+/**
+ * Runs the command line with `TMPDIR` behind a symbolic link. Resolves to the exit code followed by all
+ * output.
+ */
 function lockstep(...args: string[]): Promise<string> {
   const options = { env: { ...process.env, TMPDIR: join(link, 'tmp') } };
   return new Promise((done) => {
@@ -35,7 +39,7 @@ const places = [
   ['--katas', join(link, 'course/katas')],
 ];
 
-it.each(places)('proves a kata with %s behind a symbolic link', async (...place) => {
+it.each(places)('checks a kata with %s behind a symbolic link', async (...place) => {
   expect(await lockstep('kata', 'check', '--quick', ...place)).toMatch(/^exit 0/);
 });
 

@@ -10,18 +10,20 @@ import { CourseError } from '../../domain/course-error.ts';
 import { termIn, type Term } from '../../domain/glossary.ts';
 import { kataNamed, type Kata } from '../../domain/kata.ts';
 import type { DesignFile } from '../../lab/model/design.ts';
-import type { MdxNode } from '../../loaders/lessons/mdx-tree.ts';
 import { checkImport, parseImports } from './check-imports.ts';
 import type { CourseText } from './texts.ts';
 
-/** What the components of a text may name; what could not be read whole is missing, and nothing is said of it. */
+/**
+ * What components can refer to. A collection that failed to load is undefined, and references to it are not
+ * checked.
+ */
 export interface CourseReferences {
   terms?: readonly Term[] | undefined;
   katas?: readonly Kata[] | undefined;
   designs?: ReadonlyMap<string, DesignFile> | undefined;
 }
 
-/** All that the components and imports of a text would stop a build for, by the rules that the build has. */
+/** Finds the components and imports of a text that would fail the build, using the build's own validators. */
 export async function checkComponents(
   text: CourseText,
   tree: MdxNode,
@@ -58,7 +60,6 @@ type ComponentRule = (
   references: CourseReferences & { text: CourseText },
 ) => unknown;
 
-/** What each component wants. */
 const rules: Readonly<Record<string, ComponentRule>> = {
   Term: (node, location, { terms }) =>
     terms && termIn(terms, attributeText(node, 'id') ?? wordsIn(node), location),
@@ -91,14 +92,13 @@ const rules: Readonly<Record<string, ComponentRule>> = {
   Hint: (node, location, { text }) => checkStage('Hint', 'stage', node, location, text),
 };
 
-/** Whether a name stands in braces: what it is, only the build finds out. */
+/** Whether a reference is an expression in braces, whose value only the build can compute. */
 const hasDynamicReference = ({ attributes = [] }: MdxNode): boolean =>
   attributes.some(
     ({ name = 'id', value }) =>
       ['id', 'slug', 'stage', 'design', 'step', 'tex'].includes(name) && typeof value !== 'string',
   );
 
-/** An attribute as text; undefined if it is not there. */
 function attributeText(node: MdxNode, attributeName: string): string | undefined {
   const found = node.attributes?.find(({ name }) => name === attributeName);
   return found && (typeof found.value === 'string' ? found.value : '{…}');
@@ -123,10 +123,12 @@ function checkStage(
 const unknownComponent = (name: string, location: string): CourseError =>
   new CourseError(
     `\`${location}\`: there is no component \`<${name}>\``,
-    `Import it, or take one of ${componentNames.map((known) => `\`${known}\``).join(', ')}.`,
+    `Import it, or use one of ${componentNames.map((known) => `\`${known}\``).join(', ')}.`,
   );
 
-/** What an expression may begin with, though the text declares it nowhere: keywords, and what Astro gives to MDX. */
+/**
+ * Names that an expression may start with undeclared: keywords, and the variables that Astro provides to MDX.
+ */
 const predefined = new Set(
   'async await class false function import new null this true typeof void file frontmatter props url getHeadings Fragment'.split(
     ' ',
@@ -137,16 +139,16 @@ const predefined = new Set(
 const leadingName = /^\s*([\p{ID_Start}_$][\p{ID_Continue}$]*)(?![\p{ID_Continue}$]|\s*=>)/u;
 
 /**
- * Throws a `CourseError` at braces that begin with a name which is not `declared`. Mostly they were meant as text, as
- * in `GET /users/{id}`; MDX runs them, and the build stops.
+ * Throws a `CourseError` for an expression that starts with an undeclared name. Such braces are usually meant
+ * as text, as in `GET /users/{id}`, but MDX evaluates them and the build fails.
  */
 function checkBraces(node: MdxNode, declared: ReadonlySet<string>, location: string): void {
   for (const code of expressionsOf(node)) {
     const [, name] = leadingName.exec(code) ?? [];
     if (name === undefined || declared.has(name) || predefined.has(name) || name in globalThis) continue;
     throw new CourseError(
-      `\`${location}\`: \`{${code}}\` is run as code, and there is no \`${name}\``,
-      'If it is text, write `\\{`, or in an attribute quotation marks; otherwise import it.',
+      `\`${location}\`: \`{${code}}\` is evaluated as code, and \`${name}\` is not defined`,
+      'If it is text, write `\\{`, or use quotation marks in an attribute. Otherwise import it.',
     );
   }
 }

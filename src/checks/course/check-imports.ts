@@ -10,20 +10,19 @@ import { courseRoot, findPackage } from '../../loaders/root.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import { nearest } from '../../loaders/nearest.ts';
 
-/** An `import` of a text: its address, and the exports that it asks for, `default` among them. */
+/** An import in an MDX file: its specifier and the imported names, which may include `default`. */
 export interface ImportStatement {
   source: string;
   names: string[];
 }
 
-/** The imports in a block of them. */
 export const parseImports = (code: string): ImportStatement[] =>
   [...code.matchAll(/^import\b([^'"]*)['"]([^'"]+)['"]/gm)].map(([, clause = '', source = '']) => {
     const named = /\{[^}]*/.exec(clause)?.[0].match(/(?<=[{,]\s*)[\p{ID_Continue}$]+/gu) ?? [];
     return { source, names: /^\s*\w/.test(clause) ? ['default', ...named] : named };
   });
 
-/** What Vite tries at the end of an address. */
+/** The suffixes that Vite tries when it resolves a specifier. */
 const extensions = ['.mjs', '.js', '.mts', '.ts', '.jsx', '.tsx', '.json'].flatMap((extension) => [
   extension,
   `/index${extension}`,
@@ -31,7 +30,10 @@ const extensions = ['.mjs', '.js', '.mts', '.ts', '.jsx', '.tsx', '.json'].flatM
 
 const isFileSpecifier = (source: string): boolean => /^(\.|lockstep\/)/.test(source);
 
-/** The file, of the course or of Lockstep, that the text `file` imports as `source`; undefined if there is none. */
+/**
+ * Resolves `source`, as imported by `file`, to a file of the course or of Lockstep; undefined if there is
+ * none.
+ */
 export function resolveImportedFile(source: string, file: string): string | undefined {
   if (!isFileSpecifier(source)) return undefined;
   const path = source.replace(/\?.*/, '');
@@ -49,11 +51,11 @@ function resolveLockstepExport(source: string): string | undefined {
   try {
     return fileURLToPath(import.meta.resolve(source));
   } catch {
-    return undefined; // It is not among the `exports` of our package.
+    return undefined; // It is not in the `exports` of Lockstep's package.json.
   }
 }
 
-/** Throws a `CourseError` if an import of the text `file` names a package, a file or an export that is not there. */
+/** Throws a `CourseError` if an import in `file` names a package, file or export that does not exist. */
 export async function checkImport(
   { source, names }: ImportStatement,
   file: string,
@@ -63,8 +65,8 @@ export async function checkImport(
   const found = resolveImportedFile(source, file);
   if (found === undefined) {
     const hint = source.startsWith('.')
-      ? 'Mend its path, which begins at this file.'
-      : 'Mend its path: a widget is `lockstep/widgets/<name>/widget.tsx`.';
+      ? 'Fix the path, which is relative to this file.'
+      : 'Fix the path: a widget is `lockstep/widgets/<name>/widget.tsx`.';
     throw new CourseError(`\`${location}\`: there is no file \`${source}\``, hint);
   }
   const exported = source.includes('?') ? undefined : await exportsOf(found);
@@ -72,7 +74,7 @@ export async function checkImport(
   if (missing === undefined) return;
   const [near] = nearest(missing, exported ?? [], 1);
   throw new CourseError(
-    `\`${location}\`: \`${source}\` exports no \`${missing}\``,
+    `\`${location}\`: \`${source}\` does not export \`${missing}\``,
     near === undefined
       ? 'Export it there.'
       : `Did you mean \`import ${near === 'default' ? missing : `{ ${near} }`}\`?`,
@@ -84,11 +86,14 @@ function checkPackage(source: string, location: string): void {
   if (name === undefined || isBuiltin(source) || (findPackage(name, courseRoot) ?? findPackage(name))) return;
   throw new CourseError(
     `\`${location}\`: there is no package \`${name}\``,
-    'Install it; the path of a file begins with `./` or `../`.',
+    'Install it or, if you mean a file, start the path with `./` or `../`.',
   );
 }
 
-/** What a script exports, unless only a build can tell; throws a `CourseError` where its syntax breaks. */
+/**
+ * A script's exports, or undefined if only a build can determine them. Throws a `CourseError` on a syntax
+ * error.
+ */
 async function exportsOf(path: string): Promise<string[] | undefined> {
   if (!/\.[jt]sx?$/.test(path)) return undefined;
   const contents = (await readAuthorFile(path)) ?? '';
@@ -104,7 +109,7 @@ async function exportsOf(path: string): Promise<string[] | undefined> {
     if (!first?.location) throw error;
     throw new CourseError(
       `\`${shown(path)}:${String(first.location.line)}\`: ${first.text}`,
-      'Mend its syntax.',
+      'Fix the syntax error.',
     );
   });
   return /^export\s*\*\s*from/m.test(contents) ? undefined : Object.values(metafile.outputs)[0]?.exports;

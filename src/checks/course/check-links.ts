@@ -6,7 +6,7 @@ import { courseRoot } from '../../loaders/root.ts';
 import { nearest } from '../../loaders/nearest.ts';
 import { headingsOf, type ParsedText, type SiteMap } from './site-map.ts';
 
-/** Links of a text that lead to no page, file or anchor of the site, and pictures that are not there. */
+/** Finds links to pages, files or anchors that the site does not have, and missing images. */
 export function checkLinks({ tree, file, url }: ParsedText, site: SiteMap): string[] {
   return nodesOf(tree).flatMap((node) => {
     const link = linkOf(node);
@@ -17,26 +17,24 @@ export function checkLinks({ tree, file, url }: ParsedText, site: SiteMap): stri
   });
 }
 
-/** Former anchors that lead to no heading, or that a heading still has. */
+/** Finds `formerAnchors` that point to no heading, or that are still the anchor of a heading. */
 export function checkFormerAnchors({ tree, file, formerAnchors = {} }: ParsedText): string[] {
   const headings = headingsOf(tree);
   return Object.entries(formerAnchors).flatMap(([former, current]) => {
     const location = `\`${file}\`: \`formerAnchors\``;
     if (headings.includes(former))
-      return [`${location} has \`${former}\`, which is still a heading: take it out`];
+      return [`${location} has \`${former}\`, which is still a heading: remove it`];
     if (headings.includes(current)) return [];
-    return [
-      `${location} leads to \`${current}\`, which is no heading: name the anchor that its section has now`,
-    ];
+    return [`${location} points to \`${current}\`, which is not a heading: use the section’s current anchor`];
   });
 }
 
 const imageProblem = (link: string, file: string): string | undefined =>
   existsSync(join(courseRoot, dirname(file), unescape(link)))
     ? undefined
-    : `there is no picture \`${link}\`: mend its path, which begins at this file`;
+    : `there is no image \`${link}\`: fix the path, which is relative to this file`;
 
-/** Where a link or a picture leads, be it written as Markdown or as a tag. */
+/** The target of a link or image, written in Markdown or as a tag. */
 function linkOf({ type, name, url, attributes = [] }: MdxNode): string | undefined {
   if (type === 'link' || type === 'definition' || type === 'image') return url;
   const attributeName = name === 'a' ? 'href' : name === 'img' ? 'src' : undefined;
@@ -46,16 +44,16 @@ function linkOf({ type, name, url, attributes = [] }: MdxNode): string | undefin
 }
 
 function linkProblem(link: string, from: string, site: SiteMap): string | undefined {
-  if (link.startsWith('www.')) return `\`${link}\` leads to no page: did you mean \`https://${link}\`?`;
+  if (link.startsWith('www.')) return `\`${link}\` matches no page: did you mean \`https://${link}\`?`;
   const { pathname, hash } = new URL(link, `http://site${from}`);
   const path = unescape(pathname);
   if (!site.has(path)) {
     const [near = ''] = site.has(`${path}/`) ? [`${path}/`] : nearest(path, [...site.keys()], 1);
-    return `\`${link}\` leads to no page: did you mean \`${near}\`?`;
+    return `\`${link}\` matches no page: did you mean \`${near}\`?`;
   }
   const anchors = site.get(path);
   const anchor = unescape(hash.slice(1)).replace(/^(w-[^=]+)=.*/, '$1');
   if (anchor === '' || !anchors || anchors.has(anchor)) return undefined;
   const [near] = nearest(anchor, [...anchors], 1);
-  return `\`${link}\` names no heading there${near === undefined ? '' : `: did you mean \`#${near}\`?`}`;
+  return `\`${link}\` matches no heading on that page${near === undefined ? '' : `: did you mean \`#${near}\`?`}`;
 }

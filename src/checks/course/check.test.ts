@@ -12,7 +12,7 @@ afterAll(() => rm(temp, { recursive: true }));
 
 const lockstep = fileURLToPath(new URL('../../../bin/lockstep.mjs', import.meta.url));
 
-/** Runs the command on the course in `folder`. */
+/** Runs `lockstep check` on the course in `folder`. */
 const check = (folder: string): Promise<{ ok: boolean; checks: CheckResult[] }> =>
   new Promise((resolve, reject) => {
     const args = [lockstep, 'check', '--json', '--course', join(temp, folder)];
@@ -83,7 +83,7 @@ const validCourse = {
   ...kata,
 };
 
-/** Twelve mistakes and more, each in a file of its own, with what the author is told. */
+/** Mistakes in lessons, each in its own file, with the expected message. */
 const brokenLessons: [mistake: string, path: string, text: string | Uint8Array, message: string][] = [
   [
     'a lesson saved as Windows-1252',
@@ -92,7 +92,7 @@ const brokenLessons: [mistake: string, path: string, text: string | Uint8Array, 
     '`content/lessons/basics/latin.mdx:9`: `Größe.` is not saved as UTF-8\n    Save it as UTF-8',
   ],
   [
-    'a letter that was lost before',
+    'a character that was already lost',
     'lessons/basics/lost.mdx',
     `${frontMatter}Die Gr\uFFFD\uFFFDe.\n`,
     'lost.mdx:9`: `Gr\uFFFD\uFFFDe.` has lost a letter',
@@ -137,31 +137,31 @@ const brokenLessons: [mistake: string, path: string, text: string | Uint8Array, 
     'a dead link',
     'lessons/basics/link.mdx',
     `${frontMatter}[Back](/lessons/basics/stat/)\n`,
-    'link.mdx:9`: `/lessons/basics/stat/` leads to no page: did you mean `/lessons/basics/state/`?',
+    'link.mdx:9`: `/lessons/basics/stat/` matches no page: did you mean `/lessons/basics/state/`?',
   ],
   [
     'a dead anchor',
     'lessons/basics/anchor.mdx',
     `${frontMatter}[Back](/lessons/basics/state/#count)\n`,
-    'anchor.mdx:9`: `/lessons/basics/state/#count` names no heading there: did you mean `#count-up`?',
+    'anchor.mdx:9`: `/lessons/basics/state/#count` matches no heading on that page: did you mean `#count-up`?',
   ],
   [
-    'a picture that is not there',
+    'a missing image',
     'lessons/basics/picture.mdx',
     `${frontMatter}![A ring](/ring.png)\n`,
-    'picture.mdx:9`: `/ring.png` leads to no',
+    'picture.mdx:9`: `/ring.png` matches no page',
   ],
   [
-    'a picture that is not beside its lesson',
+    'a missing image with a relative path',
     'lessons/basics/beside.mdx',
     `${frontMatter}![A ring](./ring.png)\n`,
-    'beside.mdx:9`: there is no picture `./ring.png`',
+    'beside.mdx:9`: there is no image `./ring.png`',
   ],
   [
     'braces that are meant as text',
     'lessons/basics/braces.mdx',
     `${frontMatter}GET /users/{id}\n`,
-    'braces.mdx:9`: `{id}` is run as code, and there is no `id`',
+    'braces.mdx:9`: `{id}` is evaluated as code, and `id` is not defined',
   ],
   [
     'a widget that Lockstep does not have',
@@ -173,7 +173,7 @@ const brokenLessons: [mistake: string, path: string, text: string | Uint8Array, 
     'a misspelt import',
     'lessons/basics/export.mdx',
     `${frontMatter}import { Dail } from './dial.tsx';\n`,
-    'export.mdx:9`: `./dial.tsx` exports no `Dail`\n    Did you mean `import { Dial }`?',
+    'export.mdx:9`: `./dial.tsx` does not export `Dail`\n    Did you mean `import { Dial }`?',
   ],
   [
     'a package that is not installed',
@@ -185,28 +185,28 @@ const brokenLessons: [mistake: string, path: string, text: string | Uint8Array, 
     'a link to a page that the build leaves out',
     'lessons/basics/lab.mdx',
     `${frontMatter}[Lab](/lab/)\n`,
-    'lab.mdx:9`: `/lab/` leads to no page',
+    'lab.mdx:9`: `/lab/` matches no page',
   ],
   [
     'a percent sign in a link',
     'lessons/basics/percent.mdx',
     `${frontMatter}[Busy](#99%-busy)\n`,
-    'percent.mdx:9`: `#99%-busy` names no heading',
+    'percent.mdx:9`: `#99%-busy` matches no heading',
   ],
   [
     'a link without its scheme',
     'lessons/basics/www.mdx',
     `${frontMatter}[Us](www.example.org)\n`,
-    'www.mdx:9`: `www.example.org` leads to no page: did you mean `https://www.example.org`?',
+    'www.mdx:9`: `www.example.org` matches no page: did you mean `https://www.example.org`?',
   ],
   [
     'a former anchor whose heading is gone',
     'lessons/basics/former.mdx',
     frontMatter.replace('covers', 'formerAnchors: { a: b }\ncovers'),
-    'former.mdx`: `formerAnchors` leads to `b`, which is no heading',
+    'former.mdx`: `formerAnchors` points to `b`, which is not a heading',
   ],
   [
-    'a widget whose syntax breaks',
+    'a widget with a syntax error',
     'lessons/basics/syntax.mdx',
     `${frontMatter}import { Torn } from './torn.tsx';\n`,
     'torn.tsx:1`: Unexpected',
@@ -215,7 +215,7 @@ const brokenLessons: [mistake: string, path: string, text: string | Uint8Array, 
     'a wrong output',
     'lessons/basics/output.mdx',
     `${frontMatter}${snippet('3')}`,
-    'output.mdx:9`: the program prints `2`, and `3` is recorded',
+    'output.mdx:9`: the program prints `2`, but the recorded output is `3`',
   ],
 ];
 
@@ -253,7 +253,7 @@ const brokenKatas: [mistake: string, path: string, text: string | Uint8Array, me
   ],
 ];
 
-/** All that is said of a course with every one of these mistakes. */
+/** Every problem reported for a course that has all of these mistakes. */
 async function allProblems(): Promise<string> {
   await writeFiles(join(temp, 'broken'), validCourse);
   for (const [, path, text] of brokenLessons) await writeFile(join(temp, 'broken/content', path), text);
@@ -266,7 +266,7 @@ async function allProblems(): Promise<string> {
 }
 let problems: Promise<string> | undefined;
 
-test('a course that holds has nothing to mend', async () => {
+test('a valid course has no problems', async () => {
   await writeFiles(join(temp, 'whole'), validCourse);
   const { ok, checks } = await check('whole');
   expect(checks.flatMap((found) => found.problems)).toEqual([]);
@@ -274,17 +274,17 @@ test('a course that holds has nothing to mend', async () => {
 });
 
 test.each([...brokenLessons, ...brokenKatas])(
-  '%s is told with its place and the cure',
+  '%s is reported with its location and the fix',
   async (_, _path, _text, message) => {
     expect(await (problems ??= allProblems())).toContain(message);
   },
 );
 
-test('a lesson outside the folder of a part is told where to go', async () => {
+test('a lesson outside the folder of a part is reported', async () => {
   await writeFiles(join(temp, 'stray'), { ...validCourse, 'content/lessons/intro.mdx': frontMatter });
   expect(JSON.stringify(await check('stray'))).toContain('intro.mdx` is not in the folder of a part');
 });
 
-test('a folder without a course is named', async () => {
-  expect(JSON.stringify(await check('mistyped'))).toContain('mistyped` holds no course');
+test('a folder without a course is reported by name', async () => {
+  expect(JSON.stringify(await check('mistyped'))).toContain('mistyped` contains no course');
 });

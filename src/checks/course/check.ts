@@ -13,7 +13,6 @@ import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import { bundleScene } from '../../loaders/bundles/scene-bundle.ts';
 import { bundleServer } from '../../loaders/bundles/server-bundle.ts';
 import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
-import type { CheckCache } from '../cache.ts';
 import { printedBy } from '../../loaders/lessons/run-snippet.ts';
 import { snippetsOf } from '../../loaders/lessons/runnable.ts';
 import { checkFormerAnchors, checkLinks } from './check-links.ts';
@@ -24,45 +23,50 @@ import { unusedTerms } from './unused-terms.ts';
 import type { CourseText } from './texts.ts';
 
 /**
- * Finds what would stop a build of the course, or shame a lesson in it, without building it. `tell` hears each check as
- * soon as it is decided.
+ * Finds what would fail the build or put an error into a lesson, without building the course. Passes each
+ * result to `onResult` as soon as it is known.
  */
 export async function checkWholeCourse(onResult: (check: CheckResult) => void): Promise<CheckResult[]> {
   if (!isCourse(courseRoot))
     throw new CourseError(
-      `\`${courseRoot}\` holds no course`,
-      'Name the folder that has `content/course.json`, or make one with `course new`.',
+      `\`${courseRoot}\` contains no course`,
+      'Name the folder that contains `content/course.json`, or create one with `course new`.',
     );
   const { checks, record, remind, attempt } = createRecorder(onResult);
   const unreadable: string[] = [];
   const course = await readCourse(unreadable);
-  record('every file can be read, and says what it must', unreadable);
+  record('every file is readable and valid', unreadable);
   const { texts, terms, designs, katas, unread } = course;
   const isReadable = unreadable.length === 0;
 
   const cache = await openCache('course-check');
-  record('katas can be built, and name tests that they have', await checkKataBundles(katas, cache));
+  record(
+    'katas can be bundled, and their impostors name existing tests',
+    await checkKataBundles(katas, cache),
+  );
   if (isReadable)
-    await attempt('everything has its place, and names what exists', () => checkReferences(course));
+    await attempt('lessons, katas and terms are in the plan, and their references exist', () =>
+      checkReferences(course),
+    );
   const references = { terms, designs, katas: isReadable ? katas.map(({ kata }) => kata) : undefined };
   const componentProblems = await Promise.all(
     texts.map((text) => checkComponents(text, text.tree, references)),
   );
-  record('components are known, and say what they must', componentProblems.flat());
+  record('components and imports exist and have valid props', componentProblems.flat());
   const site = await buildSiteMap(texts, unread, references);
   const links = texts.flatMap((text) => [...checkLinks(text, site), ...checkFormerAnchors(text)]);
-  record('links lead somewhere', links);
-  if (isReadable) record('every term of the glossary is in some text', unusedTerms(terms ?? [], texts));
+  record('links point to existing pages and anchors', links);
+  if (isReadable) record('every glossary term is used', unusedTerms(terms ?? [], texts));
 
-  remind('versions of katas are those of their files', await releaseReminders(katas));
+  remind('kata versions match their files', await releaseReminders(katas));
 
   const snippetProblems: string[] = [];
   for (const text of texts) {
     const wrong = await heed(snippetProblems, () => checkSnippets(text, cache));
     snippetProblems.push(...(wrong ?? []));
   }
-  record('programs print what is recorded', snippetProblems);
-  record('numbers from the lab are what it measures', await checkLabNumbers(course, cache));
+  record('snippets print their recorded output', snippetProblems);
+  record('numbers quoted from the lab match its results', await checkLabNumbers(course, cache));
   await cache.save();
   return checks;
 }
@@ -86,7 +90,7 @@ function checkReferences({
   });
 }
 
-/** Numbers that lessons quote from the lab, and that it does not measure. */
+/** Finds numbers that lessons quote from the lab and that the lab does not reproduce. */
 async function checkLabNumbers(
   { lessons, designs }: LoadedCourse,
   { memoize }: CheckCache,
@@ -103,10 +107,10 @@ async function checkLabNumbers(
     );
 }
 
-/** What a build would stop for in the code of katas, which `kata check` then proves. */
+/** Finds what would fail the build in the katas' code. Whether their suites work is left to `kata check`. */
 async function checkKataBundles(katas: readonly LoadedKata[], { memoize }: CheckCache): Promise<string[]> {
   const problems: string[] = [];
-  // One after the other: each has a watchdog, and all at once would slow each other down.
+  // Sequential: each run has a watchdog, and concurrent runs would slow each other down.
   for (const kata of katas) {
     await heed(problems, async () => {
       const suites = await bundleSuites(kata);
@@ -119,7 +123,7 @@ async function checkKataBundles(katas: readonly LoadedKata[], { memoize }: Check
   return problems;
 }
 
-/** Runs the programs of a text, and says which print something else than what is recorded. */
+/** Runs the snippets of a text and reports those whose output differs from the recorded output. */
 async function checkSnippets({ mdx, file }: CourseText, { memoize }: CheckCache): Promise<string[]> {
   const problems: string[] = [];
   if (!mdx.includes('<Runnable')) return problems;
@@ -128,7 +132,7 @@ async function checkSnippets({ mdx, file }: CourseText, { memoize }: CheckCache)
     if (printed === output) continue;
     const [expected, actual] = firstDifference(output, printed);
     problems.push(
-      `\`${file}:${String(line)}\`: the program prints \`${actual}\`, and \`${expected}\` is recorded`,
+      `\`${file}:${String(line)}\`: the program prints \`${actual}\`, but the recorded output is \`${expected}\``,
     );
   }
   return problems;

@@ -9,7 +9,10 @@ import { heed } from '../../loaders/problems.ts';
 import type { ParsedText } from './site-map.ts';
 import { courseTexts } from './texts.ts';
 
-/** Reads all of a course that can be read. What cannot is a problem, and the pages that it would be on are `unread`. */
+/**
+ * Loads as much of the course as it can. Errors are added to `problems`, and the URLs of the affected pages
+ * to `unread`.
+ */
 export async function readCourse(problems: string[]) {
   const read = <T>(load: () => Promise<T>): Promise<T | undefined> => heed(problems, load);
   const unread: string[] = [];

@@ -13,12 +13,12 @@ import type { CourseReferences } from './check-components.ts';
 import type { CourseText } from './texts.ts';
 import GithubSlugger from 'github-slugger';
 
-/** The pages and files of the site by address; of a page, the anchors that a link may name, if they are known. */
+/** The site's pages and files by URL, each with its anchors if they are known. */
 export type SiteMap = ReadonlyMap<string, ReadonlySet<string> | undefined>;
 
 export type ParsedText = CourseText & { tree: MdxNode };
 
-/** What the site will have, found out without building it; `unread` are pages whose texts have mistakes. */
+/** Predicts the site's URLs without building it. `unread` lists the pages whose source failed to load. */
 export async function buildSiteMap(
   texts: readonly ParsedText[],
   unread: readonly string[],
@@ -45,13 +45,13 @@ export async function buildSiteMap(
   );
 }
 
-/** The addresses below which a build makes no pages, as the course has nothing for them. */
+/** URL prefixes under which the build makes no pages, because the course has no content for them. */
 async function omittedSections(): Promise<string[]> {
   const guide = { href: '/guide/', isThere: (await filesIn(guideDir)).length > 0 };
   return [...(await sitePlaces()), guide].filter(({ isThere }) => !isThere).map(({ href }) => href);
 }
 
-/** Pages that Lockstep has in every course: those whose file names no parameter. */
+/** Pages that every course has: the routes without parameters. */
 async function fixedPages(): Promise<string[]> {
   const pages = (await filesIn(join(root, 'src/pages'))).filter((file) => !file.includes('['));
   return pages
@@ -68,7 +68,7 @@ async function filesIn(dir: string): Promise<string[]> {
     .map((entry) => toPosixPath(join(entry.parentPath, entry.name).slice(dir.length + 1)));
 }
 
-/** The anchors of a text's headings, as Astro makes them. */
+/** The anchors of a text's headings, as Astro generates them. */
 export function headingsOf(tree: MdxNode): string[] {
   const slugger = new GithubSlugger();
   return nodesOf(tree)
@@ -76,7 +76,7 @@ export function headingsOf(tree: MdxNode): string[] {
     .map((node) => slugger.slug(joinUnits(wordsIn(node))));
 }
 
-/** Headings, stages, and the states of widgets. */
+/** The anchors of headings, explicit IDs, stages and widget states. */
 async function anchorsOf({ tree, file }: ParsedText): Promise<string[]> {
   const nodes = nodesOf(tree);
   const attributeValues = (component: string, attribute: string): string[] =>
@@ -99,7 +99,7 @@ async function anchorsOf({ tree, file }: ParsedText): Promise<string[]> {
   ];
 }
 
-/** Names that the text itself gives to widgets: `<Quorum client:visible id="second" />`. */
+/** Widget IDs that the text sets itself: `<Quorum client:visible id="second" />`. */
 const explicitWidgetIds = (nodes: readonly MdxNode[]): string[] =>
   nodes.flatMap(({ attributes = [] }) => {
     const isWidget = attributes.some(({ name }) => name?.startsWith('client:'));
@@ -107,7 +107,7 @@ const explicitWidgetIds = (nodes: readonly MdxNode[]): string[] =>
     return isWidget && typeof id === 'string' ? [id] : [];
   });
 
-/** The ids of the widgets in an imported file, or in those beside it that it is made of. */
+/** The widget IDs in an imported file or, if it has none, in the scripts of its folder. */
 async function widgetIdsIn(found: string | undefined): Promise<string[]> {
   if (found === undefined || !found.endsWith('.tsx')) return [];
   const source = (await readAuthorFile(found)) ?? '';
@@ -115,7 +115,7 @@ async function widgetIdsIn(found: string | undefined): Promise<string[]> {
   return texts.flatMap((text) => [...text.matchAll(/useWidget\(\s*'([\w-]+)'/g)].map(([, id = '']) => id));
 }
 
-/** Only scripts: a widget that lives beside its lesson may have pictures for neighbours. */
+/** Reads only scripts: a widget that is stored with its lesson may share the folder with images. */
 async function scriptsIn(dir: string): Promise<string[]> {
   const files = (await filesIn(dir)).filter((file) => /\.tsx?$/.test(file) && !isLitter(file));
   return Promise.all(files.map(async (file) => (await readAuthorFile(join(dir, file))) ?? ''));

@@ -6,17 +6,17 @@ import type { LessonFile } from '../../loaders/lessons/lesson-files.ts';
 import { shown } from '../../loaders/problems.ts';
 import type { Kata } from '../../domain/kata.ts';
 
-/** An MDX text of the course, with the address of the page that shows it. */
+/** An MDX file of the course, with the URL of its page. */
 export interface CourseText {
   file: string;
   url: string;
   mdx: string;
-  /** Whose brief, hints or notes it is, unless it is a lesson. */
+  /** Set for a kata's brief, hints and solution notes. */
   kata?: Kata;
   formerAnchors?: LessonFile['data']['formerAnchors'];
 }
 
-/** Every text that a build renders: lessons, what katas say, and that of the home page if the course has one. */
+/** Every MDX file that the build renders: the home page if there is one, lessons, and the katas' texts. */
 export async function courseTexts(
   lessons: readonly LessonFile[],
   katas: readonly LoadedKata[],

@@ -1,7 +1,7 @@
 import type { Term } from '../../domain/glossary.ts';
 import type { CourseText } from './texts.ts';
 
-/** Terms of the glossary that no text of the course has, by any of their names. */
+/** Finds glossary terms that no text uses, under any alias. */
 export function unusedTerms(terms: readonly Term[], texts: readonly CourseText[]): string[] {
   const allText = normalise(texts.map(({ mdx }) => mdx).join('\n'));
   return terms
@@ -9,7 +9,7 @@ export function unusedTerms(terms: readonly Term[], texts: readonly CourseText[]
       ({ term, aliases }) =>
         ![term, ...aliases].some((name) => formsOf(normalise(name)).some((form) => allText.includes(form))),
     )
-    .map(({ term, file }) => `\`${file}\`: no text says \`${term}\`: use it, or take it out`);
+    .map(({ term, file }) => `\`${file}\`: no text uses \`${term}\`: use it or remove it`);
 }
 
 const formsOf = (name: string): string[] => [name, name.replace(/y$/, 'ies')];

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { buildCatchTable } from './catch-table.ts';
 import { report, stage } from './trial-fixture.ts';
 
-it('says of each test, in order, which impostors it catches', () => {
+it('lists each test in order with the impostors that it catches', () => {
   const all = report([stage('a', { 'x › one': 'passed', two: 'passed' }), stage('b', { one: 'passed' })]);
   const fifo = report([stage('a', { 'x › one': 'failed', two: 'passed' })]);
   const loop = report([stage('a', { 'x › one': 'timeout', two: 'lost' }), stage('b', { one: 'passed' })]);

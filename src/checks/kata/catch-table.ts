@@ -9,7 +9,7 @@ export interface CatchTableRow {
   catches: string[];
 }
 
-/** Which hidden test catches whom: `tests` are all there are, `reports` one of each impostor by name. */
+/** `tests` is a report that contains every test; `reports` has one report per impostor name. */
 export function buildCatchTable(tests: Report, reports: ReadonlyMap<string, Report>): CatchTableRow[] {
   const caught = [...reports].map(([name, report]) => ({
     name,

@@ -24,7 +24,7 @@ import { lintSuite } from './rules/lint-suite.ts';
 import { startTrials } from './trials.ts';
 import { checkTypes } from './rules/typecheck.ts';
 
-/** All that was found out about one kata; `tests` is empty if no suite could be run, or the proof was quick. */
+/** `tests` is empty if the suites could not run or the check was quick. */
 export interface KataResult {
   slug: string;
   checks: CheckResult[];
@@ -32,10 +32,10 @@ export interface KataResult {
 }
 
 /**
- * Proves the kata in the folder `dir`: it is whole, compiles, and its suites tell the starter, the solution
- * and every impostor apart, by the tests that claim it, the same way each time. What builds on a check that
- * failed is left out. `tell` hears each check as soon as it is decided. A `quick` proof
- * runs each impostor against the test that it names, and no other.
+ * Checks the kata in `dir`: it loads and compiles, and its suites deterministically fail the starter, pass
+ * the solution, and catch each impostor with the test that it names. Checks that depend on a failed one are
+ * skipped. Each result is passed to `onResult` as soon as it is known. A `quick` check runs each impostor
+ * only against the test that it names.
  */
 export async function checkKata(
   dir: string,
@@ -50,32 +50,32 @@ export async function checkKata(
     tests,
   });
 
-  const kata = await recorder.attempt('the folder is whole', () => loadKata(dir));
+  const kata = await recorder.attempt('the kata’s files are complete and valid', () => loadKata(dir));
   if (!kata) return result([]);
-  if (kata.impostors.length === 0) recorder.remind('the suites are proven', [noImpostors]);
-  recorder.remind('the version is that of the files', await releaseReminders([kata]));
+  if (kata.impostors.length === 0) recorder.remind('impostors verify the suites', [noImpostors]);
+  recorder.remind('the version matches the files', await releaseReminders([kata]));
   const hidden = (await readFiles(join(dir, 'hidden'))) ?? {};
   const offences = Object.entries(hidden).flatMap(([path, text]) => lintSuite(`hidden/${path}`, text));
-  recorder.record('the suites run whole and know no real time, chance or network', offences);
+  recorder.record('the suites skip no tests and use no real time, randomness or network', offences);
   const compiles = recorder.record('everything compiles under strict TypeScript', [
     ...checkTypes(kata, hidden),
     ...checkTransform(kata),
   ]);
   const suites = await recorder.attempt('the suites can be bundled', () => bundleSuites(kata));
-  // A compiler that is at work holds up the watchdog's timers: engines start after it.
+  // The compiler blocks the event loop and would delay the watchdog's timers, so engines start after it.
   if (!suites || !compiles) return result([]);
   const runtime = createNodeRuntime(engine);
   if (kata.requests) await checkBundledServer(kata, runtime, recorder);
   const { follows } = kata.kata;
   if (follows)
     recorder.record(
-      `it goes on from \`${follows.kata}\`, with our solution or another`,
+      `it continues \`${follows.kata}\`, from the reference solution or an alternative`,
       await checkSequel(kata, follows, runtime),
     );
   if (kata.mutation) {
     const problems = judgeStrength(kata.kata.slug, kata.mutation, await fingerprint(kata));
     recorder.record(
-      'the suites are as strong as `mutation.json` says, and what they miss is explained',
+      '`mutation.json` is current, its score is high enough, and its survivors are explained',
       problems,
     );
   }
@@ -95,10 +95,10 @@ async function checkBundledServer(
 ): Promise<void> {
   const bundled = await recorder.attempt('the server can be bundled', () => bundleServer(kata));
   if (bundled === undefined) return;
-  recorder.record('the server answers what is prepared', await checkServer(kata, bundled, runtime));
+  recorder.record('the server responds to the prepared requests', await checkServer(kata, bundled, runtime));
 }
 
-/** What the engine's own transform cannot read. */
+/** Finds code that the engine's own TypeScript transform rejects. */
 function checkTransform({ starter, samples, solution, impostors }: LoadedKata): string[] {
   const changed = (files: Files): Files =>
     Object.fromEntries(Object.entries(files).filter(([path, text]) => text !== solution[path]));

@@ -4,7 +4,7 @@ import { checkRuleMatrix } from './check-trials.ts';
 const titles = ['keeps what is young', 'keeps what is young, after it expired'];
 const rule = 'The youngest entry stays';
 
-it('wants every rule tested with every feature, or the reason why they never meet', () => {
+it('accepts a rule that has a test, or a reason for having none, for every feature', () => {
   const rules = {
     features: ['expiry', 'clear'],
     rules: [
@@ -18,14 +18,14 @@ it('wants every rule tested with every feature, or the reason why they never mee
   expect(checkRuleMatrix(rules, titles)).toEqual([]);
 });
 
-it('names empty crossings, features without a column, and tests that are not there', () => {
+it('reports empty cells, unknown features and unknown tests', () => {
   const rules = {
     features: ['expiry', 'clear'],
     rules: [{ rule, test: 'keeps what is yuong', with: { expiry: 'keeps what is young', size: 'any' } }],
   };
   expect(checkRuleMatrix(rules, titles)).toEqual([
     `\`${rule}\`: there is no test \`keeps what is yuong\`: did you mean \`keeps what is young\` or \`keeps what is young, after it expired\`?`,
-    `\`${rule}\`: \`size\` is none of the \`features\``,
-    `\`${rule}\`: no test with \`clear\`: name it, or say why they never meet`,
+    `\`${rule}\`: \`size\` is not in \`features\``,
+    `\`${rule}\`: no test with \`clear\`: name one, or explain why they never interact`,
   ]);
 });

@@ -22,7 +22,10 @@ import type { CatchTableRow } from './catch-table.ts';
 import { checkDeterminism } from './rules/determinism.ts';
 import type { Trial, TrialsOf } from './trials.ts';
 
-/** Judges the runs of a kata as they come in, and says which test catches whom; `quick` runs cannot tell what other tests catch. */
+/**
+ * Checks a kata's trials as they finish. Returns the catch table, which is empty if `quick`: an impostor then
+ * runs only one test.
+ */
 export async function checkTrials(
   kata: LoadedKata,
   hidden: Files,
@@ -40,11 +43,11 @@ export async function checkTrials(
     await trialsOf('starter', 'samples'),
   ];
   record(
-    'the samples pass on the solution, and not all on the starter',
+    'the samples pass on the solution, and at least one fails on the starter',
     checkSamples(samples, starterSamples),
   );
   const solutionReport = (solution[0] as Trial).report;
-  record('every test has a title of its own', checkTitles(testsIn(solutionReport)));
+  record('every test has a unique title', checkTitles(testsIn(solutionReport)));
   if (kata.rules) {
     const problems = checkRuleMatrix(kata.rules, testsIn(solutionReport).map(titleOf));
     record('every rule is tested, with every feature that could break it', problems);
@@ -62,20 +65,20 @@ export async function checkTrials(
   }
 
   const subjects = [starter, solution, ...impostors.values()];
-  record('verdicts are the same each time, in any order of tests', subjects.flatMap(checkDeterminism));
+  record('verdicts are the same in every run and test order', subjects.flatMap(checkDeterminism));
   const impostorReports = new Map(
     [...impostors].map(([name, trials]) => [name, (trials[0] as Trial).report] as const),
   );
   const lateDetections = kata.impostors.flatMap((impostor) =>
     checkDetectionRate(impostor, impostorReports.get(impostor.name) as Report),
   );
-  if (!quick) record('what only chance finds is found in the first third of all runs', lateDetections);
+  if (!quick) record('random tests catch impostors within the first third of their runs', lateDetections);
   const explanationCheck = 'every failure says what was done and why it matters';
   if (kata.kata.draft) remind(explanationCheck, checkExplanations('starter', (starter[0] as Trial).report));
   else record(explanationCheck, checkAllExplanations(impostorReports));
   const output = visibleOutput([...subjects.flat(), ...samples, ...starterSamples]);
   record(
-    'no title or message shows source',
+    'no title or message leaks source code',
     findLeaks(secretLines(kata, hidden), await publicTexts(kata), output),
   );
   return quick ? [] : buildCatchTable(solutionReport, impostorReports);
@@ -84,7 +87,7 @@ export async function checkTrials(
 const checkAllExplanations = (reports: ReadonlyMap<string, Report>): string[] =>
   [...reports].flatMap(([name, report]) => checkExplanations(`impostors/${name}`, report));
 
-/** Lines of the solution, also with their types erased as when they run, and of all that is in `hidden/`. */
+/** The lines of `hidden/` and of the solution, the latter also with types erased, as it runs. */
 function secretLines({ solution }: LoadedKata, hidden: Files) {
   const lines = (folder: string, files: Files) =>
     Object.entries(files).flatMap(([path, text]) => codeLines(`${folder}/${path}`, text));
@@ -96,13 +99,13 @@ function secretLines({ solution }: LoadedKata, hidden: Files) {
   ];
 }
 
-/** What a learner has read anyway. */
+/** Text that a learner can read anyway. */
 async function publicTexts({ dir, starter, samples }: LoadedKata): Promise<string[]> {
   const prose = ['brief.mdx', 'hints.mdx'].map(async (name) => (await readAuthorFile(join(dir, name))) ?? '');
   return [...Object.values(starter), ...Object.values(samples), ...(await Promise.all(prose))];
 }
 
-/** What is wrong with the matrix of a kata's rules: empty crossings, and tests that are not among `titles`. */
+/** Finds empty cells in a kata's matrix of rules and features, and tests that are not in `titles`. */
 export function checkRuleMatrix({ features, rules }: Rules, titles: readonly string[]): string[] {
   const known = new Set(titles);
   const checkTestExists = (test: string): string[] =>
@@ -113,10 +116,11 @@ export function checkRuleMatrix({ features, rules }: Rules, titles: readonly str
     const unknownFeatures = Object.keys(cells).filter((feature) => !features.includes(feature));
     const problems = [
       ...checkTestExists(test),
-      ...unknownFeatures.map((feature) => `\`${feature}\` is none of the \`features\``),
+      ...unknownFeatures.map((feature) => `\`${feature}\` is not in \`features\``),
       ...features.flatMap((feature) => {
         const cell = cells[feature];
-        if (cell === undefined) return [`no test with \`${feature}\`: name it, or say why they never meet`];
+        if (cell === undefined)
+          return [`no test with \`${feature}\`: name one, or explain why they never interact`];
         return typeof cell === 'string' ? checkTestExists(cell) : [];
       }),
     ];

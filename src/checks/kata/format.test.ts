@@ -23,14 +23,14 @@ it('gives each check a line, with its problems indented beneath', () => {
   ]);
 });
 
-it('shows no more than a dozen problems, and how many more there are', () => {
+it('shows at most twelve problems and counts the rest', () => {
   const text = plain(
     formatCheck({ title: 'x', problems: Array.from({ length: 20 }, (_, i) => `p${String(i)}`) }),
   );
   expect(text.split('\n').slice(-2)).toEqual(['      p11', '      … and 8 more']);
 });
 
-it('lists by stage which test catches whom', () => {
+it('lists the impostors that each test catches, by stage', () => {
   expect(plain(formatCatchTable(result.tests)).split('\n').slice(2)).toEqual([
     '  evict',
     '     2  evicts the oldest  fifo, mru',
@@ -43,7 +43,7 @@ it('lists by stage which test catches whom', () => {
   expect(formatCatchTable([])).toBe('');
 });
 
-it('counts checks over all katas, and is well only if none failed', () => {
+it('counts checks across katas, and is ok only if none failed', () => {
   expect(tally([result, result])).toEqual({ passed: 2, failed: 2 });
   expect(toJsonReport([result])).toMatchObject({
     ok: false,

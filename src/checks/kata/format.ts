@@ -3,10 +3,10 @@ import type { KataResult } from './check-kata.ts';
 import type { CatchTableRow } from './catch-table.ts';
 import type { CheckResult } from '../check-results.ts';
 
-/** The most problems of one check that are shown; `--json` has them all. */
+/** Per check. `--json` prints all of them. */
 const maxProblems = 12;
 
-/** One line for a check, with what speaks against it beneath. */
+/** One line for the check, with its problems and warnings indented below. */
 export function formatCheck({ title, about, problems, reminders = [] }: CheckResult): string {
   const passMark = reminders.length === 0 ? styleText('green', '✓') : styleText('yellow', '!');
   const mark = problems.length === 0 ? passMark : styleText('red', '✗');
@@ -20,7 +20,7 @@ export function formatCheck({ title, about, problems, reminders = [] }: CheckRes
   return [`  ${mark} ${title}${description}`, ...details].join('\n');
 }
 
-/** Which test catches whom: stage by stage each test, after the number of impostors that it catches. */
+/** Lists the tests by stage, each with the number and names of the impostors that it catches. */
 export function formatCatchTable(tests: readonly CatchTableRow[]): string {
   if (tests.length === 0) return '';
   const lines = tests.flatMap(({ stage, test, catches }, index) => {
@@ -35,14 +35,14 @@ export function formatCatchTable(tests: readonly CatchTableRow[]): string {
 const countIdle = (tests: readonly CatchTableRow[]): number =>
   tests.filter(({ catches }) => catches.length === 0).length;
 
-/** How many checks of all katas hold. */
+/** Counts the checks of all katas. */
 export function tally(results: readonly KataResult[]): { passed: number; failed: number } {
   const checks = results.flatMap((result) => result.checks);
   const failed = checks.filter(({ problems }) => problems.length > 0).length;
   return { passed: checks.length - failed, failed };
 }
 
-/** The whole outcome as one document, for machines. */
+/** The document that `kata check --json` prints. */
 export function toJsonReport(results: readonly KataResult[]) {
   const { passed, failed } = tally(results);
   return {

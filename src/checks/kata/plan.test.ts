@@ -32,7 +32,7 @@ it('runs an impostor once, up to the stage that must catch it', () => {
   expect(runsOf('impostors/fifo')).toEqual([['order bound', undefined]]);
 });
 
-it('lets an impostor meet only its own test in a quick proof, and leaves out nothing else', () => {
+it('runs an impostor only against its own test in a quick check, and changes nothing else', () => {
   const impostor = {
     subject: 'impostors/fifo',
     suites: 'hidden',

@@ -1,33 +1,32 @@
-/** What of a kata a plan of runs depends on: ids in their order. */
+/** The parts of a kata that determine its runs. Stages are IDs, in order. */
 export interface KataOutline {
   stages: readonly string[];
   /** Paths of the sample tests. */
   samples: readonly string[];
   impostors: readonly { name: string; stage: string; test: string }[];
-  /** By subject, stages that an impostor is known to pass. */
+  /** The stages that an impostor is already known to pass, by subject. */
   passed?: ReadonlyMap<string, readonly string[]>;
 }
 
-/** One trip through the engine: which files, judged by which suites, in which order of tests. */
+/** One run of the engine: which files, against which suites, in which test order. */
 export interface PlannedRun {
   /** The files' folder in the kata: `starter`, `solution` or `impostors/<name>`. */
   subject: string;
   suites: 'hidden' | 'samples';
   stages: readonly string[];
-  /** The id of the one test to run; absent, all run. */
+  /** The ID of the only test to run. By default all tests run. */
   only?: string;
-  /** Absent: tests run as written. */
+  /** By default tests run in source order. */
   shuffleSeed?: number;
 }
 
-/** Another order of tests than the one in which they are written. */
 const shuffleSeed = 1;
 
 /**
- * All runs that prove a kata. The starter takes each stage alone, so that no stage fails for the sake of
- * another; starter and solution then run in another order, which shows whether a verdict hangs on order
- * or chance. An impostor runs once, up to the stage that must catch it: what fails after that proves nothing.
- * In a `quick` proof it meets only the test that it names.
+ * Plans the runs that check a kata. The starter runs each stage alone, so that one stage cannot fail because
+ * of another. The starter and the solution also run shuffled, to reveal verdicts that depend on order or
+ * randomness. An impostor runs once, up to the stage that must catch it, since later failures prove nothing.
+ * In a `quick` check it runs only the test that it names.
  */
 export function planRuns({ stages, samples, impostors, passed }: KataOutline, quick = false): PlannedRun[] {
   const hidden = (subject: string, upTo: readonly string[]): PlannedRun => ({

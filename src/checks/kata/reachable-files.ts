@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { Files } from '../../domain/files.ts';
 
-/** The files with a name in `roots`, and all that they import. */
+/** The files in `roots` and everything that they import, transitively. */
 export function reachableFiles(files: Files, roots: readonly string[]): Files {
   const paths = Object.keys(files);
   const found: Record<string, string> = {};
@@ -18,7 +18,7 @@ export function reachableFiles(files: Files, roots: readonly string[]): Files {
   return found;
 }
 
-/** Every text that looks like the path of a file beside this one: one too many does no harm. */
+/** Any string that looks like a relative path. A false match is harmless. */
 const relativeSpecifier = /['"`](\.{1,2}\/[^'"`\n]+)['"`]/g;
 
 const stemOf = (path: string): string => path.replace(/\.[cm]?[jt]s$/, '');

@@ -1,4 +1,4 @@
-/** Runs in the engine, beside a kata's server: sends it what the kata prepares. See `judge-server.ts`. */
+/** Runs in the engine and sends a kata's prepared requests to its server. See `rules/check-server.ts`. */
 import type { PreparedRequest } from '../../domain/http.ts';
 import { blanksOf, fillIn, valueIn } from '../../domain/requests-file.ts';
 
@@ -6,14 +6,14 @@ export interface Handler {
   fetch(request: Request): unknown;
 }
 
-/** What became of one prepared request: a status, or what could not be filled in or came in its place. */
+/** The status of the response, or the reason why there is no response. */
 export interface RequestResult {
   title: string;
   status?: number;
   problem?: string;
 }
 
-/** Sends each request in turn, blanks filled in from the answers before it. */
+/** Sends the requests in order, filling placeholders from earlier responses. */
 export async function sendRequests(
   handler: Handler,
   requests: PreparedRequest[],
@@ -36,9 +36,12 @@ export async function sendRequests(
       if (response instanceof Response) {
         results.push({ title, status: response.status });
         bodies.unshift(await response.text());
-      } else results.push({ title, problem: 'is answered with something that is no `Response`' });
+      } else results.push({ title, problem: 'does not return a `Response`' });
     } else
-      results.push({ title, problem: `holds \`{{${blank}}}\`, which no answer before it has in its JSON` });
+      results.push({
+        title,
+        problem: `uses \`{{${blank}}}\`, which is not in the JSON of any earlier response`,
+      });
   }
   return results;
 }

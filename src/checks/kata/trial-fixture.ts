@@ -2,7 +2,7 @@ import type { ConsoleLine, Failure, Report, StageReport, TestReport } from '../.
 import type { PlannedRun } from './plan.ts';
 import type { Trial } from './trials.ts';
 
-/** A failure that teaches, with some of it changed. */
+/** A fully explained failure, with overrides. */
 export const failure = (change: Partial<Failure> = {}): Failure => ({
   kind: 'assertion',
   message: 'expected 1 to be 2',
@@ -11,7 +11,6 @@ export const failure = (change: Partial<Failure> = {}): Failure => ({
   ...change,
 });
 
-/** What a test of a report is made from: its outcome, or whatever else is of interest. */
 interface TestSpec {
   outcome: TestReport['outcome'];
   failures?: readonly Failure[];
@@ -20,7 +19,7 @@ interface TestSpec {
 
 type Tests = Readonly<Record<string, TestReport['outcome'] | TestSpec>>;
 
-/** A stage of a report, for tests: title to result. */
+/** A stage report; `tests` maps titles to results. */
 export function stage(id: string, tests: Tests, change: Partial<StageReport> = {}): StageReport {
   const reports = Object.entries(tests).map(([title, result]): TestReport => {
     const spec: TestSpec = typeof result === 'string' ? { outcome: result } : result;
@@ -32,13 +31,12 @@ export function stage(id: string, tests: Tests, change: Partial<StageReport> = {
   return { id, state: passed ? 'passed' : 'failed', tests: reports, failures: [], console: [], ...change };
 }
 
-/** A report of these stages, passed if they are. */
+/** A report that passes if all of its stages do. */
 export function report(stages: StageReport[], change: Partial<Report> = {}): Report {
   const passed = stages.every(({ state }) => state === 'passed');
   return { run: 'run-1', state: passed ? 'passed' : 'failed', stages, ...change };
 }
 
-/** A run of these stages and what came of it. */
 export function trial(
   stages: StageReport[],
   run: Partial<PlannedRun> = {},

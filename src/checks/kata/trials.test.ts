@@ -26,7 +26,7 @@ const kata: LoadedKata = {
 };
 const hidden = ['up', 'down'].map((id) => ({ id, path: `${id}.hidden.test.ts`, code: '' }));
 
-/** A runtime that keeps what it is given, and says how many jobs it ran at once. */
+/** A runtime that records its jobs and the highest number that ran concurrently. */
 function spyRuntime(jobs: Job[]): Runtime & { maxConcurrent: number } {
   let running = 0;
   return {
@@ -61,7 +61,7 @@ it('gives each subject its own files, the planned stages and the planned order, 
   expect(runtime.maxConcurrent).toBe(2);
 });
 
-it('lets only impostors share a world', async () => {
+it('uses the shared runtime only for impostors', async () => {
   const jobs: Job[] = [];
   await startTrials(kata, hidden, { fresh: spyRuntime([]), shared: spyRuntime(jobs) })('impostors/one-up');
   expect(jobs.map(({ modules }) => modules['counter.ts'])).toEqual([expect.stringContaining('"one-up"')]);

@@ -7,7 +7,7 @@ import type { Runtime, StageSuite } from '../../grading/core/runtime.ts';
 import { planRuns } from './plan.ts';
 import type { KataOutline, PlannedRun } from './plan.ts';
 
-/** A run and what came of it. */
+/** A planned run and its report. */
 export interface Trial {
   run: PlannedRun;
   report: Report;
@@ -16,16 +16,18 @@ export interface Trial {
 /** Waits for the trials of one subject, in the order of the plan. */
 export type TrialsOf = (subject: string, suites?: PlannedRun['suites']) => Promise<Trial[]>;
 
-/** Starter and solution run as a learner’s code does, each in a `fresh` world; the many impostors may share theirs. */
+/**
+ * The starter and the solution each get a `fresh` engine, as a learner's code does. The many impostors reuse
+ * `shared` ones.
+ */
 export interface Runtimes {
   fresh: Runtime;
   shared: Runtime;
 }
 
-/** How many engines run at once. */
 const concurrency = 2;
 
-/** Starts all runs that prove a kata, a few at a time; the first in the plan are the first to be known. */
+/** Starts all runs of a kata's check, a few at a time and in the order of the plan. */
 export function startTrials(
   kata: LoadedKata,
   hidden: StageSuite[],
@@ -71,7 +73,7 @@ function filesOf({ starter, solution, impostors }: LoadedKata, subject: string):
   return impostors.find(({ name }) => subject === `impostors/${name}`)?.files ?? solution;
 }
 
-/** Lets `places` tasks run at once; the others wait in line. */
+/** Runs at most `slots` tasks concurrently and queues the rest. */
 function createLimiter(slots: number) {
   const waiting: (() => void)[] = [];
   let free = slots;

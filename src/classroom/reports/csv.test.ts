@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { toCsv } from './csv.ts';
 
-it('keeps every text as text in a spreadsheet, and numbers as numbers', () => {
+it('keeps text as text and numbers as numbers in a spreadsheet', () => {
   const names = [
     'Ada',
     '=1+1',

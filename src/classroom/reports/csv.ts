@@ -2,9 +2,9 @@ import type { Standing } from './standing.ts';
 type Cell = string | number | null;
 
 /**
- * Rows as a file that spreadsheets open right with a click. Excel wants a byte-order mark for UTF-8 and, where a comma
- * stands in numbers, semicolons between cells; `decimal` is what stands there. No cell becomes a formula, whatever a learner
- * calls themselves (https://owasp.org/www-community/attacks/CSV_Injection).
+ * Formats rows so that a spreadsheet opens them correctly on a double click. Excel needs a byte-order mark
+ * for UTF-8, and semicolons as separators if the `decimal` mark is a comma. No cell becomes a formula,
+ * whatever name a learner enters (https://owasp.org/www-community/attacks/CSV_Injection).
  */
 export function toCsv(rows: readonly (readonly Cell[])[], decimal = decimalMark()): string {
   const separator = decimal === ',' ? ';' : ',';
@@ -13,10 +13,13 @@ export function toCsv(rows: readonly (readonly Cell[])[], decimal = decimalMark(
   return `\uFEFF${rows.map((row) => `${row.map(cell).join(separator)}\r\n`).join('')}`;
 }
 
-/** What this system's language puts between units and tenths. */
+/** The decimal mark of the system's locale. */
 const decimalMark = (): string => (new Intl.NumberFormat().format(1.5).includes(',') ? ',' : '.');
 
-/** What a spreadsheet takes for a formula, and digits that it would read as another number or a day: `00123`, `3-4`, `1e5`. */
+/**
+ * Text that a spreadsheet would read as a formula, a date or a different number: `=1+1`, `3-4`, `00123`,
+ * `1e5`.
+ */
 const misreadBySpreadsheets = /^\s*[=+\-@＝＋－＠]|^0\d|^\d{16}|^\d+\s*[-/.:e]\s*\d/i;
 
 function quoted(value: string): string {
@@ -40,7 +43,7 @@ const columns = [
   'file',
 ];
 
-/** The text of `grades.csv`: a row for each submission, with where it got to and why no further. */
+/** The text of `grades.csv`: one row per submission, with its progress and first failure. */
 export const gradesCsv = (standings: readonly Standing[]): string =>
   toCsv([columns, ...standings.map(toCells)]);
 

@@ -3,18 +3,18 @@ import { failuresIn, firstLine, titleOf } from '../../checks/kata/rules/check-re
 import type { LedgerEntry } from '../ledger.ts';
 import { escapeMarkup } from './pages/html.ts';
 
-/** What stands before and after all suites. */
+/** The XML before and after the suites. */
 export const junitFrame = {
   head: '<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="class">\n',
   foot: '</testsuites>\n',
 };
 
-/** A submission as a suite of JUnit’s XML, which build servers read: a case for each test, with what went wrong. */
+/** Formats a submission as a JUnit XML suite for CI servers, with one case per test. */
 export function junitSuite({ submission, kata = '', report, problem }: LedgerEntry): string {
   const tests = report?.stages.flatMap((stage) => stage.tests) ?? [];
   const cases = tests.map((test) => testCase(test, kata));
   const failed = tests.filter(({ outcome }) => outcome !== 'passed' && outcome !== 'lost').length;
-  // What went wrong outside of any test has no case of its own, and must not pass unseen.
+  // Failures outside any test have no case of their own, so they are added as errors.
   const others = report
     ? failuresIn({ ...report, stages: report.stages.map((stage) => ({ ...stage, tests: [] })) })
     : [{ place: kata, failure: { kind: 'error', message: problem ?? 'It was not graded.' } as Failure }];

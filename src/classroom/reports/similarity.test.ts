@@ -28,7 +28,7 @@ const table = { one: 1, two: [2, 2], three: { of: 3 } }; for (const key in table
 const starterHashes = new Set(allPassages({ 'a.ts': list }).map(({ hash }) => hash));
 const fingerprints = (id: string, text: string) => ({ id, hashes: winnow({ 'a.ts': text }, starterHashes) });
 
-it('finds copies behind other names, comments and order, and says what share is alike', () => {
+it('finds copies despite changed names, comments and order, and reports the shared fraction', () => {
   const renamed = sum.replaceAll('total', 'x').replaceAll('value', 'y').replace('let', '// my own\n  let');
   const { same, pairs } = findSimilar([
     fingerprints('ada', sum),

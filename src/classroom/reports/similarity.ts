@@ -1,34 +1,37 @@
-/** The fingerprints of one submission, without those of what was given. */
+/** The fingerprints of one submission, excluding the starter's. */
 export interface Fingerprints {
-  /** Names the submission among those of its kata. */
+  /** Unique among the submissions of a kata. */
   id: string;
   hashes: readonly number[];
 }
 
-/** Two submissions, and the share of the shorter one’s fingerprints that are in the other too. */
+/** `share` is the fraction of the shorter submission's fingerprints that the other one also has. */
 export interface SimilarPair {
   ids: [string, string];
   share: number;
 }
 
-/** What is alike in a class: a reason to look, and no verdict. */
+/** Similarity is a reason to look closer, not proof of copying. */
 export interface Similarity {
-  /** Submissions that differ in names, texts and comments at most. */
+  /** Groups of submissions that differ only in names, strings and comments. */
   same: string[][];
-  /** Others that have much in common, the most alike first. */
+  /** Other similar submissions, most similar first. */
   pairs: SimilarPair[];
 }
 
-/** Less than this is what two people write who were taught by the same one. */
+/** Two learners who had the same teacher can share less than this without copying. */
 const minShare = 0.5;
 
-/** So short a text is soon like another; in fingerprints, of which there are one or two a line. */
+/** Shorter code is often similar by coincidence. A line has one or two fingerprints. */
 const minFingerprints = 12;
 
-/** What so many have written is how it is done: as in MOSS, it counts for nothing. In a larger class, a tenth. */
+/**
+ * As in MOSS, a fingerprint is ignored as idiomatic if more than this many submissions have it, or more than
+ * a tenth of a large class.
+ */
 const commonThreshold = 10;
 
-/** Compares all submissions of one kata, each text once. */
+/** Compares the submissions of one kata. Identical submissions are compared with the others only once. */
 export function findSimilar(all: readonly Fingerprints[]): Similarity {
   const groups = new Map<string, Fingerprints[]>();
   for (const one of all.filter(({ hashes }) => hashes.length >= minFingerprints)) {

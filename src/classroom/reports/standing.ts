@@ -4,21 +4,20 @@ import type { LedgerEntry } from '../ledger.ts';
 import { toRow } from '../row.ts';
 import type { Row } from '../row.ts';
 
-/** One submission among the others of its class; what is long stays in the ledger. */
+/** A submission's summary in the class reports. The code and the full report stay in the ledger. */
 export interface Standing extends Row {
   source: string;
-  /** Its own page, from the folder of the class. */
+  /** The path of the submission's page, relative to the output folder. */
   page: string;
 }
 
-/** Sums up an entry for the overviews. */
 export const toStanding = (entry: LedgerEntry, kata?: Kata): Standing => ({
   ...toRow(entry, kata),
   source: entry.source,
   page: `reports/${pageName(entry)}.html`,
 });
 
-/** A name for a file that people can read and no other submission has. */
+/** A readable, unique file name. */
 function pageName({ submission, source, kata = '' }: LedgerEntry): string {
   const slug = submission
     .normalize('NFKD')
@@ -37,7 +36,7 @@ function pageName({ submission, source, kata = '' }: LedgerEntry): string {
 
 const byName = new Intl.Collator('en', { numeric: true });
 
-/** In the order of names, and of katas for one name. */
+/** Sorts by learner, then by kata. */
 export const sortStandings = (standings: readonly Standing[]): Standing[] =>
   standings.toSorted(
     (a, b) => byName.compare(a.submission, b.submission) || byName.compare(a.kata ?? '', b.kata ?? ''),

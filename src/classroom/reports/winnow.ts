@@ -5,7 +5,7 @@
 import ts from 'typescript';
 import type { Files } from '../../domain/files.ts';
 
-/** A passage of code: its fingerprint, its file, and its first and last line, from 1. */
+/** A run of tokens, with its fingerprint, its file, and its first and last line (from 1). */
 export interface Passage {
   hash: number;
   file: string;
@@ -13,13 +13,16 @@ export interface Passage {
   to: number;
 }
 
-/** A passage is this many tokens long; shorter ones are everybody's. */
+/** In tokens. Shorter passages occur in everybody's code. */
 const passageLength = 20;
 
-/** Of so many passages in a row one is kept: whatever two texts share over `passage + window - 1` tokens is found. */
+/**
+ * One fingerprint is kept per window, so any match of at least `passageLength + windowSize - 1` tokens is
+ * found.
+ */
 const windowSize = 10;
 
-/** The fingerprints that winnowing picks from these files, each once; those in `given` are left out. */
+/** The distinct fingerprints that winnowing selects from these files, without those in `excluded`. */
 export function winnow(files: Files, excluded: ReadonlySet<number>): number[] {
   const picked = new Set<number>();
   for (const [file, text] of Object.entries(files)) {
@@ -31,7 +34,6 @@ export function winnow(files: Files, excluded: ReadonlySet<number>): number[] {
   return [...picked].filter((hash) => !excluded.has(hash));
 }
 
-/** Every passage of these files. */
 export const allPassages = (files: Files): Passage[] =>
   Object.entries(files).flatMap(([file, text]) => passagesOf(file, text));
 
@@ -48,7 +50,7 @@ function passagesOf(file: string, text: string): Passage[] {
   });
 }
 
-/** 53 bits, from two sums of the kind of FNV-1a: among millions of passages hardly two fall together. */
+/** 53 bits from two FNV-1a-style hashes, so collisions are rare even among millions of passages. */
 function hash(kinds: readonly number[]): number {
   let [one, other] = [0x811c9dc5, 0x9e3779b9];
   for (const kind of kinds) {
@@ -58,11 +60,13 @@ function hash(kinds: readonly number[]): number {
   return (one >>> 0) * 0x200000 + (other >>> 11);
 }
 
-/** Kinds of tokens, and no texts: other names, other strings and other comments make no other code. */
+/** Keeps only the kind of each token, so changing names, strings or comments does not change the result. */
 function readTokens(text: string): { kind: ts.SyntaxKind; line: number }[] {
   const scanner = ts.createScanner(ts.ScriptTarget.Latest, true, ts.LanguageVariant.Standard, text);
   const tokens: { kind: ts.SyntaxKind; line: number }[] = [];
-  /** For every open brace whether it stands in a template: what follows its end is text again. */
+  /**
+   * For each open brace, whether it is a template substitution, after which the template's text continues.
+   */
   const braces: boolean[] = [];
   let [line, seen] = [1, 0];
   for (let kind = scanner.scan(); kind !== K.EndOfFileToken; kind = scanner.scan()) {
@@ -79,7 +83,7 @@ function readTokens(text: string): { kind: ts.SyntaxKind; line: number }[] {
 
 const K = ts.SyntaxKind;
 
-/** After these, a slash divides; elsewhere it begins a regular expression. */
+/** After these tokens a slash is a division. Elsewhere it starts a regular expression. */
 const endsValue = new Set([
   K.Identifier,
   K.PrivateIdentifier,

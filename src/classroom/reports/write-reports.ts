@@ -19,7 +19,7 @@ import { sortStandings, toStanding } from './standing.ts';
 import type { Standing } from './standing.ts';
 import { allPassages, winnow } from './winnow.ts';
 
-/** What is gathered of a kata while the ledger is read. */
+/** What is collected per kata while the ledger is read. */
 interface KataData {
   loaded: LoadedKata;
   starterHashes: Set<number>;
@@ -28,7 +28,7 @@ interface KataData {
   failingTests: Map<string, FailingTest>;
 }
 
-/** Writes what people and other programs read of a class into the folder `out`: tables, pages, and a page for each submission. */
+/** Writes `grades.csv`, `junit.xml`, the overview page and a page per submission into the folder `out`. */
 export async function writeReports(out: string, ledger: Ledger, katas: readonly LoadedKata[]): Promise<void> {
   for (const folder of ['reports', 'pairs']) await mkdir(join(out, folder), { recursive: true });
   await writeAssets(out);
@@ -76,13 +76,15 @@ function addSubmission({ source, files, report }: LedgerEntry, standing: Standin
   }
 }
 
-/** The tests that stop somebody. Whoever fails more than half of a stage has hardly begun it, and tells nothing of its tests. */
+/**
+ * A learner who fails more than half of a stage has barely started it, so those failures say nothing about
+ * its tests.
+ */
 function blockingTests(tests: readonly TestReport[]): TestReport[] {
   const failed = tests.filter(({ outcome }) => outcome !== 'passed' && outcome !== 'lost');
   return failed.length <= tests.length / 2 ? failed : [];
 }
 
-/** So many tests are named. */
 const maxFailingTests = 8;
 
 async function summariseKata(
@@ -107,7 +109,7 @@ async function summariseKata(
   };
 }
 
-/** Writes a file piece by piece, and puts it in its place when it is whole: who reads it meanwhile sees the last one. */
+/** Streams to a temporary file and then renames it, so a concurrent reader never sees a partial file. */
 async function writeAtomically(
   path: string,
   work: (write: (text: string) => Promise<void>) => Promise<void>,
@@ -124,7 +126,7 @@ async function writeAtomically(
 const stylesDir = join(root, 'src/styles');
 const reportStyles = join(root, 'src/classroom/reports/pages/class.css');
 
-/** Writes the look of the pages: that of the site, with its typefaces, so that they are whole on any machine. */
+/** Copies the site's styles and fonts, so that the reports are self-contained. */
 async function writeAssets(out: string): Promise<void> {
   const dir = join(out, 'assets');
   await mkdir(dir, { recursive: true });

@@ -2,29 +2,29 @@ import { readFile, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isLitter } from '../../loaders/files/junk-files.ts';
 
-/** A file in a folder or in a zip, which is read when it is needed. `path` is relative, with slashes. */
+/** A file in a folder or zip, read on demand. `path` is relative and uses forward slashes. */
 export interface FileEntry {
   path: string;
-  /** Rejects with the reason if the file cannot be read, or is longer than `most` bytes. */
+  /** Rejects if the file cannot be read or is larger than `limit` bytes. */
   read: (limit: number) => Promise<Uint8Array>;
-  /** Where it lies on the disk, if it does. */
+  /** The path on disk, unless the file is in a zip. */
   file?: string;
 }
 
 const mib = 1_048_576;
 
-/** The longest file of code that is read, in bytes: a thousand times what a kata asks for. */
+/** The size limit for a source file: far more than any kata needs. */
 export const maxCodeBytes = mib;
 
-/** The longest export, and zip inside of another, in bytes: an export with a long history takes a tenth of it. */
+/** The size limit for an export or a nested zip. An export with a long history is a tenth of this. */
 export const maxBytes = 64 * mib;
 
 export const tooLargeError = (limit: number): Error =>
-  new Error(`it is longer than ${String(limit / mib)} MiB, the most that is read`);
+  new Error(`it is larger than the limit of ${String(limit / mib)} MiB`);
 
 /**
- * All files below a folder, in the order of their names, without those in the folder `except`. Links are not followed:
- * they may lead out of it.
+ * Lists a folder recursively, sorted by name, skipping the folder `except`. Symbolic links are not followed,
+ * because they could lead outside it.
  */
 export async function listFolder(dir: string, except?: string, subfolder = ''): Promise<FileEntry[]> {
   const entries = await readdir(join(dir, subfolder), { withFileTypes: true });
@@ -38,7 +38,7 @@ export async function listFolder(dir: string, except?: string, subfolder = ''): 
   return files;
 }
 
-/** The file on the disk at `file`, called `path` where it is found. */
+/** `file` is the path on disk, and `path` the entry's relative path. */
 export const diskEntry = (file: string, path: string): FileEntry => ({
   path,
   file,

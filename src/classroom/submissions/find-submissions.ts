@@ -15,34 +15,34 @@ import { readMatch } from './read-match.ts';
 import { unreadable } from './submission.ts';
 import type { Submission } from './submission.ts';
 
-/** What a search is about: the katas that a submission may be for, and the names of all that there are. */
+/** `katas` are those that a submission can match; `slugs` has every kata of the course. */
 export interface SearchOptions {
   katas: readonly LoadedKata[];
   slugs: ReadonlySet<string>;
-  /** A folder that is not looked into: that of the results. */
+  /** A folder to skip: the output folder. */
   except?: string;
 }
 
-/** Zips in zips in zips are still somebody's work; one that holds itself has no end. */
+/** Nested zips are normal, but a zip that contains itself would recurse forever. */
 const maxDepth = 3;
 
-/** Where files lie. */
 interface SearchPosition {
-  /** The path that led there, from the working folder, for people. */
+  /** The path from the working directory, for display. */
   source: string;
-  /** The name of what the search began at. */
+  /** The name of the file or folder where the search started. */
   top: string;
-  /** The path from there on. */
+  /** The path relative to `top`. */
   inside: string;
-  /** How many zips it lies in. */
+  /** The number of enclosing zips. */
   depth: number;
-  /** Whether it lies beside somebody's code: then it may be anything. */
+  /** Next to a learner's code, a JSON file can be anything, so it need not be an export. */
   isBesideCode: boolean;
 }
 
 /**
- * Finds submissions at `path`: an export, a folder or zip with somebody's files, or one that holds any of these. What
- * cannot be read comes as a submission with its `problem`. They are read one by one, as they are asked for.
+ * Finds the submissions at `path`: an export, a folder or zip of source files, or a folder or zip of these.
+ * Anything unreadable is yielded as a submission with a `problem`. Submissions are read lazily, one at a
+ * time.
  */
 export async function* findSubmissions(path: string, search: SearchOptions): AsyncGenerator<Submission> {
   const source = toPosixPath(relative(process.cwd(), resolve(path))) || '.';
@@ -63,7 +63,7 @@ async function* findInFile(
   const name = learnerName(position.inside, position.top, search.slugs);
   try {
     if (/\.zip$/i.test(file.path)) {
-      if (position.depth === maxDepth) throw new Error(`it lies in ${String(maxDepth)} other zips`);
+      if (position.depth === maxDepth) throw new Error(`it is nested in ${String(maxDepth)} other zips`);
       const zip = await openZip(file.file ?? (await file.read(maxBytes)));
       try {
         yield* findInFiles(zip.leaves, { ...position, depth: position.depth + 1 }, search);
@@ -126,33 +126,33 @@ async function* findInFiles(
   }
 }
 
-/** Says whose each of these paths is, found in one place. */
+/** Returns a function that gives the learner's name for each of these paths from one folder or zip. */
 function createNamer(
   paths: readonly string[],
   { inside, top }: SearchPosition,
   slugs: ReadonlySet<string>,
 ): (path: string) => string {
   const ownFiles = uniquePrefixes(paths);
-  // One alone may be a class of one, or a folder in that of its writer.
+  // A single path can be a class of one, or a subfolder of one learner's folder.
   const isAlone = ownFiles.size === 1;
   const around = isAlone && inside === '' ? top : inside;
   return (path) =>
     learnerName(isAlone && inside !== '' ? inside : `${around}/${ownFiles.get(path) ?? ''}`, top, slugs);
 }
 
-/** JSON that belongs to a project of code, and is no export. */
+/** JSON files that configure a project and are not exports. */
 const configFile = /(?:^|\/)(?:package(?:-lock)?|[jt]sconfig[\w.-]*|deno|biome)\.json$/;
 
-/** Whether a file may hold submissions of its own. */
+/** Whether a file can contain submissions. */
 const isContainer = (path: string): boolean => /\.(?:json|zip)$/i.test(path) && !configFile.test(path);
 
-/** The topmost folder of a path, with its slash; empty for a file that lies in none. */
+/** The first folder of a path, with its trailing slash; empty if the path has no folder. */
 const topFolderOf = (path: string): string => path.slice(0, path.indexOf('/') + 1);
 
 const joinSource = (source: string, path: string): string =>
   `${source === '.' ? '' : `${source}/`}${path}`.replace(/\/$/, '') || '.';
 
-/** The row of somebody whose files are for no kata. */
+/** The submission for a learner whose files match no kata. */
 function unrecognised(
   files: readonly FileEntry[],
   folder: string,
@@ -162,7 +162,7 @@ function unrecognised(
   const paths = files
     .filter(({ path }) => path.startsWith(folder))
     .map(({ path }) => path.slice(folder.length));
-  const contents = paths.length === 0 ? 'it is empty' : `there is ${formatPaths(paths)}`;
+  const contents = paths.length === 0 ? 'it is empty' : `it contains ${formatPaths(paths)}`;
   const wanted = formatPaths(katas.map(({ kata }) => kata.entry));
   return unreadable(
     learnerName(`${position.inside}/${folder}`, position.top, slugs),

@@ -1,18 +1,18 @@
 import { basename, extname } from 'node:path';
 import { learnerFolderSuffix } from './lms-file-names.ts';
 
-/** Folders that say what is in them, not whose it is. */
+/** Folder names that describe the contents, not the learner. */
 const genericFolder = /^(?:src|lib|code|starter|solutions?|submission|work|main)$/i;
 
-/** The site's own name for an export of everything. */
+/** The name that the site gives to a full export. */
 const defaultExportName = /^lockstep-\d{4}-\d\d-\d\d$/;
 
-/** What browsers put behind the name of a second download. */
+/** What browsers append to the name of a repeated download. */
 const browserSuffix = / \(\d+\)$/;
 
 /**
- * Whose a folder or file is, by its path. `slugs` are the names of katas, which say nothing of that; `top`, what the search
- * began at, is the answer if nothing is left.
+ * Derives a learner's name from a path. Kata `slugs` and generic folder names are ignored. If nothing
+ * remains, the name is `top`, where the search started.
  */
 export function learnerName(path: string, top: string, slugs: ReadonlySet<string>): string {
   const parts = split(path).map((part) => part.replace(browserSuffix, ''));
@@ -23,7 +23,10 @@ export function learnerName(path: string, top: string, slugs: ReadonlySet<string
   return names.length > 0 ? names.join('/') : top.replace(browserSuffix, '');
 }
 
-/** For each path its shortest beginning that no other has: what lies deeper in a folder of one’s own says no more. */
+/**
+ * Maps each path to its shortest unique prefix. Anything deeper in a learner's own folder adds nothing to the
+ * name.
+ */
 export function uniquePrefixes(paths: readonly string[]): Map<string, string> {
   const prefixes = (path: string): string[] =>
     split(path).map((_, index, parts) => parts.slice(0, index + 1).join('/'));
@@ -37,8 +40,7 @@ export function uniquePrefixes(paths: readonly string[]): Map<string, string> {
 
 const split = (path: string): string[] => path.split('/').filter((part) => part !== '');
 
-/** A path without the ending of its file. */
 export const withoutExtension = (path: string): string => path.slice(0, path.length - extname(path).length);
 
-/** A file's name without its ending. */
+/** A file's name without its extension. */
 export const stem = (path: string): string => withoutExtension(basename(path));

@@ -1,19 +1,24 @@
 import type { FileEntry } from './file-entries.ts';
 
-/** The end of a folder's name that says: all in here is one learner's, whose name stands before it. */
+/** Marks a folder that holds one learner's files. The learner's name precedes it. */
 export const learnerFolderSuffix = /_\d+_(?:assignsubmission_\w+|submission)$/;
 
-/** Moodle's downloads without folders: `Ada Lovelace_123_assignsubmission_file_cache.ts`. */
+/** Moodle's flat downloads: `Ada Lovelace_123_assignsubmission_file_cache.ts`. */
 const moodle = /^(.+_\d+_assignsubmission_(?:file|onlinetext))_([^/]+)$/;
 
-/** Canvas: `lovelaceada_LATE_123_456_cache-1.ts`, with the learner's number, the file's, and how often it was replaced. */
+/**
+ * Canvas: `lovelaceada_LATE_123_456_cache-1.ts`, with the learner's ID, the file's ID and a resubmission
+ * count.
+ */
 const canvas = /^([^/]+?)(?:_LATE)?_(\d+)_\d+_([^/]+)$/;
 
-/** What is put behind a file's name when there was one already: ` (1)` by browsers, `-1` by Canvas. */
+/** Suffixes for duplicate file names: browsers add ` (1)`, Canvas adds `-1`. */
 const browserSuffix = / \(\d+\)(?=\.\w+$)/;
 const canvasSuffix = /-\d+(?=\.\w+$)/;
 
-/** Gives files back the names under which they were handed in, each learner's in a folder of their own. */
+/**
+ * Undoes the renaming by Moodle, Canvas and browsers, and puts each learner's files into a separate folder.
+ */
 export function restoreFileNames(files: readonly FileEntry[]): FileEntry[] {
   const taken = new Set(files.map(({ path }) => path));
   return files.map((file) => {

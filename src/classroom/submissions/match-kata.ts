@@ -1,21 +1,21 @@
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { FileEntry } from './file-entries.ts';
 
-/** A folder that holds somebody's files for a kata. */
+/** A folder that holds a learner's files for a kata. */
 export interface KataMatch {
-  /** The folder's path with a slash at its end; empty for the top. */
+  /** With a trailing slash; empty for the root. */
   folder: string;
-  /** The katas that its files may be for: several if their names do not tell. */
+  /** The candidate katas: several if the file names are ambiguous. */
   katas: string[];
 }
 
-/** How much speaks for a kata: the file that the learner opens first, then every other file of it. */
+/** A kata's entry file scores 100, and each of its starter files 1. */
 const matchScore = ({ kata, starter }: LoadedKata, names: ReadonlySet<string>): number =>
   Object.keys(starter).filter((path) => names.has(path)).length + (names.has(kata.entry) ? 100 : 0);
 
 /**
- * Finds the folders that hold a kata's files, by the names of these, in the order of the files. A folder may hold files for
- * several katas: each whose first file is there counts, or else the one that most files speak for.
+ * Finds the folders that hold a kata's files, by file name and in the order of `entries`. A folder matches
+ * every kata whose entry file it has or, failing that, the kata with the most matching files.
  */
 export function matchKatas(
   entries: readonly Pick<FileEntry, 'path'>[],
@@ -32,13 +32,13 @@ export function matchKatas(
   }
   const matches = [...names].flatMap(([folder, found]) => chooseKatas(folder, found, katas));
   const certain = new Set(matches.flatMap(({ folder, isCertain }) => (isCertain ? [folder] : [])));
-  // Below a kata's files, one more that is called `hash.ts` is a helper of theirs.
+  // Inside a certain match, a file that happens to be called `hash.ts` is a helper, not another submission.
   return matches.filter(
     ({ folder, isCertain }) => isCertain || enclosingFolder(folder, certain) === undefined,
   );
 }
 
-/** The innermost of these folders around a file: whose match it belongs to. */
+/** The innermost of `folders` that contains `path`. */
 export function enclosingFolder(path: string, folders: ReadonlySet<string>): string | undefined {
   for (let at = path.lastIndexOf('/'); at >= 0; at = path.lastIndexOf('/', at - 1)) {
     const folder = path.slice(0, at + 1);
@@ -48,7 +48,7 @@ export function enclosingFolder(path: string, folders: ReadonlySet<string>): str
   return folders.has('') ? '' : undefined;
 }
 
-/** The files that belong to each of these folders. */
+/** Groups the files by their innermost enclosing folder. */
 export function filesByFolder(
   entries: readonly FileEntry[],
   folders: ReadonlySet<string>,

@@ -3,8 +3,8 @@ import { unreadable } from './submission.ts';
 import type { Submission } from './submission.ts';
 
 /**
- * The submissions in the text of an export, one a kata; `undefined` if it is none. Only what was written counts: verdicts
- * that are stored beside it are not looked at, and damage there harms nobody.
+ * Parses an export into one submission per kata; `undefined` if the JSON is not an export. Only the code is
+ * read: stored verdicts are ignored, even if they are damaged.
  */
 export function readExport(text: string, name: string, source: string): Submission[] | undefined {
   const reject = (problem: string): Submission[] => [unreadable(name, source, problem)];
@@ -18,7 +18,7 @@ export function readExport(text: string, name: string, source: string): Submissi
   if (!head.success) return undefined;
   if (head.data.version > exportVersion) {
     return reject(
-      `This file was exported from a newer version of Lockstep (format ${String(head.data.version)}): update this one.`,
+      `This file was exported from a newer version of Lockstep (format ${String(head.data.version)}): update Lockstep here.`,
     );
   }
   const exportedName = head.data.name?.trim();
@@ -26,7 +26,8 @@ export function readExport(text: string, name: string, source: string): Submissi
   const { workspaces } = data as { workspaces?: unknown };
   if (!Array.isArray(workspaces))
     return reject('This file is damaged: it has no `workspaces`. Ask for it to be exported again.');
-  if (workspaces.length === 0) return [unreadable(learner, source, 'This export holds no work on any kata.')];
+  if (workspaces.length === 0)
+    return [unreadable(learner, source, 'This export contains no work on any kata.')];
   return workspaces.map((workspace, index) => readWorkspace(workspace, index, learner, source));
 }
 

@@ -6,10 +6,10 @@ import type { KataMatch } from './match-kata.ts';
 import { unreadable } from './submission.ts';
 import type { Submission } from './submission.ts';
 
-/** More files than any kata has; a folder that holds more is not somebody's solution. */
+/** More files than any kata has. A larger folder is not one learner's solution. */
 const maxFiles = 200;
 
-/** Reads the code of one match from the files that belong to it. */
+/** Reads the source files of one match. */
 export async function readMatch(
   { folder, katas }: KataMatch,
   entries: readonly FileEntry[],
@@ -21,7 +21,7 @@ export async function readMatch(
     return unreadable(
       name,
       source,
-      `These files may be for several katas: say which with ${slugs.join(' or ')}.`,
+      `These files match several katas: choose one with ${slugs.join(' or ')}.`,
     );
   }
   const code = entries.filter(({ path }) => /\.[cm]?[jt]s$/.test(path) && !isTestFile(path));
@@ -29,7 +29,7 @@ export async function readMatch(
     return unreadable(
       name,
       source,
-      `This folder holds ${String(code.length)} files of code: name the one that is meant.`,
+      `This folder contains ${String(code.length)} source files: name the folder of the submission itself.`,
       kata,
     );
   }

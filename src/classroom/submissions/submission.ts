@@ -1,22 +1,22 @@
 import type { Files } from '../../domain/files.ts';
 
-/** Somebody's work on one kata as it was found, or why it cannot be graded. */
+/** A learner's work on one kata, or the reason why it cannot be graded. */
 export interface Submission {
-  /** Who handed it in: the name that they gave, or that of their folder or file. */
+  /** The name that the learner entered, or the name of their folder or file. */
   name: string;
-  /** Where it was found, from the working folder: with the kata, it tells one submission from another. */
+  /** The path from the working directory. Together with the kata, it identifies the submission. */
   source: string;
   kata?: string;
-  /** The version of the kata that it was written for, where its file says so. */
+  /** The kata version that it was written for, if its file records one. */
   version?: number;
   files: Files;
-  /** What an instructor should know beside the verdict. */
+  /** Remarks for the instructor. */
   notes: string[];
   /** Why there is nothing to grade. */
   problem?: string;
 }
 
-/** A row with its reason: something that was found and cannot be graded. */
+/** A submission that was found but cannot be graded. */
 export const unreadable = (name: string, source: string, problem: string, kata?: string): Submission => ({
   name,
   source,

@@ -11,7 +11,7 @@ import { importKata } from './import-kata.ts';
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-import-'));
 afterAll(() => rm(temp, { recursive: true }));
 
-test('an exercise in Exercism’s layout becomes a draft that holds, and says what is missing', async () => {
+test('imports an Exercism exercise as a draft that passes its check with reminders', async () => {
   await writeFiles(join(temp, 'word-tally'), {
     'package.json': '{}',
     'word-tally.test.ts': `import { describe, it, expect, xit } from '@jest/globals'
@@ -46,9 +46,9 @@ describe('count', () => {
   expect(tests).toHaveLength(2);
 });
 
-test('code that lies elsewhere, and that only exists solved, becomes a starter and a solution', async () => {
+test('derives a starter from a solution that is in another folder than its tests', async () => {
   await writeFiles(join(temp, 'Sum Up'), {
-    // Exercises come with skipped tests, which the import has to deal with.
+    // Exercises often contain skipped tests, which the import must handle.
     'test/sum.spec.ts': `import { sum } from '../src/sum';
 test('adds', () => expect(sum(1, 2)).toBe(3));
 test.skip('adds nothing', () => expect(sum()).toBe(0));

@@ -8,8 +8,8 @@ import { stubOutFunctions, keepFirstTest, convertToVitest } from './rewrite-test
 import { readExercise, type Exercise } from './read-exercise.ts';
 
 /**
- * The command `import`: makes a draft of a kata in `katas/` from an exercise with plain Vitest or Jest tests, and returns
- * what to do next. Throws a `CourseError` if the folder is none, or if the kata is there already.
+ * `kata import`: creates a draft kata from an exercise with Vitest or Jest tests, and returns the next steps.
+ * Throws a `CourseError` if the folder holds no exercise or the kata already exists.
  */
 export async function importKata(katas: string, folder: string): Promise<string> {
   const exercise = await readExercise(resolve(folder));
@@ -19,7 +19,7 @@ export async function importKata(katas: string, folder: string): Promise<string>
   await mkdir(dir).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error;
     throw new CourseError(
-      `\`${shown(dir)}\` is there already`,
+      `\`${shown(dir)}\` already exists`,
       'Rename the exercise’s folder, or remove this one.',
     );
   });
@@ -51,7 +51,7 @@ function draft(exercise: Exercise, slug: string): Files {
     $schema: '../kata.schema.json',
     slug,
     title,
-    summary: blurb ?? `${title}: say in a sentence what is built here, and what for.`,
+    summary: blurb ?? `${title}: describe in one sentence what is built here and why.`,
     difficulty: 'easy',
     concepts: [title.toLowerCase()],
     lessons: [],
@@ -95,31 +95,31 @@ const titleOf = (slug: string): string => {
 const nextSteps = (
   dir: string,
   slug: string,
-): string => `${dir}: a draft that learners can already solve. To finish it:
+): string => `${dir}: created a draft that learners can already solve. To finish it:
 
-  1. kata.json       its summary, concepts and lessons
-  2. brief.mdx       what each stage asks; hints.mdx helps in steps
+  1. kata.json       fill in the summary, concepts and lessons
+  2. brief.mdx       describe each stage, and add step-by-step hints to hints.mdx
   3. hidden/         wrap each test in \`story(why, (s) => …)\`, so that a failure says what was done and why it matters
-  4. impostors.yaml  what people get wrong, each with the test that must catch it
-  5. remove \`draft\` from kata.json: from then on, nothing of this may be missing
+  4. impostors.yaml  add common mistakes, each with the test that must catch it
+  5. kata.json       remove \`draft\`; the check then requires all of the above
 
-See what is still missing:
+To see what is still missing:
 
   npm run kata -- check ${slug}
 `;
 
-/** Markdown as MDX that says the same: in MDX, `<` begins a tag and `{` an expression. Code stays as it is. */
+/** Escapes `<` and `{` outside code, where MDX would read them as a tag or an expression. */
 const markdownToMdx = (markdown: string): string =>
   markdown
     .replace(/<!--[\s\S]*?-->/g, '')
-    // The page has the kata's title.
+    // The page already shows the kata's title.
     .replace(/^\s*# .*\n/, '')
     .split(/(^```[\s\S]*?^```|`[^`\n]+`)/m)
     .map((piece, index) => (index % 2 === 1 ? piece : escapeProse(piece)))
     .join('')
     .trim();
 
-/** Headings of a brief begin with `###`: those above it are the stages. */
+/** Also demotes headings to `###`, because the higher levels of a brief belong to the stages. */
 const escapeProse = (prose: string): string =>
   prose
     .replace(/<(https?:[^>\s]+)>/g, '[$1]($1)')

@@ -5,25 +5,27 @@ import { shown } from '../../loaders/problems.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import type { Files } from '../../domain/files.ts';
 
-/** An exercise as somebody keeps it for Vitest or Jest. All paths are file names: they come to lie in one folder. */
+/**
+ * An exercise written for Vitest or Jest. Paths are bare file names, because the files end up in one folder.
+ */
 export interface Exercise {
   name: string;
   tests: Files;
-  /** What the tests import, and what that imports, solved. */
+  /** The solved code that the tests import, directly or transitively. */
   solution: Files;
-  /** The same as learners get it, where it differs. */
+  /** The code that learners start with, if the exercise has it. */
   stub: Files | undefined;
-  /** What is asked, in Markdown. */
+  /** In Markdown. */
   instructions: string;
-  /** One sentence on it, if it has one. */
+  /** A one-sentence summary. */
   blurb: string | undefined;
 }
 
 const testFile = /\.(?:test|spec)\.[cm]?[jt]sx?$/;
 
 /**
- * Reads the folder of an exercise: tests, the code that they import, and what is asked, in `.docs/` or a README. The
- * layout of Exercism's tracks is known, where the solution is in `.meta/`.
+ * Reads an exercise's tests, the code that they import, and its instructions from `.docs/` or a README.
+ * Supports Exercism's layout, where the solution is in `.meta/`.
  */
 export async function readExercise(dir: string): Promise<Exercise> {
   const files = await readFiles(dir);
@@ -34,11 +36,11 @@ export async function readExercise(dir: string): Promise<Exercise> {
   const [entry] = Object.keys(code);
   if (entry === undefined) {
     throw new CourseError(
-      `\`${shown(dir)}\` has no tests that import code beside them`,
+      `\`${shown(dir)}\` has no tests that import code from the same folder`,
       'An exercise has a `*.test.ts` and the file that it tests.',
     );
   }
-  // Names that begin with a dot are not listed: what is in these folders is asked for by name.
+  // `readFiles` skips dot folders, so these files are read by name.
   const read = (path: string): Promise<string | undefined> => readAuthorFile(posix.join(dir, path));
   const proof = (await read('.meta/proof.ci.ts')) ?? (await read('.meta/exemplar.ts'));
   const config = JSON.parse((await read('.meta/config.json')) ?? '{}') as { blurb?: string };
@@ -54,7 +56,7 @@ export async function readExercise(dir: string): Promise<Exercise> {
   };
 }
 
-/** The files that these import, at once or by way of others, without the ones that hold tests. */
+/** The non-test files that `from` imports, directly or transitively. */
 function importedBy(files: Files, from: readonly string[]): Files {
   const found: Record<string, string> = {};
   const pending = [...from];
@@ -75,7 +77,7 @@ function importedBy(files: Files, from: readonly string[]): Files {
 const relativeImport = /(?:from|import|require\()\s*['"](\.[^'"]+)['"]/g;
 const stemOf = (path: string): string => path.replace(/\.[cm]?[jt]sx?$/, '');
 
-/** Puts all files into one folder, under names that a kata has. */
+/** Moves all files into one folder, with a kata's file extensions, and rewrites their imports. */
 const flatten = (files: Files): Files =>
   Object.fromEntries(
     Object.entries(files).map(([path, text]) => [

@@ -12,7 +12,7 @@ const vitestGlobals = [
   'vi',
 ];
 
-/** A suite for Jest or Vitest as one for Vitest in which every test runs and nothing is global. */
+/** Converts a Jest or Vitest suite to Vitest with explicit imports and no skipped tests. */
 export function convertToVitest(text: string): string {
   const enabled = text
     .replace(/^import [^;'"]* from ['"](?:@jest\/globals|vitest)['"];?\n/gm, '')
@@ -25,7 +25,7 @@ export function convertToVitest(text: string): string {
   return `import { ${used.join(', ')} } from 'vitest';\n${enabled.trimStart()}`;
 }
 
-/** The suite with its first test alone: what learners see. */
+/** Removes all tests but the first, to make the learner's sample. */
 export function keepFirstTest(text: string): string {
   const source = ts.createSourceFile('a.test.ts', text, ts.ScriptTarget.Latest, true);
   const tests: ts.Node[] = [];
@@ -41,7 +41,7 @@ export function keepFirstTest(text: string): string {
   );
 }
 
-/** Code with all that its functions do taken out: each says that it is still to be written. */
+/** Replaces each function body, except in constructors, with a `throw`. */
 export function stubOutFunctions(text: string): string {
   const source = ts.createSourceFile('a.ts', text, ts.ScriptTarget.Latest, true);
   const bodies: ts.Block[] = [];

@@ -2,7 +2,6 @@ import { styleText } from 'node:util';
 import type { Quoted } from '../../../loaders/lessons/quoted-numbers.ts';
 import type { LessonRow, CourseReport } from './report.ts';
 
-/** The report as tables, for people. */
 export function formatReport({ documents, parts, lessons, total, homeless }: CourseReport): string {
   const bold = (text: string): string => styleText('bold', text);
   const sections = [...documents, { ...total, id: 'all' }].map((row) => [
@@ -40,7 +39,7 @@ const lessonCells = ({ id, covers, minutes, words, snippets, questions, widgets 
   widgets.length,
 ];
 
-/** Each number that lessons quote, beside what was measured; problems are red. */
+/** One line per quoted number, with the measured value. Problems are red. */
 export const formatQuotedNumbers = (quoted: readonly Quoted[]): string =>
   quoted
     .map(({ file, text, link, measured, problem }) => {
@@ -52,7 +51,7 @@ export const formatQuotedNumbers = (quoted: readonly Quoted[]): string =>
 
 type Cell = string | number;
 
-/** The first column to the left, the others to the right. */
+/** Aligns the first column left and the others right. */
 function table(head: string[], rows: Cell[][]): string {
   const cells = [head, ...rows].map((row) => row.map(String));
   const widths = head.map((_, column) => Math.max(...cells.map((row) => row[column]?.length ?? 0)));

@@ -35,6 +35,6 @@ const notProse = 1;
 </Quiz>
 `;
 
-test('a lesson is measured by its running text, snippets, questions and interactive pictures', () => {
+test('measures the prose, snippets, questions and widgets of a lesson', () => {
   expect(measure(mdx)).toEqual({ words: 8, snippets: 1, questions: 2, widgets: ['Ring', 'Lamp'] });
 });

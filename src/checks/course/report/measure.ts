@@ -1,18 +1,16 @@
 import { withoutFrontMatter } from '../../../loaders/files/front-matter.ts';
 
-/** What a lesson holds. */
 export interface LessonMetrics {
-  /** Words of running text: without code, quiz, headings and captions. */
+  /** Words of prose, excluding code, quizzes, headings and captions. */
   words: number;
-  /** Programs that run in the page. */
+  /** Runnable code snippets. */
   snippets: number;
-  /** Questions of the quiz. */
   questions: number;
-  /** Interactive pictures, by name, once each. */
+  /** The distinct names of interactive components. */
   widgets: string[];
 }
 
-/** Measures the text of a lesson's MDX file, front matter included. */
+/** `mdx` is the whole file, including its front matter. */
 export function measure(mdx: string): LessonMetrics {
   const text = withoutFrontMatter(mdx);
   const prose = text.replace(/^```[\s\S]*?^```$/gm, '').replace(/<Quiz>[\s\S]*?<\/Quiz>/g, '');
@@ -26,7 +24,7 @@ export function measure(mdx: string): LessonMetrics {
 
 const count = (text: string, pattern: RegExp): number => [...text.matchAll(pattern)].length;
 
-/** The names of the components that come to life in the page: those with a `client:` directive. */
+/** The names of hydrated components: those with a `client:` directive. */
 const islands = (text: string): string[] =>
   [...text.matchAll(/<([A-Z]\w*)\b[^>]*\sclient:/g)].map(([, name = '']) => name);
 

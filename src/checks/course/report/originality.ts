@@ -1,12 +1,14 @@
 import { createHash } from 'node:crypto';
 
-/** As many words in a row as no sentence of ours may share with the documents. */
+/** A lesson must not share a run of this many consecutive words with the source documents. */
 export const runLength = 10;
 
-/** Bytes kept of a hash: among a million runs, one is taken for another by chance once in ten thousand courses. */
+/**
+ * The length of a truncated hash. With a million runs, about one course in ten thousand has a false match.
+ */
 const hashBytes = 6;
 
-/** A text's words as they are compared: letters and digits alone, in lower case, without mark-up. */
+/** The words of a text, normalised for comparison: lower-case letters and digits, without markup. */
 export function wordsOf(text: string): string[] {
   const plain = text
     .replace(/\]\([^)]*\)/g, ' ')
@@ -15,13 +17,16 @@ export function wordsOf(text: string): string[] {
   return plain.replace(/[’']/g, '').match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 
-/** The hashes of all runs of words in the documents, sorted, one after the other: they tell a run, and no text. */
+/**
+ * The sorted, concatenated hashes of all runs in the documents. They identify a run without revealing the
+ * text.
+ */
 export function indexRuns(documents: readonly string[]): Buffer {
   const hashes = new Set(documents.flatMap((text) => runsOf(wordsOf(text)).map(({ hash }) => hash)));
   return Buffer.from([...hashes].sort().join(''), 'hex');
 }
 
-/** The runs of words that a text shares with the documents of an index, as they stand in it; neighbours as one. */
+/** The runs that a text shares with the indexed documents. Overlapping runs are merged. */
 export function sharedRuns(text: string, index: Buffer): string[] {
   const known = new Set<string>();
   const hex = index.toString('hex');

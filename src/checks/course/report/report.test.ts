@@ -34,7 +34,7 @@ test('the report counts required sections once, by document and part, planned an
   expect({ ok, homeless }).toEqual({ ok: false, homeless: ['book#a'] });
 });
 
-test('the report says of each lesson what it holds', () => {
+test('the report has the metrics of each lesson', () => {
   const { lessons } = buildCourseReport(parts, placeLessons(parts, [written]), [...sections, optional]);
   expect(lessons[0]).toMatchObject({ id: 'caching/lru', written: true, minutes: 4, covers: 1, questions: 1 });
   expect(lessons[1]).toMatchObject({ id: 'caching/later', written: false, covers: 2, words: 0 });

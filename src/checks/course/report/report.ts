@@ -4,7 +4,9 @@ import type { Place } from '../../../domain/places.ts';
 import type { LessonFile } from '../../../loaders/lessons/lesson-files.ts';
 import { measure, type LessonMetrics } from './measure.ts';
 
-/** How many required sections there are, have a place in the plan, and are covered by written lessons. */
+/**
+ * The number of sections that are required, assigned to a planned lesson, and covered by a written lesson.
+ */
 export interface Coverage {
   required: number;
   planned: number;
@@ -14,7 +16,7 @@ export interface Coverage {
 export type LessonRow = LessonMetrics & { id: string; written: boolean; minutes: number; covers: number };
 export type PartRow = Coverage & { id: string; lessons: number; lessonsWritten: number; words: number };
 
-/** The state of the course, for people and machines. */
+/** `lessons report --json` prints these fields. */
 export interface CourseReport {
   ok: boolean;
   total: Coverage & { lessons: number; lessonsWritten: number } & Record<Metric, number>;
@@ -27,7 +29,7 @@ export interface CourseReport {
 type Metric = 'words' | 'snippets' | 'questions' | 'widgets';
 type LessonPlace = Place<LessonFile>;
 
-/** Counts what the course covers and holds; `ok` if every required section has its place. */
+/** `ok` is true if every required section is assigned to a lesson. */
 export function buildCourseReport(
   parts: readonly Part[],
   places: readonly LessonPlace[],

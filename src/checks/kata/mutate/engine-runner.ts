@@ -1,4 +1,7 @@
-/** Stryker's way to the grader: a plugin that Stryker loads, by this file's path, in processes of its own. */
+/**
+ * A Stryker test runner that uses Lockstep's grader. Stryker loads this file by path in its own child
+ * processes.
+ */
 import { join } from 'node:path';
 import { PluginKind, commonTokens, declareClassPlugin, tokens } from '@stryker-mutator/api/plugin';
 import { DryRunStatus, MutantRunStatus, TestStatus } from '@stryker-mutator/api/test-runner';
@@ -27,15 +30,15 @@ interface RunnerState {
   runtime: Runtime;
 }
 
-/** How it went, and the first test that did not pass. */
+/** `killer` is the first test that did not pass. */
 interface MutantRun {
   report: Report;
   killer: string | undefined;
 }
 
 /**
- * Grades the solution in Stryker's sandbox, which is the working folder by then and holds all mutants at once;
- * which of them is alive is said to each run. A run ends with the first test that fails.
+ * Grades the solution in Stryker's sandbox, which is the working directory. The instrumented code contains
+ * all mutants, and each run activates one. A run stops at the first failing test.
  */
 class EngineRunner implements TestRunner {
   static readonly inject = tokens(commonTokens.options);
@@ -51,7 +54,7 @@ class EngineRunner implements TestRunner {
   }
 
   async init(): Promise<void> {
-    // Impostors are edits of the solution as it is written, which the one in the sandbox is not.
+    // Impostors are edits of the original solution and do not apply to the instrumented one.
     const original = await loadKata(join(courseRoot, this.#dir));
     const mutants = await readFiles(join(process.cwd(), this.#dir, 'solution'));
     const kata = { ...original, solution: mutants ?? {} };
@@ -107,13 +110,16 @@ class EngineRunner implements TestRunner {
   }
 }
 
-/** Stryker's instrumented code asks a global which mutant is alive; each file says it again, as stages begin anew. */
+/**
+ * Instrumented code reads the active mutant from a global. Every file sets it, because each stage starts with
+ * fresh globals.
+ */
 function withActiveMutant(files: Files, mutant: string | undefined): Files {
   const state = `globalThis.__stryker__ = ${JSON.stringify({ activeMutant: mutant })}; `;
   return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, state + text]));
 }
 
-/** The kata's folder, in front of what is to be mutated. */
+/** Extracts the kata's folder from Stryker's `mutate` patterns. */
 const kataFolderOf = ([pattern = '']: readonly string[]): string => pattern.replace(/\/solution\/.*$/, '');
 
 export const strykerPlugins = [declareClassPlugin(PluginKind.TestRunner, 'lockstep', EngineRunner)];

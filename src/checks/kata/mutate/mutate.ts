@@ -13,13 +13,12 @@ import { chooseKatas } from '../../../loaders/katas/choose-katas.ts';
 import { fingerprint, judgeStrength } from './strength.ts';
 import { summariseMutants } from './survivors.ts';
 
-/** How many mutants are tried at once. */
 const concurrency = 2;
 
 /**
- * The command `mutate`: lets Stryker change the solution of each kata in one place at a time, and counts how
- * many of these mutants the hidden suites notice. Writes `mutation.json` into the kata's folder; resolves to
- * whether the suites are strong enough and every survivor has its reason.
+ * `kata mutate`: runs Stryker on each kata's solution and counts the mutants that the hidden suites kill.
+ * Writes `mutation.json` into the kata's folder. Resolves to whether every score is high enough and every
+ * survivor is explained.
  */
 export async function mutate(
   katas: string,
@@ -30,7 +29,7 @@ export async function mutate(
   for (const slug of await chooseKatas(katas, slugs)) {
     const kata = await loadKata(join(katas, slug));
     const previous = kata.mutation?.survivors ?? [];
-    log(`\n${slug}: the solution is being mutated; this takes minutes.`);
+    log(`\n${slug}: mutating the solution. This takes several minutes.`);
     const outcomes = await runStryker(kata);
     const measured = summariseMutants(outcomes, kata.solution, await fingerprint(kata), previous);
     await writeMutationFile(join(kata.dir, 'mutation.json'), measured);
@@ -43,24 +42,24 @@ export async function mutate(
 
 async function runStryker({ dir, starter, solution }: LoadedKata) {
   const folder = shown(dir);
-  // What the learner is given is not what the suites judge.
+  // The suites are not meant to test files that the starter already provides.
   const provided = Object.keys(solution).filter((path) => starter[path] === solution[path]);
   if (folder === dir)
-    throw new CourseError(`\`${dir}\` lies outside the project`, 'Put the kata into `katas/`.');
-  process.chdir(courseRoot); // Stryker takes the working folder for the project.
+    throw new CourseError(`\`${dir}\` is outside the course`, 'Put the kata into `katas/`.');
+  process.chdir(courseRoot); // Stryker treats the working directory as the project root.
   const stryker = new Stryker({
     mutate: [`${folder}/solution/**/*.ts`, ...provided.map((path) => `!${folder}/solution/${path}`)],
     testRunner: 'lockstep',
     plugins: [pathToFileURL(join(root, 'src/checks/kata/mutate/engine-runner.ts')).href],
     testRunnerNodeArgs: ['--import', pathToFileURL(join(root, 'bin/strip-types.mjs')).href],
-    // Stryker works on a copy of the kata alone.
+    // Copy only this kata into the sandbox.
     ignorePatterns: ['/*', '!/katas', '/katas/*', `!/${folder}`],
     tempDirName: '.cache/stryker',
     coverageAnalysis: 'off',
-    // A loop is ended, and told from slowness, by the grader's own watchdog.
+    // The grader's own watchdog stops infinite loops, and can distinguish them from a slow machine.
     timeoutMS: 120_000,
     concurrency,
-    // The enum exists for the compiler alone.
+    // The enum exists only as a type.
     logLevel: 'error' as LogLevel,
     reporters: process.stdout.isTTY ? ['progress'] : [],
     allowConsoleColors: false,
@@ -68,7 +67,7 @@ async function runStryker({ dir, starter, solution }: LoadedKata) {
   return stryker.runMutationTest().catch((error: unknown) => {
     throw new CourseError(
       `\`${folder}\` could not be mutated: ${(error as Error).message}`,
-      `See whether \`npm run kata -- check ${basename(dir)}\` passes.`,
+      `Check that \`npm run kata -- check ${basename(dir)}\` passes.`,
     );
   });
 }

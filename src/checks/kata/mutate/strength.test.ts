@@ -19,14 +19,18 @@ const survivor = {
 };
 const measured: Mutation = { fingerprint: 'now', mutants: 10, killed: 9, survivors: [survivor] };
 
-test('suites that kill nine mutants of ten are strong enough, if the tenth is explained', () => {
+test('accepts a score of 90 % if the survivor is explained', () => {
   expect(judgeStrength('tiny', measured, 'now')).toEqual([]);
 });
 
 test.each<[string, Mutation | undefined, string]>([
-  ['nothing measured', undefined, 'is missing: run `npm run kata -- mutate tiny`'],
-  ['another text measured', { ...measured, fingerprint: 'then' }, 'is about another solution'],
-  ['a score below the least', { ...measured, killed: 8 }, 'kill 80 % of the mutants, and 90 % are asked for'],
+  ['a missing file', undefined, 'is missing: run `npm run kata -- mutate tiny`'],
+  ['a stale fingerprint', { ...measured, fingerprint: 'then' }, 'is out of date'],
+  [
+    'a score below the minimum',
+    { ...measured, killed: 8 },
+    'kill 80 % of the mutants, and 90 % are required',
+  ],
   [
     'no reason',
     { ...measured, survivors: [{ ...survivor, reason: '' }] },

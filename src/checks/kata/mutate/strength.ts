@@ -4,7 +4,7 @@ import type { LoadedKata } from '../../../loaders/katas/katas.ts';
 import { bundleSuites } from '../../../loaders/bundles/suite-bundle.ts';
 import { leastScore, mutationScore, type Mutation } from '../../../domain/mutation.ts';
 
-/** Names the code of the solution and the suites; comments and spaces between words do not count. */
+/** A hash of the solution and the suites that ignores comments and whitespace. */
 export async function fingerprint(kata: LoadedKata): Promise<string> {
   const hash = createHash('sha256');
   for (const [path, text] of Object.entries(kata.solution).sort()) {
@@ -19,12 +19,12 @@ async function withoutComments(code: string): Promise<string> {
   return (await transform(code, options)).code;
 }
 
-/** What speaks against the measured strength of a kata's suites. */
+/** Finds a missing or stale `mutation.json`, a low score, and survivors without a reason. */
 export function judgeStrength(slug: string, measured: Mutation | undefined, current: string): string[] {
   const run = `run \`npm run kata -- mutate ${slug}\``;
   if (!measured) return [`\`mutation.json\` is missing: ${run}.`];
   if (measured.fingerprint !== current) {
-    return [`\`mutation.json\` is about another solution, or other suites: ${run}.`];
+    return [`\`mutation.json\` is out of date for this solution and these suites: ${run}.`];
   }
   const score = mutationScore(measured);
   const unexplained = measured.survivors.filter(
@@ -33,7 +33,7 @@ export function judgeStrength(slug: string, measured: Mutation | undefined, curr
   return [
     ...(score < leastScore
       ? [
-          `the suites kill ${String(score)} % of the mutants, and ${String(leastScore)} % are asked for: add tests.`,
+          `the suites kill ${String(score)} % of the mutants, and ${String(leastScore)} % are required: add tests.`,
         ]
       : []),
     ...unexplained.map(

@@ -16,7 +16,7 @@ const outcome = (status: string, change: Partial<MutantOutcome> = {}): MutantOut
 });
 const sources = { 'counter.ts': source };
 
-test('a mutant counts as killed if a test failed or did not end, and one that could not run does not count', () => {
+test('a mutant is killed by a failure or a timeout, and is not counted if it could not run', () => {
   const outcomes = ['Killed', 'Timeout', 'CompileError', 'Ignored', 'Survived'].map((status) =>
     outcome(status),
   );
@@ -27,7 +27,7 @@ test('a mutant counts as killed if a test failed or did not end, and one that co
   });
 });
 
-test('a survivor is told by its line and by what became what', () => {
+test('describes a survivor by its line and its replacement', () => {
   const { survivors } = summariseMutants([outcome('Survived')], sources, 'f', []);
   expect(survivors).toEqual([
     {
@@ -40,7 +40,7 @@ test('a survivor is told by its line and by what became what', () => {
   ]);
 });
 
-test('a change over several lines is told by its beginning', () => {
+test('describes a multi-line change by its first line', () => {
   const block = outcome('Survived', {
     mutatorName: 'BlockStatement',
     replacement: '{}',
@@ -49,7 +49,7 @@ test('a change over several lines is told by its beginning', () => {
   expect(summariseMutants([block], sources, 'f', []).survivors[0]?.change).toBe('BlockStatement: { … → {}');
 });
 
-test('the reason given before stays with a survivor whose line has moved, and with no other', () => {
+test('keeps the reason of a survivor whose line has moved, and gives it to no other', () => {
   const [before] = summariseMutants([outcome('Survived')], sources, 'f', []).survivors;
   const moved = { 'counter.ts': `\n${source}` };
   const again = [

@@ -1,6 +1,6 @@
 import type { Mutation, Survivor } from '../../../domain/mutation.ts';
 
-/** A mutant and what became of it, as Stryker tells it; lines and columns count from 1. */
+/** A mutant's result as Stryker reports it. Lines and columns start at 1. */
 export interface MutantOutcome {
   fileName: string;
   status: string;
@@ -13,8 +13,8 @@ const killed = new Set(['Killed', 'Timeout']);
 const counted = new Set([...killed, 'Survived', 'NoCoverage']);
 
 /**
- * What is to be kept of a run: how many mutants there were and how many the suites killed, and each survivor
- * with the reason that was given for it before, if one was. `sources` are the mutated files.
+ * Builds the contents of `mutation.json`. A survivor that is also in `previous` keeps its reason. `sources`
+ * are the original texts of the mutated files.
  */
 export function summariseMutants(
   outcomes: readonly MutantOutcome[],
@@ -36,7 +36,7 @@ export function summariseMutants(
   };
 }
 
-/** Lines move; what was changed into what, in which line of code, stays. */
+/** Identifies a survivor without its line number, which changes with unrelated edits. */
 const keyOf = ({ file, code, change }: Survivor): string => JSON.stringify([file, code, change]);
 
 function toSurvivor(

@@ -19,25 +19,25 @@ it('accepts an impostor that the named test catches, by failing or by running ou
   expect(check({ 'full › refuses an item': 'failed' }, { 'full › refuses an item': 'timeout' })).toEqual([]);
 });
 
-it('refuses an impostor that another test catches, and names that test', () => {
+it('rejects an impostor that another test catches, and names that test', () => {
   const [problem] = check({ 'full › refuses an item': 'passed', 'full › keeps its size': 'failed' });
   expect(problem).toBe(
     'passed in `full › refuses an item`, which should catch it: the tests that catch it are `full › keeps its size`',
   );
 });
 
-it('refuses an impostor that nothing catches, and one that ends its world', () => {
+it('rejects an impostor that no test catches, and one that crashes the engine', () => {
   expect(check({ 'full › refuses an item': 'passed' })[0]).toContain('no test of the stage catches it');
   expect(check({ 'full › refuses an item': 'crashed' })[0]).toContain('crashed in `full › refuses an item`');
 });
 
-it('refuses an impostor that only some runs catch', () => {
+it('rejects an impostor that only some runs catch', () => {
   expect(check({ 'full › refuses an item': 'failed' }, { 'full › refuses an item': 'passed' })).toHaveLength(
     1,
   );
 });
 
-it('refuses an impostor that an earlier stage catches already', () => {
+it('rejects an impostor that an earlier stage catches already', () => {
   const early = trial([
     stage('order', { 'keeps order': 'failed' }),
     stage('bound', { [claim.test]: 'failed' }),
@@ -47,15 +47,15 @@ it('refuses an impostor that an earlier stage catches already', () => {
   ]);
 });
 
-it('refuses an impostor whose stage cannot be loaded, or whose run never starts', () => {
+it('rejects an impostor whose stage cannot be loaded, or whose run never starts', () => {
   const broken = stage('bound', {}, { failures: [failure({ message: 'Counter is not exported' })] });
   expect(checkImpostor(claim, solution, [trial([order, broken])])[0]).toContain('Counter is not exported');
   const death = { state: 'failed', death: failure({ message: 'Not valid.' }) } as const;
-  expect(checkImpostor(claim, solution, [trial([], {}, death)])).toEqual(['could not be judged: Not valid.']);
+  expect(checkImpostor(claim, solution, [trial([], {}, death)])).toEqual(['could not be graded: Not valid.']);
   expect(checkImpostor(claim, solution, [])).toEqual(['the impostor was not run']);
 });
 
-it('offers near titles for a test that is not there, or the stage where it is', () => {
+it('suggests similar titles for an unknown test, or names the stage that has it', () => {
   const unknown = (test: string) => checkImpostor({ ...claim, test }, solution, [])[0];
   expect(unknown('full › refuses items')).toBe(
     'stage `bound` has no test `full › refuses items`: did you mean `full › refuses an item`, `full › keeps its size`?',
@@ -68,14 +68,14 @@ it.each([
   ['a blank why', { why: ' ' }, 'no `why`'],
   ['neither story nor values', { story: undefined }, 'neither a story nor expected and received'],
   ['an empty story', { story: [] }, 'neither a story nor expected and received'],
-])('refuses a failure with %s', (_, change, lack) => {
+])('rejects a failure with %s', (_, change, lack) => {
   const test = { outcome: 'failed', failures: [failure(change)] } as const;
   expect(checkExplanations('impostors/fifo', report([stage('order', { 'keeps order': test })]))).toEqual([
     `stage \`order\`, \`keeps order\` fails for \`impostors/fifo\` with ${lack}: wrap it in the kit’s \`story\` or \`property\``,
   ]);
 });
 
-it('accepts a failure with a reason and a story, or a reason and values, and a time-out as it is', () => {
+it('accepts a failure with a reason and a story or values, and any timeout', () => {
   const tests = {
     story: { outcome: 'failed', failures: [failure()] },
     values: { outcome: 'failed', failures: [failure({ story: undefined, expected: '1' })] },
@@ -92,10 +92,10 @@ const after = (run: number, runs = 300) => ({
 });
 const impostor = { name: 'two-leaders', stage: 'chaos' };
 
-it('wants what only chance finds to be found in the first third of the runs', () => {
+it('requires random runs to catch an impostor within their first third', () => {
   const late = { one: after(200), two: after(150), three: 'passed' as const };
   expect(checkDetectionRate(impostor, report([stage('chaos', late)]))).toEqual([
-    '`two-leaders` is caught only after 50 % of all random runs: make such cases likelier, or write a test for it',
+    '`two-leaders` is caught only after 50 % of all random runs: generate such cases more often, or add a scripted test',
   ]);
   expect(checkDetectionRate(impostor, report([stage('chaos', { ...late, three: after(100) })]))).toEqual([]);
   expect(checkDetectionRate(impostor, report([stage('chaos', { ...late, scripted: 'failed' })]))).toEqual([]);

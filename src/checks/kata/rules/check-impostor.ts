@@ -7,11 +7,14 @@ import { failuresIn, firstLine, describeTest, testsIn, titleOf } from './check-r
 
 type Claim = Pick<LoadedImpostor, 'stage' | 'test'>;
 
-/** True for a test that tells its submission from a right one. */
+/** Whether the test detected that the submission is wrong. */
 export const catchesImpostor = ({ outcome }: TestReport): boolean =>
   outcome === 'failed' || outcome === 'timeout';
 
-/** An impostor passes every stage before the one it names, and is caught there by the very test it names. */
+/**
+ * An impostor must pass every stage before the one that it names, and fail exactly there in the test that it
+ * names.
+ */
 export function checkImpostor(claim: Claim, solution: Report, trials: readonly Trial[]): string[] {
   const unknown = checkTestExists(claim, testsIn(solution));
   if (unknown !== undefined) return [unknown];
@@ -28,7 +31,7 @@ export function checkImpostor(claim: Claim, solution: Report, trials: readonly T
 
 function checkTestExists({ stage, test }: Claim, tests: readonly TestReport[]): string | undefined {
   const titles = tests.filter((known) => known.stage === stage).map(titleOf);
-  // A suite that cannot be loaded has no tests: that is told where the solution is judged.
+  // A suite that fails to load has no tests. `checkSolution` reports that.
   if (titles.length === 0 || titles.includes(test)) return undefined;
   const elsewhere = tests.find((known) => titleOf(known) === test);
   if (elsewhere) return `\`${test}\` is a test of stage \`${elsewhere.stage}\`, not of \`${stage}\``;
@@ -48,14 +51,14 @@ function checkEarlierStages({ stage }: Claim, report: Report): string[] {
 }
 
 function checkNamedTest({ stage, test }: Claim, report: Report, ranAlone: boolean): string[] {
-  if (report.death) return [`could not be judged: ${firstLine(report.death)}`];
+  if (report.death) return [`could not be graded: ${firstLine(report.death)}`];
   const tests = report.stages.find(({ id }) => id === stage)?.tests ?? [];
   const named = tests.find((candidate) => titleOf(candidate) === test);
   if (named && catchesImpostor(named)) return [];
   if (!named) {
     const [first] = failuresIn(report);
     return [
-      `stage \`${stage}\` did not get as far as \`${test}\`: ${first ? firstLine(first.failure) : 'no test was run'}`,
+      `stage \`${stage}\` did not reach \`${test}\`: ${first ? firstLine(first.failure) : 'no test was run'}`,
     ];
   }
   const escaped = `${named.outcome} in \`${test}\`, which should catch it`;
@@ -68,7 +71,7 @@ function checkNamedTest({ stage, test }: Claim, report: Report, ranAlone: boolea
   return [`${escaped}: ${hint}`];
 }
 
-/** Failures that do not teach: no reason why, or neither what was done nor what was expected. */
+/** Finds failures that lack a `why`, or that have neither a story nor expected and received values. */
 export function checkExplanations(subject: string, report: Report): string[] {
   const unexplained = testsIn(report).filter(
     (test) => test.outcome === 'failed' && !test.failures.some(isExplained),
@@ -85,10 +88,15 @@ const isExplained = ({ why, story = [], expected, received }: Failure): boolean 
 
 const isBlank = (text: string | undefined): boolean => text === undefined || text.trim() === '';
 
-/** An impostor that only random runs catch must fall within this share of them: the next like it may be luckier. */
+/**
+ * Random runs must catch an impostor within this share of the runs. The margin is for similar bugs that take
+ * longer to hit.
+ */
 const maxShareOfRuns = 1 / 3;
 
-/** What speaks against relying on chance for this impostor: nothing if a scripted test catches it, too. */
+/**
+ * Reports an impostor that only random runs catch, and only late. A scripted test that catches it is enough.
+ */
 export function checkDetectionRate(
   { name, stage }: Pick<LoadedImpostor, 'name' | 'stage'>,
   report: Report,
@@ -99,10 +107,10 @@ export function checkDetectionRate(
   if (shares.length === 0 || earliest <= maxShareOfRuns) return [];
   const percent = (share: number): string => `${(share * 100).toFixed(0)} %`;
   return [
-    `\`${name}\` is caught only after ${percent(earliest)} of all random runs: make such cases likelier, or write a test for it`,
+    `\`${name}\` is caught only after ${percent(earliest)} of all random runs: generate such cases more often, or add a scripted test`,
   ];
 }
 
-/** The share of its runs after which a test failed; 0 for one without chance. */
+/** The share of its random runs that a test needed to fail; 0 for a scripted test. */
 const shareUntilFailure = ({ failures }: TestReport): number =>
   Math.min(...failures.map(({ story = [] }) => shareOfRuns(story) ?? 0), 1);

@@ -1,13 +1,16 @@
 import type { Failure, Report, TestReport, TestRef } from '../../../domain/report.ts';
 import type { Trial } from '../trials.ts';
 
-/** A test as an author names it: `describe › test title`. */
+/** A test's title as authors write it: `describe › test title`. */
 export const titleOf = ({ path }: { path: readonly string[] }): string => path.join(' › ');
 
-/** What no clean failure is made of: it comes from the harness, or would look like it to the learner. */
+/** Failures that come from the harness, or that a learner would take for a fault of the harness. */
 const abnormalKinds: ReadonlySet<Failure['kind']> = new Set(['crash', 'timeout', 'unhandled', 'tampering']);
 
-/** The starter fails every stage, alone, and in a way that a learner can read: by tests or by a clean error. */
+/**
+ * The starter must fail each stage when it runs alone, by assertions or an ordinary error that a learner can
+ * act on.
+ */
 export function checkStarter(stages: readonly string[], trials: readonly Trial[]): string[] {
   return stages.flatMap((id) => {
     const alone = trials.find(({ run }) => run.stages.length === 1 && run.stages[0] === id);
@@ -15,15 +18,16 @@ export function checkStarter(stages: readonly string[], trials: readonly Trial[]
     const passed = alone.report.stages.some((stage) => stage.id === id && stage.state === 'passed');
     const abnormal = failuresIn(alone.report).filter(({ failure }) => abnormalKinds.has(failure.kind));
     return [
-      ...(passed ? [`the starter passes stage \`${id}\`: it must leave something to do`] : []),
+      ...(passed ? [`the starter passes stage \`${id}\`: leave the learner something to implement`] : []),
       ...abnormal.map(
-        ({ place, failure }) => `${place}: ${failure.message} The starter must fail in a clean way`,
+        ({ place, failure }) =>
+          `${place}: ${failure.message} The starter must fail with an assertion or an ordinary error`,
       ),
     ];
   });
 }
 
-/** The solution passes every stage, in whatever order its tests run. */
+/** The solution must pass every stage, in any test order. */
 export function checkSolution(trials: readonly Trial[]): string[] {
   if (trials.length === 0) return ['the solution was not run'];
   const problems = trials
@@ -32,7 +36,7 @@ export function checkSolution(trials: readonly Trial[]): string[] {
   return [...new Set(problems)];
 }
 
-/** The samples show the way: they pass on the solution, and at least one fails on the starter, cleanly. */
+/** The samples must pass on the solution, and at least one must fail cleanly on the starter. */
 export function checkSamples(onSolution: readonly Trial[], onStarter: readonly Trial[]): string[] {
   const passes = onStarter.some(({ report }) => report.state === 'passed');
   const abnormal = onStarter
@@ -45,10 +49,9 @@ export function checkSamples(onSolution: readonly Trial[], onStarter: readonly T
   ];
 }
 
-/** What a failure says at first: Vitest adds advice of its own to some. */
+/** Drops the advice that Vitest appends to some messages. */
 export const firstLine = ({ message }: Failure): string => message.split('\n')[0] as string;
 
-/** Why a report is not a pass. */
 function failureReasons(report: Report): string[] {
   const failures = failuresIn(report).map(({ place, failure }) => `${place}: ${firstLine(failure)}`);
   const failedStages = report.stages
@@ -60,7 +63,7 @@ function failureReasons(report: Report): string[] {
   return failedStages;
 }
 
-/** All that went wrong in a run, each with where: a test, a stage, or the run as a whole. */
+/** Every failure of a run, with where it occurred: in a test, in a stage, or in the run as a whole. */
 export function failuresIn(report: Report): { place: string; failure: Failure }[] {
   const inTests = (test: TestReport) =>
     test.failures.map((failure) => ({ place: describeTest(test), failure }));
@@ -71,14 +74,12 @@ export function failuresIn(report: Report): { place: string; failure: Failure }[
   return report.death ? [...inStages, { place: 'the run', failure: report.death }] : inStages;
 }
 
-/** The tests of all stages of a run. */
 export const testsIn = (report: Report): TestReport[] => report.stages.flatMap(({ tests }) => tests);
 
-/** Where a test stands, for a message. */
 export const describeTest = (test: { stage: string; path: readonly string[] }): string =>
   `stage \`${test.stage}\`, \`${titleOf(test)}\``;
 
-/** Titles stand for the tests that a learner never sees: none is blank, none occurs twice in its stage. */
+/** Learners see only the titles of hidden tests, so each must be non-blank and unique in its stage. */
 export function checkTitles(tests: readonly TestRef[]): string[] {
   const seen = new Set<string>();
   return tests.flatMap((test) => {
@@ -87,10 +88,8 @@ export function checkTitles(tests: readonly TestRef[]): string[] {
     const isDuplicate = seen.has(key);
     seen.add(key);
     if (test.path.length === 0 || test.path.some((part) => part.trim() === '')) {
-      return [`stage \`${test.stage}\` has a test with a blank title: say what it proves`];
+      return [`stage \`${test.stage}\` has a test with a blank title: state what it checks`];
     }
-    return isDuplicate
-      ? [`stage \`${test.stage}\` has two tests \`${title}\`: give each a title of its own`]
-      : [];
+    return isDuplicate ? [`stage \`${test.stage}\` has two tests \`${title}\`: make the titles unique`] : [];
   });
 }

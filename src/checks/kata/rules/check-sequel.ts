@@ -9,8 +9,8 @@ import type { Runtime } from '../../../grading/core/runtime.ts';
 import { failuresIn, firstLine } from './check-reports.ts';
 
 /**
- * What speaks against a kata that goes on from another: it must begin with our solution of that one, and hold with any. For
- * that, `brought/` has one that somebody else could have passed with: it is graded there and here.
+ * Checks a kata that `follows` another. It must start from the earlier kata's reference solution, and work
+ * with any other correct one. `brought/` holds such an alternative, which is graded against both katas.
  */
 export async function checkSequel(
   kata: LoadedKata,
@@ -22,7 +22,8 @@ export async function checkSequel(
   const missing = follows.files.filter((path) => alternative[path] === undefined);
   if (missing.length > 0)
     return missing.map(
-      (path) => `\`brought/${path}\` is missing: pass \`${follows.kata}\` in another way than its solution`,
+      (path) =>
+        `\`brought/${path}\` is missing: add a solution of \`${follows.kata}\` that differs from the reference`,
     );
   return [
     ...findDrift(kata, follows, earlier.solution),
@@ -31,7 +32,7 @@ export async function checkSequel(
   ];
 }
 
-/** Files that are no longer those of the earlier kata's solution. */
+/** Finds files that differ from the earlier kata's solution. */
 export function findDrift(
   { starter, solution }: Pick<LoadedKata, 'starter' | 'solution'>,
   { kata, files }: NonNullable<Kata['follows']>,
@@ -40,7 +41,7 @@ export function findDrift(
   return Object.entries({ starter, solution }).flatMap(([part, current]) =>
     files
       .filter((path) => earlier[path] === undefined || current[path] !== earlier[path])
-      .map((path) => `\`${part}/${path}\` is not the one in the solution of \`${kata}\`: copy that`),
+      .map((path) => `\`${part}/${path}\` differs from the solution of \`${kata}\`: copy it from there`),
   );
 }
 

@@ -39,22 +39,22 @@ async function problemsOf(requests: string, change: Record<string, string> = {})
   return checkServer(kata, await bundleServer(kata), runtime);
 }
 
-it('sends what is prepared, one after the other, with what the answers before it held', async () => {
+it('sends the prepared requests in order, with values from earlier responses', async () => {
   expect(await problemsOf('### Up\nPOST /up\n\n1\n\n### Look\nGET /{{number}}\n')).toEqual([]);
 });
 
-it('tells what fails, and what cannot be filled in', async () => {
+it('reports server errors and placeholders without a value', async () => {
   expect(await problemsOf('### Down\nGET /down\n### Up\nGET /up\n### Look\nGET /{{count}}\n')).toEqual([
-    '`requests.http`: the solution answers `Down` with 503, a failure of its own.',
-    '`requests.http`: `Look` holds `{{count}}`, which no answer before it has in its JSON.',
+    '`requests.http`: the solution responds to `Down` with 503, a server error.',
+    '`requests.http`: `Look` uses `{{count}}`, which is not in the JSON of any earlier response.',
   ]);
 });
 
-it('tells what is no answer, and a server that cannot be made', async () => {
+it('reports a result that is not a Response, and a server that fails to start', async () => {
   const requests = '### Up\nGET /up\n';
   const silent = 'export const serve = () => ({ fetch: () => undefined });';
   expect(await problemsOf(requests, { 'serve.ts': silent })).toEqual([
-    '`requests.http`: `Up` is answered with something that is no `Response`.',
+    '`requests.http`: `Up` does not return a `Response`.',
   ]);
   const broken = 'export const serve = () => { throw new Error("no store"); };';
   expect(await problemsOf(requests, { 'serve.ts': broken })).toEqual([

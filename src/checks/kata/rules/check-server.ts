@@ -6,8 +6,8 @@ import { playScene } from '../../../grading/core/scene.ts';
 import type { RequestResult } from '../server-scene.ts';
 
 /**
- * What is wrong with a kata's server (`bundled` by `build/server-bundle.ts`): with the solution in it, it must
- * answer all that `requests.http` prepares, in that order, and never with a failure of its own.
+ * Checks a kata's server, as bundled by `bundleServer`. With the solution, it must respond to every request
+ * in `requests.http`, in order, without a 5xx status.
  */
 export async function checkServer(
   { solution, requests }: LoadedKata,
@@ -20,12 +20,12 @@ export async function checkServer(
     if (problem !== undefined) return [`\`requests.http\`: \`${title}\` ${problem}.`];
     if (status < 500) return [];
     return [
-      `\`requests.http\`: the solution answers \`${title}\` with ${String(status)}, a failure of its own.`,
+      `\`requests.http\`: the solution responds to \`${title}\` with ${String(status)}, a server error.`,
     ];
   });
 }
 
-/** A scene whose input is the requests. */
+/** Builds a scene that takes the requests as its input. */
 async function sceneOf(server: string): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [fileURLToPath(new URL('../server-scene.ts', import.meta.url))],

@@ -5,8 +5,8 @@ import type { PlannedRun } from '../plan.ts';
 import type { Trial } from '../trials.ts';
 
 /**
- * A submission gets the same verdict each time, in whatever order its tests run, and a failure says the same
- * each time: `trials` are those of one subject. Each test that does not is a problem.
+ * A submission must get the same verdict and the same failure messages in every run and test order. `trials`
+ * are those of one subject. Returns one problem per test that differs.
  */
 export function checkDeterminism(trials: readonly Trial[]): string[] {
   const first = new Map<string, { test: TestReport; run: PlannedRun }>();
@@ -26,7 +26,10 @@ export function checkDeterminism(trials: readonly Trial[]): string[] {
   return [...problems.values(), ...findMissingTests(trials, first)];
 }
 
-/** After a test that hung, the others of its stage get less time: that theirs ran out as well says nothing. */
+/**
+ * After one test hangs, the others in its stage get less time, so several timeouts in a stage are
+ * inconclusive.
+ */
 function conclusiveTests({ tests }: StageReport): TestReport[] {
   const wasCutShort = (test: TestReport): boolean => test.outcome === 'timeout' || test.outcome === 'lost';
   return tests.filter(
@@ -35,14 +38,14 @@ function conclusiveTests({ tests }: StageReport): TestReport[] {
 }
 
 function describeChange(before: TestReport, after: TestReport): string | undefined {
-  // Whether a slow submission fails or runs out of time is for the machine to decide: both catch it.
+  // Whether a slow submission fails or times out depends on the machine. Either way it is caught.
   if (catchesImpostor(before) && catchesImpostor(after) && before.outcome !== after.outcome) return undefined;
   if (before.outcome !== after.outcome) return `is first ${before.outcome}, then ${after.outcome}`;
   if (assertionText(before) === assertionText(after)) return undefined;
-  return 'fails with other words each time: is a seed missing?';
+  return 'fails with a different message each time: is a seed missing?';
 }
 
-/** What was asserted. How deep an endless recursion got, or what else an error holds, may differ. */
+/** Only assertions are compared. Other errors may vary, for example in the depth of an infinite recursion. */
 const assertionText = ({ failures }: TestReport): string =>
   JSON.stringify(
     failures
@@ -55,7 +58,7 @@ const orderOf = ({ stages, shuffleSeed }: PlannedRun): string => {
   return shuffleSeed === undefined ? `${which} as written` : `${which} shuffled by ${String(shuffleSeed)}`;
 };
 
-/** A test that is there in one run and not in another: its title changes, or it is made by chance. */
+/** Finds tests that only some runs have, because their title or their existence depends on randomness. */
 function findMissingTests(
   trials: readonly Trial[],
   known: ReadonlyMap<string, { test: TestReport }>,
@@ -65,7 +68,7 @@ function findMissingTests(
     const lacking = stageTrials.filter(({ report }) => !testsIn(report).some(({ id }) => id === test.id));
     const [first] = lacking;
     return first
-      ? [`\`${first.run.subject}\`, ${describeTest(test)} is not there in each run: titles must not change`]
+      ? [`\`${first.run.subject}\`, ${describeTest(test)} is missing from some runs: titles must not change`]
       : [];
   });
 }

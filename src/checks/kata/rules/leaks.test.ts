@@ -13,23 +13,23 @@ const secret = codeLines('solution/cache.ts', solution);
 const leaks = (text: string, publicTexts: string[] = []) =>
   findLeaks(secret, publicTexts, [{ where: 'a title', text }]);
 
-it('takes lines of code for secret if they are long enough, without comments and what stands in quotes', () => {
+it('treats long lines as secret, not counting comments and strings', () => {
   expect(secret).toEqual([{ at: 'solution/cache.ts:3', code: 'constoldest=this.#entries.at(-1)??fallback' }]);
 });
 
-it('finds a line of code in what is said, with file and line', () => {
+it('finds a line of code in the output, and names its file and line', () => {
   expect(leaks('expected `const oldest = this.#entries.at(-1) ?? fallback;` to be 1')).toEqual([
-    'a title shows `solution/cache.ts:3`: say it in words instead',
+    'a title shows `solution/cache.ts:3`: describe it in words instead',
   ]);
 });
 
-it('finds it in other quotes and without white space, as bundling leaves it', () => {
+it('finds it with other quotes and without whitespace, as it is after bundling', () => {
   const lines = codeLines('hidden/a.test.ts', `    cache.getOrLoad(keyOf('first'), (key) => slow(key));`);
   const output = { where: 'the console', text: 'x(),cache.getOrLoad(keyOf("first"),(key)=>slow(key)),y()' };
   expect(findLeaks(lines, [], [output])).toHaveLength(1);
 });
 
-it('lets prose, reasons and calls with their values through', () => {
+it('allows prose, reasons, and calls with their arguments', () => {
   const suite = codeLines(
     'hidden/a.test.ts',
     `it('evicts the entry that was least recently used', story('A cache keeps what is used, and forgets the rest.', (s) => {
@@ -51,19 +51,19 @@ it('lets prose, reasons and calls with their values through', () => {
   expect(leaks('RangeError: capacity must be a whole number, and above zero')).toEqual([]);
 });
 
-it('takes a bare call for a step of a story, and no more than that', () => {
+it('exempts a bare call as a story step, but nothing more complex', () => {
   const code = (line: string) => codeLines('hidden/a.test.ts', line).map((found) => found.code);
   expect(code("cache.getOrLoad('a', database.load, options);")).toEqual([]);
   expect(code("cache.getOrLoad('a', () => database.load(options));")).toHaveLength(1);
   expect(code("const promise = cache.getOrLoad('a', database.load);")).toHaveLength(1);
 });
 
-it('does not call secret what the learner has been given', () => {
+it('does not treat code that the learner was given as secret', () => {
   const line = 'const oldest = this.#entries.at(-1) ?? fallback;';
   expect(leaks(line, ['export {};', `class A {\n  ${line}\n}`])).toEqual([]);
 });
 
-it('reads lines inside templates, regular expressions and markup as what they are', () => {
+it('does not mistake the contents of templates and regular expressions for code', () => {
   const lines = codeLines(
     'a.ts',
     'const text = `one\nconst two = three(four, five, six, seven);\n${eight}`;\nuse(/const a = "b";\\/\\/ c/.exec(input), another);',
@@ -71,7 +71,7 @@ it('reads lines inside templates, regular expressions and markup as what they ar
   expect(lines.map(({ at }) => at)).toEqual(['a.ts:4']);
 });
 
-it('hears all that a learner would read', () => {
+it('collects everything that a learner can read', () => {
   const line = (text: string) => ({ level: 'log', text }) as const;
   const detailed = failure({ message: 'm', story: ['s1', 's2'], expected: 'e', received: 'r', why: 'w' });
   const tests = {

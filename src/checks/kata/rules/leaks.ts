@@ -3,22 +3,22 @@ import type { Trial } from '../trials.ts';
 import { failuresIn, testsIn, titleOf } from './check-reports.ts';
 import ts from 'typescript';
 
-/** A line of code as it is looked for: without white space and comments, with one kind of quote. */
+/** A line of code, normalised for searching: no whitespace, no comments, one kind of quote. */
 export interface CodeLine {
   /** `path:line` */
   at: string;
   code: string;
 }
 
-/** A line shorter than this, not counting what stands in quotes, could be anybody's. */
+/** A shorter line, not counting its strings, is too generic to count as a leak. */
 const minLength = 25;
 
-/** A call and nothing else, as in `cache.set("a", 1)`: that is how a story tells what was done. */
+/** A call and nothing else, such as `cache.set("a", 1)`. Stories use this form for their steps. */
 const bareCall = /^[\w.#]+\([^()]*\)$/;
 
 /**
- * The lines of a file that would give it away. What stands in quotes does not count towards a line's length:
- * titles and reasons are there to be read. Bare calls are no secret: stories are made of them.
+ * The lines of a file that must not be shown. Strings do not count towards a line's length, because titles
+ * and reasons are meant to be read. Bare calls are exempt, because stories consist of them.
  */
 export function codeLines(path: string, text: string): CodeLine[] {
   const source = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
@@ -45,21 +45,21 @@ const isQuoted = (node: ts.Node): boolean =>
   ts.isTemplateMiddleOrTemplateTail(node) ||
   ts.isJsxText(node);
 
-/** Bundling takes white space away and changes quotes, so neither counts. */
+/** Bundling removes whitespace and changes quotes, so both are ignored. */
 const normalise = (text: string): string => text.replace(/\s+/g, '').replace(/['`]/g, '"');
 
-/** Bundling joins statements, too. */
+/** Bundling also joins statements, so leading and trailing punctuation is ignored. */
 const trim = (code: string): string => code.replace(/^[)\]},;]+|[;,{([]+$/g, '');
 
-/** Something that a learner gets to read, and where. */
+/** Text that a learner can see, and where it appears. */
 export interface VisibleText {
   where: string;
   text: string;
 }
 
 /**
- * Lines of secret code that turn up in what is said. A line that stands in `open` text (the brief, the
- * starter, the samples) is no secret.
+ * Finds secret lines in the output. A line that also occurs in `publicTexts` (brief, starter, samples) is not
+ * secret.
  */
 export function findLeaks(
   secret: readonly CodeLine[],
@@ -73,11 +73,14 @@ export function findLeaks(
   return [...codes.values()].flatMap(({ at, code }) => {
     if (!all.includes(code) || known.includes(code)) return [];
     const where = normalised.find(({ text }) => text.includes(code))?.where ?? '';
-    return [`${where} shows \`${at}\`: say it in words instead`];
+    return [`${where} shows \`${at}\`: describe it in words instead`];
   });
 }
 
-/** All that a learner would read in these runs: titles, every part of every failure, and what was printed. */
+/**
+ * Everything that a learner could read in these runs: titles, every part of every failure, and console
+ * output.
+ */
 export function visibleOutput(trials: readonly Trial[]): VisibleText[] {
   const all = trials.flatMap(({ run: { subject }, report }) => [
     ...testsIn(report).map((test) => ({ where: `a title in stage \`${test.stage}\``, text: titleOf(test) })),

@@ -22,7 +22,7 @@ it.each([
   ['await fetch("/x");', 'fetch'],
   ['it("", () => {})', "it('', …)"],
   ['describe(` `, () => {})', "describe(' ', …)"],
-])('finds the offence in %s', (line, offender) => {
+])('finds the violation in %s', (line, offender) => {
   const [violation, ...rest] = lintSuite('hidden/a.test.ts', `\n${line}`);
   expect(violation).toContain(`\`hidden/a.test.ts:2\`: \`${offender}\``);
   expect(rest).toEqual([]);
@@ -37,6 +37,6 @@ it.each([
   'interface Clock { setTimeout(): void; fetch: () => void }',
   'const a = new Date(0); const b = Math.max(1, 2); list.skip(3);',
   'it("takes options", { timeout: 50 }, () => {})',
-])('finds none in %s', (line) => {
+])('finds no violation in %s', (line) => {
   expect(lintSuite('hidden/a.test.ts', line)).toEqual([]);
 });

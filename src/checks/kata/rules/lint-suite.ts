@@ -1,6 +1,5 @@
 import ts from 'typescript';
 
-/** Members of globals whose answer differs from run to run. */
 const nondeterministicMembers: Readonly<Record<string, readonly string[]>> = {
   Math: ['random'],
   Date: ['now'],
@@ -14,8 +13,9 @@ const testFunctions: ReadonlySet<string> = new Set(['it', 'test', 'describe', 's
 const skipModifiers: ReadonlySet<string> = new Set(['only', 'skip', 'todo', 'skipIf', 'runIf']);
 
 /**
- * What a hidden suite must not hold: tests that are switched off, blank titles, and whatever makes a verdict
- * hang on real time, chance or the network. Each with file, line, offender and what to do.
+ * Finds what a hidden suite must not contain: disabled tests, blank titles, and anything that makes a verdict
+ * depend on real time, randomness or the network. Each problem has the file, the line, the offending code and
+ * the fix.
  */
 export function lintSuite(file: string, text: string): string[] {
   const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
@@ -47,7 +47,7 @@ function violationOf(node: ts.Node, declared: ReadonlySet<string>): string | und
 }
 
 const nondeterministic = (name: string): string =>
-  `\`${name}\` makes the verdict differ from run to run: take clock, chance and transport from the kit`;
+  `\`${name}\` makes the verdict nondeterministic: use the kit’s clock, random numbers and transport`;
 
 /** `a.b` and `a['b']`. */
 function accessOf(node: ts.Node): { object: ts.Expression; member: string } | undefined {
@@ -57,7 +57,7 @@ function accessOf(node: ts.Node): { object: ts.Expression; member: string } | un
   return { object: node.expression, member: node.argumentExpression.text };
 }
 
-/** The name of a global, also behind `globalThis.`. */
+/** The name of a global, with or without `globalThis.`. */
 function nameOf(node: ts.Expression): string | undefined {
   if (ts.isIdentifier(node)) return node.text;
   const access = accessOf(node);
@@ -79,7 +79,7 @@ function destructuringViolation({ name, initializer }: ts.VariableDeclaration): 
     .find((violation) => violation !== undefined);
 }
 
-/** A name counts where it stands for a value, not where it is the name of a member: `clock.setTimeout`. */
+/** Reports a name that is used as a value, but not one that names a member, as in `clock.setTimeout`. */
 function identifierViolation(node: ts.Identifier): string | undefined {
   const { parent } = node;
   const isMember =
@@ -108,10 +108,10 @@ function declaredNames(source: ts.SourceFile): Set<string> {
 function modifierViolation(object: ts.Expression, member: string): string | undefined {
   const block = testFunctionOf(object);
   if (block === undefined || !skipModifiers.has(member)) return undefined;
-  return `\`${block}.${member}\` switches tests off: a hidden suite runs whole`;
+  return `\`${block}.${member}\` disables tests: every hidden test must run`;
 }
 
-/** The `it` of `it`, `it.each`, `it.each(…)` and the like. */
+/** The `it` in `it`, `it.each`, `it.each(…)` and so on. */
 function testFunctionOf(node: ts.Expression): string | undefined {
   if (ts.isIdentifier(node)) return testFunctions.has(node.text) ? node.text : undefined;
   if (ts.isCallExpression(node)) return testFunctionOf(node.expression);
@@ -126,7 +126,7 @@ function callViolation(node: ts.CallExpression): string | undefined {
   if (block === undefined) return undefined;
   const [title] = node.arguments;
   if (title && ts.isStringLiteralLike(title) && title.text.trim() === '') {
-    return `\`${block}('${title.text}', …)\` has a blank title: say what it proves`;
+    return `\`${block}('${title.text}', …)\` has a blank title: state what it checks`;
   }
   const options = node.arguments
     .filter(ts.isObjectLiteralExpression)
@@ -136,5 +136,5 @@ function callViolation(node: ts.CallExpression): string | undefined {
     .find((name) => skipModifiers.has(name));
   return modifier === undefined
     ? undefined
-    : `\`{ ${modifier} }\` switches tests off: a hidden suite runs whole`;
+    : `\`{ ${modifier} }\` disables tests: every hidden test must run`;
 }

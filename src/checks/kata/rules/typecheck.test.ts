@@ -16,11 +16,11 @@ async function check(slug: string, change: Record<string, string> = {}): Promise
   return checkTypes(await loadKata(dir), (await readFiles(join(dir, 'hidden'))) ?? {});
 }
 
-it('finds nothing in a kata whose files fit together', async () => {
+it('finds no problem in a well-typed kata', async () => {
   expect(await check('good')).toEqual([]);
 });
 
-it('finds what is wrong in any folder, by file and line, and once', async () => {
+it('reports each error in any folder once, with file and line', async () => {
   const problems = await check('bad', {
     'starter/counter.ts': 'export class Counter { constructor(readonly start: number) {} }\n',
     'solution/util.ts': 'export const wrong: number = "1";\nexport const half = (n) => n / 2;\n',
@@ -32,7 +32,7 @@ it('finds what is wrong in any folder, by file and line, and once', async () => 
   expect(new Set(places)).toEqual(
     new Set([
       '`starter/counter.ts:1`',
-      'beside the starter, `samples/counter.test.ts:4`',
+      'with the starter, `samples/counter.test.ts:4`',
       '`solution/util.ts:1`',
       '`solution/util.ts:2`',
       '`hidden/support.ts:2`',
@@ -43,7 +43,7 @@ it('finds what is wrong in any folder, by file and line, and once', async () => 
   expect(new Set(problems).size).toBe(problems.length);
 });
 
-it('finds what an impostor breaks in a file that it leaves as it is', async () => {
+it('finds an error that an impostor causes in a file that it does not change', async () => {
   const problems = await check('caller', {
     'solution/util.ts': 'export const half = (n: number): number => n / 2;\n',
     'solution/caller.ts': "import { half } from './util';\nexport const five: number = half(10);\n",

@@ -6,7 +6,7 @@ import type { Files } from '../../../domain/files.ts';
 import { toPosixPath } from '../../../domain/text.ts';
 import { reachableFiles } from '../reachable-files.ts';
 
-/** What every kata is held to; a kata's `tsconfig.json` is for editors. */
+/** The options that every kata is checked with. A kata's own `tsconfig.json` is only for editors. */
 const options: ts.CompilerOptions = {
   target: ts.ScriptTarget.ES2023,
   lib: ['lib.es2023.d.ts', 'lib.dom.d.ts', 'lib.dom.iterable.d.ts'],
@@ -27,18 +27,21 @@ const options: ts.CompilerOptions = {
   noEmit: true,
 };
 
-/** A file as the compiler sees it: in a workspace that may exist only in memory. */
+/** A file as the compiler sees it, in a workspace that may exist only in memory. */
 interface VirtualFile {
   text: string;
-  /** Where an author finds it, from the kata's folder. */
+  /** The start of a problem's message: the file's path within the kata, after an opening backtick. */
   label: string;
-  /** It is the solution’s, as is all that it imports: it is read if another file needs it, and not checked again. */
+  /**
+   * The file and all of its imports equal the solution's. Other files can import it, but it is not checked
+   * again.
+   */
   isCopy: boolean;
 }
 
 /**
- * Checks all of a kata's TypeScript in one program: the starter beside the samples, the solution beside
- * samples and hidden suites, each impostor as the whole workspace that it is. Problems name file and line.
+ * Type-checks a kata as one program: the starter with the samples, the solution with the samples and hidden
+ * suites, and each impostor as a complete workspace. Problems name the file and line.
  */
 export function checkTypes(kata: LoadedKata, hidden: Files): string[] {
   const sources = layOutWorkspaces(kata, hidden);
@@ -54,7 +57,7 @@ export function checkTypes(kata: LoadedKata, hidden: Files): string[] {
   return [...new Set(problems)];
 }
 
-/** Puts every workspace together, each in the folder of the kata that its code comes from. */
+/** Assembles each workspace in the kata folder that its code comes from. */
 function layOutWorkspaces(
   { dir, starter, samples, solution, impostors }: LoadedKata,
   hidden: Files,
@@ -73,7 +76,7 @@ function layOutWorkspaces(
     }
   };
   put('starter', starter, (path) => `\`starter/${path}`);
-  put('starter', samples, (path) => `beside the starter, \`samples/${path}`);
+  put('starter', samples, (path) => `with the starter, \`samples/${path}`);
   put('solution', solution, (path) => `\`solution/${path}`);
   put('solution', samples, (path) => `\`samples/${path}`);
   put('solution', hidden, (path) => `\`hidden/${path}`);
@@ -85,11 +88,11 @@ function layOutWorkspaces(
   return sources;
 }
 
-/** All folders that a file lies in: those of an impostor may exist nowhere but here. */
+/** All ancestor folders of a file. An impostor's folders may not exist on disk. */
 const foldersOf = (path: string): string[] =>
   path.split('/').map((_, index, parts) => parts.slice(0, index).join('/'));
 
-/** Compiler files by path: the standard library and Vitest's types are parsed once, for all katas. */
+/** Parsed files by path, so that the standard library and Vitest's types are parsed once for all katas. */
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
 function createHost(sources: ReadonlyMap<string, VirtualFile>): ts.CompilerHost {

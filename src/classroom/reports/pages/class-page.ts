@@ -7,14 +7,13 @@ import { similaritySection } from './similarity-section.ts';
 import { Html, html } from './html.ts';
 import { layout, withInlineCode } from './layout.ts';
 
-/** What is to be said of one kata. */
 export interface KataOverview {
   kata: Kata;
   standings: readonly Standing[];
-  /** Tests by how many submissions they stop, the worst first. */
+  /** The tests that most submissions fail, most frequent first. */
   failingTests: readonly FailingTest[];
   similarity: Similarity;
-  /** Of pairs that are alike, the pages that show both, by their place in `alike.pairs`. */
+  /** The comparison page of each pair, in the order of `similarity.pairs`. */
   pairPages: readonly string[];
 }
 
@@ -25,14 +24,14 @@ export interface FailingTest {
   fails: number;
 }
 
-/** The page of a class: who stands where, what stops most, and what looks alike. */
+/** The overview page: each learner's progress, the most frequently failed tests, and similar submissions. */
 export function classPage(overviews: readonly KataOverview[], ungraded: readonly Standing[]): string {
   const graded = overviews.flatMap(({ standings }) => standings);
   const all = [...graded, ...ungraded];
   const countWith = (state: Standing['state']): number =>
     all.filter((standing) => standing.state === state).length;
   const [passed, failed, error] = [countWith('passed'), countWith('failed'), countWith('error')];
-  const body = html`<h1>Where the class stands</h1>
+  const body = html`<h1>Class results</h1>
     <p class="standfirst">
       ${plural(all.length, 'submission')}: ${passed} passed, ${failed}
       failed${error > 0 ? `, and ${String(error)} could not be graded` : ''}.
@@ -41,7 +40,7 @@ export function classPage(overviews: readonly KataOverview[], ungraded: readonly
     <script>
       ${sortScript};
     </script>`;
-  return layout('Where the class stands', '', body);
+  return layout('Class results', '', body);
 }
 
 const kataSection = ({ kata, standings, failingTests, similarity, pairPages }: KataOverview): Html =>
@@ -63,7 +62,7 @@ const stagesTable = ({ stages }: Kata, standings: readonly Standing[]): Html => 
     standings.filter((standing) =>
       standing.stages.some((stage) => stage.id === id && stage.state === 'passed'),
     ).length;
-  return html`<h3>How far they got</h3>
+  return html`<h3>Progress by stage</h3>
     <table class="bars">
       <thead class="visually-hidden">
         <tr>
@@ -87,8 +86,8 @@ const stagesTable = ({ stages }: Kata, standings: readonly Standing[]): Html => 
 
 const failingTestsTable = (kata: Kata, failingTests: readonly FailingTest[], all: number): Html => {
   const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
-  return html`<h3>Which tests stop most</h3>
-    <p class="soft">Of those who pass half of a stage’s tests or more: the others have hardly begun it.</p>
+  return html`<h3>Most frequently failed tests</h3>
+    <p class="soft">Counts only submissions that pass at least half of the stage’s tests.</p>
     <table class="bars stops">
       <thead class="visually-hidden">
         <tr>
@@ -111,14 +110,14 @@ const failingTestsTable = (kata: Kata, failingTests: readonly FailingTest[], all
 };
 
 const standingTable = (kata: Kata, standings: readonly Standing[]): Html =>
-  html`<h3>Who stands where</h3>
+  html`<h3>Submissions</h3>
     <table class="standing">
       <thead>
         <tr>
           <th scope="col" aria-sort="ascending"><button type="button">Name</button></th>
           <th scope="col"><button type="button">Stages</button></th>
           <th scope="col"><button type="button">Points</button></th>
-          <th scope="col">Stopped by</th>
+          <th scope="col">First failure</th>
         </tr>
       </thead>
       <tbody>
@@ -146,7 +145,7 @@ function standingRow(kata: Kata, { submission, page, stages, points, firstFailur
 
 const ungradedSection = (ungraded: readonly Standing[]): Html =>
   html`<section>
-    <h2>What could not be read</h2>
+    <h2>Not graded</h2>
     <table class="standing">
       <thead>
         <tr>
@@ -169,7 +168,7 @@ const ungradedSection = (ungraded: readonly Standing[]): Html =>
     </table>
   </section>`;
 
-/** Runs in the page: a click on the head of a column sorts by it, a second one the other way round. */
+/** Runs in the page. Clicking a column header sorts by that column; a second click reverses the order. */
 const sortScript = new Html(`
 for (const button of document.querySelectorAll('th button')) button.onclick = () => {
   const head = button.parentElement, body = head.closest('table').tBodies[0];

@@ -2,10 +2,9 @@ import type { Files } from '../../../domain/files.ts';
 import type { Passage } from '../winnow.ts';
 import { Html, escapeMarkup, html } from './html.ts';
 
-/** A place in the code of a page, for links. */
 export const lineAnchor = (file: string, line: number): string => `${file}-${String(line)}`;
 
-/** All files with numbered lines; those of `marked` places are set off. */
+/** Renders files with line numbers and highlights the `marked` passages. */
 export const codeListing = (files: Files, marked: readonly Passage[] = []): Html[] =>
   Object.entries(files).map(([file, text]) => {
     const lines = new Set(
@@ -20,7 +19,7 @@ export const codeListing = (files: Files, marked: readonly Passage[] = []): Html
         .map((line, index) => lineOf(line, lineAnchor(file, index + 1), lines.has(index + 1)))}</code></pre>`;
   });
 
-/** Every space counts here. */
+/** Built without the `html` tag, whose contents Prettier reformats: whitespace is significant here. */
 const lineOf = (line: string, id: string, isMarked: boolean): Html =>
   new Html(
     `<span id="${escapeMarkup(id)}"${isMarked ? ' class="marked"' : ''}>${escapeMarkup(line)}\n</span>`,

@@ -1,6 +1,6 @@
 import { escapeHtml } from '../../../domain/text.ts';
 
-/** Markup that is safe to put into a page as it is. */
+/** Markup that is safe to insert into a page without escaping. */
 export class Html {
   readonly text: string;
   constructor(text: string) {
@@ -10,7 +10,7 @@ export class Html {
 
 type HtmlValue = string | number | Html | undefined | readonly HtmlValue[];
 
-/** Markup with values in it; a value that is no markup itself is shown as it is written, whatever a learner put there. */
+/** A template tag that escapes every value that is not `Html`. Values can come from learners. */
 export const html = (parts: TemplateStringsArray, ...values: readonly HtmlValue[]): Html =>
   new Html(parts.map((part, index) => (index === 0 ? '' : render(values[index - 1])) + part).join(''));
 
@@ -20,7 +20,7 @@ function render(part: HtmlValue): string {
   return escapeMarkup(String(part ?? ''));
 }
 
-/** Text for HTML and XML; characters that neither can hold are replaced. */
+/** Escapes text for HTML and XML, and replaces characters that they cannot contain. */
 export const escapeMarkup = (text: string): string =>
   escapeHtml(
     text

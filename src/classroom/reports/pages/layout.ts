@@ -1,7 +1,7 @@
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 
-/** A whole page; `top` leads to the folder of the class, and is empty for a page in it. */
+/** A complete page. `toRoot` is the relative path from the page to the output folder. */
 export const layout = (title: string, toRoot: '' | '../', body: Html): string =>
   html`<!doctype html>
     <html lang="en">
@@ -16,7 +16,7 @@ export const layout = (title: string, toRoot: '' | '../', body: Html): string =>
       </body>
     </html> `.text;
 
-/** Text in which code stands between backticks, as messages have it. */
+/** Renders text in backticks as `<code>`. */
 export const withInlineCode = (text: string): Html[] =>
   text
     .split(/`([^`]+)`/)

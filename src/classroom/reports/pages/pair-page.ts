@@ -6,7 +6,7 @@ import { codeListing } from './code-listing.ts';
 import { html } from './html.ts';
 import { layout } from './layout.ts';
 
-/** Two submissions beside each other, with the passages marked that both have and the starter has not. */
+/** Shows two submissions side by side and highlights the passages that they share and the starter lacks. */
 export function pairPage(
   one: LedgerEntry,
   other: LedgerEntry,
@@ -19,11 +19,11 @@ export function pairPage(
     return mine.filter(({ hash }) => hashes.has(hash) && !starterHashes.has(hash));
   };
   const title = `${one.submission} and ${other.submission}`;
-  const body = html`<p class="back"><a href="../index.html">The class</a></p>
+  const body = html`<p class="back"><a href="../index.html">Class results</a></p>
     <h1>${title}</h1>
     <p class="standfirst">
-      ${Math.round(share * 100)} % of the shorter text is in the other too, but for names and comments. It is
-      marked; whether it means anything is for you to say.
+      ${Math.round(share * 100)} % of the shorter submission also appears in the other, ignoring names and
+      comments. The shared code is highlighted so that you can judge whether it matters.
     </p>
     <div class="pair">
       <section>

@@ -10,24 +10,24 @@ import { html } from './html.ts';
 import type { Html } from './html.ts';
 import { layout, withInlineCode } from './layout.ts';
 
-/** The page of one submission: its verdict as the learner sees it, and their code. */
+/** The page of one submission: the verdict as the learner sees it, and the code. */
 export function reportPage({ report, files, problem }: LedgerEntry, standing: Standing, kata: Kata): string {
   const { submission, points, notes, source } = standing;
   const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
   const score = points === null ? '' : `, ${String(points)} of ${String(maxPoints(kata))} points`;
-  const body = html`<p class="back"><a href="../index.html">The class</a></p>
+  const body = html`<p class="back"><a href="../index.html">Class results</a></p>
     <h1>${submission}</h1>
     <p class="standfirst">${kata.title}${score}</p>
     ${[...notes, ...(problem === undefined ? [] : [problem])].map((text) => html`<p>${withInlineCode(text)}</p>`)}
     ${report?.death ? failureView(report.death) : ''}
     ${report?.stages.map((stage) => stageView(stage, titles.get(stage.id) ?? stage.id))}
-    <h2>The code</h2>
-    ${Object.keys(files).length === 0 ? html`<p>It is the starter’s, unchanged.</p>` : codeListing(files)}
+    <h2>Code</h2>
+    ${Object.keys(files).length === 0 ? html`<p>The starter code is unchanged.</p>` : codeListing(files)}
     <p class="soft">From ${source}</p>`;
   return layout(`${submission}: ${kata.title}`, '../', body);
 }
 
-const verdicts = { passed: 'passed', failed: 'failed', pending: 'had no turn', running: 'had no turn' };
+const verdicts = { passed: 'passed', failed: 'failed', pending: 'not run', running: 'not run' };
 
 function stageView({ id, state, tests, failures }: StageReport, title: string): Html {
   const [notPassed, passing] = [tests.filter(hasNotPassed), tests.filter((test) => !hasNotPassed(test))];
@@ -37,7 +37,7 @@ function stageView({ id, state, tests, failures }: StageReport, title: string): 
     ${notPassed.map(
       (test) =>
         html`<h3>${titleOf(test)}</h3>
-          ${test.failures.map(failureView)}${test.failures.length === 0 ? html`<p>It had no turn.</p>` : ''}`,
+          ${test.failures.map(failureView)}${test.failures.length === 0 ? html`<p>It did not run.</p>` : ''}`,
     )}
     ${
       passing.length > 0

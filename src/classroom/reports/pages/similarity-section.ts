@@ -4,10 +4,9 @@ import { plural } from '../../../domain/text.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 
-/** So many pairs are listed; whoever looks into all of these knows enough. */
 export const maxListedPairs = 50;
 
-/** What looks alike in a kata, with links to both and to a page that shows them beside each other. */
+/** Lists a kata's similar submissions, with links to each and to their side-by-side comparison. */
 export function similaritySection(
   { same, pairs }: Similarity,
   pairPages: readonly string[],
@@ -19,16 +18,17 @@ export function similaritySection(
     return html`<a href="${page}">${submission}</a>`;
   };
   const more = pairs.length - maxListedPairs;
-  return html`<h3>What looks alike</h3>
+  return html`<h3>Similar submissions</h3>
     <p>
-      A reason to look, and no verdict: people who learn together write alike. What the starter gives, and
-      what many have written, does not count; nor do names and comments.
+      Similarity is a reason to look closer, not proof of copying: people who learn together write similar
+      code. Names, comments, starter code and code that many submissions share are ignored.
     </p>
     <ul class="alike">
       ${same.map(
         (group) =>
           html`<li>
-            The same but for names: ${group.map((one, index) => html`${index > 0 ? ', ' : ''}${link(one)}`)}
+            Identical except for names:
+            ${group.map((one, index) => html`${index > 0 ? ', ' : ''}${link(one)}`)}
           </li> `,
       )}${pairs.slice(0, maxListedPairs).map(
         ({ ids: [one, other], share }, index) =>

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../../../katas/impostors.schema.json
 
-# Impostors: the solution with one mistake that people make, and the test that must catch it. `find` is text of the
-# solution that is there exactly once, `put` takes its place; lines may lose the indentation that they share. What has
-# little in common with the solution is a folder `impostors/<name>/` with whole files, and has no `edits` here.
-# `npm run kata -- show template last-first` prints what becomes of it. (Remove this comment.)
+# An impostor is the solution with one common mistake, and names the test that must catch it. `find` must occur exactly
+# once in the solution and is replaced by `put`; shared indentation can be left out. An impostor that has little in
+# common with the solution is a folder `impostors/<name>/` of complete files, and has no `edits` here.
+# `npm run kata -- show template last-first` prints the resulting diff. (Remove this comment.)
 
 falsy-is-empty:
   stage: order

@@ -1,4 +1,4 @@
-// The suite of stage `bound`. Later stages build on earlier ones: a learner gets here after passing `order`.
+// The suite of stage `bound`. Stages build on each other: a learner gets here after passing `order`.
 import { expect, it } from 'vitest';
 import { fc, property, story } from 'lockstep/kit';
 import { BoundedQueue } from './template';
@@ -15,8 +15,8 @@ for (const capacity of [1, 2, 5]) {
   );
 }
 
-// A property tries many cases, made from a seed, and tells the smallest that fails. Here each case is a list of
-// operations, and a model that is too simple to be wrong says what must come back.
+// A property test generates many cases from a seed and reports the smallest one that fails. Here each case is
+// a list of operations, and a model that is too simple to be wrong supplies the expected results.
 it(
   'does what a simple model does, whatever the order of push and shift',
   property(

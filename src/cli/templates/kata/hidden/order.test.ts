@@ -1,10 +1,12 @@
-// The suite of stage `order`. Learners never see it: a title and a failure must tell all there is to know.
+// The suite of stage `order`. Learners never see this file, so titles and failures must tell them all they
+// need.
 //
-// - A title says what holds, in the present tense. It is what an impostor names, and each is unique.
-// - `story` takes first why it matters, in a sentence, then the body. What is done to a watched object is told in
-//   the failure, call by call, beside what was expected and what came back.
-// - Nothing here may depend on the clock, on chance or on the network: the kit has `virtualClock`, `random` and more.
-// - Files in hidden/ that are no tests can be imported by suites, as `./name`.
+// - A title states the expected behaviour, in the present tense. Impostors refer to it, so it must be unique.
+// - `story` takes a sentence on why the behaviour matters, then the test. A failure lists every call made to
+//   a watched object, with the expected and the actual result.
+// - Nothing may depend on real time, randomness or the network. The kit has `virtualClock`, `random` and
+// more.
+// - Suites can import other files in hidden/ as `./name`.
 import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
 import { BoundedQueue } from './template';
@@ -36,7 +38,7 @@ it(
   }),
 );
 
-// A loop makes a test of each case; the case is part of the title, so that titles stay unique.
+// A loop creates one test per case. The case is part of the title, which keeps titles unique.
 for (const item of [0, '', false, null]) {
   it(
     `keeps ${JSON.stringify(item)}, which is an item like any other`,

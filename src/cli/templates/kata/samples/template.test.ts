@@ -1,5 +1,6 @@
-// The tests that learners see, run and may change. They show how the thing is used and how a test is written. They
-// prove little: that is what hidden/ is for. They pass on the solution, and not all pass on the starter.
+// Sample tests, which learners can read, run and edit. They show how to use the API and how to write a test;
+// thorough checks belong in hidden/. All must pass on the solution, and at least one must fail on the
+// starter.
 import { expect, it } from 'vitest';
 import { BoundedQueue } from './template';
 

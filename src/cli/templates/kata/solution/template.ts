@@ -1,5 +1,5 @@
-// The reference. It passes every stage and is written to be read: learners compare theirs with it once they are
-// through. The simplest code that is right, not the cleverest. (Remove this comment.)
+// The reference solution. It must pass every stage. Learners compare it with their own when they finish, so
+// prefer the simplest correct code to the cleverest. (Remove this comment.)
 
 /** A queue of at most `capacity` items: first in, first out. */
 export class BoundedQueue<T> {
