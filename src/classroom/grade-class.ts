@@ -16,7 +16,7 @@ import { isInShard } from './shard.ts';
 import type { Shard } from './shard.ts';
 import type { Submission } from './submissions/submission.ts';
 
-export interface ClassRequest {
+interface ClassRequest {
   paths: readonly string[];
   /** The katas to grade. `known` has the slugs of all katas in the course. */
   katas: readonly LoadedKata[];

@@ -9,7 +9,7 @@ import type { FileEntry } from './submissions/file-entries.ts';
 const maxEntries = 200_000;
 
 /** An open zip; its files can be read until it is closed. */
-export interface OpenZip {
+interface OpenZip {
   leaves: FileEntry[];
   close: () => void;
 }

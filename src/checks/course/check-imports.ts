@@ -11,7 +11,7 @@ import { CourseError } from '../../domain/course-error.ts';
 import { nearest } from '../../loaders/nearest.ts';
 
 /** An import in an MDX file: its specifier and the imported names, which may include `default`. */
-export interface ImportStatement {
+interface ImportStatement {
   source: string;
   names: string[];
 }

@@ -7,14 +7,14 @@ import { measure, type LessonMetrics } from './measure.ts';
 /**
  * The number of sections that are required, assigned to a planned lesson, and covered by a written lesson.
  */
-export interface Coverage {
+interface Coverage {
   required: number;
   planned: number;
   written: number;
 }
 
 export type LessonRow = LessonMetrics & { id: string; written: boolean; minutes: number; covers: number };
-export type PartRow = Coverage & { id: string; lessons: number; lessonsWritten: number; words: number };
+type PartRow = Coverage & { id: string; lessons: number; lessonsWritten: number; words: number };
 
 /** `lessons report --json` prints these fields. */
 export interface CourseReport {

@@ -38,8 +38,8 @@ async function sceneOf(server: string): Promise<string> {
 const part = (load) => { const module = { exports: {} }; load(module, module.exports); return module.exports; };
 const { serve } = part((module, exports) => {${server}
 });
-const { tryRequests } = part((module, exports) => {${outputFiles[0]?.text ?? ''}
+const { sendRequests } = part((module, exports) => {${outputFiles[0]?.text ?? ''}
 });
 const baseUrl = 'http://localhost:3000';
-exports.play = (requests) => tryRequests(serve(baseUrl), requests, baseUrl);`;
+exports.play = (requests) => sendRequests(serve(baseUrl), requests, baseUrl);`;
 }

@@ -4,7 +4,7 @@ import { failuresIn, testsIn, titleOf } from './check-reports.ts';
 import ts from 'typescript';
 
 /** A line of code, normalised for searching: no whitespace, no comments, one kind of quote. */
-export interface CodeLine {
+interface CodeLine {
   /** `path:line` */
   at: string;
   code: string;
@@ -52,7 +52,7 @@ const normalise = (text: string): string => text.replace(/\s+/g, '').replace(/['
 const trim = (code: string): string => code.replace(/^[)\]},;]+|[;,{([]+$/g, '');
 
 /** Text that a learner can see, and where it appears. */
-export interface VisibleText {
+interface VisibleText {
   where: string;
   text: string;
 }
