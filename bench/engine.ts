@@ -42,7 +42,7 @@ export default async function benchEngine(count = 7): Promise<Row[]> {
       return { name, args: [...flags, ...(useCache ? launchFiles(engine, flags) : [engine])], seconds: 0 };
     });
     for (let round = 0; round < count; round += 1) {
-      for (const run of runs) run.seconds += await cpuSeconds(run.args, input);
+      for (const run of runs) run.seconds += await measureRun(run.args, input);
     }
     const baseline = runs[0]?.seconds ?? NaN;
     rows.push(
@@ -57,7 +57,7 @@ export default async function benchEngine(count = 7): Promise<Row[]> {
   return rows;
 }
 
-async function cpuSeconds(args: string[], input: string): Promise<number> {
+async function measureRun(args: string[], input: string): Promise<number> {
   const before = (await processorTime()) ?? NaN;
   execFileSync(process.execPath, args, { input, env: plainInputEnv, stdio: ['pipe', 'ignore', 'inherit'] });
   return ((await processorTime()) ?? NaN) - before;

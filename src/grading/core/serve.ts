@@ -2,7 +2,7 @@ import type { Files } from '../../domain/files.ts';
 import type { HttpRequest } from '../../domain/http.ts';
 import type { Limits } from '../../domain/kata.ts';
 import type { ConsoleLine, Failure, Location } from '../../domain/report.ts';
-import { awakeTimeout } from './suspend-aware-timer.ts';
+import { setSuspendAwareTimeout } from './suspend-aware-timer.ts';
 import { compileFiles } from '../compile/compile.ts';
 import type { RequestOutcome, ServeEvent, ServeMessage, ServerPlace } from './serve-protocol.ts';
 
@@ -89,7 +89,7 @@ class SupervisedServer implements Pick<Server, 'send'> {
     const { files, serve, limits } = this.#options;
     const compiled = compileFiles(files);
     if ('failure' in compiled) return this.finish(compiled.failure);
-    this.#stopTimer = awakeTimeout(() => this.finish(loadTimeoutFailure), loadMs);
+    this.#stopTimer = setSuspendAwareTimeout(() => this.finish(loadTimeoutFailure), loadMs);
     const job = { modules: compiled.modules, serve, limits };
     const onEvent = (event: ServeEvent, send: (message: ServeMessage) => void): void => {
       this.#post = send;
@@ -167,7 +167,10 @@ class SupervisedServer implements Pick<Server, 'send'> {
     this.#stopTimer();
     const { testMs } = this.#options.limits;
     if (oldest)
-      this.#stopTimer = awakeTimeout(() => this.finish(loopFailure(testMs, this.#handler)), testMs + graceMs);
+      this.#stopTimer = setSuspendAwareTimeout(
+        () => this.finish(loopFailure(testMs, this.#handler)),
+        testMs + graceMs,
+      );
   }
 
   #settle(id: number, result: Omit<Answer, 'lines'>): void {

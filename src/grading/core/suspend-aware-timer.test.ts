@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { awakeTimeout } from './suspend-aware-timer.ts';
+import { setSuspendAwareTimeout } from './suspend-aware-timer.ts';
 
 /** Timers that fire only in `run`, each `lateMs` after it is due. */
 function manualTimers() {
@@ -27,7 +27,7 @@ it('counts elapsed time, even if timers are throttled to one per second', () => 
   for (const lateMs of [0, 30, 900]) {
     const clock = manualTimers();
     let calls = 0;
-    awakeTimeout(() => (calls += 1), 3_000, clock);
+    setSuspendAwareTimeout(() => (calls += 1), 3_000, clock);
     clock.run(2_800 - lateMs, lateMs);
     expect(calls).toBe(0);
     clock.run(2_000, lateMs);
@@ -38,7 +38,7 @@ it('counts elapsed time, even if timers are throttled to one per second', () => 
 it('does not count time spent suspended', () => {
   const clock = manualTimers();
   let hasFired = false;
-  awakeTimeout(() => (hasFired = true), 1_000, clock);
+  setSuspendAwareTimeout(() => (hasFired = true), 1_000, clock);
   clock.run(500);
   clock.run(1, 3_600_000);
   clock.run(300);
@@ -49,7 +49,7 @@ it('does not count time spent suspended', () => {
 
 it('never fires after it is cancelled', () => {
   const clock = manualTimers();
-  const stop = awakeTimeout(() => expect.unreachable(), 1_000, clock);
+  const stop = setSuspendAwareTimeout(() => expect.unreachable(), 1_000, clock);
   clock.run(500);
   stop();
   expect(clock.run(5_000)).toBe(5_000);

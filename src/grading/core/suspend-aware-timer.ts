@@ -43,7 +43,7 @@ export function startTicker(onTick: (ms: number) => void, clock: Timers = global
 }
 
 /** Like `setTimeout`, but time spent suspended does not count. Returns a function that cancels it. */
-export function awakeTimeout(action: () => void, ms: number, clock?: Timers): () => void {
+export function setSuspendAwareTimeout(action: () => void, ms: number, clock?: Timers): () => void {
   let leftMs = ms;
   const stop = startTicker((elapsedMs) => {
     leftMs -= elapsedMs;

@@ -2,7 +2,7 @@ import * as kit from 'lockstep/kit';
 import { processError } from 'vitest/internal/browser';
 import type { Failure, Location } from '../../domain/report.ts';
 import type { ServeEvent, ServeJob } from '../core/serve-protocol.ts';
-import { awakeTimeout } from '../core/suspend-aware-timer.ts';
+import { setSuspendAwareTimeout } from '../core/suspend-aware-timer.ts';
 import type { Timers } from '../core/suspend-aware-timer.ts';
 import { createConsole } from './console.ts';
 import { toFailure } from './failure.ts';
@@ -113,7 +113,11 @@ async function withTimeout<T>(ms: number, promise: Promise<T>): Promise<T> {
   let stop = (): void => undefined;
   const timeout = new Promise<never>((_, reject) => {
     const message = `The handler had not answered after ${String(ms)} ms.`;
-    stop = awakeTimeout(() => reject(new InvalidResponseError(message, unsettledHint, 'timeout')), ms, clock);
+    stop = setSuspendAwareTimeout(
+      () => reject(new InvalidResponseError(message, unsettledHint, 'timeout')),
+      ms,
+      clock,
+    );
   });
   try {
     return await Promise.race([promise, timeout]);

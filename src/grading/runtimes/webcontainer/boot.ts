@@ -1,5 +1,5 @@
 import type { WebContainer } from '@webcontainer/api';
-import { awakeTimeout } from '../../core/suspend-aware-timer.ts';
+import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Job } from '../../core/runtime.ts';
 import { BootError, toBootError } from './boot-error.ts';
 import { openContainer } from './client.ts';
@@ -48,7 +48,7 @@ function startDeadline(ms: number, signal?: AbortSignal) {
   const passed = new Promise<never>((_, reject) => {
     const cancel = (): void => reject(new BootError('stopped'));
     const expire = (): void => reject(new BootError('timeout', `It was given ${String(ms / 1_000)} s.`));
-    const stopTimer = awakeTimeout(expire, ms);
+    const stopTimer = setSuspendAwareTimeout(expire, ms);
     signal?.addEventListener('abort', cancel);
     if (signal?.aborted) cancel();
     stop = () => {

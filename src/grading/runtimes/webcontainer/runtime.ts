@@ -1,5 +1,5 @@
 import type { FileSystemAPI, WebContainer } from '@webcontainer/api';
-import { awakeTimeout } from '../../core/suspend-aware-timer.ts';
+import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
 import { createEventReader, createSecret, encodeInput, explainExit } from '../stdio-protocol.ts';
 import type { ServeJob, ServerPlace } from '../../core/serve-protocol.ts';
@@ -72,7 +72,7 @@ const notKilled: Exit = { how: 'died', reason: 'the process could not be ended' 
 /** Resolves `killMs` after the run is aborted. */
 function killTimeout(signal: AbortSignal): Promise<Exit> {
   return new Promise((resolve) => {
-    const startTimer = (): void => void awakeTimeout(() => resolve(notKilled), killMs);
+    const startTimer = (): void => void setSuspendAwareTimeout(() => resolve(notKilled), killMs);
     if (signal.aborted) startTimer();
     else signal.addEventListener('abort', startTimer, { once: true });
   });
@@ -162,7 +162,7 @@ function watchPorts(container: Pick<Container, 'on'>): (port: number | undefined
         if (url !== undefined) settle(() => resolve(url));
       };
       const timeoutError = new Error(`The WebContainer gave port ${String(port)} no address.`);
-      const stopTimer = awakeTimeout(() => settle(() => reject(timeoutError)), addressTimeoutMs);
+      const stopTimer = setSuspendAwareTimeout(() => settle(() => reject(timeoutError)), addressTimeoutMs);
       waiting.add(check);
       check();
     });

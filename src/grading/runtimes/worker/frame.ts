@@ -1,6 +1,6 @@
 import { isNotFound } from '../../../client/loading/fetch-file.ts';
 import { showReloadBanner } from '../../../client/loading/reload-banner.ts';
-import { awakeTimeout } from '../../core/suspend-aware-timer.ts';
+import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { FromSandbox, ToSandbox } from './protocol.ts';
 
 /** Generous: the frame loads one small page from the same server. */
@@ -82,12 +82,12 @@ function insertFrame(url: string, attributes: { sandbox?: string }): Promise<San
       reject(new Error('The sandbox that runs your code did not load.'));
     };
     let isLoaded = false;
-    let stopTimer = awakeTimeout(fail, loadMs);
+    let stopTimer = setSuspendAwareTimeout(fail, loadMs);
     // The browser's network error page also fires `load`, but sends no message.
     iframe.addEventListener('load', () => {
       if (isLoaded) return;
       stopTimer();
-      stopTimer = awakeTimeout(fail, handshakeMs);
+      stopTimer = setSuspendAwareTimeout(fail, handshakeMs);
     });
     const done = frame.listen((message) => {
       if (message.type !== 'loaded') return;

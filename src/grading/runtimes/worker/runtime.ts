@@ -1,4 +1,4 @@
-import { awakeTimeout } from '../../core/suspend-aware-timer.ts';
+import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
 import type { ServeJob, ServerPlace } from '../../core/serve-protocol.ts';
 import { openFrame } from './frame.ts';
@@ -88,7 +88,7 @@ function attempt<Event>(
       resolve(exit);
     };
     const abort = (): void => end({ how: 'died', reason: 'stopped' });
-    const stopTimer = awakeTimeout(() => end('no answer'), responseTimeoutMs);
+    const stopTimer = setSuspendAwareTimeout(() => end('no answer'), responseTimeoutMs);
     const unlisten = frame.listen((message) => {
       if (message.type === 'spawned' && message.id === id) stopTimer();
       if (message.type === 'broken' && message.id === id) end({ how: 'died', reason: message.reason });
