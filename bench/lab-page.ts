@@ -1,7 +1,7 @@
 /** The page for `lab.ts`: times each run from request to result, and counts the frames rendered meanwhile. */
 import type { Files } from '../src/domain/files.ts';
-import { inSandbox } from '../src/lab/ui/in-sandbox.ts';
-import type { Run } from '../src/lab/model/play.ts';
+import { runInSandbox } from '../src/lab/ui/runner/sandbox-runner.ts';
+import type { RunConfig } from '../src/lab/model/play.ts';
 import type { Row } from './main.ts';
 
 declare global {
@@ -13,7 +13,7 @@ declare global {
 const rounds = 7;
 
 /** The first round, which includes JIT compilation, counts like the others. `files` is the learner's code. */
-async function timeLab({ run, files }: { run: Run; files: Files }): Promise<Row> {
+async function timeLab({ run, files }: { run: RunConfig; files: Files }): Promise<Row> {
   const worker = run.own ? undefined : new Worker('/lab-worker.js');
   const times: number[] = [];
   let [frames, sent] = [0, 0];
@@ -40,15 +40,15 @@ async function timeLab({ run, files }: { run: Run; files: Files }): Promise<Row>
   };
 }
 
-const sentInWorker = (worker: Worker, run: Run): Promise<number> =>
+const sentInWorker = (worker: Worker, run: RunConfig): Promise<number> =>
   new Promise((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<number>) => resolve(data);
     worker.onerror = ({ message }) => reject(new Error(message));
     worker.postMessage(run);
   });
 
-async function sentInSandbox(run: Run, files: Files): Promise<number> {
-  const played = await inSandbox(run, files, new AbortController().signal);
+async function sentInSandbox(run: RunConfig, files: Files): Promise<number> {
+  const played = await runInSandbox(run, files, new AbortController().signal);
   if ('failure' in played) throw new Error(played.failure.message);
   if (!played.trace.met) throw new Error(played.trace.missed.join(' '));
   return played.trace.sent;

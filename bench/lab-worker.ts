@@ -2,9 +2,9 @@
  * The Worker for `lab.ts`: simulates a run with the built-in components and posts the number of requests
  * measured.
  */
-import type { Run } from '../src/lab/model/play.ts';
+import type { RunConfig } from '../src/lab/model/play.ts';
 import { simulate } from '../src/lab/engine/simulate.ts';
 
-addEventListener('message', ({ data: { design, ...options } }: MessageEvent<Omit<Run, 'own'>>) => {
+addEventListener('message', ({ data: { design, ...options } }: MessageEvent<Omit<RunConfig, 'own'>>) => {
   postMessage(simulate(design, options).sent);
 });

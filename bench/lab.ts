@@ -13,7 +13,7 @@ import { bundleLab } from '../src/loaders/bundles/lab-scene.ts';
 import { sandboxPage } from '../src/loaders/bundles/sandbox-page.ts';
 import { siteHeaders } from '../src/integrations/site-headers.ts';
 import { checkDesign } from '../src/lab/index.ts';
-import type { Run } from '../src/lab/model/play.ts';
+import type { RunConfig } from '../src/lab/model/play.ts';
 import type { Row } from './main.ts';
 
 const slug = 'lru-cache';
@@ -42,7 +42,7 @@ const design = checkDesign(
 );
 
 const own = [{ slug, gives: ['memory'] }] as const;
-const runs: Record<string, Run> = {
+const runs: Record<string, RunConfig> = {
   'a million requests': { design, load: 1, requests: 1_000_000 },
   'four million': { design, load: 1, requests: 4_000_000 },
   'a million, overloaded': { design, load: 2, requests: 1_000_000 },
@@ -95,7 +95,7 @@ async function bundle(name: string): Promise<string> {
 }
 
 /** The peak resident memory of a process that runs the Worker's code once. */
-function peakMb(code: string, run: Run): number {
+function peakMb(code: string, run: RunConfig): number {
   const input = `
     globalThis.addEventListener = (_, listen) => listen(${JSON.stringify({ data: run })});
     globalThis.postMessage = () => process.stdout.write(String(process.resourceUsage().maxRSS));

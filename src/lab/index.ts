@@ -1,12 +1,12 @@
 /** Entry point of the lab's simulator, which runs without a page. `README.md` is the reference. */
 export * from './model/design.ts';
 export * from './model/change.ts';
-export * from './model/parts.ts';
+export * from './model/components.ts';
 export * from './model/kinds.ts';
 export type * from './model/call.ts';
-export { checkDesign } from './model/check.ts';
+export { checkDesign } from './model/check-design.ts';
 export { findLimit } from './model/limit.ts';
-export type * from './model/own.ts';
+export type * from './model/learner-code.ts';
 export * from './model/prices.ts';
 export type * from './model/result.ts';
 export * from './engine/simulate.ts';

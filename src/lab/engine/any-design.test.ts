@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { anyDesign } from './design-fixture.ts';
-import { checkDesign, simulate, type Design, type Result } from '../index.ts';
+import { checkDesign, simulate, type Design, type SimulationResult } from '../index.ts';
 
 const requests = 300;
 
@@ -18,7 +18,7 @@ function secondsOf({ parts }: Design): number {
   return requests / rates.reduce((sum, rate) => sum + rate, 0);
 }
 
-function expectConsistent(result: Result): void {
+function expectConsistent(result: SimulationResult): void {
   expect(invalidNumbers(result)).toEqual([]);
   const failed = result.failures.reduce((sum, { count }) => sum + count, 0);
   expect(result.good + failed).toBe(result.sent);

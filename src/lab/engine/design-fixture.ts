@@ -3,7 +3,7 @@ import { z } from '../../domain/zod.ts';
 import { callSchema } from '../model/call.ts';
 import { faultSchema, objectiveSchema } from '../model/design.ts';
 import { isProxy } from '../model/kinds.ts';
-import { partSchemas, type Kind } from '../model/parts.ts';
+import { componentSchemas, type ComponentKind } from '../model/components.ts';
 
 type Settings = Record<string, unknown>;
 type Schema = z.core.JSONSchema.BaseSchema;
@@ -48,14 +48,17 @@ function anySettings(
   );
 }
 
-function anyComponent(kind: Kind, others: readonly (readonly [string, Kind])[]): fc.Arbitrary<Settings> {
+function anyComponent(
+  kind: ComponentKind,
+  others: readonly (readonly [string, ComponentKind])[],
+): fc.Arbitrary<Settings> {
   const to = fc.constantFrom(...others.map(([id]) => id), '');
   const [minLength, maxLength] = isProxy(kind) ? [1, 1] : [kind === 'clients' ? 1 : 0, 3];
   const calls = fc.array(anySettings(callSchema, { to: to.filter((id) => id !== '') }), {
     minLength,
     maxLength,
   });
-  return anySettings(partSchemas[kind], {
+  return anySettings(componentSchemas[kind], {
     kind: fc.constant(kind),
     calls: (others.length === 0 ? fc.constant<Settings[]>([]) : calls).map((generated) =>
       generated.map((one, index) => withValidWhen(one, kindOf(others, generated[index - 1]?.to))),
@@ -63,16 +66,18 @@ function anyComponent(kind: Kind, others: readonly (readonly [string, Kind])[]):
   });
 }
 
-const kindOf = (parts: readonly (readonly [string, Kind])[], id: unknown): Kind | undefined =>
-  parts.find(([other]) => other === id)?.[1];
+const kindOf = (
+  parts: readonly (readonly [string, ComponentKind])[],
+  id: unknown,
+): ComponentKind | undefined => parts.find(([other]) => other === id)?.[1];
 
 /** `when: 'miss'` is valid only after a call to a cache. */
-const withValidWhen = (call: Settings, before: Kind | undefined): Settings =>
+const withValidWhen = (call: Settings, before: ComponentKind | undefined): Settings =>
   call.when === 'miss' && before !== 'cache' ? { ...call, when: 'always' } : call;
 
 /** Arbitrary valid designs, with any components, settings (including the extremes) and faults. */
 export const anyDesign: fc.Arbitrary<Settings> = fc
-  .array(fc.constantFrom(...(Object.keys(partSchemas) as Kind[])), { maxLength: 5 })
+  .array(fc.constantFrom(...(Object.keys(componentSchemas) as ComponentKind[])), { maxLength: 5 })
   .chain((between) => {
     const parts = (['clients', ...between, 'service'] as const).map(
       (kind, index) => [`p${String(index)}`, kind] as const,

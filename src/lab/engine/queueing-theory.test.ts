@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { checkDesign, simulate, type Options, type Result } from '../index.ts';
+import { checkDesign, simulate, type SimulationOptions, type SimulationResult } from '../index.ts';
 
 const unbounded = { slots: 1_000_000, queue: 10_000_000 };
 
@@ -7,7 +7,7 @@ const unbounded = { slots: 1_000_000, queue: 10_000_000 };
 const noTimeout = { timeoutMs: 600_000, tries: 1 };
 
 /** Poisson arrivals at one service whose mean service time is 10 ms. */
-function queue(perSecond: number, settings: object, options: Options = {}): Result {
+function queue(perSecond: number, settings: object, options: SimulationOptions = {}): SimulationResult {
   const clients = { kind: 'clients', perSecond, keys: 1, calls: [{ to: 'work', ...noTimeout }] };
   const work = { kind: 'service', ms: 10, cores: 1, ...unbounded, ...settings };
   return simulate(checkDesign({ parts: { clients, work } }, 'a queue'), { requests: 300_000, ...options });

@@ -2,14 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runEventLoop } from './core/event-loop.ts';
-import { checkDesign, simulate, type Options, type Result } from '../index.ts';
+import { checkDesign, simulate, type SimulationOptions, type SimulationResult } from '../index.ts';
 
-const run = (parts: object, faults: object[] = [], options: Options = {}): Result =>
+const run = (parts: object, faults: object[] = [], options: SimulationOptions = {}): SimulationResult =>
   simulate(checkDesign({ parts, faults }, 'a design'), { requests: 20_000, ...options });
 
-const clients = (perSecond: number, call: object, more: object = {}): object => ({
+const clients = (perSecond: number, call: object, settings: object = {}): object => ({
   ...{ kind: 'clients', perSecond, keys: 1_000, calls: [call] },
-  ...more,
+  ...settings,
 });
 
 test('a run is determined by its seed', () => {
@@ -99,10 +99,10 @@ test('timed-out requests waste capacity unless callers cancel them', () => {
 
 test('a closed loop hides a stall from the latency percentiles (coordinated omission)', () => {
   const stalls = { part: 'server', does: 'slow', times: 1_000, atMs: 1_000, forMs: 2_000 };
-  const p95 = (more: object): number => {
+  const p95 = (settings: object): number => {
     const call = { to: 'server', timeoutMs: 60_000, tries: 1 };
     const server = { kind: 'service', ms: 1, spread: 0, slots: 10_000 };
-    return run({ clients: clients(100, call, more), server }, [stalls], { seconds: 20 }).latencyMs.p95;
+    return run({ clients: clients(100, call, settings), server }, [stalls], { seconds: 20 }).latencyMs.p95;
   };
   expect(p95({})).toBeGreaterThan(500);
   expect(p95({ thinkMs: 100 })).toBeLessThan(50);

@@ -1,12 +1,12 @@
 import type { Design, Fault } from '../model/design.ts';
 import { runEventLoop } from './core/event-loop.ts';
-import type { OwnPart } from '../model/own.ts';
+import type { LearnerCode } from '../model/learner-code.ts';
 import type { Prices } from '../model/prices.ts';
 import { buildResult } from './metrics/build-result.ts';
-import type { Result } from '../model/result.ts';
-import { secondsFor, warmUpMsFor } from '../model/length.ts';
+import type { SimulationResult } from '../model/result.ts';
+import { secondsFor, warmUpMsFor } from '../model/run-length.ts';
 
-export interface Options {
+export interface SimulationOptions {
   /** Multiplies the clients' request rate. Default: 1. */
   load?: number;
   /** The same design, options and seed give the same result on every platform. Default: 1. */
@@ -21,7 +21,7 @@ export interface Options {
   /** Replaces the design's faults. Pass `[...design.faults, ...incident.faults]` to run an incident. */
   faults?: readonly Fault[];
   /** The learner's code, by component ID. */
-  own?: Readonly<Record<string, OwnPart>>;
+  own?: Readonly<Record<string, LearnerCode>>;
   /** Overrides of the list prices. */
   prices?: Prices;
   /** The number of equal intervals in the time series. Default: 60. */
@@ -31,7 +31,7 @@ export interface Options {
 }
 
 /** Simulates a design that `checkDesign` has accepted. A million requests take about a second. */
-export function simulate(design: Design, options: Options = {}): Result {
+export function simulate(design: Design, options: SimulationOptions = {}): SimulationResult {
   const { load = 1, seed = 1, own = {}, faults = design.faults, moments = 60, watch } = options;
   const ms = (options.seconds ?? secondsFor(design, { ...options, load, faults })) * 1_000;
   const recorder = runEventLoop(design, {

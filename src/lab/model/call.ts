@@ -1,12 +1,12 @@
 import { z } from '../../domain/zod.ts';
 
-export const partId = z
+export const componentId = z
   .string()
   .max(24)
   .regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens');
 
 const fields = {
-  to: partId.describe('the part that is called'),
+  to: componentId.describe('the part that is called'),
   when: z
     .enum(['always', 'read', 'write', 'miss'])
     .default('always')

@@ -1,20 +1,20 @@
 import { CourseError } from '../../domain/course-error.ts';
-import { checkDesign } from './check.ts';
+import { checkDesign } from './check-design.ts';
 import type { Change, Design, DesignFile } from './design.ts';
 
-const nothing = { parts: {} };
+const emptyDraft = { parts: {} };
 
 /** A design before validation and defaults. Steps and the reader's edits apply to this form. */
-export type Sketch = Omit<Change, 'parts'> & { parts: Record<string, Record<string, unknown>> };
+export type Draft = Omit<Change, 'parts'> & { parts: Record<string, Record<string, unknown>> };
 
 /** Returns a new draft with the change applied. */
-export function change(sketch: Sketch, { parts, ...rest }: Partial<Change>): Sketch {
-  const next = new Map(Object.entries(sketch.parts));
+export function applyChange(draft: Draft, { parts, ...rest }: Partial<Change>): Draft {
+  const next = new Map(Object.entries(draft.parts));
   for (const [id, settings] of Object.entries(parts ?? {})) {
     if (settings === null) next.delete(id);
     else next.set(id, merge(next.get(id), settings));
   }
-  return { ...sketch, ...rest, parts: Object.fromEntries(next) };
+  return { ...draft, ...rest, parts: Object.fromEntries(next) };
 }
 
 /** Changing the kind replaces the component: none of its old settings remain. */
@@ -22,14 +22,16 @@ function merge(
   old: Record<string, unknown> | undefined,
   settings: Record<string, unknown>,
 ): Record<string, unknown> {
-  const keeps = settings.kind === undefined || settings.kind === old?.kind;
-  const merged = { ...(keeps && old), ...settings };
+  const sameKind = settings.kind === undefined || settings.kind === old?.kind;
+  const merged = { ...(sameKind && old), ...settings };
   return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== null));
 }
 
 /** The draft after all steps up to and including `step`, counted from 0. */
-export function sketchAt(file: Pick<DesignFile, 'steps'>, step: number): Sketch {
-  return file.steps.slice(0, step + 1).reduce<Sketch>((sketch, next) => change(sketch, next.change), nothing);
+export function sketchAt(file: Pick<DesignFile, 'steps'>, step: number): Draft {
+  return file.steps
+    .slice(0, step + 1)
+    .reduce<Draft>((draft, next) => applyChange(draft, next.change), emptyDraft);
 }
 
 /** The validated design of a step. `name` names its file in errors. Throws a `CourseError`. */

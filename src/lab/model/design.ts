@@ -1,13 +1,13 @@
 import { z } from '../../domain/zod.ts';
-import { partId } from './call.ts';
-import { partSchema } from './parts.ts';
+import { componentId } from './call.ts';
+import { componentSchema } from './components.ts';
 
 const sentence = z.string().min(20).max(240).regex(/[.?]$/, 'must be a sentence');
 const title = z.string().min(3).max(60);
 
 /** A fault injected into one component for a period of the run. */
 export const faultSchema = z.strictObject({
-  part: partId,
+  part: componentId,
   does: z
     .enum(['die', 'slow', 'err', 'vanish', 'surge'])
     .describe(
@@ -45,7 +45,7 @@ export type Incident = z.infer<typeof incidentSchema>;
 /** The input of `simulate`. `parts` holds the components by ID. Calls start at clients and form no cycle. */
 export const designSchema = z.strictObject({
   objective: objectiveSchema.prefault({}),
-  parts: z.record(partId, partSchema),
+  parts: z.record(componentId, componentSchema),
   faults: z.array(faultSchema).default([]).describe('what happens in every run'),
   incidents: z.array(incidentSchema).default([]).describe('what the reader may let happen'),
 });
@@ -56,7 +56,7 @@ export type Design = z.infer<typeof designSchema>;
  * new one needs its `kind`, and `null` removes one. Every other field replaces the old value.
  */
 export const changeSchema = z.strictObject({
-  parts: z.record(partId, z.record(z.string(), z.unknown()).nullable()).default({}),
+  parts: z.record(componentId, z.record(z.string(), z.unknown()).nullable()).default({}),
   objective: z.record(z.string(), z.unknown()).optional(),
   faults: z.array(z.unknown()).optional(),
   incidents: z.array(z.unknown()).optional(),
@@ -76,7 +76,7 @@ export const stepSchema = z.strictObject({
   change: changeSchema,
   gives: z
     .strictObject({
-      part: partId.describe('the part that gives way first'),
+      part: componentId.describe('the part that gives way first'),
       load: z.number().min(0.01).max(1e7).describe('at about which load, in times; tests allow 8 %'),
     })
     .optional()

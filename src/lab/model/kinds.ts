@@ -1,4 +1,4 @@
-import type { Kind, Part } from './parts.ts';
+import type { ComponentKind, Component } from './components.ts';
 
 /*
  * Facts about component kinds that the engine needs at run time. They are separate from the large schemas so
@@ -6,18 +6,18 @@ import type { Kind, Part } from './parts.ts';
  */
 
 /** Load-balancing policies. `engine/core/routing.ts` relies on their order. */
-export const policies = ['round-robin', 'random', 'two-choices', 'least-busy'] as const;
+export const balancerPolicies = ['round-robin', 'random', 'two-choices', 'least-busy'] as const;
 
 /** The number of machines that share a component's work. For a queue, these are its workers. */
-export function machineCount(part: Part): number {
-  if (part.kind === 'service') return part.instances;
-  if (part.kind === 'cache') return part.nodes;
-  if (part.kind === 'database') return part.shards * (1 + part.replicas);
-  return part.kind === 'queue' ? part.workers : 1;
+export function machineCount(component: Component): number {
+  if (component.kind === 'service') return component.instances;
+  if (component.kind === 'cache') return component.nodes;
+  if (component.kind === 'database') return component.shards * (1 + component.replicas);
+  return component.kind === 'queue' ? component.workers : 1;
 }
 
 /** Whether a kind has a limited number of cores, and can therefore saturate. */
-export const hasCores = (kind: Kind): boolean =>
+export const hasCores = (kind: ComponentKind): boolean =>
   kind === 'service' || kind === 'cache' || kind === 'database' || kind === 'queue';
 
 /** Whether a kind forwards each request to exactly one callee. Accepts the unvalidated kind of a draft. */
@@ -25,7 +25,7 @@ export const isProxy = (kind: unknown): boolean =>
   kind === 'balancer' || kind === 'limiter' || kind === 'breaker';
 
 /** The default display name of each kind. */
-export const kindNames: Record<Kind, string> = {
+export const kindNames: Record<ComponentKind, string> = {
   clients: 'Clients',
   dns: 'DNS',
   cdn: 'CDN',

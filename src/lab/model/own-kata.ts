@@ -1,5 +1,5 @@
-import type { OwnPart } from './own.ts';
-import type { Part } from './parts.ts';
+import type { LearnerCode } from './learner-code.ts';
+import type { Component } from './components.ts';
 
 /** A kata whose solution can replace built-in code in the lab. */
 export interface OwnKata {
@@ -7,22 +7,24 @@ export interface OwnKata {
   title: string;
   /** The IDs of its stages. The learner must pass all of them before the code is offered. */
   stages: readonly string[];
-  gives: readonly (keyof OwnPart)[];
+  gives: readonly (keyof LearnerCode)[];
 }
 
 /** Whether a component uses anything that the kata provides. A ring needs more than one node or shard. */
-export function fits({ gives }: Pick<OwnKata, 'gives'>, part: Part): boolean {
-  const uses: Record<keyof OwnPart, boolean> = {
-    memory: part.kind === 'cache',
-    ring: (part.kind === 'cache' && part.nodes > 1) || (part.kind === 'database' && part.shards > 1),
-    limiter: part.kind === 'limiter',
-    queue: part.kind === 'queue',
+export function appliesTo({ gives }: Pick<OwnKata, 'gives'>, component: Component): boolean {
+  const uses: Record<keyof LearnerCode, boolean> = {
+    memory: component.kind === 'cache',
+    ring:
+      (component.kind === 'cache' && component.nodes > 1) ||
+      (component.kind === 'database' && component.shards > 1),
+    limiter: component.kind === 'limiter',
+    queue: component.kind === 'queue',
   };
   return gives.some((name) => uses[name]);
 }
 
 /** Describes each role that the learner's code can have. */
-export const jobs: Record<keyof OwnPart, string> = {
+export const roleDescriptions: Record<keyof LearnerCode, string> = {
   memory: 'keeps the entries of caches',
   ring: 'finds the shard that has a key',
   limiter: 'says who may pass',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bill, checkDesign, priceNames, simulate } from '../index.ts';
+import { applyPrices, checkDesign, priceNames, simulate } from '../index.ts';
 
 const parts = {
   people: { kind: 'clients', writes: 0.2, calls: [{ to: 'cdn' }, { to: 'files' }] },
@@ -30,7 +30,7 @@ test('an object store charges reads and writes separately', () => {
 
 test.each(priceNames)('the price `%s` affects the cost, with or without a new run', (name) => {
   const prices = { [name]: 0 };
-  const { cost } = bill(design, run.parts, prices);
+  const { cost } = applyPrices(design, run.parts, prices);
   expect(cost).toBeLessThan(run.cost);
   expect(cost).toBe(simulate(design, { requests, prices }).cost);
 });

@@ -1,6 +1,6 @@
 import type { Design } from './design.ts';
-import type { Part } from './parts.ts';
-import type { PartResult, Result } from './result.ts';
+import type { Component } from './components.ts';
+import type { ComponentResult, SimulationResult } from './result.ts';
 
 /** A list price of AWS in us-east-1. */
 export interface Price {
@@ -36,29 +36,29 @@ export const priceNames = Object.keys(priceList) as PriceName[];
 /** Overrides of the list prices, in dollars. */
 export type Prices = Readonly<Partial<Record<PriceName, number>>>;
 
-const secondsAMonth = 730 * 3_600;
+const secondsPerMonth = 730 * 3_600;
 /** The assumed size of a response through a load balancer. */
-const answerKb = 2;
+const responseKb = 2;
 
 /** A component's monthly usage of each priced item, at the measured rate. Machines are charged per core. */
 export function usageOf(
-  part: Part | undefined,
-  { perSecond = 0, writes = 0 }: Partial<PartResult> = {},
+  component: Component | undefined,
+  { perSecond = 0, writes = 0 }: Partial<ComponentResult> = {},
 ): Partial<Record<PriceName, number>> {
-  const millions = (perSecond * secondsAMonth) / 1e6;
-  switch (part?.kind) {
+  const millions = (perSecond * secondsPerMonth) / 1e6;
+  switch (component?.kind) {
     case 'service':
-      return { service: (part.instances * part.cores) / 2 };
+      return { service: (component.instances * component.cores) / 2 };
     case 'cache':
-      return { cache: part.nodes * part.cores };
+      return { cache: component.nodes * component.cores };
     case 'database':
-      return { database: (part.shards * (1 + part.replicas) * part.cores) / 4 };
+      return { database: (component.shards * (1 + component.replicas) * component.cores) / 4 };
     case 'queue':
-      return { service: part.workers / 2, queuePerMillion: millions };
+      return { service: component.workers / 2, queuePerMillion: millions };
     case 'balancer':
-      return { balancerPerMonth: 1, balancerPerGb: millions * answerKb };
+      return { balancerPerMonth: 1, balancerPerGb: millions * responseKb };
     case 'cdn':
-      return { cdnPerGb: millions * part.kb };
+      return { cdnPerGb: millions * component.kb };
     case 'object-store':
       return { readsPerMillion: millions * (1 - writes), writesPerMillion: millions * writes };
     case 'clients':
@@ -72,11 +72,11 @@ export function usageOf(
 }
 
 /** Adds each component's monthly cost, and the total, to existing results. A price change needs no new run. */
-export function bill(
+export function applyPrices(
   design: Design,
-  measured: Result['parts'],
+  measured: SimulationResult['parts'],
   prices: Prices,
-): Pick<Result, 'parts' | 'cost'> {
+): Pick<SimulationResult, 'parts' | 'cost'> {
   const parts = Object.entries(measured).map(([id, result]) => {
     const usage = usageOf(design.parts[id], result);
     const cost = sum(

@@ -1,13 +1,13 @@
 import type { Design } from './design.ts';
 import type { Measured } from './play.ts';
-import type { PartResult, Result } from './result.ts';
-import { nameOf } from './words.ts';
+import type { ComponentResult, SimulationResult } from './result.ts';
+import { displayName } from './format.ts';
 
 /**
  * The overall metrics that a lesson can quote, by their labels in the figure. Times are in ms, shares from 0 to
  * 1.
  */
-const ofAll: Readonly<Record<string, (result: Result) => number>> = {
+const overallMetrics: Readonly<Record<string, (result: SimulationResult) => number>> = {
   'answered in time': ({ goodput }) => goodput,
   median: ({ latencyMs }) => latencyMs.p50,
   p99: ({ latencyMs }) => latencyMs.p99,
@@ -16,7 +16,7 @@ const ofAll: Readonly<Record<string, (result: Result) => number>> = {
 };
 
 /** The same per component. A lesson puts the component's title first: `Posts: busy`. */
-const ofPart: Readonly<Record<string, (result: PartResult) => number | undefined>> = {
+const componentMetrics: Readonly<Record<string, (result: ComponentResult) => number | undefined>> = {
   gets: ({ perSecond }) => perSecond,
   busy: ({ busy }) => busy,
   busiest: ({ busiest }) => busiest,
@@ -34,14 +34,14 @@ const ofPart: Readonly<Record<string, (result: PartResult) => number | undefined
 /** The value of a named metric, or undefined if the run has none. */
 export function readOut(design: Design, measured: Measured, name: string): number | undefined {
   const [title = '', value] = name.split(': ');
-  if (value === undefined) return ofAll[title]?.(measured);
-  const part = Object.keys(design.parts).find((id) => nameOf(design, id) === title);
+  if (value === undefined) return overallMetrics[title]?.(measured);
+  const part = Object.keys(design.parts).find((id) => displayName(design, id) === title);
   const result = measured.parts[part ?? ''];
-  return result && ofPart[value]?.(result);
+  return result && componentMetrics[value]?.(result);
 }
 
 /** All metric names, for error messages. */
 export const readOuts: readonly string[] = [
-  ...Object.keys(ofAll),
-  ...Object.keys(ofPart).map((name) => `<part>: ${name}`),
+  ...Object.keys(overallMetrics),
+  ...Object.keys(componentMetrics).map((name) => `<part>: ${name}`),
 ];

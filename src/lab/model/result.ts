@@ -1,5 +1,5 @@
 /** Why a request failed, at the component where the failure started. */
-export type Cause =
+export type FailureCause =
   | 'timeout' // the caller gave up
   | 'refused' // slots and queue were full
   | 'limited' // rejected by a rate limiter
@@ -10,14 +10,14 @@ export type Cause =
 
 /** The requests that failed for one cause at one component. `share` is relative to all requests sent. */
 export interface Failure {
-  cause: Cause;
+  cause: FailureCause;
   part: string;
   count: number;
   share: number;
 }
 
 /** A summary of durations in ms, accurate to 0.4 % (1.6 % per component). All 0 if there are no samples. */
-export interface Times {
+export interface LatencySummary {
   p50: number;
   p95: number;
   p99: number;
@@ -29,7 +29,7 @@ export interface Times {
  * One component's metrics over the measurement window. Shares are from 0 to 1. Metrics that its kind lacks are
  * omitted.
  */
-export interface PartResult {
+export interface ComponentResult {
   /** The arrival rate, including retries. */
   perSecond: number;
   /** Mean CPU utilisation over all instances. 0 for kinds without cores. */
@@ -49,9 +49,9 @@ export interface PartResult {
   queue: number;
   longestQueue: number;
   /** Queueing delay: from arrival to the start of service. */
-  waitMs: Times;
+  waitMs: LatencySummary;
   /** Response time, including downstream calls. */
-  tookMs: Times;
+  tookMs: LatencySummary;
   /** Calls that this component itself rejected or failed. */
   failed: number;
   /** The share of its work that was started after the caller had given up. */
@@ -63,9 +63,9 @@ export interface PartResult {
   /** Services with persistent connections: open connections divided by capacity. */
   connections?: number;
   /** Replicated databases: replication lag. */
-  lagMs?: Times;
+  lagMs?: LatencySummary;
   /** Queues: the time from enqueue to completion. */
-  queuedMs?: Times;
+  queuedMs?: LatencySummary;
   /** The first error that the learner's code threw. */
   threw?: string;
   /** Dollars per month at this load. */
@@ -73,7 +73,7 @@ export interface PartResult {
 }
 
 /** One interval of the time series. Rates are per second. */
-export interface Moment {
+export interface IntervalResult {
   /** Its start, relative to the start of the measurement window. */
   atMs: number;
   /** Requests sent by clients, excluding retries, and those of them that succeeded in time. */
@@ -90,7 +90,7 @@ export interface Moment {
 }
 
 /** A timeline entry. `part` is the ID of the affected component. */
-export interface Happening {
+export interface TimelineEntry {
   atMs: number;
   part: string;
   text: string;
@@ -100,7 +100,7 @@ export interface Happening {
  * The metrics of one run, over the requests sent in the measurement window. Results come back from
  * `/lab/scene.js`, which may be from another release: do not rename the fields.
  */
-export interface Result {
+export interface SimulationResult {
   /** The load factor. */
   load: number;
   /** The length of the measurement window. */
@@ -118,27 +118,27 @@ export interface Result {
   errors: number;
   failures: Failure[];
   /** End-to-end latency of successful requests, from the scheduled arrival and across all attempts. */
-  latencyMs: Times;
+  latencyMs: LatencySummary;
   /** Whether the objective is met, and a sentence for each violation. */
   met: boolean;
   missed: string[];
-  parts: Record<string, PartResult>;
+  parts: Record<string, ComponentResult>;
   /** Dollars per month for all components. */
   cost: number;
   /** The time series: equal intervals, 60 by default. */
-  moments: Moment[];
+  moments: IntervalResult[];
   /** The timeline. */
-  happenings: Happening[];
+  happenings: TimelineEntry[];
 }
 
 /** The capacity limit of a design. */
-export interface Limit {
+export interface LoadLimit {
   /** The highest load that meets the objective, as a factor and in requests per second. Accurate to about 5 %. */
   load: number;
   perSecond: number;
   /** The bottleneck above that load, with an explanation. Undefined if the highest load tried still passes. */
   gives?: { part: string; how: string };
   /** The runs just below and just above the limit. */
-  held: Result;
-  broke?: Result;
+  passingRun: SimulationResult;
+  failingRun?: SimulationResult;
 }

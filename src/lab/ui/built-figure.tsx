@@ -1,11 +1,11 @@
 import { siteAddress } from '../../domain/address.ts';
 import { LabFigure } from './lab-figure.tsx';
 import type { OwnKata } from '../model/own-kata.ts';
-import type { LabSetting } from './use-lab.ts';
-import { usePassed } from './use-own.ts';
-import { piecesOf } from './ownership.ts';
+import type { LabProps } from './use-lab.ts';
+import { usePassedKatas } from './use-learner-katas.ts';
+import { rolesOf } from './ownership.ts';
 
-interface BuiltFigureProps extends LabSetting {
+interface BuiltFigureProps extends LabProps {
   /** The kata that is the design's own service. */
   program: OwnKata;
   /** Of the course: `katas` and the program. */
@@ -13,15 +13,15 @@ interface BuiltFigureProps extends LabSetting {
 }
 
 /** A design with all passed katas in place, and a list of who built what. */
-export function BuiltFigure({ program, all, ...setting }: BuiltFigureProps) {
-  const passed = new Set(usePassed(all)?.map(({ slug }) => slug));
-  const [stage] = setting.stages;
-  const pieces = stage ? piecesOf(stage, setting.katas, program) : [];
-  const built = pieces.flatMap(({ kata }) => (kata ? [passed.has(kata.slug)] : []));
+export function BuiltFigure({ program, all, ...props }: BuiltFigureProps) {
+  const passed = new Set(usePassedKatas(all)?.map(({ slug }) => slug));
+  const [step] = props.stages;
+  const roles = step ? rolesOf(step, props.katas, program) : [];
+  const built = roles.flatMap(({ kata }) => (kata ? [passed.has(kata.slug)] : []));
   const yours = built.filter(Boolean).length;
   return (
     <>
-      <LabFigure {...setting} allOwn />
+      <LabFigure {...props} allOwn />
       <section class="lab-pieces">
         <h2>Who built what</h2>
         <p>
@@ -43,13 +43,13 @@ export function BuiltFigure({ program, all, ...setting }: BuiltFigureProps) {
             </tr>
           </thead>
           <tbody>
-            {pieces.map((piece, index) => {
-              const { part, does, kata } = piece;
+            {roles.map((role, index) => {
+              const { part, description: does, kata } = role;
               const isYours = kata !== undefined && passed.has(kata.slug);
               return (
                 <tr key={`${part} ${does}`}>
-                  {part !== pieces[index - 1]?.part && (
-                    <th scope="rowgroup" rowSpan={pieces.filter((other) => other.part === part).length}>
+                  {part !== roles[index - 1]?.part && (
+                    <th scope="rowgroup" rowSpan={roles.filter((other) => other.part === part).length}>
                       {part}
                     </th>
                   )}

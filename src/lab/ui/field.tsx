@@ -11,7 +11,7 @@ interface FieldProps {
 
 /** A setting: a number with its unit, or one of a few words. An empty field means the usual. */
 export function Field({
-  setting: { title, unit, about, least, most, whole, options },
+  setting: { title, unit, description, min, max, integer, options },
   value,
   onChange,
 }: FieldProps) {
@@ -28,13 +28,13 @@ export function Field({
     );
   }
   return (
-    <label class="lab-setting" title={about}>
+    <label class="lab-setting" title={description}>
       <span>{title}</span>
       <input
         type="number"
-        min={least * scale}
-        max={most * scale}
-        step={whole ? 1 : 'any'}
+        min={min * scale}
+        max={max * scale}
+        step={integer ? 1 : 'any'}
         {...draft}
         onChange={({ currentTarget }) => {
           if (!currentTarget.reportValidity()) return;
@@ -48,19 +48,19 @@ export function Field({
 
 interface NameFieldProps {
   label: string;
-  longest: number;
+  maxLength: number;
   value: string;
   onChange: (trimmed: string) => void;
 }
 
 /** What something is called. */
-export function NameField({ label, longest, value, onChange }: NameFieldProps) {
+export function NameField({ label, maxLength, value, onChange }: NameFieldProps) {
   return (
     <label class="lab-setting">
       <span>{label}</span>
       <input
         type="text"
-        maxLength={longest}
+        maxLength={maxLength}
         {...useDraft(value)}
         onChange={({ currentTarget }) => onChange(currentTarget.value.trim())}
       />

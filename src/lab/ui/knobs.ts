@@ -5,12 +5,12 @@ import { priceNames, type PriceName } from '../model/prices.ts';
 import type { Stage } from './stage.ts';
 
 /** Where the slider for the load stops: fine enough to find the edge, and few enough to watch. */
-export const highestLoad = 10_000;
-export const loads = [...decades(1, highestLoad - 1, [1, 1.5, 2, 3, 5, 7]), highestLoad];
+export const maxLoad = 10_000;
+export const loads = [...decades(1, maxLoad - 1, [1, 1.5, 2, 3, 5, 7]), maxLoad];
 
 /** In dollars. */
-export const highestPrice = 1_000_000;
-export type ChangedPrice = readonly [name: PriceName, dollars: number];
+export const maxPrice = 1_000_000;
+export type PriceOverride = readonly [name: PriceName, dollars: number];
 
 /** In the place of slugs: every kata that the reader has passed. */
 export const allPassed = 'passed';
@@ -19,9 +19,9 @@ export const allPassed = 'passed';
 function listKnob<T>(
   start: readonly T[],
   readItem: (text: string) => T | undefined,
-  tellItem: (item: T) => string,
+  formatItem: (item: T) => string,
 ): PartialKnob<readonly T[]> {
-  const tell = (list: readonly T[]): string => list.map(tellItem).join('+') || 'none';
+  const tell = (list: readonly T[]): string => list.map(formatItem).join('+') || 'none';
   const salvage = (text: string): { value: T[]; lost: string[] } => {
     const items = text === 'none' ? [] : text.split('+');
     return {
@@ -38,10 +38,10 @@ function listKnob<T>(
   };
 }
 
-function readPrice(text: string): ChangedPrice | undefined {
+function readPrice(text: string): PriceOverride | undefined {
   const [, key, digits] = /^(\w+):(\d[\d.e-]*)$/.exec(text) ?? [];
   const name = priceNames.find((known) => known === key);
-  return name && Number(digits) <= highestPrice ? [name, Number(digits)] : undefined;
+  return name && Number(digits) <= maxPrice ? [name, Number(digits)] : undefined;
 }
 
 /** What a link says of every design: `load=10,own=one-kata+another,prices=cache:90`. */
@@ -53,9 +53,9 @@ export const commonKnobs = (katas: readonly Pick<OwnKata, 'slug'>[], own: readon
 export type CommonState = StateOf<ReturnType<typeof commonKnobs>>;
 
 /** The same of a design in steps. The step and the incident are as people count them; 0: no incident. */
-export const knobsOf = (stages: readonly Stage[], katas: readonly OwnKata[], allOwn = false) => ({
+export const figureKnobs = (stages: readonly Stage[], katas: readonly OwnKata[], allOwn = false) => ({
   ...commonKnobs(katas, allOwn ? [allPassed] : []),
   step: wholeKnob(1, 1, stages.length),
   incident: wholeKnob(0, 0, Math.max(...stages.map(({ design }) => design.incidents.length))),
 });
-export type LabState = StateOf<ReturnType<typeof knobsOf>>;
+export type LabState = StateOf<ReturnType<typeof figureKnobs>>;

@@ -1,35 +1,36 @@
 import { useState } from 'preact/hooks';
 import { exact } from '../../figures/parts/quantity.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../figures/parts/widget.tsx';
-import { Details } from './details.tsx';
-import { OwnCode } from './own-code.tsx';
-import { fits } from '../model/own-kata.ts';
+import { MetricsTable } from './results/metrics-table.tsx';
+import { LearnerCodePicker } from './learner-code-picker.tsx';
+import { appliesTo } from '../model/own-kata.ts';
 import { LinkNotices } from './link-notices.tsx';
-import { Picture } from './picture.tsx';
-import { PriceTable } from './price-table.tsx';
+import { Diagram } from './diagram/diagram.tsx';
+import { PriceTable } from './results/price-table.tsx';
 import { Question } from './question.tsx';
 import type { Stage } from './stage.ts';
-import { sheetAddress } from './sheet-address.ts';
-import { Story } from './story.tsx';
-import { Told } from './told-result.tsx';
-import { detailsOf, titleOf } from './labels.ts';
-import { useLab, type Lab, type LabSetting } from './use-lab.ts';
-import { limitOf } from './verdict.ts';
+import { sheetAddress } from './sheet/sheet-address.ts';
+import { Timeline } from './results/timeline.tsx';
+import { ResultPanel } from './results/result-panel.tsx';
+import { componentRows, titleOf } from './results/labels.ts';
+import { useLab, type Lab, type LabProps } from './use-lab.ts';
+import { describeLimit } from './results/verdict.ts';
 import './lab-figure.css';
 
 /** A design that runs: the reader raises its load, says what will give way, sees it, and mends it. */
-export function LabFigure(setting: LabSetting) {
-  const { stages } = setting;
-  const lab = useLab(setting);
-  const { widget, stage, measured, asks, answer, climbing, busy, own } = lab;
-  const { design, layout } = stage;
+export function LabFigure(props: LabProps) {
+  const { stages } = props;
+  const lab = useLab(props);
+  const { widget, currentStep, measured, question, answer, ramping, busy, own } = lab;
+  const { design, layout } = currentStep;
   const { load, incident, prices } = widget.state;
-  const happens = design.incidents[incident - 1] !== undefined && !asks;
+  const activeIncident = design.incidents[incident - 1] !== undefined && !question;
   const [picked, pick] = useState<string>();
-  const [part, result] = [design.parts[picked ?? ''], measured.parts[picked ?? '']];
+  const [component, result] = [design.parts[picked ?? ''], measured.parts[picked ?? '']];
   const limit =
-    stage.gives && limitOf(design, stage.gives) + (own.running.length > 0 ? ' That is with our parts.' : '');
-  const highest = Math.max(...stages.map(({ layout: { height } }) => height));
+    currentStep.gives &&
+    describeLimit(design, currentStep.gives) + (own.running.length > 0 ? ' That is with our parts.' : '');
+  const maxHeight = Math.max(...stages.map(({ layout: { height } }) => height));
   return (
     <WidgetFrame of={widget}>
       <LinkNotices
@@ -41,43 +42,43 @@ export function LabFigure(setting: LabSetting) {
         <Knobs>
           <Knob of={widget.bind('load')} label="Load" print={(times) => `×${exact(times)}`} />
         </Knobs>
-        <div class="lab-drawn" style={{ '--highest': `${String(highest)}px` }}>
-          <Picture
+        <div class="lab-drawn" style={{ '--highest': `${String(maxHeight)}px` }}>
+          <Diagram
             design={design}
             layout={layout}
             load={load}
             measured={lab.failure ? undefined : measured}
-            isOwn={(part) => own.running.some((kata) => fits(kata, part))}
-            label={asks ? 'What gives way first? Pick a part' : 'The parts, and how busy each is'}
+            isOwn={(component) => own.running.some((kata) => appliesTo(kata, component))}
+            label={question ? 'What gives way first? Pick a part' : 'The parts, and how busy each is'}
             picked={picked}
             onPick={(id) => {
-              if (asks) answer({ part: id });
+              if (question) answer({ part: id });
               else pick(id === picked ? undefined : id);
             }}
           />
         </div>
-        {asks && <Question lab={lab} />}
-        <Told
+        {question && <Question lab={lab} />}
+        <ResultPanel
           design={design}
           measured={measured}
           load={load}
-          guess={measured.met && !happens ? undefined : lab.guess}
+          guess={measured.met && !activeIncident ? undefined : lab.guess}
           failure={lab.failure}
           busy={busy}
-          quiet={climbing}
-          limit={asks || climbing || happens ? undefined : limit}
+          quiet={ramping}
+          limit={question || ramping || activeIncident ? undefined : limit}
         >
           <PriceTable
             design={design}
             changed={prices}
             onChange={(changed) => widget.change({ prices: changed })}
           />
-        </Told>
-        {picked !== undefined && part && result && (
-          <Details caption={titleOf(design, picked)} rows={detailsOf(part, result)} />
+        </ResultPanel>
+        {picked !== undefined && component && result && (
+          <MetricsTable caption={titleOf(design, picked)} rows={componentRows(component, result)} />
         )}
-        {(design.faults.length > 0 || happens) && measured.moments.length > 0 && (
-          <Story result={measured} busy={busy} />
+        {(design.faults.length > 0 || activeIncident) && measured.moments.length > 0 && (
+          <Timeline result={measured} busy={busy} />
         )}
         <Steps lab={lab} stages={stages} />
       </div>
@@ -86,11 +87,11 @@ export function LabFigure(setting: LabSetting) {
 }
 
 function Steps({ lab, stages }: { lab: Lab; stages: readonly Stage[] }) {
-  const { widget, stage, own } = lab;
+  const { widget, currentStep, own } = lab;
   const { step, incident } = widget.state;
-  const { incidents } = stage.design;
-  const happens = incidents[incident - 1] ? incident : 0;
-  const seen = { ...widget.state, own: own.running.map(({ slug }) => slug) };
+  const { incidents } = currentStep.design;
+  const activeIncident = incidents[incident - 1] ? incident : 0;
+  const linkState = { ...widget.state, own: own.running.map(({ slug }) => slug) };
   return (
     <div class="lab-steps">
       {stages.length > 1 && (
@@ -103,7 +104,7 @@ function Steps({ lab, stages }: { lab: Lab; stages: readonly Stage[] }) {
           }}
         />
       )}
-      <p>{stage.about}</p>
+      <p>{currentStep.about}</p>
       {incidents.length > 0 && (
         <Choice
           label="What if"
@@ -111,15 +112,15 @@ function Steps({ lab, stages }: { lab: Lab; stages: readonly Stage[] }) {
             ['0', 'all goes well'],
             ...incidents.map(({ title }, index) => [String(index + 1), title] as const),
           ]}
-          value={String(happens)}
+          value={String(activeIncident)}
           onChange={(id) => {
             widget.change({ incident: Number(id) });
           }}
         />
       )}
-      <OwnCode own={own} onChange={(chosen) => widget.change({ own: chosen })} />
+      <LearnerCodePicker own={own} onChange={(chosen) => widget.change({ own: chosen })} />
       <p class="figure-key needs-script">
-        <a href={sheetAddress(stage, seen, happens)}>Take this design apart</a>
+        <a href={sheetAddress(currentStep, linkState, activeIncident)}>Take this design apart</a>
       </p>
     </div>
   );

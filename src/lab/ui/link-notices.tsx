@@ -2,7 +2,7 @@ import { siteAddress } from '../../domain/address.ts';
 import type { OwnKata } from '../model/own-kata.ts';
 
 /** A link may hold anything: so many things are named, each with so many letters. */
-const [most, longest] = [6, 60];
+const [maxListed, maxLength] = [6, 60];
 
 interface LinkNoticesProps {
   misfits: readonly string[];
@@ -20,8 +20,8 @@ export function LinkNotices({ misfits, missing, lacksIncident }: LinkNoticesProp
       {misfits.length > 0 && (
         <p>
           <strong>This link does not fit this version of the lab.</strong> It was opened without{' '}
-          {misfits.slice(0, most).map(quoted).join(', ')}
-          {misfits.length > most && ` and ${String(misfits.length - most)} more`}.
+          {misfits.slice(0, maxListed).map(quoted).join(', ')}
+          {misfits.length > maxListed && ` and ${String(misfits.length - maxListed)} more`}.
         </p>
       )}
       {lacksIncident && <p>This design does not have the chosen incident, so it runs without one.</p>}
@@ -35,4 +35,4 @@ export function LinkNotices({ misfits, missing, lacksIncident }: LinkNoticesProp
   );
 }
 
-const quoted = (text: string): string => `“${text.slice(0, longest)}${text.length > longest ? '…' : ''}”`;
+const quoted = (text: string): string => `“${text.slice(0, maxLength)}${text.length > maxLength ? '…' : ''}”`;

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { readDesigns } from '../../loaders/design-files.ts';
 import { readLessons } from '../../loaders/lessons/lesson-files.ts';
 import { fragmentOf, misfitsIn, stateIn } from '../../figures/parts/fragment.ts';
-import { knobsOf } from './knobs.ts';
-import { sheetAddress } from './sheet-address.ts';
+import { figureKnobs } from './knobs.ts';
+import { sheetAddress } from './sheet/sheet-address.ts';
 import { tellSheet, type Sheet } from './sheet-link.ts';
 import { designOfSheet, emptySheet, sheetKnobs } from './sheet.ts';
 import { stagesOf } from './stage.ts';
@@ -14,7 +14,7 @@ const open = (fragment: string) => ({
   ...stateIn(fragment, 'sheet', knobs, start),
   misfits: misfitsIn(fragment, 'sheet', knobs),
 });
-const lettersOf = (sheet: object): string => tellSheet({ ...emptySheet, ...sheet });
+const encode = (sheet: object): string => tellSheet({ ...emptySheet, ...sheet });
 
 test('own code and prices go through a link, which names them only if they were changed', () => {
   const state = {
@@ -47,7 +47,7 @@ test('a sheet of another version is opened without what this one does not know',
   const incidents = [
     { title: 'Torn', about: 'The tape is torn for a while.', faults: [{ part: 'tape', does: 'die' }] },
   ];
-  const { sheet, misfits } = open(`#w-sheet=sheet=${lettersOf({ parts, incidents })}`);
+  const { sheet, misfits } = open(`#w-sheet=sheet=${encode({ parts, incidents })}`);
   expect(sheet?.parts).toEqual({
     ...emptySheet.parts,
     service: { kind: 'service', instances: 3, calls: [] },
@@ -56,24 +56,24 @@ test('a sheet of another version is opened without what this one does not know',
 });
 
 test.each([
-  ['is cut short', lettersOf({}).slice(0, 40)],
-  ['has no parts to speak of', lettersOf({ parts: { a: null, b: null, c: 7 } })],
+  ['is cut short', encode({}).slice(0, 40)],
+  ['has no parts to speak of', encode({ parts: { a: null, b: null, c: 7 } })],
   [
     'has a cycle',
-    lettersOf({ parts: { ...emptySheet.parts, service: { kind: 'service', calls: [{ to: 'service' }] } } }),
+    encode({ parts: { ...emptySheet.parts, service: { kind: 'service', calls: [{ to: 'service' }] } } }),
   ],
-])('a sheet that %s is named, and the rest of the link is opened', (_, letters) => {
-  expect(open(`#w-sheet=load=5,sheet=${letters}`)).toEqual({
+])('a sheet that %s is named, and the rest of the link is opened', (_, encoded) => {
+  expect(open(`#w-sheet=load=5,sheet=${encoded}`)).toEqual({
     ...start,
     load: 5,
-    misfits: [`sheet=${letters}`],
+    misfits: [`sheet=${encoded}`],
   });
 });
 
 test('the links of lessons fit the designs that they show', async () => {
   const lessons = await readLessons();
   const misfits = [...(await readDesigns())].flatMap(([slug, file]) => {
-    const known = knobsOf(stagesOf(file), []);
+    const known = figureKnobs(stagesOf(file), []);
     return lessons
       .filter(({ mdx }) => mdx.includes(`<Lab design="${slug}"`))
       .flatMap(({ mdx }) => mdx.match(/#w-[^\s)]+/g) ?? [])
@@ -84,10 +84,10 @@ test('the links of lessons fit the designs that they show', async () => {
 
 test('every step is taken apart as the reader saw it, with its faults', async () => {
   const seen = { load: 3, own: ['one'], prices: [['cache', 9]] as const };
-  for (const stage of [...(await readDesigns()).values()].flatMap(stagesOf)) {
-    const { sheet, incident = 0, ...rest } = open(sheetAddress(stage, seen, 0).replace(/^[^#]*/, ''));
+  for (const step of [...(await readDesigns()).values()].flatMap(stagesOf)) {
+    const { sheet, incident = 0, ...rest } = open(sheetAddress(step, seen, 0).replace(/^[^#]*/, ''));
     const { parts, incidents } = designOfSheet(sheet as Sheet);
     expect(rest).toEqual({ ...seen, misfits: [] });
-    expect([parts, incidents[incident - 1]?.faults ?? []]).toEqual([stage.design.parts, stage.design.faults]);
+    expect([parts, incidents[incident - 1]?.faults ?? []]).toEqual([step.design.parts, step.design.faults]);
   }
 });

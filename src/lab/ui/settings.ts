@@ -1,4 +1,4 @@
-import { partSchemas, type Kind } from '../model/parts.ts';
+import { componentSchemas, type ComponentKind } from '../model/components.ts';
 
 /** Something that can be set of a part, as a form shows it. */
 export interface Setting {
@@ -6,28 +6,29 @@ export interface Setting {
   title: string;
   /** Behind the number; `share` is shown in percent. */
   unit: string;
-  about?: string | undefined;
-  least: number;
-  most: number;
-  whole?: boolean;
+  description?: string | undefined;
+  min: number;
+  max: number;
+  integer?: boolean;
   /** Of a setting that is one of a few words. */
   options?: readonly string[] | undefined;
 }
 
 /** What the schemas know of a setting, below its default. */
-interface Inner {
-  def: { innerType?: Inner };
+interface SchemaInternals {
+  def: { innerType?: SchemaInternals };
   minValue?: number;
   maxValue?: number;
   isInt?: boolean;
   options?: readonly string[];
 }
 
-const innermost = (schema: Inner): Inner => (schema.def.innerType ? innermost(schema.def.innerType) : schema);
+const innermost = (schema: SchemaInternals): SchemaInternals =>
+  schema.def.innerType ? innermost(schema.def.innerType) : schema;
 
 /** All settings of a kind that have a label, in order: they come from the schema that checks them. */
-export const settingsOf = (kind: Kind): Setting[] =>
-  Object.entries(partSchemas[kind].shape).flatMap(([name, schema]) => {
+export const settingsOf = (kind: ComponentKind): Setting[] =>
+  Object.entries(componentSchemas[kind].shape).flatMap(([name, schema]) => {
     const { title, unit, description } = (schema.meta() ?? {}) as Record<string, string | undefined>;
     if (title === undefined) return [];
     const {
@@ -35,16 +36,16 @@ export const settingsOf = (kind: Kind): Setting[] =>
       maxValue = Infinity,
       isInt = false,
       options,
-    } = innermost(schema as unknown as Inner);
+    } = innermost(schema as unknown as SchemaInternals);
     return [
       {
         name,
         title,
         unit: unit ?? '',
-        about: description,
-        least: minValue,
-        most: maxValue,
-        whole: isInt,
+        description,
+        min: minValue,
+        max: maxValue,
+        integer: isInt,
         options,
       },
     ];

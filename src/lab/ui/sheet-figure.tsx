@@ -5,30 +5,30 @@ import { exact } from '../../figures/parts/quantity.ts';
 import { Knob, Knobs, WidgetFrame } from '../../figures/parts/widget.tsx';
 import type { Design } from '../model/design.ts';
 import { kindNames } from '../model/kinds.ts';
-import type { Kind } from '../model/parts.ts';
-import { Details } from './details.tsx';
-import { addPart, incidentsWithout, removePart, setPart } from './edit.ts';
-import { Incidents } from './incidents.tsx';
-import { layOut } from './layout.ts';
-import { OwnCode } from './own-code.tsx';
-import { fits, type OwnKata } from '../model/own-kata.ts';
+import type { ComponentKind } from '../model/components.ts';
+import { MetricsTable } from './results/metrics-table.tsx';
+import { addComponent, incidentsWithout, removeComponent, updateComponent } from './sheet/edit.ts';
+import { IncidentEditor } from './sheet/incident-editor.tsx';
+import { layOut } from './diagram/layout.ts';
+import { LearnerCodePicker } from './learner-code-picker.tsx';
+import { appliesTo, type OwnKata } from '../model/own-kata.ts';
 import { Field, NameField } from './field.tsx';
-import { PartForm } from './part-form.tsx';
-import { LimitSearch } from './limit-search.tsx';
+import { ComponentForm } from './sheet/component-form.tsx';
+import { LimitSearch } from './sheet/limit-search.tsx';
 import { LinkNotices } from './link-notices.tsx';
-import { Picture } from './picture.tsx';
-import { PriceTable } from './price-table.tsx';
+import { Diagram } from './diagram/diagram.tsx';
+import { PriceTable } from './results/price-table.tsx';
 import type { Measured } from '../model/play.ts';
 import { designOfSheet } from './sheet.ts';
-import { SheetText } from './sheet-text.tsx';
-import { Story } from './story.tsx';
-import { Told } from './told-result.tsx';
-import { detailsOf, titleOf } from './labels.ts';
-import { useOwn } from './use-own.ts';
-import { useRun } from './use-run.ts';
-import { useSheet, type SheetEditor } from './use-sheet.ts';
+import { SheetText } from './sheet/sheet-text.tsx';
+import { Timeline } from './results/timeline.tsx';
+import { ResultPanel } from './results/result-panel.tsx';
+import { componentRows, titleOf } from './results/labels.ts';
+import { useLearnerKatas } from './use-learner-katas.ts';
+import { useRun } from './runner/use-run.ts';
+import { useSheet, type SheetEditor } from './sheet/use-sheet.ts';
 import './lab-figure.css';
-import './sheet.css';
+import './sheet/sheet.css';
 
 interface SheetFigureProps {
   katas: readonly OwnKata[];
@@ -43,18 +43,18 @@ export function SheetFigure({ katas, first }: SheetFigureProps) {
   const { load, sheet, incident, prices } = widget.state;
   const design = useMemo(() => designOfSheet(sheet), [sheet]);
   const layout = useMemo(() => layOut(design), [design]);
-  const happens = design.incidents[incident - 1] !== undefined;
-  const own = useOwn(katas, design, widget.state.own);
+  const hasIncident = design.incidents[incident - 1] !== undefined;
+  const own = useLearnerKatas(katas, design, widget.state.own);
   const { measured, busy, failure } = useRun(
-    { design, load, prices, own, ...(happens && { incident: incident - 1 }) },
+    { design, load, prices, own, ...(hasIncident && { incident: incident - 1 }) },
     first,
   );
-  const [wanted, pick] = useState<string>();
-  const picked = wanted !== undefined && design.parts[wanted] ? wanted : undefined;
+  const [selected, pick] = useState<string>();
+  const picked = selected !== undefined && design.parts[selected] ? selected : undefined;
   const ids = Object.keys(design.parts);
-  const asker = picked ?? ids.find((id) => design.parts[id]?.kind === 'service') ?? ids[0] ?? '';
+  const caller = picked ?? ids.find((id) => design.parts[id]?.kind === 'service') ?? ids[0] ?? '';
   const result = measured.parts[picked ?? ''];
-  const part = design.parts[picked ?? ''];
+  const component = design.parts[picked ?? ''];
   return (
     <WidgetFrame of={widget}>
       <LinkNotices
@@ -67,12 +67,12 @@ export function SheetFigure({ katas, first }: SheetFigureProps) {
           <Knob of={widget.bind('load')} label="Load" print={(times) => `×${exact(times)}`} />
         </Knobs>
         <div class="lab-drawn">
-          <Picture
+          <Diagram
             design={design}
             layout={layout}
             load={load}
             measured={failure ? undefined : measured}
-            isOwn={(each) => own.running.some((kata) => fits(kata, each))}
+            isOwn={(each) => own.running.some((kata) => appliesTo(kata, each))}
             label="The parts. Pick one to change it"
             picked={picked}
             onPick={(id) => {
@@ -80,33 +80,40 @@ export function SheetFigure({ katas, first }: SheetFigureProps) {
             }}
           />
         </div>
-        <Told design={design} measured={measured} load={load} failure={failure} busy={busy} quiet={false}>
+        <ResultPanel
+          design={design}
+          measured={measured}
+          load={load}
+          failure={failure}
+          busy={busy}
+          quiet={false}
+        >
           <PriceTable
             design={design}
             changed={prices}
             onChange={(changed) => widget.change({ prices: changed })}
           />
-        </Told>
+        </ResultPanel>
         <LimitSearch design={design} />
-        {happens && measured.moments.length > 0 && <Story result={measured} busy={busy} />}
-        <Incidents
+        {hasIncident && measured.moments.length > 0 && <Timeline result={measured} busy={busy} />}
+        <IncidentEditor
           design={design}
           chosen={incident}
           onChoose={(next) => {
             widget.change({ incident: next });
           }}
-          onChange={(incidents, what, chosen) => {
-            edit({ incidents }, what, chosen);
+          onChange={(incidents, undoKey, chosen) => {
+            edit({ incidents }, undoKey, chosen);
           }}
         />
-        <AddPart
-          asker={titleOf(design, asker)}
+        <AddComponent
+          caller={titleOf(design, caller)}
           onAdd={(kind) => {
-            const { id, parts } = addPart(sheet.parts, kind, asker);
+            const { id, parts } = addComponent(sheet.parts, kind, caller);
             if (edit({ parts }, `add ${id}`)) pick(id);
           }}
         />
-        <Goal
+        <ObjectiveForm
           design={design}
           onChange={(objective) => {
             edit(
@@ -118,36 +125,36 @@ export function SheetFigure({ katas, first }: SheetFigureProps) {
         <p class="lab-problem" role="alert">
           {editor.problem && `That cannot be: ${editor.problem}`}
         </p>
-        <OwnCode own={own} onChange={(chosen) => widget.change({ own: chosen })} />
+        <LearnerCodePicker own={own} onChange={(chosen) => widget.change({ own: chosen })} />
       </div>
-      {picked !== undefined && part && (
+      {picked !== undefined && component && (
         <div class="lab-picked needs-script">
-          <PartForm
+          <ComponentForm
             key={picked}
             id={picked}
             design={design}
             raw={sheet.parts[picked] ?? {}}
             onChange={(settings) => {
               edit(
-                { parts: setPart(sheet.parts, picked, settings) },
+                { parts: updateComponent(sheet.parts, picked, settings) },
                 `${picked} ${Object.keys(settings).join()}`,
               );
             }}
             onRemove={() => {
               const incidents = incidentsWithout(design.incidents, picked);
-              edit({ parts: removePart(sheet.parts, picked), incidents }, `remove ${picked}`);
+              edit({ parts: removeComponent(sheet.parts, picked), incidents }, `remove ${picked}`);
             }}
           />
-          {result && <Details caption="measured" rows={detailsOf(part, result)} />}
+          {result && <MetricsTable caption="measured" rows={componentRows(component, result)} />}
         </div>
       )}
-      <Keeping editor={editor} />
+      <SavedDesigns editor={editor} />
     </WidgetFrame>
   );
 }
 
-function AddPart({ asker, onAdd }: { asker: string; onAdd: (kind: Kind) => void }) {
-  const [kind, setKind] = useState<Kind>('database');
+function AddComponent({ caller, onAdd }: { caller: string; onAdd: (kind: ComponentKind) => void }) {
+  const [kind, setKind] = useState<ComponentKind>('database');
   return (
     <div class="lab-add needs-script">
       <Select
@@ -155,7 +162,7 @@ function AddPart({ asker, onAdd }: { asker: string; onAdd: (kind: Kind) => void 
         options={Object.entries(kindNames).map(([id, title]) => ({ id, title }))}
         value={kind}
         onChange={(id) => {
-          setKind(id as Kind);
+          setKind(id as ComponentKind);
         }}
       />
       <Button
@@ -163,19 +170,19 @@ function AddPart({ asker, onAdd }: { asker: string; onAdd: (kind: Kind) => void 
           onAdd(kind);
         }}
       >
-        Add behind {asker}
+        Add behind {caller}
       </Button>
     </div>
   );
 }
 
-const goals = [
-  { name: 'p99Ms', title: '99 % answered within', unit: 'ms', least: 0.1, most: 600_000 },
-  { name: 'errors', title: 'failed, at most', unit: 'share', least: 0, most: 1 },
+const objectiveSettings = [
+  { name: 'p99Ms', title: '99 % answered within', unit: 'ms', min: 0.1, max: 600_000 },
+  { name: 'errors', title: 'failed, at most', unit: 'share', min: 0, max: 1 },
 ] as const;
 
 /** What the design has to hold. */
-function Goal({
+function ObjectiveForm({
   design,
   onChange,
 }: {
@@ -184,13 +191,13 @@ function Goal({
 }) {
   return (
     <div class="lab-add needs-script" role="group" aria-label="Objective">
-      {goals.map((goal) => (
+      {objectiveSettings.map((setting) => (
         <Field
-          key={goal.name}
-          setting={goal}
-          value={design.objective[goal.name]}
+          key={setting.name}
+          setting={setting}
+          value={design.objective[setting.name]}
           onChange={(value) => {
-            onChange({ [goal.name]: value });
+            onChange({ [setting.name]: value });
           }}
         />
       ))}
@@ -199,14 +206,14 @@ function Goal({
 }
 
 /** The design's name, the others that are stored, and the design as text. */
-function Keeping({ editor }: { editor: SheetEditor }) {
-  const { widget, edit, saved, current, open, begin, drop, note } = editor;
+function SavedDesigns({ editor }: { editor: SheetEditor }) {
+  const { widget, edit, saved, currentId, open, create, remove, status } = editor;
   const { sheet } = widget.state;
   return (
     <div class="lab-keeping needs-script">
       <NameField
         label="Name of this design"
-        longest={60}
+        maxLength={60}
         value={sheet.title}
         onChange={(title) => {
           if (title) edit({ title }, 'title');
@@ -216,16 +223,16 @@ function Keeping({ editor }: { editor: SheetEditor }) {
         <Select
           label="Your designs"
           options={[
-            ...(current === undefined ? [{ id: '', title: 'this one is not saved' }] : []),
+            ...(currentId === undefined ? [{ id: '', title: 'this one is not saved' }] : []),
             ...saved.map(([id, { title }]) => ({ id, title })),
           ]}
-          value={current ?? ''}
+          value={currentId ?? ''}
           onChange={open}
         />
       )}
-      {current !== undefined && <Button onPress={drop}>Delete</Button>}
-      <span role="status">{note}</span>
-      <SheetText sheet={sheet} onTake={begin} />
+      {currentId !== undefined && <Button onPress={remove}>Delete</Button>}
+      <span role="status">{status}</span>
+      <SheetText sheet={sheet} onApply={create} />
     </div>
   );
 }

@@ -10,14 +10,14 @@ export interface Sheet {
 /** The design as letters that an address can hold. */
 export function tellSheet(sheet: Sheet): string {
   const bytes = new TextEncoder().encode(JSON.stringify(sheet));
-  const letters = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-  return letters.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+  const encoded = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  return encoded.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
 /** The text that `tellSheet` was given, if it is one. */
-export function textOfLink(letters: string): string | undefined {
+export function decodeSheetText(encoded: string): string | undefined {
   try {
-    const bytes = atob(letters.replaceAll('-', '+').replaceAll('_', '/'));
+    const bytes = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
     return new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
   } catch {
     return undefined;

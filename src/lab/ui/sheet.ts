@@ -3,11 +3,11 @@ import { wholeKnob } from '../../figures/parts/knobs.ts';
 import type { Design } from '../model/design.ts';
 import type { OwnKata } from '../model/own-kata.ts';
 import { commonKnobs } from './knobs.ts';
-import { withoutMistakes } from './salvage.ts';
+import { salvageSheet } from './sheet/salvage.ts';
 import { designOf } from '../model/play.ts';
-import { tellSheet, textOfLink, type Sheet } from './sheet-link.ts';
+import { tellSheet, decodeSheetText, type Sheet } from './sheet-link.ts';
 
-const longest = 100_000;
+const maxTextLength = 100_000;
 
 export const designOfSheet = ({ parts, objective, incidents }: Sheet): Design =>
   designOf({
@@ -17,18 +17,18 @@ export const designOfSheet = ({ parts, objective, incidents }: Sheet): Design =>
   });
 
 /** The design as text that people can read, change and keep. */
-export const writeSheet = (sheet: Sheet): string => JSON.stringify(sheet, null, 2);
+export const serialiseSheet = (sheet: Sheet): string => JSON.stringify(sheet, null, 2);
 
 /** Reads such a text. Throws an `Error` whose message says to the learner what is wrong with it. */
-export function readSheet(text: string): Sheet {
+export function parseSheet(text: string): Sheet {
   const sheet = uncheckedSheet(text);
-  const problem = problemOf(sheet);
+  const problem = firstProblem(sheet);
   if (problem) throw new Error(`This design cannot run: ${problem}`);
   return sheet;
 }
 
 function uncheckedSheet(text: string): Sheet {
-  if (text.length > longest) throw new Error('This text is too long to be a design.');
+  if (text.length > maxTextLength) throw new Error('This text is too long to be a design.');
   const found = parse(text);
   if (!isRecord(found) || !isRecord(found.parts)) throw new Error('This is not a design: it has no “parts”.');
   const { title, parts, objective, incidents } = found;
@@ -52,7 +52,7 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Why a design cannot run, in a sentence: the first reason, if there are several. */
-export function problemOf(sheet: Sheet): string | undefined {
+export function firstProblem(sheet: Sheet): string | undefined {
   try {
     designOfSheet(sheet);
     return undefined;
@@ -74,18 +74,18 @@ export const emptySheet: Sheet = {
 const sheetKnob: PartialKnob<Sheet> = {
   start: emptySheet,
   holds: (value): value is Sheet => isRecord(value) && isRecord(value.parts),
-  read: (letters) => {
+  read: (encoded) => {
     try {
-      return readSheet(textOfLink(letters) ?? '');
+      return parseSheet(decodeSheetText(encoded) ?? '');
     } catch {
       return undefined;
     }
   },
   tell: tellSheet,
-  salvage: (letters) => {
+  salvage: (encoded) => {
     try {
-      const left = withoutMistakes(uncheckedSheet(textOfLink(letters) ?? ''));
-      return problemOf(left.value) ? undefined : left;
+      const left = salvageSheet(uncheckedSheet(decodeSheetText(encoded) ?? ''));
+      return firstProblem(left.value) ? undefined : left;
     } catch {
       return undefined;
     }

@@ -1,6 +1,6 @@
 import { sketchAt } from '../model/change.ts';
 import type { Design, DesignFile, Incident, Step } from '../model/design.ts';
-import { layOut, type Layout } from './layout.ts';
+import { layOut, type Layout } from './diagram/layout.ts';
 import { designOf } from '../model/play.ts';
 import type { Sheet } from './sheet-link.ts';
 

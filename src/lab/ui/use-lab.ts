@@ -1,29 +1,29 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useWidget } from '../../figures/parts/use-widget.ts';
-import { knobsOf, loads, type LabState } from './knobs.ts';
+import { figureKnobs, loads, type LabState } from './knobs.ts';
 import type { OwnKata } from '../model/own-kata.ts';
 import type { Measured } from '../model/play.ts';
 import type { Stage } from './stage.ts';
-import { useOwn, type Own } from './use-own.ts';
-import { useRun, type Answered } from './use-run.ts';
+import { useLearnerKatas, type LearnerKatas } from './use-learner-katas.ts';
+import { useRun, type RunState } from './runner/use-run.ts';
 import { useUndo, type Undoable } from './use-undo.ts';
-import { withFirstFull, type Guess } from './verdict.ts';
+import { withKnownBottleneck, type Guess } from './results/verdict.ts';
 
 /** How long each load is shown on the way up, in ms. */
-const paceMs = 200;
+const rampStepMs = 200;
 
-export interface Lab extends Answered {
-  widget: Undoable<ReturnType<typeof knobsOf>>;
-  stage: Stage;
+export interface Lab extends RunState {
+  widget: Undoable<ReturnType<typeof figureKnobs>>;
+  currentStep: Stage;
   /** The question that is open: what gives way as the load grows, or in an incident. */
-  asks: 'load' | 'incident' | undefined;
+  question: 'load' | 'incident' | undefined;
   guess: Guess | undefined;
   answer: (guess: Guess) => void;
-  climbing: boolean;
-  own: Own;
+  ramping: boolean;
+  own: LearnerKatas;
 }
 
-export interface LabSetting {
+export interface LabProps {
   id: string;
   stages: readonly Stage[];
   start: Partial<LabState>;
@@ -35,22 +35,22 @@ export interface LabSetting {
 }
 
 /** Everything that happens in a figure of a lesson: its state, the runs, and the question before each answer. */
-export function useLab({ id, stages, start, first, katas, allOwn }: LabSetting): Lab {
-  const knobs = useMemo(() => knobsOf(stages, katas, allOwn), [stages]);
-  const [climbing, setClimbing] = useState(false);
-  const stop = (): void => setClimbing(false);
+export function useLab({ id, stages, start, first, katas, allOwn }: LabProps): Lab {
+  const knobs = useMemo(() => figureKnobs(stages, katas, allOwn), [stages]);
+  const [ramping, setRamping] = useState(false);
+  const stop = (): void => setRamping(false);
   const widget = useUndo(useWidget(id, knobs, { id, ...start }, stop), stop);
   const { state, set } = widget;
-  const stage = stages[state.step - 1] as Stage;
-  const { design } = stage;
+  const currentStep = stages[state.step - 1] as Stage;
+  const { design } = currentStep;
   const incident = design.incidents[state.incident - 1] && state.incident;
 
   const [guesses, setGuesses] = useState<Readonly<Record<string, Guess>>>({});
-  const question = `${String(state.step)} ${String(incident ?? 0)}`;
-  const guess = guesses[question];
+  const guessKey = `${String(state.step)} ${String(incident ?? 0)}`;
+  const guess = guesses[guessKey];
 
-  const own = useOwn(katas, design, state.own);
-  const answered = useRun(
+  const own = useLearnerKatas(katas, design, state.own);
+  const runState = useRun(
     {
       design,
       load: state.load,
@@ -60,44 +60,44 @@ export function useLab({ id, stages, start, first, katas, allOwn }: LabSetting):
     },
     first,
   );
-  const { measured, busy, failure } = answered;
+  const { measured, busy, failure } = runState;
 
   useEffect(() => {
     if (busy || incident) return;
     if (!measured.met || failure) {
-      setClimbing(false);
+      setRamping(false);
       // Whoever has seen it need not be asked.
-      if (!guess) setGuesses((now) => ({ ...now, [question]: 'none' }));
-    } else if (climbing) {
+      if (!guess) setGuesses((previous) => ({ ...previous, [guessKey]: 'none' }));
+    } else if (ramping) {
       const next = loads.find((load) => load > state.load);
       if (next === undefined) {
-        setClimbing(false);
+        setRamping(false);
         return;
       }
       const timer = setTimeout(() => {
         set({ load: next });
-      }, paceMs);
+      }, rampStepMs);
       return () => {
         clearTimeout(timer);
       };
     }
     return undefined;
-  }, [busy, measured, failure, climbing, question]);
+  }, [busy, measured, failure, ramping, guessKey]);
 
   return {
     widget: { ...widget, reset: () => (setGuesses({}), widget.reset()) },
-    stage,
-    ...answered,
-    measured: incident ? measured : withFirstFull(design, measured, stage.gives?.part),
+    currentStep,
+    ...runState,
+    measured: incident ? measured : withKnownBottleneck(design, measured, currentStep.gives?.part),
     own,
-    asks: guess ? undefined : incident ? 'incident' : 'load',
+    question: guess ? undefined : incident ? 'incident' : 'load',
     guess,
-    climbing,
+    ramping,
     answer: (given) => {
-      setGuesses((now) => ({ ...now, [question]: given }));
+      setGuesses((previous) => ({ ...previous, [guessKey]: given }));
       if (incident) return;
       widget.change({}); // the whole climb is undone at once
-      setClimbing(true);
+      setRamping(true);
     },
   };
 }

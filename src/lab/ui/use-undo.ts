@@ -4,27 +4,29 @@ import type { Widget } from '../../figures/parts/use-widget.ts';
 
 export interface Undoable<K extends Knobs> extends Widget<K> {
   /** Like `set`, but can be undone. Changes in a row with the same `what`, as of one slider, are undone together. */
-  change: (wanted: Partial<StateOf<K>>, what?: string) => void;
+  change: (patch: Partial<StateOf<K>>, undoKey?: string) => void;
   /** Takes the last change back; undefined if there is none. */
   undo: (() => void) | undefined;
-  forget: () => void;
+  clearHistory: () => void;
 }
 
 /** A widget that remembers what was there, so that the reader can go back. `onChange` hears of every change and undoing. */
 export function useUndo<K extends Knobs>(widget: Widget<K>, onChange: () => void): Undoable<K> {
-  const [past, setPast] = useState<readonly { before: StateOf<K>; what: string | undefined }[]>([]);
-  const last = past.at(-1);
-  const change: Undoable<K>['change'] = (wanted, what) => {
-    const entry = { before: widget.state, what };
-    setPast((now) => (what && now.at(-1)?.what === what ? now : [...now.slice(-99), entry]));
+  const [history, setHistory] = useState<readonly { before: StateOf<K>; what: string | undefined }[]>([]);
+  const last = history.at(-1);
+  const change: Undoable<K>['change'] = (patch, undoKey) => {
+    const entry = { before: widget.state, what: undoKey };
+    setHistory((previous) =>
+      undoKey && previous.at(-1)?.what === undoKey ? previous : [...previous.slice(-99), entry],
+    );
     onChange();
-    widget.set(wanted);
+    widget.set(patch);
   };
   return {
     ...widget,
     change,
-    undo: last && (() => (setPast(past.slice(0, -1)), onChange(), widget.set(last.before))),
-    forget: () => setPast([]),
+    undo: last && (() => (setHistory(history.slice(0, -1)), onChange(), widget.set(last.before))),
+    clearHistory: () => setHistory([]),
     reset: () => (change({}, 'reset'), widget.reset()),
     bind: (field) => ({
       ...widget.bind(field),

@@ -1,5 +1,5 @@
-import type { PartOf } from '../../model/parts.ts';
-import type { OwnPart } from '../../model/own.ts';
+import type { ComponentOf } from '../../model/components.ts';
+import type { LearnerCode } from '../../model/learner-code.ts';
 
 /** Rejects requests before they use any resources. */
 export interface AdmissionControl {
@@ -9,7 +9,10 @@ export interface AdmissionControl {
 }
 
 /** A token bucket, or the learner's limiter if there is one. */
-export function rateLimiter({ perSecond, burst }: PartOf<'limiter'>, own?: OwnPart): AdmissionControl {
+export function rateLimiter(
+  { perSecond, burst }: ComponentOf<'limiter'>,
+  own?: LearnerCode,
+): AdmissionControl {
   if (own?.limiter) {
     const learnerLimiter = own.limiter({ perSecond, burst });
     return { admits: (now) => Boolean(learnerLimiter.allow(now)) };
@@ -29,7 +32,7 @@ export function rateLimiter({ perSecond, burst }: PartOf<'limiter'>, own?: OwnPa
 
 /** Opens when too many recent calls have failed. After `openMs` it admits one probe, and closes if that succeeds. */
 export function circuitBreaker(
-  { errors, window, openMs }: PartOf<'breaker'>,
+  { errors, window, openMs }: ComponentOf<'breaker'>,
   log: (at: number, event: 'opens' | 'closes') => void,
 ): AdmissionControl {
   const outcomes = new Uint8Array(window);

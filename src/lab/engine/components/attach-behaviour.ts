@@ -1,4 +1,4 @@
-import type { OwnPart } from '../../model/own.ts';
+import type { LearnerCode } from '../../model/learner-code.ts';
 import { guard } from './guard.ts';
 import { circuitBreaker, rateLimiter } from './admission-control.ts';
 import { LruStore, learnerStore } from './cache-store.ts';
@@ -11,7 +11,7 @@ const maxBreakerLogEntries = 8;
  * Gives a component its sharding function, admission control and cache store. The learner's code replaces the
  * built-in ones.
  */
-export function attachBehaviour(component: ComponentState, own: OwnPart | undefined, keys: number): void {
+export function attachBehaviour(component: ComponentState, own: LearnerCode | undefined, keys: number): void {
   const { config, shards, now } = component;
   if (shards > 1)
     component.shardOf = own?.ring ? learnerRing(component, own.ring) : (key) => hashKey(key) % shards;
@@ -36,7 +36,10 @@ const fail = (): never => {
 };
 const brokenStandIn = { admits: fail, has: fail, put: fail, delete: fail, clear: fail };
 
-function learnerRing(component: ComponentState, make: NonNullable<OwnPart['ring']>): (key: number) => number {
+function learnerRing(
+  component: ComponentState,
+  make: NonNullable<LearnerCode['ring']>,
+): (key: number) => number {
   const ring = guard(component, () => {
     const created = make();
     for (let node = 0; node < component.shards; node += 1) created.add(String(node));

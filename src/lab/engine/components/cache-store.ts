@@ -1,4 +1,4 @@
-import type { MemoryOptions, OwnPart } from '../../model/own.ts';
+import type { LearnerCacheOptions, LearnerCode } from '../../model/learner-code.ts';
 
 /**
  * The entries of all nodes of a cache. A key always maps to the same node, so `node` only selects whose capacity
@@ -15,9 +15,9 @@ export interface CacheStore {
 
 /** One instance of the learner's cache per node. */
 export function learnerStore(
-  make: NonNullable<OwnPart['memory']>,
+  make: NonNullable<LearnerCode['memory']>,
   nodes: number,
-  options: MemoryOptions,
+  options: LearnerCacheOptions,
 ): CacheStore {
   const stores = Array.from({ length: nodes }, () => make(options));
   const storeOf = (node: number) => stores[node] as (typeof stores)[number];
@@ -41,14 +41,14 @@ export function learnerStore(
  */
 export class LruStore implements CacheStore {
   readonly #keys: number;
-  readonly #options: MemoryOptions;
+  readonly #options: LearnerCacheOptions;
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
   readonly #size: Int32Array;
   /** Undefined if entries have no TTL. */
   readonly #expiresAt: Float64Array | undefined;
 
-  constructor(keys: number, nodes: number, options: MemoryOptions) {
+  constructor(keys: number, nodes: number, options: LearnerCacheOptions) {
     this.#keys = keys;
     this.#options = options;
     this.#next = new Int32Array(keys + nodes).fill(-1);

@@ -1,5 +1,5 @@
 import { hasCores, isProxy } from '../../model/kinds.ts';
-import type { Part } from '../../model/parts.ts';
+import type { Component } from '../../model/components.ts';
 import type { AdmissionControl } from './admission-control.ts';
 import type { TimeoutList } from '../core/timeouts.ts';
 import type { Rng } from '../random/rng.ts';
@@ -20,7 +20,7 @@ export interface LogEntry {
 export interface ComponentState {
   index: number;
   id: string;
-  config: Part;
+  config: Component;
   calls: CallState[];
   instances: Instance[];
   /** Whether it can saturate. Others, such as a balancer or a CDN, have the same latency at any load. */
@@ -106,7 +106,7 @@ export interface CallState {
 /** Creates the state that follows from a component's own settings. Instances and calls are added later. */
 export function createComponent(
   id: string,
-  config: Part,
+  config: Component,
   index: number,
   { rng, routingRng, now }: Pick<ComponentState, 'rng' | 'routingRng' | 'now'>,
 ): ComponentState {
@@ -148,7 +148,7 @@ export function createComponent(
   };
 }
 
-function meanServiceMs(config: Part): ComponentState['serviceMs'] {
+function meanServiceMs(config: Component): ComponentState['serviceMs'] {
   if (config.kind === 'database') return [config.readMs, config.writeMs, config.writeMs * config.applying, 0];
   const ms = 'ms' in config ? config.ms : 0;
   return [ms, ms, ms, config.kind === 'service' ? config.connectMs : 0];

@@ -2,7 +2,7 @@ import type { EventQueue } from '../core/event-queue.ts';
 import { encodeFailure } from '../core/failure.ts';
 import { Fifo } from '../core/fifo.ts';
 import type { ComponentMetrics } from '../metrics/component-metrics.ts';
-import type { LearnerQueue } from './learner-queue.ts';
+import type { LearnerQueueAdapter } from './learner-queue.ts';
 import {
   responding,
   replicaWrite,
@@ -24,7 +24,7 @@ export interface InstanceSpec {
   maxBacklog: number;
   /** Whether queued work is skipped when its caller has given up. */
   dropsAbandoned: boolean;
-  learnerQueue: LearnerQueue | undefined;
+  learnerQueue: LearnerQueueAdapter | undefined;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Queue } from '../../model/own.ts';
+import type { LearnerQueue } from '../../model/learner-code.ts';
 import { guard } from './guard.ts';
 import { encodeFailure } from '../core/failure.ts';
 import type { Fifo } from '../core/fifo.ts';
@@ -12,14 +12,14 @@ import type { Request } from '../core/request.ts';
 const batchSize = 8;
 
 /** The head of a queue's backlog, where the learner's code chooses the next message for a worker. */
-export class LearnerQueue {
+export class LearnerQueueAdapter {
   readonly #component: ComponentState;
-  readonly #make: () => Queue;
+  readonly #make: () => LearnerQueue;
   /** Messages that were put and not yet taken, oldest first. */
   readonly #held: Request[] = [];
-  #queue: Queue | undefined;
+  #queue: LearnerQueue | undefined;
 
-  constructor(component: ComponentState, make: () => Queue) {
+  constructor(component: ComponentState, make: () => LearnerQueue) {
     this.#component = component;
     this.#make = make;
   }

@@ -1,4 +1,4 @@
-import type { Cause } from '../../model/result.ts';
+import type { FailureCause } from '../../model/result.ts';
 import { guard } from '../components/guard.ts';
 import { onMiss, type CallState, type ComponentState } from '../components/component-state.ts';
 import { sampleKey } from '../workload/key-distribution.ts';
@@ -59,7 +59,7 @@ export function blockedOn(request: Request): ComponentState {
 }
 
 /** Why a rate limiter or circuit breaker rejects a request now, or undefined if it admits it. */
-export function rejectionCause(component: ComponentState): Cause | undefined {
+export function rejectionCause(component: ComponentState): FailureCause | undefined {
   const admitted = guard(component, () => component.admission?.admits(component.now()));
   if (admitted === undefined) return 'own';
   return admitted ? undefined : component.config.kind === 'breaker' ? 'open' : 'limited';

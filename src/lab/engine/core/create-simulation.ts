@@ -1,14 +1,14 @@
 import type { Random } from '../../../kit/random.ts';
 import type { Design } from '../../model/design.ts';
-import type { OwnPart } from '../../model/own.ts';
-import { machineCount, policies } from '../../model/kinds.ts';
-import type { Part } from '../../model/parts.ts';
+import type { LearnerCode } from '../../model/learner-code.ts';
+import { machineCount, balancerPolicies } from '../../model/kinds.ts';
+import type { Component } from '../../model/components.ts';
 import { EventQueue } from './event-queue.ts';
 import { attachBehaviour } from '../components/attach-behaviour.ts';
 import { Rng } from '../random/rng.ts';
 import { Timeouts } from './timeouts.ts';
 import { Instance, type InstanceSpec } from '../components/instance.ts';
-import { LearnerQueue } from '../components/learner-queue.ts';
+import { LearnerQueueAdapter } from '../components/learner-queue.ts';
 import {
   always,
   createComponent,
@@ -25,7 +25,7 @@ import type { Simulation } from './simulation.ts';
 export function createSimulation(
   design: Design,
   rng: Random,
-  own: Readonly<Record<string, OwnPart>>,
+  own: Readonly<Record<string, LearnerCode>>,
 ): Simulation {
   const events = new EventQueue();
   const requests = new RequestPool();
@@ -45,7 +45,7 @@ export function createSimulation(
     const { id, metrics, now } = component;
     const { count, cores, slots, maxBacklog } = capacityOf(component.config);
     const makeQueue = component.isQueue ? own[id]?.queue : undefined;
-    const learnerQueue = makeQueue && new LearnerQueue(component, () => makeQueue({ now }));
+    const learnerQueue = makeQueue && new LearnerQueueAdapter(component, () => makeQueue({ now }));
     const spec = {
       events,
       requests,
@@ -77,14 +77,16 @@ export function createSimulation(
 }
 
 /** All clients share one key distribution: that of the clients with the most keys. */
-function keyDistributionOf(configs: readonly Part[]): KeyDistribution {
+function keyDistributionOf(configs: readonly Component[]): KeyDistribution {
   const clients = configs.filter((config) => config.kind === 'clients');
   const { keys, skew } = clients.reduce((one, other) => (other.keys > one.keys ? other : one));
   return zipf(keys, skew);
 }
 
 /** The number of instances and the capacity of each. A queue is one instance, with a core for each worker. */
-function capacityOf(config: Part): Pick<InstanceSpec, 'cores' | 'slots' | 'maxBacklog'> & { count: number } {
+function capacityOf(
+  config: Component,
+): Pick<InstanceSpec, 'cores' | 'slots' | 'maxBacklog'> & { count: number } {
   if (config.kind === 'queue') {
     return { count: 1, cores: config.workers, slots: config.workers, maxBacklog: config.places };
   }
@@ -122,7 +124,7 @@ function createCalls(
       retryTokens: 10,
       retryBudget: call.budget ?? -1,
       pools: pool === undefined ? undefined : from.instances.map(() => new ConnectionPool(pool)),
-      policy: policies.indexOf(from.config.kind === 'balancer' ? from.config.policy : 'round-robin'),
+      policy: balancerPolicies.indexOf(from.config.kind === 'balancer' ? from.config.policy : 'round-robin'),
       fillsCache: call.times <= 1 && calls[index + 1]?.when === 'miss',
     };
   });

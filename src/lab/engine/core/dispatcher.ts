@@ -1,4 +1,4 @@
-import type { Cause } from '../../model/result.ts';
+import type { FailureCause } from '../../model/result.ts';
 import { fillCache, answerFromCache } from '../components/cache.ts';
 import { firstAttempt, retry, blockedOn, callCount, rejectionCause } from './calls.ts';
 import { encodeFailure } from './failure.ts';
@@ -67,7 +67,7 @@ export class Dispatcher {
   }
 
   /** Fails a request at its current component. It must not be in any queue. */
-  fail(request: Request, cause: Cause): void {
+  fail(request: Request, cause: FailureCause): void {
     request.component.metrics.failed++;
     request.failure = encodeFailure(cause, request.component.index);
     this.#respondNow(request);

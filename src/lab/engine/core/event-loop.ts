@@ -1,6 +1,6 @@
 import { random } from '../../../kit/random.ts';
 import type { Design, Fault } from '../../model/design.ts';
-import type { OwnPart } from '../../model/own.ts';
+import type { LearnerCode } from '../../model/learner-code.ts';
 import { Clients } from '../workload/clients.ts';
 import { faultActions } from './faults.ts';
 import { Rng } from '../random/rng.ts';
@@ -18,7 +18,7 @@ export interface RunSettings {
   ms: number;
   warmUpMs: number;
   faults: readonly Fault[];
-  own: Readonly<Record<string, OwnPart>>;
+  own: Readonly<Record<string, LearnerCode>>;
   /** The number of intervals in the time series, and the component whose instances are sampled individually. */
   moments: number;
   watch: string | undefined;

@@ -1,13 +1,13 @@
-import type { Cause } from '../../model/result.ts';
+import type { FailureCause } from '../../model/result.ts';
 
-const causes: readonly Cause[] = ['timeout', 'refused', 'limited', 'open', 'down', 'error', 'own'];
+const causes: readonly FailureCause[] = ['timeout', 'refused', 'limited', 'open', 'down', 'error', 'own'];
 
 /** Packs the cause of a failure and the index of its component into one number. 0 means success. */
-export const encodeFailure = (cause: Cause, componentIndex: number): number =>
+export const encodeFailure = (cause: FailureCause, componentIndex: number): number =>
   componentIndex * 8 + causes.indexOf(cause) + 1;
 
 /** The length of an array indexed by failure code. */
 export const failureCodeCount = (componentCount: number): number => componentCount * 8;
 
-export const causeOf = (failure: number): Cause => causes[(failure % 8) - 1] ?? 'error';
+export const causeOf = (failure: number): FailureCause => causes[(failure % 8) - 1] ?? 'error';
 export const componentIndexOf = (failure: number): number => Math.floor(failure / 8);

@@ -1,9 +1,9 @@
-import { policies } from '../../model/kinds.ts';
+import { balancerPolicies } from '../../model/kinds.ts';
 import type { Instance } from '../components/instance.ts';
 import type { CallState, ComponentState } from '../components/component-state.ts';
 import { write, type Request } from './request.ts';
 
-const [roundRobin, random, twoChoices] = policies.keys();
+const [roundRobin, random, twoChoices] = balancerPolicies.keys();
 
 /** Chooses the instance for a request. Returns `down` if none is up, and `own` if the learner's hash ring threw. */
 export function route({ to, policy }: CallState, request: Request): Instance | 'down' | 'own' {

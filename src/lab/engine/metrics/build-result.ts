@@ -2,11 +2,11 @@ import type { Design, Fault } from '../../model/design.ts';
 import { causeOf, componentIndexOf } from '../core/failure.ts';
 import type { LogEntry } from '../components/component-state.ts';
 import type { Recorder } from './recorder.ts';
-import { missesOf } from '../../model/objective.ts';
-import { bill, type Prices } from '../../model/prices.ts';
-import type { Failure, Moment, Result } from '../../model/result.ts';
+import { findViolations } from '../../model/objective.ts';
+import { applyPrices, type Prices } from '../../model/prices.ts';
+import type { Failure, IntervalResult, SimulationResult } from '../../model/result.ts';
 import { buildTimeline } from './timeline.ts';
-import { inTime } from '../../model/words.ts';
+import { formatDuration } from '../../model/format.ts';
 
 interface ReportOptions {
   load: number;
@@ -18,7 +18,7 @@ export function buildResult(
   design: Design,
   recorder: Recorder,
   { load, faults, prices }: ReportOptions,
-): Result {
+): SimulationResult {
   const seconds = (recorder.to - recorder.from) / 1_000;
   const { latency, responses } = recorder;
   const failures = failuresOf(recorder);
@@ -35,12 +35,12 @@ export function buildResult(
     errors: rate(failed, sent),
     failures: failures.map((failure) => ({ ...failure, share: rate(failure.count, sent) })),
     latencyMs: latency.summary(),
-    ...bill(design, recorder.results, prices),
+    ...applyPrices(design, recorder.results, prices),
     moments: timeSeries(recorder),
   };
-  const missed = missesOf(design, measured);
+  const missed = findViolations(design, measured);
   if (recorder.aborted) {
-    missed.push(`This is more than can be played: it was stopped after ${inTime(seconds * 1_000)}.`);
+    missed.push(`This is more than can be played: it was stopped after ${formatDuration(seconds * 1_000)}.`);
   }
   const log = recorder.sim.components.flatMap(({ id, log: entries }) =>
     entries.map(({ at, event }) => ({ at: logTime(at - recorder.from, event), event, part: id })),
@@ -67,7 +67,7 @@ function failuresOf({ failures, sim }: Recorder): Failure[] {
     .sort((a, b) => b.count - a.count);
 }
 
-function timeSeries({ intervalMs: ms, initialSamples, intervals, sim }: Recorder): Moment[] {
+function timeSeries({ intervalMs: ms, initialSamples, intervals, sim }: Recorder): IntervalResult[] {
   const completed = intervals.filter(({ samples }) => samples.length > 0);
   return completed.map(({ sent, good, latency, samples, inFlight: present }, index) => {
     const last = index === 0 ? initialSamples : (completed[index - 1]?.samples ?? []);

@@ -1,4 +1,4 @@
-import type { PartResult } from '../../model/result.ts';
+import type { ComponentResult } from '../../model/result.ts';
 import type { ComponentState } from '../components/component-state.ts';
 
 interface MeasurementWindow {
@@ -12,7 +12,7 @@ interface MeasurementWindow {
 export function componentResult(
   component: ComponentState,
   { from, to, busyMsAtStart }: MeasurementWindow,
-): PartResult {
+): ComponentResult {
   const { config, metrics } = component;
   const ms = to - from;
   const instances = component.hasCores ? component.instances : [];
@@ -51,7 +51,10 @@ export function componentResult(
 }
 
 /** Admitted work relative to capacity, overall and for the most loaded instance. */
-function offeredLoad(admittedMs: readonly number[], max: number): Pick<PartResult, 'asked' | 'askedMost'> {
+function offeredLoad(
+  admittedMs: readonly number[],
+  max: number,
+): Pick<ComponentResult, 'asked' | 'askedMost'> {
   return {
     asked: ratio(
       admittedMs.reduce((sum, value) => sum + value, 0),
@@ -64,7 +67,7 @@ function offeredLoad(admittedMs: readonly number[], max: number): Pick<PartResul
   };
 }
 
-function connectionUsage({ instances }: ComponentState, max: number): Pick<PartResult, 'connections'> {
+function connectionUsage({ instances }: ComponentState, max: number): Pick<ComponentResult, 'connections'> {
   const open = instances.reduce((sum, { connections: connected }) => sum + connected, 0);
   return open > 0 ? { connections: open / (instances.length * max) } : {};
 }

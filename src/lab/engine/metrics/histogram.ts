@@ -1,4 +1,4 @@
-import type { Times } from '../../model/result.ts';
+import type { LatencySummary } from '../../model/result.ts';
 
 const float = new Float32Array(1);
 const bits = new Uint32Array(float.buffer);
@@ -48,7 +48,7 @@ export class Histogram {
     return this.max;
   }
 
-  summary(): Times {
+  summary(): LatencySummary {
     const mean = this.count === 0 ? 0 : this.sum / this.count;
     return {
       p50: this.quantile(0.5),

@@ -1,4 +1,4 @@
-import type { PartResult } from '../../model/result.ts';
+import type { ComponentResult } from '../../model/result.ts';
 import { failureCodeCount } from '../core/failure.ts';
 import type { ScheduledAction } from '../core/faults.ts';
 import { Histogram } from './histogram.ts';
@@ -36,7 +36,7 @@ export class Recorder {
   /** Taken at the start of the window, by component index. */
   initialSamples: ComponentSample[] = [];
   /** By component ID. Set when the window ends. */
-  results: Record<string, PartResult> = {};
+  results: Record<string, ComponentResult> = {};
   readonly latency = new Histogram(7);
   readonly failures: Float64Array;
   /** Successful responses during the window, including late ones. */

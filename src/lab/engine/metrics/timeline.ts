@@ -1,7 +1,7 @@
 import type { Design, Fault } from '../../model/design.ts';
 import type { LogEntry } from '../components/component-state.ts';
-import type { Happening, Result } from '../../model/result.ts';
-import { inCount, inNumber, inPercent, nameOf } from '../../model/words.ts';
+import type { TimelineEntry, SimulationResult } from '../../model/result.ts';
+import { formatCount, formatNumber, formatPercent, displayName } from '../../model/format.ts';
 
 /** Utilisation thresholds with hysteresis: a component saturates at the first and recovers below the second. */
 const [saturated, recovered] = [0.97, 0.85];
@@ -9,18 +9,21 @@ const [saturated, recovered] = [0.97, 0.85];
 const [highErrorRate, lowErrorRate] = [0.1, 0.02];
 
 interface TimelineInput {
-  moments: Result['moments'];
+  moments: SimulationResult['moments'];
   seconds: number;
   faults: readonly Fault[];
   log: readonly (LogEntry & { part: string })[];
 }
 
 /** The events of a run in order: faults, state changes, saturation, and errors that clients saw. */
-export function buildTimeline(design: Design, { moments, seconds, faults, log }: TimelineInput): Happening[] {
+export function buildTimeline(
+  design: Design,
+  { moments, seconds, faults, log }: TimelineInput,
+): TimelineEntry[] {
   const intervalMs = (seconds * 1_000) / moments.length;
   const faultTimes = faults.flatMap(({ atMs, forMs }) => [atMs, atMs + forMs]);
   /** An event is only known to the nearest interval, so it must not be listed before a fault in that interval. */
-  const alignToFault = ({ atMs, ...rest }: Happening): Happening => {
+  const alignToFault = ({ atMs, ...rest }: TimelineEntry): TimelineEntry => {
     const faultTime = faultTimes.find((at) => at > atMs && at < atMs + intervalMs);
     return { ...rest, atMs: faultTime ?? atMs };
   };
@@ -29,18 +32,18 @@ export function buildTimeline(design: Design, { moments, seconds, faults, log }:
     ...log.map(({ at, part, event }) => ({
       atMs: at,
       part,
-      text: describeLogEntry(nameOf(design, part), event),
+      text: describeLogEntry(displayName(design, part), event),
     })),
     ...Object.keys(design.parts)
-      .flatMap((part) => saturationEvents(nameOf(design, part), part, moments))
+      .flatMap((part) => saturationEvents(displayName(design, part), part, moments))
       .map(alignToFault),
     ...errorRateEvents(design, moments).map(alignToFault),
   ];
   return timeline.filter(({ atMs }) => atMs >= 0 && atMs < seconds * 1_000).sort((a, b) => a.atMs - b.atMs);
 }
 
-function faultEvents(design: Design, { part, atMs, forMs, ...fault }: Fault): Happening[] {
-  const name = nameOf(design, part);
+function faultEvents(design: Design, { part, atMs, forMs, ...fault }: Fault): TimelineEntry[] {
+  const name = displayName(design, part);
   const isClient = design.parts[part]?.kind === 'clients';
   const [begins, ends] = describeFault(name, fault, isClient);
   const endEvents = ends === undefined ? [] : [{ atMs: atMs + forMs, part, text: ends }];
@@ -53,19 +56,25 @@ function describeFault(
   { does, instances, times, share }: Omit<Fault, 'part' | 'atMs' | 'forMs'>,
   isClient: boolean,
 ): [begins: string, ends?: string] {
-  const subject = instances === undefined ? name : `${inCount(instances, 'instance')} of ${name}`;
+  const subject = instances === undefined ? name : `${formatCount(instances, 'instance')} of ${name}`;
   switch (does) {
     case 'die':
       return [`${subject}: dead, with everything that was going on there.`, `${subject}: back.`];
     case 'slow':
-      return [`${subject}: work takes ${inNumber(times)} times as long.`, `${subject}: as fast as before.`];
+      return [
+        `${subject}: work takes ${formatNumber(times)} times as long.`,
+        `${subject}: as fast as before.`,
+      ];
     case 'err':
-      return [`${name} fails ${inPercent(share)} of what it is asked.`, `${name} fails no more than usual.`];
+      return [
+        `${name} fails ${formatPercent(share)} of what it is asked.`,
+        `${name} fails no more than usual.`,
+      ];
     case 'vanish':
       return [`${name} is cut off: no answers come back.`, `${name} can be reached again.`];
     case 'surge':
-      if (!isClient) return [`${inCount(times, 'message')} come to ${name} at once.`];
-      return [`${name} ask ${inNumber(times)} times as often.`, `${name} ask as often as before.`];
+      if (!isClient) return [`${formatCount(times, 'message')} come to ${name} at once.`];
+      return [`${name} ask ${formatNumber(times)} times as often.`, `${name} ask as often as before.`];
   }
 }
 
@@ -76,37 +85,38 @@ function describeLogEntry(name: string, event: LogEntry['event']): string {
   return `${name}: your code threw ${event.threw}`;
 }
 
-function saturationEvents(name: string, part: string, moments: Result['moments']): Happening[] {
+function saturationEvents(name: string, part: string, moments: SimulationResult['moments']): TimelineEntry[] {
   return thresholdCrossings(
     moments,
     ({ busy }) => busy[part] ?? 0,
     [saturated, recovered],
     ({ queue }) =>
-      `${name} is full: all its cores are at work, and ${inCount(queue[part] ?? 0, 'request')} wait.`,
+      `${name} is full: all its cores are at work, and ${formatCount(queue[part] ?? 0, 'request')} wait.`,
     `${name} has room again.`,
   ).map((entry) => ({ ...entry, part }));
 }
 
-function errorRateEvents({ parts }: Design, moments: Result['moments']): Happening[] {
+function errorRateEvents({ parts }: Design, moments: SimulationResult['moments']): TimelineEntry[] {
   const part = Object.keys(parts).find((id) => parts[id]?.kind === 'clients') ?? '';
-  const failed = ({ sent, good }: Result['moments'][number]): number => (sent > 0 ? 1 - good / sent : 0);
+  const failed = ({ sent, good }: SimulationResult['moments'][number]): number =>
+    sent > 0 ? 1 - good / sent : 0;
   return thresholdCrossings(
     moments,
     failed,
     [highErrorRate, lowErrorRate],
-    (moment) => `${inPercent(failed(moment))} of the requests fail.`,
+    (moment) => `${formatPercent(failed(moment))} of the requests fail.`,
     'Nearly all requests are answered again.',
   ).map((entry) => ({ ...entry, part }));
 }
 
 /** Emits an event when a value reaches `high`, and another when it then falls below `low`. */
 function thresholdCrossings(
-  moments: Result['moments'],
-  valueOf: (moment: Result['moments'][number]) => number,
+  moments: SimulationResult['moments'],
+  valueOf: (moment: SimulationResult['moments'][number]) => number,
   [high, low]: readonly [number, number],
-  describeRise: (moment: Result['moments'][number]) => string,
+  describeRise: (moment: SimulationResult['moments'][number]) => string,
   fallText: string,
-): Omit<Happening, 'part'>[] {
+): Omit<TimelineEntry, 'part'>[] {
   let isHigh = false;
   return moments.flatMap((moment) => {
     const value = valueOf(moment);

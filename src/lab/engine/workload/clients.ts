@@ -1,5 +1,5 @@
 import type { Random } from '../../../kit/random.ts';
-import type { PartOf } from '../../model/parts.ts';
+import type { ComponentOf } from '../../model/components.ts';
 import { PersistentConnections, firstService } from './persistent-connections.ts';
 import { encodeFailure } from '../core/failure.ts';
 import { Rng } from '../random/rng.ts';
@@ -37,7 +37,7 @@ export class Clients {
   /** Mean arrivals per ms. */
   readonly rate: number;
   readonly connections: PersistentConnections | undefined;
-  readonly #config: PartOf<'clients'>;
+  readonly #config: ComponentOf<'clients'>;
   readonly #dayMs: number;
   #thinkMs = 0;
   readonly #arrivalRng: Rng;
@@ -50,7 +50,7 @@ export class Clients {
     { load, dayMs, rng }: ClientOptions,
   ) {
     this.component = component;
-    this.#config = component.config as PartOf<'clients'>;
+    this.#config = component.config as ComponentOf<'clients'>;
     this.#sim = sim;
     this.#dispatcher = dispatcher;
     this.#dayMs = dayMs;

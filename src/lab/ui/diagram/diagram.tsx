@@ -1,0 +1,112 @@
+import { exact } from '../../../figures/parts/quantity.ts';
+import type { Design } from '../../model/design.ts';
+import type { Component } from '../../model/components.ts';
+import { boxSize } from './box-size.ts';
+import type { Layout } from './layout.ts';
+import type { Measured } from '../../model/play.ts';
+import { countOf, statusLabel, titleOf, works } from '../results/labels.ts';
+import './diagram.css';
+
+interface DiagramProps {
+  design: Design;
+  layout: Layout;
+  load: number;
+  /** Without it, the parts are empty. */
+  measured?: Measured | undefined;
+  /** Whether the learner's own code does a part. */
+  isOwn?: (component: Component) => boolean;
+  /** What the parts are picked for. */
+  label: string;
+  picked: string | undefined;
+  onPick: (id: string) => void;
+}
+
+/** A design as boxes and arrows; each box fills up as its cores get busy. */
+export function Diagram({ design, layout, load, measured, isOwn, label, picked, onPick }: DiagramProps) {
+  const { width, height, positions, edges } = layout;
+  return (
+    <div class="lab-picture" style={{ width: `${String(width)}px`, height: `${String(height)}px` }}>
+      <svg width={width} height={height} aria-hidden="true">
+        <defs>
+          <marker
+            id="lab-arrow"
+            viewBox="0 0 8 8"
+            refX="7"
+            refY="4"
+            markerWidth="7"
+            markerHeight="7"
+            orient="auto"
+          >
+            <path d="M1 1L7 4L1 7" />
+          </marker>
+        </defs>
+        {edges.map(({ from, to, path }) => (
+          <path key={`${from} ${to}`} d={path} marker-end="url(#lab-arrow)" />
+        ))}
+      </svg>
+      <ul aria-label={label}>
+        {Object.entries(design.parts).map(([id, component]) => {
+          const [x, y] = positions[id] ?? [0, 0];
+          const style = {
+            transform: `translate(${String(x - boxSize.width / 2)}px, ${String(y - boxSize.height / 2)}px)`,
+            width: `${String(boxSize.width)}px`,
+            height: `${String(boxSize.height)}px`,
+          };
+          return (
+            <li key={id} style={style}>
+              <button
+                type="button"
+                aria-pressed={id === picked}
+                onClick={() => {
+                  onPick(id);
+                }}
+              >
+                <Box
+                  part={component}
+                  title={titleOf(design, id)}
+                  state={statusLabel(component, measured?.parts[id], load)}
+                  utilisation={works(component) ? (measured?.parts[id]?.busy ?? 0) : 0}
+                  isBottleneck={id === measured?.gives?.part}
+                  own={isOwn?.(component) ?? false}
+                />
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+    </div>
+  );
+}
+
+interface BoxProps {
+  part: Component;
+  title: string;
+  state: string;
+  utilisation: number;
+  isBottleneck: boolean;
+  own: boolean;
+}
+
+function Box({ part: component, title, state, utilisation, isBottleneck, own }: BoxProps) {
+  const count = countOf(component);
+  const classes = ['lab-part', `is-${component.kind}`, count > 1 && 'is-many', isBottleneck && 'is-broken'];
+  return (
+    <span class={classes.filter(Boolean).join(' ')}>
+      <i style={{ '--busy': `${String(Math.round(Math.min(1, utilisation) * 100))}%` }} aria-hidden="true" />
+      <strong>{title}</strong>
+      {(state || count > 1 || isBottleneck) && (
+        <small>
+          {[count > 1 && `×${exact(count)}`, state].filter(Boolean).join(' · ')}
+          {works(component) && state && <span class="visually-hidden"> busy</span>}
+          {isBottleneck && (
+            <>
+              <span aria-hidden="true"> ✕</span>
+              <span class="visually-hidden">, gives way</span>
+            </>
+          )}
+        </small>
+      )}
+      {own && <small class="lab-own">your code</small>}
+    </span>
+  );
+}

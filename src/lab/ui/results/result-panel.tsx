@@ -1,0 +1,75 @@
+import type { ComponentChildren } from 'preact';
+import { Readouts, Said } from '../../../figures/parts/readouts.tsx';
+import type { Design } from '../../model/design.ts';
+import type { Measured } from '../../model/play.ts';
+import { MetricsTable } from './metrics-table.tsx';
+import { formatMs, describeObjective, formatRate, formatShare, summaryRows } from './labels.ts';
+import { formatDollars, explainVerdict, guessFeedback, verdict, type Guess } from './verdict.ts';
+
+interface ResultPanelProps {
+  design: Design;
+  measured: Measured;
+  /** The load that was asked for. */
+  load: number;
+  guess?: Guess | undefined;
+  failure: string | undefined;
+  /** Whether a newer answer is on its way. */
+  busy: boolean;
+  /** While it changes by itself, it is not spoken. */
+  quiet: boolean;
+  /** In words, once the reader may know it. */
+  limit?: string | undefined;
+  /** More that can be unfolded. */
+  children: ComponentChildren;
+}
+
+/** What was measured: whether the objective holds, and the numbers behind it. */
+export function ResultPanel({
+  design,
+  measured,
+  load,
+  guess,
+  failure,
+  busy,
+  quiet,
+  limit,
+  children,
+}: ResultPanelProps) {
+  const { goodput, latencyMs, errors, cost, met } = measured;
+  return (
+    <div class={busy ? 'lab-told is-busy' : 'lab-told'}>
+      <Said quiet={quiet || busy}>
+        {failure !== undefined ? (
+          <strong class="lab-missed">{failure}</strong>
+        ) : (
+          <>
+            {guessFeedback(design, measured, guess)}
+            <strong class={met ? 'lab-met' : 'lab-missed'}>{verdict(design, measured)}</strong>{' '}
+            {explainVerdict(design, measured, busy ? measured.load : load)}
+          </>
+        )}
+      </Said>
+      {failure === undefined && (
+        <Readouts
+          values={[
+            ['answered in time', formatRate(goodput)],
+            ['p99', latencyMs.max > 0 ? formatMs(latencyMs.p99) : '–'],
+            ['failed', formatShare(errors)],
+            ['a month', formatDollars(cost)],
+          ]}
+        />
+      )}
+      <p class="figure-key">Objective: {describeObjective(design.objective)}.</p>
+      {limit && <p class="lab-limit">{limit}</p>}
+      <div class="lab-more">
+        {failure === undefined && (
+          <details>
+            <summary>All numbers</summary>
+            <MetricsTable caption="Requests" rows={summaryRows(design, measured)} />
+          </details>
+        )}
+        {children}
+      </div>
+    </div>
+  );
+}

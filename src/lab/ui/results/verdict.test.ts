@@ -1,0 +1,56 @@
+import { describe, expect, it } from 'vitest';
+import { designOf, play } from '../../model/play.ts';
+import { describeLimit, explainVerdict, guessFeedback, verdict, withKnownBottleneck } from './verdict.ts';
+
+const design = designOf({
+  parts: {
+    people: { kind: 'clients', perSecond: 100, calls: [{ to: 'shop' }] },
+    shop: { kind: 'service', title: 'Shop', ms: 10, calls: [{ to: 'stock' }] },
+    stock: { kind: 'database' },
+  },
+});
+
+describe('what the figure says of a run', () => {
+  it('says that the objective holds, and how fast answers come', () => {
+    const quiet = play({ design, load: 1 });
+    expect(verdict(design, quiet)).toBe('The objective holds.');
+    expect(explainVerdict(design, quiet, 1)).toMatch(/^99\s% of the answers come within \d+\sms\.$/);
+  });
+
+  it('names the part whose cores are full, and answers the guess', () => {
+    const full = play({ design, load: 3 });
+    expect(verdict(design, full)).toBe('First to give way: Shop.');
+    expect(guessFeedback(design, full, { part: 'shop' })).toBe('As you said. ');
+    expect(guessFeedback(design, full, { part: 'stock' })).toBe('You said Database. ');
+    expect(guessFeedback(design, full, 'nothing')).toBe('You said that it holds. ');
+  });
+
+  it('names, of several full parts, the one that sets the limit', () => {
+    const full = play({ design, load: 3 });
+    expect(withKnownBottleneck(design, full, 'stock')).toBe(full);
+    Object.assign(full.parts.stock ?? {}, { busiest: 1 });
+    expect(verdict(design, withKnownBottleneck(design, full, 'stock'))).toBe('First to give way: Database.');
+  });
+
+  it('says why a part gives way whose cores are not full', () => {
+    const people = { kind: 'clients', connected: 200, calls: [{ to: 'door' }] };
+    const crowded = designOf({ parts: { people, door: { kind: 'service', connections: 100 } } });
+    expect(explainVerdict(crowded, play({ design: crowded, load: 1 }), 1)).toContain(
+      'fail. Service can hold no more connections.',
+    );
+  });
+
+  it('tells the limit, also where there is none', () => {
+    expect(describeLimit(design, { load: 1.8, part: 'shop' })).toBe(
+      'The limit is about ×1.8, or 180 requests a second, set by Shop.',
+    );
+    expect(describeLimit(design, { load: 0, part: 'shop' })).toBe('The objective is missed at every load.');
+    expect(describeLimit(design, { load: 10_000, part: undefined })).toBe('No limit up to ×10,000.');
+  });
+
+  it('plays what is far too much at a lower load, and says so', () => {
+    const flooded = play({ design, load: 10_000, requests: 5_000 });
+    expect(flooded.load).toBeLessThan(10_000);
+    expect(explainVerdict(design, flooded, 10_000)).toMatch(/^Already at ×[\d,]+: /);
+  });
+});

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import type { Measured, RunConfig } from '../../model/play.ts';
+import { runAndDiagnose } from './diagnose.ts';
+import { designOfSheet, emptySheet } from '../sheet.ts';
+
+const own = ['ring', 'cache'].map((slug) => ({ slug, title: `A ${slug}`, gives: [] }));
+
+async function messageIf(isStopped: (run: RunConfig) => unknown): Promise<string | undefined> {
+  const played = await runAndDiagnose({ design: designOfSheet(emptySheet), load: 100, own }, (run) =>
+    Promise.resolve(
+      isStopped(run) ? { failure: { kind: 'timeout', message: 'Stopped.' } } : { trace: {} as Measured },
+    ),
+  );
+  return 'failure' in played ? played.failure.message : undefined;
+}
+
+test('of several katas, the one that loops is named', async () => {
+  expect(await messageIf((run) => run.own?.some(({ slug }) => slug === 'cache'))).toBe(
+    'No request gets through “A cache”. Stopped.',
+  );
+});
+
+test('a run that is only long is no fault of the design', async () => {
+  expect(await messageIf(({ load }) => load > 1)).toMatch(/^This run was stopped.*Lower the load/);
+});

@@ -1,0 +1,24 @@
+import type { Played } from '../../../grading/core/scene.ts';
+import type { Measured, RunConfig } from '../../model/play.ts';
+
+/**
+ * Plays a run with the learner's code. The sandbox stops a loop and a run that is only long alike, so then each kata gets a
+ * short run by itself: only one that is stopped there too is called a fault of the design.
+ */
+export async function runAndDiagnose(
+  run: RunConfig,
+  execute: (run: RunConfig) => Promise<Played<Measured>>,
+): Promise<Played<Measured>> {
+  const played = await execute(run);
+  if ('trace' in played || played.failure.kind === 'error') return played;
+  const withMessage = (message: string): Played<Measured> => ({ failure: { ...played.failure, message } });
+  for (const kata of run.own ?? []) {
+    const alone = await execute({ design: { ...run.design, faults: [] }, load: 1, own: [kata] });
+    if ('failure' in alone) {
+      return withMessage(`No request gets through “${kata.title ?? kata.slug}”. ${alone.failure.message}`);
+    }
+  }
+  return withMessage(
+    'This run was stopped: it takes too long with your code, which does get through a quiet one at ×1. Lower the load, or use our parts.',
+  );
+}

@@ -1,0 +1,27 @@
+/** The Worker beside a figure: runs one design at a time, so that the page keeps moving. */
+import type { Played } from '../../../grading/core/scene.ts';
+import type { Design } from '../../model/design.ts';
+import { findLimit } from '../../model/limit.ts';
+import { play, lengthOf, type Measured, type RunConfig } from '../../model/play-run.ts';
+import type { LoadLimit } from '../../model/result.ts';
+
+/** Asks for the limit of a design, up to a load. */
+export interface LimitRequest {
+  design: Design;
+  highest: number;
+}
+
+addEventListener('message', ({ data }: MessageEvent<RunConfig | LimitRequest>) => postMessage(handle(data)));
+
+function handle(task: RunConfig | LimitRequest): Played<Measured | LoadLimit> {
+  try {
+    return {
+      trace:
+        'highest' in task
+          ? findLimit(task.design, { highest: task.highest, ...lengthOf(task.design.faults) })
+          : play(task),
+    };
+  } catch (error) {
+    return { failure: { kind: 'error', message: error instanceof Error ? error.message : String(error) } };
+  }
+}

@@ -1,0 +1,30 @@
+import { siteAddress } from '../../../domain/address.ts';
+import type { Files } from '../../../domain/files.ts';
+import { once } from '../../../domain/once.ts';
+import { fetchFile } from '../../../client/loading/fetch-file.ts';
+import type { Played } from '../../../grading/core/scene.ts';
+import type { Measured, RunConfig } from '../../model/play.ts';
+
+/** Most readers never need the grader here. With its engine, so that a missing one is not told as a fault of the code. */
+export const loadSandbox = once(() =>
+  Promise.all([
+    import('../../../grading/core/scene.ts'),
+    import('../../../grading/runtimes/site.ts'),
+    fetchFile(siteAddress('/lab/scene.js')).then((file) => file.text()),
+    fetchFile(siteAddress('/engine/worker.js')),
+  ]),
+);
+
+/** Runs a design beside the learner's own code, in the sandbox that grades it; `files` are in a folder for each kata. */
+export async function runInSandbox(
+  run: RunConfig,
+  files: Files,
+  signal: AbortSignal,
+): Promise<Played<Measured>> {
+  try {
+    const [{ playScene }, { workerRuntime }, code] = await loadSandbox();
+    return await playScene<Measured>(code, files, run, workerRuntime(), signal);
+  } catch (error) {
+    return { failure: { kind: 'error', message: (error as Error).message } };
+  }
+}

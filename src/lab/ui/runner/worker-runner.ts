@@ -1,0 +1,51 @@
+import { workerFile } from '../../../client/editor/worker-file.ts';
+import type { Source } from '../../../figures/live/source.ts';
+import type { Played } from '../../../grading/core/scene.ts';
+import workerUrl from './run-worker.ts?worker&url';
+
+const loadFile = workerFile(workerUrl);
+let address = workerUrl;
+
+/** From then on, Workers start without the host. */
+export const loadWorker = async (): Promise<string> => (address = await loadFile());
+
+/** The result of a run whose files are missing. */
+export const notLoaded = {
+  failure: { kind: 'error', message: 'The simulation could not be loaded.' },
+} as const;
+
+/** Nobody waits longer for a picture. */
+const timeoutMs = 15_000;
+
+/** Runs designs in a Worker, which starts with the first of them. One is asked for at a time; `tooLong` is said of one that is stopped. */
+export function createWorkerRunner<Task, Answer>(
+  timeoutMessage: string,
+): Extract<Source<Task, Answer>, { ask: unknown }> {
+  let worker: Worker | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  return {
+    ask: (task, signal) =>
+      new Promise<Played<Answer>>((resolve) => {
+        const current = (worker ??= new Worker(address, { type: 'module' }));
+        current.onmessage = ({ data }: MessageEvent<Played<Answer>>) => {
+          clearTimeout(timer);
+          resolve(data);
+        };
+        current.onerror = ({ message }) => {
+          clearTimeout(timer);
+          stop(message || notLoaded.failure.message);
+        };
+        const stop = (reason: string): void => {
+          current.terminate();
+          worker = undefined;
+          resolve({ failure: { kind: 'error', message: reason } });
+        };
+        signal.onabort = () => {
+          stop('stopped');
+        };
+        clearTimeout(timer);
+        timer = setTimeout(stop, timeoutMs, timeoutMessage);
+        current.postMessage(task);
+      }),
+  };
+}

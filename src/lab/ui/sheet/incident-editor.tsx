@@ -1,0 +1,170 @@
+import { Button } from '../../../figures/parts/button.tsx';
+import { Select } from '../../../figures/parts/fields.tsx';
+import { Choice } from '../../../figures/parts/widget.tsx';
+import type { Design, Fault, Incident } from '../../model/design.ts';
+import { Field, NameField } from '../field.tsx';
+import { titleOf } from '../results/labels.ts';
+
+interface IncidentEditorProps {
+  design: Design;
+  /** The one that happens, counted from 1; 0: none. */
+  chosen: number;
+  onChoose: (incident: number) => void;
+  /** With `chosen`, another one happens from now on. */
+  onChange: (incidents: Incident[], undoKey: string, chosen?: number) => void;
+}
+
+/** What may go wrong in a design: chosen, added and changed. */
+export function IncidentEditor({ design, chosen, onChoose, onChange }: IncidentEditorProps) {
+  const { incidents } = design;
+  const incident = incidents[chosen - 1];
+  const [part = ''] = Object.keys(design.parts).filter((id) => design.parts[id]?.kind !== 'clients');
+  const change = (next: Partial<Incident>, undoKey: string): void => {
+    onChange(
+      incidents.map((each) => (each === incident ? { ...each, ...next } : each)),
+      undoKey,
+    );
+  };
+  return (
+    <div class="lab-incidents needs-script">
+      <Choice
+        label="What if"
+        options={[
+          ['0', 'all goes well'],
+          ...incidents.map(({ title }, index) => [String(index + 1), title] as const),
+        ]}
+        value={String(incident ? chosen : 0)}
+        onChange={(id) => {
+          onChoose(Number(id));
+        }}
+      />
+      <Button
+        onPress={() => {
+          onChange(
+            [...incidents, { ...defaultIncident, faults: [{ ...defaultFault, part }] }],
+            'add incident',
+            incidents.length + 1,
+          );
+        }}
+      >
+        Add an incident
+      </Button>
+      {incident && (
+        <fieldset class="lab-calls">
+          <legend>{incident.title}</legend>
+          <NameField
+            label="name"
+            maxLength={60}
+            value={incident.title}
+            onChange={(title) => {
+              if (title.length >= 3) change({ title }, 'incident title');
+            }}
+          />
+          {incident.faults.map((each, index) => (
+            <FaultRow
+              key={index}
+              design={design}
+              fault={each}
+              onChange={(next) => {
+                const faults = incident.faults.map((old, position) =>
+                  position === index ? { ...old, ...next } : old,
+                );
+                change({ faults }, `fault ${String(index)} ${Object.keys(next).join()}`);
+              }}
+            />
+          ))}
+          <Button
+            onPress={() => {
+              change({ faults: [...incident.faults, { ...defaultFault, part }] }, 'add fault');
+            }}
+          >
+            Something else fails as well
+          </Button>
+          <Button
+            onPress={() => {
+              onChange(
+                incidents.filter((each) => each !== incident),
+                'remove incident',
+                0,
+              );
+            }}
+          >
+            Remove this incident
+          </Button>
+        </fieldset>
+      )}
+    </div>
+  );
+}
+
+const defaultFault: Omit<Fault, 'part'> = { does: 'die', atMs: 5_000, forMs: 10_000, times: 10, share: 1 };
+const defaultIncident = {
+  title: 'Something goes wrong',
+  about: 'A part of the design goes wrong for a while.',
+};
+
+const faultOptions: { id: Fault['does']; title: string }[] = [
+  { id: 'die', title: 'dies' },
+  { id: 'slow', title: 'gets slow' },
+  { id: 'err', title: 'answers with errors' },
+  { id: 'vanish', title: 'is cut off' },
+  { id: 'surge', title: 'gets a rush' },
+];
+
+const defaultRange = { min: 1, max: 3_600_000 };
+const faultSettings = {
+  atMs: { ...defaultRange, name: 'atMs', title: 'after', unit: 'ms', min: 0 },
+  forMs: { ...defaultRange, name: 'forMs', title: 'for', unit: 'ms' },
+  times: { ...defaultRange, name: 'times', title: 'times', unit: '', min: 0, max: 1e7 },
+  share: { ...defaultRange, name: 'share', title: 'of the answers', unit: 'share', min: 0, max: 1 },
+  instances: { ...defaultRange, name: 'instances', title: 'machines', unit: '', max: 10_000, integer: true },
+} as const;
+
+/** What can be said of each kind of fault, besides when it happens. */
+const settingsByFault: Record<Fault['does'], readonly (keyof typeof faultSettings)[]> = {
+  die: ['instances'],
+  slow: ['times', 'instances'],
+  err: ['share'],
+  vanish: [],
+  surge: ['times'],
+};
+
+interface FaultRowProps {
+  design: Design;
+  fault: Fault;
+  onChange: (change: Partial<Fault>) => void;
+}
+
+/** One thing that goes wrong: which part, how, when and for how long. */
+function FaultRow({ design, fault: { part, does, ...values }, onChange }: FaultRowProps) {
+  return (
+    <div class="lab-call" role="group" aria-label={titleOf(design, part)}>
+      <Select
+        label="part"
+        options={Object.keys(design.parts).map((id) => ({ id, title: titleOf(design, id) }))}
+        value={part}
+        onChange={(id) => {
+          onChange({ part: id });
+        }}
+      />
+      <Select
+        label="what happens"
+        options={faultOptions}
+        value={does}
+        onChange={(id) => {
+          onChange({ does: id as Fault['does'] });
+        }}
+      />
+      {(['atMs', 'forMs', ...settingsByFault[does]] as const).map((name) => (
+        <Field
+          key={name}
+          setting={faultSettings[name]}
+          value={values[name]}
+          onChange={(value) => {
+            onChange({ [name]: value });
+          }}
+        />
+      ))}
+    </div>
+  );
+}

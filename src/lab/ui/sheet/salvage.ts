@@ -1,0 +1,46 @@
+import { designSchema } from '../../model/design.ts';
+import { removeComponent } from './edit.ts';
+import type { Sheet } from '../sheet-link.ts';
+
+type Path = readonly PropertyKey[];
+type Tree = Record<PropertyKey, unknown>;
+
+/** What has more mistakes than this was never a design. */
+const maxInvalidFields = 100;
+
+/**
+ * A sheet of another version, without what this one does not know: such a setting gets its default, such a part or incident goes.
+ * `lost` names each. What is left may still be unable to run; throws if it has not even the shape of a sheet.
+ */
+export function salvageSheet(given: Sheet): { value: Sheet; lost: string[] } {
+  const sheet = structuredClone(given);
+  const lost: string[] = [];
+  for (
+    let path = firstInvalidPath(sheet);
+    path && lost.length < maxInvalidFields;
+    path = firstInvalidPath(sheet)
+  ) {
+    lost.push(drop(sheet, path).join('.'));
+  }
+  return { value: sheet, lost };
+}
+
+function firstInvalidPath({ parts, objective, incidents }: Sheet): Path | undefined {
+  const { data, error } = designSchema.safeParse({ parts, objective, incidents });
+  const [issue] = error?.issues ?? [];
+  if (issue)
+    return issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path;
+  const orphan = data?.incidents.findIndex(({ faults }) => faults.some(({ part }) => !parts[part])) ?? -1;
+  return orphan < 0 ? undefined : ['incidents', orphan];
+}
+
+/** Takes away what stands at a path or, if that is missing or a part's kind, what cannot do without it. Returns which. */
+function drop(sheet: Sheet, path: Path): Path {
+  const [above, key = ''] = [path.slice(0, -1), path.at(-1)];
+  const parent = above.reduce((tree, step) => tree[step] as Tree, sheet as unknown as Tree);
+  if (above.length > 0 && (key === 'kind' || parent[key] === undefined)) return drop(sheet, above);
+  if (parent === sheet.parts) sheet.parts = removeComponent(sheet.parts, String(key));
+  else if (Array.isArray(parent)) parent.splice(Number(key), 1);
+  else Reflect.deleteProperty(parent, key);
+  return path;
+}

@@ -1,0 +1,26 @@
+import 'fake-indexeddb/auto';
+import { afterEach, expect, it, vi } from 'vitest';
+import { memory } from '../../../client/storage/storage-fixture.ts';
+import { saveSheet, listSheets } from './saved-sheets.ts';
+import { emptySheet } from '../sheet.ts';
+
+vi.stubGlobal('localStorage', memory());
+const named = (title: string) => ({ ...emptySheet, title });
+const titles = async () => (await listSheets()).map(([id, { title }]) => `${id}: ${title}`);
+
+afterEach(() => vi.restoreAllMocks());
+
+it('keeps a design for which there is no room until there is', async () => {
+  await saveSheet('one', named('first'));
+  const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new DOMException('no room', 'QuotaExceededError');
+  });
+  await expect(saveSheet('one', named('changed'))).rejects.toThrow('no room');
+  await expect(saveSheet('two', named('second'))).rejects.toThrow('no room');
+  expect(await titles()).toEqual(['one: changed', 'two: second']);
+  put.mockRestore();
+  expect(await titles()).toEqual(['one: changed', 'two: second']);
+  expect(localStorage.length).toBe(0);
+  await saveSheet('two', undefined);
+  expect(await titles()).toEqual(['one: changed']);
+});

@@ -1,0 +1,100 @@
+import type { Files } from '../../../domain/files.ts';
+import { localItems } from '../../../client/storage/course-storage.ts';
+import { journalIn, type Unsaved } from '../../../client/storage/journal.ts';
+import { openStore, tabName } from '../../../client/storage/open.ts';
+import { designsSlug as slug } from '../../../client/storage/records.ts';
+import { parseSheet, serialiseSheet } from '../sheet.ts';
+import type { Sheet } from '../sheet-link.ts';
+
+const pathOf = (id: string): string => `${id}.json`;
+
+/** Where designs wait that could not be stored: those of this tab, and those that other tabs have left. */
+const journal = journalIn(() => localItems, slug, tabName);
+let unsaved: Files = {};
+/** The revision of the stored designs when this tab last read or wrote them. */
+let knownRevision = 0;
+
+/** The learner's designs by id, those changed last at the end. What is stored and cannot be read is left alone. */
+export async function listSheets(): Promise<[id: string, sheet: Sheet][]> {
+  const files = await recoverUnsaved(journal.find());
+  return Object.entries(files).flatMap(([path, text]): [string, Sheet][] => {
+    try {
+      return [[path.replace(/\.json$/, ''), parseSheet(text)]];
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** The stored designs with those that waited, which are stored now if there is room. */
+async function recoverUnsaved(found: readonly Unsaved[]): Promise<Files> {
+  const join = (files: Files, revision: number): Files =>
+    found.reduce((all, one) => withUnsaved(all, one, revision), files);
+  if (found.length > 0) {
+    try {
+      const files = await updateFiles(join);
+      found.forEach(journal.take);
+      clearUnsaved();
+      return files;
+    } catch {
+      // They go on waiting.
+    }
+  }
+  const stored = await openStore().readWorkspace(slug);
+  knownRevision = stored?.revision ?? 0;
+  return join(stored?.files ?? {}, knownRevision);
+}
+
+/**
+ * Stores a design, or takes it away; what other tabs have stored in the meantime stays. If it rejects, the design waits, and
+ * is stored by the next call of this or of `listSheets`, which may be at the next visit.
+ */
+export async function saveSheet(id: string, sheet: Sheet | undefined): Promise<void> {
+  const path = pathOf(id);
+  const without = (files: Files): Files =>
+    Object.fromEntries(Object.entries(files).filter(([each]) => each !== path));
+  const pending = (unsaved = { ...without(unsaved), ...(sheet && { [path]: serialiseSheet(sheet) }) });
+  try {
+    await updateFiles((files) => ({ ...(sheet ? files : without(files)), ...unsaved }));
+  } catch (error) {
+    journalUnsavedSheets();
+    throw error;
+  }
+  // A later call may have added an edit that is not stored yet.
+  if (unsaved === pending) clearUnsaved();
+}
+
+/** Synchronously records the designs whose write has not finished, for the next visit to store. */
+export function journalUnsavedSheets(): void {
+  if (Object.keys(unsaved).length > 0) journal.write({ files: unsaved, base: knownRevision, kataVersion: 1 });
+  else journal.clear();
+}
+
+function clearUnsaved(): void {
+  unsaved = {};
+  journal.clear();
+}
+
+/** Changes the stored designs, whatever other tabs make of them, and returns them. */
+async function updateFiles(how: (files: Files, revision: number) => Files): Promise<Files> {
+  const store = openStore();
+  for (let tries = 0; tries < 5; tries += 1) {
+    const before = await store.readWorkspace(slug);
+    const revision = (knownRevision = before?.revision ?? 0);
+    const files = how(before?.files ?? {}, revision);
+    const record = { slug, files, kataVersion: 1, revision: revision + 1, updatedAt: Date.now() };
+    if (!(await store.saveWorkspace(record, revision)).saved) continue;
+    knownRevision = record.revision;
+    return files;
+  }
+  throw new Error('Another tab was faster.');
+}
+
+/** Adds designs that were not stored; of one that has changed since, it becomes another version. */
+const withUnsaved = (files: Files, { files: unsaved, base }: Unsaved, revision: number): Files => {
+  const named = Object.entries(unsaved).map(([path, text]) => {
+    const isFree = base === revision || files[path] === undefined || files[path] === text;
+    return [isFree ? path : path.replace(/(\.json)$/, '-unsaved$1'), text];
+  });
+  return { ...files, ...(Object.fromEntries(named) as Files) };
+};

@@ -1,0 +1,67 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { Files } from '../../domain/files.ts';
+import { gradedFiles } from '../../client/workspace/verdict/submission.ts';
+import { openStore } from '../../client/storage/open.ts';
+import type { Design } from '../model/design.ts';
+import { appliesTo, type OwnKata } from '../model/own-kata.ts';
+import { allPassed } from './knobs.ts';
+
+/** A kata that the learner has passed, with their code. */
+export interface PassedKata extends OwnKata {
+  /** In a folder with the kata's name. */
+  files: Files;
+}
+
+/** The katas that a design has work for. */
+export interface LearnerKatas {
+  /** Passed. */
+  offered: readonly PassedKata[];
+  /** Passed and chosen. */
+  running: readonly PassedKata[];
+  /** Chosen by whoever sent a link, and not passed here. */
+  missing: readonly OwnKata[];
+}
+
+/** Whose code runs in a design, if the katas with these slugs are `chosen`. */
+export function useLearnerKatas(
+  katas: readonly OwnKata[],
+  { parts }: Design,
+  chosen: readonly string[],
+): LearnerKatas {
+  const passed = usePassedKatas(katas);
+  const applies = (kata: OwnKata): boolean =>
+    Object.values(parts).some((component) => appliesTo(kata, component));
+  const offered = passed?.filter(applies) ?? [];
+  return {
+    offered,
+    running: offered.filter(({ slug }) => chosen.includes(slug) || chosen.includes(allPassed)),
+    missing: katas
+      .filter(applies)
+      .filter(({ slug }) => chosen.includes(slug) && passed?.every((kata) => kata.slug !== slug)),
+  };
+}
+
+/** The katas whose stages are all passed; undefined until that is read. If storage fails, the lab works with its own parts. */
+export function usePassedKatas(katas: readonly OwnKata[]): readonly PassedKata[] | undefined {
+  const [passed, setPassed] = useState<readonly PassedKata[]>();
+  useEffect(() => {
+    void readPassed(katas).then(setPassed, () => setPassed([]));
+  }, [katas]);
+  return passed;
+}
+
+async function readPassed(katas: readonly OwnKata[]): Promise<PassedKata[]> {
+  const store = openStore();
+  const all = katas.map(async (kata): Promise<PassedKata[]> => {
+    const [results, workspace] = await Promise.all([
+      store.readResults(kata.slug),
+      store.readWorkspace(kata.slug),
+    ]);
+    if (!workspace || !kata.stages.every((stage) => results.passed.includes(stage))) return [];
+    const files = Object.entries(gradedFiles('submit', workspace.files));
+    return [
+      { ...kata, files: Object.fromEntries(files.map(([path, text]) => [`${kata.slug}/${path}`, text])) },
+    ];
+  });
+  return (await Promise.all(all)).flat();
+}
