@@ -1,5 +1,6 @@
 import type { Design } from './design.ts';
 import { simulate, type SimulationOptions } from '../engine/simulate.ts';
+import { saturatedUtilisation } from './objective.ts';
 import { ratePerSecond } from './run-length.ts';
 import type { LoadLimit, SimulationResult } from './result.ts';
 import { formatPercent, formatDuration, displayName } from './format.ts';
@@ -44,9 +45,6 @@ export function findLimit(design: Design, options: SimulationOptions & { highest
   const perSecond = ratePerSecond(design, passingRun.load);
   return { load: passingRun.load, perSecond, gives: whoGives(design, failingRun), passingRun, failingRun };
 }
-
-/** The utilisation at which a component counts as saturated. */
-export const saturatedUtilisation = 0.97;
 
 const zeroLimit = { load: 0, perSecond: 0 };
 

@@ -3,6 +3,9 @@ import { machineCount } from './kinds.ts';
 import type { SimulationResult } from './result.ts';
 import { formatPercent, formatDuration, displayName } from './format.ts';
 
+/** The utilisation at which a component counts as saturated. */
+export const saturatedUtilisation = 0.97;
+
 type ObjectiveMetrics = 'seconds' | 'latencyMs' | 'errors' | 'parts' | 'moments';
 
 /** One sentence for each way in which a run violates the objective. */

@@ -1,3 +1,4 @@
+/** What pages and figures use to validate and measure a design. */
 import type { Draft } from './change.ts';
 import { checkDesign } from './check-design.ts';
 import type { Design } from './design.ts';

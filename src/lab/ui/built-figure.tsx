@@ -1,18 +1,20 @@
 import { siteAddress } from '../../domain/address.ts';
 import { LabFigure } from './lab-figure.tsx';
-import type { OwnKata } from '../model/own-kata.ts';
+import { appliesTo, roleDescriptions, type OwnKata } from '../model/own-kata.ts';
 import type { LabProps } from './use-lab.ts';
 import { usePassedKatas } from './use-learner-katas.ts';
-import { rolesOf } from './ownership.ts';
+import type { LearnerCode } from '../model/learner-code.ts';
+import type { Stage } from './stage.ts';
+import { titleOf } from './results/labels.ts';
 
 interface BuiltFigureProps extends LabProps {
-  /** The kata that is the design's own service. */
+  /** The kata that implements the design's service. */
   program: OwnKata;
-  /** Of the course: `katas` and the program. */
+  /** `katas` and `program`. */
   all: readonly OwnKata[];
 }
 
-/** A design with all passed katas in place, and a list of who built what. */
+/** A design that runs the code of every passed kata, with a table of who built each component. */
 export function BuiltFigure({ program, all, ...props }: BuiltFigureProps) {
   const passed = new Set(usePassedKatas(all)?.map(({ slug }) => slug));
   const [step] = props.stages;
@@ -44,16 +46,16 @@ export function BuiltFigure({ program, all, ...props }: BuiltFigureProps) {
           </thead>
           <tbody>
             {roles.map((role, index) => {
-              const { part, description: does, kata } = role;
+              const { part, description, kata } = role;
               const isYours = kata !== undefined && passed.has(kata.slug);
               return (
-                <tr key={`${part} ${does}`}>
+                <tr key={`${part} ${description}`}>
                   {part !== roles[index - 1]?.part && (
                     <th scope="rowgroup" rowSpan={roles.filter((other) => other.part === part).length}>
                       {part}
                     </th>
                   )}
-                  <td>{does}</td>
+                  <td>{description}</td>
                   <td>
                     {isYours ? <strong>you</strong> : 'us'}
                     {kata && (
@@ -71,4 +73,33 @@ export function BuiltFigure({ program, all, ...props }: BuiltFigureProps) {
       </section>
     </>
   );
+}
+
+/** One job within a component, done by the learner's code if its kata is passed and by built-in code otherwise. */
+interface Role {
+  part: string;
+  description: string;
+  /** The kata that implements it, if any. */
+  kata?: Pick<OwnKata, 'slug' | 'title'>;
+}
+
+/**
+ * All roles in a design, from top to bottom. `program` is the kata for the service itself, which is only
+ * simulated here.
+ */
+function rolesOf({ design, layout }: Stage, katas: readonly OwnKata[], program: OwnKata): Role[] {
+  const topOf = (id: string): number => layout.positions[id]?.[1] ?? 0;
+  const parts = Object.entries(design.parts).sort(([a], [b]) => topOf(a) - topOf(b));
+  return parts.flatMap(([id, part]): Role[] => {
+    const name = titleOf(design, id);
+    if (part.kind === 'clients') return [];
+    if (part.kind === 'service')
+      return [{ part: name, description: 'answers the requests (simulated here)', kata: program }];
+    const own = katas.flatMap((kata) =>
+      kata.gives
+        .filter((role) => appliesTo({ gives: [role] }, part))
+        .map((role: keyof LearnerCode) => ({ part: name, description: roleDescriptions[role], kata })),
+    );
+    return own.length > 0 ? own : [{ part: name, description: 'all of it' }];
+  });
 }

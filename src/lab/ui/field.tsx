@@ -1,6 +1,6 @@
+import { useState } from 'preact/hooks';
 import { Select } from '../../figures/parts/fields.tsx';
 import type { Setting } from './settings.ts';
-import { useDraft } from './use-draft.ts';
 import './field.css';
 
 interface FieldProps {
@@ -9,7 +9,7 @@ interface FieldProps {
   onChange: (value: number | string | undefined) => void;
 }
 
-/** A setting: a number with its unit, or one of a few words. An empty field means the usual. */
+/** An input for a number with a unit, or a select for an enum. An empty input means the default. */
 export function Field({
   setting: { title, unit, description, min, max, integer, options },
   value,
@@ -53,7 +53,6 @@ interface NameFieldProps {
   onChange: (trimmed: string) => void;
 }
 
-/** What something is called. */
 export function NameField({ label, maxLength, value, onChange }: NameFieldProps) {
   return (
     <label class="lab-setting">
@@ -66,4 +65,20 @@ export function NameField({ label, maxLength, value, onChange }: NameFieldProps)
       />
     </label>
   );
+}
+
+interface Draft {
+  value: string;
+  onInput: (event: { currentTarget: { value: string } }) => void;
+  onBlur: () => void;
+}
+
+/** Input props that keep the typed text. Otherwise a run that finishes during typing would reset it to `value`. */
+function useDraft(value: string): Draft {
+  const [typed, type] = useState<string>();
+  return {
+    value: typed ?? value,
+    onInput: ({ currentTarget }) => type(currentTarget.value),
+    onBlur: () => type(undefined),
+  };
 }

@@ -4,7 +4,7 @@ import type { OwnKata } from '../model/own-kata.ts';
 import { priceNames, type PriceName } from '../model/prices.ts';
 import type { Stage } from './stage.ts';
 
-/** Where the slider for the load stops: fine enough to find the edge, and few enough to watch. */
+/** The load slider's stops are fine enough to find the limit, and few enough to watch during a ramp. */
 export const maxLoad = 10_000;
 export const loads = [...decades(1, maxLoad - 1, [1, 1.5, 2, 3, 5, 7]), maxLoad];
 
@@ -12,10 +12,10 @@ export const loads = [...decades(1, maxLoad - 1, [1, 1.5, 2, 3, 5, 7]), maxLoad]
 export const maxPrice = 1_000_000;
 export type PriceOverride = readonly [name: PriceName, dollars: number];
 
-/** In the place of slugs: every kata that the reader has passed. */
+/** Stands for the slugs of all katas that the reader has passed. */
 export const allPassed = 'passed';
 
-/** A list, as `a+b` or `none`; a link says nothing of it while it is as at the start. */
+/** A list, written as `a+b` or `none`. It is omitted from the URL while it has its initial value. */
 function listKnob<T>(
   start: readonly T[],
   readItem: (text: string) => T | undefined,
@@ -44,7 +44,7 @@ function readPrice(text: string): PriceOverride | undefined {
   return name && Number(digits) <= maxPrice ? [name, Number(digits)] : undefined;
 }
 
-/** What a link says of every design: `load=10,own=one-kata+another,prices=cache:90`. */
+/** The URL parameters of every design: `load=10,own=one-kata+another,prices=cache:90`. */
 export const commonKnobs = (katas: readonly Pick<OwnKata, 'slug'>[], own: readonly string[] = []) => ({
   load: numberKnob(1, loads),
   own: listKnob(own, (text) => katas.find(({ slug }) => slug === text)?.slug, String),
@@ -52,7 +52,7 @@ export const commonKnobs = (katas: readonly Pick<OwnKata, 'slug'>[], own: readon
 });
 export type CommonState = StateOf<ReturnType<typeof commonKnobs>>;
 
-/** The same of a design in steps. The step and the incident are as people count them; 0: no incident. */
+/** The URL parameters of a design with steps. Steps and incidents count from 1, and incident 0 means none. */
 export const figureKnobs = (stages: readonly Stage[], katas: readonly OwnKata[], allOwn = false) => ({
   ...commonKnobs(katas, allOwn ? [allPassed] : []),
   step: wholeKnob(1, 1, stages.length),

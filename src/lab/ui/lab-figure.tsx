@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { Button, Controls } from '../../figures/parts/button.tsx';
 import { exact } from '../../figures/parts/quantity.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../figures/parts/widget.tsx';
 import { MetricsTable } from './results/metrics-table.tsx';
@@ -7,7 +8,6 @@ import { appliesTo } from '../model/own-kata.ts';
 import { LinkNotices } from './link-notices.tsx';
 import { Diagram } from './diagram/diagram.tsx';
 import { PriceTable } from './results/price-table.tsx';
-import { Question } from './question.tsx';
 import type { Stage } from './stage.ts';
 import { sheetAddress } from './sheet/sheet-address.ts';
 import { Timeline } from './results/timeline.tsx';
@@ -17,7 +17,10 @@ import { useLab, type Lab, type LabProps } from './use-lab.ts';
 import { describeLimit } from './results/verdict.ts';
 import './lab-figure.css';
 
-/** A design that runs: the reader raises its load, says what will give way, sees it, and mends it. */
+/**
+ * The figure in a lesson: the reader predicts the bottleneck, raises the load, and moves to the step that fixes
+ * it.
+ */
 export function LabFigure(props: LabProps) {
   const { stages } = props;
   const lab = useLab(props);
@@ -122,6 +125,37 @@ function Steps({ lab, stages }: { lab: Lab; stages: readonly Stage[] }) {
       <p class="figure-key needs-script">
         <a href={sheetAddress(currentStep, linkState, activeIncident)}>Take this design apart</a>
       </p>
+    </div>
+  );
+}
+
+/** Asks the reader to predict the bottleneck by selecting a component in the diagram. */
+function Question({ lab: { question, answer, currentStep, widget } }: { lab: Lab }) {
+  const incident = currentStep.design.incidents[widget.state.incident - 1];
+  return (
+    <div class="lab-question needs-script" role="group" aria-label="Before you see it">
+      <p>
+        {question === 'incident' && incident ? incident.about : 'The load grows.'}{' '}
+        <strong>What gives way{question === 'load' && ' first'}?</strong> Pick a part in the picture.
+      </p>
+      <Controls>
+        {question === 'incident' && (
+          <Button
+            onPress={() => {
+              answer('nothing');
+            }}
+          >
+            Nothing: it holds
+          </Button>
+        )}
+        <Button
+          onPress={() => {
+            answer('none');
+          }}
+        >
+          Just show me
+        </Button>
+      </Controls>
     </div>
   );
 }

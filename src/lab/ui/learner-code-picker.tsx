@@ -5,7 +5,7 @@ interface LearnerCodePickerProps {
   onChange: (chosen: readonly string[]) => void;
 }
 
-/** Offers the learner's own code for the parts that it can stand for. */
+/** Toggles the learner's code for each passed kata that applies to the design. */
 export function LearnerCodePicker({ own: { offered, running }, onChange }: LearnerCodePickerProps) {
   if (offered.length === 0) return null;
   const chosen = running.map(({ slug }) => slug);

@@ -1,18 +1,18 @@
 import { siteAddress } from '../../domain/address.ts';
 import type { OwnKata } from '../model/own-kata.ts';
 
-/** A link may hold anything: so many things are named, each with so many letters. */
+/** A URL can contain anything, so the number and length of the quoted values are capped. */
 const [maxListed, maxLength] = [6, 60];
 
 interface LinkNoticesProps {
   misfits: readonly string[];
-  /** Katas whose code the link asks for, and that are not passed. */
+  /** Katas that the URL selects but the reader has not passed. */
   missing: readonly OwnKata[];
-  /** Whether an incident is asked for that only another step or sheet has. */
+  /** Whether the URL selects an incident that this step or sheet does not have. */
   lacksIncident: boolean;
 }
 
-/** Says where the reader sees something else than whoever sent them the link. */
+/** Explains how this view differs from what the sender of the link saw. */
 export function LinkNotices({ misfits, missing, lacksIncident }: LinkNoticesProps) {
   if (misfits.length + missing.length === 0 && !lacksIncident) return null;
   return (

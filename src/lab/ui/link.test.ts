@@ -16,7 +16,7 @@ const open = (fragment: string) => ({
 });
 const encode = (sheet: object): string => tellSheet({ ...emptySheet, ...sheet });
 
-test('own code and prices go through a link, which names them only if they were changed', () => {
+test('katas and prices round-trip through a URL, which omits them while unchanged', () => {
   const state = {
     ...start,
     own: ['one', 'two'],
@@ -29,7 +29,7 @@ test('own code and prices go through a link, which names them only if they were 
   expect(fragmentOf('sheet', knobs, start)).not.toMatch(/own=|prices=/);
 });
 
-test('of katas and prices, those that fit are opened and the others named', () => {
+test('valid katas and prices are applied, and invalid ones are reported', () => {
   expect(open('#w-sheet=own=one+gone,prices=cache:9+tape:1+service:-1+database:1e99')).toEqual({
     ...start,
     own: ['one'],
@@ -38,7 +38,7 @@ test('of katas and prices, those that fit are opened and the others named', () =
   });
 });
 
-test('a sheet of another version is opened without what this one does not know', () => {
+test('a sheet from another release opens without its unknown fields', () => {
   const parts = {
     ...emptySheet.parts,
     service: { kind: 'service', instances: 3, cores: -1, colour: 'red', calls: [{ to: 'tape' }] },
@@ -56,13 +56,13 @@ test('a sheet of another version is opened without what this one does not know',
 });
 
 test.each([
-  ['is cut short', encode({}).slice(0, 40)],
-  ['has no parts to speak of', encode({ parts: { a: null, b: null, c: 7 } })],
+  ['is truncated', encode({}).slice(0, 40)],
+  ['has no valid components', encode({ parts: { a: null, b: null, c: 7 } })],
   [
     'has a cycle',
     encode({ parts: { ...emptySheet.parts, service: { kind: 'service', calls: [{ to: 'service' }] } } }),
   ],
-])('a sheet that %s is named, and the rest of the link is opened', (_, encoded) => {
+])('a sheet that %s is reported, and the rest of the URL is applied', (_, encoded) => {
   expect(open(`#w-sheet=load=5,sheet=${encoded}`)).toEqual({
     ...start,
     load: 5,
@@ -70,7 +70,7 @@ test.each([
   });
 });
 
-test('the links of lessons fit the designs that they show', async () => {
+test('figure links in lessons are valid for their designs', async () => {
   const lessons = await readLessons();
   const misfits = [...(await readDesigns())].flatMap(([slug, file]) => {
     const known = figureKnobs(stagesOf(file), []);
@@ -82,7 +82,7 @@ test('the links of lessons fit the designs that they show', async () => {
   expect(misfits).toEqual([]);
 });
 
-test('every step is taken apart as the reader saw it, with its faults', async () => {
+test('every step opens in the editor with the reader’s settings and its faults', async () => {
   const seen = { load: 3, own: ['one'], prices: [['cache', 9]] as const };
   for (const step of [...(await readDesigns()).values()].flatMap(stagesOf)) {
     const { sheet, incident = 0, ...rest } = open(sheetAddress(step, seen, 0).replace(/^[^#]*/, ''));

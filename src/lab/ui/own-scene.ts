@@ -1,11 +1,17 @@
-/** What runs in the sandbox: the whole engine, beside the learner's code (`build/lab-scene.ts`). */
+/**
+ * The sandbox's entry point: the whole engine, next to the learner's code. `src/loaders/bundles/lab-scene.ts`
+ * bundles it.
+ */
 import type { LearnerCode } from '../model/learner-code.ts';
 import { play, type Measured, type RunConfig } from '../model/play-run.ts';
 
-/** Fewer than in the house's own engine: the sandbox stops what takes two seconds, and it is not to blame the learner for ours. */
+/**
+ * Fewer than with built-in code: the sandbox stops a run after two seconds, and the engine's time must not be
+ * blamed on the learner.
+ */
 const requests = 10_000;
 
-/** Loads a kata once. What that throws is kept until the kata is needed, where the engine expects it. */
+/** Loads a kata once. A load error is rethrown on use, where the engine catches it. */
 function deferErrors<T>(load: () => T): () => T {
   try {
     const exported = load();
@@ -17,7 +23,10 @@ function deferErrors<T>(load: () => T): () => T {
   }
 }
 
-/** Runs a design in which the learner's katas do their part; `parts` loads each. What throws is a fault of the design. */
+/**
+ * Runs a design with the learner's code. `parts` has a loader per kata. An exception becomes a fault of the
+ * component.
+ */
 export function playOwn(run: RunConfig, parts: Readonly<Record<string, () => LearnerCode>>): Measured {
   const own: LearnerCode = {};
   for (const { slug, gives } of run.own ?? []) {

@@ -7,7 +7,7 @@ export const recordedLoads = [1, 10, 100, 1_000, 10_000] as const;
 
 const cache = new Map<string, string[]>();
 
-/** What a step does at each of the recorded loads: how long 99 % take, or what gave way before. Each is run once. */
+/** For each of `staticLoads`, a step's p99 latency or, above its limit, its bottleneck. Memoised per design. */
 export function record({ design, gives }: Stage): string[] {
   const key = JSON.stringify(design);
   const cells =

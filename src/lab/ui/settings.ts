@@ -1,20 +1,20 @@
 import { componentSchemas, type ComponentKind } from '../model/components.ts';
 
-/** Something that can be set of a part, as a form shows it. */
+/** A setting as a form shows it. */
 export interface Setting {
   name: string;
   title: string;
-  /** Behind the number; `share` is shown in percent. */
+  /** Follows the number. `share` is shown as a percentage. */
   unit: string;
   description?: string | undefined;
   min: number;
   max: number;
   integer?: boolean;
-  /** Of a setting that is one of a few words. */
+  /** The values of an enum. */
   options?: readonly string[] | undefined;
 }
 
-/** What the schemas know of a setting, below its default. */
+/** The Zod internals that hold a setting's range, inside its default and optional wrappers. */
 interface SchemaInternals {
   def: { innerType?: SchemaInternals };
   minValue?: number;
@@ -26,7 +26,7 @@ interface SchemaInternals {
 const innermost = (schema: SchemaInternals): SchemaInternals =>
   schema.def.innerType ? innermost(schema.def.innerType) : schema;
 
-/** All settings of a kind that have a label, in order: they come from the schema that checks them. */
+/** The labelled settings of a kind, in order, derived from its schema. */
 export const settingsOf = (kind: ComponentKind): Setting[] =>
   Object.entries(componentSchemas[kind].shape).flatMap(([name, schema]) => {
     const { title, unit, description } = (schema.meta() ?? {}) as Record<string, string | undefined>;

@@ -32,11 +32,11 @@ import './sheet/sheet.css';
 
 interface SheetFigureProps {
   katas: readonly OwnKata[];
-  /** What the empty sheet measures. */
+  /** The measurement of the empty sheet, computed at build time. */
   first: Measured;
 }
 
-/** A design that the reader builds from parts, and runs as it grows. */
+/** The editor, in which the reader builds a design. It simulates the design after every change. */
 export function SheetFigure({ katas, first }: SheetFigureProps) {
   const editor = useSheet(katas);
   const { widget, edit } = editor;
@@ -181,7 +181,6 @@ const objectiveSettings = [
   { name: 'errors', title: 'failed, at most', unit: 'share', min: 0, max: 1 },
 ] as const;
 
-/** What the design has to hold. */
 function ObjectiveForm({
   design,
   onChange,
@@ -205,7 +204,7 @@ function ObjectiveForm({
   );
 }
 
-/** The design's name, the others that are stored, and the design as text. */
+/** The design's name, the list of saved designs, and the design as text. */
 function SavedDesigns({ editor }: { editor: SheetEditor }) {
   const { widget, edit, saved, currentId, open, create, remove, status } = editor;
   const { sheet } = widget.state;

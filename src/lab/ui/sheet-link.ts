@@ -1,20 +1,20 @@
-/** A design of the reader's own, as little as it takes to say it: what is not there is as usual. */
+/** The reader's own design, without defaults. It is stored in browsers and URLs: do not rename the fields. */
 export interface Sheet {
   title: string;
   parts: Record<string, Record<string, unknown>>;
   objective?: Record<string, unknown> | undefined;
-  /** What may go wrong, as `design.ts` says. */
+  /** Validated by `incidentSchema`. */
   incidents?: readonly unknown[] | undefined;
 }
 
-/** The design as letters that an address can hold. */
+/** Encodes a sheet as base64url JSON, for a URL. */
 export function tellSheet(sheet: Sheet): string {
   const bytes = new TextEncoder().encode(JSON.stringify(sheet));
   const encoded = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   return encoded.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** The text that `tellSheet` was given, if it is one. */
+/** The JSON that `encodeSheet` encoded, or undefined if the input is not base64url. */
 export function decodeSheetText(encoded: string): string | undefined {
   try {
     const bytes = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));

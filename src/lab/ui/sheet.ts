@@ -16,10 +16,10 @@ export const designOfSheet = ({ parts, objective, incidents }: Sheet): Design =>
     ...(incidents && { incidents: [...incidents] }),
   });
 
-/** The design as text that people can read, change and keep. */
+/** The design as readable JSON. */
 export const serialiseSheet = (sheet: Sheet): string => JSON.stringify(sheet, null, 2);
 
-/** Reads such a text. Throws an `Error` whose message says to the learner what is wrong with it. */
+/** Throws an `Error` whose message is meant for the learner. */
 export function parseSheet(text: string): Sheet {
   const sheet = uncheckedSheet(text);
   const problem = firstProblem(sheet);
@@ -51,7 +51,7 @@ function parse(text: string): unknown {
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Why a design cannot run, in a sentence: the first reason, if there are several. */
+/** The first reason why a design is invalid, as a sentence. */
 export function firstProblem(sheet: Sheet): string | undefined {
   try {
     designOfSheet(sheet);
@@ -62,7 +62,7 @@ export function firstProblem(sheet: Sheet): string | undefined {
   }
 }
 
-/** People, and one machine that answers them. */
+/** Clients and one service. */
 export const emptySheet: Sheet = {
   title: 'A design of my own',
   parts: {
@@ -92,10 +92,10 @@ const sheetKnob: PartialKnob<Sheet> = {
   },
 };
 
-/** What a link says of a sheet. */
+/** The URL parameters of the editor. */
 export const sheetKnobs = (katas: readonly OwnKata[]) => ({
   ...commonKnobs(katas),
   sheet: sheetKnob,
-  /** Counted from 1; 0: nothing goes wrong. */
+  /** Counted from 1, or 0 for none. */
   incident: wholeKnob(0, 0, 99),
 });

@@ -9,21 +9,20 @@ export interface Stage {
   title: string;
   about: string;
   design: Design;
-  /** The part that gives way first, and the load at which it does. */
+  /** The bottleneck, and the load at which it saturates. */
   gives: Step['gives'];
   layout: Layout;
-  /** As it is written down, for those who take it apart. */
+  /** The step without defaults, for opening in the editor. */
   sheet: Sheet;
 }
 
-/** A sheet has incidents only: what happens in every run is part of each, and by itself the last of them. */
+/** A sheet has no permanent faults. They are added to each incident, and also form a final incident of their own. */
 function incidentsOf({ faults, incidents }: Design): Incident[] {
   const always = { title: 'as in the design', about: 'What happens in every run of this design.', faults };
   const joined = incidents.map((incident) => ({ ...incident, faults: [...faults, ...incident.faults] }));
   return faults.length > 0 ? [...joined, always] : joined;
 }
 
-/** All steps of a design, in order. */
 export const stagesOf = (file: DesignFile): Stage[] =>
   file.steps.map(({ title, about, gives }, step) => {
     const { parts, objective } = sketchAt(file, step);

@@ -9,13 +9,13 @@ import { useRun, type RunState } from './runner/use-run.ts';
 import { useUndo, type Undoable } from './use-undo.ts';
 import { withKnownBottleneck, type Guess } from './results/verdict.ts';
 
-/** How long each load is shown on the way up, in ms. */
+/** How long each load is shown during a ramp. */
 const rampStepMs = 200;
 
 export interface Lab extends RunState {
   widget: Undoable<ReturnType<typeof figureKnobs>>;
   currentStep: Stage;
-  /** The question that is open: what gives way as the load grows, or in an incident. */
+  /** The open question, if any: to predict the bottleneck under growing load, or in an incident. */
   question: 'load' | 'incident' | undefined;
   guess: Guess | undefined;
   answer: (guess: Guess) => void;
@@ -27,14 +27,14 @@ export interface LabProps {
   id: string;
   stages: readonly Stage[];
   start: Partial<LabState>;
-  /** What the state to begin with measures. */
+  /** The measurement of the initial state, computed at build time. */
   first: Measured;
   katas: readonly OwnKata[];
-  /** Whether passed katas do their part from the start. */
+  /** Whether the code of passed katas runs by default. */
   allOwn?: boolean | undefined;
 }
 
-/** Everything that happens in a figure of a lesson: its state, the runs, and the question before each answer. */
+/** The state of a lesson's figure: its settings, its runs, and the question that precedes each result. */
 export function useLab({ id, stages, start, first, katas, allOwn }: LabProps): Lab {
   const knobs = useMemo(() => figureKnobs(stages, katas, allOwn), [stages]);
   const [ramping, setRamping] = useState(false);
@@ -66,7 +66,7 @@ export function useLab({ id, stages, start, first, katas, allOwn }: LabProps): L
     if (busy || incident) return;
     if (!measured.met || failure) {
       setRamping(false);
-      // Whoever has seen it need not be asked.
+      // A reader who has already seen the failure is not asked to predict it.
       if (!guess) setGuesses((previous) => ({ ...previous, [guessKey]: 'none' }));
     } else if (ramping) {
       const next = loads.find((load) => load > state.load);
@@ -96,7 +96,7 @@ export function useLab({ id, stages, start, first, katas, allOwn }: LabProps): L
     answer: (given) => {
       setGuesses((previous) => ({ ...previous, [guessKey]: given }));
       if (incident) return;
-      widget.change({}); // the whole climb is undone at once
+      widget.change({}); // makes the whole ramp one undo step
       setRamping(true);
     },
   };

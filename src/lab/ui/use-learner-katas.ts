@@ -7,22 +7,22 @@ import { appliesTo, type OwnKata } from '../model/own-kata.ts';
 import { allPassed } from './knobs.ts';
 
 /** A kata that the learner has passed, with their code. */
-export interface PassedKata extends OwnKata {
-  /** In a folder with the kata's name. */
+interface PassedKata extends OwnKata {
+  /** The paths start with the kata's slug. */
   files: Files;
 }
 
-/** The katas that a design has work for. */
+/** The katas that apply to a design. */
 export interface LearnerKatas {
   /** Passed. */
   offered: readonly PassedKata[];
   /** Passed and chosen. */
   running: readonly PassedKata[];
-  /** Chosen by whoever sent a link, and not passed here. */
+  /** Selected by the URL, but not passed in this browser. */
   missing: readonly OwnKata[];
 }
 
-/** Whose code runs in a design, if the katas with these slugs are `chosen`. */
+/** Sorts the katas that apply to a design by their status. `chosen` holds the selected slugs. */
 export function useLearnerKatas(
   katas: readonly OwnKata[],
   { parts }: Design,
@@ -41,7 +41,10 @@ export function useLearnerKatas(
   };
 }
 
-/** The katas whose stages are all passed; undefined until that is read. If storage fails, the lab works with its own parts. */
+/**
+ * The katas whose stages are all passed, or undefined while loading. If storage fails, the lab uses its built-in
+ * code.
+ */
 export function usePassedKatas(katas: readonly OwnKata[]): readonly PassedKata[] | undefined {
   const [passed, setPassed] = useState<readonly PassedKata[]>();
   useEffect(() => {

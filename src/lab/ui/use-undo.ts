@@ -3,14 +3,17 @@ import type { Knobs, StateOf } from '../../figures/parts/fragment.ts';
 import type { Widget } from '../../figures/parts/use-widget.ts';
 
 export interface Undoable<K extends Knobs> extends Widget<K> {
-  /** Like `set`, but can be undone. Changes in a row with the same `what`, as of one slider, are undone together. */
+  /**
+   * Like `set`, but undoable. Consecutive changes with the same `undoKey`, as from one slider, are undone
+   * together.
+   */
   change: (patch: Partial<StateOf<K>>, undoKey?: string) => void;
-  /** Takes the last change back; undefined if there is none. */
+  /** Undefined if there is nothing to undo. */
   undo: (() => void) | undefined;
   clearHistory: () => void;
 }
 
-/** A widget that remembers what was there, so that the reader can go back. `onChange` hears of every change and undoing. */
+/** Adds an undo history to a widget. `onChange` is called on every change and undo. */
 export function useUndo<K extends Knobs>(widget: Widget<K>, onChange: () => void): Undoable<K> {
   const [history, setHistory] = useState<readonly { before: StateOf<K>; what: string | undefined }[]>([]);
   const last = history.at(-1);

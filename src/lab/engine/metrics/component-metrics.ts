@@ -1,7 +1,7 @@
 import { Histogram } from './histogram.ts';
 
 /** A counter that also tracks its maximum and its integral over time. */
-export class Gauge {
+class Gauge {
   value = 0;
   max = 0;
   /** The integral, without the term `value × time` that `area` adds. */

@@ -10,13 +10,13 @@ import type { Simulation } from '../core/simulation.ts';
 type RecorderOptions = 'warmUpMs' | 'ms' | 'moments' | 'watch';
 
 /** A component at one instant: its cumulative core time and its backlog. */
-export interface ComponentSample {
+interface ComponentSample {
   busyMs: number;
   backlog: number;
 }
 
 /** The outcome of the requests that clients sent in one interval of the run. */
-export interface Interval {
+interface Interval {
   sent: number;
   good: number;
   latency: Histogram;

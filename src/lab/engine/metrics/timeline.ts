@@ -1,10 +1,11 @@
 import type { Design, Fault } from '../../model/design.ts';
+import { saturatedUtilisation } from '../../model/objective.ts';
 import type { LogEntry } from '../components/component-state.ts';
 import type { TimelineEntry, SimulationResult } from '../../model/result.ts';
 import { formatCount, formatNumber, formatPercent, displayName } from '../../model/format.ts';
 
 /** Utilisation thresholds with hysteresis: a component saturates at the first and recovers below the second. */
-const [saturated, recovered] = [0.97, 0.85];
+const [saturated, recovered] = [saturatedUtilisation, 0.85];
 /** The same for the error rate of an interval. */
 const [highErrorRate, lowErrorRate] = [0.1, 0.02];
 

@@ -15,7 +15,7 @@ const exponential = gamma(1);
 /** Caps the users of a closed loop, to bound memory. */
 const maxUsers = 1_000_000;
 
-export interface ClientOptions {
+interface ClientOptions {
   load: number;
   /** The period of the daily traffic curve. */
   dayMs: number;

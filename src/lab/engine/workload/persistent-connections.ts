@@ -118,8 +118,8 @@ export class PersistentConnections {
   }
 
   #spareCapacity({ connections }: Instance): number {
-    const { config: part } = this.service;
-    return (part.kind === 'service' ? part.connections : 0) - connections;
+    const { config } = this.service;
+    return (config.kind === 'service' ? config.connections : 0) - connections;
   }
 
   #add(instance: Instance, clients: number): void {

@@ -1,2 +1,2 @@
-/** Every part is a box of this size, in px: three of them stand side by side on a phone. */
+/** The size of every component's box, in px. Three fit side by side on a phone. */
 export const boxSize = { width: 94, height: 60 } as const;

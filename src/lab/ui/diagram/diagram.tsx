@@ -1,27 +1,28 @@
 import { exact } from '../../../figures/parts/quantity.ts';
+import { hasCores, machineCount } from '../../model/kinds.ts';
 import type { Design } from '../../model/design.ts';
 import type { Component } from '../../model/components.ts';
 import { boxSize } from './box-size.ts';
 import type { Layout } from './layout.ts';
 import type { Measured } from '../../model/play.ts';
-import { countOf, statusLabel, titleOf, works } from '../results/labels.ts';
+import { statusLabel, titleOf } from '../results/labels.ts';
 import './diagram.css';
 
 interface DiagramProps {
   design: Design;
   layout: Layout;
   load: number;
-  /** Without it, the parts are empty. */
+  /** If undefined, the boxes are empty. */
   measured?: Measured | undefined;
-  /** Whether the learner's own code does a part. */
+  /** Whether a component runs the learner's code. */
   isOwn?: (component: Component) => boolean;
-  /** What the parts are picked for. */
+  /** The accessible name of the list, which says what selecting a component does. */
   label: string;
   picked: string | undefined;
   onPick: (id: string) => void;
 }
 
-/** A design as boxes and arrows; each box fills up as its cores get busy. */
+/** A design as boxes and arrows. Each box fills up with its utilisation. */
 export function Diagram({ design, layout, load, measured, isOwn, label, picked, onPick }: DiagramProps) {
   const { width, height, positions, edges } = layout;
   return (
@@ -62,10 +63,10 @@ export function Diagram({ design, layout, load, measured, isOwn, label, picked, 
                 }}
               >
                 <Box
-                  part={component}
+                  component={component}
                   title={titleOf(design, id)}
                   state={statusLabel(component, measured?.parts[id], load)}
-                  utilisation={works(component) ? (measured?.parts[id]?.busy ?? 0) : 0}
+                  utilisation={hasCores(component.kind) ? (measured?.parts[id]?.busy ?? 0) : 0}
                   isBottleneck={id === measured?.gives?.part}
                   own={isOwn?.(component) ?? false}
                 />
@@ -79,7 +80,7 @@ export function Diagram({ design, layout, load, measured, isOwn, label, picked, 
 }
 
 interface BoxProps {
-  part: Component;
+  component: Component;
   title: string;
   state: string;
   utilisation: number;
@@ -87,8 +88,8 @@ interface BoxProps {
   own: boolean;
 }
 
-function Box({ part: component, title, state, utilisation, isBottleneck, own }: BoxProps) {
-  const count = countOf(component);
+function Box({ component, title, state, utilisation, isBottleneck, own }: BoxProps) {
+  const count = machineCount(component);
   const classes = ['lab-part', `is-${component.kind}`, count > 1 && 'is-many', isBottleneck && 'is-broken'];
   return (
     <span class={classes.filter(Boolean).join(' ')}>
@@ -97,7 +98,7 @@ function Box({ part: component, title, state, utilisation, isBottleneck, own }: 
       {(state || count > 1 || isBottleneck) && (
         <small>
           {[count > 1 && `×${exact(count)}`, state].filter(Boolean).join(' · ')}
-          {works(component) && state && <span class="visually-hidden"> busy</span>}
+          {hasCores(component.kind) && state && <span class="visually-hidden"> busy</span>}
           {isBottleneck && (
             <>
               <span aria-hidden="true"> ✕</span>

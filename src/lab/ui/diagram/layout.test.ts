@@ -4,11 +4,11 @@ import { boxSize } from './box-size.ts';
 import { layOut } from './layout.ts';
 import { stagesOf } from '../stage.ts';
 
-/** What a phone of 360 px leaves between its margins. */
+/** The content width of a 360 px screen. */
 const phoneWidth = 324;
 
 describe('the layout', () => {
-  it('fits three parts side by side on a phone', () => {
+  it('fits three components side by side on a phone', () => {
     const calls = ['a', 'b', 'c'].map((to) => ({ to }));
     const part = { kind: 'external' as const, calls: [] };
     const { width, positions } = layOut({
@@ -18,7 +18,7 @@ describe('the layout', () => {
     expect(new Set(['a', 'b', 'c'].map((id) => positions[id]?.[1])).size).toBe(1);
   });
 
-  it('draws every step of every design no wider than a phone, without boxes that overlap', async () => {
+  it('draws every step of every design within a phone’s width, without overlapping boxes', async () => {
     for (const [slug, file] of await readDesigns()) {
       for (const { title, layout } of stagesOf(file)) {
         const label = `${slug}, ${title}`;

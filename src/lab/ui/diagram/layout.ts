@@ -2,7 +2,7 @@ import { graphlib, layout } from '@dagrejs/dagre';
 import type { Design } from '../../model/design.ts';
 import { boxSize } from './box-size.ts';
 
-/** Where the boxes of a design stand, by their middles, and the ways of the calls between them, in px. */
+/** The centres of a design's boxes and the SVG paths of its calls, in px. */
 export interface Layout {
   width: number;
   height: number;
@@ -21,7 +21,7 @@ export function layOut({ parts }: Pick<Design, 'parts'>): Layout {
   layout(graph);
   const nodes = graph.nodes().map((id) => ({ id, ...graph.node(id) }));
   const edges = graph.edges().map(({ v, w }) => ({ from: v, to: w, points: graph.edge(v, w).points }));
-  // A way may pass the boxes on the outside.
+  // An edge can run outside the boxes.
   const xs = [
     ...nodes.flatMap(({ x }) => [x - boxSize.width / 2, x + boxSize.width / 2]),
     ...edges.flatMap(({ points }) => points.map((point: Point) => point.x)),
@@ -44,7 +44,7 @@ interface Point {
   y: number;
 }
 
-/** Rounds the corners of a way: it passes through the middle between each two of its points. */
+/** An SVG path with rounded corners, through the midpoints of the segments. */
 function curve(points: readonly Point[]): string {
   const format = ({ x, y }: Point) => `${String(Math.round(x))} ${String(Math.round(y))}`;
   const middle = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });

@@ -1,32 +1,21 @@
 import { counted, duration, exact, percent, rounded } from '../../../figures/parts/quantity.ts';
 import type { Design, Objective } from '../../model/design.ts';
+import { hasCores, machineCount } from '../../model/kinds.ts';
 import type { Component } from '../../model/components.ts';
 import type { FailureCause, ComponentResult, SimulationResult } from '../../model/result.ts';
 
-/** The name of a part in the picture and in sentences. */
+/** A component's name in the diagram and in messages. */
 export const titleOf = ({ parts }: Pick<Design, 'parts'>, id: string): string => parts[id]?.title ?? id;
-
-/** How many machines a part is, each with its share of the work. */
-export function countOf(component: Component): number {
-  if (component.kind === 'service') return component.instances;
-  if (component.kind === 'cache') return component.nodes;
-  if (component.kind === 'database') return component.shards * (1 + component.replicas);
-  return component.kind === 'queue' ? component.workers : 1;
-}
-
-/** Kinds that have cores, which can be busy. */
-const working: readonly Component['kind'][] = ['service', 'cache', 'database', 'queue'];
-export const works = (component: Component): boolean => working.includes(component.kind);
 
 export const formatRate = (rate: number): string => `${rounded(rate)}/s`;
 export const formatMs = (time: number): string => duration(time / 1_000, 2);
-/** A share to two digits; what rounds to all or nothing is not called so unless it is. */
+/** A percentage with two significant digits. */
 export const formatShare = (value: number): string => percent(Number(value.toPrecision(2)));
 
-/** What stands below a part's name; clients say how much they ask. */
+/** The line below a component's name: its utilisation or, for clients, their request rate. */
 export function statusLabel(component: Component, result: ComponentResult | undefined, load: number): string {
   if (component.kind === 'clients') return formatRate(component.perSecond * load);
-  return result && works(component) ? percent(Math.round(result.busy * 100) / 100) : '';
+  return result && hasCores(component.kind) ? percent(Math.round(result.busy * 100) / 100) : '';
 }
 
 const causeLabels: Record<FailureCause, string> = {
@@ -39,14 +28,14 @@ const causeLabels: Record<FailureCause, string> = {
   own: 'your code threw',
 };
 
-/** Why requests failed, the most frequent cause first: `Links: too late`. */
+/** The causes of failures, the most frequent first: `Links: too late`. */
 const failureRows = (design: Design, { failures }: SimulationResult): [name: string, share: string][] =>
   failures.map((failure) => [
     `${titleOf(design, failure.part)}: ${causeLabels[failure.cause]}`,
     formatShare(failure.share),
   ]);
 
-/** Everything that was measured of all requests, by name. */
+/** The overall metrics, as table rows. */
 export const summaryRows = (
   design: Design,
   result: SimulationResult,
@@ -60,16 +49,16 @@ export const summaryRows = (
   ...failureRows(design, result),
 ];
 
-/** Everything that was measured of a part and says something, by name. */
+/** The metrics that apply to a component, as table rows. */
 export function componentRows(
   component: Component,
   result: ComponentResult,
 ): [name: string, value: string][] {
   const { queue, hitRatio, lagMs, queuedMs, wasted, failed, threw } = result;
   const rows: [string, string | false | undefined][] = [
-    ['machines', works(component) && exact(countOf(component))],
+    ['machines', hasCores(component.kind) && exact(machineCount(component))],
     ['gets', component.kind !== 'clients' && formatRate(result.perSecond)],
-    ['busy', works(component) && formatShare(result.busy)],
+    ['busy', hasCores(component.kind) && formatShare(result.busy)],
     ['waiting', queue >= 0.5 && counted(Number(queue.toPrecision(2)), 'request')],
     [
       'answers within (p99)',

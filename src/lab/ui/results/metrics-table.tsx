@@ -1,4 +1,3 @@
-/** Named values, each on its line. */
 export function MetricsTable({
   caption,
   rows,

@@ -10,7 +10,7 @@ interface PriceTableProps {
   onChange: (changed: readonly PriceOverride[]) => void;
 }
 
-/** The prices that a design pays, each with its date, to be changed. An empty field means the list price. */
+/** The editable prices that apply to a design, each with its date. An empty input means the list price. */
 export function PriceTable({ design, changed, onChange }: PriceTableProps) {
   const paid = priceNames.filter((name) => Object.values(design.parts).some((part) => name in usageOf(part)));
   const set = (name: PriceName, dollars: unknown): void => {

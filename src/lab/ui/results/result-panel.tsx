@@ -9,21 +9,21 @@ import { formatDollars, explainVerdict, guessFeedback, verdict, type Guess } fro
 interface ResultPanelProps {
   design: Design;
   measured: Measured;
-  /** The load that was asked for. */
+  /** The load that the reader requested. */
   load: number;
   guess?: Guess | undefined;
   failure: string | undefined;
-  /** Whether a newer answer is on its way. */
+  /** Whether a newer result is pending. */
   busy: boolean;
-  /** While it changes by itself, it is not spoken. */
+  /** Suppresses screen-reader announcements during a ramp. */
   quiet: boolean;
-  /** In words, once the reader may know it. */
+  /** The limit as a sentence, once the reader has guessed. */
   limit?: string | undefined;
-  /** More that can be unfolded. */
+  /** Further collapsible sections. */
   children: ComponentChildren;
 }
 
-/** What was measured: whether the objective holds, and the numbers behind it. */
+/** Whether the objective is met, and the metrics behind that verdict. */
 export function ResultPanel({
   design,
   measured,

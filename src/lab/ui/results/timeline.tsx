@@ -4,7 +4,7 @@ import { rounded } from '../../../figures/parts/quantity.ts';
 import type { IntervalResult, SimulationResult } from '../../model/result.ts';
 import { formatMs } from './labels.ts';
 
-/** What happened, in order: as a curve and in words. */
+/** The course of a run, as a plot and a list of events. */
 export function Timeline({ result, busy }: { result: SimulationResult; busy: boolean }) {
   const { happenings } = result;
   return (

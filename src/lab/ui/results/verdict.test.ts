@@ -10,14 +10,14 @@ const design = designOf({
   },
 });
 
-describe('what the figure says of a run', () => {
-  it('says that the objective holds, and how fast answers come', () => {
+describe('the verdict of a run', () => {
+  it('reports that the objective is met, with the latency', () => {
     const quiet = play({ design, load: 1 });
     expect(verdict(design, quiet)).toBe('The objective holds.');
     expect(explainVerdict(design, quiet, 1)).toMatch(/^99\s% of the answers come within \d+\sms\.$/);
   });
 
-  it('names the part whose cores are full, and answers the guess', () => {
+  it('names the saturated component, and responds to the guess', () => {
     const full = play({ design, load: 3 });
     expect(verdict(design, full)).toBe('First to give way: Shop.');
     expect(guessFeedback(design, full, { part: 'shop' })).toBe('As you said. ');
@@ -25,14 +25,14 @@ describe('what the figure says of a run', () => {
     expect(guessFeedback(design, full, 'nothing')).toBe('You said that it holds. ');
   });
 
-  it('names, of several full parts, the one that sets the limit', () => {
+  it('names the component that sets the limit if several are saturated', () => {
     const full = play({ design, load: 3 });
     expect(withKnownBottleneck(design, full, 'stock')).toBe(full);
     Object.assign(full.parts.stock ?? {}, { busiest: 1 });
     expect(verdict(design, withKnownBottleneck(design, full, 'stock'))).toBe('First to give way: Database.');
   });
 
-  it('says why a part gives way whose cores are not full', () => {
+  it('explains a bottleneck whose cores are not saturated', () => {
     const people = { kind: 'clients', connected: 200, calls: [{ to: 'door' }] };
     const crowded = designOf({ parts: { people, door: { kind: 'service', connections: 100 } } });
     expect(explainVerdict(crowded, play({ design: crowded, load: 1 }), 1)).toContain(
@@ -40,7 +40,7 @@ describe('what the figure says of a run', () => {
     );
   });
 
-  it('tells the limit, also where there is none', () => {
+  it('describes the limit, or its absence', () => {
     expect(describeLimit(design, { load: 1.8, part: 'shop' })).toBe(
       'The limit is about ×1.8, or 180 requests a second, set by Shop.',
     );
@@ -48,7 +48,7 @@ describe('what the figure says of a run', () => {
     expect(describeLimit(design, { load: 10_000, part: undefined })).toBe('No limit up to ×10,000.');
   });
 
-  it('plays what is far too much at a lower load, and says so', () => {
+  it('simulates extreme overload at a lower load, and says so', () => {
     const flooded = play({ design, load: 10_000, requests: 5_000 });
     expect(flooded.load).toBeLessThan(10_000);
     expect(explainVerdict(design, flooded, 10_000)).toMatch(/^Already at ×[\d,]+: /);

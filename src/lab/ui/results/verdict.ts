@@ -1,14 +1,20 @@
 import { exact, rounded } from '../../../figures/parts/quantity.ts';
 import type { Design } from '../../model/design.ts';
 import { ratePerSecond } from '../../model/run-length.ts';
-import { saturatedUtilisation } from '../../model/limit.ts';
+import { saturatedUtilisation } from '../../model/objective.ts';
 import type { Measured } from '../../model/play.ts';
 import { formatMs, formatShare, titleOf } from './labels.ts';
 
-/** What the reader expects to give way: a part, or `nothing`; or they only want to see. */
+/**
+ * The reader's prediction: a component, `nothing` if the design will hold, or `none` if they skipped the
+ * question.
+ */
 export type Guess = { part: string } | 'nothing' | 'none';
 
-/** Far beyond the limit several parts are full, and one run cannot tell which was first: it is the `part` that sets the limit. */
+/**
+ * Far above the limit several components saturate, and one run cannot tell which was first. Prefers `part`, the
+ * known bottleneck.
+ */
 export function withKnownBottleneck(design: Design, measured: Measured, part: string | undefined): Measured {
   const { gives, parts } = measured;
   if (!gives || part === undefined || gives.part === part || parts[gives.part]?.threw !== undefined)
@@ -17,13 +23,12 @@ export function withKnownBottleneck(design: Design, measured: Measured, part: st
   return isSaturated ? { ...measured, gives: { part, how: `${titleOf(design, part)} is full.` } } : measured;
 }
 
-/** Whether the objective holds, in a few words. */
 export function verdict(design: Design, { met, gives }: Measured): string {
   if (met) return 'The objective holds.';
   return gives ? `First to give way: ${titleOf(design, gives.part)}.` : 'The objective is missed.';
 }
 
-/** What that means for those who ask. `asked` is the load that was wanted; what is far too much is told by a lower one. */
+/** The effect on clients. Extreme overload is simulated below `requestedLoad`, and the text then says so. */
 export function explainVerdict(design: Design, measured: Measured, requestedLoad: number): string {
   const { load, met, latencyMs, errors } = measured;
   if (!met)
@@ -34,13 +39,15 @@ export function explainVerdict(design: Design, measured: Measured, requestedLoad
   return `99 % of the answers come within ${formatMs(latencyMs.p99)}${failed}.`;
 }
 
-/** What was missed and, unless that says it already, how the part gave way; a sentence that this repeats is left out. */
+/**
+ * The violations, and the bottleneck's explanation unless they already name it. Drops a violation that the
+ * explanation repeats.
+ */
 function withCause(design: Design, { missed, gives }: Measured): string[] {
   if (!gives || missed.some((text) => text.includes(titleOf(design, gives.part)))) return missed;
   return [...missed.filter((text) => !gives.how.startsWith(text.slice(0, -1))), gives.how];
 }
 
-/** What the answer says of the reader’s guess. */
 export function guessFeedback(design: Design, { gives }: Measured, guess: Guess | undefined): string {
   if (guess === undefined || guess === 'none') return '';
   const guessed = guess === 'nothing' ? undefined : guess.part;
@@ -48,7 +55,7 @@ export function guessFeedback(design: Design, { gives }: Measured, guess: Guess 
   return `You said ${guessed === undefined ? 'that it holds' : titleOf(design, guessed)}. `;
 }
 
-/** The highest load at which the objective holds; without a `part` that gives way, the highest that was tried. */
+/** The limit as a sentence. Without a bottleneck in `part`, `load` is the highest load that was tried. */
 export function describeLimit(
   design: Design,
   { load, part }: { load: number; part: string | undefined },
@@ -59,5 +66,4 @@ export function describeLimit(
   return `The limit is about ×${rounded(load, 3)}, or ${rounded(ratePerSecond(design, load))} requests a second, set by ${name}.`;
 }
 
-/** Dollars a month, to two digits. */
 export const formatDollars = (dollars: number): string => `$${rounded(dollars)}`;

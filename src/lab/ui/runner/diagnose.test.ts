@@ -14,12 +14,12 @@ async function messageIf(isStopped: (run: RunConfig) => unknown): Promise<string
   return 'failure' in played ? played.failure.message : undefined;
 }
 
-test('of several katas, the one that loops is named', async () => {
+test('names the kata that loops', async () => {
   expect(await messageIf((run) => run.own?.some(({ slug }) => slug === 'cache'))).toBe(
     'No request gets through “A cache”. Stopped.',
   );
 });
 
-test('a run that is only long is no fault of the design', async () => {
+test('blames no kata for a run that is merely long', async () => {
   expect(await messageIf(({ load }) => load > 1)).toMatch(/^This run was stopped.*Lower the load/);
 });

@@ -2,8 +2,8 @@ import type { Played } from '../../../grading/core/scene.ts';
 import type { Measured, RunConfig } from '../../model/play.ts';
 
 /**
- * Plays a run with the learner's code. The sandbox stops a loop and a run that is only long alike, so then each kata gets a
- * short run by itself: only one that is stopped there too is called a fault of the design.
+ * Runs a design with the learner's code. The sandbox stops both infinite loops and runs that are merely long. To
+ * tell them apart, each kata then gets a short run alone, and only one that is stopped again is blamed.
  */
 export async function runAndDiagnose(
   run: RunConfig,

@@ -1,11 +1,11 @@
-/** The Worker beside a figure: runs one design at a time, so that the page keeps moving. */
+/** A figure's Worker. It runs one simulation at a time, off the main thread. */
 import type { Played } from '../../../grading/core/scene.ts';
 import type { Design } from '../../model/design.ts';
 import { findLimit } from '../../model/limit.ts';
 import { play, lengthOf, type Measured, type RunConfig } from '../../model/play-run.ts';
 import type { LoadLimit } from '../../model/result.ts';
 
-/** Asks for the limit of a design, up to a load. */
+/** Requests the limit of a design, up to the load `highest`. */
 export interface LimitRequest {
   design: Design;
   highest: number;

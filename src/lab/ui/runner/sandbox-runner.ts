@@ -5,7 +5,10 @@ import { fetchFile } from '../../../client/loading/fetch-file.ts';
 import type { Played } from '../../../grading/core/scene.ts';
 import type { Measured, RunConfig } from '../../model/play.ts';
 
-/** Most readers never need the grader here. With its engine, so that a missing one is not told as a fault of the code. */
+/**
+ * Loaded lazily, because most readers never need the grader here. The grading engine is fetched too, so that a
+ * failed download is not blamed on the learner's code.
+ */
 export const loadSandbox = once(() =>
   Promise.all([
     import('../../../grading/core/scene.ts'),
@@ -15,7 +18,7 @@ export const loadSandbox = once(() =>
   ]),
 );
 
-/** Runs a design beside the learner's own code, in the sandbox that grades it; `files` are in a folder for each kata. */
+/** Runs a design with the learner's code in the grading sandbox. `files` has one folder per kata. */
 export async function runInSandbox(
   run: RunConfig,
   files: Files,

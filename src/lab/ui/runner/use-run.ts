@@ -1,20 +1,20 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { loadWithRetry } from '../../../client/loading/load-with-retry.ts';
+import type { Source } from '../../../figures/live/source.ts';
 import { useScene } from '../../../figures/live/use-scene.ts';
 import { applyPrices } from '../../model/prices.ts';
 import { runAndDiagnose } from './diagnose.ts';
 import type { PriceOverride } from '../knobs.ts';
 import { runInSandbox, loadSandbox } from './sandbox-runner.ts';
 import { createWorkerRunner, loadWorker, notLoaded } from './worker-runner.ts';
-import { keyOf, memoised } from '../remembered.ts';
 import type { Measured, RunConfig } from '../../model/play.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 
 export interface RunState {
-  /** For the present run or, while that is `busy` or has failed, the one before it. */
+  /** The current run's measurement, or the previous one while the current run is pending or has failed. */
   measured: Measured;
   busy: boolean;
-  /** Why nothing could be measured. */
+  /** Why the run failed. */
   failure: string | undefined;
 }
 
@@ -23,7 +23,10 @@ interface RunInput extends Omit<RunConfig, 'own'> {
   prices: readonly PriceOverride[];
 }
 
-/** Measures a run whenever it changes: beside the learner's code if that does a part, else in the house's Worker. */
+/**
+ * Measures a run whenever it changes: in the sandbox if it uses the learner's code, otherwise in the lab's
+ * Worker.
+ */
 export function useRun({ own, prices, ...rest }: RunInput, first: Measured): RunState {
   const run: RunConfig = {
     ...rest,
@@ -60,5 +63,35 @@ export function useRun({ own, prices, ...rest }: RunInput, first: Measured): Run
     measured,
     busy: !loadError && (busy || (trace.key !== key && !failure)),
     failure: loadError ?? failure?.message,
+  };
+}
+
+type AsyncSource<Answer> = Extract<Source<RunConfig, Answer>, { ask: unknown }>;
+
+/** A measurement with the key of its run, because the reader may have changed the settings since. */
+interface KeyedMeasurement {
+  key: string;
+  measured: Measured;
+}
+const keyOf = (run: RunConfig): string => JSON.stringify(run);
+
+const maxCachedRuns = 60;
+
+/** Caches the most recent measurements, starting with `first`, which was computed at build time. */
+function memoised(source: AsyncSource<Measured>, first: KeyedMeasurement): AsyncSource<KeyedMeasurement> {
+  const cache = new Map([[first.key, first]]);
+  return {
+    ask: async (run, signal) => {
+      const key = keyOf(run);
+      const cached = cache.get(key);
+      if (cached) return { trace: cached };
+      const played = await source.ask(run, signal);
+      if ('failure' in played) return played;
+      const entry = { key, measured: played.trace };
+      cache.set(key, entry);
+      const [oldest] = cache.keys();
+      if (cache.size > maxCachedRuns && oldest !== undefined) cache.delete(oldest);
+      return { trace: entry };
+    },
   };
 }

@@ -6,7 +6,7 @@ import workerUrl from './run-worker.ts?worker&url';
 const loadFile = workerFile(workerUrl);
 let address = workerUrl;
 
-/** From then on, Workers start without the host. */
+/** Once this resolves, Workers start without the network. */
 export const loadWorker = async (): Promise<string> => (address = await loadFile());
 
 /** The result of a run whose files are missing. */
@@ -14,10 +14,12 @@ export const notLoaded = {
   failure: { kind: 'error', message: 'The simulation could not be loaded.' },
 } as const;
 
-/** Nobody waits longer for a picture. */
 const timeoutMs = 15_000;
 
-/** Runs designs in a Worker, which starts with the first of them. One is asked for at a time; `tooLong` is said of one that is stopped. */
+/**
+ * Runs one task at a time in a Worker that starts on first use. `timeoutMessage` is reported for a task that
+ * takes too long.
+ */
 export function createWorkerRunner<Task, Answer>(
   timeoutMessage: string,
 ): Extract<Source<Task, Answer>, { ask: unknown }> {

@@ -11,14 +11,13 @@ import { titleOf } from '../results/labels.ts';
 interface ComponentFormProps {
   id: string;
   design: Design;
-  /** The part as it is written down. */
+  /** The component as written, without defaults. */
   raw: Sheet['parts'][string];
-  /** `undefined` means the usual. */
+  /** `undefined` restores a setting's default. */
   onChange: (settings: Record<string, unknown>) => void;
   onRemove: () => void;
 }
 
-/** Everything that can be set of a part. */
 export function ComponentForm({ id, design, raw, onChange, onRemove }: ComponentFormProps) {
   const component = design.parts[id];
   if (!component) return null;
@@ -108,13 +107,12 @@ const callSettings = [
 
 interface CallRowProps {
   name: string;
-  /** With what is usual filled in. */
+  /** With defaults filled in. */
   call: Call | undefined;
   onChange: (change: Record<string, unknown>) => void;
   onRemove: () => void;
 }
 
-/** One part that is asked: when, for what, how often. */
 function CallRow({ name, call, onChange, onRemove }: CallRowProps) {
   if (!call) return null;
   return (

@@ -1,25 +1,26 @@
 import type { Incident } from '../../model/design.ts';
+import { isProxy } from '../../model/kinds.ts';
 import type { ComponentKind } from '../../model/components.ts';
 import type { Sheet } from '../sheet-link.ts';
 
 type RawComponents = Sheet['parts'];
 
-/** What may go wrong once a part is gone: nothing that concerns it. */
+/** The incidents without the faults of a removed component. Incidents left empty are dropped. */
 export const incidentsWithout = (incidents: readonly Incident[], component: string): Incident[] =>
   incidents
     .map((incident) => ({ ...incident, faults: incident.faults.filter((fault) => fault.part !== component) }))
     .filter(({ faults }) => faults.length > 0);
 
-/** A call as it is written down: what is not there is as usual. */
+/** A call as written, without defaults. */
 export type RawCall = Record<string, unknown> & { to: string };
 
 export const callsOf = (component: RawComponents[string] | undefined): RawCall[] =>
   (component?.calls ?? []) as RawCall[];
 
-/** These pass on what they get, to one other part. */
-const passing = new Set<unknown>(['balancer', 'limiter', 'breaker'] satisfies ComponentKind[]);
-
-/** Adds a part that `after` asks from now on, and returns its id with the parts. What passes requests on comes in between, or in front. */
+/**
+ * Adds a component that `after` calls, and returns its ID with the new components. A proxy is inserted into the
+ * last call of `after`, or in front of `after` if that makes no calls.
+ */
 export function addComponent(
   parts: RawComponents,
   kind: ComponentKind,
@@ -34,11 +35,11 @@ export function addComponent(
     const to = caller.kind === 'clients' ? (last?.to ?? '') : after;
     return { id, parts: { ...parts, [id]: { kind, calls: [{ to }] } } };
   }
-  if (!last && passing.has(kind)) {
+  if (!last && isProxy(kind)) {
     const redirected = mapCalls(parts, (call) => (call.to === after ? { ...call, to: id } : call));
     return { id, parts: { ...redirected, [id]: { kind, calls: [{ to: after }] } } };
   }
-  if (last && (passing.has(kind) || passing.has(caller.kind))) {
+  if (last && (isProxy(kind) || isProxy(caller.kind))) {
     const changed = [...calls.slice(0, -1), { ...last, to: id }];
     return {
       id,
@@ -63,7 +64,7 @@ function unusedId(parts: RawComponents, kind: string): string {
   return id;
 }
 
-/** A cache is asked first; the first read after it is made only for what the cache does not have. */
+/** Calls the cache before the first unconditional read, which then runs only on a miss. */
 function insertCacheCall(calls: readonly RawCall[], cache: string): RawCall[] {
   const at = calls.findIndex(({ as, when = 'always' }) => as !== 'write' && when === 'always');
   const read = calls[at];
@@ -71,10 +72,13 @@ function insertCacheCall(calls: readonly RawCall[], cache: string): RawCall[] {
   return [...calls.slice(0, at), { to: cache }, { ...read, when: 'miss' }, ...calls.slice(at + 1)];
 }
 
-/** Takes a part away, with what only passed requests on to it. Who asked something that passes on asks what is behind it. */
+/**
+ * Removes a component, and any proxy that is left without a callee. The callers of a removed proxy call its
+ * callee.
+ */
 export function removeComponent(parts: RawComponents, id: string): RawComponents {
   const removed = parts[id];
-  const downstream = passing.has(removed?.kind) ? callsOf(removed)[0]?.to : undefined;
+  const downstream = isProxy(removed?.kind) ? callsOf(removed)[0]?.to : undefined;
   let next: RawComponents = {};
   for (const [other, component] of Object.entries(parts)) {
     if (other !== id)
@@ -83,7 +87,7 @@ export function removeComponent(parts: RawComponents, id: string): RawComponents
         : component;
   }
   for (const [other, component] of Object.entries(next)) {
-    if (passing.has(component.kind) && callsOf(component).length === 0) next = removeComponent(next, other);
+    if (isProxy(component.kind) && callsOf(component).length === 0) next = removeComponent(next, other);
   }
   return next;
 }
@@ -94,12 +98,12 @@ function withoutCallsTo(calls: readonly RawCall[], id: string, downstream: strin
   return calls.flatMap((call, index) => {
     if (call.to === id) return [];
     const { when, ...rest } = call;
-    // What was asked only for want of an entry in the cache is asked always.
+    // A call that ran only on a miss of the removed cache now always runs.
     return [when === 'miss' && calls[index - 1]?.to === id ? (rest as RawCall) : call];
   });
 }
 
-/** Changes settings of a part; `undefined` means the usual. */
+/** `undefined` restores a setting's default. */
 export function updateComponent(
   parts: RawComponents,
   id: string,

@@ -7,14 +7,14 @@ import { titleOf } from '../results/labels.ts';
 
 interface IncidentEditorProps {
   design: Design;
-  /** The one that happens, counted from 1; 0: none. */
+  /** The active incident, counted from 1, or 0 for none. */
   chosen: number;
   onChoose: (incident: number) => void;
-  /** With `chosen`, another one happens from now on. */
+  /** Passing `chosen` also changes the active incident. */
   onChange: (incidents: Incident[], undoKey: string, chosen?: number) => void;
 }
 
-/** What may go wrong in a design: chosen, added and changed. */
+/** Lets the reader select, add and edit the incidents of a design. */
 export function IncidentEditor({ design, chosen, onChoose, onChange }: IncidentEditorProps) {
   const { incidents } = design;
   const incident = incidents[chosen - 1];
@@ -120,7 +120,7 @@ const faultSettings = {
   instances: { ...defaultRange, name: 'instances', title: 'machines', unit: '', max: 10_000, integer: true },
 } as const;
 
-/** What can be said of each kind of fault, besides when it happens. */
+/** The settings of each kind of fault, besides its start and duration. */
 const settingsByFault: Record<Fault['does'], readonly (keyof typeof faultSettings)[]> = {
   die: ['instances'],
   slow: ['times', 'instances'],
@@ -135,7 +135,6 @@ interface FaultRowProps {
   onChange: (change: Partial<Fault>) => void;
 }
 
-/** One thing that goes wrong: which part, how, when and for how long. */
 function FaultRow({ design, fault: { part, does, ...values }, onChange }: FaultRowProps) {
   return (
     <div class="lab-call" role="group" aria-label={titleOf(design, part)}>

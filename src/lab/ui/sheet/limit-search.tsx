@@ -9,7 +9,7 @@ import { maxLoad } from '../knobs.ts';
 import type { LimitRequest } from '../runner/run-worker.ts';
 import { describeLimit } from '../results/verdict.ts';
 
-/** The limit of a design that nobody has measured. It takes some ten runs, so it is searched when the reader asks. */
+/** Finds the limit of the reader's design. That takes about ten runs, so it starts only on request. */
 export function LimitSearch({ design }: { design: Design }) {
   const [searched, ask] = useState<Design>();
   return (

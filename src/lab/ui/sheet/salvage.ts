@@ -5,12 +5,13 @@ import type { Sheet } from '../sheet-link.ts';
 type Path = readonly PropertyKey[];
 type Tree = Record<PropertyKey, unknown>;
 
-/** What has more mistakes than this was never a design. */
+/** Input with more invalid fields than this was never a design. */
 const maxInvalidFields = 100;
 
 /**
- * A sheet of another version, without what this one does not know: such a setting gets its default, such a part or incident goes.
- * `lost` names each. What is left may still be unable to run; throws if it has not even the shape of a sheet.
+ * Repairs a sheet from another release: invalid settings get their defaults, and invalid components and
+ * incidents are removed. `lost` lists their paths. The result may still be invalid. Throws if the input does not
+ * have the shape of a sheet.
  */
 export function salvageSheet(given: Sheet): { value: Sheet; lost: string[] } {
   const sheet = structuredClone(given);
@@ -34,7 +35,10 @@ function firstInvalidPath({ parts, objective, incidents }: Sheet): Path | undefi
   return orphan < 0 ? undefined : ['incidents', orphan];
 }
 
-/** Takes away what stands at a path or, if that is missing or a part's kind, what cannot do without it. Returns which. */
+/**
+ * Removes the value at a path, or its parent if the value is missing or is a `kind`. Returns the path that was
+ * removed.
+ */
 function drop(sheet: Sheet, path: Path): Path {
   const [above, key = ''] = [path.slice(0, -1), path.at(-1)];
   const parent = above.reduce((tree, step) => tree[step] as Tree, sheet as unknown as Tree);

@@ -10,7 +10,7 @@ const titles = async () => (await listSheets()).map(([id, { title }]) => `${id}:
 
 afterEach(() => vi.restoreAllMocks());
 
-it('keeps a design for which there is no room until there is', async () => {
+it('holds a design while storage is full, and saves it afterwards', async () => {
   await saveSheet('one', named('first'));
   const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
     throw new DOMException('no room', 'QuotaExceededError');

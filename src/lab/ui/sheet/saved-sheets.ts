@@ -8,13 +8,13 @@ import type { Sheet } from '../sheet-link.ts';
 
 const pathOf = (id: string): string => `${id}.json`;
 
-/** Where designs wait that could not be stored: those of this tab, and those that other tabs have left. */
+/** Holds designs that could not be saved, from this tab and from others. */
 const journal = journalIn(() => localItems, slug, tabName);
 let unsaved: Files = {};
 /** The revision of the stored designs when this tab last read or wrote them. */
 let knownRevision = 0;
 
-/** The learner's designs by id, those changed last at the end. What is stored and cannot be read is left alone. */
+/** The learner's designs by ID, the most recently changed last. Unreadable ones are skipped but not deleted. */
 export async function listSheets(): Promise<[id: string, sheet: Sheet][]> {
   const files = await recoverUnsaved(journal.find());
   return Object.entries(files).flatMap(([path, text]): [string, Sheet][] => {
@@ -26,7 +26,7 @@ export async function listSheets(): Promise<[id: string, sheet: Sheet][]> {
   });
 }
 
-/** The stored designs with those that waited, which are stored now if there is room. */
+/** The stored designs merged with unsaved ones from the journal, which are saved now if possible. */
 async function recoverUnsaved(found: readonly Unsaved[]): Promise<Files> {
   const join = (files: Files, revision: number): Files =>
     found.reduce((all, one) => withUnsaved(all, one, revision), files);
@@ -37,7 +37,7 @@ async function recoverUnsaved(found: readonly Unsaved[]): Promise<Files> {
       clearUnsaved();
       return files;
     } catch {
-      // They go on waiting.
+      // They stay in the journal.
     }
   }
   const stored = await openStore().readWorkspace(slug);
@@ -46,8 +46,8 @@ async function recoverUnsaved(found: readonly Unsaved[]): Promise<Files> {
 }
 
 /**
- * Stores a design, or takes it away; what other tabs have stored in the meantime stays. If it rejects, the design waits, and
- * is stored by the next call of this or of `listSheets`, which may be at the next visit.
+ * Saves a design, or deletes it if `sheet` is undefined, without overwriting other tabs' changes. On rejection
+ * the design stays in the journal until the next `saveSheet` or `listSheets`, which may be on the next visit.
  */
 export async function saveSheet(id: string, sheet: Sheet | undefined): Promise<void> {
   const path = pathOf(id);
@@ -75,7 +75,7 @@ function clearUnsaved(): void {
   journal.clear();
 }
 
-/** Changes the stored designs, whatever other tabs make of them, and returns them. */
+/** Updates the stored designs with optimistic concurrency, and returns them. */
 async function updateFiles(how: (files: Files, revision: number) => Files): Promise<Files> {
   const store = openStore();
   for (let tries = 0; tries < 5; tries += 1) {
@@ -90,7 +90,7 @@ async function updateFiles(how: (files: Files, revision: number) => Files): Prom
   throw new Error('Another tab was faster.');
 }
 
-/** Adds designs that were not stored; of one that has changed since, it becomes another version. */
+/** Merges in unsaved designs. One that conflicts with a newer stored version is added as a copy. */
 const withUnsaved = (files: Files, { files: unsaved, base }: Unsaved, revision: number): Files => {
   const named = Object.entries(unsaved).map(([path, text]) => {
     const isFree = base === revision || files[path] === undefined || files[path] === text;

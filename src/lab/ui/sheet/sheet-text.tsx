@@ -4,11 +4,11 @@ import { copyText } from '../../../client/clipboard.ts';
 import { parseSheet, serialiseSheet } from '../sheet.ts';
 import type { Sheet } from '../sheet-link.ts';
 
-/** The design as text: to be copied elsewhere, or changed or pasted here and taken over. */
+/** The design as JSON, to copy, or to edit or paste and then apply. */
 export function SheetText({ sheet, onApply }: { sheet: Sheet; onApply: (sheet: Sheet) => void }) {
   const field = useRef<HTMLTextAreaElement>(null);
   const [status, setStatus] = useState('');
-  // Written only when the design changes: a text that is refused stays, to be mended.
+  // Written only when the design changes, so that rejected text stays and can be fixed.
   useLayoutEffect(() => {
     if (field.current) field.current.value = serialiseSheet(sheet);
     const confirmLeaving = (event: Event): void => {

@@ -11,22 +11,24 @@ const saveDelayMs = 400;
 
 export interface SheetEditor {
   widget: Undoable<ReturnType<typeof sheetKnobs>>;
-  /** Changes the design, unless it could not run then: `problem` says why. `what` joins changes that are undone as one. */
+  /**
+   * Applies a change, unless it makes the design invalid: then `problem` says why. Consecutive changes with the
+   * same `undoKey` are undone together.
+   */
   edit: (next: Partial<Sheet>, undoKey: string, incident?: number) => boolean;
   problem: string | undefined;
-  /** The learner's designs that are stored. */
   saved: readonly (readonly [id: string, sheet: Sheet])[];
   open: (id: string) => void;
-  /** Begins a new one with this. */
+  /** Starts a new design from this sheet. */
   create: (sheet: Sheet) => void;
-  /** Takes the present one out of the store. */
+  /** Deletes the current design from storage. */
   remove: () => void;
-  /** The id of the present one; undefined if it is not stored, like one that came by a link. */
+  /** Undefined if the current design is not saved, such as one opened from a link. */
   currentId: string | undefined;
   status: string;
 }
 
-/** A design of the reader's own: changed, undone, and stored as soon as it is changed. */
+/** The reader's own design, with undo and autosave. */
 export function useSheet(katas: readonly OwnKata[]): SheetEditor {
   const [problem, setProblem] = useState<string>();
   const [saved, setSaved] = useState<SheetEditor['saved']>([]);
@@ -34,7 +36,7 @@ export function useSheet(katas: readonly OwnKata[]): SheetEditor {
   const [status, setStatus] = useState('');
   const stored = useRef('');
   const knobs = useMemo(() => sheetKnobs(katas), [katas]);
-  // A design that comes by a link must not be stored over the one that was open.
+  // A design opened from a link must not overwrite the one that was open.
   const linked = useWidget('sheet', knobs, {}, () => {
     flush.current();
     setCurrentId(undefined);
@@ -62,7 +64,7 @@ export function useSheet(katas: readonly OwnKata[]): SheetEditor {
       },
     );
   };
-  // Whatever changes a stored design, undoing included, is stored.
+  // Saves every change to a saved design, including an undo.
   const flush = useRef((): void => undefined);
   flush.current = () => {
     const text = JSON.stringify(state.sheet);
