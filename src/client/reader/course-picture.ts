@@ -1,20 +1,20 @@
-import { readOn } from '../storage/read-marks.ts';
-import { notebook } from '../storage/progress-storage.ts';
+import { readDateOf } from '../storage/progress/read-marks.ts';
+import { progressStorage } from '../storage/progress/progress-storage.ts';
 
 /** The picture of the course: shows what one has read and, for the lesson pointed at, all that it builds on. */
 class CoursePicture extends HTMLElement {
   #stations: HTMLAnchorElement[] = [];
-  #ways: { line: SVGPathElement; from: number; to: number }[] = [];
+  #edges: { line: SVGPathElement; from: number; to: number }[] = [];
 
   connectedCallback(): void {
     this.#stations = [...this.querySelectorAll<HTMLAnchorElement>('[data-station]')];
-    this.#ways = [...this.querySelectorAll<SVGPathElement>('[data-way]')].map((line) => {
+    this.#edges = [...this.querySelectorAll<SVGPathElement>('[data-way]')].map((line) => {
       const [from = 0, to = 0] = line.dataset.way?.split(' ').map(Number) ?? [];
       return { line, from, to };
     });
     for (const kind of ['pointerover', 'focusin'])
-      this.addEventListener(kind, ({ target }) => this.#point(target));
-    for (const kind of ['pointerleave', 'focusout']) this.addEventListener(kind, () => this.#point(null));
+      this.addEventListener(kind, ({ target }) => this.#highlight(target));
+    for (const kind of ['pointerleave', 'focusout']) this.addEventListener(kind, () => this.#highlight(null));
     try {
       this.#showRead();
     } catch {
@@ -22,30 +22,30 @@ class CoursePicture extends HTMLElement {
     }
   }
 
-  #point(target: EventTarget | null): void {
+  #highlight(target: EventTarget | null): void {
     const station = target instanceof Element ? target.closest<HTMLElement>('[data-station]') : null;
     const at = station ? Number(station.dataset.station) : undefined;
-    const needed = at === undefined ? new Set<number>() : this.#neededBy(at);
+    const needed = at === undefined ? new Set<number>() : this.#prerequisitesOf(at);
     this.toggleAttribute('data-pointing', at !== undefined);
     this.#stations.forEach((one, index) => one.toggleAttribute('data-needed', needed.has(index)));
-    for (const { line, from, to } of this.#ways) {
+    for (const { line, from, to } of this.#edges) {
       line.toggleAttribute('data-needed', needed.has(to) && needed.has(from));
       line.toggleAttribute('data-opens', from === at);
     }
   }
 
   /** The lesson itself and everything that it builds on, however far back. */
-  #neededBy(at: number): Set<number> {
+  #prerequisitesOf(at: number): Set<number> {
     const needed = new Set([at]);
     for (const station of needed) {
-      for (const { from, to } of this.#ways) if (to === station) needed.add(from);
+      for (const { from, to } of this.#edges) if (to === station) needed.add(from);
     }
     return needed;
   }
 
   #showRead(): void {
     for (const station of this.#stations) {
-      const isRead = readOn(notebook, station.dataset.lesson ?? '') !== undefined;
+      const isRead = readDateOf(progressStorage, station.dataset.lesson ?? '') !== undefined;
       station.classList.toggle('is-read', isRead && station.matches('.is-written'));
     }
   }

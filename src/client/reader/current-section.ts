@@ -1,5 +1,5 @@
-import { keepPlace } from './places.ts';
-import { notebook } from '../storage/progress-storage.ts';
+import { savePosition } from '../storage/progress/positions.ts';
+import { progressStorage } from '../storage/progress/progress-storage.ts';
 
 /**
  * Marks, in the table of contents, the section that one is reading: the last whose heading has passed the upper
@@ -12,27 +12,27 @@ const headings = links.map(({ hash }) => document.getElementById(decodeURICompon
 let current: HTMLAnchorElement | undefined;
 let frame = 0;
 
-function mark(): void {
+function highlightCurrent(): void {
   frame = 0;
   const line = innerHeight / 3;
   const index = headings.findLastIndex((heading) => heading && heading.getBoundingClientRect().top < line);
   const found = links[index];
   if (found === current) return;
-  if (current && found === links[links.indexOf(current) + 1]) keep(found);
+  if (current && found === links[links.indexOf(current) + 1]) rememberSection(found);
   current?.removeAttribute('aria-current');
   found?.setAttribute('aria-current', 'location');
   current = found;
 }
 
-function keep(section: HTMLAnchorElement | undefined): void {
+function rememberSection(section: HTMLAnchorElement | undefined): void {
   try {
-    keepPlace(notebook, lesson, { at: new Date(), section: section?.hash.slice(1) ?? '' });
+    savePosition(progressStorage, lesson, { at: new Date(), section: section?.hash.slice(1) ?? '' });
   } catch {
     // Storage is forbidden or full: the lesson is read all the same.
   }
 }
 
 if (links.length > 0) {
-  addEventListener('scroll', () => (frame ||= requestAnimationFrame(mark)), { passive: true });
-  mark();
+  addEventListener('scroll', () => (frame ||= requestAnimationFrame(highlightCurrent)), { passive: true });
+  highlightCurrent();
 }

@@ -1,6 +1,6 @@
 import { partOf } from './query-required.ts';
-import { keepAnswer } from './quiz-answers.ts';
-import { notebook } from '../storage/progress-storage.ts';
+import { saveAnswer } from '../storage/progress/quiz-answers.ts';
+import { progressStorage } from '../storage/progress/progress-storage.ts';
 
 /**
  * A question that checks itself: opening a choice is answering. Without this script the choices open all the
@@ -19,20 +19,20 @@ class QuizQuestion extends HTMLElement {
     const isFirstRight = choice.dataset.right !== undefined && this.#score.hidden;
     this.#tried.add(choice);
     if (isFirstRight) {
-      this.#score.textContent = foundAt(this.#tried.size);
+      this.#score.textContent = scoreMessage(this.#tried.size);
       this.#score.hidden = false;
-      this.#keep();
+      this.#save();
     }
-    const spoken = choice.querySelector('.quiz-why')?.textContent?.replace(/\s+/g, ' ').trim() ?? '';
-    this.#status.textContent = isFirstRight ? `${spoken} ${this.#score.textContent}` : spoken;
+    const explanation = choice.querySelector('.quiz-why')?.textContent?.replace(/\s+/g, ' ').trim() ?? '';
+    this.#status.textContent = isFirstRight ? `${explanation} ${this.#score.textContent}` : explanation;
   }
 
-  #keep(): void {
+  #save(): void {
     const lesson = this.closest<HTMLElement>('[data-lesson]');
     if (!lesson?.dataset.lesson) return;
     const question = [...lesson.querySelectorAll('quiz-question')].indexOf(this);
     try {
-      keepAnswer(notebook, lesson.dataset.lesson, question, { at: new Date(), tries: this.#tried.size });
+      saveAnswer(progressStorage, lesson.dataset.lesson, question, { at: new Date(), tries: this.#tried.size });
     } catch {
       // Storage is forbidden or full: the answer is right all the same.
     }
@@ -48,6 +48,6 @@ class QuizQuestion extends HTMLElement {
 }
 
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
-const foundAt = (tries: number): string => `Right on the ${ordinals[tries - 1] ?? `${tries}th`} try.`;
+const scoreMessage = (tries: number): string => `Right on the ${ordinals[tries - 1] ?? `${tries}th`} try.`;
 
 customElements.define('quiz-question', QuizQuestion);

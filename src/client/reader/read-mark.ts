@@ -1,14 +1,14 @@
 import { partOf } from './query-required.ts';
-import { markRead, readOn, unmarkRead } from '../storage/read-marks.ts';
-import { notebook, notSavedYet } from '../storage/progress-storage.ts';
+import { markRead, readDateOf, markUnread } from '../storage/progress/read-marks.ts';
+import { progressStorage, notSavedMessage } from '../storage/progress/progress-storage.ts';
 
-const asDate = new Intl.DateTimeFormat('en', { dateStyle: 'long' });
+const dateFormat = new Intl.DateTimeFormat('en', { dateStyle: 'long' });
 
 /** The button at the end of a lesson that marks it as read, in this browser. */
 class ReadMark extends HTMLElement {
   connectedCallback(): void {
     this.#button.addEventListener('click', () => this.#attempt(() => this.#toggle()));
-    this.#attempt(() => this.#show());
+    this.#attempt(() => this.#render());
   }
 
   get #lesson(): string {
@@ -20,27 +20,27 @@ class ReadMark extends HTMLElement {
   }
 
   #toggle(): void {
-    if (readOn(notebook, this.#lesson)) unmarkRead(notebook, this.#lesson, new Date());
-    else markRead(notebook, this.#lesson, new Date());
-    this.#show();
+    if (readDateOf(progressStorage, this.#lesson)) markUnread(progressStorage, this.#lesson, new Date());
+    else markRead(progressStorage, this.#lesson, new Date());
+    this.#render();
   }
 
-  #show(): void {
-    const date = readOn(notebook, this.#lesson);
+  #render(): void {
+    const date = readDateOf(progressStorage, this.#lesson);
     this.#button.textContent = date ? 'Mark as unread' : 'Mark as read';
-    const said = date ? `Read on ${asDate.format(date)}.` : '';
-    this.#say(Object.keys(notebook.waiting()).length > 0 ? `${said} ${notSavedYet}` : said);
+    const status = date ? `Read on ${dateFormat.format(date)}.` : '';
+    this.#setStatus(Object.keys(progressStorage.waiting()).length > 0 ? `${status} ${notSavedMessage}` : status);
   }
 
   #attempt(action: () => void): void {
     try {
       action();
     } catch {
-      this.#say('This browser does not let the page store anything, so your mark could not be saved.');
+      this.#setStatus('This browser does not let the page store anything, so your mark could not be saved.');
     }
   }
 
-  #say(text: string): void {
+  #setStatus(text: string): void {
     partOf(this, '[role=status]').textContent = text;
   }
 }

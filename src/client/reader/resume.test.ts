@@ -1,34 +1,34 @@
 import { expect, test } from 'vitest';
-import { goOn } from './resume.ts';
-import { keepPlace } from './places.ts';
-import { markRead } from '../storage/read-marks.ts';
+import { nextToRead } from './resume.ts';
+import { savePosition } from '../storage/progress/positions.ts';
+import { markRead } from '../storage/progress/read-marks.ts';
 import { memory } from '../storage/storage-fixture.ts';
 
 const lessons = ['a/1', 'a/2', 'b/1', 'b/2'];
 const day = (date: number) => new Date(2026, 2, date);
 
 test('somebody new begins with the first lesson', () => {
-  expect(goOn(lessons, memory())).toEqual({ lesson: 'a/1', section: '' });
+  expect(nextToRead(lessons, memory())).toEqual({ lesson: 'a/1', section: '' });
 });
 
 test('the next lesson comes after the one finished last, wherever one began', () => {
   const storage = memory();
   markRead(storage, 'b/1', day(1));
-  expect(goOn(lessons, storage)?.lesson).toBe('b/2');
+  expect(nextToRead(lessons, storage)?.lesson).toBe('b/2');
   markRead(storage, 'b/2', day(2));
-  expect(goOn(lessons, storage)?.lesson).toBe('a/1');
+  expect(nextToRead(lessons, storage)?.lesson).toBe('a/1');
   markRead(storage, 'a/1', day(3));
   markRead(storage, 'a/2', day(4));
-  expect(goOn(lessons, storage)).toBeUndefined();
+  expect(nextToRead(lessons, storage)).toBeUndefined();
 });
 
 test('a lesson that was begun goes on where one was, until it or a later one is finished', () => {
   const storage = memory();
-  keepPlace(storage, 'a/2', { at: day(1), section: 'costs' });
-  keepPlace(storage, 'b/1', { at: day(2), section: 'limits' });
-  expect(goOn(lessons, storage)).toEqual({ lesson: 'b/1', section: 'limits' });
+  savePosition(storage, 'a/2', { at: day(1), section: 'costs' });
+  savePosition(storage, 'b/1', { at: day(2), section: 'limits' });
+  expect(nextToRead(lessons, storage)).toEqual({ lesson: 'b/1', section: 'limits' });
   markRead(storage, 'b/1', day(3));
-  expect(goOn(lessons, storage)).toEqual({ lesson: 'b/2', section: '' });
-  keepPlace(storage, 'a/2', { at: day(4), section: 'costs' });
-  expect(goOn(lessons, storage)?.lesson).toBe('a/2');
+  expect(nextToRead(lessons, storage)).toEqual({ lesson: 'b/2', section: '' });
+  savePosition(storage, 'a/2', { at: day(4), section: 'costs' });
+  expect(nextToRead(lessons, storage)?.lesson).toBe('a/2');
 });

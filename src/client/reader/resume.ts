@@ -1,8 +1,8 @@
-import { placeIn } from './places.ts';
-import { readOn, type MarkStorage } from '../storage/read-marks.ts';
+import { positionIn } from '../storage/progress/positions.ts';
+import { readDateOf, type ItemStorage } from '../storage/progress/read-marks.ts';
 
 /** A lesson to go on with; `section` is where one was in it, or nothing if it is the next one. */
-export interface Continuation {
+export interface ResumePoint {
   lesson: string;
   section: string;
 }
@@ -11,12 +11,12 @@ export interface Continuation {
  * What to read now, of `lessons` in reading order: the lesson begun last or, if another was finished since, the first
  * one after that which is not read. Undefined when all are.
  */
-export function goOn(lessons: readonly string[], storage: MarkStorage): Continuation | undefined {
-  const unread = lessons.filter((lesson) => !readOn(storage, lesson));
-  const begun = latest(unread, (lesson) => placeIn(storage, lesson)?.at);
-  const finished = latest(lessons, (lesson) => readOn(storage, lesson));
-  if (begun && begun.at >= (finished?.at ?? 0)) {
-    return { lesson: begun.lesson, section: placeIn(storage, begun.lesson)?.section ?? '' };
+export function nextToRead(lessons: readonly string[], storage: ItemStorage): ResumePoint | undefined {
+  const unread = lessons.filter((lesson) => !readDateOf(storage, lesson));
+  const started = latest(unread, (lesson) => positionIn(storage, lesson)?.at);
+  const finished = latest(lessons, (lesson) => readDateOf(storage, lesson));
+  if (started && started.at >= (finished?.at ?? 0)) {
+    return { lesson: started.lesson, section: positionIn(storage, started.lesson)?.section ?? '' };
   }
   const after = finished ? lessons.indexOf(finished.lesson) : -1;
   const next = unread.find((lesson) => lessons.indexOf(lesson) > after) ?? unread[0];

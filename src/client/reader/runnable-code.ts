@@ -1,21 +1,21 @@
 import type { Failure } from '../../domain/report.ts';
 import { loadWithRetry } from '../loading/load-with-retry.ts';
 import { onErased } from '../storage/erasure.ts';
-import { Output } from './output.ts';
+import { SnippetOutput } from './snippets/snippet-output.ts';
 import { partOf } from './query-required.ts';
-import { SnippetEditing } from './snippet-editing.ts';
-import { loadRunner } from './tools.ts';
+import { SnippetEditing } from './snippets/snippet-editing.ts';
+import { loadRunner } from './snippets/lazy-tools.ts';
 
 /** Printed code that runs, and becomes an editor when it is touched. Its markup is in `Runnable.astro`. */
 class RunnableCode extends HTMLElement {
   #editing: SnippetEditing | undefined;
   #running: AbortController | undefined;
-  #output: Output | undefined;
+  #output: SnippetOutput | undefined;
 
   connectedCallback(): void {
     if (this.#editing) return; // moved within the page: text and output stay
     const editing = (this.#editing = new SnippetEditing(this));
-    this.#output = new Output(partOf(this, '.runnable-output pre'));
+    this.#output = new SnippetOutput(partOf(this, '.runnable-output pre'));
     this.#button('run').addEventListener('click', () => void this.#run());
     this.#button('stop').addEventListener('click', () => this.#running?.abort());
     this.#button('reset').addEventListener('click', () => {
@@ -24,7 +24,7 @@ class RunnableCode extends HTMLElement {
     });
     this.addEventListener('keydown', (event) => this.#onRunKeys(event), { capture: true });
     onErased(() => this.#reset());
-    addEventListener('beforeunload', (event) => editing.isLoose && event.preventDefault());
+    addEventListener('beforeunload', (event) => editing.hasUnsavedText && event.preventDefault());
   }
 
   #onRunKeys(event: KeyboardEvent): void {
@@ -39,19 +39,19 @@ class RunnableCode extends HTMLElement {
     this.#running = undefined;
     this.#editing?.reset();
     this.#output?.restore();
-    this.#show('Recorded output', false);
+    this.#setState('Recorded output', false);
   }
 
   async #run(): Promise<void> {
     this.#running?.abort();
     const { signal } = (this.#running = new AbortController());
-    this.#show('Running…', true);
+    this.#setState('Running…', true);
     this.#output?.begin();
     const failure = await this.#execute(signal);
     if (signal !== this.#running?.signal) return; // another run has begun, or the code was reset
-    this.#output?.end(failure && { level: 'error', text: described(failure) });
+    this.#output?.end(failure && { level: 'error', text: formatFailure(failure) });
     const lines = linesOf(this.#output?.count ?? 0);
-    this.#show(
+    this.#setState(
       signal.aborted ? `Stopped after ${lines}` : failure ? 'It failed' : `It printed ${lines}`,
       false,
     );
@@ -59,10 +59,10 @@ class RunnableCode extends HTMLElement {
 
   async #execute(signal: AbortSignal): Promise<Failure | undefined> {
     let message = '';
-    const say = (trouble: string): void => this.#show((message = trouble), true);
-    const run = await loadWithRetry('What runs the code', loadRunner, say, signal);
+    const showError = (error: string): void => this.#setState((message = error), true);
+    const run = await loadWithRetry('What runs the code', loadRunner, showError, signal);
     if (!run) return signal.aborted ? undefined : { kind: 'crash', message };
-    if (message) this.#show('Running…', true);
+    if (message) this.#setState('Running…', true);
     const result = await run(
       this.#editing?.text ?? '',
       (line) => signal.aborted || this.#output?.add(line),
@@ -71,7 +71,7 @@ class RunnableCode extends HTMLElement {
     return result.ok || signal.aborted ? undefined : result.failure;
   }
 
-  #show(state: string, running: boolean): void {
+  #setState(state: string, running: boolean): void {
     partOf(this, '.runnable-state').textContent = state;
     const stop = this.#button('stop');
     if (!running && stop === document.activeElement) this.#button('run').focus();
@@ -85,7 +85,7 @@ class RunnableCode extends HTMLElement {
 
 const linesOf = (count: number): string => (count === 1 ? '1 line' : `${count.toLocaleString('en')} lines`);
 
-const described = ({ message, location }: Failure): string =>
+const formatFailure = ({ message, location }: Failure): string =>
   location ? `${message} (line ${location.line})` : message;
 
 customElements.define('runnable-code', RunnableCode);

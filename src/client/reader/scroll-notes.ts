@@ -1,5 +1,5 @@
 /** Marks formulas and tables that are wider than the column: phones show no scroll bar, and what is cut off may look whole. */
-const watcher = new ResizeObserver((changes) => {
+const observer = new ResizeObserver((changes) => {
   // The note changes the height, which must not happen while sizes are reported.
   requestAnimationFrame(() => {
     for (const { target } of changes)
@@ -8,8 +8,8 @@ const watcher = new ResizeObserver((changes) => {
 });
 
 function watch(): void {
-  watcher.disconnect();
-  for (const place of document.querySelectorAll('.formula, .table-place')) watcher.observe(place);
+  observer.disconnect();
+  for (const element of document.querySelectorAll('.formula, .table-place')) observer.observe(element);
 }
 
 watch();

@@ -1,4 +1,4 @@
-import { chooseTheme, currentTheme } from './theme.ts';
+import { setTheme, currentTheme } from './theme.ts';
 
 /** The button in the header: pressed means dark. */
 class ThemeSwitch extends HTMLElement {
@@ -6,7 +6,7 @@ class ThemeSwitch extends HTMLElement {
     const button = this.querySelector('button');
     if (!button) return;
     const show = () => button.setAttribute('aria-pressed', String(currentTheme() === 'dark'));
-    button.addEventListener('click', () => chooseTheme(currentTheme() === 'dark' ? 'light' : 'dark'));
+    button.addEventListener('click', () => setTheme(currentTheme() === 'dark' ? 'light' : 'dark'));
     new MutationObserver(show).observe(document.documentElement, { attributeFilter: ['data-theme'] });
     show();
   }

@@ -11,7 +11,7 @@ export function currentTheme(): Theme {
 }
 
 /** Shows a theme and remembers it, where the browser lets a page remember anything. */
-export function chooseTheme(theme: Theme): void {
+export function setTheme(theme: Theme): void {
   document.documentElement.dataset.theme = theme;
   try {
     localItems.setItem(themeKey, theme);

@@ -10,35 +10,35 @@ function goToWidget(): void {
 }
 
 /** Leads back to the link that was followed, as long as the figure is in sight and the link is not. */
-const wayBack = document.createElement('button');
-wayBack.type = 'button';
-wayBack.className = 'button way-back';
-wayBack.textContent = 'Back to the text';
+const backButton = document.createElement('button');
+backButton.type = 'button';
+backButton.className = 'button way-back';
+backButton.textContent = 'Back to the text';
 
 let followed: HTMLAnchorElement | undefined;
-const inSight = new Set<Element>();
-const sight = new IntersectionObserver((entries) => {
+const visible = new Set<Element>();
+const observer = new IntersectionObserver((entries) => {
   for (const { target, isIntersecting } of entries) {
-    if (isIntersecting) inSight.add(target);
-    else inSight.delete(target);
+    if (isIntersecting) visible.add(target);
+    else visible.delete(target);
   }
-  const figure = [...inSight].find((element) => element !== followed);
-  if (figure && followed && !inSight.has(followed)) figure.append(wayBack);
-  else wayBack.remove();
+  const figure = [...visible].find((element) => element !== followed);
+  if (figure && followed && !visible.has(followed)) figure.append(backButton);
+  else backButton.remove();
 });
 
 function follow(link: HTMLAnchorElement): void {
   const [id = ''] = statesIn(link.hash).keys();
   const figure = document.getElementById(placeOf(id))?.closest('figure');
   if (!figure) return;
-  sight.disconnect();
-  inSight.clear();
+  observer.disconnect();
+  visible.clear();
   followed = link;
-  sight.observe(link);
-  sight.observe(figure);
+  observer.observe(link);
+  observer.observe(figure);
 }
 
-wayBack.addEventListener('click', () => {
+backButton.addEventListener('click', () => {
   followed?.scrollIntoView({ block: 'center' });
   followed?.focus({ preventScroll: true });
 });

@@ -57,7 +57,7 @@ export function journalIn(storage: () => KeyValueStorage, slug: string, tab: str
 }
 
 /** The last words on any kata that nobody has taken back yet; they stay where they are. */
-export function lastWordsIn(storage: KeyValueStorage): (Unsaved & { slug: string })[] {
+export function allUnsavedCode(storage: KeyValueStorage): (Unsaved & { slug: string })[] {
   const found: (Unsaved & { slug: string })[] = [];
   for (const key of keysIn(storage, allJournals)) {
     const [slug = ''] = key.slice(allJournals.length).split(':');

@@ -4,9 +4,9 @@ import { fingerprint } from '../../domain/fingerprint.ts';
 import { mergeResults } from './merge-results.ts';
 import {
   designsSlug,
-  noResults,
+  emptyResults,
   sameFiles,
-  type Everything,
+  type WorkRecords,
   type Snapshot,
   type WorkspaceRecord,
 } from './records.ts';
@@ -15,10 +15,10 @@ import {
  * What is stored after an import: of two versions of a kata's code the one edited last, with a snapshot of the other;
  * the lab designs, passed stages and opened hints of both sides; of two verdicts the newer one.
  */
-export function mergeBackup(current: Everything, backup: Everything): Everything {
-  const snapshots = [...current.snapshots, ...backup.snapshots];
+export function mergeRecords(current: WorkRecords, incoming: WorkRecords): WorkRecords {
+  const snapshots = [...current.snapshots, ...incoming.snapshots];
   const workspaces = new Map(current.workspaces.map((record) => [record.slug, record]));
-  for (const theirs of backup.workspaces) {
+  for (const theirs of incoming.workspaces) {
     const mine = workspaces.get(theirs.slug);
     if (!mine || sameFiles(mine.files, theirs.files)) {
       workspaces.set(theirs.slug, { ...theirs, ...mine });
@@ -35,13 +35,13 @@ export function mergeBackup(current: Everything, backup: Everything): Everything
     workspaces.set(designsSlug, withDesigns(workspaces.get(designsSlug), snapshot));
   }
   const results = new Map(current.results.map((record) => [record.slug, record]));
-  for (const theirs of backup.results) {
-    results.set(theirs.slug, mergeResults(results.get(theirs.slug) ?? noResults(theirs.slug), theirs));
+  for (const theirs of incoming.results) {
+    results.set(theirs.slug, mergeResults(results.get(theirs.slug) ?? emptyResults(theirs.slug), theirs));
   }
   return {
     workspaces: [...workspaces.values()],
     results: [...results.values()],
-    snapshots: inOrder(snapshots.filter(({ slug }) => slug !== designsSlug)),
+    snapshots: uniqueSnapshots(snapshots.filter(({ slug }) => slug !== designsSlug)),
   };
 }
 
@@ -74,7 +74,7 @@ function withDesigns(
 }
 
 /** Each snapshot once, oldest first, without the ID that its store gave it. */
-function inOrder(snapshots: readonly Snapshot[]): Snapshot[] {
+function uniqueSnapshots(snapshots: readonly Snapshot[]): Snapshot[] {
   const unique = new Map<string, Snapshot>();
   for (const snapshot of snapshots) {
     const key = `${snapshot.slug} ${snapshot.at} ${snapshot.reason} ${fingerprint(snapshot.files)}`;

@@ -2,20 +2,20 @@ import type { z } from '../../domain/zod.ts';
 import type { workspaceSchema } from '../../domain/export.ts';
 import type { Files } from '../../domain/files.ts';
 import type {
-  backupSchema,
-  everythingSchema,
+  exportSchema,
+  workRecordsSchema,
   resultsSchema,
   snapshotSchema,
   verdictSchema,
-} from './backup-schema.ts';
+} from './record-schemas.ts';
 
 // What is stored is what is exported: the schemas say what it is. Only their types come here, for the page's sake.
 export type WorkspaceRecord = z.infer<typeof workspaceSchema>;
 export type Verdict = z.infer<typeof verdictSchema>;
 export type ResultsRecord = z.infer<typeof resultsSchema>;
 export type Snapshot = z.infer<typeof snapshotSchema>;
-export type Everything = z.infer<typeof everythingSchema>;
-export type Backup = z.infer<typeof backupSchema>;
+export type WorkRecords = z.infer<typeof workRecordsSchema>;
+export type ExportData = z.infer<typeof exportSchema>;
 
 /** Why a copy was kept, in the learner's words. */
 export const snapshotReasons = {
@@ -34,11 +34,11 @@ export type SnapshotReason = keyof typeof snapshotReasons;
 export const designsSlug = 'lab/designs';
 
 /** A kata of which nothing is known yet. */
-export const noResults = (slug: string): ResultsRecord => ({ slug, passed: [], hints: {} });
+export const emptyResults = (slug: string): ResultsRecord => ({ slug, passed: [], hints: {} });
 
 /** A copy with what is known by now of the stages that its text passes. */
-export const learned = (copy: Snapshot, { passed }: Snapshot): Snapshot =>
-  passed ? { ...copy, passed } : copy;
+export const withPassedStages = (snapshot: Snapshot, { passed }: Snapshot): Snapshot =>
+  passed ? { ...snapshot, passed } : snapshot;
 
 /** True when both hold the same paths with the same text. */
 export function sameFiles(one: Files, other: Files): boolean {

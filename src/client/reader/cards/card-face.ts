@@ -1,36 +1,36 @@
 import { siteAddress } from '../../../domain/address.ts';
 import { partOf } from '../query-required.ts';
-import type { TaughtCard } from './load.ts';
+import type { LessonCard } from './load.ts';
 
 /** What is seen of a card: its question, and its answer once it was asked for. */
 export class CardFace {
-  readonly #place: HTMLElement;
+  readonly #element: HTMLElement;
 
-  constructor(place: HTMLElement) {
-    this.#place = place;
+  constructor(element: HTMLElement) {
+    this.#element = element;
   }
 
-  ask({ lesson, topic, ask, choices = [], answer }: TaughtCard): void {
-    const from = partOf<HTMLAnchorElement>(this.#place, '.card-from a');
+  showQuestion({ lesson, topic, ask, choices = [], answer }: LessonCard): void {
+    const from = partOf<HTMLAnchorElement>(this.#element, '.card-from a');
     from.href = siteAddress(`/lessons/${lesson}/`);
     from.textContent = topic;
     // HTML that the build has made of the lessons: text in it is escaped.
-    partOf(this.#place, '.card-ask').innerHTML = ask;
-    partOf(this.#place, '.card-answer').innerHTML = answer;
-    partOf(this.#place, '.card-choices').replaceChildren(...shuffled(choices).map(choiceLine));
-    this.#turn(false);
+    partOf(this.#element, '.card-ask').innerHTML = ask;
+    partOf(this.#element, '.card-answer').innerHTML = answer;
+    partOf(this.#element, '.card-choices').replaceChildren(...shuffled(choices).map(choiceItem));
+    this.#setRevealed(false);
   }
 
   /** Shows the answer and puts the focus there, so that it is read out. */
-  answer(): void {
-    this.#turn(true);
-    partOf(this.#place, '.card-answer').focus();
+  showAnswer(): void {
+    this.#setRevealed(true);
+    partOf(this.#element, '.card-answer').focus();
   }
 
-  #turn(answered: boolean): void {
-    partOf(this.#place, '[data-show]').hidden = answered;
-    partOf(this.#place, '.card-answer').hidden = !answered;
-    partOf(this.#place, '.card-ratings').hidden = !answered;
+  #setRevealed(isRevealed: boolean): void {
+    partOf(this.#element, '[data-show]').hidden = isRevealed;
+    partOf(this.#element, '.card-answer').hidden = !isRevealed;
+    partOf(this.#element, '.card-ratings').hidden = !isRevealed;
   }
 }
 
@@ -41,7 +41,7 @@ const shuffled = (choices: readonly string[]): string[] =>
     .sort((one, other) => one.at - other.at)
     .map(({ text }) => text);
 
-function choiceLine(text: string): HTMLLIElement {
+function choiceItem(text: string): HTMLLIElement {
   const line = document.createElement('li');
   line.textContent = text;
   return line;

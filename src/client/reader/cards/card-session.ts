@@ -2,22 +2,22 @@ import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { partOf } from '../query-required.ts';
 import { CardFace } from './card-face.ts';
 import { loadCard, loadIndex } from './load.ts';
-import { dueToday, type CardIndex, type Today } from './queue.ts';
-import { keepReview, reviewOf } from '../../storage/reviews.ts';
-import { outcomes, ratings, type CardRating } from './schedule.ts';
-import type { Review } from '../../storage/reviews.ts';
-import { count, dayWords, intervalWords } from './words.ts';
-import { notebook, notSavedYet } from '../../storage/progress-storage.ts';
+import { dueToday, type CardIndex, type DailyQueue } from './queue.ts';
+import { saveReview, reviewOf } from '../../storage/progress/reviews.ts';
+import { previewRatings, ratings, type CardRating } from './schedule.ts';
+import type { Review } from '../../storage/progress/reviews.ts';
+import { count, formatDay, formatInterval } from './format.ts';
+import { progressStorage, notSavedMessage } from '../../storage/progress/progress-storage.ts';
 
 /** A rating that can be taken back: `before` is what was known of the card. */
-interface Given {
+interface GivenRating {
   card: string;
   rating: CardRating;
   before: Review | undefined;
 }
 
-const written = 'input, textarea, select, [contenteditable]';
-const pressed = 'button, a, summary'; // these have a use for the space bar themselves
+const textInputs = 'input, textarea, select, [contenteditable]';
+const spaceActivated = 'button, a, summary'; // these have a use for the space bar themselves
 
 /**
  * Asks the cards that are due, one at a time. What is stored is the only truth: after each rating the next card is
@@ -25,114 +25,114 @@ const pressed = 'button, a, summary'; // these have a use for the space bar them
  */
 class CardSession extends HTMLElement {
   #index: CardIndex = {};
-  #given: Given[] = [];
-  #asked = '';
-  #outcomes: Record<CardRating, Review> | undefined;
+  #ratings: GivenRating[] = [];
+  #currentCard = '';
+  #previews: Record<CardRating, Review> | undefined;
   #face: CardFace | undefined;
-  #waiting: AbortController | undefined;
+  #loading: AbortController | undefined;
 
   connectedCallback(): void {
     this.#face = new CardFace(partOf(this, '.card'));
-    partOf(this, '[data-show]').addEventListener('click', () => this.#show());
+    partOf(this, '[data-show]').addEventListener('click', () => this.#revealAnswer());
     partOf(this, '[data-undo]').addEventListener('click', () => void this.#undo());
-    partOf(this, '[data-retry]').addEventListener('click', () => void this.#begin());
+    partOf(this, '[data-retry]').addEventListener('click', () => void this.#start());
     for (const rating of ratings) {
       partOf(this, `[data-rate=${rating}]`).addEventListener('click', () => void this.#rate(rating));
     }
     document.addEventListener('keydown', (event) => this.#onKey(event));
     // By the time one comes back to the tab, more may be due.
     document.addEventListener('visibilitychange', () => {
-      if (!document.hidden && this.dataset.view !== 'card') void this.#begin();
+      if (!document.hidden && this.dataset.view !== 'card') void this.#start();
     });
-    void this.#begin();
+    void this.#start();
   }
 
-  async #begin(): Promise<void> {
-    this.#waiting?.abort();
-    const { signal } = (this.#waiting = new AbortController());
+  async #start(): Promise<void> {
+    this.#loading?.abort();
+    const { signal } = (this.#loading = new AbortController());
     const load = async (): Promise<void> => {
       this.#index = await loadIndex();
       await this.#next();
     };
-    await loadWithRetry('The cards', load, () => this.#view('failed'), signal);
+    await loadWithRetry('The cards', load, () => this.#setView('failed'), signal);
   }
 
   /** Asks the next card, or says that there is none. */
   async #next(): Promise<void> {
-    const today = dueToday(this.#index, notebook, new Date());
+    const today = dueToday(this.#index, progressStorage, new Date());
     const [id] = today.due;
-    partOf(this, '[data-undo]').hidden = this.#given.length === 0;
-    if (id === undefined) this.#end(today);
-    else await this.#ask(id, `${count(today.due.length, 'card')} left today.`);
+    partOf(this, '[data-undo]').hidden = this.#ratings.length === 0;
+    if (id === undefined) this.#showSummary(today);
+    else await this.#showCard(id, `${count(today.due.length, 'card')} left today.`);
   }
 
-  async #ask(id: string, said: string): Promise<void> {
+  async #showCard(id: string, status: string): Promise<void> {
     const card = await loadCard(id);
-    this.#asked = id;
-    this.#outcomes = undefined;
-    this.#face?.ask(card);
-    this.#view('card');
-    this.#say(said);
+    this.#currentCard = id;
+    this.#previews = undefined;
+    this.#face?.showQuestion(card);
+    this.#setView('card');
+    this.#setStatus(status);
   }
 
-  #show(): void {
-    if (this.#outcomes || this.#asked === '') return;
+  #revealAnswer(): void {
+    if (this.#previews || this.#currentCard === '') return;
     const now = new Date();
-    this.#outcomes = outcomes(reviewOf(notebook, this.#asked), now);
+    this.#previews = previewRatings(reviewOf(progressStorage, this.#currentCard), now);
     for (const rating of ratings) {
-      const after = this.#outcomes[rating].due - now.getTime();
-      partOf(this, `[data-rate=${rating}] .when`).textContent = intervalWords(after);
+      const after = this.#previews[rating].due - now.getTime();
+      partOf(this, `[data-rate=${rating}] .when`).textContent = formatInterval(after);
     }
-    this.#face?.answer();
+    this.#face?.showAnswer();
   }
 
   async #rate(rating: CardRating): Promise<void> {
-    const review = this.#outcomes?.[rating];
+    const review = this.#previews?.[rating];
     if (!review) return;
-    const card = this.#asked;
+    const card = this.#currentCard;
     await this.#attempt(async () => {
-      const before = reviewOf(notebook, card);
+      const before = reviewOf(progressStorage, card);
       try {
-        keepReview(notebook, card, review);
+        saveReview(progressStorage, card, review);
       } catch {
-        return this.#say('This browser has no room to store your rating, so the card stays.');
+        return this.#setStatus('This browser has no room to store your rating, so the card stays.');
       }
-      this.#given.push({ card, rating, before });
-      [this.#asked, this.#outcomes] = ['', undefined]; // a key that is pressed twice rates once
+      this.#ratings.push({ card, rating, before });
+      [this.#currentCard, this.#previews] = ['', undefined]; // a key that is pressed twice rates once
       await this.#next();
-      if (Object.keys(notebook.waiting()).length > 0) this.#say(notSavedYet);
+      if (Object.keys(progressStorage.waiting()).length > 0) this.#setStatus(notSavedMessage);
       this.#focus();
     });
   }
 
   async #undo(): Promise<void> {
-    const last = this.#given.pop();
+    const last = this.#ratings.pop();
     if (!last) return;
     await this.#attempt(async () => {
-      keepReview(notebook, last.card, last.before);
-      partOf(this, '[data-undo]').hidden = this.#given.length === 0;
-      await this.#ask(last.card, `Your rating “${last.rating}” is undone.`);
-      this.#show();
+      saveReview(progressStorage, last.card, last.before);
+      partOf(this, '[data-undo]').hidden = this.#ratings.length === 0;
+      await this.#showCard(last.card, `Your rating “${last.rating}” is undone.`);
+      this.#revealAnswer();
     });
   }
 
-  #end({ waiting, next }: Today): void {
-    const isEmpty = !next && waiting === 0 && this.#given.length === 0;
-    this.#view(isEmpty ? 'empty' : 'end');
-    this.#say('');
+  #showSummary({ postponed, next }: DailyQueue): void {
+    const isEmpty = !next && postponed === 0 && this.#ratings.length === 0;
+    this.#setView(isEmpty ? 'empty' : 'end');
+    this.#setStatus('');
     if (isEmpty) return;
-    partOf(this, '.done').textContent = summary(this.#given);
-    partOf(this, '.come-back').textContent = comeBack(waiting, next);
+    partOf(this, '.done').textContent = summary(this.#ratings);
+    partOf(this, '.come-back').textContent = nextReviewMessage(postponed, next);
   }
 
   #onKey(event: KeyboardEvent): void {
     const { key, target, ctrlKey, metaKey, altKey } = event;
-    const isOn = (places: string): boolean => target instanceof Element && target.closest(places) !== null;
-    if (ctrlKey || metaKey || altKey || isOn(written) || document.querySelector('dialog[open]')) return;
+    const isOn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null;
+    if (ctrlKey || metaKey || altKey || isOn(textInputs) || document.querySelector('dialog[open]')) return;
     const rating = ratings[Number(key) - 1];
-    if (key === ' ' && !this.#outcomes && !isOn(pressed)) this.#show();
-    else if (rating && this.#outcomes) void this.#rate(rating);
-    else if (key.toLowerCase() === 'u' && this.#given.length > 0) void this.#undo();
+    if (key === ' ' && !this.#previews && !isOn(spaceActivated)) this.#revealAnswer();
+    else if (rating && this.#previews) void this.#rate(rating);
+    else if (key.toLowerCase() === 'u' && this.#ratings.length > 0) void this.#undo();
     else return;
     event.preventDefault();
   }
@@ -142,11 +142,11 @@ class CardSession extends HTMLElement {
     try {
       await action();
     } catch {
-      await this.#begin();
+      await this.#start();
     }
   }
 
-  #view(view: 'card' | 'end' | 'empty' | 'failed'): void {
+  #setView(view: 'card' | 'end' | 'empty' | 'failed'): void {
     this.dataset.view = view;
     for (const part of this.querySelectorAll<HTMLElement>('[data-in]'))
       part.hidden = part.dataset.in !== view;
@@ -156,27 +156,27 @@ class CardSession extends HTMLElement {
     partOf(this, `[data-in=${this.dataset.view ?? ''}]`).focus();
   }
 
-  #say(text: string): void {
+  #setStatus(text: string): void {
     partOf(this, '[role=status]').textContent = text;
   }
 }
 
 /** “8 cards done: again 2, good 6, easy 2.” A card that came back was rated more than once. */
-function summary(given: readonly Given[]): string {
+function summary(given: readonly GivenRating[]): string {
   if (given.length === 0) return '';
   const cards = new Set(given.map(({ card }) => card)).size;
   const counts = ratings.flatMap((rating) => {
-    const many = given.filter((one) => one.rating === rating).length;
-    return many > 0 ? [`${rating} ${many}`] : [];
+    const total = given.filter((one) => one.rating === rating).length;
+    return total > 0 ? [`${rating} ${total}`] : [];
   });
   return `${count(cards, 'card')} done: ${counts.join(', ')}.`;
 }
 
-function comeBack(waiting: number, next: Today['next']): string {
+function nextReviewMessage(postponed: number, next: DailyQueue['next']): string {
   const now = new Date();
-  const more = waiting > 0 ? `${count(waiting, 'new card')} will follow, a few a day, from tomorrow on.` : '';
+  const more = postponed > 0 ? `${count(postponed, 'new card')} will follow, a few a day, from tomorrow on.` : '';
   if (!next) return more;
-  return `${count(next.count, 'card')} will be due ${dayWords(next.day, now)}. ${more}`.trim();
+  return `${count(next.count, 'card')} will be due ${formatDay(next.day, now)}. ${more}`.trim();
 }
 
 customElements.define('card-session', CardSession);

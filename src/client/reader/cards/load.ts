@@ -3,7 +3,7 @@ import { FetchError, fetchSiteJson } from '../../loading/fetch-file.ts';
 import type { CardIndex } from './queue.ts';
 
 /** A card with the lesson that it comes from. */
-export interface TaughtCard extends Card {
+export interface LessonCard extends Card {
   lesson: string;
   topic: string;
 }
@@ -12,17 +12,17 @@ const fetched = new Map<string, Promise<unknown>>();
 
 /** Fetches a file of `/cards/` once; after a failure the next call tries again. */
 function load<T>(name: string): Promise<T> {
-  const answer = (fetched.get(name) ?? fetchSiteJson(`cards/${name}.json`)) as Promise<T>;
-  fetched.set(name, answer);
-  answer.catch(() => fetched.delete(name));
-  return answer;
+  const request = (fetched.get(name) ?? fetchSiteJson(`cards/${name}.json`)) as Promise<T>;
+  fetched.set(name, request);
+  request.catch(() => fetched.delete(name));
+  return request;
 }
 
 /** Which cards there are. */
 export const loadIndex = (): Promise<CardIndex> => load('index');
 
 /** The card with this id; rejects if the site has none, and then asking again, from the index on, helps. */
-export async function loadCard(id: string): Promise<TaughtCard> {
+export async function loadCard(id: string): Promise<LessonCard> {
   const [part = ''] = id.split('/');
   const lessons = await load<LessonCards[]>(part);
   const found = lessons

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { outcomes, ratings, type CardRating } from './schedule.ts';
-import type { Review } from '../../storage/reviews.ts';
+import { previewRatings, ratings, type CardRating } from './schedule.ts';
+import type { Review } from '../../storage/progress/reviews.ts';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
@@ -11,7 +11,7 @@ function intervals(...given: CardRating[]): number[] {
   let review: Review | undefined;
   return given.map((rating) => {
     const now = new Date(review?.due ?? start);
-    review = outcomes(review, now)[rating];
+    review = previewRatings(review, now)[rating];
     return (review.due - now.getTime()) / day;
   });
 }
@@ -20,7 +20,7 @@ test('a better rating never brings a card back earlier', () => {
   let review: Review | undefined;
   for (let round = 0; round < 6; round += 1) {
     const now = new Date(review?.due ?? start);
-    const after = outcomes(review, now);
+    const after = previewRatings(review, now);
     const dues = ratings.map((rating) => after[rating].due);
     expect(dues).toEqual(dues.toSorted((a, b) => a - b));
     expect(after.again.due).toBe(now.getTime() + 10 * minute);
@@ -41,7 +41,7 @@ test('a card that was forgotten begins again with short intervals', () => {
 });
 
 test('a review counts ratings and lapses and keeps when the card was new', () => {
-  const learned = outcomes(outcomes(undefined, start).good, new Date(start.getTime() + 3 * day)).again;
+  const learned = previewRatings(previewRatings(undefined, start).good, new Date(start.getTime() + 3 * day)).again;
   expect(learned).toMatchObject({
     first: start.getTime(),
     last: start.getTime() + 3 * day,
@@ -51,7 +51,7 @@ test('a review counts ratings and lapses and keeps when the card was new', () =>
 });
 
 test('a review outlives being stored as JSON', () => {
-  const review = outcomes(undefined, start).good;
+  const review = previewRatings(undefined, start).good;
   const later = new Date(review.due);
-  expect(outcomes(JSON.parse(JSON.stringify(review)), later)).toEqual(outcomes(review, later));
+  expect(previewRatings(JSON.parse(JSON.stringify(review)), later)).toEqual(previewRatings(review, later));
 });

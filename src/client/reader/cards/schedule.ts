@@ -1,5 +1,5 @@
-import { createEmptyCard, fsrs, Rating, type Card as Memory, type Grade } from 'ts-fsrs';
-import type { Review } from '../../storage/reviews.ts';
+import { createEmptyCard, fsrs, Rating, type Card as FsrsCard, type Grade } from 'ts-fsrs';
+import type { Review } from '../../storage/progress/reviews.ts';
 
 /** How well one knew a card, from worst to best. */
 export const ratings = ['again', 'hard', 'good', 'easy'] as const;
@@ -18,15 +18,15 @@ const grades: Record<CardRating, Grade> = {
 };
 
 /** What each rating at `now` would make of a card; `review` is what is known of it, if it was ever rated. */
-export function outcomes(review: Review | undefined, now: Date): Record<CardRating, Review> {
-  const preview = scheduler.repeat(review ? toMemory(review) : createEmptyCard(now), now);
+export function previewRatings(review: Review | undefined, now: Date): Record<CardRating, Review> {
+  const preview = scheduler.repeat(review ? toFsrsCard(review) : createEmptyCard(now), now);
   const first = review?.first ?? now.getTime();
   const after = (rating: CardRating): Review => toReview(preview[grades[rating]].card, first, now);
   return { again: after('again'), hard: after('hard'), good: after('good'), easy: after('easy') };
 }
 
-const toMemory = ({ last, due, interval, phase, step, ...known }: Review): Memory => ({
-  ...known,
+const toFsrsCard = ({ last, due, interval, phase, step, ...rest }: Review): FsrsCard => ({
+  ...rest,
   due: new Date(due),
   last_review: new Date(last),
   state: phase,
@@ -35,15 +35,15 @@ const toMemory = ({ last, due, interval, phase, step, ...known }: Review): Memor
   elapsed_days: 0, // reckoned anew from `last_review`
 });
 
-const toReview = (memory: Memory, first: number, now: Date): Review => ({
+const toReview = (card: FsrsCard, first: number, now: Date): Review => ({
   first,
   last: now.getTime(),
-  due: memory.due.getTime(),
-  stability: memory.stability,
-  difficulty: memory.difficulty,
-  interval: memory.scheduled_days,
-  phase: memory.state,
-  step: memory.learning_steps,
-  reps: memory.reps,
-  lapses: memory.lapses,
+  due: card.due.getTime(),
+  stability: card.stability,
+  difficulty: card.difficulty,
+  interval: card.scheduled_days,
+  phase: card.state,
+  step: card.learning_steps,
+  reps: card.reps,
+  lapses: card.lapses,
 });

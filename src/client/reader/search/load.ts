@@ -1,13 +1,13 @@
 import type { SearchRecord } from '../../../domain/search-record.ts';
 import { once } from '../../../domain/once.ts';
 import { fetchSiteJson } from '../../loading/fetch-file.ts';
-import type { Finder } from './finder.ts';
+import type { SearchIndex } from './search-index.ts';
 
 /** Fetches what can be searched, once it is wanted; rejects if it is not to be had, and the next call tries again. */
-export const loadFinder = once(async (): Promise<Finder> => {
-  const [{ createFinder }, records] = await Promise.all([
-    import('./finder.ts'),
+export const loadSearchIndex = once(async (): Promise<SearchIndex> => {
+  const [{ createSearchIndex }, records] = await Promise.all([
+    import('./search-index.ts'),
     fetchSiteJson<SearchRecord[]>('search.json'),
   ]);
-  return createFinder(records);
+  return createSearchIndex(records);
 });

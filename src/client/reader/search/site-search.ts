@@ -1,16 +1,16 @@
 import { siteAddress } from '../../../domain/address.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { partOf } from '../query-required.ts';
-import { isPageKey } from '../site-keys.ts';
-import type { Found } from './finder.ts';
-import { loadFinder } from './load.ts';
+import { isPageShortcut } from '../site-keys.ts';
+import type { SearchResult } from './search-index.ts';
+import { loadSearchIndex } from './load.ts';
 
 /** More are counted, not shown. */
-const most = 12;
+const maxResults = 12;
 
 /** The site's search: `/` or its button opens it, arrows go through the results. Its markup is in `SiteSearch.astro`. */
 class SiteSearch extends HTMLElement {
-  #waiting: AbortController | undefined;
+  #loading: AbortController | undefined;
 
   connectedCallback(): void {
     partOf(this, '.search-open').addEventListener('click', () => this.#open());
@@ -24,7 +24,7 @@ class SiteSearch extends HTMLElement {
   }
 
   #onSlash(event: KeyboardEvent): void {
-    if (this.#dialog.open || !isPageKey(event, '/')) return;
+    if (this.#dialog.open || !isPageShortcut(event, '/')) return;
     event.preventDefault();
     this.#open();
   }
@@ -37,22 +37,22 @@ class SiteSearch extends HTMLElement {
   }
 
   async #search(): Promise<void> {
-    this.#waiting?.abort();
-    const { signal } = (this.#waiting = new AbortController());
-    const finder = await loadWithRetry('The search', loadFinder, (trouble) => this.#say(trouble), signal);
-    if (!finder) return;
+    this.#loading?.abort();
+    const { signal } = (this.#loading = new AbortController());
+    const searchIndex = await loadWithRetry('The search', loadSearchIndex, (error) => this.#setStatus(error), signal);
+    if (!searchIndex) return;
     const words = this.#input.value.trim();
     if (words === '') return this.#show([], '');
-    const found = finder.find(words);
-    const count = `${found.length === 1 ? 'One page' : `${String(found.length)} pages`}`;
-    const shown =
-      found.length > most ? `${count}, of which these are the best ${String(most)}.` : `${count}.`;
-    this.#show(found.slice(0, most), found.length === 0 ? 'Nothing found.' : shown);
+    const results = searchIndex.find(words);
+    const count = `${results.length === 1 ? 'One page' : `${String(results.length)} pages`}`;
+    const summary =
+      results.length > maxResults ? `${count}, of which these are the best ${String(maxResults)}.` : `${count}.`;
+    this.#show(results.slice(0, maxResults), results.length === 0 ? 'Nothing found.' : summary);
   }
 
-  #show(found: readonly Found[], said: string): void {
-    partOf(this, '.search-results').replaceChildren(...found.map(resultLine));
-    this.#say(said);
+  #show(results: readonly SearchResult[], status: string): void {
+    partOf(this, '.search-results').replaceChildren(...results.map(resultItem));
+    this.#setStatus(status);
   }
 
   /** Down from the field goes to the first result, up from there back; Enter in the field takes the first. */
@@ -72,7 +72,7 @@ class SiteSearch extends HTMLElement {
     }
   }
 
-  #say(text: string): void {
+  #setStatus(text: string): void {
     partOf(this, '.search-said').textContent = text;
   }
 
@@ -86,7 +86,7 @@ class SiteSearch extends HTMLElement {
 }
 
 /** One result: its page or, if one of its sections answers better, that. */
-function resultLine({ url, kind, name, section, excerpt }: Found): HTMLElement {
+function resultItem({ url, kind, name, section, excerpt }: SearchResult): HTMLElement {
   const line = document.createElement('li');
   const link = line.appendChild(document.createElement('a'));
   link.href = siteAddress(url);

@@ -1,5 +1,5 @@
 import { signal, type ReadonlySignal, type Signal } from '@preact/signals';
-import { isBoolean, oneOf, remembered, within } from './remembered.ts';
+import { isBoolean, oneOf, persistedSignal, within } from './persisted-signal.ts';
 
 /** The parts of the page; on a narrow screen one of them is shown. */
 export const panes = ['brief', 'figure', 'code', 'results', 'requests'] as const;
@@ -33,13 +33,13 @@ export interface Layout {
   results: Signal<ResultsView>;
   /** Whether results stand below the code on a wide screen: only once there are any. */
   resultsOpen: Signal<boolean>;
-  shown: Signal<string>;
+  activeFile: Signal<string>;
   /** The brief's part of the width, the editor's part of the height below the toolbar; in percent. */
-  briefShare: Signal<number>;
-  codeShare: Signal<number>;
+  briefPercent: Signal<number>;
+  codePercent: Signal<number>;
   narrow: ReadonlySignal<boolean>;
   /** Whether a part is there to be seen: on a narrow screen one is, on a wide one all but one of the sides. */
-  isShown(pane: Pane): boolean;
+  isVisible(pane: Pane): boolean;
 }
 
 /** Below this width the parts do not fit beside each other; the style sheet knows the same number. */
@@ -55,24 +55,24 @@ export function openLayout(
   missing: readonly Pane[],
   hasResults: boolean,
 ): Layout {
-  const there = <P extends Pane>(all: readonly P[]): P[] => all.filter((pane) => !missing.includes(pane));
+  const available = <P extends Pane>(all: readonly P[]): P[] => all.filter((pane) => !missing.includes(pane));
   const media = matchMedia(narrowQuery);
   const narrow = signal(media.matches);
   media.addEventListener('change', () => (narrow.value = media.matches));
-  const pane = remembered<Pane>(`pane:${slug}`, 'brief', oneOf(...there(panes)));
-  const side = remembered<Side>(`side:${slug}`, 'brief', oneOf(...there(sides)));
+  const pane = persistedSignal<Pane>(`pane:${slug}`, 'brief', oneOf(...available(panes)));
+  const side = persistedSignal<Side>(`side:${slug}`, 'brief', oneOf(...available(sides)));
   return {
     pane,
     side,
-    panes: there(panes),
-    sides: there(sides),
-    results: remembered<ResultsView>(`results:${slug}`, 'run', oneOf('run', 'submit')),
-    resultsOpen: remembered(`results-open:${slug}`, hasResults, isBoolean),
-    shown: remembered(`shown:${slug}`, files[0] ?? '', oneOf(...files)),
-    briefShare: remembered('brief-share', 40, within(briefRange.min, briefRange.max)),
-    codeShare: remembered('code-share', 58, within(codeRange.min, codeRange.max)),
+    panes: available(panes),
+    sides: available(sides),
+    results: persistedSignal<ResultsView>(`results:${slug}`, 'run', oneOf('run', 'submit')),
+    resultsOpen: persistedSignal(`results-open:${slug}`, hasResults, isBoolean),
+    activeFile: persistedSignal(`shown:${slug}`, files[0] ?? '', oneOf(...files)),
+    briefPercent: persistedSignal('brief-share', 40, within(briefRange.min, briefRange.max)),
+    codePercent: persistedSignal('code-share', 58, within(codeRange.min, codeRange.max)),
     narrow,
-    isShown(wanted) {
+    isVisible(wanted) {
       if (narrow.value) return pane.value === wanted;
       return !sides.some((one) => one === wanted) || side.value === wanted;
     },

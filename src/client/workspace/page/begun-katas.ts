@@ -1,7 +1,7 @@
 import { openStore } from '../../storage/open.ts';
 
 /** A kata that one has written code for, with the number of its stages and of those that are passed. */
-export interface BegunKata {
+export interface StartedKata {
   slug: string;
   title: string;
   passed: number;
@@ -9,7 +9,7 @@ export interface BegunKata {
 }
 
 /** The katas of the page's picture of the course that are begun and not solved, the one worked on last before the others. */
-export async function begunKatas(page: ParentNode): Promise<BegunKata[]> {
+export async function startedKatas(page: ParentNode): Promise<StartedKata[]> {
   const store = openStore();
   const found = [...page.querySelectorAll<HTMLElement>('.station.is-kata')].map(async (station) => {
     const progress = station.querySelector<HTMLElement>('[data-kata-progress]');

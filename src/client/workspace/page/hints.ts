@@ -1,4 +1,4 @@
-import { areWords, remembered } from '../layout/remembered.ts';
+import { isStringArray, persistedSignal } from '../layout/persisted-signal.ts';
 import type { Workspace } from '../state/workspace.ts';
 
 /**
@@ -6,11 +6,11 @@ import type { Workspace } from '../state/workspace.ts';
  * far the learner has gone and what is open is remembered. Without JavaScript all of them are there, closed.
  */
 export function revealHints(page: HTMLElement, workspace: Workspace): () => void {
-  const endings = new AbortController();
-  const opened = remembered<readonly string[]>(`open-hints:${workspace.kata.slug}`, [], areWords);
+  const controller = new AbortController();
+  const opened = persistedSignal<readonly string[]>(`open-hints:${workspace.kata.slug}`, [], isStringArray);
   for (const [stage, hints] of hintsByStage(page)) {
     const show = (revealed: number) => hints.forEach((hint, index) => (hint.hidden = index > revealed));
-    show(workspace.verdicts.stored.value.hints[stage] ?? 0);
+    show(workspace.verdicts.results.value.hints[stage] ?? 0);
     hints.forEach((hint, index) => {
       const name = `${stage} ${index}`;
       if (opened.value.includes(name)) hint.open = true;
@@ -20,10 +20,10 @@ export function revealHints(page: HTMLElement, workspace: Workspace): () => void
         if (!hint.open) return;
         void workspace.verdicts.countHint(stage, index + 1).then(show);
       };
-      hint.addEventListener('toggle', onToggle, { signal: endings.signal });
+      hint.addEventListener('toggle', onToggle, { signal: controller.signal });
     });
   }
-  return () => endings.abort();
+  return () => controller.abort();
 }
 
 /** The hints of one stage, in their order. */

@@ -2,13 +2,13 @@ import { effect } from '@preact/signals';
 import { render } from 'preact';
 import { briefRange, paneNames, sides, type Pane, type Side } from '../layout/layout.ts';
 import type { Workspace } from '../state/workspace.ts';
-import { listenForKeys } from '../view/keys.ts';
+import { listenForShortcuts } from '../view/shortcuts.ts';
 import { FigurePane } from '../view/figure-pane.tsx';
 import { goToFailure } from '../view/next-failure.ts';
 import { RequestsPane } from '../view/requests/requests-pane.tsx';
 import { Splitter } from '../view/splitter.tsx';
 import { Tabs } from '../view/tabs.tsx';
-import { keepBriefPlace } from './brief-place.ts';
+import { persistBriefScroll } from './brief-place.ts';
 import { addCopyButtons } from './copy-buttons.tsx';
 import { revealHints } from './hints.ts';
 import { showStages } from './stages.ts';
@@ -18,49 +18,49 @@ export const pageIds = { frame: 'kata', paneTabs: 'pane-tabs', splitter: 'brief-
 
 /** Brings the static part of the page to life: its panes, the stages and hints of the brief, the keys. */
 export function mount(workspace: Workspace): () => void {
-  const frame = element(pageIds.frame);
+  const frame = elementById(pageIds.frame);
   const { layout } = workspace;
-  render(<PaneTabs workspace={workspace} />, element(pageIds.paneTabs));
-  render(<BriefSplitter workspace={workspace} />, element(pageIds.splitter));
+  render(<PaneTabs workspace={workspace} />, elementById(pageIds.paneTabs));
+  render(<BriefSplitter workspace={workspace} />, elementById(pageIds.splitter));
   if (workspace.live)
-    render(<FigurePane workspace={workspace} live={workspace.live} />, element('pane-figure'));
+    render(<FigurePane workspace={workspace} live={workspace.live} />, elementById('pane-figure'));
   if (workspace.requests)
-    render(<RequestsPane workspace={workspace} requests={workspace.requests} />, element('pane-requests'));
-  const ends = [
+    render(<RequestsPane workspace={workspace} requests={workspace.requests} />, elementById('pane-requests'));
+  const cleanups = [
     effect(() => {
       frame.dataset.pane = layout.pane.value;
       frame.dataset.side = layout.side.value;
       frame.dataset.results = layout.resultsOpen.value ? 'open' : 'closed';
-      frame.style.setProperty('--brief-share', `${layout.briefShare.value}%`);
-      frame.style.setProperty('--code-share', `${layout.codeShare.value}%`);
+      frame.style.setProperty('--brief-share', `${layout.briefPercent.value}%`);
+      frame.style.setProperty('--code-share', `${layout.codePercent.value}%`);
     }),
     effect(() => {
-      const inTabs: readonly Pane[] = layout.narrow.value ? layout.panes : severalOf(layout.sides);
+      const inTabs: readonly Pane[] = layout.narrow.value ? layout.panes : tabbedSides(layout.sides);
       for (const pane of layout.panes) {
-        element(`pane-${pane}`).role = inTabs.includes(pane) ? 'tabpanel' : null;
+        elementById(`pane-${pane}`).role = inTabs.includes(pane) ? 'tabpanel' : null;
       }
     }),
     effect(() => showStages(frame, workspace)),
     revealHints(frame, workspace),
-    keepBriefPlace(element('pane-brief'), workspace),
-    listenForKeys({
+    persistBriefScroll(elementById('pane-brief'), workspace),
+    listenForShortcuts({
       grade: (kind) => void workspace.grade(kind),
       save: () => void workspace.save(),
       failure: (step) => goToFailure(workspace, step),
     }),
     addCopyButtons(frame),
   ];
-  return () => ends.forEach((end) => end());
+  return () => cleanups.forEach((cleanup) => cleanup());
 }
 
-function element(id: string): HTMLElement {
+function elementById(id: string): HTMLElement {
   const found = document.getElementById(id);
   if (!found) throw new Error(`The page holds no \`#${id}\`.`);
   return found;
 }
 
 /** One thing needs no tabs. */
-const severalOf = (found: readonly Side[]): readonly Side[] => (found.length > 1 ? found : []);
+const tabbedSides = (found: readonly Side[]): readonly Side[] => (found.length > 1 ? found : []);
 
 const select = ({ layout }: Workspace, pane: Pane): void => {
   layout.pane.value = pane;
@@ -72,15 +72,15 @@ const select = ({ layout }: Workspace, pane: Pane): void => {
 function PaneTabs({ workspace }: { workspace: Workspace }) {
   const { layout, kata } = workspace;
   const narrow = layout.narrow.value;
-  const shown = narrow ? layout.panes : severalOf(layout.sides);
-  if (shown.length === 0) return null;
+  const tabs = narrow ? layout.panes : tabbedSides(layout.sides);
+  if (tabs.length === 0) return null;
   return (
     <>
       {/* The title stands in the brief; while that is hidden, the page would have none. */}
-      {!layout.isShown('brief') && <h1 class="visually-hidden">{kata.title}</h1>}
+      {!layout.isVisible('brief') && <h1 class="visually-hidden">{kata.title}</h1>}
       <Tabs
         label="Parts of this page"
-        tabs={shown.map((id) => ({ id, text: paneNames[id] }))}
+        tabs={tabs.map((id) => ({ id, text: paneNames[id] }))}
         selected={narrow ? layout.pane.value : layout.side.value}
         panel={(id) => `pane-${id}`}
         onSelect={(id) => select(workspace, id)}
@@ -95,7 +95,7 @@ function BriefSplitter({ workspace: { layout } }: { workspace: Workspace }) {
     <Splitter
       label="Width of the brief"
       orientation="vertical"
-      share={layout.briefShare}
+      share={layout.briefPercent}
       initial={40}
       range={briefRange}
       controls="pane-brief"

@@ -1,7 +1,7 @@
 import { printedIds } from '../page-data.ts';
 
 /** A place in a text; lines and columns count from 1. */
-export interface Place {
+export interface TextPosition {
   line: number;
   column: number;
 }
@@ -16,7 +16,7 @@ export function readPrinted(): Map<string, string> {
 export const removePrinted = (): void => document.getElementById(printedIds.tool)?.remove();
 
 /** Where in printed code (`.line` elements) a point of the window lies; beside a line, its nearer end. */
-export function placeAt(code: Element, x: number, y: number): Place {
+export function positionAt(code: Element, x: number, y: number): TextPosition {
   const lines = [...code.querySelectorAll('.line')];
   const found = lines.findIndex((line) => line.getBoundingClientRect().bottom > y);
   const index = found < 0 ? lines.length - 1 : found;

@@ -1,5 +1,5 @@
 import { openStore } from '../../storage/open.ts';
-import { noResults } from '../../storage/records.ts';
+import { emptyResults } from '../../storage/records.ts';
 
 /**
  * Writes beside each kata of a list (`[data-kata-progress=<slug>]`, its stages in `data-stages`) how many of
@@ -7,12 +7,12 @@ import { noResults } from '../../storage/records.ts';
  */
 export async function showProgress(page: ParentNode): Promise<void> {
   const store = openStore();
-  for (const place of page.querySelectorAll<HTMLElement>('[data-kata-progress]')) {
-    const { passed } = await store.readResults(place.dataset.kataProgress ?? '').catch(() => noResults(''));
-    const stages = place.dataset.stages?.split(' ') ?? [];
+  for (const element of page.querySelectorAll<HTMLElement>('[data-kata-progress]')) {
+    const { passed } = await store.readResults(element.dataset.kataProgress ?? '').catch(() => emptyResults(''));
+    const stages = element.dataset.stages?.split(' ') ?? [];
     const count = stages.filter((stage) => passed.includes(stage)).length;
     if (count === 0) continue;
-    place.dataset.passed = count === stages.length ? 'all' : 'some';
-    place.textContent = count === stages.length ? ', all passed' : `, ${count} passed`;
+    element.dataset.passed = count === stages.length ? 'all' : 'some';
+    element.textContent = count === stages.length ? ', all passed' : `, ${count} passed`;
   }
 }

@@ -2,11 +2,11 @@ import { siteAddress } from '../../../domain/address.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { loadIndex } from '../../reader/cards/load.ts';
 import { dueToday } from '../../reader/cards/queue.ts';
-import { count, dayWords } from '../../reader/cards/words.ts';
-import { goOn } from '../../reader/resume.ts';
-import { notebook } from '../../storage/progress-storage.ts';
+import { count, formatDay } from '../../reader/cards/format.ts';
+import { nextToRead } from '../../reader/resume.ts';
+import { progressStorage } from '../../storage/progress/progress-storage.ts';
 import { partOf } from '../../reader/query-required.ts';
-import { begunKatas, type BegunKata } from './begun-katas.ts';
+import { startedKatas, type StartedKata } from './begun-katas.ts';
 
 type Line = readonly (string | HTMLAnchorElement)[];
 
@@ -25,18 +25,18 @@ class ReaderNow extends HTMLElement {
   }
 
   async #fill(row: string, line: () => Line | Promise<Line>): Promise<void> {
-    const place = partOf(this, `[data-row=${row}] dd`);
-    const say = (): void => place.replaceChildren('This could not be loaded.');
-    const found = await loadWithRetry('This', async () => line(), say);
-    if (found) place.replaceChildren(...found);
+    const element = partOf(this, `[data-row=${row}] dd`);
+    const showError = (): void => element.replaceChildren('This could not be loaded.');
+    const found = await loadWithRetry('This', async () => line(), showError);
+    if (found) element.replaceChildren(...found);
   }
 }
 
 function lessonLine(): Line {
   const stations = [...document.querySelectorAll<HTMLElement>('.station.is-written[data-lesson]')];
-  const next = goOn(
+  const next = nextToRead(
     stations.map(({ dataset }) => dataset.lesson ?? ''),
-    notebook,
+    progressStorage,
   );
   if (!next) return ['You have read every lesson.'];
   const station = stations.find(({ dataset }) => dataset.lesson === next.lesson);
@@ -46,28 +46,28 @@ function lessonLine(): Line {
 
 async function cardsLine(): Promise<Line> {
   const now = new Date();
-  const { due, next } = dueToday(await loadIndex(), notebook, now);
+  const { due, next } = dueToday(await loadIndex(), progressStorage, now);
   if (due.length > 0) return [link('/cards/', count(due.length, 'card')), ' today'];
-  return next ? [`${count(next.count, 'card')} ${dayWords(next.day, now)}`] : ['no cards yet'];
+  return next ? [`${count(next.count, 'card')} ${formatDay(next.day, now)}`] : ['no cards yet'];
 }
 
 async function katasLine(): Promise<Line> {
-  const [one, other, ...more] = await begunKatas(document);
+  const [one, other, ...more] = await startedKatas(document);
   if (!one) return ['nothing now: ', link('/katas/', 'choose a kata')];
   const rest = more.length > 0 ? [' and ', link('/katas/', `${more.length} more`)] : [];
-  return [...kataWords(one), ...(other ? [', ', ...kataWords(other)] : []), ...rest];
+  return [...kataLink(one), ...(other ? [', ', ...kataLink(other)] : []), ...rest];
 }
 
-const kataWords = ({ slug, title, passed, stages }: BegunKata): Line => [
+const kataLink = ({ slug, title, passed, stages }: StartedKata): Line => [
   link(`/katas/${slug}/`, title),
   ` (${passed} of ${stages})`,
 ];
 
-function link(path: string, words: string): HTMLAnchorElement {
-  const made = document.createElement('a');
-  made.href = siteAddress(path);
-  made.textContent = words;
-  return made;
+function link(path: string, text: string): HTMLAnchorElement {
+  const anchor = document.createElement('a');
+  anchor.href = siteAddress(path);
+  anchor.textContent = text;
+  return anchor;
 }
 
 customElements.define('reader-now', ReaderNow);

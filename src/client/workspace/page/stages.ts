@@ -1,16 +1,16 @@
 import type { Workspace } from '../state/workspace.ts';
-import { accessOf, type Access } from '../verdict/stages.ts';
+import { accessOf, type StageAccess } from '../verdict/stages.ts';
 
-const words: Record<Access, string> = { passed: '✓ passed', open: '', locked: 'locked' };
+const accessLabels: Record<StageAccess, string> = { passed: '✓ passed', open: '', locked: 'locked' };
 
 /** Writes into the brief's list of stages where the learner stands: `[data-stage-state=<id>]`. */
 export function showStages(page: HTMLElement, { kata, verdicts }: Workspace): void {
-  const access = accessOf(kata.stages, verdicts.stored.value.passed);
+  const access = accessOf(kata.stages, verdicts.results.value.passed);
   kata.stages.forEach(({ id }, index) => {
-    const place = page.querySelector<HTMLElement>(`[data-stage-state="${id}"]`);
+    const element = page.querySelector<HTMLElement>(`[data-stage-state="${id}"]`);
     const state = access[index] ?? 'locked';
-    if (!place) return;
-    place.dataset.access = state;
-    place.textContent = words[state];
+    if (!element) return;
+    element.dataset.access = state;
+    element.textContent = accessLabels[state];
   });
 }

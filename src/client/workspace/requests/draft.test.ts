@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { draftOf, readDraft } from './draft.ts';
-import type { Draft } from './draft.ts';
+import { draftOf, parseDraft } from './draft.ts';
+import type { RequestDraft } from './draft.ts';
 
-const draft: Draft = { method: 'POST', target: '/links', headers: '', body: '' };
-const read = (change: Partial<Draft>, values: Record<string, string> = {}) =>
-  readDraft({ ...draft, ...change }, (name) => values[name]);
+const draft: RequestDraft = { method: 'POST', target: '/links', headers: '', body: '' };
+const read = (change: Partial<RequestDraft>, values: Record<string, string> = {}) =>
+  parseDraft({ ...draft, ...change }, (name) => values[name]);
 
 it('turns lines into headers and back', () => {
   const headers = 'Content-Type: application/json\nX-Twice: 1\nX-Twice: 2';

@@ -2,7 +2,7 @@ import type { HttpRequest } from '../../../domain/http.ts';
 import { blanksOf, fillIn, parseHeaders } from '../../../domain/requests-file.ts';
 
 /** A request while it is being written: one header a line. */
-export interface Draft {
+export interface RequestDraft {
   method: string;
   target: string;
   headers: string;
@@ -14,7 +14,7 @@ export const methods = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTION
 /** GET and HEAD carry no body: a `Request` refuses one (Fetch standard). */
 export const hasBody = (method: string): boolean => method !== 'GET' && method !== 'HEAD';
 
-export const draftOf = ({ method, target, headers, body }: HttpRequest): Draft => ({
+export const draftOf = ({ method, target, headers, body }: HttpRequest): RequestDraft => ({
   method,
   target,
   headers: headers.map(([name, value]) => `${name}: ${value}`).join('\n'),
@@ -22,30 +22,30 @@ export const draftOf = ({ method, target, headers, body }: HttpRequest): Draft =
 });
 
 /** The request that a draft stands for, or what is wrong with it. `valueOf` fills in what is left blank. */
-export function readDraft(
-  draft: Draft,
+export function parseDraft(
+  draft: RequestDraft,
   valueOf: (name: string) => string | undefined,
 ): { request: HttpRequest } | { problem: string } {
   const { headers, faults } = parseHeaders(draft.headers.split('\n'));
   const [fault] = faults;
   if (fault !== undefined)
     return { problem: `Line ${String(fault + 1)} of the headers is not \`Name: value\`.` };
-  const wide = headers.find(([, value]) => /[^\t\x20-\x7E\x80-\xFF]/.test(value));
-  if (wide)
-    return { problem: `The header \`${wide[0]}\` contains characters that HTTP cannot send: encode them.` };
+  const invalid = headers.find(([, value]) => /[^\t\x20-\x7E\x80-\xFF]/.test(value));
+  if (invalid)
+    return { problem: `The header \`${invalid[0]}\` contains characters that HTTP cannot send: encode them.` };
   const body = hasBody(draft.method) ? draft.body : '';
   const request = fillIn({ method: draft.method, target: draft.target.trim(), headers, body }, valueOf);
   const [blank] = blanksOf(request);
-  if (blank !== undefined) return { problem: unknown(blank) };
+  if (blank !== undefined) return { problem: missingValueMessage(blank) };
   if (!request.target.startsWith('/')) return { problem: 'The path has to begin with `/`.' };
-  return { request: { ...request, target: asSent(request.target) } };
+  return { request: { ...request, target: normalizeTarget(request.target) } };
 }
 
-const unknown = (name: string): string =>
+const missingValueMessage = (name: string): string =>
   `\`{{${name}}}\` is taken from the last answer whose JSON has a \`${name}\`, and there is none yet.`;
 
 /** A path as browsers send it: what needs it is percent-encoded, and the fragment stays at home. */
-function asSent(target: string): string {
+function normalizeTarget(target: string): string {
   const { pathname, search } = new URL(`http://host${target}`);
   return `${pathname}${search}`;
 }

@@ -3,7 +3,7 @@ import type { HttpRequest } from '../../../domain/http.ts';
 import { valueIn } from '../../../domain/requests-file.ts';
 import type { Failure } from '../../../domain/report.ts';
 import type { Answer } from '../../../grading/core/serve.ts';
-import { announcement } from './words.ts';
+import { announcement } from './format.ts';
 
 /** A request of this visit, and its answer once that has come. */
 export interface Exchange {
@@ -16,7 +16,7 @@ export interface Exchange {
 }
 
 /** Something that happened to the server between requests. */
-export interface Note {
+export interface ServerEvent {
   kind: 'note';
   id: number;
   text: string;
@@ -24,8 +24,8 @@ export interface Note {
 }
 
 /** What has been asked and answered, newest first; it lasts as long as the page. */
-export interface Log {
-  entries: ReadonlySignal<readonly (Exchange | Note)[]>;
+export interface RequestLog {
+  entries: ReadonlySignal<readonly (Exchange | ServerEvent)[]>;
   /** Said to screen readers. */
   announcements: ReadonlySignal<readonly string[]>;
   begin(request: HttpRequest): number;
@@ -38,11 +38,11 @@ export interface Log {
 /** So many entries are kept; who looks further back than that looks for something else. */
 const maxEntries = 100;
 
-export function createLog(): Log {
-  const entries = signal<readonly (Exchange | Note)[]>([]);
+export function createRequestLog(): RequestLog {
+  const entries = signal<readonly (Exchange | ServerEvent)[]>([]);
   const announcements = signal<readonly string[]>([]);
   let count = 0;
-  const add = (entry: Exchange | Note): void => {
+  const add = (entry: Exchange | ServerEvent): void => {
     entries.value = [entry, ...entries.value].slice(0, maxEntries);
   };
   const announce = (text: string): void => {

@@ -1,27 +1,27 @@
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import type { HttpRequest, PreparedRequest } from '../../../domain/http.ts';
 import { fillIn } from '../../../domain/requests-file.ts';
-import { oneOf, remembered } from '../layout/remembered.ts';
-import { draftOf, readDraft } from './draft.ts';
-import type { Draft } from './draft.ts';
-import { nextOf } from './follow.ts';
-import { createLog } from './log.ts';
-import type { Exchange, Log } from './log.ts';
-import { placeNames, ServerSupervisor } from './server-supervisor.ts';
-import type { SupervisorParts, PlaceName, Running } from './server-supervisor.ts';
+import { oneOf, persistedSignal } from '../layout/persisted-signal.ts';
+import { draftOf, parseDraft } from './draft.ts';
+import type { RequestDraft } from './draft.ts';
+import { redirectOf } from './redirect.ts';
+import { createRequestLog } from './log.ts';
+import type { Exchange, RequestLog } from './log.ts';
+import { serverRuntimes, ServerSupervisor } from './server-supervisor.ts';
+import type { SupervisorOptions, ServerRuntime, RunningServer } from './server-supervisor.ts';
 
 /** A kata's console: requests to the learner's server, and what it answers. */
 export interface RequestConsole {
   prepared: readonly PreparedRequest[];
-  draft: Signal<Draft>;
+  draft: Signal<RequestDraft>;
   /** What is wrong with the draft that was to be sent. */
   problem: ReadonlySignal<string | undefined>;
-  log: Log;
-  place: Signal<PlaceName>;
-  running: ReadonlySignal<Running | undefined>;
+  log: RequestLog;
+  place: Signal<ServerRuntime>;
+  running: ReadonlySignal<RunningServer | undefined>;
   /** Sends the draft. */
   send(): void;
-  sendAgain(exchange: Exchange): void;
+  resend(exchange: Exchange): void;
   /** Makes a request the draft, with what is known filled in. */
   edit(request: HttpRequest): void;
   /** Goes where an answer leads, if that is this server. */
@@ -32,17 +32,17 @@ export interface RequestConsole {
 /** Opens the console of a kata that is a server. */
 export function openRequestConsole(
   prepared: readonly PreparedRequest[],
-  parts: Omit<SupervisorParts, 'place' | 'onNote'>,
+  options: Omit<SupervisorOptions, 'place' | 'onNote'>,
 ): RequestConsole {
-  const place = remembered<PlaceName>('requests-place', 'worker', oneOf(...placeNames));
+  const place = persistedSignal<ServerRuntime>('requests-place', 'worker', oneOf(...serverRuntimes));
   const draft = signal(draftOf(prepared[0] ?? { method: 'GET', target: '/', headers: [], body: '' }));
   const problem = signal<string | undefined>();
-  const log = createLog();
-  const supervisor = new ServerSupervisor({ ...parts, place, onNote: log.note });
+  const log = createRequestLog();
+  const supervisor = new ServerSupervisor({ ...options, place, onNote: log.note });
 
-  const ask = async (request: HttpRequest): Promise<void> => {
+  const dispatch = async (request: HttpRequest): Promise<void> => {
     const id = log.begin(request);
-    const { answer, baseUrl } = await supervisor.ask(request);
+    const { answer, baseUrl } = await supervisor.dispatch(request);
     log.answer(id, answer, baseUrl);
   };
 
@@ -54,20 +54,20 @@ export function openRequestConsole(
     place,
     running: supervisor.running,
     send() {
-      const read = readDraft(draft.value, log.valueOf);
+      const read = parseDraft(draft.value, log.valueOf);
       problem.value = 'problem' in read ? read.problem : undefined;
-      if ('request' in read) void ask(read.request);
+      if ('request' in read) void dispatch(read.request);
     },
-    sendAgain: ({ request }) => void ask(request),
+    resend: ({ request }) => void dispatch(request),
     edit(request) {
       problem.value = undefined;
       draft.value = draftOf(fillIn(request, log.valueOf));
     },
     follow({ request, answer, baseUrl }) {
-      const next = answer?.response && nextOf(request, answer.response, baseUrl);
+      const next = answer?.response && redirectOf(request, answer.response, baseUrl);
       if (!next || 'outside' in next) return;
       draft.value = draftOf(next.request);
-      void ask(next.request);
+      void dispatch(next.request);
     },
     restart: () => supervisor.restart(),
   };

@@ -3,29 +3,29 @@ import { expect, it } from 'vitest';
 import type { Files } from '../../../domain/files.ts';
 import type { ServeJob, ServeMessage, ServerPlace } from '../../../grading/core/serve-protocol.ts';
 import { ServerSupervisor } from './server-supervisor.ts';
-import type { PlaceName } from './server-supervisor.ts';
+import type { ServerRuntime } from './server-supervisor.ts';
 
 /** A place whose servers count their requests and end at `/ends`. */
-function fakePlace(name: PlaceName) {
+function fakePlace(name: ServerRuntime) {
   const started: ServeJob[] = [];
   const place: ServerPlace = {
     name,
     address: () => Promise.resolve(`http://${name}`),
-    serve: (job, hear, signal) =>
+    serve: (job, emit, signal) =>
       new Promise((resolve) => {
         started.push(job);
         const number = started.length;
         let count = 0;
         const end = (reason: string): void => resolve({ how: 'died', reason });
         signal.addEventListener('abort', () => end('stopped'));
-        const tell = (message: ServeMessage): void => {
-          if (message.type === 'open') return hear({ type: 'ready' }, tell);
+        const send = (message: ServeMessage): void => {
+          if (message.type === 'open') return emit({ type: 'ready' }, send);
           if (message.request.target === '/ends') return end('out of memory');
           const body = `server ${String(number)}, request ${String((count += 1))}`;
           const response = { status: 200, statusText: '', headers: [], body, bytes: body.length };
-          hear({ type: 'answered', id: message.id, response, durationMs: 1, dropped: [] }, tell);
+          emit({ type: 'answered', id: message.id, response, durationMs: 1, dropped: [] }, send);
         };
-        hear({ type: 'listening' }, tell);
+        emit({ type: 'listening' }, send);
       }),
   };
   return { place, started };
@@ -34,7 +34,7 @@ function fakePlace(name: PlaceName) {
 function open() {
   const places = { worker: fakePlace('worker'), webcontainer: fakePlace('webcontainer') };
   const files = signal<Files>({ 'app.ts': 'export {};' });
-  const place = signal<PlaceName>('worker');
+  const place = signal<ServerRuntime>('worker');
   const notes: string[] = [];
   const supervisor = new ServerSupervisor({
     serve: '',
@@ -44,16 +44,16 @@ function open() {
     placeOf: (name) => places[name].place,
     onNote: (text) => notes.push(text),
   });
-  const ask = async (target = '/') => {
-    const { answer, baseUrl } = await supervisor.ask({ method: 'GET', target, headers: [], body: '' });
+  const dispatch = async (target = '/') => {
+    const { answer, baseUrl } = await supervisor.dispatch({ method: 'GET', target, headers: [], body: '' });
     return `${baseUrl} ${answer.response?.body ?? answer.failure?.message ?? ''}`;
   };
-  return { supervisor, files, place, places, notes, ask };
+  return { supervisor, files, place, places, notes, dispatch };
 }
 
 it('starts one server for requests that come at once, and keeps it', async () => {
-  const { ask, places } = open();
-  expect(await Promise.all([ask(), ask()])).toEqual([
+  const { dispatch, places } = open();
+  expect(await Promise.all([dispatch(), dispatch()])).toEqual([
     'http://worker server 1, request 1',
     'http://worker server 1, request 2',
   ]);
@@ -61,10 +61,10 @@ it('starts one server for requests that come at once, and keeps it', async () =>
 });
 
 it('starts one new one for new code, and says that what was stored is gone', async () => {
-  const { ask, files, notes } = open();
-  await ask();
+  const { dispatch, files, notes } = open();
+  await dispatch();
   files.value = { 'app.ts': 'export const changed = 1;' };
-  expect(await Promise.all([ask(), ask()])).toEqual([
+  expect(await Promise.all([dispatch(), dispatch()])).toEqual([
     'http://worker server 2, request 1',
     'http://worker server 2, request 2',
   ]);
@@ -72,27 +72,27 @@ it('starts one new one for new code, and says that what was stored is gone', asy
 });
 
 it('moves to where it is to be', async () => {
-  const { ask, place, supervisor } = open();
-  await ask();
+  const { dispatch, place, supervisor } = open();
+  await dispatch();
   place.value = 'webcontainer';
-  expect(await ask()).toBe('http://webcontainer server 1, request 1');
+  expect(await dispatch()).toBe('http://webcontainer server 1, request 1');
   expect(supervisor.running.value).toEqual({ place: 'webcontainer', baseUrl: 'http://webcontainer' });
 });
 
 it('starts again after one that has ended, and after one that was asked to', async () => {
-  const { ask, supervisor, notes } = open();
-  expect(await ask('/ends')).toMatch(/out of memory/);
+  const { dispatch, supervisor, notes } = open();
+  expect(await dispatch('/ends')).toMatch(/out of memory/);
   expect(supervisor.running.value).toBeUndefined();
   expect(notes).toEqual([]);
-  expect(await ask()).toBe('http://worker server 2, request 1');
+  expect(await dispatch()).toBe('http://worker server 2, request 1');
   supervisor.restart();
-  expect(await ask()).toBe('http://worker server 3, request 1');
+  expect(await dispatch()).toBe('http://worker server 3, request 1');
   expect(notes).toEqual([expect.stringMatching(/restarted/)]);
 });
 
 it('answers code that cannot be served with what is wrong with it', async () => {
-  const { ask, files, places } = open();
+  const { dispatch, files, places } = open();
   files.value = { 'app.ts': 'export const = 1;' };
-  expect(await ask()).toMatch(/not valid TypeScript/);
+  expect(await dispatch()).toMatch(/not valid TypeScript/);
   expect(places.worker.started).toEqual([]);
 });

@@ -9,123 +9,123 @@ import type { ServerPlace } from '../../../grading/core/serve-protocol.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 
 /** Who answers: the handler itself, in the Worker, or a real HTTP server with the handler in it. */
-export const placeNames = ['worker', 'webcontainer'] as const;
-export type PlaceName = (typeof placeNames)[number];
+export const serverRuntimes = ['worker', 'webcontainer'] as const;
+export type ServerRuntime = (typeof serverRuntimes)[number];
 
-export interface Running {
-  place: PlaceName;
+export interface RunningServer {
+  place: ServerRuntime;
   baseUrl: string;
 }
 
-export interface SupervisorParts {
+export interface SupervisorOptions {
   /** CommonJS that exports `serve`. */
   serve: string;
   limits: Limits;
   /** The learner's code as it stands. */
   files: ReadonlySignal<Files>;
   /** Where the server is to be. */
-  place: ReadonlySignal<PlaceName>;
-  placeOf: (name: PlaceName) => ServerPlace | undefined;
+  place: ReadonlySignal<ServerRuntime>;
+  placeOf: (name: ServerRuntime) => ServerPlace | undefined;
   /** Told what happens to the server beside its answers. */
   onNote: (text: string, failure?: Failure) => void;
 }
 
 /** A server, and the code that it was started with. */
-interface Kept {
+interface ServerInstance {
   server?: Server;
-  text: string;
-  place: PlaceName;
+  codeHash: string;
+  place: ServerRuntime;
 }
 
 /** A preview shows new code once nothing has been typed for so many ms. */
-const restMs = 1_000;
+const debounceMs = 1_000;
 
-const newCode = 'The server was restarted with your new code, so its data is gone.';
-const anew = 'The server was restarted, so its data is gone.';
+const restartedWithNewCode = 'The server was restarted with your new code, so its data is gone.';
+const restarted = 'The server was restarted, so its data is gone.';
 
 /** Keeps one server for the code as it stands: the first request starts it, new code restarts it. */
 export class ServerSupervisor {
-  readonly running = signal<Running | undefined>();
-  readonly #parts: SupervisorParts;
-  #current: Kept | undefined;
-  #turn: Promise<unknown> = Promise.resolve();
-  #waiting = 0;
+  readonly running = signal<RunningServer | undefined>();
+  readonly #options: SupervisorOptions;
+  #current: ServerInstance | undefined;
+  #queueTail: Promise<unknown> = Promise.resolve();
+  #pendingRequests = 0;
 
-  constructor(parts: SupervisorParts) {
-    this.#parts = parts;
+  constructor(options: SupervisorOptions) {
+    this.#options = options;
     effect(() => this.#followPreview());
   }
 
   /** Never rejects. */
-  async ask(request: HttpRequest): Promise<{ answer: Answer; baseUrl: string }> {
-    this.#waiting += 1;
-    const server = await this.#queue(() => this.#start());
+  async dispatch(request: HttpRequest): Promise<{ answer: Answer; baseUrl: string }> {
+    this.#pendingRequests += 1;
+    const server = await this.#enqueue(() => this.#start());
     const answer = await server.send(request);
-    this.#waiting -= 1;
+    this.#pendingRequests -= 1;
     return { answer, baseUrl: this.running.value?.baseUrl ?? '' };
   }
 
   /** Forgets all that the server has stored. */
   restart(): void {
-    void this.#queue(async () => {
-      await this.#stop(anew);
-      if (this.#parts.place.value === 'webcontainer') await this.#start();
+    void this.#enqueue(async () => {
+      await this.#stop(restarted);
+      if (this.#options.place.value === 'webcontainer') await this.#start();
     });
   }
 
   /** One after the other, so that two requests never start two servers. */
-  #queue<T>(work: () => Promise<T>): Promise<T> {
-    const next = this.#turn.then(work);
-    this.#turn = next.catch(() => undefined);
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const next = this.#queueTail.then(work);
+    this.#queueTail = next.catch(() => undefined);
     return next;
   }
 
   async #start(): Promise<Server> {
-    const { files, serve, limits, placeOf } = this.#parts;
-    const container = this.#parts.place.value === 'webcontainer' ? placeOf('webcontainer') : undefined;
+    const { files, serve, limits, placeOf } = this.#options;
+    const container = this.#options.place.value === 'webcontainer' ? placeOf('webcontainer') : undefined;
     const place = container ? 'webcontainer' : 'worker';
-    const text = fingerprint(files.value);
-    if (this.#current && this.#current.text !== text) await this.#stop(newCode);
-    if (this.#current && this.#current.place !== place) await this.#stop(anew);
+    const codeHash = fingerprint(files.value);
+    if (this.#current && this.#current.codeHash !== codeHash) await this.#stop(restartedWithNewCode);
+    if (this.#current && this.#current.place !== place) await this.#stop(restarted);
     if (this.#current?.server) return this.#current.server;
-    const begun: Kept = { text, place };
-    this.#current = begun;
+    const instance: ServerInstance = { codeHash, place };
+    this.#current = instance;
     const found = container ?? (placeOf('worker') as ServerPlace);
-    return (begun.server = startServer({ files: files.value, serve, limits }, found, (news) => {
-      if (this.#current === begun) this.#hear(news, place);
+    return (instance.server = startServer({ files: files.value, serve, limits }, found, (event) => {
+      if (this.#current === instance) this.#onServerEvent(event, place);
     }));
   }
 
-  async #stop(why: string): Promise<void> {
-    const ending = this.#current;
-    this.#forget();
-    if (ending) this.#parts.onNote(why);
-    await ending?.server?.stop();
+  async #stop(reason: string): Promise<void> {
+    const instance = this.#current;
+    this.#clear();
+    if (instance) this.#options.onNote(reason);
+    await instance?.server?.stop();
   }
 
-  #forget(): void {
+  #clear(): void {
     this.#current = undefined;
     this.running.value = undefined;
   }
 
-  #hear(news: ServerNews, place: PlaceName): void {
-    if (news.type === 'ready') this.running.value = { place, baseUrl: news.baseUrl };
-    else if (news.type === 'stray')
-      this.#parts.onNote('Something went wrong outside of any request.', news.failure);
+  #onServerEvent(event: ServerNews, place: ServerRuntime): void {
+    if (event.type === 'ready') this.running.value = { place, baseUrl: event.baseUrl };
+    else if (event.type === 'stray')
+      this.#options.onNote('Something went wrong outside of any request.', event.failure);
     else {
-      this.#forget();
+      this.#clear();
       // What waits for an answer is answered with the same failure.
-      if (this.#waiting === 0) this.#parts.onNote('The server has stopped.', news.failure);
+      if (this.#pendingRequests === 0) this.#options.onNote('The server has stopped.', event.failure);
     }
   }
 
   /** Who looks at a preview does not send a request first. */
   #followPreview(): (() => void) | undefined {
-    const text = fingerprint(this.#parts.files.value);
+    const codeHash = fingerprint(this.#options.files.value);
     if (this.running.value?.place !== 'webcontainer') return undefined;
     const timer = setTimeout(() => {
-      if (this.#current && this.#current.text !== text) void this.#queue(() => this.#start());
-    }, restMs);
+      if (this.#current && this.#current.codeHash !== codeHash) void this.#enqueue(() => this.#start());
+    }, debounceMs);
     return () => clearTimeout(timer);
   }
 }

@@ -1,23 +1,23 @@
 import type { Files } from '../../../domain/files.ts';
 import type { Journal } from '../../storage/journal.ts';
 import type { SnapshotReason } from '../../storage/records.ts';
-import type { WorkspaceStore } from '../../storage/store.ts';
-import { troubleOf } from '../../storage/storage-error.ts';
-import type { Timer } from '../../storage/timer.ts';
+import type { WorkspaceStore } from '../../storage/database/store.ts';
+import { storageProblemOf } from '../../storage/storage-problem.ts';
+import type { Timer } from './timer.ts';
 import {
   edit,
-  erased,
+  markErased,
   isDirty,
   keepMine,
   merge,
   recordOf,
-  stored,
+  markSaved,
   takeTheirs,
   type Session,
 } from './session.ts';
 
 /** What an autosave works with; everything outside is passed in. */
-export interface AutosaveParts {
+export interface AutosaveOptions {
   store: WorkspaceStore;
   journal: Journal;
   timer: Timer;
@@ -25,7 +25,7 @@ export interface AutosaveParts {
   retry: Timer;
   now: () => number;
   /** Tells the other tabs that a newer text is stored. */
-  tell: () => void;
+  notifyTabs: () => void;
   /** Called with each new state; `adopted` is true when the editor must take over `session.files`. */
   onState: (session: Session, adopted: boolean) => void;
 }
@@ -35,16 +35,16 @@ export interface Autosave {
   readonly session: Session;
   edit(path: string, text: string): void;
   /** Other files than before: some were added, renamed or taken away. */
-  arrange(files: Files): void;
+  setFiles(files: Files): void;
   /** Puts other files in the place of the text, after a copy of it was kept; false if no copy could be kept. */
   replace(files: Files, kataVersion: number, reason: SnapshotReason): Promise<boolean>;
   /** Declares the text to be about this version of the kata. */
   acceptVersion(kataVersion: number): void;
   /** Another tab may have changed what is stored: look. */
-  heard(): Promise<void>;
+  sync(): Promise<void>;
   resolve(choice: 'mine' | 'theirs'): Promise<void>;
   /** `passed` are the stages that the text has passed, if it was judged. */
-  keepCopy(files: Files, reason: SnapshotReason, passed?: string[]): Promise<boolean>;
+  saveSnapshot(files: Files, reason: SnapshotReason, passed?: string[]): Promise<boolean>;
   /** Saves now what is unsaved. What was erased waits for the next edit, or for `again`. */
   flush(again?: 'again'): Promise<void>;
   /** The page goes away, perhaps for ever: whatever is unsaved is written down at once. */
@@ -54,12 +54,12 @@ export interface Autosave {
 /** Makes the autosave that begins with `initial`. */
 export function createAutosave(
   initial: Session,
-  { store, journal, timer, retry, now, tell, onState }: AutosaveParts,
+  { store, journal, timer, retry, now, notifyTabs, onState }: AutosaveOptions,
 ): Autosave {
   let session = initial;
   let saving: Promise<void> | undefined;
 
-  const become = (next: Session, adopted = false) => {
+  const setSession = (next: Session, adopted = false) => {
     session = next;
     onState(session, adopted);
   };
@@ -67,62 +67,62 @@ export function createAutosave(
   const save = async (): Promise<void> => {
     const record = recordOf(session, now());
     try {
-      const outcome = await store.saveWorkspace(record, session.revision);
-      if (!outcome.saved) return mergeTheirs(outcome.theirs);
-      become(stored(session, record));
+      const result = await store.saveWorkspace(record, session.revision);
+      if (!result.saved) return mergeTheirs(result.theirs);
+      setSession(markSaved(session, record));
       journal.clear();
-      tell();
+      notifyTabs();
     } catch (error) {
       fail(error);
     }
   };
   /** Until the text can be saved it is in the journal, and it is tried again. */
   const fail = (error: unknown): void => {
-    become({ ...session, trouble: troubleOf(error) });
-    writeDown();
-    retry.start(() => void heard());
+    setSession({ ...session, storageProblem: storageProblemOf(error) });
+    writeJournal();
+    retry.start(() => void sync());
   };
-  const writeDown = (): void => {
-    const { files, revision, kataVersion, trouble } = session;
-    if (isDirty(session) && trouble !== 'erased') journal.write({ files, base: revision, kataVersion });
+  const writeJournal = (): void => {
+    const { files, revision, kataVersion, storageProblem } = session;
+    if (isDirty(session) && storageProblem !== 'erased') journal.write({ files, base: revision, kataVersion });
   };
 
   const flush = async (again?: 'again'): Promise<void> => {
     timer.cancel();
     await saving;
-    if (session.conflict) return writeDown();
+    if (session.conflict) return writeJournal();
     if (!isDirty(session)) return journal.clear();
-    if (session.trouble === 'erased' && !again) return;
+    if (session.storageProblem === 'erased' && !again) return;
     saving ??= save().finally(() => {
       saving = undefined;
     });
     await saving;
-    if (isDirty(session) && !session.trouble) schedule();
+    if (isDirty(session) && !session.storageProblem) schedule();
   };
   const schedule = () => timer.start(() => void flush());
 
   const mergeTheirs = (theirs: Parameters<typeof merge>[1]) => {
     const before = session;
     const next = merge(before, theirs);
-    if (next !== before) become(next, next.files !== before.files);
-    if (next.conflict) writeDown();
+    if (next !== before) setSession(next, next.files !== before.files);
+    if (next.conflict) writeJournal();
   };
 
-  const heard = async (): Promise<void> => {
+  const sync = async (): Promise<void> => {
     await saving;
     try {
       const theirs = await store.readWorkspace(session.slug);
       if (theirs) mergeTheirs(theirs);
-      else if (session.revision > 0) become(erased(session));
+      else if (session.revision > 0) setSession(markErased(session));
       if (isDirty(session)) return await flush();
-      if (session.trouble) become({ ...session, trouble: undefined });
+      if (session.storageProblem) setSession({ ...session, storageProblem: undefined });
       journal.clear();
     } catch (error) {
-      if (session.trouble) fail(error);
+      if (session.storageProblem) fail(error);
     }
   };
 
-  const keepCopy = async (files: Files, reason: SnapshotReason, passed?: string[]): Promise<boolean> => {
+  const saveSnapshot = async (files: Files, reason: SnapshotReason, passed?: string[]): Promise<boolean> => {
     try {
       const { slug, kataVersion } = session;
       await store.addSnapshot({ slug, files, kataVersion, at: now(), reason, ...(passed && { passed }) });
@@ -134,9 +134,9 @@ export function createAutosave(
   };
 
   /** Keeps a copy of a text that may still be edited while it is being kept. */
-  const keepLatest = async (text: () => Files | undefined, reason: SnapshotReason): Promise<boolean> => {
+  const snapshotLatest = async (text: () => Files | undefined, reason: SnapshotReason): Promise<boolean> => {
     for (let files = text(); files;) {
-      if (!(await keepCopy(files, reason))) return false;
+      if (!(await saveSnapshot(files, reason))) return false;
       if (files === text()) return true;
       files = text();
     }
@@ -148,38 +148,38 @@ export function createAutosave(
       return session;
     },
     edit(path, text) {
-      become(edit(session, { ...session.files, [path]: text }));
+      setSession(edit(session, { ...session.files, [path]: text }));
       schedule();
     },
-    arrange(files) {
-      become(edit(session, files), true);
+    setFiles(files) {
+      setSession(edit(session, files), true);
       schedule();
     },
     async replace(files, kataVersion, reason) {
-      if (!(await keepLatest(() => session.files, reason))) return false;
-      become({ ...session, files, kataVersion }, true);
+      if (!(await snapshotLatest(() => session.files, reason))) return false;
+      setSession({ ...session, files, kataVersion }, true);
       await flush();
       return true;
     },
     acceptVersion(kataVersion) {
-      become({ ...session, kataVersion });
+      setSession({ ...session, kataVersion });
       schedule();
     },
-    heard,
+    sync,
     async resolve(choice) {
-      const kept =
+      const isSaved =
         choice === 'mine'
-          ? await keepLatest(() => session.conflict?.files, 'other-tab')
-          : await keepLatest(() => session.conflict && session.files, 'this-tab');
-      if (!kept) return;
-      if (choice === 'mine') become(keepMine(session));
-      else become(takeTheirs(session), true);
+          ? await snapshotLatest(() => session.conflict?.files, 'other-tab')
+          : await snapshotLatest(() => session.conflict && session.files, 'this-tab');
+      if (!isSaved) return;
+      if (choice === 'mine') setSession(keepMine(session));
+      else setSession(takeTheirs(session), true);
       await flush();
     },
-    keepCopy,
+    saveSnapshot,
     flush,
     leave() {
-      writeDown();
+      writeJournal();
       void flush();
     },
   };

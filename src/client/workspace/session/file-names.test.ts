@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { refusal, renamed, wholeName } from './file-names.ts';
+import { validateFileName, renameFile, withExtension } from './file-names.ts';
 
 it.each([
   ['cache', undefined],
@@ -11,9 +11,9 @@ it.each([
   ['types.d.ts', 'letters from a to z'],
   ['LRU-Cache', 'already a file lru-cache.ts'],
 ])('takes or refuses the name “%s”', (typed, reason) => {
-  const said = refusal(wholeName(typed), ['lru-cache.ts']);
-  if (reason) expect(said).toContain(reason);
-  else expect(said).toBeUndefined();
+  const error = validateFileName(withExtension(typed), ['lru-cache.ts']);
+  if (reason) expect(error).toContain(reason);
+  else expect(error).toBeUndefined();
 });
 
 it('renames a file also where it is imported, and nowhere else', () => {
@@ -21,7 +21,7 @@ it('renames a file also where it is imported, and nowhere else', () => {
     'list.ts': 'export const list = 1;',
     'a.ts': `import { list } from './list';\nexport { list } from "./list.ts";\nimport './lists';\nconst name = './list-a';`,
   };
-  expect(renamed(files, 'list.ts', 'ring.ts')).toEqual({
+  expect(renameFile(files, 'list.ts', 'ring.ts')).toEqual({
     'ring.ts': 'export const list = 1;',
     'a.ts': `import { list } from './ring';\nexport { list } from "./ring.ts";\nimport './lists';\nconst name = './list-a';`,
   });

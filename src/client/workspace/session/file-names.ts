@@ -1,13 +1,13 @@
 import type { Files } from '../../../domain/files.ts';
 
 /** The name that the learner means: `cache` is `cache.ts`. */
-export const wholeName = (typed: string): string => {
+export const withExtension = (typed: string): string => {
   const name = typed.trim();
   return /^[^.]+(\.test)?$/.test(name) ? `${name}.ts` : name;
 };
 
 /** Why a file cannot have this name, in a sentence for the learner; undefined if it can. */
-export function refusal(name: string, others: readonly string[]): string | undefined {
+export function validateFileName(name: string, others: readonly string[]): string | undefined {
   if (name === '') return 'A file needs a name.';
   if (/[/\\]/.test(name)) return 'Files lie side by side here, without folders.';
   if (!/\.ts$/.test(name)) return 'Only TypeScript runs here: the name must end in .ts.';
@@ -18,7 +18,7 @@ export function refusal(name: string, others: readonly string[]): string | undef
 }
 
 /** The files with one of them renamed, also where others import it. */
-export function renamed(files: Files, from: string, to: string): Files {
+export function renameFile(files: Files, from: string, to: string): Files {
   const module = (path: string): string => path.replace(/\.ts$/, '');
   const imported = new RegExp(`(['"])\\./${module(from).replace('.', '\\.')}((?:\\.[jt]s)?\\1)`, 'g');
   return Object.fromEntries(

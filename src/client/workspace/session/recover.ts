@@ -10,21 +10,21 @@ import type { Session } from './session.ts';
 export function recover(
   session: Session,
   unsaved: readonly Unsaved[],
-): { session: Session; copies: Unsaved[] } {
-  const news = unsaved.filter(({ files }) => !sameFiles(files, session.saved));
+): { session: Session; snapshots: Unsaved[] } {
+  const changed = unsaved.filter(({ files }) => !sameFiles(files, session.saved));
   // If the database was lost, the journal is all that is left.
-  const isEmpty = session.revision === 0 && !session.trouble;
+  const isEmpty = session.revision === 0 && !session.storageProblem;
   const next = isEmpty
-    ? news.toSorted((one, other) => other.base - one.base)[0]
-    : news.find(({ base }) => base === session.revision);
-  const copies = news.filter((each) => each !== next);
-  if (!next) return { session, copies };
+    ? changed.toSorted((one, other) => other.base - one.base)[0]
+    : changed.find(({ base }) => base === session.revision);
+  const snapshots = changed.filter((each) => each !== next);
+  if (!next) return { session, snapshots };
   return {
     session: {
       ...session,
       files: { ...codeOf(session.files), ...next.files },
       kataVersion: next.kataVersion,
     },
-    copies,
+    snapshots,
   };
 }

@@ -1,6 +1,6 @@
 import { codeOf, type Files } from '../../../domain/files.ts';
 import { sameFiles, type WorkspaceRecord } from '../../storage/records.ts';
-import type { Trouble } from '../../storage/storage-error.ts';
+import type { StorageProblem } from '../../storage/storage-problem.ts';
 
 /**
  * One tab's view of a learner's text. `files` is what the editor shows; `saved` is the text stored at
@@ -15,7 +15,7 @@ export interface Session {
   kataVersion: number;
   savedVersion: number;
   /** Why the text is not stored. */
-  trouble?: Trouble | undefined;
+  storageProblem?: StorageProblem | undefined;
   /** Another tab saved a different text while this tab had unsaved edits: the learner must choose. */
   conflict?: WorkspaceRecord;
 }
@@ -24,24 +24,24 @@ export interface Session {
  * The files that a learner lacks, added: a new version of a kata may bring new ones. Tests that the learner has deleted do not
  * come back before that.
  */
-const completed = ({ files, kataVersion }: WorkspaceRecord, given: Files, version: number): Files => ({
-  ...(kataVersion === version ? codeOf(given) : given),
+const withNewFiles = ({ files, kataVersion }: WorkspaceRecord, initialFiles: Files, version: number): Files => ({
+  ...(kataVersion === version ? codeOf(initialFiles) : initialFiles),
   ...files,
 });
 
 /** Begins with what is stored, or with the files that the kata gives. */
-export function begin(
+export function createSession(
   slug: string,
-  stored: WorkspaceRecord | undefined,
-  given: Files,
+  record: WorkspaceRecord | undefined,
+  initialFiles: Files,
   kataVersion: number,
 ): Session {
-  if (!stored)
-    return { slug, files: given, saved: given, revision: 0, kataVersion, savedVersion: kataVersion };
-  const { files: saved, revision, kataVersion: savedVersion } = stored;
+  if (!record)
+    return { slug, files: initialFiles, saved: initialFiles, revision: 0, kataVersion, savedVersion: kataVersion };
+  const { files: saved, revision, kataVersion: savedVersion } = record;
   return {
     slug,
-    files: completed(stored, given, kataVersion),
+    files: withNewFiles(record, initialFiles, kataVersion),
     saved,
     revision,
     kataVersion: savedVersion,
@@ -57,7 +57,7 @@ export const isDirty = (session: Session): boolean =>
 export const edit = (session: Session, files: Files): Session => ({
   ...session,
   files,
-  trouble: session.trouble === 'erased' ? undefined : session.trouble,
+  storageProblem: session.storageProblem === 'erased' ? undefined : session.storageProblem,
 });
 
 /** What a save of this session writes. */
@@ -70,20 +70,20 @@ export const recordOf = (session: Session, now: number): WorkspaceRecord => ({
 });
 
 /** After `record` was stored; edits made meanwhile stay unsaved. */
-export const stored = (session: Session, record: WorkspaceRecord): Session => ({
+export const markSaved = (session: Session, record: WorkspaceRecord): Session => ({
   ...session,
   saved: record.files,
   revision: record.revision,
   savedVersion: record.kataVersion,
-  trouble: undefined,
+  storageProblem: undefined,
 });
 
 /** After all that was stored has gone, while this tab still shows the text. */
-export const erased = (session: Session): Session => ({
+export const markErased = (session: Session): Session => ({
   ...session,
   saved: {},
   revision: 0,
-  trouble: 'erased',
+  storageProblem: 'erased',
   conflict: undefined,
 });
 
@@ -94,7 +94,7 @@ export const erased = (session: Session): Session => ({
 export function merge(session: Session, theirs: WorkspaceRecord): Session {
   if (theirs.revision <= session.revision) return session;
   const textUnchanged = sameFiles(theirs.files, session.saved);
-  const onTheirs = { ...stored(session, theirs), conflict: undefined };
+  const onTheirs = { ...markSaved(session, theirs), conflict: undefined };
   if (!isDirty(session)) return { ...onTheirs, files: theirs.files, kataVersion: theirs.kataVersion };
   if (textUnchanged || sameFiles(theirs.files, session.files)) return onTheirs;
   return { ...session, conflict: theirs };
@@ -102,7 +102,7 @@ export function merge(session: Session, theirs: WorkspaceRecord): Session {
 
 /** The learner's choice for this tab's text: it goes on top of theirs. */
 export const keepMine = (session: Session): Session =>
-  session.conflict ? { ...stored(session, session.conflict), conflict: undefined } : session;
+  session.conflict ? { ...markSaved(session, session.conflict), conflict: undefined } : session;
 
 /** The learner's choice for the other tab's text. */
 export const takeTheirs = (session: Session): Session =>

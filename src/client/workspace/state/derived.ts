@@ -1,29 +1,29 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Kata } from '../../../domain/kata.ts';
 import { isDirty, type Session } from '../session/session.ts';
-import type { Trouble } from '../../storage/storage-error.ts';
+import type { StorageProblem } from '../../storage/storage-problem.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { gradedFiles, type GradeKind } from '../verdict/submission.ts';
-import type { Stored } from './stored.ts';
+import type { KataStorage } from './kata-storage.ts';
 import type { Verdicts } from './verdicts.ts';
 
 /** What the views need of the text, each as a signal of its own: a keystroke redraws only what it changes. */
-export interface Derived {
+export interface DerivedState {
   paths: ReadonlySignal<readonly string[]>;
   saveState: ReadonlySignal<string>;
   conflict: ReadonlySignal<boolean>;
-  trouble: ReadonlySignal<Trouble | undefined>;
+  storageProblem: ReadonlySignal<StorageProblem | undefined>;
   /** True when the text was begun with another version of the kata. */
   newVersion: ReadonlySignal<boolean>;
   /** Why the last verdict of a kind is not about what the page shows; undefined while it is. */
   stale: Record<GradeKind, ReadonlySignal<string | undefined>>;
 }
 
-export function derive(kata: Kata, { text: { session }, trouble }: Stored, { stored }: Verdicts): Derived {
+export function derive(kata: Kata, { code: { session }, storageProblem }: KataStorage, { results }: Verdicts): DerivedState {
   const names = computed(() => Object.keys(session.value.files).join('\n'));
   const staleness = (kind: GradeKind) =>
     computed(() => {
-      const verdict = stored.value[kind];
+      const verdict = results.value[kind];
       if (!verdict) return undefined;
       if (verdict.kataVersion !== kata.version) return 'These results are for an older version of this kata.';
       const edited = verdict.text !== fingerprint(gradedFiles(kind, session.value.files));
@@ -31,9 +31,9 @@ export function derive(kata: Kata, { text: { session }, trouble }: Stored, { sto
     });
   return {
     paths: computed(() => names.value.split('\n')),
-    saveState: computed(() => (trouble.value ? 'Not saved' : saveStateOf(session.value))),
+    saveState: computed(() => (storageProblem.value ? 'Not saved' : saveStateOf(session.value))),
     conflict: computed(() => session.value.conflict !== undefined),
-    trouble: computed(() => session.value.trouble ?? trouble.value),
+    storageProblem: computed(() => session.value.storageProblem ?? storageProblem.value),
     newVersion: computed(() => session.value.kataVersion !== kata.version),
     stale: { run: staleness('run'), submit: staleness('submit') },
   };
@@ -41,7 +41,7 @@ export function derive(kata: Kata, { text: { session }, trouble }: Stored, { sto
 
 /** Whether the text is stored, in a word or two. */
 function saveStateOf(session: Session): string {
-  if (session.conflict || session.trouble) return 'Not saved';
+  if (session.conflict || session.storageProblem) return 'Not saved';
   if (isDirty(session)) return 'Saving…';
   return session.revision > 0 ? 'Saved' : '';
 }

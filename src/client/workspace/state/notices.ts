@@ -10,7 +10,7 @@ export interface Notice {
 
 export interface Notices {
   all: ReadonlySignal<readonly Notice[]>;
-  say(notice: Notice): void;
+  show(notice: Notice): void;
   dismiss(notice: Notice): void;
 }
 
@@ -18,21 +18,21 @@ export interface Notices {
  * Returns a function that waits for what `load` gives, with a notice as long as `what` is missing. Of several calls that wait
  * only the last is answered, so that three clicks in a tunnel save one file.
  */
-export function loadingWithNotice<T>(
+export function loaderWithNotice<T>(
   notices: Notices,
   what: string,
   load: () => Promise<T>,
 ): () => Promise<T | undefined> {
-  let waiting: AbortController | undefined;
+  let controller: AbortController | undefined;
   let notice: Notice | undefined;
-  const say = (text: string): void => {
+  const show = (text: string): void => {
     if (notice) notices.dismiss(notice);
-    notices.say((notice = { text }));
+    notices.show((notice = { text }));
   };
   return async () => {
-    waiting?.abort();
-    waiting = new AbortController();
-    const loaded = await loadWithRetry(what, load, say, waiting.signal);
+    controller?.abort();
+    controller = new AbortController();
+    const loaded = await loadWithRetry(what, load, show, controller.signal);
     if (loaded && notice) notices.dismiss(notice);
     return loaded;
   };
@@ -45,7 +45,7 @@ export function createNotices(): Notices {
   };
   return {
     all,
-    say(notice) {
+    show(notice) {
       all.value = [...all.value.filter((each) => each.text !== notice.text), notice];
     },
     dismiss,

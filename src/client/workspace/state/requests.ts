@@ -2,17 +2,17 @@ import { computed, effect } from '@preact/signals';
 import type { Kata } from '../../../domain/kata.ts';
 import { tabItem } from '../../storage/tab-item.ts';
 import type { PageData } from '../page-data.ts';
-import type { Draft } from '../requests/draft.ts';
+import type { RequestDraft } from '../requests/draft.ts';
 import { openRequestConsole, type RequestConsole } from '../requests/request-console.ts';
 import { gradedFiles } from '../verdict/submission.ts';
 import type { Runtimes } from './runtimes.ts';
-import type { Text } from './text.ts';
+import type { CodeState } from './code.ts';
 
 /** The console of a kata that is a server; it serves the text as it stands, without its tests. */
 export function openRequests(
   { code, requests }: NonNullable<PageData['server']>,
   { slug, limits }: Kata,
-  { session }: Text,
+  { session }: CodeState,
   runtimes: Runtimes,
 ): RequestConsole {
   const opened = openRequestConsole(requests, {
@@ -23,7 +23,7 @@ export function openRequests(
   });
   const { draft } = opened;
   const untouched = draft.value;
-  const saved = tabItem<Draft>(`request:${slug}`);
+  const saved = tabItem<RequestDraft>(`request:${slug}`);
   draft.value = saved.read() ?? untouched;
   effect(() => void saved.keep(draft.value === untouched ? undefined : draft.value));
   return opened;

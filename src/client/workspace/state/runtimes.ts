@@ -3,7 +3,7 @@ import type { Kata } from '../../../domain/kata.ts';
 import { prepareRuntimes, type RuntimeChoice, type RuntimeStatus } from '../../../grading/runtimes/choose.ts';
 import type { ServerPlace } from '../../../grading/core/serve-protocol.ts';
 import { mayBoot } from '../../../grading/runtimes/webcontainer/permission.ts';
-import { oneOf, remembered } from '../layout/remembered.ts';
+import { oneOf, persistedSignal } from '../layout/persisted-signal.ts';
 
 /** What the learner may wish for. */
 export const runtimePreferences = ['auto', 'worker', 'webcontainer'] as const;
@@ -26,15 +26,15 @@ export interface Runtimes {
  * begin to work; and again when they change their mind.
  */
 export function openRuntimes({ runtimes }: Pick<Kata, 'runtimes'>): Runtimes {
-  const preference = remembered<RuntimePreference>('runtime', 'auto', oneOf(...runtimePreferences));
+  const preference = persistedSignal<RuntimePreference>('runtime', 'auto', oneOf(...runtimePreferences));
   const status = signal<RuntimeStatus>({ webcontainer: 'off', worker: 'ready' });
   const hasContainer = runtimes.includes('webcontainer') && mayBoot();
-  const begun = signal(false);
-  const begin = () => void (begun.value = true);
+  const isStarted = signal(false);
+  const begin = () => void (isStarted.value = true);
   let prepared = prepareRuntimes('worker');
   effect(() => {
     prepared = prepareRuntimes(hasContainer ? preference.value : 'worker');
-    if (begun.value) prepared.begin();
+    if (isStarted.value) prepared.begin();
     return prepared.status((next) => (status.value = next));
   });
   return {

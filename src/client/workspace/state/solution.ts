@@ -7,17 +7,17 @@ import type { PageData } from '../page-data.ts';
 export interface Solution {
   /** What the learner has built once all stages pass. */
   built: string | undefined;
-  wasAskedFor: () => boolean;
+  wasRequested: () => boolean;
   fetch: () => Promise<Files>;
 }
 
 export function openSolution({ url, built }: PageData['solution']): Solution {
-  let wasAskedFor = false;
+  let wasRequested = false;
   return {
     built,
-    wasAskedFor: () => wasAskedFor,
+    wasRequested: () => wasRequested,
     fetch: once(async () => {
-      wasAskedFor = true;
+      wasRequested = true;
       return JSON.parse(await (await fetchFile(url)).text()) as Files;
     }),
   };

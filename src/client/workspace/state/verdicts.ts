@@ -4,11 +4,11 @@ import type { Report } from '../../../domain/report.ts';
 import type { RunEvent } from '../../../grading/core/events.ts';
 import { mergeResults } from '../../storage/merge-results.ts';
 import type { ResultsRecord, Verdict } from '../../storage/records.ts';
-import type { WorkspaceStore } from '../../storage/store.ts';
-import { createGrader, type GraderParts } from '../verdict/grader.ts';
+import type { WorkspaceStore } from '../../storage/database/store.ts';
+import { createGrader, type GraderOptions } from '../verdict/grader.ts';
 import { passedStages } from '../verdict/stages.ts';
-import type { GradeKind, OneTest } from '../verdict/submission.ts';
-import { reportSummary, stageAnnouncement } from '../verdict/words.ts';
+import type { GradeKind, TestSelection } from '../verdict/submission.ts';
+import { reportSummary, stageAnnouncement } from '../verdict/format.ts';
 
 /** A run under way, and what it has said so far. */
 export interface Grading {
@@ -18,25 +18,25 @@ export interface Grading {
 
 /** The verdicts on a learner's text. */
 export interface Verdicts {
-  stored: ReadonlySignal<ResultsRecord>;
+  results: ReadonlySignal<ResultsRecord>;
   /** Something may have changed what is stored: reads it again. */
-  look(): Promise<void>;
+  refresh(): Promise<void>;
   /** Stores what is on the page, if that was erased. */
   saveAgain(): Promise<void>;
   grading: ReadonlySignal<Grading | undefined>;
   /** Why the last attempt could not even begin. */
-  trouble: ReadonlySignal<string | undefined>;
+  error: ReadonlySignal<string | undefined>;
   /** Said to screen readers, one line a stage. */
   announcements: ReadonlySignal<readonly string[]>;
   /** Resolves to the report, unless there is none or it was stopped. */
-  grade(kind: GradeKind, files: Files, only?: OneTest): Promise<Report | undefined>;
+  grade(kind: GradeKind, files: Files, only?: TestSelection): Promise<Report | undefined>;
   stop(): void;
   /** Notes that `count` hints of a stage have been opened, and returns the most that ever were. */
   countHint(stage: string, count: number): Promise<number>;
 }
 
-export interface VerdictsParts extends Omit<GraderParts, 'onReport'> {
-  stored: ResultsRecord;
+export interface VerdictsOptions extends Omit<GraderOptions, 'onReport'> {
+  results: ResultsRecord;
   store: WorkspaceStore;
   /** The name of a stage, for announcements. */
   titleOf: (stage: string) => string;
@@ -44,96 +44,96 @@ export interface VerdictsParts extends Omit<GraderParts, 'onReport'> {
 }
 
 /** A hundred tests finish faster than anyone reads; drawing each would slow down what is being timed. */
-const showEveryMs = 250;
+const renderIntervalMs = 250;
 
 /** Grades, shows the report as it grows, and keeps the last verdict of each kind. */
-export function openVerdicts(parts: VerdictsParts): Verdicts {
-  const stored = signal(parts.stored);
+export function openVerdicts(options: VerdictsOptions): Verdicts {
+  const results = signal(options.results);
   const grading = signal<Grading | undefined>();
-  const trouble = signal<string | undefined>();
+  const error = signal<string | undefined>();
   const announcements = signal<readonly string[]>([]);
   const announce = (text: string) => (announcements.value = [...announcements.value, text]);
 
   let latest: Report | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const show = () => {
+  const render = () => {
     timer = undefined;
     if (grading.value && latest) grading.value = { ...grading.value, report: latest };
   };
   const follow = (report: Report, event: RunEvent) => {
     latest = report;
-    timer ??= setTimeout(show, showEveryMs);
+    timer ??= setTimeout(render, renderIntervalMs);
     if (event.type !== 'stage-finished') return;
     const stage = report.stages.find(({ id }) => id === event.stage);
-    if (stage) announce(stageAnnouncement(parts.titleOf(stage.id), stage));
+    if (stage) announce(stageAnnouncement(options.titleOf(stage.id), stage));
   };
-  const grader = createGrader({ ...parts, onReport: follow });
+  const grader = createGrader({ ...options, onReport: follow });
 
-  const change = async (how: (old: ResultsRecord) => ResultsRecord) => {
-    const shown = stored.value;
-    stored.value = how(shown);
+  const updateResults = async (update: (old: ResultsRecord) => ResultsRecord) => {
+    const onPage = results.value;
+    results.value = update(onPage);
     // What is on the page may have been erased elsewhere.
-    stored.value = await parts.store.changeResults(parts.stored.slug, (old) => how(mergeResults(shown, old)));
-    parts.onStored();
+    results.value = await options.store.updateResults(options.results.slug, (old) => update(mergeResults(onPage, old)));
+    options.onStored();
   };
-  const keep = (kind: GradeKind, verdict: Verdict) => {
+  const saveVerdict = (kind: GradeKind, verdict: Verdict) => {
     const passed = kind === 'submit' ? passedStages(verdict.report) : [];
-    return change((old) => {
-      const news = passed.filter((stage) => !old.passed.includes(stage));
-      const dates = Object.fromEntries(news.map((stage) => [stage, verdict.at]));
+    return updateResults((old) => {
+      const newlyPassed = passed.filter((stage) => !old.passed.includes(stage));
+      const dates = Object.fromEntries(newlyPassed.map((stage) => [stage, verdict.at]));
       return {
         ...old,
         [kind]: verdict,
-        passed: [...old.passed, ...news],
+        passed: [...old.passed, ...newlyPassed],
         passedAt: { ...old.passedAt, ...dates },
       };
     });
   };
 
-  let turns = 0;
+  let latestRun = 0;
   return {
-    stored: computed(() => stored.value),
-    async look() {
+    results: computed(() => results.value),
+    async refresh() {
       // While it cannot be read, or if it was erased, what is on the page stays: there is no other place that has it.
-      const found = await parts.store.readResults(parts.stored.slug).catch(() => undefined);
-      if (found && (found.run ?? found.submit ?? found.passed[0])) stored.value = found;
+      const found = await options.store.readResults(options.results.slug).catch(() => undefined);
+      if (found && (found.run ?? found.submit ?? found.passed[0])) results.value = found;
     },
-    saveAgain: () => change((old) => old),
+    saveAgain: () => updateResults((old) => old),
     grading: computed(() => grading.value),
-    trouble: computed(() => trouble.value),
+    error: computed(() => error.value),
     announcements: computed(() => announcements.value),
     async grade(kind, files, only) {
-      trouble.value = undefined;
+      error.value = undefined;
       announcements.value = [];
-      const turn = (turns += 1);
+      const run = (latestRun += 1);
       latest = undefined;
       grading.value = { kind };
       try {
         const verdict = await grader.grade(kind, files, only);
         if (!verdict) return undefined;
         announce(reportSummary(verdict.report));
-        await keep(kind, verdict);
-        if (turn === turns) grading.value = undefined;
+        await saveVerdict(kind, verdict);
+        if (run === latestRun) grading.value = undefined;
         return verdict.report;
-      } catch (error) {
-        if (turn !== turns) return undefined;
-        trouble.value = (error as Error).message;
+      } catch (caught) {
+        if (run !== latestRun) return undefined;
+        error.value = (caught as Error).message;
         grading.value = undefined;
         return undefined;
       }
     },
     stop() {
-      turns += 1;
+      latestRun += 1;
       grader.stop();
       grading.value = undefined;
       announce('Stopped.');
     },
     async countHint(stage, count) {
-      await change((old) => ({
+      await updateResults((old) => ({
         ...old,
         hints: { ...old.hints, [stage]: Math.max(count, old.hints[stage] ?? 0) },
       }));
-      return stored.value.hints[stage] ?? count;
+      return results.value.hints[stage] ?? count;
     },
   };
 }

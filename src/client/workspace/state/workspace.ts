@@ -6,51 +6,51 @@ import type { Problem } from '../../editor/problems.ts';
 import type { WorkspaceEditor } from '../../editor/workspace-editor.ts';
 import { grade } from '../../../grading/core/grade.ts';
 import { openLayout, type Layout, type Pane } from '../layout/layout.ts';
-import { isBoolean, remembered } from '../layout/remembered.ts';
+import { isBoolean, persistedSignal } from '../layout/persisted-signal.ts';
 import { tabOrder, type NextSteps, type PageData } from '../page-data.ts';
 import type { RequestConsole } from '../requests/request-console.ts';
-import { askToKeep } from '../../storage/persistence.ts';
+import { requestPersistentStorage } from '../../storage/persistence.ts';
 import { openTabsChannel } from '../../storage/tabs-channel.ts';
 import { passedStages } from '../verdict/stages.ts';
-import type { GradeKind, OneTest } from '../verdict/submission.ts';
-import { openBackupTransfer, type BackupTransfer } from './backup-transfer.ts';
-import { openCopies, type Copies } from './copies.ts';
-import { derive, type Derived } from './derived.ts';
+import type { GradeKind, TestSelection } from '../verdict/submission.ts';
+import { createExportActions, type ExportActions } from './export-actions.ts';
+import { createHistory, type CodeHistory } from './history.ts';
+import { derive, type DerivedState } from './derived.ts';
 import { fetchHiddenSuites } from './hidden-suites.ts';
 import { createNotices, type Notices } from './notices.ts';
-import { openLive, type Live } from './live.ts';
-import { openOwnFiles, type OwnFiles } from './own-files.ts';
-import { offerOwnSolution } from './own-solution.ts';
+import { createLiveFigure, type LiveFigure } from './live-figure.ts';
+import { createFileActions, type FileActions } from './file-actions.ts';
+import { offerEarlierSolution } from './earlier-solution.ts';
 import { openRuntimes, type Runtimes } from './runtimes.ts';
 import { openRequests } from './requests.ts';
 import { openSolution, type Solution } from './solution.ts';
-import { openStored } from './stored.ts';
-import { openTakeAlong } from './download-project.ts';
-import type { Text } from './text.ts';
+import { openKataStorage } from './kata-storage.ts';
+import { createProjectDownload } from './download-project.ts';
+import type { CodeState } from './code.ts';
 import { openVerdicts, type Verdicts } from './verdicts.ts';
 
 /** All that the kata's page knows and can do; the views show it and call it. */
 export interface Workspace {
   kata: Kata;
-  text: Text;
+  code: CodeState;
   verdicts: Verdicts;
   runtimes: Runtimes;
   layout: Layout;
   notices: Notices;
-  copies: Copies;
-  ownFiles: OwnFiles;
-  backupTransfer: BackupTransfer;
-  derived: Derived;
+  history: CodeHistory;
+  fileActions: FileActions;
+  exportActions: ExportActions;
+  derived: DerivedState;
   /** Only if the kata has a live figure. */
-  live: Live | undefined;
+  live: LiveFigure | undefined;
   /** Only if the kata is a server. */
   requests: RequestConsole | undefined;
   /** Saves the kata as a project that runs elsewhere. */
-  takeAlong(): Promise<void>;
+  downloadProject(): Promise<void>;
   solution: Solution;
   next: NextSteps;
   /** The kata to solve next: the first after this one that is not solved, if there is any. */
-  unsolved(): Promise<NextSteps['katas'][number] | undefined>;
+  nextUnsolved(): Promise<NextSteps['katas'][number] | undefined>;
   /** Set once Monaco is there. */
   editor: Signal<WorkspaceEditor | undefined>;
   /** What the compiler says of all files. */
@@ -59,7 +59,7 @@ export interface Workspace {
   /** Why the last verdict did not come from a WebContainer; said with the first verdict of a visit. */
   runtimeNote: Signal<string | undefined>;
   /** Grades the text as it is; a Run may be about one test. */
-  grade(kind: GradeKind, only?: OneTest): Promise<void>;
+  grade(kind: GradeKind, only?: TestSelection): Promise<void>;
   /** Formats the file that is open, and saves all. */
   save(): Promise<void>;
   /** Stores what is on the page after it was erased elsewhere. */
@@ -73,30 +73,30 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   const { kata } = data;
   const notices = createNotices();
   const channel = openTabsChannel(kata.slug);
-  const opened = await openStored(data, channel, notices);
-  const { text, store, results } = opened;
-  void offerOwnSolution(data, store, text, notices);
+  const storage = await openKataStorage(data, channel, notices);
+  const { code, store, results } = storage;
+  void offerEarlierSolution(data, store, code, notices);
 
-  const files = tabOrder(Object.keys(text.session.value.files), kata.entry);
+  const files = tabOrder(Object.keys(code.session.value.files), kata.entry);
   const missing: Pane[] = [
     ...(data.scene === undefined ? ['figure' as const] : []),
     ...(data.server === undefined ? ['requests' as const] : []),
   ];
   const layout = openLayout(kata.slug, files, missing, Boolean(results.run ?? results.submit));
   const runtimes = openRuntimes(kata);
-  const found = text.session.value.files;
+  const initialFiles = code.session.value.files;
   const stopWaiting = effect(() => {
-    if (text.session.value.files === found) return;
+    if (code.session.value.files === initialFiles) return;
     runtimes.begin();
-    askToKeep();
+    requestPersistentStorage();
     queueMicrotask(() => stopWaiting());
   });
-  const begun = remembered(`begun:${kata.slug}`, false, isBoolean);
+  const begun = persistedSignal(`begun:${kata.slug}`, false, isBoolean);
   effect(() => {
-    if (text.session.value.revision > 0) begun.value = true;
+    if (code.session.value.revision > 0) begun.value = true;
   });
   const runtimeNote = signal<string | undefined>();
-  let noteSaid = false;
+  let isNoteShown = false;
   const editor = signal<WorkspaceEditor | undefined>();
   const hiddenSuites = fetchHiddenSuites(data.suite);
   // Now, so that the first Submit need not wait; if it fails, that Submit says so.
@@ -108,45 +108,45 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     kataVersion: kata.version,
     chooseRuntime() {
       const { runtime, note } = runtimes.choose();
-      runtimeNote.value = noteSaid ? undefined : note;
-      noteSaid ||= note !== undefined;
+      runtimeNote.value = isNoteShown ? undefined : note;
+      isNoteShown ||= note !== undefined;
       return runtime;
     },
     hiddenSuites,
     now: Date.now,
-    stored: results,
+    results,
     store,
     titleOf: (stage) => titles.get(stage) ?? stage,
-    onStored: () => channel.tell('results'),
+    onStored: () => channel.post('results'),
   });
-  const derived = derive(kata, opened, verdicts);
+  const derived = derive(kata, storage, verdicts);
   effect(() => {
     // Another tab may have deleted the file that is open here.
-    if (!derived.paths.value.includes(layout.shown.value)) layout.shown.value = kata.entry;
+    if (!derived.paths.value.includes(layout.activeFile.value)) layout.activeFile.value = kata.entry;
   });
-  channel.listen((what) => void (what === 'text' ? text.autosave.heard() : verdicts.look()));
+  channel.listen((message) => void (message === 'text' ? code.autosave.sync() : verdicts.refresh()));
   effect(() => {
     // What could not be read before can be now.
-    if (!derived.trouble.value) void verdicts.look();
+    if (!derived.storageProblem.value) void verdicts.refresh();
   });
 
   return {
     kata,
     derived,
-    live: data.scene === undefined ? undefined : openLive(data.scene, text.session),
-    requests: data.server && openRequests(data.server, kata, text, runtimes),
-    text,
+    live: data.scene === undefined ? undefined : createLiveFigure(data.scene, code.session),
+    requests: data.server && openRequests(data.server, kata, code, runtimes),
+    code,
     verdicts,
     runtimes,
     layout,
     notices,
-    copies: openCopies(data, store, text, notices),
-    ownFiles: openOwnFiles(data, text, layout.shown, notices),
-    backupTransfer: openBackupTransfer({ store, text, verdicts, notices }),
-    takeAlong: openTakeAlong(data, text, notices),
+    history: createHistory(data, store, code, notices),
+    fileActions: createFileActions(data, code, layout.activeFile, notices),
+    exportActions: createExportActions({ store, code, verdicts, notices }),
+    downloadProject: createProjectDownload(data, code, notices),
     solution: openSolution(data.solution),
     next: data.next,
-    async unsolved() {
+    async nextUnsolved() {
       for (const other of data.next.katas) {
         const { passed } = await store.readResults(other.slug);
         if (!other.stages.every((stage) => passed.includes(stage))) return other;
@@ -159,25 +159,25 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     runtimeNote,
     async save() {
       await editor.value?.format();
-      await text.autosave.flush();
+      await code.autosave.flush();
     },
     async saveAgain() {
-      await Promise.all([text.autosave.flush('again'), verdicts.saveAgain()]);
+      await Promise.all([code.autosave.flush('again'), verdicts.saveAgain()]);
     },
     async grade(kind, only) {
       layout.results.value = kind;
       layout.resultsOpen.value = true;
       layout.pane.value = 'results';
-      const { files } = text.session.value;
-      void text.autosave.flush();
-      if (kind === 'submit') void text.autosave.keepCopy(files, 'submit');
+      const { files } = code.session.value;
+      void code.autosave.flush();
+      if (kind === 'submit') void code.autosave.saveSnapshot(files, 'submit');
       const report = await verdicts.grade(kind, files, only);
       if (kind === 'submit' && report && !report.death)
-        await text.autosave.keepCopy(files, 'submit', passedStages(report));
+        await code.autosave.saveSnapshot(files, 'submit', passedStages(report));
     },
     reveal({ file, line, column }) {
       layout.pane.value = 'code';
-      layout.shown.value = file;
+      layout.activeFile.value = file;
       editor.value?.reveal(file, line, column);
     },
   };

@@ -7,7 +7,7 @@ import { emptyReport, reduce } from '../../../grading/core/reduce.ts';
 import type { Runtime, StageSuite } from '../../../grading/core/runtime.ts';
 import type { Verdict } from '../../storage/records.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
-import { gradedFiles, ownSuites, type GradeKind, type OneTest } from './submission.ts';
+import { gradedFiles, ownSuites, type GradeKind, type TestSelection } from './submission.ts';
 
 /** `grade` of `src/grading/core/grade.ts`, passed in. */
 type Grade = (
@@ -17,7 +17,7 @@ type Grade = (
   signal: AbortSignal,
 ) => Promise<Report>;
 
-export interface GraderParts {
+export interface GraderOptions {
   grade: Grade;
   limits: Limits;
   kataVersion: number;
@@ -31,28 +31,28 @@ export interface GraderParts {
 
 export interface Grader {
   /** Grades `files`, with the test `only` if it is given; undefined if it was stopped. Rejects only if the hidden suites cannot be had. */
-  grade(kind: GradeKind, files: Files, only?: OneTest): Promise<Verdict | undefined>;
+  grade(kind: GradeKind, files: Files, only?: TestSelection): Promise<Verdict | undefined>;
   stop(): void;
 }
 
 /** Grades one submission at a time; a new one stops the one before. */
-export function createGrader(parts: GraderParts): Grader {
+export function createGrader(options: GraderOptions): Grader {
   let current: AbortController | undefined;
   return {
     async grade(kind, files, only) {
       current?.abort();
       const run = new AbortController();
       current = run;
-      const request = await requestFor(kind, files, parts, only);
+      const request = await requestFor(kind, files, options, only);
       if (run.signal.aborted) return undefined;
-      const report = await parts.grade(
+      const report = await options.grade(
         request,
-        parts.chooseRuntime(),
-        follow(parts.onReport, run.signal),
+        options.chooseRuntime(),
+        trackReport(options.onReport, run.signal),
         run.signal,
       );
       if (run.signal.aborted) return undefined;
-      return { report, at: parts.now(), text: fingerprint(request.files), kataVersion: parts.kataVersion };
+      return { report, at: options.now(), text: fingerprint(request.files), kataVersion: options.kataVersion };
     },
     stop: () => current?.abort(),
   };
@@ -61,8 +61,8 @@ export function createGrader(parts: GraderParts): Grader {
 async function requestFor(
   kind: GradeKind,
   files: Files,
-  { limits, hiddenSuites }: GraderParts,
-  only: OneTest | undefined,
+  { limits, hiddenSuites }: GraderOptions,
+  only: TestSelection | undefined,
 ): Promise<GradeRequest> {
   const graded = gradedFiles(kind, files);
   if (kind === 'run') {
@@ -73,7 +73,7 @@ async function requestFor(
 }
 
 /** Reduces events to the report so far; a stopped run says nothing more. */
-function follow(onReport: GraderParts['onReport'], signal: AbortSignal): (event: RunEvent) => void {
+function trackReport(onReport: GraderOptions['onReport'], signal: AbortSignal): (event: RunEvent) => void {
   let report: Report | undefined;
   return (event) => {
     if (signal.aborted) return;

@@ -3,19 +3,19 @@ import type { Report, StageReport } from '../../../domain/report.ts';
 import type { FailureMark } from '../../editor/failure-marks.ts';
 
 /** Where a learner stands with a stage; `open` can be passed next, `locked` waits for the one before. */
-export type Access = 'passed' | 'open' | 'locked';
+export type StageAccess = 'passed' | 'open' | 'locked';
 
 /** A stage of the kata with where the learner stands, and what the last submission said of it. */
 export interface StageRow {
   id: string;
   title: string;
-  access: Access;
+  access: StageAccess;
   /** Undefined where the last submission did not get this far. */
   report?: StageReport;
 }
 
 /** The access of each stage, in order: what was ever passed stays passed, and opens the next. */
-export function accessOf(stages: readonly Pick<Stage, 'id'>[], passed: readonly string[]): Access[] {
+export function accessOf(stages: readonly Pick<Stage, 'id'>[], passed: readonly string[]): StageAccess[] {
   return stages.map(({ id }, index) => {
     if (passed.includes(id)) return 'passed';
     const before = stages[index - 1];

@@ -6,7 +6,7 @@ import type { StageSuite } from '../../../grading/core/runtime.ts';
 export type GradeKind = 'run' | 'submit';
 
 /** One test of the learner's own, by the file that it stands in and its id in a report. */
-export type OneTest = Pick<TestRef, 'id' | 'stage'>;
+export type TestSelection = Pick<TestRef, 'id' | 'stage'>;
 
 /** The files that a verdict of this kind is about: hidden suites never see the learner's tests. */
 export const gradedFiles = (kind: GradeKind, files: Files): Files => (kind === 'run' ? files : codeOf(files));

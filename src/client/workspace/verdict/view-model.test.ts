@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Files } from '../../../domain/files.ts';
 import type { Failure, Report, StageReport, TestReport } from '../../../domain/report.ts';
-import { difference } from './difference.ts';
+import { diffLines } from './diff.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { accessOf, failureMarksOf, passedStages, stageRows } from './stages.ts';
 import { gradedFiles, ownSuites } from './submission.ts';
-import { duration, reportSummary, stageAnnouncement, stageSummary } from './words.ts';
+import { formatDuration, reportSummary, stageAnnouncement, stageSummary } from './format.ts';
 
 const test = (outcome: TestReport['outcome'], failures: Failure[] = []): TestReport => ({
   id: 'id',
@@ -84,7 +84,7 @@ it('announces a stage once, with its first failed test', () => {
 });
 
 it('writes durations as people say them', () => {
-  expect([0.04, 0.34, 7.6, 999, 1340].map(duration)).toEqual([
+  expect([0.04, 0.34, 7.6, 999, 1340].map(formatDuration)).toEqual([
     '<0.1 ms',
     '0.3 ms',
     '8 ms',
@@ -117,9 +117,9 @@ it('tells texts apart by their fingerprint, wherever the difference is', () => {
 });
 
 const marked = (expected: string, received: string): string[] =>
-  difference(expected, received).map(
-    ({ side, pieces }) =>
-      `${side}: ${pieces.map(({ text, differs }) => (differs ? `[${text}]` : text)).join('')}`,
+  diffLines(expected, received).map(
+    ({ side, segments }) =>
+      `${side}: ${segments.map(({ text, differs }) => (differs ? `[${text}]` : text)).join('')}`,
   );
 
 it('marks the words in which two lines differ, never parts of them', () => {
@@ -147,5 +147,5 @@ it('shows lines that both sides have once', () => {
 
 it('compares long values without a table that grows with their square', () => {
   const long = Array.from({ length: 5_000 }, (_, line) => `line ${line}`).join('\n');
-  expect(difference(long, `${long}!`)).toHaveLength(10_000);
+  expect(diffLines(long, `${long}!`)).toHaveLength(10_000);
 });

@@ -1,40 +1,40 @@
 import type { ComponentChildren } from 'preact';
 import type { Workspace } from '../state/workspace.ts';
-import type { Trouble } from '../../storage/storage-error.ts';
-import { dialogs, openDialog } from './dialogs.tsx';
+import type { StorageProblem } from '../../storage/storage-problem.ts';
+import { dialogs, openDialog } from './dialogs/dialogs.tsx';
 
 /** What the learner must know or decide, above the code. */
 export function Banners({ workspace }: { workspace: Workspace }) {
   const { notices, derived } = workspace;
-  const [conflict, trouble, newVersion] = [
+  const [conflict, storageProblem, newVersion] = [
     derived.conflict.value,
-    derived.trouble.value,
+    derived.storageProblem.value,
     derived.newVersion.value,
   ];
   return (
     <div class="banners" role="status">
       {conflict && <Conflict workspace={workspace} />}
-      {trouble && <TroubleBanner trouble={trouble} workspace={workspace} />}
+      {storageProblem && <StorageBanner storageProblem={storageProblem} workspace={workspace} />}
       {newVersion && <NewVersion workspace={workspace} />}
       {notices.all.value.map((notice) => (
         <Banner key={notice.text} text={notice.text}>
           {notice.action && (
-            <Choice
+            <BannerAction
               label={notice.action.label}
-              act={() => {
+              onClick={() => {
                 notice.action?.run();
                 notices.dismiss(notice);
               }}
             />
           )}
-          <Choice label="Dismiss" act={() => notices.dismiss(notice)} />
+          <BannerAction label="Dismiss" onClick={() => notices.dismiss(notice)} />
         </Banner>
       ))}
     </div>
   );
 }
 
-const troubleTexts: Record<Trouble, string> = {
+const storageMessages: Record<StorageProblem, string> = {
   full: 'This browser’s storage is full. Your latest work is saved by itself as soon as there is room.',
   failed:
     'This browser does not store data for this site now (is this a private window?). Your latest work is saved by itself once it does.',
@@ -42,32 +42,32 @@ const troubleTexts: Record<Trouble, string> = {
     'What this browser had stored was erased. Your code and its results are still on this page, and nowhere else.',
 };
 
-function TroubleBanner({ trouble, workspace }: { trouble: Trouble; workspace: Workspace }) {
+function StorageBanner({ storageProblem, workspace }: { storageProblem: StorageProblem; workspace: Workspace }) {
   return (
-    <Banner text={troubleTexts[trouble]}>
-      {trouble === 'erased' ? (
-        <Choice label="Save it again" act={() => void workspace.saveAgain()} />
+    <Banner text={storageMessages[storageProblem]}>
+      {storageProblem === 'erased' ? (
+        <BannerAction label="Save it again" onClick={() => void workspace.saveAgain()} />
       ) : (
-        <Choice label="Export everything" act={() => void workspace.backupTransfer.exportAll()} />
+        <BannerAction label="Export everything" onClick={() => void workspace.exportActions.exportAll()} />
       )}
     </Banner>
   );
 }
 
-function Conflict({ workspace: { text } }: { workspace: Workspace }) {
+function Conflict({ workspace: { code } }: { workspace: Workspace }) {
   return (
     <Banner text="There is another version of your code, from another tab. Which one do you want to keep? The other one goes into the history.">
-      <Choice label="Keep this one" act={() => void text.autosave.resolve('mine')} />
-      <Choice label="Take the other tab’s" act={() => void text.autosave.resolve('theirs')} />
+      <BannerAction label="Keep this one" onClick={() => void code.autosave.resolve('mine')} />
+      <BannerAction label="Take the other tab’s" onClick={() => void code.autosave.resolve('theirs')} />
     </Banner>
   );
 }
 
-function NewVersion({ workspace: { text, kata } }: { workspace: Workspace }) {
+function NewVersion({ workspace: { code, kata } }: { workspace: Workspace }) {
   return (
     <Banner text="This kata has changed since you began. Your code has been kept as it was.">
-      <Choice label="See the new starter code" act={() => openDialog(dialogs.starter)} />
-      <Choice label="Continue with my code" act={() => text.autosave.acceptVersion(kata.version)} />
+      <BannerAction label="See the new starter code" onClick={() => openDialog(dialogs.starter)} />
+      <BannerAction label="Continue with my code" onClick={() => code.autosave.acceptVersion(kata.version)} />
     </Banner>
   );
 }
@@ -80,9 +80,9 @@ function Banner({ text, children }: { text: string; children: ComponentChildren 
   );
 }
 
-function Choice({ label, act }: { label: string; act: () => void }) {
+function BannerAction({ label, onClick }: { label: string; onClick: () => void }) {
   return (
-    <button type="button" class="link" onClick={act}>
+    <button type="button" class="link" onClick={onClick}>
       {label}
     </button>
   );

@@ -1,18 +1,18 @@
-import { difference, type DifferenceLine } from '../verdict/difference.ts';
+import { diffLines, type DiffLine } from '../verdict/diff.ts';
 
-const names: Record<DifferenceLine['side'], string> = {
+const names: Record<DiffLine['side'], string> = {
   both: '',
   expected: 'expected',
   received: 'received',
 };
 
 /** Expected and received beneath each other, line by line, with the words marked in which they differ. */
-export function DifferenceView({ expected, received }: { expected: string; received: string }) {
+export function DiffView({ expected, received }: { expected: string; received: string }) {
   return (
     <table class="difference">
       <caption class="visually-hidden">Expected and received</caption>
       <tbody>
-        {difference(expected, received).map(({ side, pieces }, index, lines) => (
+        {diffLines(expected, received).map(({ side, segments }, index, lines) => (
           <tr key={index} data-side={side}>
             <th scope="row">
               {lines[index - 1]?.side === side ? (
@@ -23,7 +23,7 @@ export function DifferenceView({ expected, received }: { expected: string; recei
             </th>
             <td>
               <code>
-                {pieces.map(({ text, differs }, piece) => (differs ? <mark key={piece}>{text}</mark> : text))}
+                {segments.map(({ text, differs }, piece) => (differs ? <mark key={piece}>{text}</mark> : text))}
               </code>
             </td>
           </tr>

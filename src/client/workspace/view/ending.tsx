@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { NextSteps } from '../page-data.ts';
 import type { Workspace } from '../state/workspace.ts';
-import { dialogs, openDialog } from './dialogs.tsx';
+import { dialogs, openDialog } from './dialogs/dialogs.tsx';
 
 /** Below a verdict that passes every stage: what was built, how else it can be done, and where to go on. */
-export function Ending({ workspace: { solution, unsolved, next } }: { workspace: Workspace }) {
+export function CompletionPanel({ workspace: { solution, nextUnsolved, next } }: { workspace: Workspace }) {
   const [kata, setKata] = useState<NextSteps['katas'][number]>();
-  useEffect(() => void unsolved().then(setKata), []);
+  useEffect(() => void nextUnsolved().then(setKata), []);
   const { lesson } = next;
   return (
     <section class="ending" aria-label="What next">

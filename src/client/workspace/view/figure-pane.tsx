@@ -1,8 +1,8 @@
 import type { ComponentType } from 'preact';
 import type { Source } from '../../../figures/live/source.ts';
-import type { Live } from '../state/live.ts';
+import type { LiveFigure } from '../state/live-figure.ts';
 import type { Workspace } from '../state/workspace.ts';
-import { FailureView } from './failure-view.tsx';
+import { FailureView } from './results/failure-view.tsx';
 import { useLazy } from '../../loading/use-lazy.ts';
 
 /** What a kata's `figure.tsx` exports. */
@@ -14,8 +14,8 @@ interface FigureModule {
 const figures = import.meta.glob<FigureModule>('/katas/*/figure.tsx');
 
 /** The kata's live figure with the learner's code behind it; it is loaded, and played, once it is looked at. */
-export function FigurePane({ workspace, live }: { workspace: Workspace; live: Live }) {
-  const isShown = workspace.layout.isShown('figure');
+export function FigurePane({ workspace, live }: { workspace: Workspace; live: LiveFigure }) {
+  const isVisible = workspace.layout.isVisible('figure');
   const load = async (): Promise<FigureModule | undefined> => {
     const [found] = await Promise.all([
       figures[`/katas/${workspace.kata.slug}/figure.tsx`]?.(),
@@ -23,9 +23,9 @@ export function FigurePane({ workspace, live }: { workspace: Workspace; live: Li
     ]);
     return found;
   };
-  const { loaded: module, error } = useLazy('The figure', load, isShown);
+  const { loaded: module, error } = useLazy('The figure', load, isVisible);
   if (error) return <p class="trouble">{error}</p>;
-  if (!module) return <p class="soft">{isShown && 'Loading the figure…'}</p>;
+  if (!module) return <p class="soft">{isVisible && 'Loading the figure…'}</p>;
   const { Figure, caption } = module;
   const failure = live.failure.value;
   return (

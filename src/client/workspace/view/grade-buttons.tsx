@@ -1,6 +1,6 @@
 import type { Workspace } from '../state/workspace.ts';
 import type { GradeKind } from '../verdict/submission.ts';
-import { keyNames } from './keys.ts';
+import { gradeShortcuts } from './shortcuts.ts';
 
 const names: Record<GradeKind, string> = { run: 'Run', submit: 'Submit' };
 const shortcuts: Record<GradeKind, string> = {
@@ -13,7 +13,7 @@ const shortcuts: Record<GradeKind, string> = {
  * the focus that may be on it.
  */
 export function GradeButtons({ workspace, kinds }: { workspace: Workspace; kinds: readonly GradeKind[] }) {
-  const keys = keyNames();
+  const keys = gradeShortcuts();
   const running = workspace.verdicts.grading.value?.kind;
   const press = (kind: GradeKind) => {
     if (running === kind) workspace.verdicts.stop();

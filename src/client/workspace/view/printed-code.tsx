@@ -1,27 +1,27 @@
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { placeAt, readPrinted, type Place } from '../page/printed.ts';
+import { positionAt, readPrinted, type TextPosition } from '../page/printed.ts';
 import type { Workspace } from '../state/workspace.ts';
 
 interface PrintedCodeProps {
   workspace: Workspace;
   place: RefObject<HTMLDivElement>;
   /** Somebody wants to write here. */
-  onPoint: (place: Place) => void;
+  onPoint: (place: TextPosition) => void;
 }
 
 /** The file that is open, printed, where the editor will stand. */
 export function PrintedCode({ workspace, place, onPoint }: PrintedCodeProps) {
-  const path = workspace.layout.shown.value;
-  const text = workspace.text.session.value.files[path] ?? '';
-  const html = usePrinted(path, text, workspace.copies.starter[path]);
+  const path = workspace.layout.activeFile.value;
+  const text = workspace.code.session.value.files[path] ?? '';
+  const html = usePrinted(path, text, workspace.history.starter[path]);
   // As it was left, where the editor will go on from.
   useLayoutEffect(() => {
     place.current?.querySelector('pre')?.scrollTo({ top: workspace.leftBehind.read()?.top ?? 0 });
   }, [html === undefined]);
   const point = ({ currentTarget, clientX, clientY }: MouseEvent) => {
     const isSelecting = getSelection()?.isCollapsed === false;
-    if (!isSelecting) onPoint(placeAt(currentTarget as Element, clientX, clientY));
+    if (!isSelecting) onPoint(positionAt(currentTarget as Element, clientX, clientY));
   };
   return (
     <div class="printed" ref={place} onClick={point}>

@@ -26,7 +26,7 @@ export function RuntimeChooser({ workspace: { runtimes } }: { workspace: Workspa
           {runtimePreferences.map((preference) => (
             <option key={preference} value={preference}>
               {names[preference]}
-              {preference === 'webcontainer' && stateWords[runtimes.status.value.webcontainer]}
+              {preference === 'webcontainer' && stateSuffixes[runtimes.status.value.webcontainer]}
             </option>
           ))}
         </select>
@@ -39,7 +39,7 @@ export function RuntimeChooser({ workspace: { runtimes } }: { workspace: Workspa
   );
 }
 
-const stateWords: Record<RuntimeStatus['webcontainer'], string> = {
+const stateSuffixes: Record<RuntimeStatus['webcontainer'], string> = {
   off: '',
   booting: ', starting',
   ready: ', ready',

@@ -1,8 +1,8 @@
 import { leaveHint } from '../../editor/leave-key.ts';
 import type { Workspace } from '../state/workspace.ts';
-import { deletesAfterAWeek } from '../../storage/persistence.ts';
-import { dialogs, openDialog } from './dialogs.tsx';
-import { problemWords } from './problems.tsx';
+import { evictsStorageAfterAWeek } from '../../storage/persistence.ts';
+import { dialogs, openDialog } from './dialogs/dialogs.tsx';
+import { formatProblemCount } from './dialogs/problems.tsx';
 import { RuntimeChooser } from './runtime-chooser.tsx';
 import { WorkMenu } from './work-menu.tsx';
 
@@ -15,10 +15,10 @@ export function StatusBar({ workspace }: { workspace: Workspace }) {
       <RuntimeChooser workspace={workspace} />
       {workspace.problems.value.length > 0 && (
         <button type="button" class="link" onClick={() => openDialog(dialogs.problems)}>
-          {problemWords(workspace.problems.value)}
+          {formatProblemCount(workspace.problems.value)}
         </button>
       )}
-      {hasHidden(workspace) && (
+      {hasHiddenResults(workspace) && (
         <button type="button" class="link" onClick={() => (workspace.layout.resultsOpen.value = true)}>
           Show the results
         </button>
@@ -29,18 +29,18 @@ export function StatusBar({ workspace }: { workspace: Workspace }) {
 }
 
 /** Whether there are results that were put away. */
-const hasHidden = ({ layout, verdicts: { stored } }: Workspace): boolean =>
-  !layout.narrow.value && !layout.resultsOpen.value && Boolean(stored.value.run ?? stored.value.submit);
+const hasHiddenResults = ({ layout, verdicts: { results } }: Workspace): boolean =>
+  !layout.narrow.value && !layout.resultsOpen.value && Boolean(results.value.run ?? results.value.submit);
 
-function SaveState({ workspace: { derived, backupTransfer } }: { workspace: Workspace }) {
+function SaveState({ workspace: { derived, exportActions } }: { workspace: Workspace }) {
   const state = derived.saveState.value;
   return (
     <>
       <span class="soft save-state">{state}</span>
-      {state !== '' && deletesAfterAWeek() && (
+      {state !== '' && evictsStorageAfterAWeek() && (
         <span class="soft">
           Safari deletes it after 7 days without a visit.{' '}
-          <button type="button" class="link" onClick={() => void backupTransfer.exportAll()}>
+          <button type="button" class="link" onClick={() => void exportActions.exportAll()}>
             Export
           </button>
         </span>

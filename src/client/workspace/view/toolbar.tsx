@@ -1,6 +1,6 @@
 import type { Workspace } from '../state/workspace.ts';
 import { tabOrder } from '../page-data.ts';
-import { dialogs, openDialog } from './dialogs.tsx';
+import { dialogs, openDialog } from './dialogs/dialogs.tsx';
 import { GradeButtons } from './grade-buttons.tsx';
 import { Tabs } from './tabs.tsx';
 
@@ -13,9 +13,9 @@ export function Toolbar({ workspace }: { workspace: Workspace }) {
       <Tabs
         label="Files"
         tabs={tabs}
-        selected={layout.shown.value}
+        selected={layout.activeFile.value}
         panel={() => 'editor'}
-        onSelect={(path) => (layout.shown.value = path)}
+        onSelect={(path) => (layout.activeFile.value = path)}
       />
       <button
         type="button"

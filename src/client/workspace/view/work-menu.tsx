@@ -1,8 +1,8 @@
 import { siteAddress } from '../../../domain/address.ts';
 import { useRef } from 'preact/hooks';
-import { showKeys } from '../../reader/site-keys.ts';
+import { showShortcutHelp } from '../../reader/site-keys.ts';
 import type { Workspace } from '../state/workspace.ts';
-import { dialogs, openDialog } from './dialogs.tsx';
+import { dialogs, openDialog } from './dialogs/dialogs.tsx';
 
 /** What can be done with the learner's work as a whole. */
 export function WorkMenu({ workspace }: { workspace: Workspace }) {
@@ -25,7 +25,7 @@ export function WorkMenu({ workspace }: { workspace: Workspace }) {
   );
   const importFile = async (input: HTMLInputElement) => {
     const [chosen] = input.files ?? [];
-    if (chosen) await workspace.backupTransfer.importAll(chosen);
+    if (chosen) await workspace.exportActions.importAll(chosen);
     input.value = '';
   };
   return (
@@ -41,10 +41,10 @@ export function WorkMenu({ workspace }: { workspace: Workspace }) {
         {entry('Our solution…', () => openDialog(dialogs.solution))}
         {entry('Reset to the starter code…', () => openDialog(dialogs.reset))}
         {entry('Hand in…', () => openDialog(dialogs.handIn))}
-        {entry('Save as a project', () => void workspace.takeAlong())}
-        {entry('Export everything', () => void workspace.backupTransfer.exportAll())}
+        {entry('Save as a project', () => void workspace.downloadProject())}
+        {entry('Export everything', () => void workspace.exportActions.exportAll())}
         {entry('Import a file…', () => file.current?.click())}
-        {entry('Keys…', showKeys)}
+        {entry('Keys…', showShortcutHelp)}
         <li>
           <a class="link" href={siteAddress('/progress/')}>
             My progress

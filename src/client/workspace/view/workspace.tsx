@@ -7,9 +7,9 @@ import { openWorkspace, type Workspace } from '../state/workspace.ts';
 import { Announcer } from './announcer.tsx';
 import { Banners } from './banners.tsx';
 import { ContainerNote } from './container-note.tsx';
-import { Dialogs } from './dialogs.tsx';
+import { Dialogs } from './dialogs/dialogs.tsx';
 import { EditorPane } from './editor-pane.tsx';
-import { Results } from './results.tsx';
+import { Results } from './results/results.tsx';
 import { Splitter } from './splitter.tsx';
 import { StatusBar } from './status-bar.tsx';
 import { Toolbar } from './toolbar.tsx';
@@ -22,10 +22,10 @@ export function Tool() {
   }, []);
   // In one step with what it replaces: no click falls between the two.
   useLayoutEffect(() => (workspace ? mount(workspace) : undefined), [workspace]);
-  return workspace ? <Parts workspace={workspace} /> : null;
+  return workspace ? <WorkspacePanes workspace={workspace} /> : null;
 }
 
-function Parts({ workspace }: { workspace: Workspace }) {
+function WorkspacePanes({ workspace }: { workspace: Workspace }) {
   useLayoutEffect(removePrinted, []);
   return (
     <div class="tool">
@@ -39,7 +39,7 @@ function Parts({ workspace }: { workspace: Workspace }) {
       <Splitter
         label="Height of the code pane"
         orientation="horizontal"
-        share={workspace.layout.codeShare}
+        share={workspace.layout.codePercent}
         initial={58}
         range={codeRange}
         controls="pane-code"

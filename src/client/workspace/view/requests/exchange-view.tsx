@@ -1,14 +1,14 @@
 import type { HttpRequest, HttpResponse } from '../../../../domain/http.ts';
 import type { Location } from '../../../../domain/report.ts';
 import type { Answer } from '../../../../grading/core/serve.ts';
-import { canBeOpened, nextOf } from '../../requests/follow.ts';
+import { isHttpUrl, redirectOf } from '../../requests/redirect.ts';
 import type { Exchange } from '../../requests/log.ts';
 import type { RequestConsole } from '../../requests/request-console.ts';
-import { remarkOn, requestLine, sizeOf, statusLine } from '../../requests/words.ts';
-import { duration } from '../../verdict/words.ts';
-import { ConsoleLines } from '../console-lines.tsx';
-import { FailureView } from '../failure-view.tsx';
-import { Mark } from '../mark.tsx';
+import { responseNote, requestLine, formatSize, statusLine } from '../../requests/format.ts';
+import { formatDuration } from '../../verdict/format.ts';
+import { ConsoleLines } from '../results/console-lines.tsx';
+import { FailureView } from '../results/failure-view.tsx';
+import { StatusIcon } from '../results/status-icon.tsx';
 import { MessageView } from './message-view.tsx';
 
 interface ExchangeProps {
@@ -25,20 +25,20 @@ export function ExchangeView({ exchange, requests, isNewest, onReveal }: Exchang
     <details open={isNewest}>
       <summary class="exchange-line">
         <code>{requestLine(request)}</code>
-        <Outcome answer={answer} />
+        <ResponseStatus answer={answer} />
       </summary>
       {answer && (
         <>
           {answer.failure && <FailureView failure={answer.failure} onReveal={onReveal} />}
-          {answer.response && <Response request={request} response={answer.response} />}
-          <Dropped names={answer.dropped ?? []} />
+          {answer.response && <ResponseView request={request} response={answer.response} />}
+          <DroppedHeaders names={answer.dropped ?? []} />
           <ConsoleLines lines={answer.lines} />
         </>
       )}
-      <Asked request={request} />
+      <SentRequest request={request} />
       <p class="exchange-actions">
-        <NextStep exchange={exchange} onFollow={() => requests.follow(exchange)} />
-        <button type="button" class="link" onClick={() => requests.sendAgain(exchange)}>
+        <RedirectLink exchange={exchange} onFollow={() => requests.follow(exchange)} />
+        <button type="button" class="link" onClick={() => requests.resend(exchange)}>
           Send again
         </button>
         <button type="button" class="link" onClick={() => requests.edit(request)}>
@@ -49,7 +49,7 @@ export function ExchangeView({ exchange, requests, isNewest, onReveal }: Exchang
   );
 }
 
-function Outcome({ answer }: { answer: Answer | undefined }) {
+function ResponseStatus({ answer }: { answer: Answer | undefined }) {
   if (!answer) return <span class="exchange-status soft">waiting…</span>;
   const { response, failure, durationMs } = answer;
   return (
@@ -57,30 +57,30 @@ function Outcome({ answer }: { answer: Answer | undefined }) {
       <span class="exchange-status">
         {failure && (
           <span class="outcome" data-outcome="failed">
-            <Mark of={failure.kind === 'timeout' ? 'timeout' : 'crashed'} /> {response ? '' : 'no answer'}
+            <StatusIcon of={failure.kind === 'timeout' ? 'timeout' : 'crashed'} /> {response ? '' : 'no answer'}
           </span>
         )}
         {response && statusLine(response)}
       </span>
-      <span class="test-time">{duration(durationMs)}</span>
+      <span class="test-time">{formatDuration(durationMs)}</span>
     </>
   );
 }
 
-function Response({ request, response }: { request: HttpRequest; response: HttpResponse }) {
-  const remark = remarkOn(request, response);
+function ResponseView({ request, response }: { request: HttpRequest; response: HttpResponse }) {
+  const remark = responseNote(request, response);
   const empty = response.bytes === 0 ? 'No body.' : undefined;
   return (
     <>
       <MessageView headers={response.headers} body={response.body ?? ''} />
-      {response.body === undefined && <p class="soft">The body ({sizeOf(response)}) is not text.</p>}
+      {response.body === undefined && <p class="soft">The body ({formatSize(response)}) is not text.</p>}
       {empty && <p class="soft">{empty}</p>}
       {remark && <p class="soft">{remark}</p>}
     </>
   );
 }
 
-function Dropped({ names }: { names: readonly string[] }) {
+function DroppedHeaders({ names }: { names: readonly string[] }) {
   if (names.length === 0) return null;
   return (
     <p class="soft">
@@ -90,7 +90,7 @@ function Dropped({ names }: { names: readonly string[] }) {
   );
 }
 
-function Asked({ request }: { request: HttpRequest }) {
+function SentRequest({ request }: { request: HttpRequest }) {
   if (request.headers.length === 0 && request.body === '') return null;
   return (
     <details class="asked">
@@ -100,9 +100,9 @@ function Asked({ request }: { request: HttpRequest }) {
   );
 }
 
-function NextStep({ exchange, onFollow }: { exchange: Exchange; onFollow: () => void }) {
+function RedirectLink({ exchange, onFollow }: { exchange: Exchange; onFollow: () => void }) {
   const { request, answer, baseUrl } = exchange;
-  const next = answer?.response && nextOf(request, answer.response, baseUrl);
+  const next = answer?.response && redirectOf(request, answer.response, baseUrl);
   if (!next) return null;
   if ('request' in next) {
     return (
@@ -111,7 +111,7 @@ function NextStep({ exchange, onFollow }: { exchange: Exchange; onFollow: () => 
       </button>
     );
   }
-  if (!canBeOpened(next.outside)) return <span class="soft">Browsers cannot open {next.outside}</span>;
+  if (!isHttpUrl(next.outside)) return <span class="soft">Browsers cannot open {next.outside}</span>;
   return (
     <a href={next.outside} target="_blank" rel="noopener noreferrer">
       Open the address it leads to

@@ -1,5 +1,5 @@
 import type { HttpHeaders } from '../../../../domain/http.ts';
-import { readable } from '../../requests/words.ts';
+import { formatBody } from '../../requests/format.ts';
 
 /** The headers of a message, in the order in which they came, and its body. */
 export function MessageView({ headers, body }: { headers: HttpHeaders; body: string }) {
@@ -15,7 +15,7 @@ export function MessageView({ headers, body }: { headers: HttpHeaders; body: str
           ))}
         </dl>
       )}
-      {body !== '' && <pre class="value">{readable(body, headers)}</pre>}
+      {body !== '' && <pre class="value">{formatBody(body, headers)}</pre>}
     </>
   );
 }

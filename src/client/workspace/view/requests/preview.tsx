@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import type { RequestConsole } from '../../requests/request-console.ts';
-import type { Running } from '../../requests/server-supervisor.ts';
+import type { RunningServer } from '../../requests/server-supervisor.ts';
 
 /** The HTTP server as a browser sees it, where there is to be one; it is loaded anew when the server is. */
 export function Preview({ requests: { place, running } }: { requests: RequestConsole }) {
   const [path, setPath] = useState('/');
-  const [shown, setShown] = useState('/');
+  const [loadedPath, setLoadedPath] = useState('/');
   const [loads, setLoads] = useState(0);
   // A page that nobody looks at would still be asked for.
   const [isOpen, setOpen] = useState(false);
@@ -13,7 +13,7 @@ export function Preview({ requests: { place, running } }: { requests: RequestCon
   const server = running.value;
   const load = (event: Event) => {
     event.preventDefault();
-    setShown(path);
+    setLoadedPath(path);
     setLoads(loads + 1);
   };
   return (
@@ -32,13 +32,13 @@ export function Preview({ requests: { place, running } }: { requests: RequestCon
           Load
         </button>
       </form>
-      {isOpen && server?.place === 'webcontainer' && <Page key={loads} server={server} path={shown} />}
+      {isOpen && server?.place === 'webcontainer' && <Page key={loads} server={server} path={loadedPath} />}
       {!server && <p class="soft">The server is not running.</p>}
     </details>
   );
 }
 
-function Page({ server: { baseUrl }, path }: { server: Running; path: string }) {
+function Page({ server: { baseUrl }, path }: { server: RunningServer; path: string }) {
   const url = `${baseUrl.replace(/\/$/, '')}${path}`;
   // No link: in a tab of its own the address of a WebContainer does not answer.
   return (

@@ -1,13 +1,13 @@
 import { useId } from 'preact/hooks';
-import { hasBody, methods, type Draft } from '../../requests/draft.ts';
+import { hasBody, methods, type RequestDraft } from '../../requests/draft.ts';
 import type { RequestConsole } from '../../requests/request-console.ts';
-import { Words } from '../words.tsx';
+import { InlineCode } from '../inline-code.tsx';
 
 /** Where a request is written. Enter in the path, or Control and Enter anywhere, sends it. */
 export function RequestForm({ requests }: { requests: RequestConsole }) {
   const draft = requests.draft.value;
-  const change = (part: Partial<Draft>) => (requests.draft.value = { ...requests.draft.peek(), ...part });
-  const press = (event: KeyboardEvent) => {
+  const change = (part: Partial<RequestDraft>) => (requests.draft.value = { ...requests.draft.peek(), ...part });
+  const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
     requests.send();
@@ -17,15 +17,15 @@ export function RequestForm({ requests }: { requests: RequestConsole }) {
       class="request-form"
       aria-label="Request"
       data-own-keys
-      onKeyDown={press}
+      onKeyDown={onKeyDown}
       onSubmit={(event) => {
         event.preventDefault();
         requests.send();
       }}
     >
-      <Prepared requests={requests} />
+      <PreparedRequests requests={requests} />
       <div class="request-line">
-        <Method method={draft.method} onChange={(method) => change({ method })} />
+        <MethodSelect method={draft.method} onChange={(method) => change({ method })} />
         <input
           class="field"
           aria-label="Path"
@@ -39,18 +39,18 @@ export function RequestForm({ requests }: { requests: RequestConsole }) {
           Send
         </button>
       </div>
-      <Text label="Headers" text={draft.headers} onChange={(headers) => change({ headers })} />
-      {hasBody(draft.method) && <Text label="Body" text={draft.body} onChange={(body) => change({ body })} />}
+      <TextArea label="Headers" text={draft.headers} onChange={(headers) => change({ headers })} />
+      {hasBody(draft.method) && <TextArea label="Body" text={draft.body} onChange={(body) => change({ body })} />}
       {requests.problem.value && (
         <p class="trouble" role="alert">
-          <Words text={requests.problem.value} />
+          <InlineCode text={requests.problem.value} />
         </p>
       )}
     </form>
   );
 }
 
-function Prepared({ requests }: { requests: RequestConsole }) {
+function PreparedRequests({ requests }: { requests: RequestConsole }) {
   return (
     <p class="prepared">
       <span class="soft">Start from</span>
@@ -63,7 +63,7 @@ function Prepared({ requests }: { requests: RequestConsole }) {
   );
 }
 
-function Method({ method, onChange }: { method: string; onChange: (method: string) => void }) {
+function MethodSelect({ method, onChange }: { method: string; onChange: (method: string) => void }) {
   const known = methods.some((one) => one === method) ? methods : [...methods, method];
   return (
     <select
@@ -81,7 +81,7 @@ function Method({ method, onChange }: { method: string; onChange: (method: strin
 
 const rowsOf = (text: string): number => Math.min(12, text.split('\n').length);
 
-function Text({ label, text, onChange }: { label: string; text: string; onChange: (text: string) => void }) {
+function TextArea({ label, text, onChange }: { label: string; text: string; onChange: (text: string) => void }) {
   const id = useId();
   return (
     <>

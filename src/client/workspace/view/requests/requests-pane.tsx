@@ -1,7 +1,7 @@
-import type { Exchange, Note } from '../../requests/log.ts';
+import type { Exchange, ServerEvent } from '../../requests/log.ts';
 import type { RequestConsole } from '../../requests/request-console.ts';
 import type { Workspace } from '../../state/workspace.ts';
-import { FailureView } from '../failure-view.tsx';
+import { FailureView } from '../results/failure-view.tsx';
 import { ExchangeView } from './exchange-view.tsx';
 import { Preview } from './preview.tsx';
 import { RequestForm } from './request-form.tsx';
@@ -44,7 +44,7 @@ function Entries({ workspace, requests }: PaneProps) {
   );
 }
 
-function Entry({ entry, workspace, ...rest }: PaneProps & { entry: Exchange | Note; isNewest: boolean }) {
+function Entry({ entry, workspace, ...rest }: PaneProps & { entry: Exchange | ServerEvent; isNewest: boolean }) {
   if (entry.kind === 'exchange')
     return <ExchangeView exchange={entry} onReveal={workspace.reveal} {...rest} />;
   return (

@@ -1,8 +1,8 @@
 import type { RequestConsole } from '../../requests/request-console.ts';
-import { placeNames, type PlaceName, type Running } from '../../requests/server-supervisor.ts';
+import { serverRuntimes, type ServerRuntime, type RunningServer } from '../../requests/server-supervisor.ts';
 import type { Workspace } from '../../state/workspace.ts';
 
-const placeWords: Record<PlaceName, string> = {
+const serverLabels: Record<ServerRuntime, string> = {
   worker: 'your handler, in a Web Worker',
   webcontainer: 'an HTTP server, in a WebContainer',
 };
@@ -14,7 +14,7 @@ export function ServerLine({ workspace, requests }: { workspace: Workspace; requ
   const isReady = workspace.runtimes.status.value.webcontainer === 'ready';
   return (
     <div class="server-line">
-      {workspace.runtimes.hasContainer && <PlaceChooser requests={requests} isReady={isReady} />}
+      {workspace.runtimes.hasContainer && <ServerChooser requests={requests} isReady={isReady} />}
       <span class="soft" role="status">
         {isHttp && !isReady ? 'WebContainer is not available, so a Web Worker answers.' : stateOf(running)}
       </span>
@@ -27,17 +27,17 @@ export function ServerLine({ workspace, requests }: { workspace: Workspace; requ
   );
 }
 
-function PlaceChooser({ requests: { place }, isReady }: { requests: RequestConsole; isReady: boolean }) {
+function ServerChooser({ requests: { place }, isReady }: { requests: RequestConsole; isReady: boolean }) {
   return (
     <label>
       Answered by{' '}
       <select
         value={place.value}
-        onChange={(event) => (place.value = event.currentTarget.value as PlaceName)}
+        onChange={(event) => (place.value = event.currentTarget.value as ServerRuntime)}
       >
-        {placeNames.map((name) => (
+        {serverRuntimes.map((name) => (
           <option key={name} value={name} disabled={name === 'webcontainer' && !isReady}>
-            {placeWords[name]}
+            {serverLabels[name]}
           </option>
         ))}
       </select>
@@ -45,7 +45,7 @@ function PlaceChooser({ requests: { place }, isReady }: { requests: RequestConso
   );
 }
 
-function stateOf(running: Running | undefined): string {
+function stateOf(running: RunningServer | undefined): string {
   if (!running) return 'Your server starts with the first request.';
   if (running.place === 'webcontainer') return 'Your server is running.';
   return `Your server is running at ${running.baseUrl}. It keeps its data until you change the code or restart it.`;

@@ -1,0 +1,21 @@
+const minute = 60_000;
+const day = 24 * 60 * minute;
+
+/** How long until a card comes back, short enough for a button: “soon”, “4 days”, “3 months”. */
+export function formatInterval(ms: number): string {
+  if (ms < 60 * minute) return 'soon';
+  if (ms < day) return count(Math.round(ms / (60 * minute)), 'hour');
+  const days = Math.round(ms / day);
+  if (days < 60) return count(days, 'day');
+  return days < 730 ? count(Math.round(days / 30.4), 'month') : count(Math.round(days / 365), 'year');
+}
+
+/** A day as one says it: “tomorrow”, “on Monday, December 21”. */
+export function formatDay(then: number, now: Date): string {
+  const tomorrow = new Date(now.getFullYear(), now.getMonth(), now.getDate() + 1).getTime();
+  if (then === tomorrow) return 'tomorrow';
+  return `on ${new Intl.DateTimeFormat('en', { weekday: 'long', day: 'numeric', month: 'long' }).format(then)}`;
+}
+
+/** “1 card”, “2 cards”. */
+export const count = (many: number, what: string): string => `${many} ${what}${many === 1 ? '' : 's'}`;

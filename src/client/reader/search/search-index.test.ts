@@ -1,0 +1,68 @@
+import { beforeAll, expect, it } from 'vitest';
+import { readSearchRecords } from '../../../loaders/search-records.ts';
+import { createSearchIndex, type SearchIndex } from './search-index.ts';
+
+let searchIndex: SearchIndex;
+beforeAll(async () => {
+  searchIndex = await createSearchIndex(await readSearchRecords());
+});
+
+/** What people type, and the page that should answer first. */
+it.each([
+  ['consistent hashing', '/lessons/partitioning/consistent-hashing/'],
+  ['consistant hashing', '/lessons/partitioning/consistent-hashing/'],
+  ['redis vs memcached', '/lessons/caching/redis-and-memcached/'],
+  ['memcahced', '/lessons/caching/redis-and-memcached/'],
+  ['N+1', '/lessons/networks/rpc-and-rest/'],
+  ['n+1 calls', '/lessons/networks/rpc-and-rest/'],
+  ['lru', '/lessons/caching/lru/'],
+  ['least recently used', '/lessons/caching/lru/'],
+  ['cache aside', '/lessons/caching/update-strategies/'],
+  ['write-through cache', '/lessons/caching/update-strategies/'],
+  ['cache invalidation', '/lessons/caching/gone-bad/'],
+  ['thundering herd', '/lessons/caching/gone-bad/'],
+  ['bloom filter', '/lessons/caching/sketches/'],
+  ['etag', '/lessons/caching/never-sent/'],
+  ['cdn', '/lessons/front/cdn/'],
+  ['load balancer', '/lessons/front/load-balancing/'],
+  ['l4 vs l7 load balancing', '/lessons/front/layers-4-and-7/'],
+  ['what is dns', '/lessons/front/dns/'],
+  ['reverse proxy', '/lessons/front/reverse-proxy/'],
+  ['raft', '/lessons/consensus/raft-election/'],
+  ['leader election', '/lessons/consensus/raft-election/'],
+  ['paxos', '/lessons/consensus/paxos/'],
+  ['vector clock', '/lessons/consensus/clocks/'],
+  ['lamport', '/lessons/consensus/clocks/'],
+  ['byzantine generals', '/lessons/consensus/two-generals/'],
+  ['cap theorem', '/lessons/consistency/cap/'],
+  ['eventual consistency', '/lessons/consistency/what-a-read-returns/'],
+  ['linearizability', '/lessons/consistency/what-a-read-returns/'],
+  ['2pc', '/lessons/consistency/two-phase-commit/'],
+  ['two phase commit', '/lessons/consistency/two-phase-commit/'],
+  ['saga pattern', '/lessons/consistency/sagas/'],
+  ['isolation levels', '/lessons/consistency/isolation/'],
+  ['acid', '/lessons/consistency/all-or-nothing/'],
+  ['b-tree', '/lessons/data/storage-engines/'],
+  ['lsm tree', '/lessons/data/storage-engines/'],
+  ['normalisation', '/lessons/data/one-place/'],
+  ['sharding', '/lessons/partitioning/range-or-hash/'],
+  ['quorum', '/lessons/partitioning/quorums/'],
+  ['read your writes', '/lessons/partitioning/replication-lag/'],
+  ['kafka', '/lessons/messaging/kafka/'],
+  ['rabitmq', '/lessons/messaging/rabbitmq/'],
+  ['exactly once', '/lessons/messaging/at-least-once/'],
+  ['websocket', '/lessons/networks/push/'],
+  ['grpc vs rest', '/lessons/networks/rpc-and-rest/'],
+  ['circuit breaker', '/lessons/reliability/storms/'],
+  ['little’s law', '/lessons/performance/queues/'],
+  ['p99', '/lessons/thinking/percentiles/'],
+  ['microservices', '/lessons/scalability/microservices/'],
+  ['kubernetes', '/lessons/operations/kubernetes/'],
+  ['canary deployment', '/lessons/operations/two-versions/'],
+  ['jwt', '/lessons/security/tokens/'],
+  ['sql injection', '/lessons/security/injected/'],
+  ['design a url shortener', '/lessons/designs/url-shortener/'],
+  ['news feed', '/lessons/designs/news-feed/'],
+])('%s leads to %s', (query, url) => {
+  expect(searchIndex.find(query)[0]?.url.split('#')[0]).toBe(url);
+});

@@ -1,0 +1,29 @@
+import { siteAddress } from '../../../domain/address.ts';
+import { once } from '../../../domain/once.ts';
+import type { ConsoleLine, Failure } from '../../../domain/report.ts';
+import { fetchFile } from '../../loading/fetch-file.ts';
+import type * as Snippets from '../../editor/snippet-editor.ts';
+
+type MountEditor = typeof Snippets.mountSnippetEditor;
+
+type RunSnippet = (
+  source: string,
+  onLine: (line: ConsoleLine) => void,
+  signal?: AbortSignal,
+) => Promise<{ ok: boolean; failure?: Failure }>;
+
+/** The editor and the engine are fetched when a reader first reaches for them, never before. */
+export const loadEditor = once(async (): Promise<MountEditor> => {
+  const { loadMonaco, mountSnippetEditor } = await import('../../editor/snippet-editor.ts');
+  await loadMonaco();
+  return mountSnippetEditor;
+});
+
+/** With the engine, so that a missing one is waited for and not told as a failure of the code. */
+export const loadRunner = once(async (): Promise<RunSnippet> => {
+  const [{ runSnippet }] = await Promise.all([
+    import('../../../grading/core/snippet.ts'),
+    fetchFile(siteAddress('/engine/worker.js')),
+  ]);
+  return runSnippet;
+});

@@ -1,0 +1,105 @@
+import { leaveHint } from '../../editor/leave-key.ts';
+import type { SnippetEditor } from '../../editor/snippet-editor.ts';
+import { loadWithRetry } from '../../loading/load-with-retry.ts';
+import { partOf } from '../query-required.ts';
+import { isMac } from '../site-keys.ts';
+import { openDraft, type SnippetDraft } from '../snippet-draft.ts';
+import { loadEditor } from './lazy-tools.ts';
+
+const editHint = 'Click the code to edit it, or press Enter in it';
+const editingHint = `${isMac() ? '⌘ Enter' : 'Ctrl Enter'} to run · ${leaveHint}`;
+
+/** The text of a snippet: printed, until it is touched and an editor takes its place. */
+export class SnippetEditing {
+  text: string;
+  readonly #snippet: HTMLElement;
+  readonly #original: string;
+  readonly #draft: SnippetDraft;
+  #opening = false;
+  #close: (() => void) | undefined;
+
+  constructor(snippet: HTMLElement) {
+    this.#snippet = snippet;
+    this.#original = this.text = this.#code.textContent;
+    this.#draft = openDraft(this.#original);
+    this.#hint(editHint);
+    this.#watchCode();
+    if ((this.#draft.read() ?? this.#draft.left.read()) !== undefined) void this.#edit();
+  }
+
+  /** Whether the text would be lost with the page. */
+  get hasUnsavedText(): boolean {
+    return this.text !== (this.#draft.read() ?? this.#original) && this.#close !== undefined;
+  }
+
+  /** Back to the printed code, with nothing kept. */
+  reset(): void {
+    this.#close?.();
+    this.#close = undefined;
+    this.#draft.left.forget();
+    delete this.#snippet.dataset.editing;
+    partOf(this.#snippet, '.runnable-editor').hidden = true;
+    this.#setText(this.#original);
+    this.#hint(editHint);
+  }
+
+  /** The editor is large, and is fetched only for a click or a key: scrolling, selecting and Tab pass over the code. */
+  #watchCode(): void {
+    this.#code.addEventListener('click', (click) => {
+      if (getSelection()?.isCollapsed ?? true) void this.#edit(click);
+    });
+    this.#code.addEventListener('keydown', (event) => {
+      const isCharacter =
+        event.key.length === 1 && event.key !== ' ' && !event.ctrlKey && !event.metaKey && !event.altKey;
+      if (event.key !== 'Enter' && !isCharacter) return;
+      event.preventDefault();
+      void this.#edit();
+    });
+  }
+
+  async #edit(click?: MouseEvent): Promise<void> {
+    if (this.#opening || this.#close) return;
+    this.#opening = true;
+    const clickOffset = click && click.clientY - this.#code.getBoundingClientRect().top;
+    this.#hint('Loading the editor…');
+    const editor = await loadWithRetry('The editor', this.#mount, this.#hint);
+    this.#opening = false;
+    if (!editor) return;
+    // It may come minutes later, when the reader has scrolled on or is typing elsewhere.
+    const hasFocus = document.activeElement === this.#code;
+    const clientY = this.#code.getBoundingClientRect().top + (clickOffset ?? 0);
+    this.#setText(editor.getText());
+    this.#snippet.dataset.editing = '';
+    this.#hint(editingHint);
+    if (hasFocus) editor.focus(click && { clientX: click.clientX, clientY });
+    const unfollow = this.#draft.left.follow(editor.leave);
+    this.#close = () => [unfollow, editor.dispose].forEach((end) => end());
+  }
+
+  readonly #mount = async (): Promise<SnippetEditor> => {
+    const mount = await loadEditor();
+    const host = partOf(this.#snippet, '.runnable-editor');
+    host.hidden = false;
+    return mount(host, {
+      path: this.#snippet.dataset.path ?? 'snippet.ts',
+      text: this.#draft.read() ?? this.text,
+      left: this.#draft.left.read(),
+      onChange: (text) => this.#setText(text),
+      onTrouble: (error) => this.#hint(error ? `${editingHint} · ${error}` : editingHint),
+    });
+  };
+
+  #setText(text: string): void {
+    this.text = text;
+    this.#draft.keep(text);
+    partOf(this.#snippet, '[data-do=reset]').hidden = text === this.#original;
+  }
+
+  readonly #hint = (text: string): void => {
+    partOf(this.#snippet, '[data-hint]').textContent = text;
+  };
+
+  get #code(): HTMLElement {
+    return partOf(this.#snippet, '.astro-code');
+  }
+}

@@ -1,0 +1,34 @@
+import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
+import type { ResultsRecord, Snapshot, WorkspaceRecord } from '../records.ts';
+
+/** The stores that hold the learner's work. */
+export const workStores: ('workspaces' | 'results' | 'snapshots')[] = ['workspaces', 'results', 'snapshots'];
+
+/** The layout that the newest migration leaves behind. */
+export interface LockstepSchema extends DBSchema {
+  workspaces: { key: string; value: WorkspaceRecord };
+  results: { key: string; value: ResultsRecord };
+  snapshots: { key: number; value: Snapshot; indexes: { slug: string } };
+  /** The fingerprints of the records that were copied from another database, by that database's name. */
+  migrated: { key: string; value: string[] };
+}
+export type Database = IDBPDatabase<LockstepSchema>;
+export type Transaction<Mode extends IDBTransactionMode> = IDBPTransaction<
+  LockstepSchema,
+  StoreNames<LockstepSchema>[],
+  Mode
+>;
+
+/** One step from each version to the next; version 0 is an empty database. Steps are only ever added at the end. */
+export type Migration = (database: Database, upgrade: Transaction<'versionchange'>) => void;
+
+export const migrations: readonly Migration[] = [
+  (database) => {
+    database.createObjectStore('workspaces', { keyPath: 'slug' });
+    database.createObjectStore('results', { keyPath: 'slug' });
+    database
+      .createObjectStore('snapshots', { keyPath: 'id', autoIncrement: true })
+      .createIndex('slug', 'slug');
+    database.createObjectStore('migrated');
+  },
+];

@@ -1,0 +1,62 @@
+import {
+  withPassedStages,
+  emptyResults,
+  sameFiles,
+  type ResultsRecord,
+  type Snapshot,
+  type WorkspaceRecord,
+} from '../records.ts';
+import { maxSnapshots, type WorkspaceStore } from './store.ts';
+
+/** A store that lasts as long as a test. */
+export function memoryStore(): WorkspaceStore {
+  const workspaces = new Map<string, WorkspaceRecord>();
+  const results = new Map<string, ResultsRecord>();
+  let snapshots: Snapshot[] = [];
+  let lastId = 0;
+  const resultsOf = (slug: string) => results.get(slug) ?? emptyResults(slug);
+  const snapshotsOf = (slug: string) => snapshots.filter((snapshot) => snapshot.slug === slug);
+  const allRecords = () => ({
+    workspaces: [...workspaces.values()],
+    results: [...results.values()],
+    snapshots,
+  });
+
+  return {
+    readWorkspace: async (slug) => workspaces.get(slug),
+    async saveWorkspace(record, expected) {
+      const theirs = workspaces.get(record.slug);
+      if (theirs && theirs.revision !== expected) return { saved: false, theirs };
+      workspaces.set(record.slug, { ...theirs, ...record });
+      return { saved: true };
+    },
+    readResults: async (slug) => resultsOf(slug),
+    async updateResults(slug, change) {
+      const changed = change(resultsOf(slug));
+      results.set(slug, changed);
+      return changed;
+    },
+    listSnapshots: async (slug) => snapshotsOf(slug).reverse(),
+    async addSnapshot(snapshot) {
+      const existing = snapshotsOf(snapshot.slug);
+      const last = existing.at(-1);
+      if (last && sameFiles(last.files, snapshot.files)) {
+        snapshots = snapshots.map((each) => (each === last ? withPassedStages(last, snapshot) : each));
+        return;
+      }
+      const excess = existing.slice(0, Math.max(0, existing.length + 1 - maxSnapshots));
+      lastId += 1;
+      snapshots = [...snapshots.filter((each) => !excess.includes(each)), { ...snapshot, id: lastId }];
+    },
+    readAll: async () => allRecords(),
+    async updateAll(change) {
+      const changed = change(allRecords());
+      workspaces.clear();
+      results.clear();
+      for (const record of changed.workspaces) workspaces.set(record.slug, record);
+      for (const record of changed.results) results.set(record.slug, record);
+      snapshots = changed.snapshots.map((snapshot) => ({ ...snapshot, id: snapshot.id ?? (lastId += 1) }));
+      return allRecords();
+    },
+  };
+}

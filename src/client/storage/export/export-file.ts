@@ -1,0 +1,49 @@
+import { exportHeadSchema, exportVersion } from '../../../domain/export.ts';
+import { exportSchema } from '../record-schemas.ts';
+import type { ExportData, WorkspaceRecord } from '../records.ts';
+
+/** The text of an export file; `name` is the learner's, in a file that is handed in. */
+export const serializeExport = (contents: ExportData, now: Date, name?: string): string =>
+  JSON.stringify(
+    { format: 'lockstep', version: exportVersion, name, exportedAt: now.toISOString(), ...contents },
+    null,
+    1,
+  );
+
+/** The file by which somebody hands in their work on one kata: an export of it alone, without its history. */
+export function createHandInFile(work: WorkspaceRecord, name: string, now: Date): { file: string; text: string } {
+  const safeName = name.trim().replace(/[^\p{L}\p{M}\p{N}]+/gu, '-');
+  return {
+    file: `${safeName.replace(/^-|-$/g, '').slice(0, 60)}-${work.slug}.json`,
+    text: serializeExport({ workspaces: [work], results: [], snapshots: [], notes: {} }, now, name.trim()),
+  };
+}
+
+/** Reads an export. Throws an `Error` whose message says to the learner what is wrong with the file. */
+export function parseExport(text: string): ExportData {
+  const data = parse(text);
+  const { success, data: header } = exportHeadSchema.safeParse(data);
+  if (!success) throw new Error('This file was not exported from Lockstep.');
+  if (header.version > exportVersion) {
+    throw new Error(
+      `This file was exported from a newer version of Lockstep (format ${header.version}). Reload this page, then import it again.`,
+    );
+  }
+  const result = exportSchema.safeParse(data);
+  if (result.success) {
+    // The schema strips fields that it does not know, so the records are taken from the file itself.
+    const { workspaces, results, snapshots } = data as ExportData;
+    return { workspaces, results, snapshots, notes: result.data.notes };
+  }
+  const [issue] = result.error.issues;
+  throw new Error(`This file is damaged at “${issue?.path.join(' › ')}”: ${issue?.message}.`);
+}
+
+function parse(text: string): unknown {
+  try {
+    // The schema does not validate a key named `__proto__`.
+    return JSON.parse(text, (key, value: unknown) => (key === '__proto__' ? undefined : value));
+  } catch {
+    throw new Error('This file was not exported from Lockstep: it is not JSON.');
+  }
+}

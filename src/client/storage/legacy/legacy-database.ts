@@ -1,0 +1,71 @@
+/**
+ * Migrates the database from format 1, which all courses of an origin shared. As with the keys in
+ * `src/client/storage/legacy-keys.ts`, records are copied, not moved, and every page load looks for changes.
+ */
+import { wrap } from 'idb';
+import { fingerprint } from '../../../domain/fingerprint.ts';
+import { legacyName } from '../../../domain/storage-names.ts';
+import { commit, readRecords, replaceRecords } from '../database/idb-store.ts';
+import { mergeRecords } from '../merge.ts';
+import type { WorkRecords } from '../records.ts';
+import { workStores, type Database, type Transaction } from '../database/schema.ts';
+
+/** Runs `use` on the format 1 database, if there is one. */
+async function withLegacyDatabase<T>(use: (legacy: Database) => Promise<T>): Promise<T | undefined> {
+  const opened = await new Promise<IDBDatabase | undefined>((resolve, reject) => {
+    const request = indexedDB.open(legacyName);
+    request.onupgradeneeded = () => {
+      resolve(undefined);
+      request.transaction?.abort(); // It did not exist: do not create it.
+    };
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = (event) => {
+      event.preventDefault(); // Firefox would also report it as an uncaught error.
+      reject(request.error ?? new Error('The database did not open.'));
+    };
+  });
+  try {
+    const isOurs = opened && workStores.every((name) => opened.objectStoreNames.contains(name));
+    return isOurs ? await use(wrap(opened) as unknown as Database) : undefined;
+  } finally {
+    opened?.close();
+  }
+}
+
+/** A snapshot's `id` is left out: every import assigns new ones. */
+const idOf = (record: object): string =>
+  fingerprint({ record: JSON.stringify({ ...record, id: undefined }) });
+
+const recordsOf = (all: WorkRecords): object[] => workStores.flatMap((name): object[] => all[name]);
+
+/** Merges each format 1 record that is new or has changed into `database`, in one transaction. */
+export async function migrateDatabase(database: Database): Promise<void> {
+  const legacy = await withLegacyDatabase((old) => readRecords(old.transaction(workStores)));
+  if (!legacy) return;
+  const ids = new Map(recordsOf(legacy).map((record) => [record, idOf(record)]));
+  const transaction = database.transaction([...workStores, 'migrated'], 'readwrite');
+  const copied = new Set(await transaction.objectStore('migrated').get(legacyName));
+  const isNew = (record: object): boolean => !copied.has(ids.get(record) ?? '');
+  if (!recordsOf(legacy).some(isNew)) return;
+  const merged = mergeRecords(await readRecords(transaction), {
+    workspaces: legacy.workspaces.filter(isNew),
+    results: legacy.results.filter(isNew),
+    snapshots: legacy.snapshots.filter(isNew),
+  });
+  replaceRecords(transaction, merged);
+  await commit(transaction, [transaction.objectStore('migrated').put([...ids.values()], legacyName)]);
+}
+
+/** Whether the format 1 database holds any work. */
+export const hasLegacyRecords = async (): Promise<boolean> =>
+  (await withLegacyDatabase(
+    async (old) => recordsOf(await readRecords(old.transaction(workStores))).length > 0,
+  )) ?? false;
+
+/** Empties the format 1 database, for every course on the origin. Deleting it would wait for old tabs to close. */
+export const removeLegacyRecords = (): Promise<void> =>
+  withLegacyDatabase((old) => {
+    const transaction: Transaction<'readwrite'> = old.transaction(workStores, 'readwrite');
+    replaceRecords(transaction, { workspaces: [], results: [], snapshots: [] });
+    return transaction.done;
+  });

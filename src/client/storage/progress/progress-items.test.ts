@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { saveReview, reviewOf } from './reviews.ts';
+import { previewRatings } from '../../reader/cards/schedule.ts';
+import { mergeProgress, readProgress } from './progress-items.ts';
+import { savePosition, positionIn } from './positions.ts';
+import { answerDatesIn, saveAnswer } from './quiz-answers.ts';
+import { markRead, readDateOf, markUnread } from './read-marks.ts';
+import { memory } from '../storage-fixture.ts';
+
+const day = (date: number) => new Date(2026, 2, date);
+
+function reader(date: number) {
+  const storage = memory();
+  markRead(storage, 'a/1', day(date));
+  savePosition(storage, 'a/2', { at: day(date), section: `day-${date}` });
+  saveAnswer(storage, 'a/1', 0, { at: day(date), tries: 2 });
+  saveReview(storage, 'a/1/t-lru', previewRatings(undefined, day(date)).good);
+  return storage;
+}
+
+test('of two notes on the same thing the newer one stays, whichever browser it comes from', () => {
+  for (const [mine, theirs] of [
+    [reader(1), reader(5)],
+    [reader(5), reader(1)],
+  ] as const) {
+    mergeProgress(mine, readProgress(theirs));
+    expect(readDateOf(mine, 'a/1')).toEqual(day(5));
+    expect(positionIn(mine, 'a/2')).toEqual({ at: day(5), section: 'day-5' });
+    expect(answerDatesIn(mine, 'a/1', 3)).toEqual([day(5)]);
+    expect(reviewOf(mine, 'a/1/t-lru')?.last).toBe(day(5).getTime());
+  }
+});
+
+test('notes are all that a reader leaves, without settings', () => {
+  const storage = reader(1);
+  storage.setItem('lockstep:theme', 'dark');
+  storage.setItem('another-site', 'x');
+  expect(Object.keys(readProgress(storage))).toHaveLength(4);
+});
+
+test('what is damaged or no note is not taken over, and gives way to what is whole', () => {
+  const storage = memory();
+  mergeProgress(storage, { 'lockstep:theme': 'dark', 'lockstep:read:a/1': 'yes', 'lockstep:card:x': '{}' });
+  expect(storage.length).toBe(0);
+  storage.setItem('lockstep:read:a/1', 'yes');
+  mergeProgress(storage, readProgress(reader(1)));
+  expect(readDateOf(storage, 'a/1')).toEqual(day(1));
+});
+
+test('an older export does not bring back a mark that was taken away since', () => {
+  const [mine, theirs] = [reader(1), reader(1)];
+  markUnread(mine, 'a/1', day(2));
+  mergeProgress(mine, readProgress(theirs));
+  expect(readDateOf(mine, 'a/1')).toBeUndefined();
+  mergeProgress(mine, readProgress(reader(3)));
+  expect(readDateOf(mine, 'a/1')).toEqual(day(3));
+});

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { markRead, readDateOf, markUnread } from './read-marks.ts';
+import { memory } from '../storage-fixture.ts';
+
+const noon = new Date('2026-03-12T12:00:00Z');
+
+test('a mark tells when it was made, for its lesson only', () => {
+  const storage = memory();
+  markRead(storage, 'caching/lru', noon);
+  expect(readDateOf(storage, 'caching/lru')).toEqual(noon);
+  expect(readDateOf(storage, 'caching/expiry')).toBeUndefined();
+});
+
+test('a mark that is taken away is gone', () => {
+  const storage = memory();
+  markRead(storage, 'caching/lru', noon);
+  markUnread(storage, 'caching/lru', noon);
+  expect(readDateOf(storage, 'caching/lru')).toBeUndefined();
+});
+
+test('a damaged mark counts as none', () => {
+  const storage = memory();
+  storage.setItem('lockstep:read:caching/lru', 'yes');
+  expect(readDateOf(storage, 'caching/lru')).toBeUndefined();
+});

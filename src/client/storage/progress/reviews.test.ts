@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { memory } from '../storage-fixture.ts';
+import { saveReview, reviewOf } from './reviews.ts';
+import { previewRatings } from '../../reader/cards/schedule.ts';
+
+const review = previewRatings(undefined, new Date('2026-03-12T12:00:00Z')).good;
+
+test('a review is kept for its card, and can be taken back', () => {
+  const storage = memory();
+  saveReview(storage, 'caching/lru/t-eviction', review);
+  expect(reviewOf(storage, 'caching/lru/t-eviction')).toEqual(review);
+  expect(reviewOf(storage, 'caching/lru/t-cache')).toBeUndefined();
+  saveReview(storage, 'caching/lru/t-eviction', undefined);
+  expect(reviewOf(storage, 'caching/lru/t-eviction')).toBeUndefined();
+});
+
+test.each(['', 'null', '{', '{"due":5}', JSON.stringify({ ...review, due: 'soon' })])(
+  'a damaged review counts as none: %s',
+  (text) => {
+    const storage = memory();
+    storage.setItem('lockstep:card:a', text);
+    expect(reviewOf(storage, 'a')).toBeUndefined();
+  },
+);

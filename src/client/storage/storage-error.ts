@@ -1,9 +1,0 @@
-/**
- * Why something is not stored: no space is left, the storage fails, or somebody has erased what was there. What is full or
- * fails is tried again; what was erased comes back only when the learner wants it.
- */
-export type Trouble = 'full' | 'failed' | 'erased';
-
-/** A name for what went wrong with the storage. */
-export const troubleOf = (error: unknown): Trouble =>
-  error instanceof Error && error.name === 'QuotaExceededError' ? 'full' : 'failed';

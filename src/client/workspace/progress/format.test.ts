@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { emptyResults } from '../../storage/records.ts';
+import { formatKataProgress, formatLessonProgress, formatStageProgress } from './format.ts';
+
+const day = (date: number) => new Date(2026, 11, date);
+
+test.each([
+  [undefined, [], ''],
+  [day(20), [], 'read Dec 20, 2026'],
+  [day(20), [day(19)], 'read Dec 20, 2026 · 1 of 3 questions'],
+  [undefined, [day(21), day(19)], '2 of 3 questions, Dec 21, 2026'],
+])('a lesson read on %s with answers of %s is “%s”', (read, answered, words) => {
+  expect(formatLessonProgress(read, answered, 3)).toBe(words);
+});
+
+test('a kata counts the stages that it still has, and a stage has its date where it is known', () => {
+  const results = { ...emptyResults('lru'), passed: ['a', 'b', 'gone'], passedAt: { b: day(20).getTime() } };
+  expect(formatKataProgress(results, ['a', 'b', 'c'])).toBe('2 of 3 stages');
+  expect(formatKataProgress(results, ['a', 'b'])).toBe('all 2 stages');
+  expect(formatKataProgress(emptyResults('lru'), ['a'])).toBe('');
+  expect(['a', 'b', 'c'].map((stage) => formatStageProgress(results, stage))).toEqual([
+    'passed',
+    'passed Dec 20, 2026',
+    '',
+  ]);
+});

@@ -1,0 +1,43 @@
+import { answerDatesIn } from '../../storage/progress/quiz-answers.ts';
+import { partOf } from '../../reader/query-required.ts';
+import { readDateOf } from '../../storage/progress/read-marks.ts';
+import type { LearnerStorage } from '../../storage/export/export-import.ts';
+import { formatKataProgress, formatLessonProgress, formatStageProgress } from './format.ts';
+
+/** Fills the rows of `MyProgress.astro`, shows those that say something, and returns what they come to. */
+export async function fillProgress(host: HTMLElement, { store, local }: LearnerStorage): Promise<string> {
+  const rows = (kind: string): HTMLElement[] => [...host.querySelectorAll<HTMLElement>(`[data-${kind}]`)];
+  let [read, answered, questions, stages, solved] = [0, 0, 0, 0, 0];
+  for (const row of rows('lesson')) {
+    const { lesson = '', questions: questionCount } = row.dataset;
+    const answers = local ? answerDatesIn(local, lesson, Number(questionCount)) : [];
+    const date = local && readDateOf(local, lesson);
+    setRowText(row, formatLessonProgress(date, answers, Number(questionCount)));
+    questions += Number(questionCount);
+    answered += answers.length;
+    if (date) read += 1;
+  }
+  for (const row of rows('kata')) {
+    const results = await store.readResults(row.dataset.kata ?? '');
+    const stageRows = rows('stage').filter(({ dataset }) => dataset.of === results.slug);
+    const ids = stageRows.map(({ dataset }) => dataset.stage ?? '');
+    for (const [index, stage] of stageRows.entries()) setRowText(stage, formatStageProgress(results, ids[index] ?? ''));
+    setRowText(row, formatKataProgress(results, ids));
+    const passed = stageRows.filter(({ hidden }) => !hidden).length;
+    stages += passed;
+    if (passed === stageRows.length) solved += 1;
+  }
+  for (const part of rows('part')) part.hidden = !part.querySelector('li:not([hidden])');
+  if (read + answered + stages === 0)
+    return 'Nothing yet: mark a lesson as read, answer a quiz or pass a stage.';
+  return [
+    `${read} of ${rows('lesson').length} lessons read`,
+    `${answered} of ${questions} questions answered`,
+    `${stages} of ${rows('stage').length} stages and ${solved} of ${rows('kata').length} katas passed.`,
+  ].join(', ');
+}
+
+function setRowText(row: HTMLElement, text: string): void {
+  row.hidden = text === '';
+  partOf(row, '.takes').textContent = text;
+}

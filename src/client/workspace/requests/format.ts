@@ -1,0 +1,83 @@
+import { headerOf } from '../../../domain/http.ts';
+import type { HttpHeaders, HttpRequest, HttpResponse } from '../../../domain/http.ts';
+import type { Answer } from '../../../grading/core/serve.ts';
+
+/** What the status codes are called (RFC 9110 and RFC 6585); a `Response` need not say it. */
+const reasonPhrases: Record<number, string> = {
+  200: 'OK',
+  201: 'Created',
+  202: 'Accepted',
+  204: 'No Content',
+  206: 'Partial Content',
+  301: 'Moved Permanently',
+  302: 'Found',
+  303: 'See Other',
+  304: 'Not Modified',
+  307: 'Temporary Redirect',
+  308: 'Permanent Redirect',
+  400: 'Bad Request',
+  401: 'Unauthorized',
+  403: 'Forbidden',
+  404: 'Not Found',
+  405: 'Method Not Allowed',
+  406: 'Not Acceptable',
+  409: 'Conflict',
+  410: 'Gone',
+  411: 'Length Required',
+  412: 'Precondition Failed',
+  413: 'Content Too Large',
+  414: 'URI Too Long',
+  415: 'Unsupported Media Type',
+  422: 'Unprocessable Content',
+  428: 'Precondition Required',
+  429: 'Too Many Requests',
+  431: 'Request Header Fields Too Large',
+  500: 'Internal Server Error',
+  501: 'Not Implemented',
+  502: 'Bad Gateway',
+  503: 'Service Unavailable',
+  504: 'Gateway Timeout',
+};
+
+/** `201 Created`. */
+export const statusLine = ({ status, statusText }: HttpResponse): string =>
+  `${String(status)} ${statusText || (reasonPhrases[status] ?? '')}`.trim();
+
+export const requestLine = ({ method, target }: HttpRequest): string => `${method} ${target}`;
+
+/** `120 bytes`. */
+export const formatSize = ({ bytes }: HttpResponse): string =>
+  `${String(bytes)} ${bytes === 1 ? 'byte' : 'bytes'}`;
+
+/** Said to a screen reader when an answer comes. */
+export function announcement(request: HttpRequest, { response, failure }: Answer): string {
+  const location = response && headerOf(response.headers, 'location');
+  const outcome = response && `${statusLine(response)}${location === undefined ? '' : `, to ${location}`}.`;
+  const parts = [outcome, failure?.message].filter((part) => part !== undefined);
+  return `${requestLine(request)}: ${parts.join(' ')}`;
+}
+
+const maxBodyLength = 20_000;
+
+/** A body for reading: JSON as `JSON.stringify` writes it gets its lines, all else stays as it is. */
+export function formatBody(body: string, headers: HttpHeaders): string {
+  const text = /\bjson\b/i.test(headerOf(headers, 'content-type') ?? '') ? prettyJson(body) : body;
+  return text.length > maxBodyLength ? `${text.slice(0, maxBodyLength)}…` : text;
+}
+
+function prettyJson(body: string): string {
+  try {
+    const json: unknown = JSON.parse(body);
+    // Anything else would be changed by it: numbers lose digits, keys that occur twice get lost.
+    return JSON.stringify(json) === body.trim() ? JSON.stringify(json, null, 2) : body;
+  } catch {
+    return body;
+  }
+}
+
+/** What a real server would make of an answer that only the handler has given; undefined if it is the same. */
+export function responseNote({ method }: HttpRequest, { bytes }: HttpResponse): string | undefined {
+  if (method === 'HEAD' && bytes > 0)
+    return 'A real server would leave out this body, because the answer to HEAD has none.';
+  return undefined;
+}

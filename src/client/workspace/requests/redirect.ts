@@ -1,0 +1,31 @@
+import { headerOf } from '../../../domain/http.ts';
+import type { HttpRequest, HttpResponse } from '../../../domain/http.ts';
+
+/** Where an answer leads: to a further request to this server, or out of it. */
+export type Redirect = { request: HttpRequest } | { outside: string };
+
+/**
+ * What a browser would do with an answer's `Location`. 307 and 308 keep the method and the body; other answers
+ * lead to a GET (RFC 9110, section 15.4). Undefined for answers that lead nowhere.
+ */
+export function redirectOf(sent: HttpRequest, response: HttpResponse, baseUrl: string): Redirect | undefined {
+  const location = headerOf(response.headers, 'location');
+  const url = location === undefined ? undefined : resolve(location, `${baseUrl}${sent.target}`);
+  if (!url) return undefined;
+  if (url.origin !== new URL(baseUrl).origin) return { outside: url.href };
+  const target = `${url.pathname}${url.search}`;
+  if (response.status === 307 || response.status === 308) return { request: { ...sent, target } };
+  const headers = sent.headers.filter(([name]) => !/^content-/i.test(name));
+  return { request: { method: sent.method === 'HEAD' ? 'HEAD' : 'GET', target, headers, body: '' } };
+}
+
+function resolve(location: string, base: string): URL | undefined {
+  try {
+    return new URL(location, base);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether a browser may be sent there: a `javascript:` URL would run in this page. */
+export const isHttpUrl = (url: string): boolean => /^https?:/.test(url);

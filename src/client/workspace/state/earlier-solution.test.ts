@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import type { Kata } from '../../../domain/kata.ts';
+import type { Snapshot } from '../../storage/records.ts';
+import { findEarlierSolution } from './earlier-solution.ts';
+
+const data = {
+  kata: { follows: { kata: 'engine', files: ['engine.ts'] } } as Kata,
+  starter: { 'car.ts': '', 'wheel.ts': '', 'engine.ts': 'ours' },
+  next: { katas: [{ slug: 'engine', href: '', title: 'An engine', stages: ['start', 'stop'] }] },
+};
+const snapshot = (files: Snapshot['files'], ...passed: string[]): Snapshot => ({
+  slug: 'engine',
+  files,
+  kataVersion: 1,
+  at: 0,
+  reason: 'submit',
+  passed,
+});
+const found = (...snapshots: Snapshot[]) =>
+  findEarlierSolution(data, { listSnapshots: (slug) => Promise.resolve(slug === 'engine' ? snapshots : []) });
+
+it('finds the latest code that has passed all stages of the kata before, without its tests', async () => {
+  const later = snapshot({ 'engine.ts': 'worse' }, 'start');
+  const passed = snapshot({ 'engine.ts': 'mine', 'spark.ts': 'too', 'engine.test.ts': '' }, 'start', 'stop');
+  const older = snapshot({ 'engine.ts': 'old' }, 'start', 'stop');
+  expect(await found(later, passed, older)).toEqual({ 'engine.ts': 'mine', 'spark.ts': 'too' });
+  expect(await found(later)).toBe(undefined);
+});
+
+it('leaves alone what would take the place of another file, or lacks what is needed', async () => {
+  expect(await found(snapshot({ 'engine.ts': '', 'wheel.ts': 'mine' }, 'start', 'stop'))).toBe(undefined);
+  expect(await found(snapshot({ 'motor.ts': '' }, 'start', 'stop'))).toBe(undefined);
+});

@@ -1,0 +1,51 @@
+import { codeOf, type Files } from '../../../domain/files.ts';
+import type { PageData } from '../page-data.ts';
+import type { WorkspaceStore } from '../../storage/database/store.ts';
+import type { Notices } from './notices.ts';
+import type { CodeState } from './code.ts';
+
+/** The code with which the learner has passed the kata that this one goes on from, if it fits in here. */
+export async function findEarlierSolution(
+  { kata: { follows }, starter, next }: Pick<PageData, 'kata' | 'starter' | 'next'>,
+  store: Pick<WorkspaceStore, 'listSnapshots'>,
+): Promise<Files | undefined> {
+  const earlier = next.katas.find(({ slug }) => slug === follows?.kata);
+  if (!follows || !earlier) return undefined;
+  const snapshots = await store.listSnapshots(earlier.slug);
+  const snapshot = snapshots.find(({ passed }) => earlier.stages.every((stage) => passed?.includes(stage)));
+  const files = codeOf(snapshot?.files ?? {});
+  // What they have added there may have the name of something else here.
+  const fits = Object.keys(files).every((path) => follows.files.includes(path) || !(path in starter));
+  return fits && follows.files.every((path) => path in files) ? files : undefined;
+}
+
+/** Offers that code in place of ours to whoever has written nothing here yet. */
+export async function offerEarlierSolution(
+  data: PageData,
+  store: WorkspaceStore,
+  { autosave }: CodeState,
+  notices: Notices,
+): Promise<void> {
+  if (autosave.session.revision > 0) return;
+  const own = await findEarlierSolution(data, store).catch(() => undefined);
+  const earlier = data.next.katas.find(({ slug }) => slug === data.kata.follows?.kata);
+  if (!own || !earlier) return;
+  const names = data.kata.follows?.files.join(', ') ?? '';
+  const applyFiles = (files: Files): void => autosave.setFiles({ ...autosave.session.files, ...files });
+  const restoreStarter = (): void => {
+    const { files } = autosave.session;
+    const others = Object.entries(files).filter(([path]) => !(path in own));
+    const ours = Object.entries(data.starter).filter(([path]) => path in own);
+    autosave.setFiles(Object.fromEntries([...others, ...ours]));
+  };
+  notices.show({
+    text: `This kata begins where “${earlier.title}” ends, with our ${names}. You have passed that kata: you can go on with your own code.`,
+    action: {
+      label: 'Take mine',
+      run() {
+        applyFiles(own);
+        notices.show({ text: `${names} is yours now.`, action: { label: 'Take ours', run: restoreStarter } });
+      },
+    },
+  });
+}

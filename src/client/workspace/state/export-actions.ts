@@ -1,0 +1,68 @@
+import { isDirty, recordOf } from '../session/session.ts';
+import { downloadFile } from '../../storage/export/download.ts';
+import type { WorkspaceStore } from '../../storage/database/store.ts';
+import { loaderWithNotice, type Notices } from './notices.ts';
+import type { CodeState } from './code.ts';
+import type { Verdicts } from './verdicts.ts';
+
+/** Takes all that is the learner’s to another browser and back, as one file; and one kata to an instructor. */
+export interface ExportActions {
+  /** Everything as one file, after what is unsaved was stored. */
+  exportAll(): Promise<void>;
+  /** The text of this kata as a file for an instructor, with the name that the learner gives. */
+  handIn(name: string): Promise<void>;
+  /** Takes an export in; says what is wrong with a file that is none. */
+  importAll(file: File): Promise<void>;
+}
+
+interface ExportActionsOptions {
+  store: WorkspaceStore;
+  code: CodeState;
+  verdicts: Verdicts;
+  notices: Notices;
+}
+
+export function createExportActions({ store, code, verdicts, notices }: ExportActionsOptions): ExportActions {
+  const loadExport = loaderWithNotice(notices, 'The export', () => import('../../storage/export/export-import.ts'));
+  const loadImport = loaderWithNotice(notices, 'The import', () => import('../../storage/export/export-import.ts'));
+  const loadHandIn = loaderWithNotice(
+    notices,
+    'What writes your file',
+    () => import('../../storage/export/export-file.ts'),
+  );
+  return {
+    async exportAll() {
+      const module = await loadExport();
+      if (!module) return;
+      await code.autosave.flush();
+      const { exportAll, availableLocalStorage } = module;
+      const now = new Date();
+      const session = code.session.value;
+      const workspaces = isDirty(session) ? [recordOf(session, now.getTime())] : [];
+      const onPage = { workspaces, results: [verdicts.results.value], snapshots: [] };
+      downloadFile(await exportAll({ store, local: availableLocalStorage() }, now, onPage), now);
+    },
+    async handIn(name) {
+      const module = await loadHandIn();
+      if (!module) return;
+      await code.autosave.flush();
+      const { createHandInFile } = module;
+      const now = new Date();
+      const { file, text: content } = createHandInFile(recordOf(code.session.value, now.getTime()), name, now);
+      downloadFile(content, now, file);
+    },
+    async importAll(file) {
+      const module = await loadImport();
+      if (!module) return;
+      await code.autosave.flush();
+      try {
+        const { importAll, availableLocalStorage } = module;
+        notices.show({ text: await importAll(await file.text(), { store, local: availableLocalStorage() }) });
+      } catch (error) {
+        notices.show({ text: `Nothing was imported. ${(error as Error).message}` });
+        return;
+      }
+      await Promise.all([code.autosave.sync(), verdicts.refresh()]);
+    },
+  };
+}

@@ -1,0 +1,53 @@
+import { codeOf, type Files } from '../../../domain/files.ts';
+import { filesWithoutBom } from '../../editor/text.ts';
+import { givenFiles, type PageData } from '../page-data.ts';
+import type { Snapshot } from '../../storage/records.ts';
+import type { WorkspaceStore } from '../../storage/database/store.ts';
+import type { Notices } from './notices.ts';
+import type { CodeState } from './code.ts';
+
+/** Going back to an earlier text; whatever is on the page is kept as a copy first, so that it can be undone. */
+export interface CodeHistory {
+  /** Newest first. Rejects if the storage fails. */
+  list(): Promise<Snapshot[]>;
+  reset(): Promise<void>;
+  restore(snapshot: Snapshot): Promise<void>;
+  /** The files that the kata gives at its present version. */
+  starter: Files;
+}
+
+export function createHistory(data: PageData, store: WorkspaceStore, code: CodeState, notices: Notices): CodeHistory {
+  const { autosave } = code;
+  const starter = filesWithoutBom(givenFiles(data));
+
+  const replace = async (
+    files: Files,
+    version: number,
+    reason: 'reset' | 'restore',
+    message: string,
+  ): Promise<void> => {
+    const { files: before, kataVersion } = autosave.session;
+    if (!(await autosave.replace(files, version, reason))) return;
+    const undo = () => void autosave.replace(before, kataVersion, 'restore');
+    notices.show({ text: message, action: { label: 'Undo', run: undo } });
+  };
+
+  return {
+    list: () => store.listSnapshots(data.kata.slug),
+    reset: () =>
+      replace(
+        starter,
+        data.kata.version,
+        'reset',
+        'The starter code is back. Your own code is in the history.',
+      ),
+    restore: ({ files, kataVersion }) =>
+      replace(
+        { ...codeOf(starter), ...files },
+        kataVersion,
+        'restore',
+        'The older copy is back. The code that it replaced is in the history.',
+      ),
+    starter,
+  };
+}

@@ -1,0 +1,33 @@
+import { signal, type ReadonlySignal } from '@preact/signals';
+import type { PageData } from '../page-data.ts';
+import { openStore } from '../../storage/open.ts';
+import { emptyResults, type ResultsRecord } from '../../storage/records.ts';
+import type { WorkspaceStore } from '../../storage/database/store.ts';
+import type { TabsChannel } from '../../storage/tabs-channel.ts';
+import type { StorageProblem } from '../../storage/storage-problem.ts';
+import type { Notices } from './notices.ts';
+import { openCode, saveOnLeaving, type CodeState } from './code.ts';
+
+const recoveredSnapshots = 'A tab was closed before its code was saved. You can find that code in the history.';
+
+/** What is stored of a kata. */
+export interface KataStorage {
+  store: WorkspaceStore;
+  code: CodeState;
+  results: ResultsRecord;
+  /** Why verdicts or copies wait to be stored. */
+  storageProblem: ReadonlySignal<StorageProblem | undefined>;
+}
+
+/** Opens it. Where the storage fails, work begins all the same, and is stored once that can be done. */
+export async function openKataStorage(data: PageData, channel: TabsChannel, notices: Notices): Promise<KataStorage> {
+  const store = openStore();
+  const { slug } = data.kata;
+  const results = await store.readResults(slug).catch(() => emptyResults(slug));
+  const code = await openCode(data, store, channel);
+  const storageProblem = signal<StorageProblem | undefined>();
+  store.onProblem((next) => (storageProblem.value = next));
+  if (code.recoveredSnapshots > 0) notices.show({ text: recoveredSnapshots });
+  saveOnLeaving(code, store);
+  return { store, code, results, storageProblem };
+}

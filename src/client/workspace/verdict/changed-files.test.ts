@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { changedFiles } from './changed-files.ts';
+
+it('lists what differs, with what is on one side only, and leaves out what is alike', () => {
+  const mine = { 'ring.ts': 'mine', 'hash.ts': 'given' };
+  const theirs = { 'ring.ts': 'theirs', 'hash.ts': 'given', 'point.ts': 'new' };
+  expect(changedFiles(mine, theirs)).toEqual([
+    { path: 'point.ts', before: '', after: 'new' },
+    { path: 'ring.ts', before: 'mine', after: 'theirs' },
+  ]);
+  expect(changedFiles(mine, mine)).toEqual([]);
+});

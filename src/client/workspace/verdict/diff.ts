@@ -1,0 +1,120 @@
+/** A stretch of a line; `differs` where the other side has something else. */
+export interface DiffSegment {
+  text: string;
+  differs: boolean;
+}
+
+/** One printed line: on both sides alike, or on one of them. */
+export interface DiffLine {
+  side: 'both' | 'expected' | 'received';
+  segments: DiffSegment[];
+}
+
+/** Beyond this many lines, or words, on a side no longest common subsequence is sought: its table grows with the square. */
+const maxLcsLength = 400;
+
+/** Compares two printed values line by line; lines that stand opposite each other are compared word by word. */
+export function diffLines(expected: string, received: string): DiffLine[] {
+  const [left, right] = [expected.split('\n'), received.split('\n')];
+  const lines: DiffLine[] = [];
+  let [onlyLeft, onlyRight]: [string[], string[]] = [[], []];
+  const flush = () => {
+    lines.push(...pairLines(onlyLeft, onlyRight));
+    [onlyLeft, onlyRight] = [[], []];
+  };
+  for (const step of lcsSteps(left, right)) {
+    if (step.side === 'expected') onlyLeft.push(step.text);
+    else if (step.side === 'received') onlyRight.push(step.text);
+    else {
+      flush();
+      lines.push({ side: 'both', segments: [{ text: step.text, differs: false }] });
+    }
+  }
+  flush();
+  return lines;
+}
+
+type Step = { side: DiffLine['side']; text: string };
+
+/** The lines of both sides in one order, those of a longest common subsequence together. */
+function lcsSteps(left: readonly string[], right: readonly string[]): Step[] {
+  const all = (side: Step['side'], texts: readonly string[]) => texts.map((text) => ({ side, text }));
+  if (left.length > maxLcsLength || right.length > maxLcsLength)
+    return [...all('expected', left), ...all('received', right)];
+  const lengths = lcsTable(left, right);
+  const steps: Step[] = [];
+  let [i, j] = [0, 0];
+  while (i < left.length && j < right.length) {
+    const [a, b] = [left[i] as string, right[j] as string];
+    if (a === b) {
+      steps.push({ side: 'both', text: a });
+      i += 1;
+      j += 1;
+    } else if (at(lengths, i + 1, j) >= at(lengths, i, j + 1)) {
+      steps.push({ side: 'expected', text: a });
+      i += 1;
+    } else {
+      steps.push({ side: 'received', text: b });
+      j += 1;
+    }
+  }
+  return [...steps, ...all('expected', left.slice(i)), ...all('received', right.slice(j))];
+}
+
+const at = (table: readonly number[][], i: number, j: number): number => table[i]?.[j] ?? 0;
+
+/** `table[i][j]`: how many lines `left` from `i` and `right` from `j` have in common, in order. */
+function lcsTable(left: readonly string[], right: readonly string[]): number[][] {
+  const table = Array.from({ length: left.length + 1 }, () => new Array<number>(right.length + 1).fill(0));
+  for (let i = left.length - 1; i >= 0; i -= 1) {
+    for (let j = right.length - 1; j >= 0; j -= 1) {
+      const row = table[i] as number[];
+      row[j] =
+        left[i] === right[j]
+          ? at(table, i + 1, j + 1) + 1
+          : Math.max(at(table, i + 1, j), at(table, i, j + 1));
+    }
+  }
+  return table;
+}
+
+/** Lines without a twin, in pairs as far as they go. */
+function pairLines(left: readonly string[], right: readonly string[]): DiffLine[] {
+  const pairs = left.map((text, index) => compareLines(text, right[index]));
+  const back = right.map((text, index) => pairs[index]?.[1] ?? [{ text, differs: true }]);
+  return [
+    ...pairs.map(([segments]) => ({ side: 'expected' as const, segments })),
+    ...back.map((segments) => ({ side: 'received' as const, segments })),
+  ];
+}
+
+/** A value, a word, or a sign: a short text in quotes is one, for half of `'n2'` says nothing. */
+const tokenPattern = /'(?:[^'\\]|\\.){0,24}'|[\w$]+(?:\.\d+)?|,? +|[^]/gu;
+
+/** The commas and blanks around what differs are not worth a mark. */
+function trimEdges(segment: DiffSegment): DiffSegment[] {
+  const [, before = '', text = '', after = ''] = /^([, ]*)([^]*?)([, ]*)$/.exec(segment.text) ?? [];
+  if (!segment.differs || text === '') return [segment];
+  const edges = [before, after].map((edge) => (edge === '' ? [] : [{ text: edge, differs: false }]));
+  return [...(edges[0] ?? []), { text, differs: true }, ...(edges[1] ?? [])];
+}
+
+/** Two lines word by word, each with the words marked that the other lacks. */
+function compareLines(expected: string, received: string | undefined): [DiffSegment[], DiffSegment[]] {
+  if (received === undefined) return [[{ text: expected, differs: true }], []];
+  const steps = lcsSteps(expected.match(tokenPattern) ?? [], received.match(tokenPattern) ?? []);
+  // Where no word is on both sides, everything differs: marks would say nothing.
+  if (!steps.some(({ side, text }) => side === 'both' && /[\p{L}\p{N}]/u.test(text)))
+    return [[{ text: expected, differs: false }], [{ text: received, differs: false }]];
+  const segmentsOf = (side: Step['side']): DiffSegment[] => {
+    const segments: DiffSegment[] = [];
+    for (const step of steps.filter((one) => one.side === 'both' || one.side === side)) {
+      const differs = step.side === side;
+      const last = segments.at(-1);
+      if (last?.differs === differs) last.text += step.text;
+      else segments.push({ text: step.text, differs });
+    }
+    return segments.flatMap(trimEdges);
+  };
+  return [segmentsOf('expected'), segmentsOf('received')];
+}

@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import type { Failure, TestReport } from '../../../domain/report.ts';
+import { groupFailures, leadingFailure } from './failure-groups.ts';
+
+const steps = (length: number, first = 'a step') => [
+  first,
+  ...Array.from({ length: length - 1 }, () => 'a step'),
+];
+
+const failed = (title: string, message: string, more: Partial<Failure> = {}): TestReport => ({
+  id: title,
+  stage: 'evict',
+  path: [title],
+  outcome: 'failed',
+  failures: [{ kind: 'assertion', message, ...more }],
+  console: [],
+});
+
+const titles = (tests: TestReport[]) =>
+  groupFailures(tests).map(({ lead, others }) => [lead.id, ...others.map(({ id }) => id)]);
+
+it('puts failures together that show the same, whatever the values and wherever they were found', () => {
+  const tests = [
+    failed('keys', "expected ['a', 'b'], received ['b', 'a']"),
+    failed('refuses', '[0].granted: expected false, received true'),
+    failed('more keys', "expected ['k1', 'k2', 'k3'], received ['k3', 'k1', 'k2']"),
+    failed('any message', 'sent[2].granted: expected false, received true'),
+    failed('role', "role: expected 'leader', received 'follower'"),
+    failed('votes', 'n1 threw while handling vote from n2 at 3 ms: Error: no', { kind: 'error' }),
+    failed('elects', 'n3 threw while handling vote from n1 at 219 ms: Error: no', { kind: 'error' }),
+    failed('load', 'cache.load is not a function', { kind: 'error' }),
+    failed('load again', 'cache.load is not a function', { kind: 'error' }),
+  ];
+  expect(titles(tests)).toEqual([
+    ['keys', 'more keys'],
+    ['refuses', 'any message'],
+    ['role'],
+    ['votes', 'elects'],
+    ['load', 'load again'],
+  ]);
+});
+
+it('tells a cause by its shortest story, and not first by one that a search has found', () => {
+  const tests = [
+    failed('long', 'expected 1, received 2', { story: steps(30) }),
+    failed('found', "expected 'x', received 'y'", { story: steps(4, '(The smallest of the failing cases)') }),
+    failed('short', 'expected 3, received 4', { story: steps(6) }),
+    failed('as short', 'expected 3, received 5', { story: steps(5) }),
+  ];
+  expect(titles(tests)).toEqual([['short', 'long', 'as short'], ['found']]);
+  expect(leadingFailure([{ ...failed('skipped', ''), outcome: 'skipped' }, ...tests])?.id).toBe('short');
+});
+
+it('begins with the rule that the suite begins with, however short the story of a later one', () => {
+  const tests = [
+    failed('promotes', "expected ['a'], received ['b']", { story: steps(9) }),
+    failed('refuses a capacity of 0', 'expected RangeError, received undefined', { story: steps(1) }),
+  ];
+  expect(leadingFailure(tests)?.id).toBe('promotes');
+});

@@ -1,0 +1,97 @@
+import type { Failure, Report, StageReport, TestReport } from '../../../domain/report.ts';
+import type { RuntimeName } from '../../../domain/kata.ts';
+import { isFailed, leadingFailure } from './failure-groups.ts';
+
+/** How a test stands, in a word; never in colour alone. */
+export const outcomeLabels: Record<TestReport['outcome'], string> = {
+  pending: 'waiting',
+  running: 'running',
+  passed: 'passed',
+  failed: 'failed',
+  timeout: 'timed out',
+  crashed: 'crashed',
+  skipped: 'skipped',
+  lost: 'not run',
+};
+
+/** Where a verdict came from, as in “in a Web Worker”. */
+export const runtimeLabels: Record<RuntimeName, string> = {
+  worker: 'a Web Worker',
+  webcontainer: 'a WebContainer',
+  node: 'Node',
+};
+
+/** A duration for reading: `0.4 ms`, `12 ms`, `1.3 s`. */
+export function formatDuration(ms: number): string {
+  if (ms < 0.1) return '<0.1 ms';
+  if (ms < 1) return `${ms.toFixed(1)} ms`;
+  return ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
+}
+
+/** A point in time: the time of day and, before today, the date. */
+export function formatTime(at: number, now: number = Date.now()): string {
+  const then = new Date(at);
+  const today = then.toDateString() === new Date(now).toDateString();
+  return then.toLocaleString('en', {
+    ...(!today && { dateStyle: 'medium' }),
+    timeStyle: 'short',
+    hour12: false,
+  });
+}
+
+const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+const passedIn = (tests: readonly TestReport[]): number =>
+  tests.filter(({ outcome }) => outcome === 'passed').length;
+
+/** One stage's tests in a phrase: `8 tests passed`, `2 of 8 tests failed`. */
+export function stageSummary({ state, tests, failures }: StageReport): string {
+  if (state === 'pending') return 'not run';
+  if (state === 'running') return `running, ${passedIn(tests)} of ${counted(tests.length, 'test')} passed`;
+  if (tests.length === 0) return failures.length > 0 ? 'could not run' : 'no tests';
+  const failed = tests.filter(isFailed).length;
+  if (failed > 0) return `${failed} of ${counted(tests.length, 'test')} failed`;
+  const passed = passedIn(tests);
+  return passed === tests.length
+    ? `${counted(passed, 'test')} passed`
+    : `${passed} of ${counted(tests.length, 'test')} passed`;
+}
+
+/** A failure as plain text, to be asked about elsewhere. */
+export function failureText({ message, story = [], expected, received, why, location }: Failure): string {
+  const parts = [
+    message,
+    story.length > 0 && `What the test did:\n${story.map((step) => `  ${step}`).join('\n')}`,
+    expected !== undefined && `Expected: ${expected}`,
+    received !== undefined && `Received: ${received}`,
+    why,
+    location && `${location.file}, line ${location.line}`,
+  ];
+  return parts.filter(Boolean).join('\n');
+}
+
+/** A whole run in a sentence, for the head of the results and for screen readers. */
+export function reportSummary(report: Report): string {
+  if (report.death) return report.death.message;
+  const stages = report.stages.filter(({ state }) => state === 'passed').length;
+  const tests = report.stages.flatMap((stage) => stage.tests);
+  const failed = report.stages.find(({ state }) => state === 'failed');
+  if (report.stages.length > 1) {
+    const all = counted(report.stages.length, 'stage');
+    return report.state === 'passed' ? `All ${all} passed.` : `${stages} of ${all} passed.`;
+  }
+  return report.state === 'passed'
+    ? `${counted(tests.length, 'test')} passed.`
+    : `${failed ? `${stageSummary(failed)}.` : 'Nothing was run.'}`;
+}
+
+/** What a screen reader is told of one stage, once it is judged: of a failed one, the test to begin with. */
+export function stageAnnouncement(title: string, stage: StageReport): string {
+  const summary = `${title}: ${stageSummary(stage)}.`;
+  if (stage.state !== 'failed') return summary;
+  const [stageFailure] = stage.failures;
+  if (stageFailure) return `${summary} ${stageFailure.message}`;
+  const lead = leadingFailure(stage.tests);
+  const [failure] = lead?.failures ?? [];
+  return lead && failure ? `${summary} First failed test: ${lead.path.join(', ')}. ${failure.message}` : summary;
+}

@@ -1,0 +1,106 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Workspace } from '../../state/workspace.ts';
+import { FilesDialog } from './files-dialog.tsx';
+import { HandIn } from './hand-in.tsx';
+import { History } from './history.tsx';
+import { Problems } from './problems.tsx';
+import { SolutionView } from './solution-view.tsx';
+
+/** The ids of the page's dialogs. */
+export const dialogs = {
+  files: 'dialog-files',
+  handIn: 'dialog-hand-in',
+  history: 'dialog-history',
+  reset: 'dialog-reset',
+  starter: 'dialog-starter',
+  solution: 'dialog-solution',
+  problems: 'dialog-problems',
+} as const;
+type DialogId = (typeof dialogs)[keyof typeof dialogs];
+
+const element = (id: DialogId) => document.getElementById(id) as HTMLDialogElement | null;
+
+/** Opens one of them; the browser keeps the focus inside and gives it back afterwards. */
+export const openDialog = (id: DialogId): void => element(id)?.showModal();
+
+/** All dialogs of the page, closed. */
+export function Dialogs({ workspace }: { workspace: Workspace }) {
+  const { history } = workspace;
+  return (
+    <>
+      <Dialog id={dialogs.reset} title="Reset to the starter code?">
+        <p>Your code is saved in the history first, so you can restore it later.</p>
+        <p class="dialog-actions">
+          <button
+            type="button"
+            class="button button-main"
+            onClick={() => closeAnd(dialogs.reset, history.reset)}
+          >
+            Reset
+          </button>
+          <button type="button" class="button" onClick={() => element(dialogs.reset)?.close()}>
+            Keep my code
+          </button>
+        </p>
+      </Dialog>
+      <Dialog id={dialogs.starter} title="The new starter code">
+        {Object.entries(history.starter).map(([path, text]) => (
+          <details key={path}>
+            <summary>{path}</summary>
+            <pre class="value">{text}</pre>
+          </details>
+        ))}
+        <p class="dialog-actions">
+          <button type="button" class="button" onClick={() => closeAnd(dialogs.starter, history.reset)}>
+            Start again from this
+          </button>
+        </p>
+      </Dialog>
+      <Dialog id={dialogs.files} title="Files">
+        <FilesDialog workspace={workspace} onDone={() => element(dialogs.files)?.close()} />
+      </Dialog>
+      <Dialog id={dialogs.handIn} title="Hand in">
+        <HandIn workspace={workspace} onDone={() => element(dialogs.handIn)?.close()} />
+      </Dialog>
+      <Dialog id={dialogs.history} title="History">
+        <History workspace={workspace} onDone={() => element(dialogs.history)?.close()} />
+      </Dialog>
+      <Dialog id={dialogs.problems} title="Problems">
+        <Problems workspace={workspace} onDone={() => element(dialogs.problems)?.close()} />
+      </Dialog>
+      <Dialog id={dialogs.solution} title="Our solution">
+        <SolutionView workspace={workspace} onDone={() => element(dialogs.solution)?.close()} />
+      </Dialog>
+    </>
+  );
+}
+
+function closeAnd(id: DialogId, act: () => Promise<void>): void {
+  element(id)?.close();
+  void act();
+}
+
+/** What it holds is made when it is opened, and goes when it is closed. */
+function Dialog({ id, title, children }: { id: DialogId; title: string; children: ComponentChildren }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <dialog
+      id={id}
+      aria-labelledby={`${id}-title`}
+      class="dialog"
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <div class="dialog-head">
+        {/* What is opened is read from its title on. */}
+        <h2 id={`${id}-title`} tabIndex={-1} autofocus>
+          {title}
+        </h2>
+        <button type="button" class="link" onClick={() => element(id)?.close()}>
+          Close
+        </button>
+      </div>
+      {isOpen && children}
+    </dialog>
+  );
+}

@@ -1,0 +1,63 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { openComparison, type Comparison } from '../../../editor/comparison.ts';
+import { loadMonaco } from '../../../editor/load.ts';
+import type { ChangedFile } from '../../verdict/changed-files.ts';
+import { Tabs } from '../tabs.tsx';
+import { useLazy } from '../../../loading/use-lazy.ts';
+
+interface FileComparisonProps {
+  /** Tells apart what stands on one page. */
+  id: string;
+  files: readonly ChangedFile[];
+  /** Whose the two versions are. */
+  names: { before: string; after: string };
+  /** The file to begin with. */
+  first?: string;
+}
+
+/** Files in two versions, one of them shown, with what differs marked. */
+export function FileComparison({ id, files, names, first }: FileComparisonProps) {
+  const host = useRef<HTMLDivElement>(null);
+  const [comparison, setComparison] = useState<Comparison>();
+  const [problem, setProblem] = useState<string>();
+  const { loaded, error: loadError = problem } = useLazy('The editor', loadMonaco);
+  const [chosen, setChosen] = useState(first);
+  const current = files.find(({ path }) => path === chosen) ?? files[0];
+  useEffect(() => {
+    if (!loaded) return undefined;
+    let isDisposed = false;
+    let opened: Comparison | undefined;
+    openComparison(host.current as HTMLDivElement, names).then(
+      (found) => {
+        if (isDisposed) return found.dispose();
+        setComparison((opened = found));
+      },
+      (error: unknown) => setProblem((error as Error).message),
+    );
+    return () => {
+      isDisposed = true;
+      opened?.dispose();
+    };
+  }, [loaded]);
+  useEffect(() => {
+    if (current) comparison?.show(current.before, current.after);
+  }, [comparison, current?.before, current?.after]);
+  return (
+    <div class="compared">
+      <div class="bar compared-bar">
+        <Tabs
+          label="Files that differ"
+          tabs={files.map(({ path }) => ({ id: `${id}-${path}`, text: path }))}
+          selected={`${id}-${current?.path ?? ''}`}
+          panel={() => `compared-${id}`}
+          onSelect={(tab) => setChosen(tab.slice(id.length + 1))}
+        />
+        <span class="compared-names">
+          <span class="is-before">− {names.before}</span> <span class="is-after">+ {names.after}</span>
+        </span>
+      </div>
+      {loadError && <p class="trouble">The code could not be compared. {loadError}</p>}
+      <div class="compared-host" id={`compared-${id}`} ref={host} />
+    </div>
+  );
+}

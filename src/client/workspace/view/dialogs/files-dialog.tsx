@@ -1,0 +1,94 @@
+import { useState } from 'preact/hooks';
+import { tabOrder } from '../../page-data.ts';
+import type { Workspace } from '../../state/workspace.ts';
+
+/** The files of the kata: new ones, other names, and less of them. */
+export function FilesDialog({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
+  const { derived, kata, fileActions } = workspace;
+  const [renaming, setRenaming] = useState<string>();
+  return (
+    <>
+      <ul class="own-files">
+        {tabOrder(derived.paths.value, kata.entry).map((path) => (
+          <li key={path}>
+            {renaming === path ? (
+              <NameForm
+                label={`New name of ${path}`}
+                action="Rename"
+                initial={path}
+                onName={(name) => fileActions.rename(path, name)}
+                onDone={() => setRenaming(undefined)}
+              />
+            ) : (
+              <>
+                <span class="own-file">{path}</span>
+                {fileActions.isRequired(path) ? (
+                  <span class="soft">the hidden tests need it</span>
+                ) : (
+                  <>
+                    <button type="button" class="link" onClick={() => setRenaming(path)}>
+                      Rename<span class="visually-hidden"> {path}</span>
+                    </button>
+                    <button type="button" class="link" onClick={() => void fileActions.remove(path)}>
+                      Delete<span class="visually-hidden"> {path}</span>
+                    </button>
+                  </>
+                )}
+              </>
+            )}
+          </li>
+        ))}
+      </ul>
+      <NameForm
+        label="Name of a new file"
+        action="Add"
+        initial=""
+        hint="With a name that ends in .test.ts, it holds tests for Run."
+        onName={fileActions.add}
+        onDone={onDone}
+      />
+    </>
+  );
+}
+
+interface NameFormProps {
+  label: string;
+  action: string;
+  initial: string;
+  hint?: string;
+  /** Returns why the name is refused. */
+  onName: (name: string) => string | undefined;
+  onDone: () => void;
+}
+
+function NameForm({ label, action, initial, hint, onName, onDone }: NameFormProps) {
+  const [name, setName] = useState(initial);
+  const [reason, setReason] = useState<string>();
+  const submit = (event: Event) => {
+    event.preventDefault();
+    const error = onName(name);
+    setReason(error);
+    if (!error) onDone();
+  };
+  return (
+    <form class="name-form" onSubmit={submit}>
+      <label>
+        {label}
+        <input
+          value={name}
+          autofocus={initial !== ''}
+          autocapitalize="off"
+          spellcheck={false}
+          onInput={({ currentTarget }) => setName(currentTarget.value)}
+        />
+      </label>
+      <button type="submit" class="button">
+        {action}
+      </button>
+      {hint && <p class="soft">{hint}</p>}
+      <p class="trouble" role="alert">
+        {reason}
+      </p>
+    </form>
+  );
+}

@@ -1,0 +1,41 @@
+import { useMemo } from 'preact/hooks';
+import { persistedSignal } from '../../layout/persisted-signal.ts';
+import type { Workspace } from '../../state/workspace.ts';
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+
+/** Asks for a name, and saves the learner's code under it as a file for whoever teaches them. */
+export function HandIn({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
+  const name = useMemo(() => persistedSignal('name', '', isText), []);
+  const submit = (event: Event) => {
+    event.preventDefault();
+    void workspace.exportActions.handIn(name.value);
+    onDone();
+  };
+  return (
+    <form class="hand-in" onSubmit={submit}>
+      <p>
+        This saves a file with your code for this kata. Nothing is sent: give the file to your instructor, who
+        runs the hidden tests on it again.
+      </p>
+      <label for="hand-in-name">Your name or student number</label>
+      <input
+        id="hand-in-name"
+        autocomplete="name"
+        required
+        pattern=".*\S.*"
+        maxLength={100}
+        value={name.value}
+        onInput={({ currentTarget }) => (name.value = currentTarget.value)}
+      />
+      <p class="dialog-actions">
+        <button type="submit" class="button button-main">
+          Save the file
+        </button>
+        <button type="button" class="button" onClick={onDone}>
+          Not now
+        </button>
+      </p>
+    </form>
+  );
+}

@@ -1,0 +1,81 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { Workspace } from '../../state/workspace.ts';
+import { snapshotReasons, type Snapshot } from '../../../storage/records.ts';
+import { changedFiles } from '../../verdict/changed-files.ts';
+import { formatTime } from '../../verdict/format.ts';
+import { FileComparison } from './file-comparison.tsx';
+
+type HistoryState = readonly Snapshot[] | Error | undefined;
+
+/** The copies that were kept of this kata, newest first. They are read when the dialog opens. */
+export function History({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
+  const [snapshots, setSnapshots] = useState<HistoryState>();
+  useEffect(() => {
+    void workspace.history.list().then(setSnapshots, (error: unknown) => setSnapshots(error as Error));
+  }, [workspace]);
+  const restore = (snapshot: Snapshot) => {
+    onDone();
+    void workspace.history.restore(snapshot);
+  };
+  return <SnapshotList snapshots={snapshots} workspace={workspace} onRestore={restore} />;
+}
+
+interface SnapshotListProps {
+  snapshots: HistoryState;
+  workspace: Workspace;
+  onRestore: (snapshot: Snapshot) => void;
+}
+
+function SnapshotList({ snapshots, workspace, onRestore }: SnapshotListProps) {
+  if (snapshots instanceof Error) return <p class="trouble">The history could not be read: {snapshots.message}</p>;
+  if (!snapshots) return null;
+  if (snapshots.length === 0)
+    return (
+      <p>
+        Nothing here yet. A copy of your code is saved each time you submit, and before anything replaces it.
+      </p>
+    );
+  return (
+    <ol class="copies">
+      {snapshots.map((snapshot) => (
+        <li key={snapshot.id}>
+          <SnapshotItem snapshot={snapshot} workspace={workspace} />
+          <button type="button" class="button" onClick={() => onRestore(snapshot)}>
+            Restore
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** One copy; opened, it shows how the code on the page differs from it. */
+function SnapshotItem({
+  snapshot: { id, at, reason, files, passed },
+  workspace,
+}: {
+  snapshot: Snapshot;
+  workspace: Workspace;
+}) {
+  const [isOpen, setOpen] = useState(false);
+  const { kata, code } = workspace;
+  const differing = isOpen ? changedFiles(files, code.session.value.files) : [];
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        <time dateTime={new Date(at).toISOString()}>{formatTime(at)}</time>{' '}
+        <span class="soft">
+          {snapshotReasons[reason]}
+          {passed &&
+            `, ${kata.stages.filter((stage) => passed.includes(stage.id)).length} of ${kata.stages.length} stages passed`}
+        </span>
+      </summary>
+      {isOpen &&
+        (differing.length === 0 ? (
+          <p class="soft">This is the code that you have now.</p>
+        ) : (
+          <FileComparison id={`copy-${id}`} files={differing} names={{ before: 'then', after: 'now' }} />
+        ))}
+    </details>
+  );
+}

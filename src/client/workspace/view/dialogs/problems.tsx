@@ -1,0 +1,33 @@
+import type { Workspace } from '../../state/workspace.ts';
+
+/** How many problems the compiler has found in all files; it opens their list. */
+export const formatProblemCount = ({ length }: Workspace['problems']['value']): string =>
+  length === 1 ? '1 problem' : `${length} problems`;
+
+/** What the compiler says of all files; each leads to its place. */
+export function Problems({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
+  const problems = workspace.problems.value;
+  if (problems.length === 0) return <p>TypeScript finds nothing wrong.</p>;
+  return (
+    <ul class="problems">
+      {problems.map(({ path, line, column, message, kind }) => (
+        <li key={`${path} ${line} ${column} ${message}`}>
+          <button
+            type="button"
+            class="link"
+            onClick={() => {
+              onDone();
+              workspace.reveal({ file: path, line, column });
+            }}
+          >
+            {path}, line {line}
+          </button>
+          <span>
+            {kind === 'warning' && 'Warning: '}
+            {message}
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}

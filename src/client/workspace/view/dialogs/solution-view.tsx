@@ -1,0 +1,69 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { solutionNotesId } from '../../page-data.ts';
+import type { Workspace } from '../../state/workspace.ts';
+import { changedFiles } from '../../verdict/changed-files.ts';
+import { gradedFiles } from '../../verdict/submission.ts';
+import { FileComparison } from './file-comparison.tsx';
+import { useLazy } from '../../../loading/use-lazy.ts';
+
+/** The solution beside the learner's code, with what is said of it. Before all stages pass, they are asked once whether they want it. */
+export function SolutionView({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
+  const { kata, solution, verdicts } = workspace;
+  const [agreed, setAgreed] = useState(solution.wasRequested());
+  const passed = kata.stages.filter(({ id }) => verdicts.results.value.passed.includes(id)).length;
+  if (agreed || passed === kata.stages.length) return <SolutionComparison workspace={workspace} />;
+  return (
+    <>
+      <p>
+        You have passed {passed} of {kata.stages.length} stages, and the solution shows how all of them are
+        done. Your own code stays as it is.
+      </p>
+      <p class="dialog-actions">
+        <button type="button" class="button" onClick={() => setAgreed(true)}>
+          Show the solution
+        </button>
+        <button type="button" class="button button-main" onClick={onDone}>
+          Keep trying
+        </button>
+      </p>
+    </>
+  );
+}
+
+function SolutionComparison({ workspace: { kata, solution, code } }: { workspace: Workspace }) {
+  const { loaded: ours, error } = useLazy('The solution', solution.fetch);
+  if (error) return <p class="trouble">{error}</p>;
+  if (!ours) return <p class="soft">Fetching it…</p>;
+  const files = changedFiles(gradedFiles('submit', code.session.value.files), ours);
+  const notes = document.getElementById(solutionNotesId);
+  return (
+    <div class="solution">
+      {notes instanceof HTMLTemplateElement && <SolutionNotes text={notes} />}
+      {files.length === 0 ? (
+        <p>Your code is the same, letter by letter.</p>
+      ) : (
+        <FileComparison
+          id="solution"
+          files={files}
+          names={{ before: 'yours', after: 'ours' }}
+          first={kata.entry}
+        />
+      )}
+    </div>
+  );
+}
+
+/** What differs, and why: the page brings it. */
+function SolutionNotes({ text }: { text: HTMLTemplateElement }) {
+  const container = useRef<HTMLDivElement>(null);
+  useEffect(() => container.current?.replaceChildren(text.content.cloneNode(true)), [text]);
+  return (
+    <div
+      class="prose solution-notes"
+      ref={container}
+      tabIndex={0}
+      role="region"
+      aria-label="What differs, and why"
+    />
+  );
+}

@@ -1,0 +1,80 @@
+import type { Failure, Location } from '../../../../domain/report.ts';
+import { failureText } from '../../verdict/format.ts';
+import { CopyButton } from '../copy-button.tsx';
+import { DiffView } from '../difference-view.tsx';
+import { TraceView } from '../trace-view.tsx';
+import { InlineCode } from '../inline-code.tsx';
+
+interface FailureProps {
+  failure: Failure;
+  onReveal: (location: Location) => void;
+}
+
+/** One failure: what was done, what was expected, what came back, why it matters, and where to look. */
+export function FailureView({ failure, onReveal }: FailureProps) {
+  const { message, story, expected, received, why, location, trace } = failure;
+  return (
+    <div class="failure">
+      <p class="failure-message">
+        <InlineCode text={message} />
+      </p>
+      {trace !== undefined && <TraceView json={trace} />}
+      {story && story.length > 0 && <Story steps={story} folded={trace !== undefined} />}
+      {expected !== undefined && received !== undefined && (
+        <DiffView expected={expected} received={received} />
+      )}
+      {expected !== undefined && received === undefined && <Value label="Expected" text={expected} />}
+      {expected === undefined && received !== undefined && <Value label="Received" text={received} />}
+      {why && (
+        <p class="failure-why">
+          <InlineCode text={why} />
+        </p>
+      )}
+      <p class="failure-ways">
+        {location && (
+          <button type="button" class="link" onClick={() => onReveal(location)}>
+            {location.method === undefined ? 'Show' : `Show ${location.method}, the last call:`}{' '}
+            {location.file}, line {location.line}
+          </button>
+        )}
+        <CopyButton text={() => failureText(failure)} what="message" />
+      </p>
+    </div>
+  );
+}
+
+/** What was done; folded where a timeline shows the same. */
+function Story({ steps, folded }: { steps: readonly string[]; folded: boolean }) {
+  const list = (
+    <ol class="story">
+      {steps.map((step, index) => (
+        <li key={index}>
+          <code>{step}</code>
+        </li>
+      ))}
+    </ol>
+  );
+  if (folded) {
+    return (
+      <details>
+        <summary class="failure-label">What the test did, in {steps.length} steps</summary>
+        {list}
+      </details>
+    );
+  }
+  return (
+    <>
+      <p class="failure-label">What the test did</p>
+      {list}
+    </>
+  );
+}
+
+function Value({ label, text }: { label: string; text: string }) {
+  return (
+    <>
+      <p class="failure-label">{label}</p>
+      <pre class="value">{text}</pre>
+    </>
+  );
+}

@@ -1,0 +1,70 @@
+import { useState } from 'preact/hooks';
+import type { Location, TestReport } from '../../../../domain/report.ts';
+import { isFailed } from '../../verdict/failure-groups.ts';
+import { formatDuration } from '../../verdict/format.ts';
+import { ConsoleLines, linesPrinted } from './console-lines.tsx';
+import { FailureView } from './failure-view.tsx';
+import { OutcomeBadge } from './status-icon.tsx';
+
+interface TestProps {
+  test: TestReport;
+  /** Whether what there is to say of it is shown from the start. */
+  open?: boolean;
+  onReveal: (location: Location) => void;
+  /** Runs this test alone; only the learner's own can be. */
+  onRunOnly?: ((test: TestReport) => void) | undefined;
+}
+
+/** One test: a line and, folded below it, what went wrong and what was printed. A failed one is a heading. */
+export function TestView({ test, open = false, onReveal, onRunOnly }: TestProps) {
+  const { outcome, failures, console } = test;
+  const [isOpen, setOpen] = useState(open);
+  const line = isFailed(test) ? (
+    <h4 class="test-head">
+      <TestLine test={test} />
+    </h4>
+  ) : (
+    <TestLine test={test} />
+  );
+  return (
+    <li class="test" data-outcome={outcome}>
+      {failures.length === 0 && console.length === 0 ? (
+        line
+      ) : (
+        <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+          <summary>{line}</summary>
+          {isOpen &&
+            failures.map((failure, index) => (
+              <FailureView key={index} failure={failure} onReveal={onReveal} />
+            ))}
+          {isOpen && <ConsoleLines lines={console} />}
+        </details>
+      )}
+      {onRunOnly && (
+        <button type="button" class="link test-only" onClick={() => onRunOnly(test)}>
+          Run only this test
+        </button>
+      )}
+    </li>
+  );
+}
+
+function TestLine({ test: { outcome, path, durationMs, console, failures } }: { test: TestReport }) {
+  return (
+    <span class="test-line">
+      <OutcomeBadge of={outcome} />
+      <span class="test-title">
+        {path.slice(0, -1).map((title, index) => (
+          <span key={index} class="test-group">
+            {title} ›{' '}
+          </span>
+        ))}
+        {path.at(-1)}
+        {failures.length === 0 && console.length > 0 && (
+          <span class="test-printed"> {linesPrinted(console)}</span>
+        )}
+      </span>
+      {durationMs !== undefined && <span class="test-time">{formatDuration(durationMs)}</span>}
+    </span>
+  );
+}

@@ -1,0 +1,45 @@
+import type { Report } from '../../../../domain/report.ts';
+import type { ResultsView } from '../../layout/layout.ts';
+import type { Workspace } from '../../state/workspace.ts';
+import type { Verdict } from '../../../storage/records.ts';
+import { formatDuration, formatTime, reportSummary, runtimeLabels } from '../../verdict/format.ts';
+import { StatusIcon } from './status-icon.tsx';
+
+interface VerdictLineProps {
+  workspace: Workspace;
+  running: boolean;
+  verdict: Verdict | undefined;
+  view: ResultsView;
+}
+
+/** Where some stages passed, the sentence is about them: the cross stands beside the one that failed. */
+function statusOf({ state, death, stages }: Report): 'passed' | 'failed' | 'partly' {
+  if (state === 'passed') return 'passed';
+  return !death && stages.some((stage) => stage.state === 'passed') ? 'partly' : 'failed';
+}
+
+/** The verdict in a sentence: what, by whom, how fast, and whether it still holds. */
+export function VerdictLine({ workspace, running, verdict, view }: VerdictLineProps) {
+  if (running) return <p class="verdict">Running…</p>;
+  if (!verdict) return null;
+  const { report, at } = verdict;
+  const status = statusOf(report);
+  const note = workspace.runtimeNote.value;
+  const stale = workspace.derived.stale[view].value;
+  return (
+    <div class="verdict">
+      <p>
+        <strong class="outcome" data-outcome={status}>
+          {status !== 'partly' && <StatusIcon of={status} />}{' '}
+          {report.death ? 'No verdict.' : reportSummary(report)}
+        </strong>{' '}
+        <span class="soft">
+          {report.runtime && `Vitest in ${runtimeLabels[report.runtime]}`}
+          {report.durationMs !== undefined && `, ${formatDuration(report.durationMs)}`}, {formatTime(at)}
+        </span>
+      </p>
+      {stale && <p class="stale">{stale}</p>}
+      {note && <p class="soft">{note}</p>}
+    </div>
+  );
+}
