@@ -1,7 +1,5 @@
 import MiniSearch from 'minisearch';
 import type { SearchRecord } from '../../../domain/search-record.ts';
-import { excerptOf, type Excerpt } from './excerpt.ts';
-import { stem, tokenize } from './words.ts';
 
 /** A page that was found: its record, or that of the section which answers best. */
 export interface SearchResult extends SearchRecord {
@@ -67,3 +65,60 @@ function phraseOf(query: string): RegExp | undefined {
 
 const containsPhrase = ({ name, section = '', also = '', text }: SearchRecord, phrase: RegExp | undefined): boolean =>
   phrase?.test([name, section, also, text].join('\n')) ?? false;
+
+/** A piece of a text around what was found: words that match are marked. */
+type Excerpt = { text: string; isMatch: boolean }[];
+
+const maxWords = 22;
+const leadingWords = 6;
+
+/** The part of `text` with the most different words of `stems`, cut at whole words. */
+function excerptOf(text: string, stems: readonly string[]): Excerpt {
+  const wanted = new Set(stems);
+  const words = text.split(' ');
+  const matches = words.map((word) =>
+    tokenize(word)
+      .map(stem)
+      .find((found) => found && wanted.has(found)),
+  );
+  let from = 0;
+  let bestCount = 0;
+  for (const [at, match] of matches.entries()) {
+    if (!match) continue;
+    const start = Math.max(0, at - leadingWords);
+    const distinct = new Set(matches.slice(start, start + maxWords).filter(Boolean)).size;
+    if (distinct > bestCount) [from, bestCount] = [start, distinct];
+  }
+  const excerptWords = words.slice(from, from + maxWords);
+  const pieces = excerptWords.map((word, index) => ({ text: word, isMatch: Boolean(matches[from + index]) }));
+  const open = from > 0 ? [{ text: '…', isMatch: false }] : [];
+  const close = from + maxWords < words.length ? [{ text: '…', isMatch: false }] : [];
+  return [...open, ...pieces, ...close];
+}
+
+/** Words that a question has around what it asks for. */
+const stopWords = new Set(
+  'a an and are as at be by can do does for from how i in is it of on or should that the to use vs versus what when which who why with'.split(
+    ' ',
+  ),
+);
+
+/** The words of a text as people type them: `N + 1`, `Amdahl’s` and `read-your-writes` are one, one and three. */
+const tokenize = (text: string): string[] =>
+  text
+    .normalize('NFKD')
+    .replace(/\p{M}/gu, '')
+    .replace(/(?<=\b\p{L}) \+ (?=\d)/gu, '+')
+    .match(/[\p{L}\p{N}]+(?:[+.'’&/][\p{L}\p{N}]+)*\+*/gu) ?? [];
+
+/** A word as the index keeps it: in lower case and without the endings that questions and texts differ in; none if it asks for nothing. */
+function stem(word: string): string | null {
+  const lower = word.toLowerCase().replace(/['’]s?$|['’]/g, '');
+  if (stopWords.has(lower)) return null;
+  if (lower.length < 5) return lower.replace(/(?<=\w{2}[^s])s$/, '');
+  return lower
+    .replace(/ies$/, 'y')
+    .replace(/(?<=[sxz]|ch|sh)es$|(?<=[^su])s$/, '')
+    .replace(/(?<=\w{3})(ing|ed|er)$/, '')
+    .replace(/e$/, '');
+}

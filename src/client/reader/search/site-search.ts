@@ -1,9 +1,20 @@
 import { siteAddress } from '../../../domain/address.ts';
+import type { SearchRecord } from '../../../domain/search-record.ts';
+import { once } from '../../../domain/once.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
+import { fetchSiteJson } from '../../loading/fetch-file.ts';
 import { partOf } from '../query-required.ts';
 import { isPageShortcut } from '../site-keys.ts';
-import type { SearchResult } from './search-index.ts';
-import { loadSearchIndex } from './load.ts';
+import type { SearchResult, SearchIndex } from './search-index.ts';
+
+/** Fetches what can be searched, once it is wanted; rejects if it is not to be had, and the next call tries again. */
+const loadSearchIndex = once(async (): Promise<SearchIndex> => {
+  const [{ createSearchIndex }, records] = await Promise.all([
+    import('./search-index.ts'),
+    fetchSiteJson<SearchRecord[]>('search.json'),
+  ]);
+  return createSearchIndex(records);
+});
 
 /** More are counted, not shown. */
 const maxResults = 12;

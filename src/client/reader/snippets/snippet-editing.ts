@@ -1,9 +1,10 @@
 import { leaveHint } from '../../editor/leave-key.ts';
 import type { SnippetEditor } from '../../editor/snippet-editor.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
+import { openLeftBehind, type LeftBehind } from '../../editor/view-state.ts';
+import { sessionItems } from '../../storage/course-storage.ts';
 import { partOf } from '../query-required.ts';
 import { isMac } from '../site-keys.ts';
-import { openDraft, type SnippetDraft } from '../snippet-draft.ts';
 import { loadEditor } from './lazy-tools.ts';
 
 const editHint = 'Click the code to edit it, or press Enter in it';
@@ -102,4 +103,36 @@ export class SnippetEditing {
   get #code(): HTMLElement {
     return partOf(this.#snippet, '.astro-code');
   }
+}
+
+/** What a reader has made of a snippet, kept as long as the tab: a reload or a look at another lesson does not lose it. */
+interface SnippetDraft {
+  read(): string | undefined;
+  keep(text: string): void;
+  /** Its caret position. */
+  left: LeftBehind;
+}
+
+/** A snippet is known by its text, so a draft never lands in another one after the lesson has changed. */
+function openDraft(original: string): SnippetDraft {
+  const name = `snippet:${location.pathname}:${original}`;
+  const key = `lockstep:${name}`;
+  return {
+    left: openLeftBehind(name),
+    read() {
+      try {
+        return sessionItems.getItem(key) ?? undefined;
+      } catch {
+        return undefined;
+      }
+    },
+    keep(text) {
+      try {
+        if (text === original) sessionItems.removeItem(key);
+        else sessionItems.setItem(key, text);
+      } catch {
+        // Storage is forbidden or full: the text lasts as long as the page.
+      }
+    },
+  };
 }

@@ -4,14 +4,13 @@ import { briefRange, paneNames, sides, type Pane, type Side } from '../layout/la
 import type { Workspace } from '../state/workspace.ts';
 import { listenForShortcuts } from '../view/shortcuts.ts';
 import { FigurePane } from '../view/figure-pane.tsx';
-import { goToFailure } from '../view/next-failure.ts';
 import { RequestsPane } from '../view/requests/requests-pane.tsx';
 import { Splitter } from '../view/splitter.tsx';
 import { Tabs } from '../view/tabs.tsx';
-import { persistBriefScroll } from './brief-place.ts';
-import { addCopyButtons } from './copy-buttons.tsx';
+import { persistedSignal, within } from '../layout/persisted-signal.ts';
+import { CopyButton } from '../view/copy-button.tsx';
+import { accessOf, type StageAccess } from '../verdict/stages.ts';
 import { revealHints } from './hints.ts';
-import { showStages } from './stages.ts';
 
 /** The ids of what the page brings, beside the tool. */
 export const pageIds = { frame: 'kata', paneTabs: 'pane-tabs', splitter: 'brief-splitter' } as const;
@@ -102,4 +101,66 @@ function BriefSplitter({ workspace: { layout } }: { workspace: Workspace }) {
       frame=".kata"
     />
   );
+}
+
+/** Shows the brief where it was left: browsers do that for the window, but not for a part that scrolls within it. */
+function persistBriefScroll(brief: HTMLElement, { kata, layout }: Workspace): () => void {
+  const top = persistedSignal(`brief-top:${kata.slug}`, 0, within(0, Infinity));
+  const save = (): void => void (top.value = brief.scrollTop);
+  // Only what is shown can be scrolled; a link to a stage, or the reader, may have done it already.
+  const restore = (): void => {
+    if (brief.scrollTop === 0) brief.scrollTo({ top: top.value, behavior: 'instant' });
+  };
+  return effect(() => {
+    if (!layout.isVisible('brief')) return undefined;
+    requestAnimationFrame(restore);
+    brief.addEventListener('scroll', save);
+    return () => brief.removeEventListener('scroll', save);
+  });
+}
+
+/** Puts a button into each piece of code of the brief that copies it; the function that comes back takes them away. */
+function addCopyButtons(page: HTMLElement): () => void {
+  const containers = [...page.querySelectorAll<HTMLElement>('#pane-brief pre.astro-code > code')].map((code) => {
+    const element = document.createElement('span');
+    element.className = 'copy-place';
+    code.before(element);
+    render(<CopyButton text={() => code.textContent} what="code" />, element);
+    return element;
+  });
+  return () => containers.forEach((element) => element.remove());
+}
+
+const accessLabels: Record<StageAccess, string> = { passed: '✓ passed', open: '', locked: 'locked' };
+
+/** Writes into the brief's list of stages where the learner stands: `[data-stage-state=<id>]`. */
+function showStages(page: HTMLElement, { kata, verdicts }: Workspace): void {
+  const access = accessOf(kata.stages, verdicts.results.value.passed);
+  kata.stages.forEach(({ id }, index) => {
+    const element = page.querySelector<HTMLElement>(`[data-stage-state="${id}"]`);
+    const state = access[index] ?? 'locked';
+    if (!element) return;
+    element.dataset.access = state;
+    element.textContent = accessLabels[state];
+  });
+}
+
+const failed = ['failed', 'timeout', 'crashed'].map((outcome) => `.test[data-outcome=${outcome}] summary`);
+
+/** Opens the next failed test of the results that are shown, or the one before, and goes there; after the last comes the first. */
+function goToFailure({ layout }: Workspace, step: 1 | -1): void {
+  layout.resultsOpen.value = true;
+  layout.pane.value = 'results';
+  const found = [...document.querySelectorAll<HTMLElement>(`#results-panel :is(${failed.join()})`)];
+  const at = found.findIndex((each) => each.parentElement?.contains(document.activeElement));
+  const next = found.at((at < 0 && step < 0 ? step : at + step) % found.length);
+  if (!next) return;
+  for (
+    let around = next.closest('details');
+    around;
+    around = around.parentElement?.closest('details') ?? null
+  )
+    around.open = true;
+  next.focus();
+  next.scrollIntoView({ block: 'nearest' });
 }

@@ -4,8 +4,7 @@ import { journalIn } from '../../storage/journal.ts';
 import { memoryStore } from '../../storage/database/store-fixture.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
 import { createAutosave, type Autosave } from './autosave.ts';
-import { recover } from './recover.ts';
-import { createSession, merge, type Session } from './session.ts';
+import { createSession, recover, merge, type Session } from './session.ts';
 
 const starter: Files = { 'a.ts': 'starter' };
 

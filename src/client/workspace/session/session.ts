@@ -1,6 +1,7 @@
 import { codeOf, type Files } from '../../../domain/files.ts';
 import { sameFiles, type WorkspaceRecord } from '../../storage/records.ts';
 import type { StorageProblem } from '../../storage/storage-problem.ts';
+import type { Unsaved } from '../../storage/journal.ts';
 
 /**
  * One tab's view of a learner's text. `files` is what the editor shows; `saved` is the text stored at
@@ -107,3 +108,29 @@ export const keepMine = (session: Session): Session =>
 /** The learner's choice for the other tab's text. */
 export const takeTheirs = (session: Session): Session =>
   session.conflict ? { ...keepMine(session), files: session.conflict.files } : session;
+
+/**
+ * Gives back what tabs had not saved when they went away: text that grew from what is stored, or the latest
+ * if nothing is stored, becomes the text again; any other is returned in `copies`, to be kept beside it.
+ */
+export function recover(
+  session: Session,
+  unsaved: readonly Unsaved[],
+): { session: Session; snapshots: Unsaved[] } {
+  const changed = unsaved.filter(({ files }) => !sameFiles(files, session.saved));
+  // If the database was lost, the journal is all that is left.
+  const isEmpty = session.revision === 0 && !session.storageProblem;
+  const next = isEmpty
+    ? changed.toSorted((one, other) => other.base - one.base)[0]
+    : changed.find(({ base }) => base === session.revision);
+  const snapshots = changed.filter((each) => each !== next);
+  if (!next) return { session, snapshots };
+  return {
+    session: {
+      ...session,
+      files: { ...codeOf(session.files), ...next.files },
+      kataVersion: next.kataVersion,
+    },
+    snapshots,
+  };
+}

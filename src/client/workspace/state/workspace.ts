@@ -1,29 +1,33 @@
 import { effect, signal, type Signal } from '@preact/signals';
 import type { Kata } from '../../../domain/kata.ts';
 import type { Location } from '../../../domain/report.ts';
+import { grade } from '../../../grading/core/grade.ts';
+import { once } from '../../../domain/once.ts';
+import type { StageSuite } from '../../../grading/core/runtime.ts';
+import { openSuite } from '../../../grading/core/sealed-suite.ts';
+import type { Files } from '../../../domain/files.ts';
 import { openLeftBehind, type LeftBehind } from '../../editor/view-state.ts';
 import type { Problem } from '../../editor/problems.ts';
 import type { WorkspaceEditor } from '../../editor/workspace-editor.ts';
-import { grade } from '../../../grading/core/grade.ts';
+import { requestPersistentStorage } from '../../storage/persistence.ts';
+import { openTabsChannel } from '../../storage/tabs-channel.ts';
+import { isNotFound, fetchFile } from '../../loading/fetch-file.ts';
+import { showReloadBanner } from '../../loading/reload-banner.ts';
 import { openLayout, type Layout, type Pane } from '../layout/layout.ts';
 import { isBoolean, persistedSignal } from '../layout/persisted-signal.ts';
 import { tabOrder, type NextSteps, type PageData } from '../page-data.ts';
 import type { RequestConsole } from '../requests/request-console.ts';
-import { requestPersistentStorage } from '../../storage/persistence.ts';
-import { openTabsChannel } from '../../storage/tabs-channel.ts';
 import { passedStages } from '../verdict/stages.ts';
 import type { GradeKind, TestSelection } from '../verdict/submission.ts';
 import { createExportActions, type ExportActions } from './export-actions.ts';
 import { createHistory, type CodeHistory } from './history.ts';
 import { derive, type DerivedState } from './derived.ts';
-import { fetchHiddenSuites } from './hidden-suites.ts';
 import { createNotices, type Notices } from './notices.ts';
 import { createLiveFigure, type LiveFigure } from './live-figure.ts';
 import { createFileActions, type FileActions } from './file-actions.ts';
 import { offerEarlierSolution } from './earlier-solution.ts';
 import { openRuntimes, type Runtimes } from './runtimes.ts';
 import { openRequests } from './requests.ts';
-import { openSolution, type Solution } from './solution.ts';
 import { openKataStorage } from './kata-storage.ts';
 import { createProjectDownload } from './download-project.ts';
 import type { CodeState } from './code.ts';
@@ -180,5 +184,42 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
       layout.activeFile.value = file;
       editor.value?.reveal(file, line, column);
     },
+  };
+}
+
+/** Returns a function that fetches and opens the hidden suites, once; after a failure it tries again. Rejects with a sentence for the learner. */
+const fetchHiddenSuites = ({ url, key }: PageData['suite']): (() => Promise<StageSuite[]>) =>
+  once(async () => {
+    const response = await fetch(url).catch(() => undefined);
+    if (response && isNotFound(response)) {
+      showReloadBanner();
+      throw new Error('The site has been updated. Your code is safe; reload the page and submit it again.');
+    }
+    if (!response?.ok) {
+      const reason = response ? `the server answered ${response.status}` : 'there is no connection';
+      throw new Error(
+        `The hidden tests could not be fetched: ${reason}. Your code is safe; submit it again.`,
+      );
+    }
+    return openSuite(await response.arrayBuffer(), key);
+  });
+
+/** The kata's solution, which is fetched when the learner asks for it. */
+interface Solution {
+  /** What the learner has built once all stages pass. */
+  built: string | undefined;
+  wasRequested: () => boolean;
+  fetch: () => Promise<Files>;
+}
+
+function openSolution({ url, built }: PageData['solution']): Solution {
+  let wasRequested = false;
+  return {
+    built,
+    wasRequested: () => wasRequested,
+    fetch: once(async () => {
+      wasRequested = true;
+      return JSON.parse(await (await fetchFile(url)).text()) as Files;
+    }),
   };
 }

@@ -1,18 +1,18 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { shouldBoot } from '../../../grading/runtimes/webcontainer/permission.ts';
 import { codeRange } from '../layout/layout.ts';
-import { readPageData } from '../page-data.ts';
+import { readPageData, tabOrder } from '../page-data.ts';
 import { mount } from '../page/mount.tsx';
 import { removePrinted } from '../page/printed.ts';
 import { openWorkspace, type Workspace } from '../state/workspace.ts';
-import { Announcer } from './announcer.tsx';
 import { Banners } from './banners.tsx';
-import { ContainerNote } from './container-note.tsx';
-import { Dialogs } from './dialogs/dialogs.tsx';
+import { Dialogs, dialogs, openDialog } from './dialogs/dialogs.tsx';
 import { EditorPane } from './editor-pane.tsx';
 import { Results } from './results/results.tsx';
 import { Splitter } from './splitter.tsx';
 import { StatusBar } from './status-bar.tsx';
-import { Toolbar } from './toolbar.tsx';
+import { GradeButtons } from './grade-buttons.tsx';
+import { Tabs } from './tabs.tsx';
 
 /** The kata page's tool: code and results, beside the brief that the page brings. */
 export function Tool() {
@@ -48,6 +48,58 @@ function WorkspacePanes({ workspace }: { workspace: Workspace }) {
       <Results workspace={workspace} />
       <Announcer workspace={workspace} />
       <Dialogs workspace={workspace} />
+    </div>
+  );
+}
+
+/** Speaks the verdict to screen readers: a line a stage, and one for the whole. */
+function Announcer({ workspace }: { workspace: Workspace }) {
+  return (
+    <div class="visually-hidden" role="log" aria-label="Verdict">
+      {workspace.verdicts.announcements.value.map((text, index) => (
+        <p key={index}>{text}</p>
+      ))}
+    </div>
+  );
+}
+
+/** Whose servers are called once somebody works here, while that can still be declined. */
+function ContainerNote({
+  runtimes: { hasContainer, preference, status },
+}: Pick<Workspace, 'runtimes'>) {
+  if (!hasContainer || !shouldBoot(preference.value) || status.value.webcontainer !== 'off') return null;
+  return (
+    <p class="container-note">
+      Your first key or run also starts a WebContainer, which comes from the servers of StackBlitz.{' '}
+      <button type="button" class="link" onClick={() => (preference.value = 'worker')}>
+        Do without it
+      </button>
+    </p>
+  );
+}
+
+/** The files, and what can be done with them. */
+function Toolbar({ workspace }: { workspace: Workspace }) {
+  const { layout, kata, derived } = workspace;
+  const tabs = tabOrder(derived.paths.value, kata.entry).map((path) => ({ id: path, text: path }));
+  return (
+    <div class="bar toolbar">
+      <Tabs
+        label="Files"
+        tabs={tabs}
+        selected={layout.activeFile.value}
+        panel={() => 'editor'}
+        onSelect={(path) => (layout.activeFile.value = path)}
+      />
+      <button
+        type="button"
+        class="link"
+        title="Add, rename or delete files"
+        onClick={() => openDialog(dialogs.files)}
+      >
+        Files…
+      </button>
+      <GradeButtons workspace={workspace} kinds={['run', 'submit']} />
     </div>
   );
 }

@@ -1,15 +1,14 @@
-import type { HttpRequest, HttpResponse } from '../../../../domain/http.ts';
+import type { HttpRequest, HttpResponse, HttpHeaders } from '../../../../domain/http.ts';
 import type { Location } from '../../../../domain/report.ts';
 import type { Answer } from '../../../../grading/core/serve.ts';
 import { isHttpUrl, redirectOf } from '../../requests/redirect.ts';
 import type { Exchange } from '../../requests/log.ts';
 import type { RequestConsole } from '../../requests/request-console.ts';
-import { responseNote, requestLine, formatSize, statusLine } from '../../requests/format.ts';
+import { responseNote, requestLine, formatSize, statusLine, formatBody } from '../../requests/format.ts';
 import { formatDuration } from '../../verdict/format.ts';
 import { ConsoleLines } from '../results/console-lines.tsx';
 import { FailureView } from '../results/failure-view.tsx';
 import { StatusIcon } from '../results/status-icon.tsx';
-import { MessageView } from './message-view.tsx';
 
 interface ExchangeProps {
   exchange: Exchange;
@@ -116,5 +115,24 @@ function RedirectLink({ exchange, onFollow }: { exchange: Exchange; onFollow: ()
     <a href={next.outside} target="_blank" rel="noopener noreferrer">
       Open the address it leads to
     </a>
+  );
+}
+
+/** The headers of a message, in the order in which they came, and its body. */
+function MessageView({ headers, body }: { headers: HttpHeaders; body: string }) {
+  return (
+    <>
+      {headers.length > 0 && (
+        <dl class="message-headers">
+          {headers.map(([name, value], index) => (
+            <div key={index} data-header={name.toLowerCase()}>
+              <dt>{name}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      {body !== '' && <pre class="value">{formatBody(body, headers)}</pre>}
+    </>
   );
 }

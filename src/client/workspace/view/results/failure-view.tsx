@@ -1,8 +1,8 @@
 import type { Failure, Location } from '../../../../domain/report.ts';
+import { useLazy } from '../../../loading/use-lazy.ts';
 import { failureText } from '../../verdict/format.ts';
+import { diffLines, type DiffLine } from '../../verdict/diff.ts';
 import { CopyButton } from '../copy-button.tsx';
-import { DiffView } from '../difference-view.tsx';
-import { TraceView } from '../trace-view.tsx';
 import { InlineCode } from '../inline-code.tsx';
 
 interface FailureProps {
@@ -76,5 +76,48 @@ function Value({ label, text }: { label: string; text: string }) {
       <p class="failure-label">{label}</p>
       <pre class="value">{text}</pre>
     </>
+  );
+}
+
+/** The trace of a failed simulation as a timeline, which is only loaded where there is one to show. */
+function TraceView({ json }: { json: string }) {
+  const { loaded, error } = useLazy(
+    'The timeline',
+    () => import('../../../../figures/timeline/trace-figure.tsx'),
+  );
+  if (error) return <p class="soft">{error}</p>;
+  return loaded ? <loaded.TraceOfJson json={json} /> : null;
+}
+
+const names: Record<DiffLine['side'], string> = {
+  both: '',
+  expected: 'expected',
+  received: 'received',
+};
+
+/** Expected and received beneath each other, line by line, with the words marked in which they differ. */
+function DiffView({ expected, received }: { expected: string; received: string }) {
+  return (
+    <table class="difference">
+      <caption class="visually-hidden">Expected and received</caption>
+      <tbody>
+        {diffLines(expected, received).map(({ side, segments }, index, lines) => (
+          <tr key={index} data-side={side}>
+            <th scope="row">
+              {lines[index - 1]?.side === side ? (
+                <span class="visually-hidden">{names[side]}</span>
+              ) : (
+                names[side]
+              )}
+            </th>
+            <td>
+              <code>
+                {segments.map(({ text, differs }, piece) => (differs ? <mark key={piece}>{text}</mark> : text))}
+              </code>
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

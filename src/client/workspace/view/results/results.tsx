@@ -1,14 +1,15 @@
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Report } from '../../../../domain/report.ts';
 import type { Workspace } from '../../state/workspace.ts';
 import { stageRows } from '../../verdict/stages.ts';
 import { testFiles } from '../../verdict/submission.ts';
-import { CompletionPanel } from '../ending.tsx';
-import { FailureView } from './failure-view.tsx';
+import type { NextSteps } from '../../page-data.ts';
 import { GradeButtons } from '../grade-buttons.tsx';
+import { Tabs, tabId } from '../tabs.tsx';
+import { dialogs, openDialog } from '../dialogs/dialogs.tsx';
+import { FailureView } from './failure-view.tsx';
 import { StageHelp } from './stage-help.tsx';
 import { StageView } from './stage-view.tsx';
-import { Tabs, tabId } from '../tabs.tsx';
 import { VerdictLine } from './verdict-line.tsx';
 
 const tabs = [
@@ -127,4 +128,31 @@ function showFirstFailure(body: HTMLElement): void {
   const { top, height } = body.getBoundingClientRect();
   if (failure.getBoundingClientRect().top > top + height / 2)
     body.scrollBy({ top: stage.getBoundingClientRect().top - top });
+}
+
+/** Below a verdict that passes every stage: what was built, how else it can be done, and where to go on. */
+function CompletionPanel({ workspace: { solution, nextUnsolved, next } }: { workspace: Workspace }) {
+  const [kata, setKata] = useState<NextSteps['katas'][number]>();
+  useEffect(() => void nextUnsolved().then(setKata), []);
+  const { lesson } = next;
+  return (
+    <section class="ending" aria-label="What next">
+      {solution.built && <p class="ending-built">{solution.built}</p>}
+      <p class="ending-ways">
+        <button type="button" class="button button-main" onClick={() => openDialog(dialogs.solution)}>
+          Compare with our solution
+        </button>
+        {lesson && (
+          <span>
+            Read next: <a href={lesson.href}>{lesson.title}</a>
+          </span>
+        )}
+        {kata && (
+          <span>
+            Solve next: <a href={kata.href}>{kata.title}</a>
+          </span>
+        )}
+      </p>
+    </section>
+  );
 }
