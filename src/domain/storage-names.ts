@@ -1,14 +1,18 @@
 /**
- * The names under which a course stores things in a browser. Storage belongs to an origin, which several courses may
- * share (GitHub Pages), so every name includes the course's base path.
+ * Every name under which a course stores something in a browser. Storage belongs to an origin, which several courses may
+ * share (GitHub Pages), so every name includes the course's base path. Learners have data under these names: never
+ * change one without a migration.
  */
 import { siteBase } from './address.ts';
 
 /** The IndexedDB database with the learner's work, and the prefix of the course's broadcast channels. */
 export const databaseName = `lockstep@${siteBase}`;
 
-/** The prefix of the course's keys in `localStorage` and `sessionStorage`. */
-export const keyPrefix = `${databaseName}:`;
+/** The object stores that hold the learner's work: code and lab designs, verdicts, and the history. */
+export const workStores: ('workspaces' | 'results' | 'snapshots')[] = ['workspaces', 'results', 'snapshots'];
+
+/** The object store that lists the records already copied from format 1. */
+export const migratedStore = 'migrated';
 
 /** The cache of visited pages. It must differ from every database name: Workbox deletes a database that has its cache's name. */
 export const cacheName = `lockstep-pages@${siteBase}`;
@@ -16,5 +20,60 @@ export const cacheName = `lockstep-pages@${siteBase}`;
 /** In storage format 1, the name of both the database and the cache, for all courses of an origin. */
 export const legacyName = 'lockstep';
 
+/** The prefix of the course's keys in `localStorage` and `sessionStorage`. */
+export const keyPrefix = `${databaseName}:`;
+
 /** The prefix of keys in format 1. Code and exports still use it; `src/client/storage/course-storage.ts` translates. */
 export const portablePrefix = 'lockstep:';
+
+/** Every Web Storage key, and whether it is in `localStorage` or `sessionStorage`. A key is `<name>` or `<name>:<id>`. */
+export const keyAreas = {
+  // Reading progress, which exports include.
+  read: 'local', // <lesson>: when it was marked as read
+  place: 'local', // <lesson>: the section being read
+  quiz: 'local', // <lesson>/<question>: when it was answered, and in how many tries
+  card: 'local', // <card>: its review schedule
+
+  // Journals of writes that are not yet stored.
+  unsaved: 'local', // <kata>:<tab>: code or lab designs
+  waiting: 'local', // <tab>: results and snapshots
+  'waiting-note': 'session', // <portable key>: reading progress
+
+  // Settings.
+  theme: 'local',
+  name: 'local', // the name on files that are handed in
+  runtime: 'local',
+  'requests-place': 'local', // the runtime of the request console
+  'brief-share': 'local', // the brief's width, in percent
+  'code-share': 'local', // the editor's height, in percent
+
+  // The state of a kata's page. The ID is the kata.
+  pane: 'local',
+  side: 'local',
+  results: 'local', // the selected results tab
+  'results-open': 'local',
+  shown: 'local', // the open file
+  begun: 'local', // whether code has been saved
+  'brief-top': 'local', // the brief's scroll position
+  'open-hints': 'local',
+
+  // Drafts, which last as long as the tab.
+  snippet: 'session', // <page>:<original text>: the edited text
+  request: 'session', // <kata>: the request being written
+  editor: 'session', // <kata or snippet>: caret and scroll position
+
+  erased: 'local', // the time of the last erasure; `sessionStorage` has the last one that its tab applied
+} as const;
+
+export type KeyName = keyof typeof keyAreas;
+
+const withId = (name: KeyName, id?: string): string => (id === undefined ? name : `${name}:${id}`);
+
+/** A key as `courseStorage` and exports spell it. An empty `id` gives the prefix of all keys with this name. */
+export const portableKey = (name: KeyName, id?: string): string => portablePrefix + withId(name, id);
+
+/** A key as the browser stores it, for inline scripts that run before the first paint. */
+export const browserKey = (name: KeyName, id?: string): string => keyPrefix + withId(name, id);
+
+/** Lists the items already copied from format 1. It is outside the course's prefix, so that erased items are not copied again. */
+export const migratedKey = (prefix: string): string => `migrated:${prefix}`;

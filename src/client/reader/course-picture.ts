@@ -1,5 +1,6 @@
 import { readDateOf } from '../storage/progress/read-marks.ts';
 import { progressStorage } from '../storage/progress/progress-storage.ts';
+import { tryStorage } from '../storage/course-storage.ts';
 
 /** The picture of the course: shows what one has read and, for the lesson pointed at, all that it builds on. */
 class CoursePicture extends HTMLElement {
@@ -15,11 +16,7 @@ class CoursePicture extends HTMLElement {
     for (const kind of ['pointerover', 'focusin'])
       this.addEventListener(kind, ({ target }) => this.#highlight(target));
     for (const kind of ['pointerleave', 'focusout']) this.addEventListener(kind, () => this.#highlight(null));
-    try {
-      this.#showRead();
-    } catch {
-      // Storage is forbidden: nothing was ever marked.
-    }
+    tryStorage(() => this.#showRead());
   }
 
   #highlight(target: EventTarget | null): void {

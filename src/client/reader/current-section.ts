@@ -1,5 +1,6 @@
 import { savePosition } from '../storage/progress/positions.ts';
 import { progressStorage } from '../storage/progress/progress-storage.ts';
+import { tryStorage } from '../storage/course-storage.ts';
 
 /**
  * Marks, in the table of contents, the section that one is reading: the last whose heading has passed the upper
@@ -25,11 +26,7 @@ function highlightCurrent(): void {
 }
 
 function rememberSection(section: HTMLAnchorElement | undefined): void {
-  try {
-    savePosition(progressStorage, lesson, { at: new Date(), section: section?.hash.slice(1) ?? '' });
-  } catch {
-    // Storage is forbidden or full: the lesson is read all the same.
-  }
+  tryStorage(() => savePosition(progressStorage, lesson, { at: new Date(), section: section?.hash.slice(1) ?? '' }));
 }
 
 if (links.length > 0) {

@@ -1,3 +1,4 @@
+import { tryStorage } from '../storage/course-storage.ts';
 import { partOf } from './query-required.ts';
 import { saveAnswer } from '../storage/progress/quiz-answers.ts';
 import { progressStorage } from '../storage/progress/progress-storage.ts';
@@ -29,13 +30,10 @@ class QuizQuestion extends HTMLElement {
 
   #save(): void {
     const lesson = this.closest<HTMLElement>('[data-lesson]');
-    if (!lesson?.dataset.lesson) return;
+    const id = lesson?.dataset.lesson;
+    if (!lesson || !id) return;
     const question = [...lesson.querySelectorAll('quiz-question')].indexOf(this);
-    try {
-      saveAnswer(progressStorage, lesson.dataset.lesson, question, { at: new Date(), tries: this.#tried.size });
-    } catch {
-      // Storage is forbidden or full: the answer is right all the same.
-    }
+    tryStorage(() => saveAnswer(progressStorage, id, question, { at: new Date(), tries: this.#tried.size }));
   }
 
   get #score(): HTMLElement {

@@ -29,7 +29,7 @@ class ReadMark extends HTMLElement {
     const date = readDateOf(progressStorage, this.#lesson);
     this.#button.textContent = date ? 'Mark as unread' : 'Mark as read';
     const status = date ? `Read on ${dateFormat.format(date)}.` : '';
-    this.#setStatus(Object.keys(progressStorage.waiting()).length > 0 ? `${status} ${notSavedMessage}` : status);
+    this.#setStatus(Object.keys(progressStorage.pending()).length > 0 ? `${status} ${notSavedMessage}` : status);
   }
 
   #attempt(action: () => void): void {

@@ -1,5 +1,6 @@
 import { positionIn } from '../storage/progress/positions.ts';
-import { readDateOf, type ItemStorage } from '../storage/progress/read-marks.ts';
+import { readDateOf } from '../storage/progress/read-marks.ts';
+import type { ItemStorage } from '../storage/course-storage.ts';
 
 /** A lesson to go on with; `section` is where one was in it, or nothing if it is the next one. */
 export interface ResumePoint {

@@ -1,4 +1,5 @@
 import type { Failure } from '../../domain/report.ts';
+import { plural } from '../../domain/text.ts';
 import { loadWithRetry } from '../loading/load-with-retry.ts';
 import { onErased } from '../storage/erasure.ts';
 import { SnippetOutput } from './snippets/snippet-output.ts';
@@ -50,7 +51,7 @@ class RunnableCode extends HTMLElement {
     const failure = await this.#execute(signal);
     if (signal !== this.#running?.signal) return; // another run has begun, or the code was reset
     this.#output?.end(failure && { level: 'error', text: formatFailure(failure) });
-    const lines = linesOf(this.#output?.count ?? 0);
+    const lines = plural(this.#output?.count ?? 0, 'line');
     this.#setState(
       signal.aborted ? `Stopped after ${lines}` : failure ? 'It failed' : `It printed ${lines}`,
       false,
@@ -82,8 +83,6 @@ class RunnableCode extends HTMLElement {
     return partOf(this, `[data-do=${name}]`);
   }
 }
-
-const linesOf = (count: number): string => (count === 1 ? '1 line' : `${count.toLocaleString('en')} lines`);
 
 const formatFailure = ({ message, location }: Failure): string =>
   location ? `${message} (line ${location.line})` : message;

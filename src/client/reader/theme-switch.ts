@@ -1,9 +1,6 @@
-import { localItems } from '../storage/course-storage.ts';
+import { textItem } from '../storage/stored-item.ts';
 
 type Theme = 'light' | 'dark';
-
-/** Where the reader's choice is kept; absent, the system decides. `ThemeScript.astro` reads it before the first paint. */
-const themeKey = 'lockstep:theme';
 
 /** The theme the page is shown in now. */
 function currentTheme(): Theme {
@@ -13,11 +10,7 @@ function currentTheme(): Theme {
 /** Shows a theme and remembers it, where the browser lets a page remember anything. */
 function setTheme(theme: Theme): void {
   document.documentElement.dataset.theme = theme;
-  try {
-    localItems.setItem(themeKey, theme);
-  } catch {
-    // Storage is forbidden or full: the choice holds for this page.
-  }
+  textItem('theme').write(theme);
 }
 
 /** The button in the header: pressed means dark. */

@@ -3,6 +3,9 @@ import { keyPrefix, portablePrefix } from '../../domain/storage-names.ts';
 /** The part of the Web Storage API that the site uses. */
 export type KeyValueStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
 
+/** A storage whose keys cannot be listed. */
+export type ItemStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
+
 /** The keys that begin with `prefix`. */
 export const keysIn = (storage: KeyValueStorage, prefix: string): string[] =>
   Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? '').filter((key) =>
@@ -34,3 +37,16 @@ export const localItems = courseStorage(() => localStorage);
 
 /** This course's part of `sessionStorage`. */
 export const sessionItems = courseStorage(() => sessionStorage);
+
+/** Returns undefined instead of throwing when storage is blocked or full, or holds something that cannot be parsed. */
+export function tryStorage<T>(access: () => T): T | undefined {
+  try {
+    return access();
+  } catch {
+    return undefined;
+  }
+}
+
+/** `localItems`, or undefined if the browser blocks storage. */
+export const availableLocalStorage = (): KeyValueStorage | undefined =>
+  tryStorage(() => localItems.length) === undefined ? undefined : localItems;

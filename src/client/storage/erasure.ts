@@ -1,42 +1,43 @@
 /**
- * No tab can reach the `sessionStorage` of another, with its drafts and notes that wait. So erasing leaves its
- * time in `localStorage`, and each tab empties its own when it finds a time that is new to it: at once, or when it wakes up.
+ * A tab cannot reach another tab's `sessionStorage`, which holds drafts and pending progress. So an erasure records its
+ * time in `localStorage`, and each tab clears its own `sessionStorage` when it sees a new time.
  */
-import { keysIn, localItems, sessionItems } from './course-storage.ts';
+import { portableKey, portablePrefix } from '../../domain/storage-names.ts';
+import { keysIn, localItems, sessionItems, tryStorage } from './course-storage.ts';
 import { hasLegacyKeys, removeLegacyKeys } from './legacy-keys.ts';
 
-const key = 'lockstep:erased';
-const erased = 'lockstep:erased';
+const erasedEvent = 'lockstep:erased';
 
-/** Empties this tab's storage, and lets all others do the same. Does nothing where storage is forbidden. */
+/** Clears this tab's `sessionStorage` and signals the other tabs to clear theirs. */
 export function eraseInAllTabs(): void {
-  quietly(() => {
+  tryStorage(() => {
     clearSessionStorage();
-    localItems.setItem(key, new Date().toISOString());
+    localItems.setItem(portableKey('erased'), new Date().toISOString());
   });
 }
 
-/** Calls back when all was erased while this page was open: what it shows may be a draft. */
+/** Calls `listener` if everything is erased while this page is open, so that it can discard the drafts it shows. */
 export function onErased(listener: () => void): void {
-  addEventListener(erased, listener);
+  addEventListener(erasedEvent, listener);
 }
 
-/** To be called before anything reads this tab's storage. */
+/** Must be called before anything reads `sessionStorage`. */
 export function followErasures(): void {
   let known = applyLastErasure();
   const check = (): void => {
     const last = applyLastErasure();
     if (last === undefined || last === known) return;
     known = last;
-    dispatchEvent(new Event(erased));
+    dispatchEvent(new Event(erasedEvent));
   };
-  // A page that was frozen, or kept for the back button, has heard no `storage` event.
+  // A page that is frozen or in the back/forward cache misses `storage` events.
   for (const kind of ['storage', 'pageshow', 'visibilitychange']) addEventListener(kind, check);
 }
 
-/** Gives the time of the last erasure, after which this tab's storage has been emptied. */
+/** Returns the time of the last erasure. */
 function applyLastErasure(): string | undefined {
-  return quietly(() => {
+  const key = portableKey('erased');
+  return tryStorage(() => {
     const last = localItems.getItem(key) ?? undefined;
     if (last !== undefined && last !== sessionItems.getItem(key)) {
       clearSessionStorage();
@@ -47,14 +48,6 @@ function applyLastErasure(): string | undefined {
 }
 
 function clearSessionStorage(): void {
-  for (const name of keysIn(sessionItems, 'lockstep:')) sessionItems.removeItem(name);
-  if (!hasLegacyKeys(localStorage)) removeLegacyKeys(sessionStorage);
-}
-
-function quietly<T>(work: () => T): T | undefined {
-  try {
-    return work();
-  } catch {
-    return undefined; // Storage is forbidden: nothing was kept.
-  }
+  for (const key of keysIn(sessionItems, portablePrefix)) sessionItems.removeItem(key);
+  if (!hasLegacyKeys()) removeLegacyKeys(sessionStorage);
 }

@@ -1,76 +1,130 @@
+/**
+ * A write that fails is recorded in a journal and retried with `retryLater`, by this page or the next. Journals are in
+ * Web Storage, which has its own quota and is synchronous, so it can still be written while a page unloads. They never
+ * throw: the original failure has already been reported.
+ */
 import type { Files } from '../../domain/files.ts';
-import { keysIn, type KeyValueStorage } from './course-storage.ts';
+import { portableKey } from '../../domain/storage-names.ts';
+import { keysIn, localItems, tryStorage, type KeyValueStorage } from './course-storage.ts';
 
-/** Text that a tab had not saved when it went away; `base` is the revision that it had grown from. */
-export interface Unsaved {
+type JournalName = 'unsaved' | 'waiting' | 'waiting-note';
+
+interface JournalEntry {
+  id: string;
+  text: string;
+}
+
+export interface Journal {
+  /** Null if there is no such entry; undefined if storage is blocked. */
+  read(id: string): string | null | undefined;
+  entries(): JournalEntry[];
+  /** Returns false if storage is blocked or full. */
+  write(id: string, text: string): boolean;
+  remove(id: string): void;
+}
+
+export function openJournal(storage: KeyValueStorage, name: JournalName): Journal {
+  const prefix = portableKey(name, '');
+  const read: Journal['read'] = (id) => tryStorage(() => storage.getItem(prefix + id));
+  return {
+    read,
+    entries: () =>
+      (tryStorage(() => keysIn(storage, prefix)) ?? [])
+        .map((key) => key.slice(prefix.length))
+        .map((id) => ({ id, text: read(id) ?? '' })),
+    write: (id, text) =>
+      tryStorage(() => {
+        storage.setItem(prefix + id, text);
+        return true;
+      }) ?? false,
+    remove: (id) => tryStorage(() => storage.removeItem(prefix + id)),
+  };
+}
+
+/** A journal with one entry per tab, so that tabs that close together do not overwrite each other. */
+export interface TabJournal<T> {
+  /** The entries of all tabs, open or closed. Reading does not remove them. */
+  readAll(): T[];
+  /** Takes responsibility for a value from `readAll`: the next successful `write` or `clear` removes its entry. */
+  claim(value: T): void;
+  /** Replaces this tab's entry. Returns false if storage is blocked or full. */
+  write(value: T): boolean;
+  /** Removes this tab's entry, once its contents are stored. */
+  clear(): void;
+  /** Whether this tab's entry was removed from outside: erased, or claimed by another tab. */
+  wasRemoved(): boolean;
+}
+
+const thisTab = Math.random().toString(36).slice(2);
+
+/** The entries' IDs are `idPrefix` followed by a tab's ID. */
+export function tabJournal<T extends object>(journal: Journal, idPrefix = '', tab: string = thisTab): TabJournal<T> {
+  const ownId = idPrefix + tab;
+  const sources = new WeakMap<T, JournalEntry>();
+  const claimed: JournalEntry[] = [];
+  let hasEntry = false;
+  const removeClaimed = (): void => {
+    // A tab that is still open may have written a newer entry.
+    for (const { id, text } of claimed.splice(0)) if (journal.read(id) === text) journal.remove(id);
+  };
+  return {
+    readAll: () =>
+      journal.entries().flatMap((entry) => {
+        const value = entry.id.startsWith(idPrefix) ? parse<T>(entry) : undefined;
+        if (value) sources.set(value, entry);
+        return value ? [value] : [];
+      }),
+    claim(value) {
+      const entry = sources.get(value);
+      if (entry && entry.id !== ownId) claimed.push(entry);
+    },
+    write(value) {
+      if (!journal.write(ownId, JSON.stringify(value))) return false;
+      hasEntry = true;
+      removeClaimed();
+      return true;
+    },
+    clear() {
+      journal.remove(ownId);
+      hasEntry = false;
+      removeClaimed();
+    },
+    wasRemoved: () => hasEntry && journal.read(ownId) === null,
+  };
+}
+
+/** Undefined for a corrupt entry. */
+function parse<T extends object>({ text }: JournalEntry): T | undefined {
+  const value: unknown = tryStorage(() => JSON.parse(text));
+  return value instanceof Object ? (value as T) : undefined;
+}
+
+/** Files that a tab has not saved. `base` is the revision that they were edited from. */
+export interface UnsavedCode {
   files: Files;
   base: number;
   kataVersion: number;
 }
 
-/**
- * Keeps the text that a tab could not save, or not before it was closed, for whoever opens the kata next. It is in
- * `localStorage`: that has room of its own, and its writes are done when they return, unlike IndexedDB's.
- */
-export interface Journal {
-  write(unsaved: Unsaved): void;
-  /** The words of every tab that went away. They stay where they are. */
-  find(): Unsaved[];
-  /** Some of the words found are in this tab's text now, or kept elsewhere: the next `clear` removes them. */
-  take(found: Unsaved): void;
-  /** Removes this tab's own words and those that it has taken: they are saved. */
-  clear(): void;
-}
+/** The journal of one kata's code, or of the lab's designs. */
+export const codeJournal = (slug: string, storage: KeyValueStorage = localItems, tab?: string): TabJournal<UnsavedCode> =>
+  tabJournal(openJournal(storage, 'unsaved'), `${slug}:`, tab);
 
-const allJournals = 'lockstep:unsaved:';
+/** The unsaved code of every kata. */
+export const allUnsavedCode = (storage: KeyValueStorage): (UnsavedCode & { slug: string })[] =>
+  openJournal(storage, 'unsaved')
+    .entries()
+    .flatMap((entry) => {
+      const [slug = ''] = entry.id.split(':');
+      const code = parse<UnsavedCode>(entry);
+      return code ? [{ slug, ...code }] : [];
+    });
 
-/** The journal of one tab, under a name of its own: tabs that close together do not overwrite each other. */
-export function journalIn(storage: () => KeyValueStorage, slug: string, tab: string): Journal {
-  const prefix = `${allJournals}${slug}:`;
-  const key = prefix + tab;
-  const places = new Map<Unsaved, { key: string; text: string }>();
-  const taken: { key: string; text: string }[] = [];
-  return {
-    write: (unsaved) => quietly(() => storage().setItem(key, JSON.stringify(unsaved))),
-    find() {
-      places.clear();
-      quietly(() => {
-        for (const each of keysIn(storage(), prefix)) {
-          const text = storage().getItem(each) ?? '';
-          quietly(() => places.set(JSON.parse(text) as Unsaved, { key: each, text }));
-        }
-      });
-      return [...places.keys()];
-    },
-    take(found) {
-      const place = places.get(found);
-      if (place) taken.push(place);
-    },
-    clear: () =>
-      quietly(() => {
-        storage().removeItem(key);
-        // A tab that is still there may have written anew.
-        for (const place of taken.splice(0))
-          if (storage().getItem(place.key) === place.text) storage().removeItem(place.key);
-      }),
-  };
-}
+/** @deprecated Use `UnsavedCode`. */
+export type Unsaved = UnsavedCode;
 
-/** The last words on any kata that nobody has taken back yet; they stay where they are. */
-export function allUnsavedCode(storage: KeyValueStorage): (Unsaved & { slug: string })[] {
-  const found: (Unsaved & { slug: string })[] = [];
-  for (const key of keysIn(storage, allJournals)) {
-    const [slug = ''] = key.slice(allJournals.length).split(':');
-    quietly(() => found.push({ slug, ...(JSON.parse(storage.getItem(key) ?? '') as Unsaved) }));
-  }
-  return found;
-}
-
-/** The journal is a second net below IndexedDB, which reports its own failures: here nobody is left to be told. */
-function quietly(work: () => unknown): void {
-  try {
-    work();
-  } catch {
-    // Storage is forbidden or full.
-  }
+/** @deprecated Use `codeJournal`. */
+export function journalIn(storage: () => KeyValueStorage, slug: string, tab: string) {
+  const journal = codeJournal(slug, storage(), tab);
+  return { ...journal, find: journal.readAll, take: journal.claim };
 }

@@ -4,18 +4,15 @@
  * an open tab or an offline page of the old version can still write them.
  */
 import { fingerprint } from '../../domain/fingerprint.ts';
-import { keyPrefix, portablePrefix } from '../../domain/storage-names.ts';
+import { keyPrefix, migratedKey, portableKey, portablePrefix } from '../../domain/storage-names.ts';
 import { courseStorage, keysIn, type KeyValueStorage } from './course-storage.ts';
-
-/** Lists the fingerprints of the copied items. It is outside the course's prefix, so that erased items are not copied again. */
-const copiedKey = (prefix: string): string => `migrated:${prefix}`;
 
 /** Copies each format 1 item that is new or has changed since the last call. What does not fit is left for the next call. */
 export function migrateKeys(storage: KeyValueStorage, prefix: string = keyPrefix): void {
-  const copied = new Set(storage.getItem(copiedKey(prefix))?.split(' '));
+  const copied = new Set(storage.getItem(migratedKey(prefix))?.split(' '));
   const items = keysIn(storage, portablePrefix)
     // An erase in another course must not empty this course's tabs.
-    .filter((key) => key !== `${portablePrefix}erased`)
+    .filter((key) => key !== portableKey('erased'))
     .map((key) => {
       const value = storage.getItem(key) ?? '';
       return { key, value, id: fingerprint({ [key]: value }) };
@@ -23,7 +20,7 @@ export function migrateKeys(storage: KeyValueStorage, prefix: string = keyPrefix
   const pending = new Set(items.filter(({ id }) => !copied.has(id)));
   if (pending.size === 0) return;
   const record = (done: typeof items): void =>
-    storage.setItem(copiedKey(prefix), done.map(({ id }) => id).join(' '));
+    storage.setItem(migratedKey(prefix), done.map(({ id }) => id).join(' '));
   // Reserves room for the list first: a copy that is missing from it would later overwrite newer work.
   record(items);
   const course = courseStorage(() => storage, prefix);
@@ -37,11 +34,10 @@ export function migrateKeys(storage: KeyValueStorage, prefix: string = keyPrefix
   }
 }
 
-/** Whether the storage holds anything in format 1. */
-export const hasLegacyKeys = (storage: KeyValueStorage): boolean =>
-  keysIn(storage, portablePrefix).length > 0;
+/** Whether `localStorage` holds anything in format 1. */
+export const hasLegacyKeys = (): boolean => keysIn(localStorage, portablePrefix).length > 0;
 
 /** Removes all format 1 items, for every course on the origin. */
-export function removeLegacyKeys(storage: KeyValueStorage): void {
-  for (const key of [...keysIn(storage, portablePrefix), copiedKey(keyPrefix)]) storage.removeItem(key);
+export function removeLegacyKeys(storage: KeyValueStorage = localStorage): void {
+  for (const key of [...keysIn(storage, portablePrefix), migratedKey(keyPrefix)]) storage.removeItem(key);
 }

@@ -1,30 +1,28 @@
 import { localItems } from './course-storage.ts';
-import { throttleTimer } from '../workspace/session/timer.ts';
 import { createConnector } from './database/connection.ts';
 import { readFormerStageIds, withFormerStages } from './database/former-stages.ts';
 import { idbStore } from './database/idb-store.ts';
 import { retryingStore, type RetryingStore } from './database/retrying-store.ts';
 import { migrations } from './database/schema.ts';
+import { openJournal, tabJournal } from './journal.ts';
+import { retryLater } from './retry.ts';
 import { notifyAllTabs } from './tabs-channel.ts';
-import { waitingRoomIn } from './outbox.ts';
 
-/** What failed to be stored is tried again after this many ms. */
-export const retryDelayMs = 5_000;
+let store: RetryingStore | undefined;
 
-/** Tells this tab from others in what it writes down. */
-export const tabName = Math.random().toString(36).slice(2);
-
-let opened: RetryingStore | undefined;
-
-/**
- * The learner's storage, one for the whole page. Where the browser refuses it (a private window, a setting), or for as
- * long as it fails, its methods reject.
- */
+/** The page's one store of the learner's work. Its reads reject while storage is blocked or failing. */
 export const openStore = (): RetryingStore =>
-  (opened ??= withFormerStages(
-    retryingStore(idbStore(createConnector(migrations, notifyAllTabs)), {
-      room: waitingRoomIn(() => localItems, tabName),
-      timer: throttleTimer(retryDelayMs),
-    }),
+  (store ??= withFormerStages(
+    retryingStore(
+      idbStore(createConnector(migrations, notifyAllTabs)),
+      tabJournal(openJournal(localItems, 'waiting')),
+      retryLater,
+    ),
     readFormerStageIds(),
   ));
+
+/** @deprecated Use `retryLater`. */
+export const retryDelayMs = 5_000;
+
+/** @deprecated `codeJournal` has its own ID for the tab. */
+export const tabName = Math.random().toString(36).slice(2);

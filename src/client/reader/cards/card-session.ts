@@ -1,3 +1,4 @@
+import { plural } from '../../../domain/text.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { partOf } from '../query-required.ts';
 import { CardFace } from './card-face.ts';
@@ -6,7 +7,7 @@ import { dueToday, type CardIndex, type DailyQueue } from './queue.ts';
 import { saveReview, reviewOf } from '../../storage/progress/reviews.ts';
 import { previewRatings, ratings, type CardRating } from './schedule.ts';
 import type { Review } from '../../storage/progress/reviews.ts';
-import { count, formatDay, formatInterval } from './format.ts';
+import { formatDay, formatInterval } from './format.ts';
 import { progressStorage, notSavedMessage } from '../../storage/progress/progress-storage.ts';
 
 /** A rating that can be taken back: `before` is what was known of the card. */
@@ -63,7 +64,7 @@ class CardSession extends HTMLElement {
     const [id] = today.due;
     partOf(this, '[data-undo]').hidden = this.#ratings.length === 0;
     if (id === undefined) this.#showSummary(today);
-    else await this.#showCard(id, `${count(today.due.length, 'card')} left today.`);
+    else await this.#showCard(id, `${plural(today.due.length, 'card')} left today.`);
   }
 
   async #showCard(id: string, status: string): Promise<void> {
@@ -100,7 +101,7 @@ class CardSession extends HTMLElement {
       this.#ratings.push({ card, rating, before });
       [this.#currentCard, this.#previews] = ['', undefined]; // a key that is pressed twice rates once
       await this.#next();
-      if (Object.keys(progressStorage.waiting()).length > 0) this.#setStatus(notSavedMessage);
+      if (Object.keys(progressStorage.pending()).length > 0) this.#setStatus(notSavedMessage);
       this.#focus();
     });
   }
@@ -169,14 +170,14 @@ function summary(given: readonly GivenRating[]): string {
     const total = given.filter((one) => one.rating === rating).length;
     return total > 0 ? [`${rating} ${total}`] : [];
   });
-  return `${count(cards, 'card')} done: ${counts.join(', ')}.`;
+  return `${plural(cards, 'card')} done: ${counts.join(', ')}.`;
 }
 
 function nextReviewMessage(postponed: number, next: DailyQueue['next']): string {
   const now = new Date();
-  const more = postponed > 0 ? `${count(postponed, 'new card')} will follow, a few a day, from tomorrow on.` : '';
+  const more = postponed > 0 ? `${plural(postponed, 'new card')} will follow, a few a day, from tomorrow on.` : '';
   if (!next) return more;
-  return `${count(next.count, 'card')} will be due ${formatDay(next.day, now)}. ${more}`.trim();
+  return `${plural(next.count, 'card')} will be due ${formatDay(next.day, now)}. ${more}`.trim();
 }
 
 customElements.define('card-session', CardSession);

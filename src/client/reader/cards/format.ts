@@ -1,13 +1,15 @@
+import { plural } from '../../../domain/text.ts';
+
 const minute = 60_000;
 const day = 24 * 60 * minute;
 
 /** How long until a card comes back, short enough for a button: “soon”, “4 days”, “3 months”. */
 export function formatInterval(ms: number): string {
   if (ms < 60 * minute) return 'soon';
-  if (ms < day) return count(Math.round(ms / (60 * minute)), 'hour');
+  if (ms < day) return plural(Math.round(ms / (60 * minute)), 'hour');
   const days = Math.round(ms / day);
-  if (days < 60) return count(days, 'day');
-  return days < 730 ? count(Math.round(days / 30.4), 'month') : count(Math.round(days / 365), 'year');
+  if (days < 60) return plural(days, 'day');
+  return days < 730 ? plural(Math.round(days / 30.4), 'month') : plural(Math.round(days / 365), 'year');
 }
 
 /** A day as one says it: “tomorrow”, “on Monday, December 21”. */
@@ -16,6 +18,3 @@ export function formatDay(then: number, now: Date): string {
   if (then === tomorrow) return 'tomorrow';
   return `on ${new Intl.DateTimeFormat('en', { weekday: 'long', day: 'numeric', month: 'long' }).format(then)}`;
 }
-
-/** “1 card”, “2 cards”. */
-export const count = (many: number, what: string): string => `${many} ${what}${many === 1 ? '' : 's'}`;

@@ -1,5 +1,6 @@
-import { readDateOf, type ItemStorage } from '../../storage/progress/read-marks.ts';
+import { readDateOf } from '../../storage/progress/read-marks.ts';
 import { reviewOf } from '../../storage/progress/reviews.ts';
+import type { ItemStorage } from '../../storage/course-storage.ts';
 
 /** The ids of each lesson's cards, as `/cards/index.json` has them. */
 export type CardIndex = Readonly<Record<string, readonly string[]>>;

@@ -2,7 +2,7 @@ import { leaveHint } from '../../editor/leave-key.ts';
 import type { SnippetEditor } from '../../editor/snippet-editor.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { openLeftBehind, type LeftBehind } from '../../editor/view-state.ts';
-import { sessionItems } from '../../storage/course-storage.ts';
+import { textItem } from '../../storage/stored-item.ts';
 import { partOf } from '../query-required.ts';
 import { isMac } from '../site-keys.ts';
 import { loadEditor } from './lazy-tools.ts';
@@ -92,7 +92,7 @@ export class SnippetEditing {
 
   #setText(text: string): void {
     this.text = text;
-    this.#draft.keep(text);
+    this.#draft.save(text);
     partOf(this.#snippet, '[data-do=reset]').hidden = text === this.#original;
   }
 
@@ -108,31 +108,18 @@ export class SnippetEditing {
 /** What a reader has made of a snippet, kept as long as the tab: a reload or a look at another lesson does not lose it. */
 interface SnippetDraft {
   read(): string | undefined;
-  keep(text: string): void;
+  save(text: string): void;
   /** Its caret position. */
   left: LeftBehind;
 }
 
 /** A snippet is known by its text, so a draft never lands in another one after the lesson has changed. */
 function openDraft(original: string): SnippetDraft {
-  const name = `snippet:${location.pathname}:${original}`;
-  const key = `lockstep:${name}`;
+  const id = `${location.pathname}:${original}`;
+  const item = textItem('snippet', id);
   return {
-    left: openLeftBehind(name),
-    read() {
-      try {
-        return sessionItems.getItem(key) ?? undefined;
-      } catch {
-        return undefined;
-      }
-    },
-    keep(text) {
-      try {
-        if (text === original) sessionItems.removeItem(key);
-        else sessionItems.setItem(key, text);
-      } catch {
-        // Storage is forbidden or full: the text lasts as long as the page.
-      }
-    },
+    left: openLeftBehind(`snippet:${id}`),
+    read: item.read,
+    save: (text) => item.write(text === original ? undefined : text),
   };
 }

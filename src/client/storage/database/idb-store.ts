@@ -1,5 +1,6 @@
+import { workStores } from '../../../domain/storage-names.ts';
 import { withPassedStages, emptyResults, sameFiles, type WorkRecords } from '../records.ts';
-import { workStores, type Database, type Transaction } from './schema.ts';
+import type { Database, Transaction } from './schema.ts';
 import { maxSnapshots, type WorkspaceStore } from './store.ts';
 
 /** The learner's work in IndexedDB. `connect` gives the open database. */

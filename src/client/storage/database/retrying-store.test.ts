@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { memory } from '../storage-fixture.ts';
+import { openJournal, tabJournal } from '../journal.ts';
 import { retryingStore } from './retrying-store.ts';
 import { emptyResults } from '../records.ts';
 import { memoryStore } from './store-fixture.ts';
 import type { WorkspaceStore } from './store.ts';
-import { waitingRoomIn } from '../outbox.ts';
 
-/** A browser whose database takes nothing while it is full; its `localStorage` has room of its own, unless `tight`. */
-function browser({ tight = false } = {}) {
+/** A browser whose database takes nothing while it is full; its `localStorage` has room of its own, unless `isLocalFull`. */
+function browser({ isLocalFull = false } = {}) {
   const inner = memoryStore();
   const local = memory();
   const disk = { isFull: true };
@@ -21,22 +21,19 @@ function browser({ tight = false } = {}) {
     throw new DOMException('no room', 'QuotaExceededError');
   };
   const open = (tab: string) => {
-    let ring: (() => void) | undefined;
-    const room = waitingRoomIn(() => (tight ? { ...local, setItem: noRoom } : local), tab);
-    const store = retryingStore(failing, {
-      room,
-      timer: { start: (work) => (ring ??= work), cancel: () => (ring = undefined) },
-    });
-    const said: unknown[] = [];
-    store.onProblem((trouble) => said.push(trouble));
+    let retryTask: (() => void) | undefined;
+    const journal = openJournal(isLocalFull ? { ...local, setItem: noRoom } : local, 'waiting');
+    const store = retryingStore(failing, tabJournal(journal, '', tab), (task) => (retryTask ??= task));
+    const problems: unknown[] = [];
+    store.onProblem((problem) => problems.push(problem));
     /** Until it is tried again, and that is over. */
-    const wait = async () => {
-      const work = ring;
-      ring = undefined;
+    const fireRetry = async () => {
+      const work = retryTask;
+      retryTask = undefined;
       work?.();
       for (let turn = 0; turn < 100; turn += 1) await Promise.resolve();
     };
-    return { store, said, wait };
+    return { store, problems, fireRetry };
   };
   return { inner, disk, local, open };
 }
@@ -58,21 +55,21 @@ const texts = async (store: WorkspaceStore) =>
 it('stores stages and copies by itself once there is room; until then they are in what is read', async () => {
   const { inner, disk, open, local } = browser();
   disk.isFull = false;
-  const { store, said, wait } = open('one');
+  const { store, problems, fireRetry } = open('one');
   await store.updateResults('lru', pass('first'));
   disk.isFull = true;
   expect((await store.updateResults('lru', pass('second'))).passed).toEqual(['first', 'second']);
   await store.addSnapshot(snapshot('a'));
   await store.addSnapshot(snapshot('bb'));
-  await wait();
+  await fireRetry();
   expect((await store.readResults('lru')).passed).toEqual(['first', 'second']);
   expect([await texts(store), await texts(inner)]).toEqual([['bb', 'a'], []]);
   expect((await store.readAll()).snapshots).toHaveLength(2);
   disk.isFull = false;
-  await wait();
+  await fireRetry();
   expect((await inner.readResults('lru')).passed).toEqual(['first', 'second']);
   expect(await texts(inner)).toEqual(['bb', 'a']);
-  expect([said, local.length]).toEqual([[undefined, 'full', undefined], 0]);
+  expect([problems, local.length]).toEqual([[undefined, 'full', undefined], 0]);
 });
 
 it('finds what a tab that is gone could not store, and stores it once', async () => {
@@ -83,30 +80,41 @@ it('finds what a tab that is gone could not store, and stores it once', async ()
   const two = open('two');
   expect((await two.store.readResults('lru')).passed).toEqual(['first']);
   disk.isFull = false;
-  await two.wait();
-  await one.wait();
+  await two.fireRetry();
+  await one.fireRetry();
   expect((await inner.readResults('lru')).passed).toEqual(['first']);
   expect(await texts(inner)).toEqual(['a']);
 });
 
 it('lets nobody replace a text whose copy is only in memory, but keeps a submitted one there', async () => {
-  const { inner, disk, open } = browser({ tight: true });
-  const { store, wait } = open('one');
+  const { inner, disk, open } = browser({ isLocalFull: true });
+  const { store, fireRetry } = open('one');
   await expect(store.addSnapshot(snapshot('a', 'reset'))).rejects.toThrow('no room');
   expect(store.hasUnsavedWrites()).toBe(false);
   await expect(store.addSnapshot(snapshot('bb'))).rejects.toThrow('no room');
   expect(store.hasUnsavedWrites()).toBe(true);
   disk.isFull = false;
-  await wait();
+  await fireRetry();
   expect([await texts(inner), store.hasUnsavedWrites()]).toEqual([['bb'], false]);
 });
 
 it('does not bring back what was erased while it waited', async () => {
   const { inner, disk, open, local } = browser();
-  const { store, wait } = open('one');
+  const { store, fireRetry } = open('one');
   await store.updateResults('lru', pass('first'));
   for (const key of [local.key(0) ?? '']) local.removeItem(key);
   disk.isFull = false;
-  await wait();
+  await fireRetry();
   expect((await inner.readResults('lru')).passed).toEqual([]);
+});
+
+it('stores the pending writes that a released version left, and skips a corrupt entry', async () => {
+  const { inner, disk, open, local } = browser();
+  const results = [pass('first')(emptyResults('lru'))];
+  local.setItem('lockstep:waiting:old', JSON.stringify({ results, snapshots: [snapshot('a')] }));
+  local.setItem('lockstep:waiting:corrupt', '{}');
+  disk.isFull = false;
+  await open('new').fireRetry();
+  expect([(await inner.readResults('lru')).passed, await texts(inner)]).toEqual([['first'], ['a']]);
+  expect(local.getItem('lockstep:waiting:old')).toBeNull();
 });

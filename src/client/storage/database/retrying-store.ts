@@ -1,136 +1,149 @@
-import type { Timer } from '../../workspace/session/timer.ts';
+import type { TabJournal } from '../journal.ts';
 import { mergeResults } from '../merge-results.ts';
-import { emptyResults, type WorkRecords, type ResultsRecord, type Snapshot } from '../records.ts';
-import type { WorkspaceStore } from './store.ts';
+import { emptyResults, type ResultsRecord, type Snapshot, type WorkRecords } from '../records.ts';
+import type { Retry } from '../retry.ts';
 import { storageProblemOf, type StorageProblem } from '../storage-problem.ts';
-import { isNothing, nothing, type Waiting, type WaitingRoom } from '../outbox.ts';
+import type { WorkspaceStore } from './store.ts';
+
+type ProblemListener = (problem: StorageProblem | undefined) => void;
 
 /**
- * A store for times in which storage fails: verdicts and copies that it does not take wait, and are stored by themselves
- * once it does. Until then they are in all that is read. Texts are the autosave's, which does the same for them.
+ * A store that journals and retries the results and snapshots that it cannot write. Reads include them meanwhile. Code
+ * is journalled by the autosave instead, because a retried save can conflict with another tab's.
  */
 export interface RetryingStore extends WorkspaceStore {
-  /** Calls back now and whenever it changes why something waits; undefined: nothing does. */
-  onProblem(listener: (trouble: StorageProblem | undefined) => void): void;
-  /** True while something is in this tab's memory only. */
+  /** Calls `listener` now, and on every change, with the reason why writes are pending. */
+  onProblem(listener: ProblemListener): void;
+  /** True while a pending write is only in memory, because the journal failed too. */
   hasUnsavedWrites(): boolean;
 }
 
-interface PatientParts {
-  room: WaitingRoom;
-  /** Rings when it is time to try again. */
-  timer: Timer;
+/** Snapshots are oldest first. */
+export interface PendingWrites {
+  results: readonly ResultsRecord[];
+  snapshots: readonly Snapshot[];
 }
+
+const noWrites: PendingWrites = { results: [], snapshots: [] };
+const isEmpty = ({ results, snapshots }: PendingWrites): boolean => results.length + snapshots.length === 0;
 
 const isSame = (one: Snapshot, other: Snapshot): boolean =>
   one.at === other.at && one.reason === other.reason && one.slug === other.slug;
 
-export function retryingStore(store: WorkspaceStore, { room, timer }: PatientParts): RetryingStore {
-  let waiting = room.find();
-  let isSafe = true;
-  let trouble: StorageProblem | undefined;
-  const listeners: ((trouble: StorageProblem | undefined) => void)[] = [];
-  /** What was last seen of each kata, to go on from while nothing can be read. */
-  const seen = new Map<string, ResultsRecord>();
+export function retryingStore(store: WorkspaceStore, journal: TabJournal<PendingWrites>, retry: Retry): RetryingStore {
+  let pending = claimAll(journal);
+  let isJournalled = true;
+  let problem: StorageProblem | undefined;
+  const listeners: ProblemListener[] = [];
+  /** The last known results of each kata, which updates apply to while the database cannot be read. */
+  const lastKnown = new Map<string, ResultsRecord>();
 
-  const say = (next: StorageProblem | undefined): void => {
-    if (next === trouble) return;
-    trouble = next;
+  const setProblem = (next: StorageProblem | undefined): void => {
+    if (next === problem) return;
+    problem = next;
     for (const listener of listeners) listener(next);
   };
-  const withWaiting = (record: ResultsRecord): ResultsRecord => {
-    const whole = waiting.results.filter(({ slug }) => slug === record.slug).reduce(mergeResults, record);
-    seen.set(record.slug, whole);
-    return whole;
+  const withPendingResults = (record: ResultsRecord): ResultsRecord => {
+    const merged = pending.results.filter(({ slug }) => slug === record.slug).reduce(mergeResults, record);
+    lastKnown.set(record.slug, merged);
+    return merged;
   };
-  /** Notes what waits now; false if only this tab knows of it. */
-  const wait = (next: Partial<Waiting>): boolean => {
-    waiting = { ...waiting, ...next };
-    if (!isNothing(waiting)) timer.start(() => void settle());
-    isSafe = room.keep(waiting) || isNothing(waiting);
-    return isSafe;
+  const setPending = (next: Partial<PendingWrites>): void => {
+    pending = { ...pending, ...next };
+    if (isEmpty(pending)) journal.clear();
+    else retry(retryFlush);
+    isJournalled = isEmpty(pending) || journal.write(pending);
   };
 
-  let settling: Promise<void> | undefined;
-  const settle = (): Promise<void> => (settling ??= storeAll().finally(() => (settling = undefined)));
-  /** Stores what waits, one after another; each leaves its place only when it is stored. */
-  const storeAll = async (): Promise<void> => {
-    if (room.isErased()) waiting = nothing;
+  let flushing: Promise<void> | undefined;
+  const flush = (): Promise<void> => (flushing ??= writePending().finally(() => (flushing = undefined)));
+  const retryFlush = (): void => void flush();
+  /** Each write leaves the journal only after it is stored. */
+  const writePending = async (): Promise<void> => {
+    if (journal.wasRemoved()) pending = noWrites;
     try {
-      for (const record of waiting.results) {
+      for (const record of pending.results) {
         await store.updateResults(record.slug, (stored) => mergeResults(stored, record));
-        wait({ results: waiting.results.filter((each) => each !== record) });
+        setPending({ results: pending.results.filter((each) => each !== record) });
       }
-      for (const snapshot of waiting.snapshots) {
-        const kept = await store.listSnapshots(snapshot.slug);
-        if (!kept.some((each) => isSame(each, snapshot))) await store.addSnapshot(snapshot);
-        wait({ snapshots: waiting.snapshots.filter((each) => each !== snapshot) });
+      for (const snapshot of pending.snapshots) {
+        const stored = await store.listSnapshots(snapshot.slug);
+        if (!stored.some((each) => isSame(each, snapshot))) await store.addSnapshot(snapshot);
+        setPending({ snapshots: pending.snapshots.filter((each) => each !== snapshot) });
       }
-      if (isNothing(waiting)) say(undefined);
+      if (isEmpty(pending)) setProblem(undefined);
     } catch (error) {
-      say(storageProblemOf(error));
-      timer.start(() => void settle());
+      setProblem(storageProblemOf(error));
+      retry(retryFlush);
     }
   };
-  if (!isNothing(waiting)) timer.start(() => void settle());
+  if (!isEmpty(pending)) retry(retryFlush);
 
   return {
     readWorkspace: store.readWorkspace,
     saveWorkspace: store.saveWorkspace,
-    readResults: async (slug) => withWaiting(await store.readResults(slug)),
+    readResults: async (slug) => withPendingResults(await store.readResults(slug)),
     async updateResults(slug, change) {
       try {
-        return withWaiting(await store.updateResults(slug, change));
+        return withPendingResults(await store.updateResults(slug, change));
       } catch (error) {
-        const changed = change(seen.get(slug) ?? emptyResults(slug));
-        seen.set(slug, changed);
-        wait({ results: [...waiting.results.filter((each) => each.slug !== slug), changed] });
-        say(storageProblemOf(error));
+        const changed = change(lastKnown.get(slug) ?? emptyResults(slug));
+        lastKnown.set(slug, changed);
+        setPending({ results: [...pending.results.filter((each) => each.slug !== slug), changed] });
+        setProblem(storageProblemOf(error));
         return changed;
       }
     },
     async listSnapshots(slug) {
-      const own = waiting.snapshots.filter((each) => each.slug === slug);
+      const own = pending.snapshots.filter((each) => each.slug === slug);
       return [
         ...own.map((each, index) => ({ ...each, id: -1 - index })).reverse(),
         ...(await store.listSnapshots(slug)),
       ];
     },
     async addSnapshot(snapshot) {
-      if (waiting.snapshots.length > 0) await settle(); // copies are listed in the order in which they are stored
+      if (pending.snapshots.length > 0) await flush(); // The history is listed in the order of writing.
       try {
         await store.addSnapshot(snapshot);
       } catch (error) {
-        const before = waiting.snapshots;
-        const isKept = wait({ snapshots: [...before, snapshot] });
-        say(storageProblemOf(error));
-        // Whoever is about to replace this text must not: it would be in this tab's memory only.
-        if (isKept) return;
-        if (snapshot.reason !== 'submit') wait({ snapshots: before });
+        const before = pending.snapshots;
+        setPending({ snapshots: [...before, snapshot] });
+        setProblem(storageProblemOf(error));
+        if (isJournalled) return;
+        // The snapshot is only in memory, so the caller must not replace the code. Only a submission is still worth a retry.
+        if (snapshot.reason !== 'submit') setPending({ snapshots: before });
         throw error;
       }
     },
-    async readAll() {
-      return whole(await store.readAll(), waiting);
-    },
+    readAll: async () => withPending(await store.readAll(), pending),
     async updateAll(change) {
-      const changed = await store.updateAll((stored) => change(whole(stored, waiting)));
-      wait(nothing);
-      say(undefined);
+      const changed = await store.updateAll((stored) => change(withPending(stored, pending)));
+      setPending(noWrites);
+      setProblem(undefined);
       return changed;
     },
     onProblem(listener) {
       listeners.push(listener);
-      listener(trouble);
+      listener(problem);
     },
-    hasUnsavedWrites: () => !isSafe,
+    hasUnsavedWrites: () => !isJournalled,
   };
 }
 
-const whole = ({ workspaces, results, snapshots }: WorkRecords, waiting: Waiting): WorkRecords => {
+/** Takes over the writes that other tabs left in the journal. */
+function claimAll(journal: TabJournal<PendingWrites>): PendingWrites {
+  const entries = journal.readAll().filter(({ results, snapshots }) => [results, snapshots].every(Array.isArray));
+  entries.forEach(journal.claim);
+  return {
+    results: entries.flatMap(({ results }) => results),
+    snapshots: entries.flatMap(({ snapshots }) => snapshots),
+  };
+}
+
+function withPending({ workspaces, results, snapshots }: WorkRecords, pending: PendingWrites): WorkRecords {
   const merged = new Map(results.map((record) => [record.slug, record]));
-  for (const record of waiting.results) {
+  for (const record of pending.results) {
     merged.set(record.slug, mergeResults(merged.get(record.slug) ?? emptyResults(record.slug), record));
   }
-  return { workspaces, results: [...merged.values()], snapshots: [...snapshots, ...waiting.snapshots] };
-};
+  return { workspaces, results: [...merged.values()], snapshots: [...snapshots, ...pending.snapshots] };
+}

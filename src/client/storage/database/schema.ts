@@ -1,8 +1,6 @@
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
+import { migratedStore } from '../../../domain/storage-names.ts';
 import type { ResultsRecord, Snapshot, WorkspaceRecord } from '../records.ts';
-
-/** The stores that hold the learner's work. */
-export const workStores: ('workspaces' | 'results' | 'snapshots')[] = ['workspaces', 'results', 'snapshots'];
 
 /** The layout that the newest migration leaves behind. */
 export interface LockstepSchema extends DBSchema {
@@ -10,7 +8,7 @@ export interface LockstepSchema extends DBSchema {
   results: { key: string; value: ResultsRecord };
   snapshots: { key: number; value: Snapshot; indexes: { slug: string } };
   /** The fingerprints of the records that were copied from another database, by that database's name. */
-  migrated: { key: string; value: string[] };
+  [migratedStore]: { key: string; value: string[] };
 }
 export type Database = IDBPDatabase<LockstepSchema>;
 export type Transaction<Mode extends IDBTransactionMode> = IDBPTransaction<
@@ -29,6 +27,6 @@ export const migrations: readonly Migration[] = [
     database
       .createObjectStore('snapshots', { keyPath: 'id', autoIncrement: true })
       .createIndex('slug', 'slug');
-    database.createObjectStore('migrated');
+    database.createObjectStore(migratedStore);
   },
 ];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { markRead, readDateOf } from '../progress/read-marks.ts';
 import { memory } from '../storage-fixture.ts';
-import { journalIn } from '../journal.ts';
+import { codeJournal } from '../journal.ts';
 import { memoryStore } from '../database/store-fixture.ts';
 import { eraseAll, exportAll, importAll } from './export-import.ts';
 
@@ -41,7 +41,7 @@ it('exports what a closed tab left unsaved: as the text it grew from, or else as
   const one = browser();
   await one.store.saveWorkspace(write('saved', 1, 5), 0);
   const leave = (tab: string, text: string, base: number) =>
-    journalIn(() => one.local, 'lru-cache', tab).write({ files: { 'a.ts': text }, base, kataVersion: 1 });
+    codeJournal('lru-cache', one.local, tab).write({ files: { 'a.ts': text }, base, kataVersion: 1 });
   leave('a', 'last words', 1);
   leave('b', 'late words', 0);
   const other = browser();

@@ -1,7 +1,9 @@
+import { portablePrefix } from '../../../domain/storage-names.ts';
+import { plural } from '../../../domain/text.ts';
 import { mergeProgress, readProgress } from '../progress/progress-items.ts';
 import { progressStorage } from '../progress/progress-storage.ts';
 import { countRead } from '../progress/read-marks.ts';
-import { keysIn, localItems, type KeyValueStorage } from '../course-storage.ts';
+import { keysIn, type KeyValueStorage } from '../course-storage.ts';
 import { eraseInAllTabs } from '../erasure.ts';
 import { parseExport, serializeExport } from './export-file.ts';
 import { allUnsavedCode } from '../journal.ts';
@@ -17,16 +19,6 @@ export interface LearnerStorage {
   local: KeyValueStorage | undefined;
 }
 
-/** The course's part of `localStorage`, unless the browser refuses it. */
-export function availableLocalStorage(): KeyValueStorage | undefined {
-  try {
-    localItems.key(0); // Throws where storage is forbidden.
-    return localItems;
-  } catch {
-    return undefined;
-  }
-}
-
 /**
  * The text of one file with all that is stored: code, copies and verdicts of every kata, and the reader's notes. `shown` is
  * what stands on the page; where the storage cannot be read, it is there all the same.
@@ -35,7 +27,7 @@ export async function exportAll({ store, local }: LearnerStorage, now: Date, onP
   const reading = store.readAll();
   const work = withUnsavedCode(await (onPage ? reading.catch(() => onPage) : reading), local, now.getTime());
   const merged = onPage ? mergeRecords(work, onPage) : work;
-  return serializeExport({ ...merged, notes: { ...(local && readProgress(local)), ...progressStorage.waiting() } }, now);
+  return serializeExport({ ...merged, notes: { ...(local && readProgress(local)), ...progressStorage.pending() } }, now);
 }
 
 /**
@@ -59,8 +51,8 @@ export async function importAll(text: string, { store, local }: LearnerStorage):
     return kept && !sameFiles(kept.files, files);
   });
   return [
-    `Imported your work on ${counted(katas.length, 'kata')}${lessons > 0 ? ` and ${counted(lessons, 'lesson')}` : ''}.`,
-    ...(designs > 0 ? [`The lab has ${counted(designs, 'design')} from the file.`] : []),
+    `Imported your work on ${plural(katas.length, 'kata')}${lessons > 0 ? ` and ${plural(lessons, 'lesson')}` : ''}.`,
+    ...(designs > 0 ? [`The lab has ${plural(designs, 'design')} from the file.`] : []),
     ...(isOlder ? ['Where the code here is newer, it stays, and the file’s is in the history.'] : []),
   ].join(' ');
 }
@@ -68,7 +60,7 @@ export async function importAll(text: string, { store, local }: LearnerStorage):
 /** Removes all that this course has stored in this browser. */
 export async function eraseAll({ store, local }: LearnerStorage): Promise<void> {
   await store.updateAll(() => ({ workspaces: [], results: [], snapshots: [] }));
-  if (local) for (const key of keysIn(local, 'lockstep:')) local.removeItem(key);
+  if (local) for (const key of keysIn(local, portablePrefix)) local.removeItem(key);
   eraseInAllTabs();
   notifyAllTabs();
 }
@@ -93,5 +85,3 @@ function withUnsavedCode(work: WorkRecords, local: KeyValueStorage | undefined, 
   }
   return { ...work, workspaces: [...workspaces.values()], snapshots };
 }
-
-const counted = (many: number, what: string): string => `${many} ${what}${many === 1 ? '' : 's'}`;

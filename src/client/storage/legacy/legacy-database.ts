@@ -4,11 +4,11 @@
  */
 import { wrap } from 'idb';
 import { fingerprint } from '../../../domain/fingerprint.ts';
-import { legacyName } from '../../../domain/storage-names.ts';
+import { legacyName, migratedStore, workStores } from '../../../domain/storage-names.ts';
 import { commit, readRecords, replaceRecords } from '../database/idb-store.ts';
 import { mergeRecords } from '../merge.ts';
 import type { WorkRecords } from '../records.ts';
-import { workStores, type Database, type Transaction } from '../database/schema.ts';
+import type { Database, Transaction } from '../database/schema.ts';
 
 /** Runs `use` on the format 1 database, if there is one. */
 async function withLegacyDatabase<T>(use: (legacy: Database) => Promise<T>): Promise<T | undefined> {
@@ -43,8 +43,8 @@ export async function migrateDatabase(database: Database): Promise<void> {
   const legacy = await withLegacyDatabase((old) => readRecords(old.transaction(workStores)));
   if (!legacy) return;
   const ids = new Map(recordsOf(legacy).map((record) => [record, idOf(record)]));
-  const transaction = database.transaction([...workStores, 'migrated'], 'readwrite');
-  const copied = new Set(await transaction.objectStore('migrated').get(legacyName));
+  const transaction = database.transaction([...workStores, migratedStore], 'readwrite');
+  const copied = new Set(await transaction.objectStore(migratedStore).get(legacyName));
   const isNew = (record: object): boolean => !copied.has(ids.get(record) ?? '');
   if (!recordsOf(legacy).some(isNew)) return;
   const merged = mergeRecords(await readRecords(transaction), {
@@ -53,7 +53,7 @@ export async function migrateDatabase(database: Database): Promise<void> {
     snapshots: legacy.snapshots.filter(isNew),
   });
   replaceRecords(transaction, merged);
-  await commit(transaction, [transaction.objectStore('migrated').put([...ids.values()], legacyName)]);
+  await commit(transaction, [transaction.objectStore(migratedStore).put([...ids.values()], legacyName)]);
 }
 
 /** Whether the format 1 database holds any work. */

@@ -1,5 +1,6 @@
+import { portableKey } from '../../../domain/storage-names.ts';
+import type { ItemStorage } from '../course-storage.ts';
 import { parseTimestamped, formatTimestamped } from './timestamped.ts';
-import type { ItemStorage } from './read-marks.ts';
 
 /** Where somebody is in a lesson that they have begun: `section` is the id of a heading. */
 export interface ReadingPosition {
@@ -7,7 +8,7 @@ export interface ReadingPosition {
   section: string;
 }
 
-const prefix = 'lockstep:place:';
+const prefix = portableKey('place', '');
 
 /** Where the reader was in `lesson`; undefined if they never came past its first section. */
 export function positionIn(storage: ItemStorage, lesson: string): ReadingPosition | undefined {

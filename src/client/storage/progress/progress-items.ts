@@ -1,7 +1,7 @@
-import { keysIn, type KeyValueStorage } from '../course-storage.ts';
+import { portableKey } from '../../../domain/storage-names.ts';
+import { keysIn, type ItemStorage, type KeyValueStorage } from '../course-storage.ts';
 import { parseReview } from './reviews.ts';
 import { parseTimestamped } from './timestamped.ts';
-import type { ItemStorage } from './read-marks.ts';
 
 /** Values by their keys, as they are stored. */
 export type ProgressItems = Readonly<Record<string, string>>;
@@ -10,10 +10,10 @@ const isoTimestamp = (value: string): number | undefined => parseTimestamped(val
 
 /** All kinds of what the reader's pages store, and how new a value is; undefined if it is damaged. */
 const timestampParsers: Readonly<Record<string, (value: string) => number | undefined>> = {
-  'lockstep:read:': isoTimestamp,
-  'lockstep:place:': isoTimestamp,
-  'lockstep:quiz:': isoTimestamp,
-  'lockstep:card:': (value) => parseReview(value)?.last,
+  [portableKey('read', '')]: isoTimestamp,
+  [portableKey('place', '')]: isoTimestamp,
+  [portableKey('quiz', '')]: isoTimestamp,
+  [portableKey('card', '')]: (value) => parseReview(value)?.last,
 };
 
 function timestampOf(key: string, value: string): number | undefined {

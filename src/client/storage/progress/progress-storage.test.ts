@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest';
+import type { ItemStorage, KeyValueStorage } from '../course-storage.ts';
+import { openJournal } from '../journal.ts';
+import type { Retry } from '../retry.ts';
 import { createProgressStorage } from './progress-storage.ts';
 import { markRead, readDateOf } from './read-marks.ts';
 import { memory } from '../storage-fixture.ts';
 
 const day = (date: number) => new Date(2026, 2, date);
+
+const progressIn = (local: ItemStorage, session: KeyValueStorage, retry: Retry = () => undefined) =>
+  createProgressStorage(local, openJournal(session, 'waiting-note'), retry);
 
 function full(storage = memory()) {
   const disk = { isFull: true };
@@ -11,47 +17,50 @@ function full(storage = memory()) {
     if (disk.isFull) throw new DOMException('no room', 'QuotaExceededError');
     storage.setItem(key, value);
   };
-  return { disk, storage, tight: { ...storage, setItem } };
+  return { disk, storage, local: { ...storage, setItem } };
 }
 
 test('a note that finds no room is kept for this tab, and moves once there is room', () => {
-  const { disk, storage, tight } = full();
+  const { disk, storage, local } = full();
   const session = memory();
   const open = () =>
-    createProgressStorage(
-      () => tight,
-      () => session,
-    );
+    progressIn(local, session);
   markRead(open(), 'a/1', day(1));
   const nextPage = open();
-  expect([readDateOf(nextPage, 'a/1'), Object.keys(nextPage.waiting())]).toEqual([day(1), ['lockstep:read:a/1']]);
-  expect(() => nextPage.settle()).toThrow('no room');
+  expect([readDateOf(nextPage, 'a/1'), Object.keys(nextPage.pending())]).toEqual([day(1), ['lockstep:read:a/1']]);
+  expect(() => nextPage.flush()).toThrow('no room');
   expect(readDateOf(nextPage, 'a/1')).toEqual(day(1));
   disk.isFull = false;
-  nextPage.settle();
+  nextPage.flush();
   expect([readDateOf(storage, 'a/1'), session.length]).toEqual([day(1), 0]);
 });
 
 test('what another tab has noted since is newer than what waited', () => {
-  const { disk, storage, tight } = full();
+  const { disk, storage, local } = full();
   const session = memory();
-  const book = createProgressStorage(
-    () => tight,
-    () => session,
-  );
-  markRead(book, 'a/1', day(1));
+  const progress = progressIn(local, session);
+  markRead(progress, 'a/1', day(1));
   markRead(storage, 'a/1', day(5));
   disk.isFull = false;
-  book.settle();
+  progress.flush();
   expect(readDateOf(storage, 'a/1')).toEqual(day(5));
 });
 
 test('where nothing takes a note, whoever writes it is told', () => {
-  const { tight } = full();
-  const book = createProgressStorage(
-    () => tight,
-    () => ({ ...memory(), setItem: tight.setItem }),
-  );
-  expect(() => markRead(book, 'a/1', day(1))).toThrow('no room');
-  expect(book.waiting()).toEqual({});
+  const { local } = full();
+  const progress = progressIn(local, { ...memory(), setItem: local.setItem });
+  expect(() => markRead(progress, 'a/1', day(1))).toThrow('no room');
+  expect(progress.pending()).toEqual({});
+});
+
+test('retries a failed write until it is stored, with what a released version left in the journal', () => {
+  const { disk, storage, local } = full();
+  const session = memory();
+  session.setItem('lockstep:waiting-note:lockstep:read:a/2', day(2).toISOString());
+  const tasks: (() => void)[] = [];
+  markRead(progressIn(local, session, (task) => tasks.push(task)), 'a/1', day(1));
+  tasks.shift()?.();
+  disk.isFull = false;
+  tasks.shift()?.();
+  expect([readDateOf(storage, 'a/1'), readDateOf(storage, 'a/2'), tasks]).toEqual([day(1), day(2), []]);
 });

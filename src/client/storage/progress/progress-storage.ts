@@ -1,74 +1,57 @@
-import { keysIn, localItems, sessionItems, type KeyValueStorage } from '../course-storage.ts';
+import { localItems, sessionItems, tryStorage, type ItemStorage } from '../course-storage.ts';
+import { openJournal, type Journal } from '../journal.ts';
+import { retryLater, type Retry } from '../retry.ts';
 import { mergeProgress, type ProgressItems } from './progress-items.ts';
-import type { ItemStorage } from './read-marks.ts';
 
-/**
- * Where notes are read and written. One for which `localStorage` has no room waits in `sessionStorage`, which has its own
- * and outlives the page, and moves by itself once there is room. `setItem` throws only where neither takes it.
- */
-export interface ProgressStorage extends ItemStorage {
-  /** The notes that wait: they would be lost with this tab. */
-  waiting(): ProgressItems;
-  /** Moves what waits; each note leaves its place only when it is in the next. */
-  settle(): void;
+/** Stores reading progress. A failed write is journalled and retried; `setItem` throws only if the journal fails too. */
+interface ProgressStorage extends ItemStorage {
+  /** The journalled items, which are lost if the tab closes. */
+  pending(): ProgressItems;
+  /** Stores the journalled items. If that fails, it schedules a retry and throws. */
+  flush(): void;
 }
 
-/** Said while notes wait. */
 export const notSavedMessage =
   'This is not saved yet: the browser has no room. Free some before you close this tab; the rest happens by itself.';
 
-const prefix = 'lockstep:waiting-note:';
-
-/** The two are asked for at each call: a browser may refuse even to name them. */
-export function createProgressStorage(lasting: () => ItemStorage, passing: () => KeyValueStorage): ProgressStorage {
-  const keys = (): string[] => {
+export function createProgressStorage(storage: ItemStorage, journal: Journal, retry: Retry): ProgressStorage {
+  const retryFlush = (): void => tryStorage(flush);
+  const flush = (): void => {
     try {
-      return keysIn(passing(), prefix);
-    } catch {
-      return [];
+      for (const { id, text } of journal.entries()) {
+        mergeProgress(storage, { [id]: text });
+        journal.remove(id);
+      }
+    } catch (error) {
+      retry(retryFlush);
+      throw error;
     }
   };
   return {
-    getItem: (key) =>
-      (keys().includes(prefix + key) ? passing().getItem(prefix + key) : null) ?? lasting().getItem(key),
+    getItem: (key) => journal.read(key) ?? storage.getItem(key),
     setItem(key, value) {
       try {
-        lasting().setItem(key, value);
-      } catch {
-        passing().setItem(prefix + key, value);
-        return;
+        storage.setItem(key, value);
+        journal.remove(key);
+      } catch (error) {
+        if (!journal.write(key, value)) throw error;
+        retry(retryFlush);
       }
-      if (keys().includes(prefix + key)) passing().removeItem(prefix + key);
     },
     removeItem(key) {
-      if (keys().includes(prefix + key)) passing().removeItem(prefix + key);
-      lasting().removeItem(key);
+      journal.remove(key);
+      storage.removeItem(key);
     },
-    waiting: () =>
-      Object.fromEntries(keys().map((key) => [key.slice(prefix.length), passing().getItem(key) ?? ''])),
-    settle() {
-      for (const key of keys()) {
-        mergeProgress(lasting(), { [key.slice(prefix.length)]: passing().getItem(key) ?? '' });
-        passing().removeItem(key);
-      }
-    },
+    pending: () => Object.fromEntries(journal.entries().map(({ id, text }) => [id, text])),
+    flush,
   };
 }
 
-/** The reader's notes in this browser. */
-export const progressStorage = createProgressStorage(
-  () => localItems,
-  () => sessionItems,
-);
+/** Progress is in `localStorage`, so its journal is in `sessionStorage`, which has a separate quota. */
+export const progressStorage = createProgressStorage(localItems, openJournal(sessionItems, 'waiting-note'), retryLater);
 
-const retryDelayMs = 5_000;
-
-function settleLater(): void {
-  try {
-    progressStorage.settle();
-  } catch {
-    // There is still no room.
-  }
-  setTimeout(settleLater, retryDelayMs);
+if (typeof document !== 'undefined') {
+  // Another page of this tab may have left items in the journal, also while this one was in the back/forward cache.
+  tryStorage(progressStorage.flush);
+  addEventListener('pageshow', () => tryStorage(progressStorage.flush));
 }
-if (typeof document !== 'undefined') settleLater();

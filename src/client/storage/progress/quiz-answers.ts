@@ -1,7 +1,8 @@
+import { portableKey } from '../../../domain/storage-names.ts';
+import type { ItemStorage } from '../course-storage.ts';
 import { parseTimestamped, formatTimestamped } from './timestamped.ts';
-import type { ItemStorage } from './read-marks.ts';
 
-const keyOf = (lesson: string, question: number): string => `lockstep:quiz:${lesson}/${question}`;
+const keyOf = (lesson: string, question: number): string => portableKey('quiz', `${lesson}/${question}`);
 
 /** Notes that the right answer to a question of `lesson`, counted from 0, was found at the given try. */
 export function saveAnswer(

@@ -1,3 +1,5 @@
+import { portableKey } from '../../../domain/storage-names.ts';
+import type { ItemStorage } from '../course-storage.ts';
 import { parseTimestamped, formatTimestamped } from './timestamped.ts';
 
 /**
@@ -5,10 +7,8 @@ import { parseTimestamped, formatTimestamped } from './timestamped.ts';
  * damaged mark spoils no other. A mark's value is the moment it was made, as an ISO 8601 date; one that was taken away says
  * so and when, or an older export would bring it back.
  */
-const prefix = 'lockstep:read:';
+const prefix = portableKey('read', '');
 const unread = 'unread';
-
-export type ItemStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
 /** When `lesson` was marked as read; undefined if it was not, or if the mark is no date. */
 export function readDateOf(storage: ItemStorage, lesson: string): Date | undefined {

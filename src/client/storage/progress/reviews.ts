@@ -1,4 +1,5 @@
-import type { ItemStorage } from './read-marks.ts';
+import { portableKey } from '../../../domain/storage-names.ts';
+import type { ItemStorage } from '../course-storage.ts';
 
 /**
  * What is known of a card that was rated: times are in ms since 1970, `stability` and `interval` in days; `phase`
@@ -18,7 +19,7 @@ export interface Review {
 }
 
 /** What is known of each card is kept beside the reading marks, as they are: under a key of its own. */
-const prefix = 'lockstep:card:';
+const prefix = portableKey('card', '');
 
 const fields = {
   first: 0,

@@ -1,4 +1,5 @@
 import { signal, type ReadonlySignal, type Signal } from '@preact/signals';
+import { jsonItem } from '../../storage/stored-item.ts';
 import { isBoolean, oneOf, persistedSignal, within } from './persisted-signal.ts';
 
 /** The parts of the page; on a narrow screen one of them is shown. */
@@ -59,18 +60,18 @@ export function openLayout(
   const media = matchMedia(narrowQuery);
   const narrow = signal(media.matches);
   media.addEventListener('change', () => (narrow.value = media.matches));
-  const pane = persistedSignal<Pane>(`pane:${slug}`, 'brief', oneOf(...available(panes)));
-  const side = persistedSignal<Side>(`side:${slug}`, 'brief', oneOf(...available(sides)));
+  const pane = persistedSignal<Pane>(jsonItem('pane', slug), 'brief', oneOf(...available(panes)));
+  const side = persistedSignal<Side>(jsonItem('side', slug), 'brief', oneOf(...available(sides)));
   return {
     pane,
     side,
     panes: available(panes),
     sides: available(sides),
-    results: persistedSignal<ResultsView>(`results:${slug}`, 'run', oneOf('run', 'submit')),
-    resultsOpen: persistedSignal(`results-open:${slug}`, hasResults, isBoolean),
-    activeFile: persistedSignal(`shown:${slug}`, files[0] ?? '', oneOf(...files)),
-    briefPercent: persistedSignal('brief-share', 40, within(briefRange.min, briefRange.max)),
-    codePercent: persistedSignal('code-share', 58, within(codeRange.min, codeRange.max)),
+    results: persistedSignal<ResultsView>(jsonItem('results', slug), 'run', oneOf('run', 'submit')),
+    resultsOpen: persistedSignal(jsonItem('results-open', slug), hasResults, isBoolean),
+    activeFile: persistedSignal(jsonItem('shown', slug), files[0] ?? '', oneOf(...files)),
+    briefPercent: persistedSignal(jsonItem('brief-share'), 40, within(briefRange.min, briefRange.max)),
+    codePercent: persistedSignal(jsonItem('code-share'), 58, within(codeRange.min, codeRange.max)),
     narrow,
     isVisible(wanted) {
       if (narrow.value) return pane.value === wanted;

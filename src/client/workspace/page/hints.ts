@@ -1,3 +1,4 @@
+import { jsonItem } from '../../storage/stored-item.ts';
 import { isStringArray, persistedSignal } from '../layout/persisted-signal.ts';
 import type { Workspace } from '../state/workspace.ts';
 
@@ -7,7 +8,7 @@ import type { Workspace } from '../state/workspace.ts';
  */
 export function revealHints(page: HTMLElement, workspace: Workspace): () => void {
   const controller = new AbortController();
-  const opened = persistedSignal<readonly string[]>(`open-hints:${workspace.kata.slug}`, [], isStringArray);
+  const opened = persistedSignal<readonly string[]>(jsonItem('open-hints', workspace.kata.slug), [], isStringArray);
   for (const [stage, hints] of hintsByStage(page)) {
     const show = (revealed: number) => hints.forEach((hint, index) => (hint.hidden = index > revealed));
     show(workspace.verdicts.results.value.hints[stage] ?? 0);

@@ -1,5 +1,6 @@
 import { effect } from '@preact/signals';
 import { render } from 'preact';
+import { jsonItem } from '../../storage/stored-item.ts';
 import { briefRange, paneNames, sides, type Pane, type Side } from '../layout/layout.ts';
 import type { Workspace } from '../state/workspace.ts';
 import { listenForShortcuts } from '../view/shortcuts.ts';
@@ -105,7 +106,7 @@ function BriefSplitter({ workspace: { layout } }: { workspace: Workspace }) {
 
 /** Shows the brief where it was left: browsers do that for the window, but not for a part that scrolls within it. */
 function persistBriefScroll(brief: HTMLElement, { kata, layout }: Workspace): () => void {
-  const top = persistedSignal(`brief-top:${kata.slug}`, 0, within(0, Infinity));
+  const top = persistedSignal(jsonItem('brief-top', kata.slug), 0, within(0, Infinity));
   const save = (): void => void (top.value = brief.scrollTop);
   // Only what is shown can be scrolled; a link to a stage, or the reader, may have done it already.
   const restore = (): void => {

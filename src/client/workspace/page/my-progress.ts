@@ -7,8 +7,9 @@ import { downloadFile } from '../../storage/export/download.ts';
 import { evictsStorageAfterAWeek } from '../../storage/persistence.ts';
 import { hasLegacyRecords, removeLegacyRecords } from '../../storage/legacy/legacy-database.ts';
 import { openStore } from '../../storage/open.ts';
-import { eraseAll, exportAll, importAll, availableLocalStorage, type LearnerStorage } from '../../storage/export/export-import.ts';
-import { inFolder, zip } from '../../storage/export/zip.ts';
+import { eraseAll, exportAll, importAll, type LearnerStorage } from '../../storage/export/export-import.ts';
+import { availableLocalStorage } from '../../storage/course-storage.ts';
+import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { fillProgress } from '../progress/progress-rows.ts';
 
 /** What the reader has done, and the ways to take it along or to erase it. Its markup is in `MyProgress.astro`. */
@@ -58,8 +59,13 @@ async function exportFile(storage: LearnerStorage): Promise<string> {
 
 async function saveFiles({ store }: LearnerStorage): Promise<string> {
   const { workspaces } = await store.readAll();
+  if (workspaces.length === 0) return 'There is no code yet.';
+  let loadError = '';
+  const loadZip = () => import('../../storage/export/zip.ts');
+  const module = await loadWithRetry('The zip writer', loadZip, (message) => (loadError = message));
+  if (!module) throw new Error(loadError);
+  const { inFolder, zip } = module;
   const files = workspaces.map((work) => inFolder(work.slug, work.files));
-  if (files.length === 0) return 'There is no code yet.';
   const now = new Date();
   downloadFile(zip(Object.assign({}, ...files) as Files, now), now, 'lockstep-code.zip');
   return 'A zip with a folder for each kata is among your downloads.';
@@ -70,10 +76,10 @@ async function eraseEverything(storage: LearnerStorage): Promise<string> {
   const isShared = siteBase !== '/' || (await otherCourses()).length > 0;
   if (!isShared) {
     await removeLegacyRecords();
-    if (storage.local) removeLegacyKeys(localStorage);
+    if (storage.local) removeLegacyKeys();
   }
   await eraseAll(storage);
-  const remains = (storage.local && hasLegacyKeys(localStorage)) || (await hasLegacyRecords());
+  const remains = (storage.local && hasLegacyKeys()) || (await hasLegacyRecords());
   return remains ? legacyCopyRemains : 'Everything is erased.';
 }
 

@@ -1,8 +1,9 @@
 import { siteAddress } from '../../../domain/address.ts';
+import { plural } from '../../../domain/text.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { loadIndex } from '../../reader/cards/load.ts';
 import { dueToday } from '../../reader/cards/queue.ts';
-import { count, formatDay } from '../../reader/cards/format.ts';
+import { formatDay } from '../../reader/cards/format.ts';
 import { nextToRead } from '../../reader/resume.ts';
 import { progressStorage } from '../../storage/progress/progress-storage.ts';
 import { partOf } from '../../reader/query-required.ts';
@@ -72,8 +73,8 @@ function lessonLine(): Line {
 async function cardsLine(): Promise<Line> {
   const now = new Date();
   const { due, next } = dueToday(await loadIndex(), progressStorage, now);
-  if (due.length > 0) return [link('/cards/', count(due.length, 'card')), ' today'];
-  return next ? [`${count(next.count, 'card')} ${formatDay(next.day, now)}`] : ['no cards yet'];
+  if (due.length > 0) return [link('/cards/', plural(due.length, 'card')), ' today'];
+  return next ? [`${plural(next.count, 'card')} ${formatDay(next.day, now)}`] : ['no cards yet'];
 }
 
 async function katasLine(): Promise<Line> {

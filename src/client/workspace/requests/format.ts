@@ -1,6 +1,7 @@
 import { headerOf } from '../../../domain/http.ts';
 import type { HttpHeaders, HttpRequest, HttpResponse } from '../../../domain/http.ts';
 import type { Answer } from '../../../grading/core/serve.ts';
+import { plural } from '../../../domain/text.ts';
 
 /** What the status codes are called (RFC 9110 and RFC 6585); a `Response` need not say it. */
 const reasonPhrases: Record<number, string> = {
@@ -47,7 +48,7 @@ export const requestLine = ({ method, target }: HttpRequest): string => `${metho
 
 /** `120 bytes`. */
 export const formatSize = ({ bytes }: HttpResponse): string =>
-  `${String(bytes)} ${bytes === 1 ? 'byte' : 'bytes'}`;
+  plural(bytes, 'byte');
 
 /** Said to a screen reader when an answer comes. */
 export function announcement(request: HttpRequest, { response, failure }: Answer): string {

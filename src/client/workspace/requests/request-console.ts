@@ -1,6 +1,7 @@
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import type { HttpRequest, PreparedRequest } from '../../../domain/http.ts';
 import { fillIn } from '../../../domain/requests-file.ts';
+import { jsonItem } from '../../storage/stored-item.ts';
 import { oneOf, persistedSignal } from '../layout/persisted-signal.ts';
 import { draftOf, parseDraft } from './draft.ts';
 import type { RequestDraft } from './draft.ts';
@@ -34,7 +35,7 @@ export function openRequestConsole(
   prepared: readonly PreparedRequest[],
   options: Omit<SupervisorOptions, 'place' | 'onNote'>,
 ): RequestConsole {
-  const place = persistedSignal<ServerRuntime>('requests-place', 'worker', oneOf(...serverRuntimes));
+  const place = persistedSignal<ServerRuntime>(jsonItem('requests-place'), 'worker', oneOf(...serverRuntimes));
   const draft = signal(draftOf(prepared[0] ?? { method: 'GET', target: '/', headers: [], body: '' }));
   const problem = signal<string | undefined>();
   const log = createRequestLog();

@@ -1,8 +1,9 @@
 import type { Files } from '../../../domain/files.ts';
-import type { Journal } from '../../storage/journal.ts';
-import type { SnapshotReason } from '../../storage/records.ts';
+import type { SnapshotReason, WorkspaceRecord } from '../../storage/records.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
 import { storageProblemOf } from '../../storage/storage-problem.ts';
+import type { TabJournal, UnsavedCode } from '../../storage/journal.ts';
+import type { Retry } from '../../storage/retry.ts';
 import type { Timer } from './timer.ts';
 import {
   edit,
@@ -19,10 +20,10 @@ import {
 /** What an autosave works with; everything outside is passed in. */
 export interface AutosaveOptions {
   store: WorkspaceStore;
-  journal: Journal;
+  journal: TabJournal<UnsavedCode>;
   timer: Timer;
   /** Rings when it is time to try again what has failed. */
-  retry: Timer;
+  retry: Retry;
   now: () => number;
   /** Tells the other tabs that a newer text is stored. */
   notifyTabs: () => void;
@@ -80,8 +81,9 @@ export function createAutosave(
   const fail = (error: unknown): void => {
     setSession({ ...session, storageProblem: storageProblemOf(error) });
     writeJournal();
-    retry.start(() => void sync());
+    retry(retrySync);
   };
+  const retrySync = (): void => void sync();
   const writeJournal = (): void => {
     const { files, revision, kataVersion, storageProblem } = session;
     if (isDirty(session) && storageProblem !== 'erased') journal.write({ files, base: revision, kataVersion });
@@ -101,7 +103,7 @@ export function createAutosave(
   };
   const schedule = () => timer.start(() => void flush());
 
-  const mergeTheirs = (theirs: Parameters<typeof merge>[1]) => {
+  const mergeTheirs = (theirs: WorkspaceRecord) => {
     const before = session;
     const next = merge(before, theirs);
     if (next !== before) setSession(next, next.files !== before.files);

@@ -1,7 +1,7 @@
 import { codeOf, type Files } from '../../../domain/files.ts';
 import { sameFiles, type WorkspaceRecord } from '../../storage/records.ts';
 import type { StorageProblem } from '../../storage/storage-problem.ts';
-import type { Unsaved } from '../../storage/journal.ts';
+import type { UnsavedCode } from '../../storage/journal.ts';
 
 /**
  * One tab's view of a learner's text. `files` is what the editor shows; `saved` is the text stored at
@@ -115,8 +115,8 @@ export const takeTheirs = (session: Session): Session =>
  */
 export function recover(
   session: Session,
-  unsaved: readonly Unsaved[],
-): { session: Session; snapshots: Unsaved[] } {
+  unsaved: readonly UnsavedCode[],
+): { session: Session; snapshots: UnsavedCode[] } {
   const changed = unsaved.filter(({ files }) => !sameFiles(files, session.saved));
   // If the database was lost, the journal is all that is left.
   const isEmpty = session.revision === 0 && !session.storageProblem;

@@ -1,13 +1,12 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
 import type { Files } from '../../../domain/files.ts';
 import { filesWithoutBom } from '../../editor/text.ts';
-import { localItems } from '../../storage/course-storage.ts';
+import { codeJournal } from '../../storage/journal.ts';
+import { retryLater } from '../../storage/retry.ts';
 import { givenFiles, type PageData } from '../page-data.ts';
 import { createAutosave, type Autosave } from '../session/autosave.ts';
 import { createSession, recover, isDirty, type Session } from '../session/session.ts';
 import { throttleTimer } from '../session/timer.ts';
-import { journalIn } from '../../storage/journal.ts';
-import { retryDelayMs, tabName } from '../../storage/open.ts';
 import type { RetryingStore } from '../../storage/database/retrying-store.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
 import type { TabsChannel } from '../../storage/tabs-channel.ts';
@@ -29,10 +28,10 @@ export interface CodeState {
 /** Opens the text of a kata as it was left. While the storage cannot be read, it begins with what the kata gives. */
 export async function openCode(data: PageData, store: WorkspaceStore, channel: TabsChannel): Promise<CodeState> {
   const { slug, version } = data.kata;
-  const journal = journalIn(() => localItems, slug, tabName);
+  const journal = codeJournal(slug);
   let storageProblem: StorageProblem | undefined;
   const stored = await store.readWorkspace(slug).catch((error: unknown) => void (storageProblem = storageProblemOf(error)));
-  const entries = journal.find();
+  const entries = journal.readAll();
   const base = createSession(slug, stored ?? undefined, filesWithoutBom(givenFiles(data)), version);
   const { session: initial, snapshots } = recover({ ...base, storageProblem }, entries);
   const session = signal(initial);
@@ -41,7 +40,7 @@ export async function openCode(data: PageData, store: WorkspaceStore, channel: T
     store,
     journal,
     timer: throttleTimer(saveDelayMs),
-    retry: throttleTimer(retryDelayMs),
+    retry: retryLater,
     now: Date.now,
     notifyTabs: () => channel.post('text'),
     onState(next, isAdopted) {
@@ -50,7 +49,7 @@ export async function openCode(data: PageData, store: WorkspaceStore, channel: T
     },
   });
   for (const entry of entries) {
-    if (!snapshots.includes(entry) || (await autosave.saveSnapshot(entry.files, 'unsaved'))) journal.take(entry);
+    if (!snapshots.includes(entry) || (await autosave.saveSnapshot(entry.files, 'unsaved'))) journal.claim(entry);
   }
   await (storageProblem || entries.length > 0 ? autosave.sync() : autosave.flush());
   return { session, adopted, autosave, recoveredSnapshots: snapshots.length };

@@ -1,3 +1,4 @@
+import { availableLocalStorage } from '../../storage/course-storage.ts';
 import { isDirty, recordOf } from '../session/session.ts';
 import { downloadFile } from '../../storage/export/download.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
@@ -35,7 +36,7 @@ export function createExportActions({ store, code, verdicts, notices }: ExportAc
       const module = await loadExport();
       if (!module) return;
       await code.autosave.flush();
-      const { exportAll, availableLocalStorage } = module;
+      const { exportAll } = module;
       const now = new Date();
       const session = code.session.value;
       const workspaces = isDirty(session) ? [recordOf(session, now.getTime())] : [];
@@ -56,7 +57,7 @@ export function createExportActions({ store, code, verdicts, notices }: ExportAc
       if (!module) return;
       await code.autosave.flush();
       try {
-        const { importAll, availableLocalStorage } = module;
+        const { importAll } = module;
         notices.show({ text: await importAll(await file.text(), { store, local: availableLocalStorage() }) });
       } catch (error) {
         notices.show({ text: `Nothing was imported. ${(error as Error).message}` });

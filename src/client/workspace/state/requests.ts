@@ -1,6 +1,6 @@
 import { computed, effect } from '@preact/signals';
 import type { Kata } from '../../../domain/kata.ts';
-import { tabItem } from '../../storage/tab-item.ts';
+import { jsonItem } from '../../storage/stored-item.ts';
 import type { PageData } from '../page-data.ts';
 import type { RequestDraft } from '../requests/draft.ts';
 import { openRequestConsole, type RequestConsole } from '../requests/request-console.ts';
@@ -23,8 +23,8 @@ export function openRequests(
   });
   const { draft } = opened;
   const untouched = draft.value;
-  const saved = tabItem<RequestDraft>(`request:${slug}`);
+  const saved = jsonItem<RequestDraft>('request', slug);
   draft.value = saved.read() ?? untouched;
-  effect(() => void saved.keep(draft.value === untouched ? undefined : draft.value));
+  effect(() => saved.write(draft.value === untouched ? undefined : draft.value));
   return opened;
 }

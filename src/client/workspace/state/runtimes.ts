@@ -3,6 +3,7 @@ import type { Kata } from '../../../domain/kata.ts';
 import { prepareRuntimes, type RuntimeChoice, type RuntimeStatus } from '../../../grading/runtimes/choose.ts';
 import type { ServerPlace } from '../../../grading/core/serve-protocol.ts';
 import { mayBoot } from '../../../grading/runtimes/webcontainer/permission.ts';
+import { jsonItem } from '../../storage/stored-item.ts';
 import { oneOf, persistedSignal } from '../layout/persisted-signal.ts';
 
 /** What the learner may wish for. */
@@ -26,7 +27,7 @@ export interface Runtimes {
  * begin to work; and again when they change their mind.
  */
 export function openRuntimes({ runtimes }: Pick<Kata, 'runtimes'>): Runtimes {
-  const preference = persistedSignal<RuntimePreference>('runtime', 'auto', oneOf(...runtimePreferences));
+  const preference = persistedSignal<RuntimePreference>(jsonItem('runtime'), 'auto', oneOf(...runtimePreferences));
   const status = signal<RuntimeStatus>({ webcontainer: 'off', worker: 'ready' });
   const hasContainer = runtimes.includes('webcontainer') && mayBoot();
   const isStarted = signal(false);

@@ -13,6 +13,7 @@ import { requestPersistentStorage } from '../../storage/persistence.ts';
 import { openTabsChannel } from '../../storage/tabs-channel.ts';
 import { isNotFound, fetchFile } from '../../loading/fetch-file.ts';
 import { showReloadBanner } from '../../loading/reload-banner.ts';
+import { jsonItem } from '../../storage/stored-item.ts';
 import { openLayout, type Layout, type Pane } from '../layout/layout.ts';
 import { isBoolean, persistedSignal } from '../layout/persisted-signal.ts';
 import { tabOrder, type NextSteps, type PageData } from '../page-data.ts';
@@ -95,7 +96,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     requestPersistentStorage();
     queueMicrotask(() => stopWaiting());
   });
-  const begun = persistedSignal(`begun:${kata.slug}`, false, isBoolean);
+  const begun = persistedSignal(jsonItem('begun', kata.slug), false, isBoolean);
   effect(() => {
     if (code.session.value.revision > 0) begun.value = true;
   });

@@ -1,5 +1,6 @@
 import type { Failure, Report, StageReport, TestReport } from '../../../domain/report.ts';
 import type { RuntimeName } from '../../../domain/kata.ts';
+import { plural } from '../../../domain/text.ts';
 import { isFailed, leadingFailure } from './failure-groups.ts';
 
 /** How a test stands, in a word; never in colour alone. */
@@ -39,22 +40,20 @@ export function formatTime(at: number, now: number = Date.now()): string {
   });
 }
 
-const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
-
 const passedIn = (tests: readonly TestReport[]): number =>
   tests.filter(({ outcome }) => outcome === 'passed').length;
 
 /** One stage's tests in a phrase: `8 tests passed`, `2 of 8 tests failed`. */
 export function stageSummary({ state, tests, failures }: StageReport): string {
   if (state === 'pending') return 'not run';
-  if (state === 'running') return `running, ${passedIn(tests)} of ${counted(tests.length, 'test')} passed`;
+  if (state === 'running') return `running, ${passedIn(tests)} of ${plural(tests.length, 'test')} passed`;
   if (tests.length === 0) return failures.length > 0 ? 'could not run' : 'no tests';
   const failed = tests.filter(isFailed).length;
-  if (failed > 0) return `${failed} of ${counted(tests.length, 'test')} failed`;
+  if (failed > 0) return `${failed} of ${plural(tests.length, 'test')} failed`;
   const passed = passedIn(tests);
   return passed === tests.length
-    ? `${counted(passed, 'test')} passed`
-    : `${passed} of ${counted(tests.length, 'test')} passed`;
+    ? `${plural(passed, 'test')} passed`
+    : `${passed} of ${plural(tests.length, 'test')} passed`;
 }
 
 /** A failure as plain text, to be asked about elsewhere. */
@@ -77,11 +76,11 @@ export function reportSummary(report: Report): string {
   const tests = report.stages.flatMap((stage) => stage.tests);
   const failed = report.stages.find(({ state }) => state === 'failed');
   if (report.stages.length > 1) {
-    const all = counted(report.stages.length, 'stage');
+    const all = plural(report.stages.length, 'stage');
     return report.state === 'passed' ? `All ${all} passed.` : `${stages} of ${all} passed.`;
   }
   return report.state === 'passed'
-    ? `${counted(tests.length, 'test')} passed.`
+    ? `${plural(tests.length, 'test')} passed.`
     : `${failed ? `${stageSummary(failed)}.` : 'Nothing was run.'}`;
 }
 

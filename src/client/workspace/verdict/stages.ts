@@ -1,5 +1,6 @@
 import type { Stage } from '../../../domain/kata.ts';
 import type { Report, StageReport } from '../../../domain/report.ts';
+import { plural } from '../../../domain/text.ts';
 import type { FailureMark } from '../../editor/failure-marks.ts';
 
 /** Where a learner stands with a stage; `open` can be passed next, `locked` waits for the one before. */
@@ -53,7 +54,7 @@ export function failureMarksOf(report: Report): FailureMark[] {
   return [...lines.values()].map(({ path, line, messages }) => ({
     path,
     line,
-    note: messages.length === 1 ? '1 failure' : `${messages.length} failures`,
+    note: plural(messages.length, 'failure'),
     message: messages[0] ?? '',
   }));
 }

@@ -1,4 +1,5 @@
 import { useMemo } from 'preact/hooks';
+import { jsonItem } from '../../../storage/stored-item.ts';
 import { persistedSignal } from '../../layout/persisted-signal.ts';
 import type { Workspace } from '../../state/workspace.ts';
 
@@ -6,7 +7,7 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 
 /** Asks for a name, and saves the learner's code under it as a file for whoever teaches them. */
 export function HandIn({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
-  const name = useMemo(() => persistedSignal('name', '', isText), []);
+  const name = useMemo(() => persistedSignal(jsonItem('name'), '', isText), []);
   const submit = (event: Event) => {
     event.preventDefault();
     void workspace.exportActions.handIn(name.value);

@@ -1,8 +1,9 @@
+import { plural } from '../../../../domain/text.ts';
 import type { Workspace } from '../../state/workspace.ts';
 
 /** How many problems the compiler has found in all files; it opens their list. */
 export const formatProblemCount = ({ length }: Workspace['problems']['value']): string =>
-  length === 1 ? '1 problem' : `${length} problems`;
+  plural(length, 'problem');
 
 /** What the compiler says of all files; each leads to its place. */
 export function Problems({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {

@@ -1,8 +1,9 @@
 import type { ConsoleLine } from '../../../../domain/report.ts';
+import { plural } from '../../../../domain/text.ts';
 
 /** `2 lines printed`. */
 export const linesPrinted = ({ length }: readonly ConsoleLine[]): string =>
-  `${length} ${length === 1 ? 'line' : 'lines'} printed`;
+  `${plural(length, 'line')} printed`;
 
 /** What the code printed. */
 export function ConsoleLines({ lines }: { lines: readonly ConsoleLine[] }) {

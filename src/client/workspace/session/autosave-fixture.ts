@@ -1,0 +1,75 @@
+import type { Files } from '../../../domain/files.ts';
+import { codeJournal } from '../../storage/journal.ts';
+import { memoryStore } from '../../storage/database/store-fixture.ts';
+import type { WorkspaceStore } from '../../storage/database/store.ts';
+import { memory } from '../../storage/storage-fixture.ts';
+import { createAutosave, type Autosave } from './autosave.ts';
+import { createSession, recover } from './session.ts';
+
+export const starter: Files = { 'a.ts': 'starter' };
+
+/** A tab on a store that it shares with others; its timer rings when the test says so. */
+interface Tab {
+  autosave: Autosave;
+  fireSaveTimer(): Promise<void>;
+  /** Whether a save is due. */
+  readonly isSaveScheduled: boolean;
+  /** Lets the time pass until what failed is tried again. */
+  fireRetry(): Promise<void>;
+  shown: Files;
+}
+
+export function createBrowser(store: WorkspaceStore = memoryStore(), { withoutBroadcast = false } = {}): { store: WorkspaceStore; openTab: (name: string) => Promise<Tab> } {
+  const tabs: Tab[] = [];
+  const local = memory();
+  const journal = (tab: string) => codeJournal('lru-cache', local, tab);
+  async function openTab(name: string): Promise<Tab> {
+    const stored = await store.readWorkspace('lru-cache');
+    const own = journal(name);
+    const entries = own.readAll();
+    const recovered = recover(createSession('lru-cache', stored, starter, 1), entries);
+    let fireSaveTimer: (() => void) | undefined;
+    let retryTask: (() => void) | undefined;
+    const tab: Tab = {
+      shown: recovered.session.files,
+      get isSaveScheduled() {
+        return fireSaveTimer !== undefined;
+      },
+      async fireSaveTimer() {
+        const work = fireSaveTimer;
+        fireSaveTimer = undefined;
+        work?.();
+        await settle();
+      },
+      async fireRetry() {
+        const work = retryTask;
+        retryTask = undefined;
+        work?.();
+        await settle();
+      },
+      autosave: createAutosave(recovered.session, {
+        store,
+        journal: own,
+        retry: (task) => (retryTask ??= task),
+        timer: { start: (work) => (fireSaveTimer ??= work), cancel: () => (fireSaveTimer = undefined) },
+        now: () => 1_000,
+        notifyTabs: () =>
+          tabs.filter((each) => each !== tab && !withoutBroadcast).forEach((each) => void each.autosave.sync()),
+        onState(session, adopted) {
+          if (adopted) tab.shown = session.files;
+        },
+      }),
+    };
+    for (const snapshot of recovered.snapshots) await tab.autosave.saveSnapshot(snapshot.files, 'unsaved');
+    entries.forEach(own.claim);
+    tabs.push(tab);
+    return tab;
+  }
+  return { store, openTab };
+}
+
+/** Lets everything that was begun go on until it waits for a timer. */
+export async function settle(): Promise<void> {
+  for (let turn = 0; turn < 50; turn += 1) await Promise.resolve();
+}
+

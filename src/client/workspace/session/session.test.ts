@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import { starter } from './autosave-fixture.ts';
+import { createSession, merge, recover } from './session.ts';
+
+it('takes no news that are older than what it knows', () => {
+  const record = (revision: number, text: string) => ({
+    slug: 'lru-cache',
+    files: { 'a.ts': text },
+    kataVersion: 1,
+    revision,
+    updatedAt: 0,
+  });
+  const session = createSession('lru-cache', record(3, 'third'), starter, 1);
+  expect(merge(session, record(2, 'second'))).toBe(session);
+});
+
+it('keeps last words as a copy when somebody has saved since', () => {
+  const saved = { slug: 'lru-cache', files: { 'a.ts': 'saved' }, kataVersion: 1, revision: 2, updatedAt: 0 };
+  const unsaved = { files: { 'a.ts': 'last words' }, base: 1, kataVersion: 1 };
+  const { session, snapshots } = recover(createSession('lru-cache', saved, starter, 1), [unsaved]);
+  expect(session.files).toEqual({ 'a.ts': 'saved' });
+  expect(snapshots).toEqual([unsaved]);
+});
+
+it('restores the latest text in the journal when the database was lost', () => {
+  const [older, newer] = [3, 8].map((base) => ({ files: { 'a.ts': `text ${base}` }, base, kataVersion: 1 }));
+  const { session, snapshots } = recover(
+    createSession('lru-cache', undefined, starter, 1),
+    [older, newer].flatMap((each) => each ?? []),
+  );
+  expect(session.files).toEqual({ 'a.ts': 'text 8' });
+  expect(snapshots).toEqual([older]);
+});
+
+it('keeps a learner’s code at a new version of the kata, and adds the files that it brings', () => {
+  const mine = { slug: 'lru-cache', files: { 'a.ts': 'mine' }, kataVersion: 1, revision: 4, updatedAt: 0 };
+  const session = createSession('lru-cache', mine, { 'a.ts': 'new starter', 'b.ts': 'new file' }, 2);
+  expect(session.files).toEqual({ 'a.ts': 'mine', 'b.ts': 'new file' });
+  expect(session.kataVersion).toBe(1);
+});
