@@ -2,7 +2,7 @@ import { readDateOf } from '../storage/progress/read-marks.ts';
 import { progressStorage } from '../storage/progress/progress-storage.ts';
 import { tryStorage } from '../storage/course-storage.ts';
 
-/** The picture of the course: shows what one has read and, for the lesson pointed at, all that it builds on. */
+/** The course map. It marks read lessons and highlights the prerequisites of the hovered or focused lesson. */
 class CoursePicture extends HTMLElement {
   #stations: HTMLAnchorElement[] = [];
   #edges: { line: SVGPathElement; from: number; to: number }[] = [];
@@ -31,7 +31,7 @@ class CoursePicture extends HTMLElement {
     }
   }
 
-  /** The lesson itself and everything that it builds on, however far back. */
+  /** The lesson and its transitive prerequisites. */
   #prerequisitesOf(at: number): Set<number> {
     const needed = new Set([at]);
     for (const station of needed) {

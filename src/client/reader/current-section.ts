@@ -3,8 +3,8 @@ import { progressStorage } from '../storage/progress/progress-storage.ts';
 import { tryStorage } from '../storage/course-storage.ts';
 
 /**
- * Marks, in the table of contents, the section that one is reading: the last whose heading has passed the upper
- * third of the window. Who reads on from one section to the next has begun the lesson, and can go on there.
+ * Highlights the current section in the table of contents: the last one whose heading has reached the top third of
+ * the window. Scrolling from one section into the next saves the reading position.
  */
 const lesson = document.querySelector<HTMLElement>('.lesson')?.dataset.lesson ?? '';
 const links = [...document.querySelectorAll<HTMLAnchorElement>('.contents-sections a')];
@@ -26,7 +26,9 @@ function highlightCurrent(): void {
 }
 
 function rememberSection(section: HTMLAnchorElement | undefined): void {
-  tryStorage(() => savePosition(progressStorage, lesson, { at: new Date(), section: section?.hash.slice(1) ?? '' }));
+  tryStorage(() =>
+    savePosition(progressStorage, lesson, { at: new Date(), section: section?.hash.slice(1) ?? '' }),
+  );
 }
 
 if (links.length > 0) {

@@ -4,14 +4,14 @@ import { saveAnswer } from '../storage/progress/quiz-answers.ts';
 import { progressStorage } from '../storage/progress/progress-storage.ts';
 
 /**
- * A question that checks itself: opening a choice is answering. Without this script the choices open all the
- * same; with it, the verdict is spoken, and the page counts and stores how many tries the right answer took.
+ * A quiz question, answered by opening a choice. That works without this script, which announces the result and
+ * stores the number of tries.
  */
 class QuizQuestion extends HTMLElement {
   #tried = new Set<Element>();
 
   connectedCallback(): void {
-    // `toggle` does not bubble: it is heard on the way down.
+    // `toggle` does not bubble, so listen in the capture phase.
     this.addEventListener('toggle', ({ target }) => this.#answer(target), { capture: true });
   }
 

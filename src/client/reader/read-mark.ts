@@ -4,7 +4,7 @@ import { progressStorage, notSavedMessage } from '../storage/progress/progress-s
 
 const dateFormat = new Intl.DateTimeFormat('en', { dateStyle: 'long' });
 
-/** The button at the end of a lesson that marks it as read, in this browser. */
+/** The “Mark as read” button at the end of a lesson. */
 class ReadMark extends HTMLElement {
   connectedCallback(): void {
     this.#button.addEventListener('click', () => this.#attempt(() => this.#toggle()));
@@ -29,7 +29,9 @@ class ReadMark extends HTMLElement {
     const date = readDateOf(progressStorage, this.#lesson);
     this.#button.textContent = date ? 'Mark as unread' : 'Mark as read';
     const status = date ? `Read on ${dateFormat.format(date)}.` : '';
-    this.#setStatus(Object.keys(progressStorage.pending()).length > 0 ? `${status} ${notSavedMessage}` : status);
+    this.#setStatus(
+      Object.keys(progressStorage.pending()).length > 0 ? `${status} ${notSavedMessage}` : status,
+    );
   }
 
   #attempt(action: () => void): void {

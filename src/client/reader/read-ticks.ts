@@ -2,7 +2,7 @@ import { readDateOf } from '../storage/progress/read-marks.ts';
 import { progressStorage } from '../storage/progress/progress-storage.ts';
 import { tryStorage } from '../storage/course-storage.ts';
 
-/** Ticks the lessons that were read, in a list whose lines carry `data-lesson`. */
+/** Shows the `data-read-tick` element of each lesson that was read. */
 function tickReadLessons(root: ParentNode): void {
   for (const tick of root.querySelectorAll<HTMLElement>('[data-read-tick]')) {
     tick.hidden = !readDateOf(progressStorage, tick.dataset.readTick ?? '');

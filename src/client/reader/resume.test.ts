@@ -7,11 +7,11 @@ import { memory } from '../storage/storage-fixture.ts';
 const lessons = ['a/1', 'a/2', 'b/1', 'b/2'];
 const day = (date: number) => new Date(2026, 2, date);
 
-test('somebody new begins with the first lesson', () => {
+test('a new reader starts with the first lesson', () => {
   expect(nextToRead(lessons, memory())).toEqual({ lesson: 'a/1', section: '' });
 });
 
-test('the next lesson comes after the one finished last, wherever one began', () => {
+test('the next lesson follows the one finished last, wherever the reader started', () => {
   const storage = memory();
   markRead(storage, 'b/1', day(1));
   expect(nextToRead(lessons, storage)?.lesson).toBe('b/2');
@@ -22,7 +22,7 @@ test('the next lesson comes after the one finished last, wherever one began', ()
   expect(nextToRead(lessons, storage)).toBeUndefined();
 });
 
-test('a lesson that was begun goes on where one was, until it or a later one is finished', () => {
+test('a started lesson resumes at its position, until it or another lesson is finished later', () => {
   const storage = memory();
   savePosition(storage, 'a/2', { at: day(1), section: 'costs' });
   savePosition(storage, 'b/1', { at: day(2), section: 'limits' });

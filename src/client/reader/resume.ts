@@ -2,15 +2,15 @@ import { positionIn } from '../storage/progress/positions.ts';
 import { readDateOf } from '../storage/progress/read-marks.ts';
 import type { ItemStorage } from '../storage/course-storage.ts';
 
-/** A lesson to go on with; `section` is where one was in it, or nothing if it is the next one. */
-export interface ResumePoint {
+/** `section` is empty if the lesson starts from the top. */
+interface ResumePoint {
   lesson: string;
   section: string;
 }
 
 /**
- * What to read now, of `lessons` in reading order: the lesson begun last or, if another was finished since, the first
- * one after that which is not read. Undefined when all are.
+ * The most recently started lesson or, if another was finished since, the first unread lesson after that one.
+ * `lessons` are in reading order. Undefined if all are read.
  */
 export function nextToRead(lessons: readonly string[], storage: ItemStorage): ResumePoint | undefined {
   const unread = lessons.filter((lesson) => !readDateOf(storage, lesson));
@@ -24,7 +24,7 @@ export function nextToRead(lessons: readonly string[], storage: ItemStorage): Re
   return next === undefined ? undefined : { lesson: next, section: '' };
 }
 
-/** The lesson with the latest date, of those that have one. */
+/** Ignores lessons without a date. */
 function latest(
   lessons: readonly string[],
   dateOf: (lesson: string) => Date | undefined,

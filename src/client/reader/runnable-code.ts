@@ -7,14 +7,14 @@ import { partOf } from './query-required.ts';
 import { SnippetEditing } from './snippets/snippet-editing.ts';
 import { loadRunner } from './snippets/lazy-tools.ts';
 
-/** Printed code that runs, and becomes an editor when it is touched. Its markup is in `Runnable.astro`. */
+/** A runnable snippet, which becomes an editor on a click or key press. The markup is in `Runnable.astro`. */
 class RunnableCode extends HTMLElement {
   #editing: SnippetEditing | undefined;
   #running: AbortController | undefined;
   #output: SnippetOutput | undefined;
 
   connectedCallback(): void {
-    if (this.#editing) return; // moved within the page: text and output stay
+    if (this.#editing) return; // The element was only moved: keep its text and output.
     const editing = (this.#editing = new SnippetEditing(this));
     this.#output = new SnippetOutput(partOf(this, '.runnable-output pre'));
     this.#button('run').addEventListener('click', () => void this.#run());
@@ -49,7 +49,7 @@ class RunnableCode extends HTMLElement {
     this.#setState('Running…', true);
     this.#output?.begin();
     const failure = await this.#execute(signal);
-    if (signal !== this.#running?.signal) return; // another run has begun, or the code was reset
+    if (signal !== this.#running?.signal) return; // Another run has started, or the code was reset.
     this.#output?.end(failure && { level: 'error', text: formatFailure(failure) });
     const lines = plural(this.#output?.count ?? 0, 'line');
     this.#setState(

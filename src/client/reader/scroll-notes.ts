@@ -1,6 +1,9 @@
-/** Marks formulas and tables that are wider than the column: phones show no scroll bar, and what is cut off may look whole. */
+/**
+ * Marks formulas and tables that overflow the column. Phones show no scroll bar, so clipped content can look
+ * complete.
+ */
 const observer = new ResizeObserver((changes) => {
-  // The note changes the height, which must not happen while sizes are reported.
+  // The note changes the height, which is not allowed inside a ResizeObserver callback.
   requestAnimationFrame(() => {
     for (const { target } of changes)
       target.toggleAttribute('data-scrolls', target.scrollWidth > target.clientWidth + 2);

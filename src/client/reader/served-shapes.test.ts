@@ -3,11 +3,11 @@ import type { LessonCards } from '../../domain/card.ts';
 import type { SearchRecord } from '../../domain/search-record.ts';
 import type { CardIndex } from './cards/queue.ts';
 
-// These files have no hash, so that an open tab finds the newest lessons, and a mended typo does not change every page. So the
-// pages of one version read the files of another. Where `astro check` fails here, give the file a new address as well: a page that
-// misses the old one loads itself again.
+// These files have no hash in their names, so that an open tab finds new lessons and a corrected typo does not
+// change every page. Pages of one version therefore read the files of another. If `astro check` fails here, also
+// give the file a new address: a page that requests the old one then asks for a reload.
 
-it('serves `search.json` as open pages read it', () => {
+it('`search.json` keeps the shape that open pages expect', () => {
   expectTypeOf<SearchRecord>().toEqualTypeOf<{
     url: string;
     kind: 'Lesson' | 'Kata' | 'Glossary';
@@ -18,7 +18,7 @@ it('serves `search.json` as open pages read it', () => {
   }>();
 });
 
-it('serves the files of `cards/` as open pages read them', () => {
+it('the files in `cards/` keep the shape that open pages expect', () => {
   expectTypeOf<CardIndex>().toEqualTypeOf<Readonly<Record<string, readonly string[]>>>();
   expectTypeOf<LessonCards>().toEqualTypeOf<{
     lesson: string;

@@ -5,19 +5,19 @@ const textInputs =
 
 export const isMac = (): boolean => /Mac|iPhone|iPad/.test(navigator.platform);
 
-/** Keys as this machine prints them. */
+/** Uses the Mac's key names on a Mac. */
 export const formatShortcut = (keys: string): string => (isMac() ? onMac(keys) : keys);
 
-/** Whether somebody has pressed `sign` to ask something of the page, and not to write it. */
+/** Whether `character` was pressed as a shortcut, and not typed into a field. */
 export function isPageShortcut(event: KeyboardEvent, character: string): boolean {
   const { key, ctrlKey, metaKey, altKey, defaultPrevented, target } = event;
-  // On some keyboards the sign needs AltGr, which Windows tells as Ctrl and Alt.
+  // Some keyboards need AltGr for the character, which Windows reports as Ctrl and Alt.
   const isCommand = (ctrlKey || metaKey || altKey) && !event.getModifierState('AltGraph');
   if (key !== character || isCommand || defaultPrevented) return false;
   return !(target instanceof Element && target.closest(textInputs));
 }
 
-/** Shows the list of this page's keys. Its markup is in `SiteKeys.astro`. */
+/** Opens the list of keyboard shortcuts. The markup is in `SiteKeys.astro`. */
 export function showShortcutHelp(): void {
   const dialog = document.querySelector<HTMLDialogElement>('dialog#keys');
   if (!dialog || dialog.open) return;
@@ -25,10 +25,10 @@ export function showShortcutHelp(): void {
   dialog.showModal();
 }
 
-/** Lets `?`, and the button in the footer, show it. */
+/** Makes `?` and the footer's button open the list of shortcuts. */
 export function offerKeys(): void {
   document.querySelector('.keys-open')?.addEventListener('click', showShortcutHelp);
-  // On the window: printed code, for which it is the first letter typed, has had its turn by then.
+  // On the window, so that a focused snippet handles the key first.
   addEventListener('keydown', (event) => {
     if (!isPageShortcut(event, '?')) return;
     event.preventDefault();

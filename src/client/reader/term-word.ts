@@ -1,11 +1,11 @@
 import { partOf } from './query-required.ts';
 
-const openDelayMs = 150; // ms: a pointer on its way across the text opens nothing
-const closeDelayMs = 250; // and has time to reach the card
+const openDelayMs = 150; // A pointer that only crosses the term opens nothing.
+const closeDelayMs = 250; // The pointer has time to reach the card.
 
 /**
- * A term of the glossary in a text: a link, with a card that opens when it is pointed at, focused or tapped. Esc
- * and a tap elsewhere close it, as the browser does with any popover. Without this script the link is all there is.
+ * A glossary link with a popover card that opens on hover, focus or tap. The browser closes it on Esc or a tap
+ * elsewhere. Without this script it is a plain link.
  */
 class TermWord extends HTMLElement {
   #timer = 0;
@@ -36,7 +36,7 @@ class TermWord extends HTMLElement {
     this.#schedule(false);
   }
 
-  /** A finger cannot point: its tap opens the card, and the card has the links. */
+  /** Touch has no hover, so a tap opens the card, which contains the links. */
   #tap(event: MouseEvent): void {
     if (!(event instanceof PointerEvent) || event.pointerType !== 'touch') return;
     event.preventDefault();
@@ -54,7 +54,7 @@ class TermWord extends HTMLElement {
     if (open && !CSS.supports('position-area', 'block-end')) this.#position();
   }
 
-  /** Browsers without anchors get the card below the word, within the window. */
+  /** Without CSS anchor positioning, puts the card below the word and inside the window. */
   #position(): void {
     const { left, bottom } = this.#link.getBoundingClientRect();
     const room = document.documentElement.clientWidth - this.#card.offsetWidth - 8;

@@ -2,18 +2,17 @@ import { textItem } from '../storage/stored-item.ts';
 
 type Theme = 'light' | 'dark';
 
-/** The theme the page is shown in now. */
 function currentTheme(): Theme {
   return document.documentElement.dataset.theme === 'dark' ? 'dark' : 'light';
 }
 
-/** Shows a theme and remembers it, where the browser lets a page remember anything. */
+/** Overrides the system's theme. `ThemeScript.astro` reads the stored choice before the first paint. */
 function setTheme(theme: Theme): void {
   document.documentElement.dataset.theme = theme;
   textItem('theme').write(theme);
 }
 
-/** The button in the header: pressed means dark. */
+/** The header's toggle button: pressed means dark. */
 class ThemeSwitch extends HTMLElement {
   connectedCallback(): void {
     const button = this.querySelector('button');

@@ -1,15 +1,15 @@
 import { placeOf, statesIn } from '../../figures/parts/fragment.ts';
 
 /**
- * A link to a widget's state names no element, so the browser does not go there. This does; once the widget is in
- * sight it wakes up, and takes the state by itself.
+ * A link to a widget's state matches no element ID, so the browser does not scroll to it. Once the widget is
+ * visible, it hydrates and reads the state itself.
  */
 function goToWidget(): void {
   const [id] = statesIn(location.hash).keys();
   if (id !== undefined) document.getElementById(placeOf(id))?.scrollIntoView({ block: 'start' });
 }
 
-/** Leads back to the link that was followed, as long as the figure is in sight and the link is not. */
+/** Returns to the followed link. It is shown while the figure is visible and the link is not. */
 const backButton = document.createElement('button');
 backButton.type = 'button';
 backButton.className = 'button way-back';
@@ -47,7 +47,7 @@ document.addEventListener('click', ({ target }) => {
   const link = target instanceof Element ? target.closest<HTMLAnchorElement>('a[href^="#w-"]') : undefined;
   if (!link || link.closest('.widget')) return;
   follow(link);
-  // A second click on the same link changes no address, and leads to the figure all the same.
+  // A second click on the same link fires no `hashchange`.
   if (link.hash === location.hash) goToWidget();
 });
 

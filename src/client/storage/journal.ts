@@ -58,7 +58,11 @@ export interface TabJournal<T> {
 const thisTab = Math.random().toString(36).slice(2);
 
 /** The entries' IDs are `idPrefix` followed by a tab's ID. */
-export function tabJournal<T extends object>(journal: Journal, idPrefix = '', tab: string = thisTab): TabJournal<T> {
+export function tabJournal<T extends object>(
+  journal: Journal,
+  idPrefix = '',
+  tab: string = thisTab,
+): TabJournal<T> {
   const ownId = idPrefix + tab;
   const sources = new WeakMap<T, JournalEntry>();
   const claimed: JournalEntry[] = [];
@@ -107,8 +111,11 @@ export interface UnsavedCode {
 }
 
 /** The journal of one kata's code, or of the lab's designs. */
-export const codeJournal = (slug: string, storage: KeyValueStorage = localItems, tab?: string): TabJournal<UnsavedCode> =>
-  tabJournal(openJournal(storage, 'unsaved'), `${slug}:`, tab);
+export const codeJournal = (
+  slug: string,
+  storage: KeyValueStorage = localItems,
+  tab?: string,
+): TabJournal<UnsavedCode> => tabJournal(openJournal(storage, 'unsaved'), `${slug}:`, tab);
 
 /** The unsaved code of every kata. */
 export const allUnsavedCode = (storage: KeyValueStorage): (UnsavedCode & { slug: string })[] =>

@@ -3,7 +3,7 @@ import type { ResultsRecord, Verdict } from './records.ts';
 const newer = (one?: Verdict, other?: Verdict): Verdict | undefined =>
   (one?.at ?? 0) >= (other?.at ?? 0) ? one : other;
 
-/** What is known of a kata from two sources: nothing that either has reached is lost, and unknown fields are kept. */
+/** Merges two records of one kata, keeping the progress and unknown fields of both. */
 export function mergeResults(one: ResultsRecord, other: ResultsRecord): ResultsRecord {
   const hints = { ...one.hints };
   for (const [stage, count] of Object.entries(other.hints)) hints[stage] = Math.max(count, hints[stage] ?? 0);
@@ -20,7 +20,7 @@ export function mergeResults(one: ResultsRecord, other: ResultsRecord): ResultsR
   };
 }
 
-/** When each stage was passed first. */
+/** The time at which each stage was first passed. */
 function earliest(
   one: ResultsRecord['passedAt'] = {},
   other: ResultsRecord['passedAt'] = {},

@@ -12,8 +12,8 @@ import {
 } from './records.ts';
 
 /**
- * What is stored after an import: of two versions of a kata's code the one edited last, with a snapshot of the other;
- * the lab designs, passed stages and opened hints of both sides; of two verdicts the newer one.
+ * The records after an import: the most recently edited version of each kata's code, with a snapshot of the other;
+ * the lab designs, passed stages and opened hints of both sides; and the newer of two verdicts.
  */
 export function mergeRecords(current: WorkRecords, incoming: WorkRecords): WorkRecords {
   const snapshots = [...current.snapshots, ...incoming.snapshots];
@@ -30,7 +30,7 @@ export function mergeRecords(current: WorkRecords, incoming: WorkRecords): WorkR
       snapshots.push(snapshotOf(theirs));
     }
   }
-  // The lab has no history to look in, so every design in a snapshot joins the list of designs.
+  // The lab has no history view, so every design in a snapshot joins the list of designs.
   for (const snapshot of snapshots.filter(({ slug }) => slug === designsSlug)) {
     workspaces.set(designsSlug, withDesigns(workspaces.get(designsSlug), snapshot));
   }
@@ -73,7 +73,7 @@ function withDesigns(
   return { ...record, files: { ...added, ...record.files }, revision: record.revision + 1 };
 }
 
-/** Each snapshot once, oldest first, without the ID that its store gave it. */
+/** Removes duplicates and store-assigned IDs, and sorts oldest first. */
 function uniqueSnapshots(snapshots: readonly Snapshot[]): Snapshot[] {
   const unique = new Map<string, Snapshot>();
   for (const snapshot of snapshots) {

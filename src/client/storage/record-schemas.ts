@@ -3,7 +3,7 @@ import { workspaceSchema } from '../../domain/export.ts';
 import { reportSchema } from '../../domain/report.ts';
 import { snapshotReasons, type SnapshotReason } from './records.ts';
 
-/** A report, and of which text it speaks: `text` is the fingerprint of the files that were graded. */
+/** A report, with the fingerprint of the graded files in `text`. */
 export const verdictSchema = z.object({
   report: reportSchema,
   at: z.number(),
@@ -12,8 +12,8 @@ export const verdictSchema = z.object({
 });
 
 /**
- * What became of a kata: the last verdict of each kind, the stages ever passed and when that was first, in ms since
- * 1970, the hints revealed in each stage.
+ * A kata's results: the last verdict of each kind, the stages ever passed, when each was first passed (Unix time in
+ * ms), and the number of hints revealed per stage.
  */
 export const resultsSchema = z.object({
   slug: z.string().min(1),
@@ -24,7 +24,7 @@ export const resultsSchema = z.object({
   hints: z.record(z.string(), z.number().int()),
 });
 
-/** A copy of a workspace at one moment; `id` is given by the store. */
+/** An entry in a kata's history. The store assigns `id`. */
 export const snapshotSchema = z.object({
   id: z.number().optional(),
   slug: z.string().min(1),
@@ -32,16 +32,16 @@ export const snapshotSchema = z.object({
   kataVersion: z.number().int(),
   at: z.number(),
   reason: z.enum(Object.keys(snapshotReasons) as SnapshotReason[]),
-  /** The stages that it passed, if it was submitted and judged. */
+  /** The stages that these files passed, if they were submitted and graded. */
   passed: z.array(z.string()).optional(),
 });
 
-/** All work on katas that is stored. */
+/** The contents of the database. */
 export const workRecordsSchema = z.object({
   workspaces: z.array(workspaceSchema),
   results: z.array(resultsSchema),
   snapshots: z.array(snapshotSchema),
 });
 
-/** What an export holds; the first ones had no notes of the reader. */
+/** The contents of an export. `notes` is the reading progress, which the first release did not export. */
 export const exportSchema = workRecordsSchema.extend({ notes: z.record(z.string(), z.string()).default({}) });

@@ -9,7 +9,8 @@ import type {
   verdictSchema,
 } from './record-schemas.ts';
 
-// What is stored is what is exported: the schemas say what it is. Only their types come here, for the page's sake.
+// The schemas define both the stored and the exported records. Importing only their types keeps Zod out of the
+// page's scripts.
 export type WorkspaceRecord = z.infer<typeof workspaceSchema>;
 export type Verdict = z.infer<typeof verdictSchema>;
 export type ResultsRecord = z.infer<typeof resultsSchema>;
@@ -17,7 +18,7 @@ export type Snapshot = z.infer<typeof snapshotSchema>;
 export type WorkRecords = z.infer<typeof workRecordsSchema>;
 export type ExportData = z.infer<typeof exportSchema>;
 
-/** Why a copy was kept, in the learner's words. */
+/** Why a snapshot was taken, as the history shows it. */
 export const snapshotReasons = {
   submit: 'submitted',
   reset: 'before a reset to the starter',
@@ -33,14 +34,12 @@ export type SnapshotReason = keyof typeof snapshotReasons;
 /** Lab designs are stored as the files of one workspace, so that every export includes them. */
 export const designsSlug = 'lab/designs';
 
-/** A kata of which nothing is known yet. */
 export const emptyResults = (slug: string): ResultsRecord => ({ slug, passed: [], hints: {} });
 
-/** A copy with what is known by now of the stages that its text passes. */
+/** Copies the passed stages, if they are known, from a later snapshot of the same files. */
 export const withPassedStages = (snapshot: Snapshot, { passed }: Snapshot): Snapshot =>
   passed ? { ...snapshot, passed } : snapshot;
 
-/** True when both hold the same paths with the same text. */
 export function sameFiles(one: Files, other: Files): boolean {
   const paths = Object.keys(one);
   return paths.length === Object.keys(other).length && paths.every((path) => one[path] === other[path]);

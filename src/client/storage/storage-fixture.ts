@@ -1,6 +1,6 @@
 import type { KeyValueStorage } from './course-storage.ts';
 
-/** A storage that lasts as long as a test. */
+/** An in-memory Web Storage for tests. */
 export function memory(): KeyValueStorage {
   const items = new Map<string, string>();
   return {

@@ -15,7 +15,8 @@ export function textItem(name: KeyName, id?: string): StoredItem<string> {
   const key = portableKey(name, id);
   return {
     read: () => tryStorage(() => storage.getItem(key)) ?? undefined,
-    write: (text) => tryStorage(() => (text === undefined ? storage.removeItem(key) : storage.setItem(key, text))),
+    write: (text) =>
+      tryStorage(() => (text === undefined ? storage.removeItem(key) : storage.setItem(key, text))),
   };
 }
 

@@ -2,17 +2,17 @@ import { databaseName } from '../../domain/storage-names.ts';
 
 type TabMessage = 'text' | 'results';
 
-/** What tabs tell each other: something of this kata was stored, look. */
+/** Tells other tabs that a kata's code (`text`) or results have changed in storage. */
 export interface TabsChannel {
   post(message: TabMessage): void;
-  /** Calls back for this kata's words, and when all that is stored may have changed. */
+  /** Calls `listener` for this kata's messages, and with both messages after `notifyAllTabs`. */
   listen(listener: (message: TabMessage) => void): void;
 }
 
 const allKatasChannel = databaseName;
 const hasChannels = typeof BroadcastChannel !== 'undefined';
 
-/** The line between the tabs that have this kata open; silent where the browser has none. */
+/** Does nothing in a browser without `BroadcastChannel`. */
 export function openTabsChannel(slug: string): TabsChannel {
   if (!hasChannels) return { post: () => undefined, listen: () => undefined };
   const channel = new BroadcastChannel(`${allKatasChannel}:${slug}`);
@@ -28,7 +28,7 @@ export function openTabsChannel(slug: string): TabsChannel {
   };
 }
 
-/** Tells every tab of the site, this one included, that what is stored was imported, erased or lost. */
+/** Tells every tab, including this one, that the stored data was imported, erased or lost. */
 export function notifyAllTabs(): void {
   if (!hasChannels) return;
   const channel = new BroadcastChannel(allKatasChannel);

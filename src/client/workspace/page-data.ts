@@ -2,51 +2,51 @@ import { isTestFile, type Files } from '../../domain/files.ts';
 import type { PreparedRequest } from '../../domain/http.ts';
 import type { Kata } from '../../domain/kata.ts';
 
-/** What the kata's page hands to the tool, as JSON in a script element. */
+/** The data that a kata's page passes to the workspace, as JSON in a script element. */
 export interface PageData {
   kata: Kata;
   starter: Files;
   samples: Files;
-  /** Where the sealed hidden suites are, and their key in base64. */
+  /** The URL of the encrypted hidden suites, and their key in base64. */
   suite: { url: string; key: string };
-  /** Where the scene of its live figure is, if it has one. */
+  /** The URL of the live figure's scene, if the kata has one. */
   scene?: string;
-  /** If it is a server: CommonJS that exports `serve`, and requests to begin with. */
+  /** For a server kata: a CommonJS module that exports `serve`, and example requests. */
   server?: { code: string; requests: PreparedRequest[] };
-  /** The solution's files are at `url`; `built` says what the learner has once all stages pass. */
+  /** The URL of the solution's files. `built` describes what the learner has built once all stages pass. */
   solution: { url: string; built?: string | undefined };
-  /** Where the files are that make it a project of its own. */
+  /** The URL of the files that turn the kata into a standalone project. */
   project: string;
   next: NextSteps;
 }
 
-/** What to go on with after a kata. */
+/** What to read and solve after a kata. */
 export interface NextSteps {
   lesson?: { href: string; title: string } | undefined;
-  /** The other katas, in the order in which they are to be thought of; `stages` are the ids of theirs. */
+  /** The other katas in recommended order, with their stage IDs. */
   katas: { slug: string; href: string; title: string; stages: string[] }[];
 }
 
-/** The id of that script element. */
+/** The ID of the script element that holds the `PageData`. */
 export const pageDataId = 'kata-data';
 
-/** What the page prints of the files that the kata gives, until the tool takes its place. */
+/** The ID of the static placeholder that shows the starter files until the workspace mounts. */
 export const printedIds = { tool: 'printed-tool' } as const;
 
-/** The id of the `<template>` with what is said of the solution, if anything is. */
+/** The ID of the `<template>` with the notes on the solution, if there are any. */
 export const solutionNotesId = 'solution-notes';
 
-/** Reads it. Throws if the page was made without it. */
+/** Throws if the page has no data. */
 export function readPageData(): PageData {
   const element = document.getElementById(pageDataId);
   if (!element?.textContent) throw new Error(`The page holds no \`#${pageDataId}\`.`);
   return JSON.parse(element.textContent) as PageData;
 }
 
-/** All that a learner begins with. */
+/** The files that a learner starts with. */
 export const givenFiles = ({ starter, samples }: PageData): Files => ({ ...starter, ...samples });
 
-/** The order of the tabs: the entry, the other code, the tests. */
+/** The entry file first, then other code, then tests. */
 export function tabOrder(paths: readonly string[], entry: string): string[] {
   const rank = (path: string): number => (path === entry ? 0 : isTestFile(path) ? 2 : 1);
   return [...paths].sort((one, other) => rank(one) - rank(other) || one.localeCompare(other));

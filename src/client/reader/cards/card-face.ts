@@ -2,7 +2,7 @@ import { siteAddress } from '../../../domain/address.ts';
 import { partOf } from '../query-required.ts';
 import type { LessonCard } from './load.ts';
 
-/** What is seen of a card: its question, and its answer once it was asked for. */
+/** Renders a card's question and, on request, its answer. */
 export class CardFace {
   readonly #element: HTMLElement;
 
@@ -14,14 +14,14 @@ export class CardFace {
     const from = partOf<HTMLAnchorElement>(this.#element, '.card-from a');
     from.href = siteAddress(`/lessons/${lesson}/`);
     from.textContent = topic;
-    // HTML that the build has made of the lessons: text in it is escaped.
+    // The build generates this HTML from the lessons and escapes the text in it.
     partOf(this.#element, '.card-ask').innerHTML = ask;
     partOf(this.#element, '.card-answer').innerHTML = answer;
     partOf(this.#element, '.card-choices').replaceChildren(...shuffled(choices).map(choiceItem));
     this.#setRevealed(false);
   }
 
-  /** Shows the answer and puts the focus there, so that it is read out. */
+  /** Focuses the answer, so that screen readers announce it. */
   showAnswer(): void {
     this.#setRevealed(true);
     partOf(this.#element, '.card-answer').focus();
@@ -34,7 +34,7 @@ export class CardFace {
   }
 }
 
-/** In another order each time: what is to be remembered is the answer, not its place. */
+/** Shuffled, so that the reader remembers the answer and not its position. */
 const shuffled = (choices: readonly string[]): string[] =>
   choices
     .map((text) => ({ text, at: Math.random() }))

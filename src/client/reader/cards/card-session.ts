@@ -10,7 +10,7 @@ import type { Review } from '../../storage/progress/reviews.ts';
 import { formatDay, formatInterval } from './format.ts';
 import { progressStorage, notSavedMessage } from '../../storage/progress/progress-storage.ts';
 
-/** A rating that can be taken back: `before` is what was known of the card. */
+/** A rating that can be undone. `before` is the card's previous review. */
 interface GivenRating {
   card: string;
   rating: CardRating;
@@ -18,11 +18,11 @@ interface GivenRating {
 }
 
 const textInputs = 'input, textarea, select, [contenteditable]';
-const spaceActivated = 'button, a, summary'; // these have a use for the space bar themselves
+const spaceActivated = 'button, a, summary'; // These handle the space bar themselves.
 
 /**
- * Asks the cards that are due, one at a time. What is stored is the only truth: after each rating the next card is
- * looked up anew, whatever another tab has done. Its markup is in `CardSession.astro`.
+ * Shows the due cards one at a time. After each rating it reads the queue from storage again, so it follows other
+ * tabs. The markup is in `CardSession.astro`.
  */
 class CardSession extends HTMLElement {
   #index: CardIndex = {};
@@ -41,7 +41,7 @@ class CardSession extends HTMLElement {
       partOf(this, `[data-rate=${rating}]`).addEventListener('click', () => void this.#rate(rating));
     }
     document.addEventListener('keydown', (event) => this.#onKey(event));
-    // By the time one comes back to the tab, more may be due.
+    // More cards may have become due while the tab was hidden.
     document.addEventListener('visibilitychange', () => {
       if (!document.hidden && this.dataset.view !== 'card') void this.#start();
     });
@@ -58,7 +58,7 @@ class CardSession extends HTMLElement {
     await loadWithRetry('The cards', load, () => this.#setView('failed'), signal);
   }
 
-  /** Asks the next card, or says that there is none. */
+  /** Shows the next card, or the summary if there is none. */
   async #next(): Promise<void> {
     const today = dueToday(this.#index, progressStorage, new Date());
     const [id] = today.due;
@@ -99,7 +99,7 @@ class CardSession extends HTMLElement {
         return this.#setStatus('This browser has no room to store your rating, so the card stays.');
       }
       this.#ratings.push({ card, rating, before });
-      [this.#currentCard, this.#previews] = ['', undefined]; // a key that is pressed twice rates once
+      [this.#currentCard, this.#previews] = ['', undefined]; // A repeated key press must not rate twice.
       await this.#next();
       if (Object.keys(progressStorage.pending()).length > 0) this.#setStatus(notSavedMessage);
       this.#focus();
@@ -128,7 +128,8 @@ class CardSession extends HTMLElement {
 
   #onKey(event: KeyboardEvent): void {
     const { key, target, ctrlKey, metaKey, altKey } = event;
-    const isOn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null;
+    const isOn = (selector: string): boolean =>
+      target instanceof Element && target.closest(selector) !== null;
     if (ctrlKey || metaKey || altKey || isOn(textInputs) || document.querySelector('dialog[open]')) return;
     const rating = ratings[Number(key) - 1];
     if (key === ' ' && !this.#previews && !isOn(spaceActivated)) this.#revealAnswer();
@@ -138,7 +139,7 @@ class CardSession extends HTMLElement {
     event.preventDefault();
   }
 
-  /** Runs what fetches or stores; where that fails, the session goes on from what is stored. */
+  /** If `action` fails to fetch or store something, the session restarts from what is stored. */
   async #attempt(action: () => Promise<void>): Promise<void> {
     try {
       await action();
@@ -162,7 +163,7 @@ class CardSession extends HTMLElement {
   }
 }
 
-/** “8 cards done: again 2, good 6, easy 2.” A card that came back was rated more than once. */
+/** “8 cards done: again 2, good 6, easy 2.” A repeated card has more than one rating. */
 function summary(given: readonly GivenRating[]): string {
   if (given.length === 0) return '';
   const cards = new Set(given.map(({ card }) => card)).size;
@@ -175,7 +176,8 @@ function summary(given: readonly GivenRating[]): string {
 
 function nextReviewMessage(postponed: number, next: DailyQueue['next']): string {
   const now = new Date();
-  const more = postponed > 0 ? `${plural(postponed, 'new card')} will follow, a few a day, from tomorrow on.` : '';
+  const more =
+    postponed > 0 ? `${plural(postponed, 'new card')} will follow, a few a day, from tomorrow on.` : '';
   if (!next) return more;
   return `${plural(next.count, 'card')} will be due ${formatDay(next.day, now)}. ${more}`.trim();
 }

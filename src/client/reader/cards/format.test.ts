@@ -11,11 +11,11 @@ test.each([
   [45 * day, '45 days'],
   [100 * day, '3 months'],
   [800 * day, '2 years'],
-])('%i ms are %s', (ms, words) => {
+])('formats %i ms as %s', (ms, words) => {
   expect(formatInterval(ms)).toBe(words);
 });
 
-test('the next day is tomorrow, others have their date', () => {
+test('calls the next day tomorrow, and gives other days their date', () => {
   const now = new Date(2026, 11, 18, 23, 30);
   expect(formatDay(new Date(2026, 11, 19).getTime(), now)).toBe('tomorrow');
   expect(formatDay(new Date(2026, 11, 21).getTime(), now)).toBe('on Monday, December 21');

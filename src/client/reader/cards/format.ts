@@ -3,7 +3,7 @@ import { plural } from '../../../domain/text.ts';
 const minute = 60_000;
 const day = 24 * 60 * minute;
 
-/** How long until a card comes back, short enough for a button: “soon”, “4 days”, “3 months”. */
+/** The time until a card is due, short enough for a button: “soon”, “4 days”, “3 months”. */
 export function formatInterval(ms: number): string {
   if (ms < 60 * minute) return 'soon';
   if (ms < day) return plural(Math.round(ms / (60 * minute)), 'hour');
@@ -12,7 +12,7 @@ export function formatInterval(ms: number): string {
   return days < 730 ? plural(Math.round(days / 30.4), 'month') : plural(Math.round(days / 365), 'year');
 }
 
-/** A day as one says it: “tomorrow”, “on Monday, December 21”. */
+/** “tomorrow”, or “on Monday, December 21”. */
 export function formatDay(then: number, now: Date): string {
   const tomorrow = new Date(now.getFullYear(), now.getMonth(), now.getDate() + 1).getTime();
   if (then === tomorrow) return 'tomorrow';

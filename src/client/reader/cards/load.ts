@@ -10,7 +10,7 @@ export interface LessonCard extends Card {
 
 const fetched = new Map<string, Promise<unknown>>();
 
-/** Fetches a file of `/cards/` once; after a failure the next call tries again. */
+/** Fetches a file in `/cards/` once. A failure is not cached. */
 function load<T>(name: string): Promise<T> {
   const request = (fetched.get(name) ?? fetchSiteJson(`cards/${name}.json`)) as Promise<T>;
   fetched.set(name, request);
@@ -18,10 +18,9 @@ function load<T>(name: string): Promise<T> {
   return request;
 }
 
-/** Which cards there are. */
 export const loadIndex = (): Promise<CardIndex> => load('index');
 
-/** The card with this id; rejects if the site has none, and then asking again, from the index on, helps. */
+/** Rejects if the card does not exist. The caller should then load the index again. */
 export async function loadCard(id: string): Promise<LessonCard> {
   const [part = ''] = id.split('/');
   const lessons = await load<LessonCards[]>(part);
@@ -29,7 +28,7 @@ export async function loadCard(id: string): Promise<LessonCard> {
     .flatMap(({ lesson, topic, cards }) => cards.map((card) => ({ ...card, lesson, topic })))
     .find((card) => card.id === id);
   if (found) return found;
-  // The index is from before a deployment.
+  // The index predates a deployment.
   fetched.clear();
   throw new FetchError(`There is no card ${id}.`);
 }

@@ -10,7 +10,7 @@ const hours = (many: number) => new Date(noon.getTime() + many * 3_600_000);
 const index = { 'caching/lru': ['a1', 'a2'], 'caching/expiry': ['b1'], 'caching/sketches': ['c1'] };
 const rated = (due: Date) => ({ ...previewRatings(undefined, hours(-48)).good, due: due.getTime() });
 
-test('new cards come from lessons that were read, the last one first', () => {
+test('new cards come from read lessons, most recently read first', () => {
   const storage = memory();
   markRead(storage, 'caching/lru', hours(-3));
   markRead(storage, 'caching/expiry', hours(-1));
@@ -19,7 +19,7 @@ test('new cards come from lessons that were read, the last one first', () => {
   expect(dueToday(index, storage, noon).due).toEqual(['b1']);
 });
 
-test('what is due comes first, then new cards, then what is due later today', () => {
+test('overdue cards come first, then new cards, then cards due later today', () => {
   const storage = memory();
   for (const lesson of Object.keys(index)) markRead(storage, lesson, hours(-3));
   saveReview(storage, 'a1', rated(hours(1)));
@@ -28,7 +28,7 @@ test('what is due comes first, then new cards, then what is due later today', ()
   expect(dueToday(index, storage, noon).due).toEqual(['b1', 'a2', 'c1', 'a1']);
 });
 
-test('after today, it says on which day cards are due and how many', () => {
+test('reports the next day with due cards, and their number', () => {
   const storage = memory();
   markRead(storage, 'caching/lru', noon);
   markRead(storage, 'caching/expiry', noon);
@@ -42,7 +42,7 @@ test('after today, it says on which day cards are due and how many', () => {
   });
 });
 
-test('new cards are rationed by the day', () => {
+test('limits the number of new cards per day', () => {
   const storage = memory();
   const many = Array.from({ length: newCardsPerDay + 5 }, (_, number) => `card ${number}`);
   markRead(storage, 'caching/lru', hours(-3));

@@ -2,25 +2,24 @@ import { readDateOf } from '../../storage/progress/read-marks.ts';
 import { reviewOf } from '../../storage/progress/reviews.ts';
 import type { ItemStorage } from '../../storage/course-storage.ts';
 
-/** The ids of each lesson's cards, as `/cards/index.json` has them. */
+/** Card IDs by lesson: the contents of `/cards/index.json`. */
 export type CardIndex = Readonly<Record<string, readonly string[]>>;
 
-/** What there is to do on one day. */
 export interface DailyQueue {
-  /** The cards to be asked, the next one first. */
+  /** Card IDs, in the order in which they are shown. */
   due: string[];
-  /** New cards that are left for the days to come. */
+  /** The number of new cards left for later days. */
   postponed: number;
-  /** When the first card is due after today, in ms since 1970, and how many are on that day. */
+  /** The first day after today with due cards, as a Unix time in ms, and their number. */
   next: { day: number; count: number } | undefined;
 }
 
-/** New cards a day: a reader with many lessons behind them is not buried in the first evening. */
+/** Keeps a reader who has read many lessons from getting all their cards at once. */
 export const newCardsPerDay = 10;
 
 /**
- * What is due: the cards of all lessons that were read. First those whose time has come, then new ones, those of the
- * lesson read last before the others; last the ones due later today.
+ * Today's cards from the lessons that were read: overdue cards, then new cards (most recently read lesson first),
+ * then cards that are due later today.
  */
 export function dueToday(index: CardIndex, storage: ItemStorage, now: Date): DailyQueue {
   const today = startOfDay(now, 0);
@@ -45,7 +44,7 @@ export function dueToday(index: CardIndex, storage: ItemStorage, now: Date): Dai
   };
 }
 
-/** The lessons whose cards are asked, the one read last before the others. */
+/** Most recently read first. */
 function readLessons(index: CardIndex, storage: ItemStorage): string[] {
   return Object.keys(index)
     .flatMap((lesson) => {
@@ -56,7 +55,7 @@ function readLessons(index: CardIndex, storage: ItemStorage): string[] {
     .map(({ lesson }) => lesson);
 }
 
-/** The day of the first of these times, which are in order, with how many of them it has. */
+/** The day of the first of these sorted times, and how many fall on it. */
 function nextDay(dueTimes: readonly number[]): DailyQueue['next'] {
   const [first] = dueTimes;
   if (first === undefined) return undefined;
@@ -64,6 +63,6 @@ function nextDay(dueTimes: readonly number[]): DailyQueue['next'] {
   return { day: startOfDay(new Date(first), 0), count: dueTimes.filter((due) => due < end).length };
 }
 
-/** Midnight where the reader is, `days` after the day of `date`. */
+/** Local midnight, `days` days after `date`. */
 const startOfDay = (date: Date, days: number): number =>
   new Date(date.getFullYear(), date.getMonth(), date.getDate() + days).getTime();

@@ -6,7 +6,7 @@ const minute = 60_000;
 const day = 24 * 60 * minute;
 const start = new Date('2026-03-12T12:00:00Z');
 
-/** The days between reviews of a card that is rated so, each time on the day it is due. */
+/** The intervals in days for a card that gets these ratings, each when it is due. */
 function intervals(...given: CardRating[]): number[] {
   let review: Review | undefined;
   return given.map((rating) => {
@@ -28,20 +28,23 @@ test('a better rating never brings a card back earlier', () => {
   }
 });
 
-test('a card that is known comes back after ever longer intervals', () => {
+test('the intervals of a known card keep growing', () => {
   const found = intervals('good', 'good', 'good', 'good');
   expect(found[0]).toBeGreaterThanOrEqual(1);
   for (const [index, days] of found.entries()) expect(days).toBeGreaterThan(found[index - 1] ?? 0);
 });
 
-test('a card that was forgotten begins again with short intervals', () => {
+test('a forgotten card restarts with short intervals', () => {
   const [, , before = 0, forgotten, after = 0] = intervals('good', 'good', 'good', 'again', 'good');
   expect(forgotten).toBe((10 * minute) / day);
   expect(after).toBeLessThan(before);
 });
 
-test('a review counts ratings and lapses and keeps when the card was new', () => {
-  const learned = previewRatings(previewRatings(undefined, start).good, new Date(start.getTime() + 3 * day)).again;
+test('a review counts ratings and lapses, and keeps the time of the first rating', () => {
+  const learned = previewRatings(
+    previewRatings(undefined, start).good,
+    new Date(start.getTime() + 3 * day),
+  ).again;
   expect(learned).toMatchObject({
     first: start.getTime(),
     last: start.getTime() + 3 * day,
@@ -50,7 +53,7 @@ test('a review counts ratings and lapses and keeps when the card was new', () =>
   });
 });
 
-test('a review outlives being stored as JSON', () => {
+test('a review survives a round trip through JSON', () => {
   const review = previewRatings(undefined, start).good;
   const later = new Date(review.due);
   expect(previewRatings(JSON.parse(JSON.stringify(review)), later)).toEqual(previewRatings(review, later));

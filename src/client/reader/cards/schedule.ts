@@ -1,11 +1,11 @@
 import { createEmptyCard, fsrs, Rating, type Card as FsrsCard, type Grade } from 'ts-fsrs';
 import type { Review } from '../../storage/progress/reviews.ts';
 
-/** How well one knew a card, from worst to best. */
+/** From worst to best. */
 export const ratings = ['again', 'hard', 'good', 'easy'] as const;
 export type CardRating = (typeof ratings)[number];
 
-/** One short step: a card that was known goes to another day, one that was not comes back before the end. */
+/** With one short step, a known card moves to another day and a forgotten card returns in the same session. */
 const steps = ['10m'] as const;
 // Fuzz spreads the cards of one lesson over several days.
 const scheduler = fsrs({ enable_fuzz: true, learning_steps: steps, relearning_steps: steps });
@@ -17,7 +17,7 @@ const grades: Record<CardRating, Grade> = {
   easy: Rating.Easy,
 };
 
-/** What each rating at `now` would make of a card; `review` is what is known of it, if it was ever rated. */
+/** The review that each rating would produce at `now`. `review` is undefined for a new card. */
 export function previewRatings(review: Review | undefined, now: Date): Record<CardRating, Review> {
   const preview = scheduler.repeat(review ? toFsrsCard(review) : createEmptyCard(now), now);
   const first = review?.first ?? now.getTime();
@@ -32,7 +32,7 @@ const toFsrsCard = ({ last, due, interval, phase, step, ...rest }: Review): Fsrs
   state: phase,
   learning_steps: step,
   scheduled_days: interval,
-  elapsed_days: 0, // reckoned anew from `last_review`
+  elapsed_days: 0, // FSRS recomputes it from `last_review`.
 });
 
 const toReview = (card: FsrsCard, first: number, now: Date): Review => ({

@@ -7,7 +7,7 @@ beforeAll(async () => {
   searchIndex = await createSearchIndex(await readSearchRecords());
 });
 
-/** What people type, and the page that should answer first. */
+/** Realistic queries, and the page that must rank first. */
 it.each([
   ['consistent hashing', '/lessons/partitioning/consistent-hashing/'],
   ['consistant hashing', '/lessons/partitioning/consistent-hashing/'],

@@ -1,22 +1,22 @@
 import MiniSearch from 'minisearch';
 import type { SearchRecord } from '../../../domain/search-record.ts';
 
-/** A page that was found: its record, or that of the section which answers best. */
+/** The record of a matching page, or of its best section. */
 export interface SearchResult extends SearchRecord {
   excerpt: Excerpt;
 }
 
 export interface SearchIndex {
-  /** All pages that answer `query`, best first, each once. */
+  /** The matching pages, best first, without duplicates. */
   find(query: string): SearchResult[];
 }
 
-/** Where the words stand counts: a page that is named like the query answers it, one that mentions it may. */
+/** A match in a title counts for more than a mention in the text. */
 const boost = { name: 8, section: 3, also: 4, text: 1 };
-/** A term's sentence is the shorter answer, and the lesson that teaches it the better one. */
+/** The lesson that teaches a term ranks above the term's glossary entry. */
 const kindWeights = { Lesson: 1, Kata: 0.9, Glossary: 0.2 };
 
-/** Reads `records`, a few at a time, so that typing goes on meanwhile. */
+/** Indexes `records` in chunks, so that typing stays responsive. */
 export async function createSearchIndex(records: readonly SearchRecord[]): Promise<SearchIndex> {
   const index = new MiniSearch<SearchRecord>({
     idField: 'url',
@@ -54,25 +54,27 @@ export async function createSearchIndex(records: readonly SearchRecord[]): Promi
   };
 }
 
-/** Sections of a lesson are one page; each term of the glossary stands for itself. */
+/** All sections of a lesson count as one page; each glossary term counts as its own. */
 const pageOf = ({ kind, url }: SearchRecord): string => (kind === 'Glossary' ? url : url.replace(/#.*/, ''));
 
-/** What finds the words of a query side by side, in whatever way they are joined; undefined for a single word. */
+/** Matches the query's words in sequence, with any separators. Undefined for a single word. */
 function phraseOf(query: string): RegExp | undefined {
   const words = tokenize(query).map((word) => word.replaceAll(/[+.]/g, String.raw`\$&`));
   return words.length > 1 ? new RegExp(words.join('[^\\p{L}\\p{N}]+'), 'iu') : undefined;
 }
 
-const containsPhrase = ({ name, section = '', also = '', text }: SearchRecord, phrase: RegExp | undefined): boolean =>
-  phrase?.test([name, section, also, text].join('\n')) ?? false;
+const containsPhrase = (
+  { name, section = '', also = '', text }: SearchRecord,
+  phrase: RegExp | undefined,
+): boolean => phrase?.test([name, section, also, text].join('\n')) ?? false;
 
-/** A piece of a text around what was found: words that match are marked. */
+/** The words around a match. */
 type Excerpt = { text: string; isMatch: boolean }[];
 
 const maxWords = 22;
 const leadingWords = 6;
 
-/** The part of `text` with the most different words of `stems`, cut at whole words. */
+/** The run of words in `text` that contains the most distinct `stems`. */
 function excerptOf(text: string, stems: readonly string[]): Excerpt {
   const wanted = new Set(stems);
   const words = text.split(' ');
@@ -96,14 +98,13 @@ function excerptOf(text: string, stems: readonly string[]): Excerpt {
   return [...open, ...pieces, ...close];
 }
 
-/** Words that a question has around what it asks for. */
 const stopWords = new Set(
   'a an and are as at be by can do does for from how i in is it of on or should that the to use vs versus what when which who why with'.split(
     ' ',
   ),
 );
 
-/** The words of a text as people type them: `N + 1`, `Amdahl’s` and `read-your-writes` are one, one and three. */
+/** Splits text into words: `N + 1` and `Amdahl’s` are one word each, and `read-your-writes` is three. */
 const tokenize = (text: string): string[] =>
   text
     .normalize('NFKD')
@@ -111,7 +112,7 @@ const tokenize = (text: string): string[] =>
     .replace(/(?<=\b\p{L}) \+ (?=\d)/gu, '+')
     .match(/[\p{L}\p{N}]+(?:[+.'’&/][\p{L}\p{N}]+)*\+*/gu) ?? [];
 
-/** A word as the index keeps it: in lower case and without the endings that questions and texts differ in; none if it asks for nothing. */
+/** Lower-cases a word and strips common endings. Null for a stop word. */
 function stem(word: string): string | null {
   const lower = word.toLowerCase().replace(/['’]s?$|['’]/g, '');
   if (stopWords.has(lower)) return null;

@@ -7,7 +7,7 @@ import { partOf } from '../query-required.ts';
 import { isPageShortcut } from '../site-keys.ts';
 import type { SearchResult, SearchIndex } from './search-index.ts';
 
-/** Fetches what can be searched, once it is wanted; rejects if it is not to be had, and the next call tries again. */
+/** Builds the index on first use. A failure is not cached. */
 const loadSearchIndex = once(async (): Promise<SearchIndex> => {
   const [{ createSearchIndex }, records] = await Promise.all([
     import('./search-index.ts'),
@@ -16,10 +16,10 @@ const loadSearchIndex = once(async (): Promise<SearchIndex> => {
   return createSearchIndex(records);
 });
 
-/** More are counted, not shown. */
+/** Further results are only counted. */
 const maxResults = 12;
 
-/** The site's search: `/` or its button opens it, arrows go through the results. Its markup is in `SiteSearch.astro`. */
+/** The search dialog, opened by `/` or its button. The markup is in `SiteSearch.astro`. */
 class SiteSearch extends HTMLElement {
   #loading: AbortController | undefined;
 
@@ -29,7 +29,7 @@ class SiteSearch extends HTMLElement {
     this.#input.addEventListener('input', () => void this.#search());
     this.#dialog.addEventListener('keydown', (event) => this.#onKey(event));
     this.#dialog.addEventListener('click', ({ target }) => {
-      // The backdrop belongs to the dialog; a link within this page leaves the dialog open by itself.
+      // A click on the backdrop targets the dialog. A link within this page would otherwise leave the dialog open.
       if (target === this.#dialog || (target as Element).closest('a')) this.#dialog.close();
     });
   }
@@ -50,14 +50,21 @@ class SiteSearch extends HTMLElement {
   async #search(): Promise<void> {
     this.#loading?.abort();
     const { signal } = (this.#loading = new AbortController());
-    const searchIndex = await loadWithRetry('The search', loadSearchIndex, (error) => this.#setStatus(error), signal);
+    const searchIndex = await loadWithRetry(
+      'The search',
+      loadSearchIndex,
+      (error) => this.#setStatus(error),
+      signal,
+    );
     if (!searchIndex) return;
     const words = this.#input.value.trim();
     if (words === '') return this.#show([], '');
     const results = searchIndex.find(words);
     const count = `${results.length === 1 ? 'One page' : `${String(results.length)} pages`}`;
     const summary =
-      results.length > maxResults ? `${count}, of which these are the best ${String(maxResults)}.` : `${count}.`;
+      results.length > maxResults
+        ? `${count}, of which these are the best ${String(maxResults)}.`
+        : `${count}.`;
     this.#show(results.slice(0, maxResults), results.length === 0 ? 'Nothing found.' : summary);
   }
 
@@ -66,7 +73,7 @@ class SiteSearch extends HTMLElement {
     this.#setStatus(status);
   }
 
-  /** Down from the field goes to the first result, up from there back; Enter in the field takes the first. */
+  /** The arrow keys move between the field and the results. Enter in the field opens the first result. */
   #onKey(event: KeyboardEvent): void {
     const stops: HTMLElement[] = [
       this.#input,
@@ -96,7 +103,6 @@ class SiteSearch extends HTMLElement {
   }
 }
 
-/** One result: its page or, if one of its sections answers better, that. */
 function resultItem({ url, kind, name, section, excerpt }: SearchResult): HTMLElement {
   const line = document.createElement('li');
   const link = line.appendChild(document.createElement('a'));

@@ -12,14 +12,14 @@ type RunSnippet = (
   signal?: AbortSignal,
 ) => Promise<{ ok: boolean; failure?: Failure }>;
 
-/** The editor and the engine are fetched when a reader first reaches for them, never before. */
+/** The editor and the engine are loaded on first use. */
 export const loadEditor = once(async (): Promise<MountEditor> => {
   const { loadMonaco, mountSnippetEditor } = await import('../../editor/snippet-editor.ts');
   await loadMonaco();
   return mountSnippetEditor;
 });
 
-/** With the engine, so that a missing one is waited for and not told as a failure of the code. */
+/** Also fetches the engine, so that a failed download is retried and not reported as an error in the code. */
 export const loadRunner = once(async (): Promise<RunSnippet> => {
   const [{ runSnippet }] = await Promise.all([
     import('../../../grading/core/snippet.ts'),

@@ -10,7 +10,7 @@ import { loadEditor } from './lazy-tools.ts';
 const editHint = 'Click the code to edit it, or press Enter in it';
 const editingHint = `${isMac() ? '⌘ Enter' : 'Ctrl Enter'} to run · ${leaveHint}`;
 
-/** The text of a snippet: printed, until it is touched and an editor takes its place. */
+/** A snippet's text: static HTML at first, then an editor. */
 export class SnippetEditing {
   text: string;
   readonly #snippet: HTMLElement;
@@ -28,12 +28,12 @@ export class SnippetEditing {
     if ((this.#draft.read() ?? this.#draft.left.read()) !== undefined) void this.#edit();
   }
 
-  /** Whether the text would be lost with the page. */
+  /** Whether leaving the page would lose an edit. */
   get hasUnsavedText(): boolean {
     return this.text !== (this.#draft.read() ?? this.#original) && this.#close !== undefined;
   }
 
-  /** Back to the printed code, with nothing kept. */
+  /** Restores the original code and discards the draft. */
   reset(): void {
     this.#close?.();
     this.#close = undefined;
@@ -44,7 +44,7 @@ export class SnippetEditing {
     this.#hint(editHint);
   }
 
-  /** The editor is large, and is fetched only for a click or a key: scrolling, selecting and Tab pass over the code. */
+  /** The editor is large, so only a click or a key press loads it. Scrolling, selecting and Tab do not. */
   #watchCode(): void {
     this.#code.addEventListener('click', (click) => {
       if (getSelection()?.isCollapsed ?? true) void this.#edit(click);
@@ -66,7 +66,7 @@ export class SnippetEditing {
     const editor = await loadWithRetry('The editor', this.#mount, this.#hint);
     this.#opening = false;
     if (!editor) return;
-    // It may come minutes later, when the reader has scrolled on or is typing elsewhere.
+    // The editor may arrive minutes later, when the reader has scrolled on or is typing elsewhere.
     const hasFocus = document.activeElement === this.#code;
     const clientY = this.#code.getBoundingClientRect().top + (clickOffset ?? 0);
     this.#setText(editor.getText());
@@ -105,15 +105,15 @@ export class SnippetEditing {
   }
 }
 
-/** What a reader has made of a snippet, kept as long as the tab: a reload or a look at another lesson does not lose it. */
+/** A reader's edit of a snippet. It lasts as long as the tab, across reloads and other lessons. */
 interface SnippetDraft {
   read(): string | undefined;
   save(text: string): void;
-  /** Its caret position. */
+  /** The caret and scroll position. */
   left: LeftBehind;
 }
 
-/** A snippet is known by its text, so a draft never lands in another one after the lesson has changed. */
+/** The key includes the original text, so a draft never appears in another snippet after the lesson changes. */
 function openDraft(original: string): SnippetDraft {
   const id = `${location.pathname}:${original}`;
   const item = textItem('snippet', id);

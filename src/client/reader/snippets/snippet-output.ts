@@ -1,11 +1,11 @@
 import type { ConsoleLine } from '../../../domain/report.ts';
 
-/** More lines than this are counted, not shown: a page that prints for ever stays readable. */
-export const maxLines = 500;
+/** Further lines are only counted, so that a program that prints forever leaves the page readable. */
+const maxLines = 500;
 
 /**
- * Shows the lines a run prints, at most once a frame. `begin` empties the place, `end` completes it; while a run
- * is on, the place is busy, so that a screen reader speaks the whole once and not each line.
+ * Renders a run's output, at most once per frame. Between `begin` and `end` the element is `aria-busy`, so that
+ * screen readers announce the output once and not line by line.
  */
 export class SnippetOutput {
   readonly #element: HTMLElement;
@@ -26,7 +26,7 @@ export class SnippetOutput {
     this.count = 0;
   }
 
-  /** Shows again what stood there first. */
+  /** Restores the output that was recorded at build time. */
   restore(): void {
     this.begin();
     this.#element.replaceChildren(...this.#recorded);

@@ -4,9 +4,9 @@ import { migrateDatabase } from '../legacy/legacy-database.ts';
 import { migrations, type Database, type LockstepSchema, type Migration } from './schema.ts';
 
 /**
- * Returns a function that gives the open database, opening it again after the browser has closed it or a
- * newer version of the site has asked for it. It rejects where the browser keeps no data for this site. `onClosed` is
- * called when the browser has closed it by itself, as it does when somebody clears the site's data.
+ * Returns a function that resolves to the open database, and reopens it if the connection was closed. It rejects if
+ * storage is blocked. `onClosed` is called when the browser closes the connection, as it does when the site's data
+ * is cleared.
  */
 export function createConnector(
   steps: readonly Migration[] = migrations,
@@ -21,7 +21,7 @@ export function createConnector(
       upgrade(upgraded, from, _to, transaction) {
         for (const step of steps.slice(from)) step(upgraded, transaction);
       },
-      // Another tab runs a newer version of the site: give way, or it waits for ever.
+      // A tab with a newer version of the site cannot upgrade the database until this connection closes.
       blocking(_current, _blocked, event) {
         (event.target as IDBDatabase).close();
         reset();

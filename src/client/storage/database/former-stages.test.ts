@@ -29,7 +29,7 @@ it.each([
     ['a', 'b', 'c2'],
     ['passed', 'passed', 'passed', 'passed'],
   ],
-])('counts the passes %j for the stages that took their place', async (passed, access) => {
+])('counts the passes %j for the stages that replaced them', async (passed, access) => {
   const store = await storeWith(passed);
   expect(accessOf(stages, (await store.readResults('queue')).passed)).toEqual(access);
   expect(accessOf(stages, (await store.updateResults('queue', (old) => old)).passed)).toEqual(access);
@@ -41,6 +41,6 @@ it('carries over the date of the pass and the opened hints', async () => {
   expect(results).toMatchObject({ passedAt: { b1: 5, b2: 5 }, hints: { b1: 2, b2: 2 } });
 });
 
-it('leaves a stage of the same name in another kata alone', async () => {
+it('ignores a stage with the same ID in another kata', async () => {
   expect((await (await storeWith(['b'], 'stack')).readResults('stack')).passed).toEqual(['b']);
 });

@@ -34,7 +34,7 @@ for (const [name, open] of [
   ['IndexedDB', () => idbStore(connect)],
   ['memory', memoryStore],
 ] as const) {
-  it(`lets one of two saves from the same revision win, and shows it to the other (${name})`, async () => {
+  it(`accepts the first of two saves from one revision, and returns it to the second (${name})`, async () => {
     const store = open();
     expect(await store.saveWorkspace(record('first', 1), 0)).toEqual({ saved: true });
     expect(await store.saveWorkspace(record('late', 1), 0)).toEqual({
@@ -52,7 +52,7 @@ for (const [name, open] of [
     expect(await store.readWorkspace('lru-cache')).toEqual({ ...record('second', 2), language: 'go' });
   });
 
-  it(`keeps the newest copies of each kata, newest first, none twice in a row (${name})`, async () => {
+  it(`keeps each kata’s latest snapshots, newest first, without consecutive duplicates (${name})`, async () => {
     const store = open();
     await store.addSnapshot({ ...snapshot('other'), slug: 'raft' });
     for (let count = 0; count <= maxSnapshots; count += 1) await store.addSnapshot(snapshot(`text ${count}`));
@@ -63,7 +63,7 @@ for (const [name, open] of [
     expect(await store.listSnapshots('raft')).toHaveLength(1);
   });
 
-  it(`changes results on top of what another tab has stored (${name})`, async () => {
+  it(`applies concurrent updates of results one after the other (${name})`, async () => {
     const store = open();
     const pass = (stage: string) =>
       store.updateResults('lru-cache', (old) => ({ ...old, passed: [...old.passed, stage] }));
@@ -71,7 +71,7 @@ for (const [name, open] of [
     expect((await store.readResults('lru-cache')).passed.sort()).toEqual(['one', 'two']);
   });
 
-  it(`changes everything at once (${name})`, async () => {
+  it(`replaces all records in one step (${name})`, async () => {
     const store = open();
     await store.saveWorkspace(record('old', 1), 0);
     await store.updateAll(() => ({
@@ -85,7 +85,7 @@ for (const [name, open] of [
   });
 }
 
-it('gives way to a tab with a newer version of the site, and then fails aloud', async () => {
+it('lets a newer version of the site upgrade the database, and then rejects', async () => {
   const store = idbStore(connect);
   await store.saveWorkspace(record('kept', 1), 0);
   (await openDB(databaseName, migrations.length + 1)).close();
@@ -100,7 +100,7 @@ it('changes nothing if one record of a replacement cannot be stored', async () =
   expect(await store.readWorkspace('lru-cache')).toEqual(record('kept', 1));
 });
 
-it('carries data through a migration', async () => {
+it('keeps the data through a migration', async () => {
   await idbStore(connect).saveWorkspace(record('kept', 1), 0);
   const next: Migration = (_database, upgrade) =>
     void upgrade.objectStore('snapshots').createIndex('at' as 'slug', 'at');

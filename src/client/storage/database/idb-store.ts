@@ -3,7 +3,7 @@ import { withPassedStages, emptyResults, sameFiles, type WorkRecords } from '../
 import type { Database, Transaction } from './schema.ts';
 import { maxSnapshots, type WorkspaceStore } from './store.ts';
 
-/** The learner's work in IndexedDB. `connect` gives the open database. */
+/** The learner's work in IndexedDB. */
 export function idbStore(connect: () => Promise<Database>): WorkspaceStore {
   return {
     readWorkspace: async (slug) => (await connect()).get('workspaces', slug),
@@ -55,7 +55,6 @@ export function idbStore(connect: () => Promise<Database>): WorkspaceStore {
   };
 }
 
-/** Reads all of the learner's work. */
 export async function readRecords<Mode extends IDBTransactionMode>(
   transaction: Transaction<Mode>,
 ): Promise<WorkRecords> {
@@ -77,7 +76,7 @@ export function replaceRecords(transaction: Transaction<'readwrite'>, work: Work
       for (const record of work[name]) store.put(record).catch(ignore);
     }
   } catch (error) {
-    // A request that throws does not abort the transaction, which would go on to empty the stores.
+    // A request that throws does not abort the transaction, which would then commit the emptied stores.
     transaction.done.catch(ignore);
     transaction.abort();
     throw error;
@@ -85,8 +84,8 @@ export function replaceRecords(transaction: Transaction<'readwrite'>, work: Work
 }
 
 /**
- * Waits for a transaction to be written. Its requests are not asked: when the disk is full they say only
- * that they were aborted, and the transaction says why.
+ * Waits for a transaction to commit. The requests' errors are ignored: on a full disk they only say “aborted”, while
+ * the transaction's error gives the cause.
  */
 export async function commit(
   transaction: { done: Promise<void> },

@@ -6,7 +6,7 @@ import { emptyResults } from '../records.ts';
 import { memoryStore } from './store-fixture.ts';
 import type { WorkspaceStore } from './store.ts';
 
-/** A browser whose database takes nothing while it is full; its `localStorage` has room of its own, unless `isLocalFull`. */
+/** A browser whose database rejects writes while the disk is full. `localStorage` still works, unless `isLocalFull`. */
 function browser({ isLocalFull = false } = {}) {
   const inner = memoryStore();
   const local = memory();
@@ -26,7 +26,7 @@ function browser({ isLocalFull = false } = {}) {
     const store = retryingStore(failing, tabJournal(journal, '', tab), (task) => (retryTask ??= task));
     const problems: unknown[] = [];
     store.onProblem((problem) => problems.push(problem));
-    /** Until it is tried again, and that is over. */
+    /** Runs the scheduled retry to completion. */
     const fireRetry = async () => {
       const work = retryTask;
       retryTask = undefined;
@@ -52,7 +52,7 @@ const snapshot = (text: string, reason: 'submit' | 'reset' = 'submit') => ({
 const texts = async (store: WorkspaceStore) =>
   (await store.listSnapshots('lru')).map(({ files }) => files['a.ts']);
 
-it('stores stages and copies by itself once there is room; until then they are in what is read', async () => {
+it('retries results and snapshots until they are stored, and includes them in reads meanwhile', async () => {
   const { inner, disk, open, local } = browser();
   disk.isFull = false;
   const { store, problems, fireRetry } = open('one');
@@ -72,7 +72,7 @@ it('stores stages and copies by itself once there is room; until then they are i
   expect([problems, local.length]).toEqual([[undefined, 'full', undefined], 0]);
 });
 
-it('finds what a tab that is gone could not store, and stores it once', async () => {
+it('recovers another tab’s pending writes, and stores them only once', async () => {
   const { inner, disk, open } = browser();
   const one = open('one');
   await one.store.updateResults('lru', pass('first'));
@@ -86,7 +86,7 @@ it('finds what a tab that is gone could not store, and stores it once', async ()
   expect(await texts(inner)).toEqual(['a']);
 });
 
-it('lets nobody replace a text whose copy is only in memory, but keeps a submitted one there', async () => {
+it('rejects a snapshot that cannot be journalled, but still retries a submitted one', async () => {
   const { inner, disk, open } = browser({ isLocalFull: true });
   const { store, fireRetry } = open('one');
   await expect(store.addSnapshot(snapshot('a', 'reset'))).rejects.toThrow('no room');
@@ -98,7 +98,7 @@ it('lets nobody replace a text whose copy is only in memory, but keeps a submitt
   expect([await texts(inner), store.hasUnsavedWrites()]).toEqual([['bb'], false]);
 });
 
-it('does not bring back what was erased while it waited', async () => {
+it('does not restore pending writes that were erased', async () => {
   const { inner, disk, open, local } = browser();
   const { store, fireRetry } = open('one');
   await store.updateResults('lru', pass('first'));

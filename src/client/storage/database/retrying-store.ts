@@ -19,7 +19,7 @@ export interface RetryingStore extends WorkspaceStore {
 }
 
 /** Snapshots are oldest first. */
-export interface PendingWrites {
+interface PendingWrites {
   results: readonly ResultsRecord[];
   snapshots: readonly Snapshot[];
 }
@@ -30,7 +30,11 @@ const isEmpty = ({ results, snapshots }: PendingWrites): boolean => results.leng
 const isSame = (one: Snapshot, other: Snapshot): boolean =>
   one.at === other.at && one.reason === other.reason && one.slug === other.slug;
 
-export function retryingStore(store: WorkspaceStore, journal: TabJournal<PendingWrites>, retry: Retry): RetryingStore {
+export function retryingStore(
+  store: WorkspaceStore,
+  journal: TabJournal<PendingWrites>,
+  retry: Retry,
+): RetryingStore {
   let pending = claimAll(journal);
   let isJournalled = true;
   let problem: StorageProblem | undefined;
@@ -132,7 +136,9 @@ export function retryingStore(store: WorkspaceStore, journal: TabJournal<Pending
 
 /** Takes over the writes that other tabs left in the journal. */
 function claimAll(journal: TabJournal<PendingWrites>): PendingWrites {
-  const entries = journal.readAll().filter(({ results, snapshots }) => [results, snapshots].every(Array.isArray));
+  const entries = journal
+    .readAll()
+    .filter(({ results, snapshots }) => [results, snapshots].every(Array.isArray));
   entries.forEach(journal.claim);
   return {
     results: entries.flatMap(({ results }) => results),

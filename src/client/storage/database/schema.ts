@@ -2,7 +2,7 @@ import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
 import { migratedStore } from '../../../domain/storage-names.ts';
 import type { ResultsRecord, Snapshot, WorkspaceRecord } from '../records.ts';
 
-/** The layout that the newest migration leaves behind. */
+/** The schema after the last migration. */
 export interface LockstepSchema extends DBSchema {
   workspaces: { key: string; value: WorkspaceRecord };
   results: { key: string; value: ResultsRecord };
@@ -17,7 +17,7 @@ export type Transaction<Mode extends IDBTransactionMode> = IDBPTransaction<
   Mode
 >;
 
-/** One step from each version to the next; version 0 is an empty database. Steps are only ever added at the end. */
+/** Upgrades the database by one version; version 0 is empty. Only ever append migrations. */
 export type Migration = (database: Database, upgrade: Transaction<'versionchange'>) => void;
 
 export const migrations: readonly Migration[] = [

@@ -8,7 +8,7 @@ import {
 } from '../records.ts';
 import { maxSnapshots, type WorkspaceStore } from './store.ts';
 
-/** A store that lasts as long as a test. */
+/** An in-memory store for tests. */
 export function memoryStore(): WorkspaceStore {
   const workspaces = new Map<string, WorkspaceRecord>();
   const results = new Map<string, ResultsRecord>();

@@ -1,4 +1,4 @@
-/** Hands an export to the learner as a file, which is named after its day if it has no other name. */
+/** Starts a download. The default name is that of an export made at `now`. */
 export function downloadFile(
   content: string | Blob,
   now: Date,

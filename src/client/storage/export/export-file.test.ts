@@ -34,24 +34,24 @@ const mine: ExportData = {
   ],
 };
 
-it('reads back what it wrote', () => {
+it('parses what it serialised', () => {
   expect(parseExport(serializeExport(mine, new Date(0)))).toEqual(mine);
 });
 
-it('hands in one kata, under the name that was given', () => {
+it('writes one kata’s hand-in file under the learner’s name', () => {
   const { file, text } = createHandInFile(workspace('mine'), ' Éva Tóth / 00123 ', new Date(0));
   expect(file).toBe('Éva-Tóth-00123-lru-cache.json');
   expect(JSON.parse(text)).toMatchObject({ name: 'Éva Tóth / 00123' });
   expect(parseExport(text)).toEqual({ ...emptyExport, workspaces: [workspace('mine')] });
 });
 
-it('says what is wrong with a file that is no export', () => {
+it('explains why a file is not a valid export', () => {
   expect(() => parseExport('{')).toThrow('not JSON');
   expect(() => parseExport('[1]')).toThrow('not exported from Lockstep');
   expect(() => parseExport('{"format":"lockstep","version":2}')).toThrow('Reload this page');
 });
 
-it('names the place where an export is damaged', () => {
+it('names the corrupt field of an export', () => {
   const text = serializeExport(mine, new Date(0)).replace('"mine"', '42');
   expect(() => parseExport(text)).toThrow('workspaces › 0 › files › a.ts');
 });
@@ -59,25 +59,22 @@ it('names the place where an export is damaged', () => {
 it.each([
   ['imported', 9, 'mine'],
   ['mine', 1, 'imported'],
-])(
-  'of two texts the newer one, here the one that is %s, stays, with a copy of the other',
-  (winner, at, copied) => {
-    const imported = { ...workspace('imported'), updatedAt: at };
-    const merged = mergeRecords(mine, { ...emptyExport, workspaces: [imported] });
-    expect(merged.workspaces).toMatchObject([{ files: { 'a.ts': winner } }]);
-    expect(merged.snapshots.filter(({ reason }) => reason === 'import')).toMatchObject([
-      { files: { 'a.ts': copied } },
-    ]);
-  },
-);
+])('keeps the newer code (%s) and a snapshot of the older', (winner, at, copied) => {
+  const imported = { ...workspace('imported'), updatedAt: at };
+  const merged = mergeRecords(mine, { ...emptyExport, workspaces: [imported] });
+  expect(merged.workspaces).toMatchObject([{ files: { 'a.ts': winner } }]);
+  expect(merged.snapshots.filter(({ reason }) => reason === 'import')).toMatchObject([
+    { files: { 'a.ts': copied } },
+  ]);
+});
 
-it('imports into an empty storage', () => {
+it('imports into empty storage', () => {
   const merged = mergeRecords(emptyExport, mine);
   expect(merged.workspaces[0]?.files).toEqual({ 'a.ts': 'mine' });
   expect(merged.snapshots).toHaveLength(1);
 });
 
-it('loses nothing that either side has reached', () => {
+it('keeps the progress of both sides', () => {
   const theirs = {
     ...emptyResults('lru-cache'),
     run: verdict(2),
@@ -138,7 +135,7 @@ it.each([1, 9])('keeps the lab designs of both sides when the file’s were edit
   expect(designsIn(mergeRecords(merged, file))).toEqual(designsIn(merged));
 });
 
-it('brings back designs that an earlier import left in a snapshot', () => {
+it('recovers designs that an earlier import left in a snapshot', () => {
   const hidden = {
     slug: designsSlug,
     files: { 'a.json': 'hidden' },

@@ -2,7 +2,7 @@ import { exportHeadSchema, exportVersion } from '../../../domain/export.ts';
 import { exportSchema } from '../record-schemas.ts';
 import type { ExportData, WorkspaceRecord } from '../records.ts';
 
-/** The text of an export file; `name` is the learner's, in a file that is handed in. */
+/** The contents of an export file. `name` is the learner's name, for a file that is handed in. */
 export const serializeExport = (contents: ExportData, now: Date, name?: string): string =>
   JSON.stringify(
     { format: 'lockstep', version: exportVersion, name, exportedAt: now.toISOString(), ...contents },
@@ -10,8 +10,12 @@ export const serializeExport = (contents: ExportData, now: Date, name?: string):
     1,
   );
 
-/** The file by which somebody hands in their work on one kata: an export of it alone, without its history. */
-export function createHandInFile(work: WorkspaceRecord, name: string, now: Date): { file: string; text: string } {
+/** A hand-in file is an export of one kata's code, without results or history. */
+export function createHandInFile(
+  work: WorkspaceRecord,
+  name: string,
+  now: Date,
+): { file: string; text: string } {
   const safeName = name.trim().replace(/[^\p{L}\p{M}\p{N}]+/gu, '-');
   return {
     file: `${safeName.replace(/^-|-$/g, '').slice(0, 60)}-${work.slug}.json`,
@@ -19,7 +23,7 @@ export function createHandInFile(work: WorkspaceRecord, name: string, now: Date)
   };
 }
 
-/** Reads an export. Throws an `Error` whose message says to the learner what is wrong with the file. */
+/** Throws an `Error` that tells the learner what is wrong with the file. */
 export function parseExport(text: string): ExportData {
   const data = parse(text);
   const { success, data: header } = exportHeadSchema.safeParse(data);
@@ -31,7 +35,7 @@ export function parseExport(text: string): ExportData {
   }
   const result = exportSchema.safeParse(data);
   if (result.success) {
-    // The schema strips fields that it does not know, so the records are taken from the file itself.
+    // The schema strips unknown fields, so take the records from the file itself.
     const { workspaces, results, snapshots } = data as ExportData;
     return { workspaces, results, snapshots, notes: result.data.notes };
   }

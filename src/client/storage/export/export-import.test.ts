@@ -15,7 +15,7 @@ const write = (text: string, revision: number, updatedAt: number) => ({
   updatedAt,
 });
 
-it('takes code and notes to another browser in one file', async () => {
+it('moves code and reading progress to another browser in one file', async () => {
   const [one, other] = [browser(), browser()];
   await one.store.saveWorkspace(write('mine', 1, 5), 0);
   markRead(one.local, 'caching/lru', noon);
@@ -26,7 +26,7 @@ it('takes code and notes to another browser in one file', async () => {
   expect(readDateOf(other.local, 'caching/lru')).toEqual(noon);
 });
 
-it('says where newer code stays, and keeps the older one in the history', async () => {
+it('keeps newer local code, reports that, and adds the imported code to the history', async () => {
   const [one, other] = [browser(), browser()];
   await one.store.saveWorkspace(write('older', 1, 5), 0);
   await other.store.saveWorkspace(write('newer', 1, 9), 0);
@@ -37,7 +37,7 @@ it('says where newer code stays, and keeps the older one in the history', async 
   expect(await other.store.listSnapshots('lru-cache')).toMatchObject([{ files: { 'a.ts': 'older' } }]);
 });
 
-it('exports what a closed tab left unsaved: as the text it grew from, or else as a copy', async () => {
+it('exports unsaved code as the workspace if it is based on the stored revision, and otherwise as a snapshot', async () => {
   const one = browser();
   await one.store.saveWorkspace(write('saved', 1, 5), 0);
   const leave = (tab: string, text: string, base: number) =>
@@ -50,7 +50,7 @@ it('exports what a closed tab left unsaved: as the text it grew from, or else as
   expect(await other.store.listSnapshots('lru-cache')).toMatchObject([{ files: { 'a.ts': 'late words' } }]);
 });
 
-it('erases all that is the site’s, and nothing else', async () => {
+it('erases the course’s data and nothing else', async () => {
   const one = browser();
   await one.store.saveWorkspace(write('mine', 1, 5), 0);
   markRead(one.local, 'caching/lru', noon);

@@ -12,27 +12,34 @@ import { designsSlug, sameFiles, type WorkRecords } from '../records.ts';
 import type { WorkspaceStore } from '../database/store.ts';
 import { notifyAllTabs } from '../tabs-channel.ts';
 
-/** The two places where a browser keeps what is the learner's. */
+/** The two places where a browser stores a learner's data. */
 export interface LearnerStorage {
   store: WorkspaceStore;
-  /** `localStorage`, or undefined where the browser refuses it. */
+  /** Undefined if the browser blocks `localStorage`. */
   local: KeyValueStorage | undefined;
 }
 
 /**
- * The text of one file with all that is stored: code, copies and verdicts of every kata, and the reader's notes. `shown` is
- * what stands on the page; where the storage cannot be read, it is there all the same.
+ * Serialises every kata's code, snapshots and results, and the reading progress. `onPage` is the work on the current
+ * page, which is exported even if storage cannot be read.
  */
-export async function exportAll({ store, local }: LearnerStorage, now: Date, onPage?: WorkRecords): Promise<string> {
+export async function exportAll(
+  { store, local }: LearnerStorage,
+  now: Date,
+  onPage?: WorkRecords,
+): Promise<string> {
   const reading = store.readAll();
   const work = withUnsavedCode(await (onPage ? reading.catch(() => onPage) : reading), local, now.getTime());
   const merged = onPage ? mergeRecords(work, onPage) : work;
-  return serializeExport({ ...merged, notes: { ...(local && readProgress(local)), ...progressStorage.pending() } }, now);
+  return serializeExport(
+    { ...merged, notes: { ...(local && readProgress(local)), ...progressStorage.pending() } },
+    now,
+  );
 }
 
 /**
- * Merges an export into what is stored, and returns what to tell the learner. Throws an `Error` that says what is
- * wrong with the file or with the storage.
+ * Merges an export into storage and returns a summary for the learner. Throws an `Error` that says what is wrong
+ * with the file or with storage.
  */
 export async function importAll(text: string, { store, local }: LearnerStorage): Promise<string> {
   const imported = parseExport(text);
@@ -44,7 +51,9 @@ export async function importAll(text: string, { store, local }: LearnerStorage):
     throw new Error('Your code is there, but the browser has no room for what you have read.');
   }
   const katas = imported.workspaces.filter(({ slug }) => slug !== designsSlug);
-  const designs = Object.keys(imported.workspaces.find(({ slug }) => slug === designsSlug)?.files ?? {}).length;
+  const designs = Object.keys(
+    imported.workspaces.find(({ slug }) => slug === designsSlug)?.files ?? {},
+  ).length;
   const lessons = countRead(imported.notes);
   const isOlder = katas.some(({ slug, files }) => {
     const kept = workspaces.find((workspace) => workspace.slug === slug);
@@ -57,7 +66,7 @@ export async function importAll(text: string, { store, local }: LearnerStorage):
   ].join(' ');
 }
 
-/** Removes all that this course has stored in this browser. */
+/** Removes everything that this course has stored in this browser. */
 export async function eraseAll({ store, local }: LearnerStorage): Promise<void> {
   await store.updateAll(() => ({ workspaces: [], results: [], snapshots: [] }));
   if (local) for (const key of keysIn(local, portablePrefix)) local.removeItem(key);
@@ -65,7 +74,7 @@ export async function eraseAll({ store, local }: LearnerStorage): Promise<void> 
   notifyAllTabs();
 }
 
-/** Text that a closed tab left unsaved: the next page of its kata would take it up, so an export has it as well. */
+/** Adds the code in the journal, as the kata's page would on the next visit. */
 function withUnsavedCode(work: WorkRecords, local: KeyValueStorage | undefined, now: number): WorkRecords {
   const workspaces = new Map(work.workspaces.map((record) => [record.slug, record]));
   const snapshots = [...work.snapshots];

@@ -2,7 +2,7 @@ import { fromBufferPromise } from 'yauzl';
 import { expect, it } from 'vitest';
 import { zip } from './zip.ts';
 
-it('writes a zip that another program reads', async () => {
+it('writes a zip file that another library can read', async () => {
   const files = { 'lru/cache.ts': 'export const größe = 1;\n'.repeat(99), 'lru/été.md': '', 'a.ts': '✓' };
   const made = Buffer.from(await zip(files, new Date(2026, 2, 12, 13, 14, 16)).arrayBuffer());
   const found = await fromBufferPromise(made);

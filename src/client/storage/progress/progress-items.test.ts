@@ -18,7 +18,7 @@ function reader(date: number) {
   return storage;
 }
 
-test('of two notes on the same thing the newer one stays, whichever browser it comes from', () => {
+test('the newer of two items wins, whichever browser it comes from', () => {
   for (const [mine, theirs] of [
     [reader(1), reader(5)],
     [reader(5), reader(1)],
@@ -31,14 +31,14 @@ test('of two notes on the same thing the newer one stays, whichever browser it c
   }
 });
 
-test('notes are all that a reader leaves, without settings', () => {
+test('progress does not include settings', () => {
   const storage = reader(1);
   storage.setItem('lockstep:theme', 'dark');
   storage.setItem('another-site', 'x');
   expect(Object.keys(readProgress(storage))).toHaveLength(4);
 });
 
-test('what is damaged or no note is not taken over, and gives way to what is whole', () => {
+test('ignores corrupt and unknown items, and replaces a corrupt stored item', () => {
   const storage = memory();
   mergeProgress(storage, { 'lockstep:theme': 'dark', 'lockstep:read:a/1': 'yes', 'lockstep:card:x': '{}' });
   expect(storage.length).toBe(0);
@@ -47,7 +47,7 @@ test('what is damaged or no note is not taken over, and gives way to what is who
   expect(readDateOf(storage, 'a/1')).toEqual(day(1));
 });
 
-test('an older export does not bring back a mark that was taken away since', () => {
+test('an older export does not restore a mark that was removed later', () => {
   const [mine, theirs] = [reader(1), reader(1)];
   markUnread(mine, 'a/1', day(2));
   mergeProgress(mine, readProgress(theirs));

@@ -3,12 +3,12 @@ import { keysIn, type ItemStorage, type KeyValueStorage } from '../course-storag
 import { parseReview } from './reviews.ts';
 import { parseTimestamped } from './timestamped.ts';
 
-/** Values by their keys, as they are stored. */
+/** Stored values by their portable keys. */
 export type ProgressItems = Readonly<Record<string, string>>;
 
 const isoTimestamp = (value: string): number | undefined => parseTimestamped(value)?.at.getTime();
 
-/** All kinds of what the reader's pages store, and how new a value is; undefined if it is damaged. */
+/** For each key prefix, a function that returns a value's Unix time in ms, or undefined if the value is corrupt. */
 const timestampParsers: Readonly<Record<string, (value: string) => number | undefined>> = {
   [portableKey('read', '')]: isoTimestamp,
   [portableKey('place', '')]: isoTimestamp,
@@ -21,7 +21,7 @@ function timestampOf(key: string, value: string): number | undefined {
   return kind === undefined ? undefined : timestampParsers[kind]?.(value);
 }
 
-/** What was read, answered and remembered in this browser. */
+/** All reading marks, positions, quiz answers and card reviews. */
 export const readProgress = (storage: KeyValueStorage): ProgressItems =>
   Object.fromEntries(
     Object.keys(timestampParsers)
@@ -29,7 +29,7 @@ export const readProgress = (storage: KeyValueStorage): ProgressItems =>
       .map((key) => [key, storage.getItem(key) ?? '']),
   );
 
-/** Takes over those notes that are newer than what is stored; throws what the storage throws when it is full or forbidden. */
+/** Stores the items that are newer than the stored ones. Throws if storage is full or blocked. */
 export function mergeProgress(storage: ItemStorage, items: ProgressItems): void {
   for (const [key, value] of Object.entries(items)) {
     const theirs = timestampOf(key, value);

@@ -20,14 +20,16 @@ function full(storage = memory()) {
   return { disk, storage, local: { ...storage, setItem } };
 }
 
-test('a note that finds no room is kept for this tab, and moves once there is room', () => {
+test('an item that does not fit is journalled for this tab, and stored once there is space', () => {
   const { disk, storage, local } = full();
   const session = memory();
-  const open = () =>
-    progressIn(local, session);
+  const open = () => progressIn(local, session);
   markRead(open(), 'a/1', day(1));
   const nextPage = open();
-  expect([readDateOf(nextPage, 'a/1'), Object.keys(nextPage.pending())]).toEqual([day(1), ['lockstep:read:a/1']]);
+  expect([readDateOf(nextPage, 'a/1'), Object.keys(nextPage.pending())]).toEqual([
+    day(1),
+    ['lockstep:read:a/1'],
+  ]);
   expect(() => nextPage.flush()).toThrow('no room');
   expect(readDateOf(nextPage, 'a/1')).toEqual(day(1));
   disk.isFull = false;
@@ -35,7 +37,7 @@ test('a note that finds no room is kept for this tab, and moves once there is ro
   expect([readDateOf(storage, 'a/1'), session.length]).toEqual([day(1), 0]);
 });
 
-test('what another tab has noted since is newer than what waited', () => {
+test('a journalled item does not overwrite a newer one from another tab', () => {
   const { disk, storage, local } = full();
   const session = memory();
   const progress = progressIn(local, session);
@@ -46,7 +48,7 @@ test('what another tab has noted since is newer than what waited', () => {
   expect(readDateOf(storage, 'a/1')).toEqual(day(5));
 });
 
-test('where nothing takes a note, whoever writes it is told', () => {
+test('a write throws if the journal is full too', () => {
   const { local } = full();
   const progress = progressIn(local, { ...memory(), setItem: local.setItem });
   expect(() => markRead(progress, 'a/1', day(1))).toThrow('no room');
@@ -58,7 +60,11 @@ test('retries a failed write until it is stored, with what a released version le
   const session = memory();
   session.setItem('lockstep:waiting-note:lockstep:read:a/2', day(2).toISOString());
   const tasks: (() => void)[] = [];
-  markRead(progressIn(local, session, (task) => tasks.push(task)), 'a/1', day(1));
+  markRead(
+    progressIn(local, session, (task) => tasks.push(task)),
+    'a/1',
+    day(1),
+  );
   tasks.shift()?.();
   disk.isFull = false;
   tasks.shift()?.();

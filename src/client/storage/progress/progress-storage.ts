@@ -48,7 +48,11 @@ export function createProgressStorage(storage: ItemStorage, journal: Journal, re
 }
 
 /** Progress is in `localStorage`, so its journal is in `sessionStorage`, which has a separate quota. */
-export const progressStorage = createProgressStorage(localItems, openJournal(sessionItems, 'waiting-note'), retryLater);
+export const progressStorage = createProgressStorage(
+  localItems,
+  openJournal(sessionItems, 'waiting-note'),
+  retryLater,
+);
 
 if (typeof document !== 'undefined') {
   // Another page of this tab may have left items in the journal, also while this one was in the back/forward cache.

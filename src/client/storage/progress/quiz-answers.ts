@@ -4,7 +4,7 @@ import { parseTimestamped, formatTimestamped } from './timestamped.ts';
 
 const keyOf = (lesson: string, question: number): string => portableKey('quiz', `${lesson}/${question}`);
 
-/** Notes that the right answer to a question of `lesson`, counted from 0, was found at the given try. */
+/** Records how many tries the right answer took. `question` counts from 0. */
 export function saveAnswer(
   storage: ItemStorage,
   lesson: string,
@@ -14,7 +14,7 @@ export function saveAnswer(
   storage.setItem(keyOf(lesson, question), formatTimestamped({ at, detail: String(tries) }));
 }
 
-/** When each question of `lesson` that was answered was answered last; it has `questions` of them now. */
+/** The dates of the latest answers, for those of the lesson's current `questions` that were answered. */
 export function answerDatesIn(storage: ItemStorage, lesson: string, questions: number): Date[] {
   return Array.from({ length: questions }, (_, question) => storage.getItem(keyOf(lesson, question))).flatMap(
     (value) => parseTimestamped(value)?.at ?? [],

@@ -4,21 +4,21 @@ import { memory } from '../storage-fixture.ts';
 
 const noon = new Date('2026-03-12T12:00:00Z');
 
-test('a mark tells when it was made, for its lesson only', () => {
+test('a mark has its date, and applies only to its lesson', () => {
   const storage = memory();
   markRead(storage, 'caching/lru', noon);
   expect(readDateOf(storage, 'caching/lru')).toEqual(noon);
   expect(readDateOf(storage, 'caching/expiry')).toBeUndefined();
 });
 
-test('a mark that is taken away is gone', () => {
+test('a lesson can be marked as unread again', () => {
   const storage = memory();
   markRead(storage, 'caching/lru', noon);
   markUnread(storage, 'caching/lru', noon);
   expect(readDateOf(storage, 'caching/lru')).toBeUndefined();
 });
 
-test('a damaged mark counts as none', () => {
+test('a corrupt mark is ignored', () => {
   const storage = memory();
   storage.setItem('lockstep:read:caching/lru', 'yes');
   expect(readDateOf(storage, 'caching/lru')).toBeUndefined();

@@ -5,7 +5,7 @@ import { previewRatings } from '../../reader/cards/schedule.ts';
 
 const review = previewRatings(undefined, new Date('2026-03-12T12:00:00Z')).good;
 
-test('a review is kept for its card, and can be taken back', () => {
+test('a review is stored per card, and can be removed', () => {
   const storage = memory();
   saveReview(storage, 'caching/lru/t-eviction', review);
   expect(reviewOf(storage, 'caching/lru/t-eviction')).toEqual(review);
@@ -15,7 +15,7 @@ test('a review is kept for its card, and can be taken back', () => {
 });
 
 test.each(['', 'null', '{', '{"due":5}', JSON.stringify({ ...review, due: 'soon' })])(
-  'a damaged review counts as none: %s',
+  'a corrupt review is ignored: %s',
   (text) => {
     const storage = memory();
     storage.setItem('lockstep:card:a', text);

@@ -2,8 +2,8 @@ import { portableKey } from '../../../domain/storage-names.ts';
 import type { ItemStorage } from '../course-storage.ts';
 
 /**
- * What is known of a card that was rated: times are in ms since 1970, `stability` and `interval` in days; `phase`
- * and `step` say where in FSRS's learning steps it is. All are numbers, so a damaged record is easily told.
+ * A rated card's FSRS state. Times are Unix times in ms; `stability` and `interval` are in days; `phase` and `step`
+ * give the position in the learning steps. Every field is a number, which makes validation simple.
  */
 export interface Review {
   first: number;
@@ -18,7 +18,7 @@ export interface Review {
   lapses: number;
 }
 
-/** What is known of each card is kept beside the reading marks, as they are: under a key of its own. */
+/** Like the reading marks, each card has its own key. */
 const prefix = portableKey('card', '');
 
 const fields = {
@@ -34,12 +34,12 @@ const fields = {
   lapses: 0,
 } satisfies Review;
 
-/** What is known of a card; undefined if it was never rated, or if what is stored is damaged. */
+/** Undefined if the card was never rated or its record is corrupt. */
 export function reviewOf(storage: ItemStorage, card: string): Review | undefined {
   return parseReview(storage.getItem(prefix + card) ?? '');
 }
 
-/** Reads what is stored of a card; undefined if it is damaged. */
+/** Undefined if the record is corrupt. */
 export function parseReview(text: string): Review | undefined {
   try {
     const review = JSON.parse(text) as Review;
@@ -50,7 +50,7 @@ export function parseReview(text: string): Review | undefined {
   }
 }
 
-/** Stores what is known of a card, or that nothing is; throws what the storage throws when it is full or forbidden. */
+/** Undefined removes the review. Throws if storage is full or blocked. */
 export function saveReview(storage: ItemStorage, card: string, review: Review | undefined): void {
   if (review) storage.setItem(prefix + card, JSON.stringify(review));
   else storage.removeItem(prefix + card);

@@ -2,7 +2,7 @@ import { signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { jsonItem } from '../../storage/stored-item.ts';
 import { isBoolean, oneOf, persistedSignal, within } from './persisted-signal.ts';
 
-/** The parts of the page; on a narrow screen one of them is shown. */
+/** A narrow screen shows one pane at a time. */
 export const panes = ['brief', 'figure', 'code', 'results', 'requests'] as const;
 export type Pane = (typeof panes)[number];
 
@@ -14,41 +14,41 @@ export const paneNames: Record<Pane, string> = {
   requests: 'Requests',
 };
 
-/** What can stand beside the code on a wide screen. */
+/** The panes that can be beside the code on a wide screen. */
 export const sides = ['brief', 'figure', 'requests'] as const;
 export type Side = (typeof sides)[number];
 
-/** Which results are shown: those of the learner's own tests, or those of the hidden ones. */
+/** The results of the learner's own tests, or of the hidden tests. */
 export type ResultsView = 'run' | 'submit';
 
 export const briefRange = { min: 20, max: 65 };
 export const codeRange = { min: 15, max: 85 };
 
-/** How the page is arranged; remembered, except for what the window decides. */
+/** The page's layout. It is stored, except for what depends on the window's size. */
 export interface Layout {
   pane: Signal<Pane>;
   side: Signal<Side>;
-  /** Those that this kata has. */
+  /** The panes that this kata has. */
   panes: readonly Pane[];
   sides: readonly Side[];
   results: Signal<ResultsView>;
-  /** Whether results stand below the code on a wide screen: only once there are any. */
+  /** Whether a wide screen shows the results below the code. False until there are results. */
   resultsOpen: Signal<boolean>;
   activeFile: Signal<string>;
-  /** The brief's part of the width, the editor's part of the height below the toolbar; in percent. */
+  /** The brief's share of the width, and the editor's share of the height below the toolbar. */
   briefPercent: Signal<number>;
   codePercent: Signal<number>;
   narrow: ReadonlySignal<boolean>;
-  /** Whether a part is there to be seen: on a narrow screen one is, on a wide one all but one of the sides. */
+  /** A narrow screen shows one pane. A wide screen shows all but the unselected side panes. */
   isVisible(pane: Pane): boolean;
 }
 
-/** Below this width the parts do not fit beside each other; the style sheet knows the same number. */
+/** Below this width the panes do not fit side by side. The style sheet has the same breakpoint. */
 const narrowQuery = '(max-width: 59.99rem)';
 
 /**
- * The arrangement of one kata's page; `files` are its tabs, the first is shown at the first visit. `missing`
- * are the parts that this kata does not have; `hasResults` says whether there are any from an earlier visit.
+ * `files` are the file tabs; the first is open on the first visit. `missing` are the panes that this kata lacks.
+ * `hasResults` is true if an earlier visit left results.
  */
 export function openLayout(
   slug: string,

@@ -2,7 +2,11 @@ import { effect, signal, type Signal } from '@preact/signals';
 import type { StoredItem } from '../../storage/stored-item.ts';
 
 /** A signal backed by a stored item, for settings that may be lost without harm. An invalid stored value is ignored. */
-export function persistedSignal<T>(item: StoredItem<unknown>, initial: T, isValid: (value: unknown) => value is T): Signal<T> {
+export function persistedSignal<T>(
+  item: StoredItem<unknown>,
+  initial: T,
+  isValid: (value: unknown) => value is T,
+): Signal<T> {
   const stored = item.read();
   const current = signal<T>(isValid(stored) ? stored : initial);
   effect(() => item.write(current.value));

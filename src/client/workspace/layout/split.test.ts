@@ -9,21 +9,21 @@ const key = (
   coarse = false,
 ) => shareAfterKey(name, share, range, { orientation, coarse });
 
-it('follows the pointer within the frame, and stops at the ends of its range', () => {
+it('follows the pointer, clamped to the range', () => {
   expect(shareAtPointer(500, 100, 1000, range)).toBe(40);
   expect(shareAtPointer(-50, 100, 1000, range)).toBe(20);
   expect(shareAtPointer(5000, 100, 1000, range)).toBe(70);
 });
 
-it('stays where it is in a frame without length', () => {
+it('does not move in a frame of zero length', () => {
   expect(shareAtPointer(10, 0, 0, range)).toBeUndefined();
 });
 
-it('moves by the arrows of its own direction only', () => {
+it('responds only to the arrow keys of its orientation', () => {
   expect([key('ArrowLeft', 40), key('ArrowRight', 40), key('ArrowUp', 40)]).toEqual([38, 42, undefined]);
   expect([key('ArrowUp', 40, 'horizontal'), key('ArrowDown', 40, 'horizontal')]).toEqual([38, 42]);
 });
 
-it('takes coarse steps, goes to its ends, and never beyond', () => {
+it('takes coarse steps, jumps to the ends, and stays in range', () => {
   expect([key('ArrowRight', 65, 'vertical', true), key('Home', 50), key('End', 50)]).toEqual([70, 20, 70]);
 });

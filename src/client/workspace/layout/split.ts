@@ -1,4 +1,4 @@
-/** How a window is shared between two panes: the first one's part of the length, in percent. */
+/** The limits of the first pane's share of the length, in percent. */
 export interface SplitRange {
   min: number;
   max: number;
@@ -6,7 +6,10 @@ export interface SplitRange {
 
 const clamp = (share: number, { min, max }: SplitRange): number => Math.min(max, Math.max(min, share));
 
-/** The share that puts the separator under the pointer; all lengths in CSS pixels. A frame without length changes nothing. */
+/**
+ * The share that puts the separator under the pointer. Lengths are in CSS pixels. Undefined for a frame of zero
+ * length.
+ */
 export function shareAtPointer(
   pointer: number,
   frameStart: number,
@@ -17,7 +20,7 @@ export function shareAtPointer(
   return clamp(((pointer - frameStart) / frameLength) * 100, range);
 }
 
-/** What a key does to a separator (WAI-ARIA, window splitter); undefined for keys that mean nothing to it. */
+/** Implements the keys of the WAI-ARIA window splitter. Undefined for any other key. */
 export function shareAfterKey(
   key: string,
   share: number,

@@ -3,12 +3,16 @@ import { isStringArray, persistedSignal } from '../layout/persisted-signal.ts';
 import type { Workspace } from '../state/workspace.ts';
 
 /**
- * Shows the hints of each stage one by one: the next comes into view when the one before it is opened. How
- * far the learner has gone and what is open is remembered. Without JavaScript all of them are there, closed.
+ * Reveals each stage's hints one at a time: opening one shows the next. The number revealed and the open hints are
+ * stored. Without JavaScript, all hints are visible and closed.
  */
 export function revealHints(page: HTMLElement, workspace: Workspace): () => void {
   const controller = new AbortController();
-  const opened = persistedSignal<readonly string[]>(jsonItem('open-hints', workspace.kata.slug), [], isStringArray);
+  const opened = persistedSignal<readonly string[]>(
+    jsonItem('open-hints', workspace.kata.slug),
+    [],
+    isStringArray,
+  );
   for (const [stage, hints] of hintsByStage(page)) {
     const show = (revealed: number) => hints.forEach((hint, index) => (hint.hidden = index > revealed));
     show(workspace.verdicts.results.value.hints[stage] ?? 0);
@@ -27,7 +31,6 @@ export function revealHints(page: HTMLElement, workspace: Workspace): () => void
   return () => controller.abort();
 }
 
-/** The hints of one stage, in their order. */
 export const hintsOf = (page: ParentNode, stage: string): HTMLDetailsElement[] => [
   ...page.querySelectorAll<HTMLDetailsElement>(`details[data-hint="${stage}"]`),
 ];

@@ -13,10 +13,13 @@ import { CopyButton } from '../view/copy-button.tsx';
 import { accessOf, type StageAccess } from '../verdict/stages.ts';
 import { revealHints } from './hints.ts';
 
-/** The ids of what the page brings, beside the tool. */
-export const pageIds = { frame: 'kata', paneTabs: 'pane-tabs', splitter: 'brief-splitter' } as const;
+/** IDs of elements in the static page. */
+const pageIds = { frame: 'kata', paneTabs: 'pane-tabs', splitter: 'brief-splitter' } as const;
 
-/** Brings the static part of the page to life: its panes, the stages and hints of the brief, the keys. */
+/**
+ * Makes the static part of the page interactive: panes, the brief's stages and hints, and shortcuts. Returns a
+ * cleanup function.
+ */
 export function mount(workspace: Workspace): () => void {
   const frame = elementById(pageIds.frame);
   const { layout } = workspace;
@@ -25,7 +28,10 @@ export function mount(workspace: Workspace): () => void {
   if (workspace.live)
     render(<FigurePane workspace={workspace} live={workspace.live} />, elementById('pane-figure'));
   if (workspace.requests)
-    render(<RequestsPane workspace={workspace} requests={workspace.requests} />, elementById('pane-requests'));
+    render(
+      <RequestsPane workspace={workspace} requests={workspace.requests} />,
+      elementById('pane-requests'),
+    );
   const cleanups = [
     effect(() => {
       frame.dataset.pane = layout.pane.value;
@@ -59,7 +65,7 @@ function elementById(id: string): HTMLElement {
   return found;
 }
 
-/** One thing needs no tabs. */
+/** A single side pane needs no tabs. */
 const tabbedSides = (found: readonly Side[]): readonly Side[] => (found.length > 1 ? found : []);
 
 const select = ({ layout }: Workspace, pane: Pane): void => {
@@ -68,7 +74,7 @@ const select = ({ layout }: Workspace, pane: Pane): void => {
   if (side) layout.side.value = side;
 };
 
-/** On a narrow screen one part is shown at a time; on a wide one, what stands beside the code can be chosen. */
+/** Selects the visible pane on a narrow screen, and the pane beside the code on a wide one. */
 function PaneTabs({ workspace }: { workspace: Workspace }) {
   const { layout, kata } = workspace;
   const narrow = layout.narrow.value;
@@ -76,7 +82,7 @@ function PaneTabs({ workspace }: { workspace: Workspace }) {
   if (tabs.length === 0) return null;
   return (
     <>
-      {/* The title stands in the brief; while that is hidden, the page would have none. */}
+      {/* The page's heading is in the brief, so provide one while the brief is hidden. */}
       {!layout.isVisible('brief') && <h1 class="visually-hidden">{kata.title}</h1>}
       <Tabs
         label="Parts of this page"
@@ -104,11 +110,11 @@ function BriefSplitter({ workspace: { layout } }: { workspace: Workspace }) {
   );
 }
 
-/** Shows the brief where it was left: browsers do that for the window, but not for a part that scrolls within it. */
+/** Restores the brief's scroll position. Browsers do that for the window, but not for a scrolling element. */
 function persistBriefScroll(brief: HTMLElement, { kata, layout }: Workspace): () => void {
   const top = persistedSignal(jsonItem('brief-top', kata.slug), 0, within(0, Infinity));
   const save = (): void => void (top.value = brief.scrollTop);
-  // Only what is shown can be scrolled; a link to a stage, or the reader, may have done it already.
+  // Only a visible element can be scrolled. A link to a stage, or the reader, may have scrolled it already.
   const restore = (): void => {
     if (brief.scrollTop === 0) brief.scrollTo({ top: top.value, behavior: 'instant' });
   };
@@ -120,21 +126,23 @@ function persistBriefScroll(brief: HTMLElement, { kata, layout }: Workspace): ()
   });
 }
 
-/** Puts a button into each piece of code of the brief that copies it; the function that comes back takes them away. */
+/** Adds a copy button to each code block in the brief. Returns a function that removes them. */
 function addCopyButtons(page: HTMLElement): () => void {
-  const containers = [...page.querySelectorAll<HTMLElement>('#pane-brief pre.astro-code > code')].map((code) => {
-    const element = document.createElement('span');
-    element.className = 'copy-place';
-    code.before(element);
-    render(<CopyButton text={() => code.textContent} what="code" />, element);
-    return element;
-  });
+  const containers = [...page.querySelectorAll<HTMLElement>('#pane-brief pre.astro-code > code')].map(
+    (code) => {
+      const element = document.createElement('span');
+      element.className = 'copy-place';
+      code.before(element);
+      render(<CopyButton text={() => code.textContent} what="code" />, element);
+      return element;
+    },
+  );
   return () => containers.forEach((element) => element.remove());
 }
 
 const accessLabels: Record<StageAccess, string> = { passed: '✓ passed', open: '', locked: 'locked' };
 
-/** Writes into the brief's list of stages where the learner stands: `[data-stage-state=<id>]`. */
+/** Shows each stage's status in the brief's `[data-stage-state=<id>]` elements. */
 function showStages(page: HTMLElement, { kata, verdicts }: Workspace): void {
   const access = accessOf(kata.stages, verdicts.results.value.passed);
   kata.stages.forEach(({ id }, index) => {
@@ -148,7 +156,7 @@ function showStages(page: HTMLElement, { kata, verdicts }: Workspace): void {
 
 const failed = ['failed', 'timeout', 'crashed'].map((outcome) => `.test[data-outcome=${outcome}] summary`);
 
-/** Opens the next failed test of the results that are shown, or the one before, and goes there; after the last comes the first. */
+/** Opens and focuses the next or previous failed test in the visible results, wrapping around. */
 function goToFailure({ layout }: Workspace, step: 1 | -1): void {
   layout.resultsOpen.value = true;
   layout.pane.value = 'results';

@@ -12,7 +12,7 @@ import { availableLocalStorage } from '../../storage/course-storage.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { fillProgress } from '../progress/progress-rows.ts';
 
-/** What the reader has done, and the ways to take it along or to erase it. Its markup is in `MyProgress.astro`. */
+/** The progress page, with export, import and erase. The markup is in `MyProgress.astro`. */
 class MyProgress extends HTMLElement {
   #storage: LearnerStorage = { store: openStore(), local: availableLocalStorage() };
 
@@ -29,7 +29,9 @@ class MyProgress extends HTMLElement {
     file.addEventListener('change', () => {
       const [chosen] = file.files ?? [];
       if (chosen)
-        void this.#perform('Nothing was imported.', async (storage) => importAll(await chosen.text(), storage));
+        void this.#perform('Nothing was imported.', async (storage) =>
+          importAll(await chosen.text(), storage),
+        );
       file.value = '';
     });
     dialog.addEventListener('close', () => {
@@ -39,7 +41,7 @@ class MyProgress extends HTMLElement {
     void this.#perform('What is stored could not be read.', () => Promise.resolve(''));
   }
 
-  /** Does something with all that is stored, says what came of it, and shows what there is now. */
+  /** Runs `action`, shows its outcome, and refreshes the progress. */
   async #perform(failure: string, action: (storage: LearnerStorage) => Promise<string>): Promise<void> {
     const status = partOf(this, '.progress-said');
     try {

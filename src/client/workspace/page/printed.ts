@@ -1,21 +1,24 @@
 import { printedIds } from '../page-data.ts';
 
-/** A place in a text; lines and columns count from 1. */
+/** Lines and columns count from 1. */
 export interface TextPosition {
   line: number;
   column: number;
 }
 
-/** The files that the page was printed with: path to HTML. */
+/** The HTML of the placeholder's files, by path. */
 export function readPrinted(): Map<string, string> {
   const found = document.querySelectorAll<HTMLElement>(`#${printedIds.tool} [data-printed]`);
   return new Map([...found].map((file) => [file.dataset.printed ?? '', file.innerHTML]));
 }
 
-/** Takes away what was printed, once the tool stands in its place. */
+/** Removes the placeholder once the workspace has replaced it. */
 export const removePrinted = (): void => document.getElementById(printedIds.tool)?.remove();
 
-/** Where in printed code (`.line` elements) a point of the window lies; beside a line, its nearer end. */
+/**
+ * The position in static code (`.line` elements) at a viewport point. A point beside a line gives the end of that
+ * line.
+ */
 export function positionAt(code: Element, x: number, y: number): TextPosition {
   const lines = [...code.querySelectorAll('.line')];
   const found = lines.findIndex((line) => line.getBoundingClientRect().bottom > y);
@@ -29,7 +32,7 @@ export function positionAt(code: Element, x: number, y: number): TextPosition {
   return { line: index + 1, column: before.toString().length + 1 };
 }
 
-/** Safari has a function of its own for this. */
+/** Safari has only `caretRangeFromPoint`. */
 function caretAt(x: number, y: number): { node: Node; offset: number } | undefined {
   if ('caretPositionFromPoint' in document) {
     const found = document.caretPositionFromPoint(x, y);

@@ -2,13 +2,15 @@ import { openStore } from '../../storage/open.ts';
 import { emptyResults } from '../../storage/records.ts';
 
 /**
- * Writes beside each kata of a list (`[data-kata-progress=<slug>]`, its stages in `data-stages`) how many of
- * them are passed. Says nothing where nothing is known.
+ * Shows the number of passed stages in each `[data-kata-progress=<slug>]` element, whose `data-stages` lists the
+ * stage IDs. Shows nothing if none is passed or storage fails.
  */
 export async function showProgress(page: ParentNode): Promise<void> {
   const store = openStore();
   for (const element of page.querySelectorAll<HTMLElement>('[data-kata-progress]')) {
-    const { passed } = await store.readResults(element.dataset.kataProgress ?? '').catch(() => emptyResults(''));
+    const { passed } = await store
+      .readResults(element.dataset.kataProgress ?? '')
+      .catch(() => emptyResults(''));
     const stages = element.dataset.stages?.split(' ') ?? [];
     const count = stages.filter((stage) => passed.includes(stage)).length;
     if (count === 0) continue;

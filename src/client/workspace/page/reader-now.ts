@@ -9,7 +9,7 @@ import { progressStorage } from '../../storage/progress/progress-storage.ts';
 import { partOf } from '../../reader/query-required.ts';
 import { openStore } from '../../storage/open.ts';
 
-/** A kata that one has written code for, with the number of its stages and of those that are passed. */
+/** `passed` and `stages` are numbers of stages. */
 interface StartedKata {
   slug: string;
   title: string;
@@ -17,7 +17,7 @@ interface StartedKata {
   stages: number;
 }
 
-/** The katas of the page's picture of the course that are begun and not solved, the one worked on last before the others. */
+/** The katas on the course map that are started but not solved, most recently edited first. */
 async function startedKatas(page: ParentNode): Promise<StartedKata[]> {
   const store = openStore();
   const found = [...page.querySelectorAll<HTMLElement>('.station.is-kata')].map(async (station) => {
@@ -36,11 +36,11 @@ async function startedKatas(page: ParentNode): Promise<StartedKata[]> {
 
 type Line = readonly (string | HTMLAnchorElement)[];
 
-/** What a reader can go on with: a lesson, the cards of today, katas. Its markup is in `ReaderNow.astro`. */
+/** Suggests where to continue: a lesson, today's cards and unfinished katas. The markup is in `ReaderNow.astro`. */
 class ReaderNow extends HTMLElement {
   connectedCallback(): void {
     this.#show();
-    // Back from a lesson, the browser may show this page as it was left.
+    // The back/forward cache may restore a stale page.
     addEventListener('pageshow', ({ persisted }) => persisted && this.#show());
   }
 

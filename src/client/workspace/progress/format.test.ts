@@ -9,11 +9,11 @@ test.each([
   [day(20), [], 'read Dec 20, 2026'],
   [day(20), [day(19)], 'read Dec 20, 2026 · 1 of 3 questions'],
   [undefined, [day(21), day(19)], '2 of 3 questions, Dec 21, 2026'],
-])('a lesson read on %s with answers of %s is “%s”', (read, answered, words) => {
+])('formats a lesson read on %s and answered on %s as “%s”', (read, answered, words) => {
   expect(formatLessonProgress(read, answered, 3)).toBe(words);
 });
 
-test('a kata counts the stages that it still has, and a stage has its date where it is known', () => {
+test('counts only a kata’s current stages, and dates a passed stage if the date is known', () => {
   const results = { ...emptyResults('lru'), passed: ['a', 'b', 'gone'], passedAt: { b: day(20).getTime() } };
   expect(formatKataProgress(results, ['a', 'b', 'c'])).toBe('2 of 3 stages');
   expect(formatKataProgress(results, ['a', 'b'])).toBe('all 2 stages');

@@ -4,7 +4,7 @@ import { readDateOf } from '../../storage/progress/read-marks.ts';
 import type { LearnerStorage } from '../../storage/export/export-import.ts';
 import { formatKataProgress, formatLessonProgress, formatStageProgress } from './format.ts';
 
-/** Fills the rows of `MyProgress.astro`, shows those that say something, and returns what they come to. */
+/** Fills the rows of `MyProgress.astro`, hides the empty ones, and returns a summary. */
 export async function fillProgress(host: HTMLElement, { store, local }: LearnerStorage): Promise<string> {
   const rows = (kind: string): HTMLElement[] => [...host.querySelectorAll<HTMLElement>(`[data-${kind}]`)];
   let [read, answered, questions, stages, solved] = [0, 0, 0, 0, 0];
@@ -21,7 +21,8 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
     const results = await store.readResults(row.dataset.kata ?? '');
     const stageRows = rows('stage').filter(({ dataset }) => dataset.of === results.slug);
     const ids = stageRows.map(({ dataset }) => dataset.stage ?? '');
-    for (const [index, stage] of stageRows.entries()) setRowText(stage, formatStageProgress(results, ids[index] ?? ''));
+    for (const [index, stage] of stageRows.entries())
+      setRowText(stage, formatStageProgress(results, ids[index] ?? ''));
     setRowText(row, formatKataProgress(results, ids));
     const passed = stageRows.filter(({ hidden }) => !hidden).length;
     stages += passed;

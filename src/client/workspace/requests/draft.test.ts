@@ -6,7 +6,7 @@ const draft: RequestDraft = { method: 'POST', target: '/links', headers: '', bod
 const read = (change: Partial<RequestDraft>, values: Record<string, string> = {}) =>
   parseDraft({ ...draft, ...change }, (name) => values[name]);
 
-it('turns lines into headers and back', () => {
+it('converts lines to headers and back', () => {
   const headers = 'Content-Type: application/json\nX-Twice: 1\nX-Twice: 2';
   const found = read({ headers: `\n${headers}\n`, body: '{}' });
   expect(found).toEqual({
@@ -33,11 +33,11 @@ it('sends a path as browsers do: encoded, without its fragment, and never to ano
   );
 });
 
-it('leaves the body of a GET at home', () => {
+it('omits the body of a GET', () => {
   expect(read({ method: 'GET', body: '{}' })).toMatchObject({ request: { body: '' } });
 });
 
-it('fills in what earlier answers held', () => {
+it('fills in values from earlier responses', () => {
   expect(read({ target: '/{{code}}' }, { code: 'a1' })).toMatchObject({ request: { target: '/a1' } });
 });
 
@@ -47,6 +47,6 @@ it.each([
   [{ target: '/{{code}}' }, /`\{\{code\}\}`.*none yet/],
   [{ headers: 'Accept: a\nnonsense' }, /Line 2 of the headers/],
   [{ headers: 'X-Name: 数' }, /`X-Name` contains characters/],
-])('says what is wrong with %o', (change, problem) => {
+])('explains what is wrong with %o', (change, problem) => {
   expect(read(change)).toEqual({ problem: expect.stringMatching(problem) });
 });

@@ -1,7 +1,7 @@
 import type { HttpRequest } from '../../../domain/http.ts';
 import { blanksOf, fillIn, parseHeaders } from '../../../domain/requests-file.ts';
 
-/** A request while it is being written: one header a line. */
+/** A request being edited. `headers` has one header per line. */
 export interface RequestDraft {
   method: string;
   target: string;
@@ -11,7 +11,7 @@ export interface RequestDraft {
 
 export const methods = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'] as const;
 
-/** GET and HEAD carry no body: a `Request` refuses one (Fetch standard). */
+/** The Fetch standard forbids a body for GET and HEAD. */
 export const hasBody = (method: string): boolean => method !== 'GET' && method !== 'HEAD';
 
 export const draftOf = ({ method, target, headers, body }: HttpRequest): RequestDraft => ({
@@ -21,7 +21,7 @@ export const draftOf = ({ method, target, headers, body }: HttpRequest): Request
   body,
 });
 
-/** The request that a draft stands for, or what is wrong with it. `valueOf` fills in what is left blank. */
+/** Converts a draft to a request, or explains why it is invalid. `valueOf` resolves `{{name}}` placeholders. */
 export function parseDraft(
   draft: RequestDraft,
   valueOf: (name: string) => string | undefined,
@@ -32,7 +32,9 @@ export function parseDraft(
     return { problem: `Line ${String(fault + 1)} of the headers is not \`Name: value\`.` };
   const invalid = headers.find(([, value]) => /[^\t\x20-\x7E\x80-\xFF]/.test(value));
   if (invalid)
-    return { problem: `The header \`${invalid[0]}\` contains characters that HTTP cannot send: encode them.` };
+    return {
+      problem: `The header \`${invalid[0]}\` contains characters that HTTP cannot send: encode them.`,
+    };
   const body = hasBody(draft.method) ? draft.body : '';
   const request = fillIn({ method: draft.method, target: draft.target.trim(), headers, body }, valueOf);
   const [blank] = blanksOf(request);
@@ -44,7 +46,7 @@ export function parseDraft(
 const missingValueMessage = (name: string): string =>
   `\`{{${name}}}\` is taken from the last answer whose JSON has a \`${name}\`, and there is none yet.`;
 
-/** A path as browsers send it: what needs it is percent-encoded, and the fragment stays at home. */
+/** Percent-encodes the path and drops the fragment, as browsers do. */
 function normalizeTarget(target: string): string {
   const { pathname, search } = new URL(`http://host${target}`);
   return `${pathname}${search}`;

@@ -3,7 +3,7 @@ import type { HttpHeaders, HttpRequest, HttpResponse } from '../../../domain/htt
 import type { Answer } from '../../../grading/core/serve.ts';
 import { plural } from '../../../domain/text.ts';
 
-/** What the status codes are called (RFC 9110 and RFC 6585); a `Response` need not say it. */
+/** From RFC 9110 and RFC 6585. A `Response` may have an empty `statusText`. */
 const reasonPhrases: Record<number, string> = {
   200: 'OK',
   201: 'Created',
@@ -47,10 +47,9 @@ export const statusLine = ({ status, statusText }: HttpResponse): string =>
 export const requestLine = ({ method, target }: HttpRequest): string => `${method} ${target}`;
 
 /** `120 bytes`. */
-export const formatSize = ({ bytes }: HttpResponse): string =>
-  plural(bytes, 'byte');
+export const formatSize = ({ bytes }: HttpResponse): string => plural(bytes, 'byte');
 
-/** Said to a screen reader when an answer comes. */
+/** The screen reader announcement for a response. */
 export function announcement(request: HttpRequest, { response, failure }: Answer): string {
   const location = response && headerOf(response.headers, 'location');
   const outcome = response && `${statusLine(response)}${location === undefined ? '' : `, to ${location}`}.`;
@@ -60,7 +59,7 @@ export function announcement(request: HttpRequest, { response, failure }: Answer
 
 const maxBodyLength = 20_000;
 
-/** A body for reading: JSON as `JSON.stringify` writes it gets its lines, all else stays as it is. */
+/** Pretty-prints compact JSON, and truncates a long body. */
 export function formatBody(body: string, headers: HttpHeaders): string {
   const text = /\bjson\b/i.test(headerOf(headers, 'content-type') ?? '') ? prettyJson(body) : body;
   return text.length > maxBodyLength ? `${text.slice(0, maxBodyLength)}…` : text;
@@ -69,14 +68,14 @@ export function formatBody(body: string, headers: HttpHeaders): string {
 function prettyJson(body: string): string {
   try {
     const json: unknown = JSON.parse(body);
-    // Anything else would be changed by it: numbers lose digits, keys that occur twice get lost.
+    // Reformatting any other JSON could change it: long numbers lose digits, and duplicate keys are dropped.
     return JSON.stringify(json) === body.trim() ? JSON.stringify(json, null, 2) : body;
   } catch {
     return body;
   }
 }
 
-/** What a real server would make of an answer that only the handler has given; undefined if it is the same. */
+/** Explains how a real server's response would differ from the handler's, if it would. */
 export function responseNote({ method }: HttpRequest, { bytes }: HttpResponse): string | undefined {
   if (method === 'HEAD' && bytes > 0)
     return 'A real server would leave out this body, because the answer to HEAD has none.';

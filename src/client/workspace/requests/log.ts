@@ -5,13 +5,13 @@ import type { Failure } from '../../../domain/report.ts';
 import type { Answer } from '../../../grading/core/serve.ts';
 import { announcement } from './format.ts';
 
-/** A request of this visit, and its answer once that has come. */
+/** A request and, once it has arrived, its response. */
 export interface Exchange {
   kind: 'exchange';
   id: number;
   request: HttpRequest;
   answer?: Answer;
-  /** What the server was called that answered. */
+  /** The base URL of the server that responded. */
   baseUrl: string;
 }
 
@@ -23,19 +23,18 @@ export interface ServerEvent {
   failure?: Failure;
 }
 
-/** What has been asked and answered, newest first; it lasts as long as the page. */
+/** The page's requests and responses, newest first. They are not stored. */
 export interface RequestLog {
   entries: ReadonlySignal<readonly (Exchange | ServerEvent)[]>;
-  /** Said to screen readers. */
+  /** For screen readers. */
   announcements: ReadonlySignal<readonly string[]>;
   begin(request: HttpRequest): number;
   answer(id: number, answer: Answer, baseUrl: string): void;
   note(text: string, failure?: Failure): void;
-  /** The newest value that an answer's JSON has under a name. */
+  /** The value of the property `name` in the most recent JSON response that has it. */
   valueOf(name: string): string | undefined;
 }
 
-/** So many entries are kept; who looks further back than that looks for something else. */
 const maxEntries = 100;
 
 export function createRequestLog(): RequestLog {

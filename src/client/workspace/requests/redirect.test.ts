@@ -18,7 +18,7 @@ const next = (status: number, location?: string, method = 'POST') =>
     baseUrl,
   );
 
-it.each([301, 302, 303, 201])('leads from a %i to a GET without a body', (status) => {
+it.each([301, 302, 303, 201])('follows a %i with a GET without a body', (status) => {
   expect(next(status, `${baseUrl}/made?x=1#top`)).toEqual({
     request: { method: 'GET', target: '/made?x=1', headers: [['X-Kept', '1']], body: '' },
   });
@@ -32,18 +32,18 @@ it('keeps a HEAD a HEAD', () => {
   expect(next(302, '/made', 'HEAD')).toMatchObject({ request: { method: 'HEAD' } });
 });
 
-it('resolves a path from where it was asked', () => {
+it('resolves a relative location against the request’s path', () => {
   expect(next(302, 'made')).toMatchObject({ request: { target: '/api/made' } });
 });
 
-it('tells what lies outside, and what leads nowhere', () => {
+it('distinguishes external locations from missing and invalid ones', () => {
   expect(next(302, 'https://localhost:3000/a')).toEqual({ outside: 'https://localhost:3000/a' });
   expect(next(302, '//example.com/a')).toEqual({ outside: 'http://example.com/a' });
   expect(next(200)).toBeUndefined();
   expect(next(302, 'http://[')).toBeUndefined();
 });
 
-it('lets only pages of the web be opened', () => {
+it('allows only HTTP and HTTPS URLs to be opened', () => {
   expect(next(302, 'javascript:alert(1)')).toEqual({ outside: 'javascript:alert(1)' });
   expect(['https://a.test/', 'javascript:alert(1)', 'data:text/html,x'].map(isHttpUrl)).toEqual([
     true,

@@ -1,12 +1,12 @@
 import { headerOf } from '../../../domain/http.ts';
 import type { HttpRequest, HttpResponse } from '../../../domain/http.ts';
 
-/** Where an answer leads: to a further request to this server, or out of it. */
-export type Redirect = { request: HttpRequest } | { outside: string };
+/** Another request to this server, or an external URL. */
+type Redirect = { request: HttpRequest } | { outside: string };
 
 /**
- * What a browser would do with an answer's `Location`. 307 and 308 keep the method and the body; other answers
- * lead to a GET (RFC 9110, section 15.4). Undefined for answers that lead nowhere.
+ * How a browser would follow a response's `Location`. 307 and 308 keep the method and the body; other statuses lead
+ * to a GET (RFC 9110, section 15.4). Undefined if there is no valid location.
  */
 export function redirectOf(sent: HttpRequest, response: HttpResponse, baseUrl: string): Redirect | undefined {
   const location = headerOf(response.headers, 'location');
@@ -27,5 +27,5 @@ function resolve(location: string, base: string): URL | undefined {
   }
 }
 
-/** Whether a browser may be sent there: a `javascript:` URL would run in this page. */
+/** Only these are safe to open: a `javascript:` URL would run in this page. */
 export const isHttpUrl = (url: string): boolean => /^https?:/.test(url);

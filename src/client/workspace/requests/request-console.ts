@@ -11,11 +11,11 @@ import type { Exchange, RequestLog } from './log.ts';
 import { serverRuntimes, ServerSupervisor } from './server-supervisor.ts';
 import type { SupervisorOptions, ServerRuntime, RunningServer } from './server-supervisor.ts';
 
-/** A kata's console: requests to the learner's server, and what it answers. */
+/** Sends requests to the learner's server and logs the responses. */
 export interface RequestConsole {
   prepared: readonly PreparedRequest[];
   draft: Signal<RequestDraft>;
-  /** What is wrong with the draft that was to be sent. */
+  /** Why the draft could not be sent. */
   problem: ReadonlySignal<string | undefined>;
   log: RequestLog;
   place: Signal<ServerRuntime>;
@@ -23,19 +23,22 @@ export interface RequestConsole {
   /** Sends the draft. */
   send(): void;
   resend(exchange: Exchange): void;
-  /** Makes a request the draft, with what is known filled in. */
+  /** Loads a request into the draft, and fills in the placeholders whose values are known. */
   edit(request: HttpRequest): void;
-  /** Goes where an answer leads, if that is this server. */
+  /** Follows a response's `Location` if it points to this server. */
   follow(exchange: Exchange): void;
   restart(): void;
 }
 
-/** Opens the console of a kata that is a server. */
 export function openRequestConsole(
   prepared: readonly PreparedRequest[],
   options: Omit<SupervisorOptions, 'place' | 'onNote'>,
 ): RequestConsole {
-  const place = persistedSignal<ServerRuntime>(jsonItem('requests-place'), 'worker', oneOf(...serverRuntimes));
+  const place = persistedSignal<ServerRuntime>(
+    jsonItem('requests-place'),
+    'worker',
+    oneOf(...serverRuntimes),
+  );
   const draft = signal(draftOf(prepared[0] ?? { method: 'GET', target: '/', headers: [], body: '' }));
   const problem = signal<string | undefined>();
   const log = createRequestLog();

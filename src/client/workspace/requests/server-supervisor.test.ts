@@ -5,7 +5,7 @@ import type { ServeJob, ServeMessage, ServerPlace } from '../../../grading/core/
 import { ServerSupervisor } from './server-supervisor.ts';
 import type { ServerRuntime } from './server-supervisor.ts';
 
-/** A place whose servers count their requests and end at `/ends`. */
+/** A fake runtime whose servers count their requests and crash on `/ends`. */
 function fakePlace(name: ServerRuntime) {
   const started: ServeJob[] = [];
   const place: ServerPlace = {
@@ -51,7 +51,7 @@ function open() {
   return { supervisor, files, place, places, notes, dispatch };
 }
 
-it('starts one server for requests that come at once, and keeps it', async () => {
+it('starts one server for concurrent requests, and reuses it', async () => {
   const { dispatch, places } = open();
   expect(await Promise.all([dispatch(), dispatch()])).toEqual([
     'http://worker server 1, request 1',
@@ -60,7 +60,7 @@ it('starts one server for requests that come at once, and keeps it', async () =>
   expect(places.worker.started).toHaveLength(1);
 });
 
-it('starts one new one for new code, and says that what was stored is gone', async () => {
+it('restarts once for new code, and reports that the data is gone', async () => {
   const { dispatch, files, notes } = open();
   await dispatch();
   files.value = { 'app.ts': 'export const changed = 1;' };
@@ -71,7 +71,7 @@ it('starts one new one for new code, and says that what was stored is gone', asy
   expect(notes).toEqual([expect.stringMatching(/your new code.*gone/)]);
 });
 
-it('moves to where it is to be', async () => {
+it('moves the server to the selected runtime', async () => {
   const { dispatch, place, supervisor } = open();
   await dispatch();
   place.value = 'webcontainer';
@@ -79,7 +79,7 @@ it('moves to where it is to be', async () => {
   expect(supervisor.running.value).toEqual({ place: 'webcontainer', baseUrl: 'http://webcontainer' });
 });
 
-it('starts again after one that has ended, and after one that was asked to', async () => {
+it('starts a new server after a crash and after a restart', async () => {
   const { dispatch, supervisor, notes } = open();
   expect(await dispatch('/ends')).toMatch(/out of memory/);
   expect(supervisor.running.value).toBeUndefined();
@@ -90,7 +90,7 @@ it('starts again after one that has ended, and after one that was asked to', asy
   expect(notes).toEqual([expect.stringMatching(/restarted/)]);
 });
 
-it('answers code that cannot be served with what is wrong with it', async () => {
+it('responds with the error if the code cannot be served', async () => {
   const { dispatch, files, places } = open();
   files.value = { 'app.ts': 'export const = 1;' };
   expect(await dispatch()).toMatch(/not valid TypeScript/);

@@ -8,7 +8,7 @@ import type { Answer, Server, ServerNews } from '../../../grading/core/serve.ts'
 import type { ServerPlace } from '../../../grading/core/serve-protocol.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 
-/** Who answers: the handler itself, in the Worker, or a real HTTP server with the handler in it. */
+/** Requests go directly to the handler in a Worker, or to a real HTTP server in a WebContainer. */
 export const serverRuntimes = ['worker', 'webcontainer'] as const;
 export type ServerRuntime = (typeof serverRuntimes)[number];
 
@@ -18,32 +18,32 @@ export interface RunningServer {
 }
 
 export interface SupervisorOptions {
-  /** CommonJS that exports `serve`. */
+  /** A CommonJS module that exports `serve`. */
   serve: string;
   limits: Limits;
-  /** The learner's code as it stands. */
+  /** The learner's current code. */
   files: ReadonlySignal<Files>;
-  /** Where the server is to be. */
+  /** The selected runtime. */
   place: ReadonlySignal<ServerRuntime>;
   placeOf: (name: ServerRuntime) => ServerPlace | undefined;
-  /** Told what happens to the server beside its answers. */
+  /** Receives server events that are not responses. */
   onNote: (text: string, failure?: Failure) => void;
 }
 
-/** A server, and the code that it was started with. */
+/** A server, with the fingerprint of the code that it runs. */
 interface ServerInstance {
   server?: Server;
   codeHash: string;
   place: ServerRuntime;
 }
 
-/** A preview shows new code once nothing has been typed for so many ms. */
+/** The preview picks up new code after this long a pause in typing. */
 const debounceMs = 1_000;
 
 const restartedWithNewCode = 'The server was restarted with your new code, so its data is gone.';
 const restarted = 'The server was restarted, so its data is gone.';
 
-/** Keeps one server for the code as it stands: the first request starts it, new code restarts it. */
+/** Runs one server for the current code. The first request starts it, and changed code restarts it. */
 export class ServerSupervisor {
   readonly running = signal<RunningServer | undefined>();
   readonly #options: SupervisorOptions;
@@ -65,7 +65,7 @@ export class ServerSupervisor {
     return { answer, baseUrl: this.running.value?.baseUrl ?? '' };
   }
 
-  /** Forgets all that the server has stored. */
+  /** Discards the server's data. */
   restart(): void {
     void this.#enqueue(async () => {
       await this.#stop(restarted);
@@ -73,7 +73,7 @@ export class ServerSupervisor {
     });
   }
 
-  /** One after the other, so that two requests never start two servers. */
+  /** Serialises starts and stops, so that two requests never start two servers. */
   #enqueue<T>(work: () => Promise<T>): Promise<T> {
     const next = this.#queueTail.then(work);
     this.#queueTail = next.catch(() => undefined);
@@ -114,12 +114,12 @@ export class ServerSupervisor {
       this.#options.onNote('Something went wrong outside of any request.', event.failure);
     else {
       this.#clear();
-      // What waits for an answer is answered with the same failure.
+      // A pending request reports the failure itself.
       if (this.#pendingRequests === 0) this.#options.onNote('The server has stopped.', event.failure);
     }
   }
 
-  /** Who looks at a preview does not send a request first. */
+  /** The preview sends no request through `dispatch`, so new code must restart the server by itself. */
   #followPreview(): (() => void) | undefined {
     const codeHash = fingerprint(this.#options.files.value);
     if (this.running.value?.place !== 'webcontainer') return undefined;

@@ -8,18 +8,19 @@ import { createSession, recover } from './session.ts';
 
 export const starter: Files = { 'a.ts': 'starter' };
 
-/** A tab on a store that it shares with others; its timer rings when the test says so. */
+/** A simulated tab, with timers that the test fires. The tabs of one browser share their storage. */
 interface Tab {
   autosave: Autosave;
   fireSaveTimer(): Promise<void>;
-  /** Whether a save is due. */
   readonly isSaveScheduled: boolean;
-  /** Lets the time pass until what failed is tried again. */
   fireRetry(): Promise<void>;
   shown: Files;
 }
 
-export function createBrowser(store: WorkspaceStore = memoryStore(), { withoutBroadcast = false } = {}): { store: WorkspaceStore; openTab: (name: string) => Promise<Tab> } {
+export function createBrowser(
+  store: WorkspaceStore = memoryStore(),
+  { withoutBroadcast = false } = {},
+): { store: WorkspaceStore; openTab: (name: string) => Promise<Tab> } {
   const tabs: Tab[] = [];
   const local = memory();
   const journal = (tab: string) => codeJournal('lru-cache', local, tab);
@@ -54,7 +55,9 @@ export function createBrowser(store: WorkspaceStore = memoryStore(), { withoutBr
         timer: { start: (work) => (fireSaveTimer ??= work), cancel: () => (fireSaveTimer = undefined) },
         now: () => 1_000,
         notifyTabs: () =>
-          tabs.filter((each) => each !== tab && !withoutBroadcast).forEach((each) => void each.autosave.sync()),
+          tabs
+            .filter((each) => each !== tab && !withoutBroadcast)
+            .forEach((each) => void each.autosave.sync()),
         onState(session, adopted) {
           if (adopted) tab.shown = session.files;
         },
@@ -68,8 +71,7 @@ export function createBrowser(store: WorkspaceStore = memoryStore(), { withoutBr
   return { store, openTab };
 }
 
-/** Lets everything that was begun go on until it waits for a timer. */
+/** Runs pending promise callbacks until only timers remain. */
 export async function settle(): Promise<void> {
   for (let turn = 0; turn < 50; turn += 1) await Promise.resolve();
 }
-

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { memoryStore } from '../../storage/database/store-fixture.ts';
 import { createBrowser, settle } from './autosave-fixture.ts';
 
-it('shows another tab’s text when this tab has no edits', async () => {
+it('shows another tab’s code when this tab has no edits', async () => {
   const { openTab } = createBrowser();
   const one = await openTab('one');
   const two = await openTab('two');
@@ -24,7 +24,7 @@ async function conflictingTabs() {
   return { ...browser, one, two };
 }
 
-it('asks when both tabs have edits, and overwrites neither text meanwhile', async () => {
+it('reports a conflict when both tabs have edits, and overwrites neither version', async () => {
   const { store, two } = await conflictingTabs();
   expect(two.autosave.session.conflict?.files).toEqual({ 'a.ts': 'from one' });
   two.autosave.edit('a.ts', 'from two, more');
@@ -33,7 +33,7 @@ it('asks when both tabs have edits, and overwrites neither text meanwhile', asyn
   expect(two.isSaveScheduled).toBe(false);
 });
 
-it('loses neither text if the browser crashes before the choice', async () => {
+it('loses neither version if the browser crashes during a conflict', async () => {
   const { store, openTab, two } = await conflictingTabs();
   two.autosave.edit('a.ts', 'from two, more');
   await two.fireSaveTimer();
@@ -43,7 +43,7 @@ it('loses neither text if the browser crashes before the choice', async () => {
   ]);
 });
 
-it('saves on top of a text that another tab has only stored again, even without word from it', async () => {
+it('saves over another tab’s save of unchanged code, even without a broadcast', async () => {
   const { store, openTab } = createBrowser(memoryStore(), { withoutBroadcast: true });
   const [one, two] = [await openTab('one'), await openTab('two')];
   two.autosave.edit('a.ts', 'mine');
@@ -54,7 +54,7 @@ it('saves on top of a text that another tab has only stored again, even without 
   expect((await store.readWorkspace('lru-cache'))?.files).toEqual({ 'a.ts': 'mine' });
 });
 
-it('keeps the other text as a copy when mine is chosen, and the other tab follows', async () => {
+it('snapshots the other tab’s code when this tab’s is chosen, and the other tab follows', async () => {
   const { store, one, two } = await conflictingTabs();
   await two.autosave.resolve('mine');
   await settle();
@@ -65,7 +65,7 @@ it('keeps the other text as a copy when mine is chosen, and the other tab follow
   ]);
 });
 
-it('keeps my text as a copy when theirs is taken, even the letters typed while it is being kept', async () => {
+it('snapshots this tab’s code when the other’s is chosen, including edits made during the snapshot', async () => {
   const { store, two } = await conflictingTabs();
   const resolving = two.autosave.resolve('theirs');
   two.autosave.edit('a.ts', 'from two, and a word');
@@ -75,7 +75,7 @@ it('keeps my text as a copy when theirs is taken, even the letters typed while i
   expect(snapshots[0]).toMatchObject({ files: { 'a.ts': 'from two, and a word' }, reason: 'this-tab' });
 });
 
-it('does not ask when both tabs come to the same text', async () => {
+it('reports no conflict when both tabs have the same code', async () => {
   const { openTab } = createBrowser();
   const [one, two] = [await openTab('one'), await openTab('two')];
   one.autosave.edit('a.ts', 'same');

@@ -3,7 +3,7 @@ import { memoryStore } from '../../storage/database/store-fixture.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
 import { createBrowser, settle, starter } from './autosave-fixture.ts';
 
-it('saves an edit, and a new tab begins with it', async () => {
+it('saves an edit, and a new tab starts with it', async () => {
   const { openTab } = createBrowser();
   const tab = await openTab('one');
   tab.autosave.edit('a.ts', 'mine');
@@ -17,7 +17,7 @@ it('writes nothing before the first edit', async () => {
   expect(await store.readWorkspace('lru-cache')).toBeUndefined();
 });
 
-it('keeps edits made while a save is under way', async () => {
+it('keeps edits made during a save', async () => {
   const { store, openTab } = createBrowser();
   const tab = await openTab('one');
   tab.autosave.edit('a.ts', 'first');
@@ -28,7 +28,7 @@ it('keeps edits made while a save is under way', async () => {
   expect((await store.readWorkspace('lru-cache'))?.files).toEqual({ 'a.ts': 'second' });
 });
 
-/** A world whose storage has no room until `free` is called. */
+/** A browser whose database is full until `free` is called. */
 function createFullBrowser() {
   const store = memoryStore();
   let full = true;
@@ -39,7 +39,7 @@ function createFullBrowser() {
   return { ...createBrowser({ ...store, saveWorkspace }), free: () => (full = false) };
 }
 
-it('says that the storage is full, goes on, and saves by itself once there is room', async () => {
+it('reports full storage, keeps the edits, and saves once there is space', async () => {
   const { store, openTab, free } = createFullBrowser();
   const tab = await openTab('one');
   tab.autosave.edit('a.ts', 'mine');
@@ -52,7 +52,7 @@ it('says that the storage is full, goes on, and saves by itself once there is ro
   expect((await store.readWorkspace('lru-cache'))?.files).toEqual({ 'a.ts': 'mine' });
 });
 
-it('finds what a crashed tab had no room for, even if the next tab has none either', async () => {
+it('recovers a crashed tab’s unsaved code, even while storage is still full', async () => {
   const { openTab } = createFullBrowser();
   const tab = await openTab('one');
   tab.autosave.edit('a.ts', 'mine');
@@ -61,7 +61,7 @@ it('finds what a crashed tab had no room for, even if the next tab has none eith
   expect((await openTab('three')).shown).toEqual({ 'a.ts': 'mine' });
 });
 
-it('says that the text is erased, and saves it again only when it is edited or when that is wished', async () => {
+it('reports an erasure, and saves again only after an edit or on request', async () => {
   const { store, openTab } = createBrowser();
   const tab = await openTab('one');
   const erase = () => store.updateAll(() => ({ workspaces: [], results: [], snapshots: [] }));
@@ -82,15 +82,18 @@ it('says that the text is erased, and saves it again only when it is edited or w
   expect(await stored()).toEqual({ 'a.ts': 'more' });
 });
 
-it('does not replace a text of which no copy could be kept', async () => {
-  const { openTab } = createBrowser({ ...memoryStore(), addSnapshot: () => Promise.reject(new Error('disk')) });
+it('does not replace code if its snapshot failed', async () => {
+  const { openTab } = createBrowser({
+    ...memoryStore(),
+    addSnapshot: () => Promise.reject(new Error('disk')),
+  });
   const tab = await openTab('one');
   tab.autosave.edit('a.ts', 'mine');
   expect(await tab.autosave.replace(starter, 1, 'reset')).toBe(false);
   expect(tab.autosave.session).toMatchObject({ storageProblem: 'failed', files: { 'a.ts': 'mine' } });
 });
 
-it('finds again what a closing tab could not save', async () => {
+it('recovers the code that a closing tab could not save', async () => {
   const browser = createBrowser({ ...memoryStore(), saveWorkspace: () => new Promise(() => {}) });
   const tab = await browser.openTab('one');
   tab.autosave.edit('a.ts', 'last words');

@@ -17,42 +17,39 @@ import {
   type Session,
 } from './session.ts';
 
-/** What an autosave works with; everything outside is passed in. */
-export interface AutosaveOptions {
+interface AutosaveOptions {
   store: WorkspaceStore;
   journal: TabJournal<UnsavedCode>;
   timer: Timer;
-  /** Rings when it is time to try again what has failed. */
   retry: Retry;
   now: () => number;
-  /** Tells the other tabs that a newer text is stored. */
+  /** Tells the other tabs that newer code is stored. */
   notifyTabs: () => void;
-  /** Called with each new state; `adopted` is true when the editor must take over `session.files`. */
+  /** Called with each new state. `adopted` is true when the editor must load `session.files`. */
   onState: (session: Session, adopted: boolean) => void;
 }
 
-/** Keeps a learner's text: saves each edit, merges what other tabs save, and never lets one text overwrite another unseen. */
+/** Saves each edit and merges what other tabs save. One version never silently overwrites another. */
 export interface Autosave {
   readonly session: Session;
   edit(path: string, text: string): void;
-  /** Other files than before: some were added, renamed or taken away. */
+  /** Sets the files after some were added, renamed or removed. */
   setFiles(files: Files): void;
-  /** Puts other files in the place of the text, after a copy of it was kept; false if no copy could be kept. */
+  /** Snapshots the current files, then replaces them. Returns false, and changes nothing, if the snapshot fails. */
   replace(files: Files, kataVersion: number, reason: SnapshotReason): Promise<boolean>;
-  /** Declares the text to be about this version of the kata. */
+  /** Marks the code as written for this version of the kata. */
   acceptVersion(kataVersion: number): void;
-  /** Another tab may have changed what is stored: look. */
+  /** Merges what other tabs have stored, then saves any unsaved edits. */
   sync(): Promise<void>;
   resolve(choice: 'mine' | 'theirs'): Promise<void>;
-  /** `passed` are the stages that the text has passed, if it was judged. */
+  /** Returns false on failure. `passed` are the stages that the files passed, if they were graded. */
   saveSnapshot(files: Files, reason: SnapshotReason, passed?: string[]): Promise<boolean>;
-  /** Saves now what is unsaved. What was erased waits for the next edit, or for `again`. */
+  /** Saves unsaved edits immediately. After an erasure it saves only with `again`, or after the next edit. */
   flush(again?: 'again'): Promise<void>;
-  /** The page goes away, perhaps for ever: whatever is unsaved is written down at once. */
+  /** Journals unsaved edits synchronously, because the page is being unloaded. */
   leave(): void;
 }
 
-/** Makes the autosave that begins with `initial`. */
 export function createAutosave(
   initial: Session,
   { store, journal, timer, retry, now, notifyTabs, onState }: AutosaveOptions,
@@ -77,7 +74,6 @@ export function createAutosave(
       fail(error);
     }
   };
-  /** Until the text can be saved it is in the journal, and it is tried again. */
   const fail = (error: unknown): void => {
     setSession({ ...session, storageProblem: storageProblemOf(error) });
     writeJournal();
@@ -86,7 +82,8 @@ export function createAutosave(
   const retrySync = (): void => void sync();
   const writeJournal = (): void => {
     const { files, revision, kataVersion, storageProblem } = session;
-    if (isDirty(session) && storageProblem !== 'erased') journal.write({ files, base: revision, kataVersion });
+    if (isDirty(session) && storageProblem !== 'erased')
+      journal.write({ files, base: revision, kataVersion });
   };
 
   const flush = async (again?: 'again'): Promise<void> => {
@@ -135,7 +132,7 @@ export function createAutosave(
     }
   };
 
-  /** Keeps a copy of a text that may still be edited while it is being kept. */
+  /** Repeats the snapshot if the files were edited while it was being written. */
   const snapshotLatest = async (text: () => Files | undefined, reason: SnapshotReason): Promise<boolean> => {
     for (let files = text(); files;) {
       if (!(await saveSnapshot(files, reason))) return false;

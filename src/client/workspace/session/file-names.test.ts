@@ -10,13 +10,13 @@ it.each([
   ['my cache', 'letters from a to z'],
   ['types.d.ts', 'letters from a to z'],
   ['LRU-Cache', 'already a file lru-cache.ts'],
-])('takes or refuses the name “%s”', (typed, reason) => {
+])('validates the name “%s”', (typed, reason) => {
   const error = validateFileName(withExtension(typed), ['lru-cache.ts']);
   if (reason) expect(error).toContain(reason);
   else expect(error).toBeUndefined();
 });
 
-it('renames a file also where it is imported, and nowhere else', () => {
+it('renames a file and its imports, and nothing else', () => {
   const files = {
     'list.ts': 'export const list = 1;',
     'a.ts': `import { list } from './list';\nexport { list } from "./list.ts";\nimport './lists';\nconst name = './list-a';`,

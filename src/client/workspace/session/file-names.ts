@@ -1,12 +1,12 @@
 import type { Files } from '../../../domain/files.ts';
 
-/** The name that the learner means: `cache` is `cache.ts`. */
+/** Adds the extension if it is missing: `cache` becomes `cache.ts`. */
 export const withExtension = (typed: string): string => {
   const name = typed.trim();
   return /^[^.]+(\.test)?$/.test(name) ? `${name}.ts` : name;
 };
 
-/** Why a file cannot have this name, in a sentence for the learner; undefined if it can. */
+/** An error message for the learner, or undefined if the name is valid. */
 export function validateFileName(name: string, others: readonly string[]): string | undefined {
   if (name === '') return 'A file needs a name.';
   if (/[/\\]/.test(name)) return 'Files lie side by side here, without folders.';
@@ -17,7 +17,7 @@ export function validateFileName(name: string, others: readonly string[]): strin
   return taken && `There is already a file ${taken}.`;
 }
 
-/** The files with one of them renamed, also where others import it. */
+/** Renames a file and updates the imports of it. */
 export function renameFile(files: Files, from: string, to: string): Files {
   const module = (path: string): string => path.replace(/\.ts$/, '');
   const imported = new RegExp(`(['"])\\./${module(from).replace('.', '\\.')}((?:\\.[jt]s)?\\1)`, 'g');

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { starter } from './autosave-fixture.ts';
 import { createSession, merge, recover } from './session.ts';
 
-it('takes no news that are older than what it knows', () => {
+it('ignores a record that is older than the session', () => {
   const record = (revision: number, text: string) => ({
     slug: 'lru-cache',
     files: { 'a.ts': text },
@@ -14,7 +14,7 @@ it('takes no news that are older than what it knows', () => {
   expect(merge(session, record(2, 'second'))).toBe(session);
 });
 
-it('keeps last words as a copy when somebody has saved since', () => {
+it('keeps unsaved code as a snapshot if another tab has saved since', () => {
   const saved = { slug: 'lru-cache', files: { 'a.ts': 'saved' }, kataVersion: 1, revision: 2, updatedAt: 0 };
   const unsaved = { files: { 'a.ts': 'last words' }, base: 1, kataVersion: 1 };
   const { session, snapshots } = recover(createSession('lru-cache', saved, starter, 1), [unsaved]);
@@ -22,7 +22,7 @@ it('keeps last words as a copy when somebody has saved since', () => {
   expect(snapshots).toEqual([unsaved]);
 });
 
-it('restores the latest text in the journal when the database was lost', () => {
+it('restores the latest code in the journal when the database was lost', () => {
   const [older, newer] = [3, 8].map((base) => ({ files: { 'a.ts': `text ${base}` }, base, kataVersion: 1 }));
   const { session, snapshots } = recover(
     createSession('lru-cache', undefined, starter, 1),
@@ -32,7 +32,7 @@ it('restores the latest text in the journal when the database was lost', () => {
   expect(snapshots).toEqual([older]);
 });
 
-it('keeps a learner’s code at a new version of the kata, and adds the files that it brings', () => {
+it('keeps the learner’s code when the kata is updated, and adds the new files', () => {
   const mine = { slug: 'lru-cache', files: { 'a.ts': 'mine' }, kataVersion: 1, revision: 4, updatedAt: 0 };
   const session = createSession('lru-cache', mine, { 'a.ts': 'new starter', 'b.ts': 'new file' }, 2);
   expect(session.files).toEqual({ 'a.ts': 'mine', 'b.ts': 'new file' });

@@ -4,33 +4,34 @@ import type { StorageProblem } from '../../storage/storage-problem.ts';
 import type { UnsavedCode } from '../../storage/journal.ts';
 
 /**
- * One tab's view of a learner's text. `files` is what the editor shows; `saved` is the text stored at
- * `revision` (0: nothing is stored yet, `saved` is the starter).
+ * One tab's view of a learner's code. `files` is what the editor shows. `saved` is what is stored at `revision`; at
+ * revision 0 nothing is stored, and `saved` is the starter.
  */
 export interface Session {
   slug: string;
   files: Files;
   saved: Files;
   revision: number;
-  /** The version of the kata that the text was begun with, or last taken over to. */
+  /** The version of the kata that the code was started with, or that the learner last accepted. */
   kataVersion: number;
   savedVersion: number;
-  /** Why the text is not stored. */
+  /** Why the code is not stored. */
   storageProblem?: StorageProblem | undefined;
-  /** Another tab saved a different text while this tab had unsaved edits: the learner must choose. */
+  /** What another tab saved while this tab had different, unsaved edits. The learner must choose. */
   conflict?: WorkspaceRecord;
 }
 
-/**
- * The files that a learner lacks, added: a new version of a kata may bring new ones. Tests that the learner has deleted do not
- * come back before that.
- */
-const withNewFiles = ({ files, kataVersion }: WorkspaceRecord, initialFiles: Files, version: number): Files => ({
+/** Adds the files that the learner lacks. Tests that the learner deleted return only with a new version of the kata. */
+const withNewFiles = (
+  { files, kataVersion }: WorkspaceRecord,
+  initialFiles: Files,
+  version: number,
+): Files => ({
   ...(kataVersion === version ? codeOf(initialFiles) : initialFiles),
   ...files,
 });
 
-/** Begins with what is stored, or with the files that the kata gives. */
+/** Starts from the stored record or, if there is none, from the kata's files. */
 export function createSession(
   slug: string,
   record: WorkspaceRecord | undefined,
@@ -38,7 +39,14 @@ export function createSession(
   kataVersion: number,
 ): Session {
   if (!record)
-    return { slug, files: initialFiles, saved: initialFiles, revision: 0, kataVersion, savedVersion: kataVersion };
+    return {
+      slug,
+      files: initialFiles,
+      saved: initialFiles,
+      revision: 0,
+      kataVersion,
+      savedVersion: kataVersion,
+    };
   const { files: saved, revision, kataVersion: savedVersion } = record;
   return {
     slug,
@@ -50,18 +58,18 @@ export function createSession(
   };
 }
 
-/** True while something would be lost if the tab went away. */
+/** Whether there are unsaved changes. */
 export const isDirty = (session: Session): boolean =>
   !sameFiles(session.files, session.saved) || session.kataVersion !== session.savedVersion;
 
-/** Who goes on writing wants the text to be stored, even if what was there has been erased. */
+/** Editing after an erasure means that the learner wants the code to be saved again. */
 export const edit = (session: Session, files: Files): Session => ({
   ...session,
   files,
   storageProblem: session.storageProblem === 'erased' ? undefined : session.storageProblem,
 });
 
-/** What a save of this session writes. */
+/** The record that saving this session writes. */
 export const recordOf = (session: Session, now: number): WorkspaceRecord => ({
   slug: session.slug,
   files: session.files,
@@ -70,7 +78,7 @@ export const recordOf = (session: Session, now: number): WorkspaceRecord => ({
   updatedAt: now,
 });
 
-/** After `record` was stored; edits made meanwhile stay unsaved. */
+/** Edits made while `record` was being stored remain unsaved. */
 export const markSaved = (session: Session, record: WorkspaceRecord): Session => ({
   ...session,
   saved: record.files,
@@ -79,7 +87,7 @@ export const markSaved = (session: Session, record: WorkspaceRecord): Session =>
   storageProblem: undefined,
 });
 
-/** After all that was stored has gone, while this tab still shows the text. */
+/** Storage was erased, but this tab still shows the code. */
 export const markErased = (session: Session): Session => ({
   ...session,
   saved: {},
@@ -89,8 +97,8 @@ export const markErased = (session: Session): Session => ({
 });
 
 /**
- * After another tab has stored `theirs`. Whoever has no edits takes theirs; whoever has the same text, or
- * edits on top of a text that did not change, goes on; two different texts wait for the learner's choice.
+ * Applies a record that another tab stored. A session without edits adopts it. A session continues on top of it if
+ * the code is the same, or if the other tab did not change the code. Anything else is a conflict.
  */
 export function merge(session: Session, theirs: WorkspaceRecord): Session {
   if (theirs.revision <= session.revision) return session;
@@ -101,17 +109,17 @@ export function merge(session: Session, theirs: WorkspaceRecord): Session {
   return { ...session, conflict: theirs };
 }
 
-/** The learner's choice for this tab's text: it goes on top of theirs. */
+/** Resolves a conflict in favour of this tab's code. */
 export const keepMine = (session: Session): Session =>
   session.conflict ? { ...markSaved(session, session.conflict), conflict: undefined } : session;
 
-/** The learner's choice for the other tab's text. */
+/** Resolves a conflict in favour of the other tab's code. */
 export const takeTheirs = (session: Session): Session =>
   session.conflict ? { ...keepMine(session), files: session.conflict.files } : session;
 
 /**
- * Gives back what tabs had not saved when they went away: text that grew from what is stored, or the latest
- * if nothing is stored, becomes the text again; any other is returned in `copies`, to be kept beside it.
+ * Recovers code from the journal. An entry based on the stored revision, or the latest entry if nothing is stored,
+ * becomes the session's code. The others are returned in `snapshots`, for the history.
  */
 export function recover(
   session: Session,

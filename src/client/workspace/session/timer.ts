@@ -1,13 +1,10 @@
-/** Calls back once, a fixed time after the first start; starts in between change nothing. */
+/** Runs `work` once, a fixed time after the first `start`. Further starts before then have no effect. */
 export interface Timer {
   start(work: () => void): void;
   cancel(): void;
 }
 
-/**
- * A timer of the browser. It does not start anew with each keystroke: somebody who types without a pause
- * is saved every `delayMs` all the same.
- */
+/** It throttles rather than debounces, so that continuous typing is still saved every `delayMs`. */
 export function throttleTimer(delayMs: number): Timer {
   let pending: ReturnType<typeof setTimeout> | undefined;
   return {

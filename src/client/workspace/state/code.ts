@@ -12,25 +12,31 @@ import type { WorkspaceStore } from '../../storage/database/store.ts';
 import type { TabsChannel } from '../../storage/tabs-channel.ts';
 import { storageProblemOf, type StorageProblem } from '../../storage/storage-problem.ts';
 
-/** Edits are stored at the latest this many ms after they are made. */
+/** The maximum delay between an edit and its save. */
 const saveDelayMs = 250;
 
-/** The learner's text in this tab. */
+/** The learner's code in this tab. */
 export interface CodeState {
   session: ReadonlySignal<Session>;
-  /** The files that the editor must show, whenever they change by something other than its own edits. */
+  /** The files that the editor must load. It changes only when something other than the editor changes them. */
   adopted: ReadonlySignal<Files>;
   autosave: Autosave;
-  /** How many texts of closed tabs were found and kept as copies. */
+  /** The number of journal entries that were recovered into the history. */
   recoveredSnapshots: number;
 }
 
-/** Opens the text of a kata as it was left. While the storage cannot be read, it begins with what the kata gives. */
-export async function openCode(data: PageData, store: WorkspaceStore, channel: TabsChannel): Promise<CodeState> {
+/** Loads a kata's code and recovers the journal. If storage cannot be read, it starts from the kata's files. */
+export async function openCode(
+  data: PageData,
+  store: WorkspaceStore,
+  channel: TabsChannel,
+): Promise<CodeState> {
   const { slug, version } = data.kata;
   const journal = codeJournal(slug);
   let storageProblem: StorageProblem | undefined;
-  const stored = await store.readWorkspace(slug).catch((error: unknown) => void (storageProblem = storageProblemOf(error)));
+  const stored = await store
+    .readWorkspace(slug)
+    .catch((error: unknown) => void (storageProblem = storageProblemOf(error)));
   const entries = journal.readAll();
   const base = createSession(slug, stored ?? undefined, filesWithoutBom(givenFiles(data)), version);
   const { session: initial, snapshots } = recover({ ...base, storageProblem }, entries);
@@ -49,15 +55,16 @@ export async function openCode(data: PageData, store: WorkspaceStore, channel: T
     },
   });
   for (const entry of entries) {
-    if (!snapshots.includes(entry) || (await autosave.saveSnapshot(entry.files, 'unsaved'))) journal.claim(entry);
+    if (!snapshots.includes(entry) || (await autosave.saveSnapshot(entry.files, 'unsaved')))
+      journal.claim(entry);
   }
   await (storageProblem || entries.length > 0 ? autosave.sync() : autosave.flush());
   return { session, adopted, autosave, recoveredSnapshots: snapshots.length };
 }
 
 /**
- * Saves what is unsaved when the page is hidden or left, looks at what other tabs have done when it comes
- * back, and asks before work is lost that could not be stored.
+ * Saves when the page is hidden or unloaded, syncs with other tabs when it becomes visible, and asks before leaving
+ * if work could not be stored.
  */
 export function saveOnLeaving({ autosave, session }: CodeState, store: RetryingStore): void {
   document.addEventListener('visibilitychange', () => {

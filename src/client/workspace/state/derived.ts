@@ -7,19 +7,23 @@ import { gradedFiles, type GradeKind } from '../verdict/submission.ts';
 import type { KataStorage } from './kata-storage.ts';
 import type { Verdicts } from './verdicts.ts';
 
-/** What the views need of the text, each as a signal of its own: a keystroke redraws only what it changes. */
+/** Separate computed signals, so that a keystroke re-renders only what it changes. */
 export interface DerivedState {
   paths: ReadonlySignal<readonly string[]>;
   saveState: ReadonlySignal<string>;
   conflict: ReadonlySignal<boolean>;
   storageProblem: ReadonlySignal<StorageProblem | undefined>;
-  /** True when the text was begun with another version of the kata. */
+  /** True if the code was written for another version of the kata. */
   newVersion: ReadonlySignal<boolean>;
-  /** Why the last verdict of a kind is not about what the page shows; undefined while it is. */
+  /** For each kind of verdict, why it is out of date. Undefined while it is current. */
   stale: Record<GradeKind, ReadonlySignal<string | undefined>>;
 }
 
-export function derive(kata: Kata, { code: { session }, storageProblem }: KataStorage, { results }: Verdicts): DerivedState {
+export function derive(
+  kata: Kata,
+  { code: { session }, storageProblem }: KataStorage,
+  { results }: Verdicts,
+): DerivedState {
   const names = computed(() => Object.keys(session.value.files).join('\n'));
   const staleness = (kind: GradeKind) =>
     computed(() => {
@@ -39,7 +43,6 @@ export function derive(kata: Kata, { code: { session }, storageProblem }: KataSt
   };
 }
 
-/** Whether the text is stored, in a word or two. */
 function saveStateOf(session: Session): string {
   if (session.conflict || session.storageProblem) return 'Not saved';
   if (isDirty(session)) return 'Saving…';

@@ -6,7 +6,7 @@ import { downloadFile } from '../../storage/export/download.ts';
 import { loaderWithNotice, type Notices } from './notices.ts';
 import type { CodeState } from './code.ts';
 
-/** Returns a function that saves the kata with the learner's files as a project that runs elsewhere. */
+/** Returns a function that downloads the kata, with the learner's files, as a standalone project. */
 export function createProjectDownload(
   { kata: { slug }, project: url }: PageData,
   { autosave }: CodeState,

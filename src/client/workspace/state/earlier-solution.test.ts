@@ -19,7 +19,7 @@ const snapshot = (files: Snapshot['files'], ...passed: string[]): Snapshot => ({
 const found = (...snapshots: Snapshot[]) =>
   findEarlierSolution(data, { listSnapshots: (slug) => Promise.resolve(slug === 'engine' ? snapshots : []) });
 
-it('finds the latest code that has passed all stages of the kata before, without its tests', async () => {
+it('finds the latest code that passed all stages of the preceding kata, without its tests', async () => {
   const later = snapshot({ 'engine.ts': 'worse' }, 'start');
   const passed = snapshot({ 'engine.ts': 'mine', 'spark.ts': 'too', 'engine.test.ts': '' }, 'start', 'stop');
   const older = snapshot({ 'engine.ts': 'old' }, 'start', 'stop');
@@ -27,7 +27,7 @@ it('finds the latest code that has passed all stages of the kata before, without
   expect(await found(later)).toBe(undefined);
 });
 
-it('leaves alone what would take the place of another file, or lacks what is needed', async () => {
+it('rejects code that would overwrite another file, or that lacks a required file', async () => {
   expect(await found(snapshot({ 'engine.ts': '', 'wheel.ts': 'mine' }, 'start', 'stop'))).toBe(undefined);
   expect(await found(snapshot({ 'motor.ts': '' }, 'start', 'stop'))).toBe(undefined);
 });

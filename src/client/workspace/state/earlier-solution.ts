@@ -4,7 +4,7 @@ import type { WorkspaceStore } from '../../storage/database/store.ts';
 import type { Notices } from './notices.ts';
 import type { CodeState } from './code.ts';
 
-/** The code with which the learner has passed the kata that this one goes on from, if it fits in here. */
+/** The learner's passing solution to the kata that this one follows, if it is compatible with this kata's files. */
 export async function findEarlierSolution(
   { kata: { follows }, starter, next }: Pick<PageData, 'kata' | 'starter' | 'next'>,
   store: Pick<WorkspaceStore, 'listSnapshots'>,
@@ -14,12 +14,12 @@ export async function findEarlierSolution(
   const snapshots = await store.listSnapshots(earlier.slug);
   const snapshot = snapshots.find(({ passed }) => earlier.stages.every((stage) => passed?.includes(stage)));
   const files = codeOf(snapshot?.files ?? {});
-  // What they have added there may have the name of something else here.
+  // A file that the learner added there may have the same name as a starter file here.
   const fits = Object.keys(files).every((path) => follows.files.includes(path) || !(path in starter));
   return fits && follows.files.every((path) => path in files) ? files : undefined;
 }
 
-/** Offers that code in place of ours to whoever has written nothing here yet. */
+/** Offers that solution in place of ours, if the learner has not yet written any code here. */
 export async function offerEarlierSolution(
   data: PageData,
   store: WorkspaceStore,

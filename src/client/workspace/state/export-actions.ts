@@ -6,13 +6,13 @@ import { loaderWithNotice, type Notices } from './notices.ts';
 import type { CodeState } from './code.ts';
 import type { Verdicts } from './verdicts.ts';
 
-/** Takes all that is the learner’s to another browser and back, as one file; and one kata to an instructor. */
+/** Export, import and hand-in on a kata's page. */
 export interface ExportActions {
-  /** Everything as one file, after what is unsaved was stored. */
+  /** Saves unsaved edits, then downloads an export. */
   exportAll(): Promise<void>;
-  /** The text of this kata as a file for an instructor, with the name that the learner gives. */
+  /** Downloads this kata's code as a file for an instructor, under the learner's name. */
   handIn(name: string): Promise<void>;
-  /** Takes an export in; says what is wrong with a file that is none. */
+  /** Imports an export, or shows what is wrong with the file. */
   importAll(file: File): Promise<void>;
 }
 
@@ -24,8 +24,16 @@ interface ExportActionsOptions {
 }
 
 export function createExportActions({ store, code, verdicts, notices }: ExportActionsOptions): ExportActions {
-  const loadExport = loaderWithNotice(notices, 'The export', () => import('../../storage/export/export-import.ts'));
-  const loadImport = loaderWithNotice(notices, 'The import', () => import('../../storage/export/export-import.ts'));
+  const loadExport = loaderWithNotice(
+    notices,
+    'The export',
+    () => import('../../storage/export/export-import.ts'),
+  );
+  const loadImport = loaderWithNotice(
+    notices,
+    'The import',
+    () => import('../../storage/export/export-import.ts'),
+  );
   const loadHandIn = loaderWithNotice(
     notices,
     'What writes your file',
@@ -49,7 +57,11 @@ export function createExportActions({ store, code, verdicts, notices }: ExportAc
       await code.autosave.flush();
       const { createHandInFile } = module;
       const now = new Date();
-      const { file, text: content } = createHandInFile(recordOf(code.session.value, now.getTime()), name, now);
+      const { file, text: content } = createHandInFile(
+        recordOf(code.session.value, now.getTime()),
+        name,
+        now,
+      );
       downloadFile(content, now, file);
     },
     async importAll(file) {

@@ -5,20 +5,19 @@ import { validateFileName, renameFile, withExtension } from '../session/file-nam
 import type { Notices } from './notices.ts';
 import type { CodeState } from './code.ts';
 
-/** Which files there are: the learner may have more than the kata gives. */
+/** Adds, renames and deletes the learner's files. */
 export interface FileActions {
-  /** Whether the hidden tests look for a file under this name: it can be neither renamed nor deleted. */
+  /** The hidden tests import a required file, so it cannot be renamed or deleted. */
   isRequired(path: string): boolean;
-  /** Each returns why it was refused; undefined once it is done. */
+  /** `add` and `rename` return an error message, or undefined on success. */
   add(name: string): string | undefined;
   rename(path: string, name: string): string | undefined;
-  /** It can be undone, and a copy is in the history. */
+  /** Takes a snapshot first, and offers to undo. */
   remove(path: string): Promise<void>;
 }
 
 const emptyTest = "import { expect, it } from 'vitest';\n\n";
 
-/** `shown` is the file that the editor shows. */
 export function createFileActions(
   { starter, kata }: PageData,
   { autosave }: CodeState,

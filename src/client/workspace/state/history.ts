@@ -6,17 +6,22 @@ import type { WorkspaceStore } from '../../storage/database/store.ts';
 import type { Notices } from './notices.ts';
 import type { CodeState } from './code.ts';
 
-/** Going back to an earlier text; whatever is on the page is kept as a copy first, so that it can be undone. */
+/** Restores earlier code. The current code is snapshotted first, so that this can be undone. */
 export interface CodeHistory {
-  /** Newest first. Rejects if the storage fails. */
+  /** Newest first. Rejects if storage fails. */
   list(): Promise<Snapshot[]>;
   reset(): Promise<void>;
   restore(snapshot: Snapshot): Promise<void>;
-  /** The files that the kata gives at its present version. */
+  /** The initial files of the kata's current version. */
   starter: Files;
 }
 
-export function createHistory(data: PageData, store: WorkspaceStore, code: CodeState, notices: Notices): CodeHistory {
+export function createHistory(
+  data: PageData,
+  store: WorkspaceStore,
+  code: CodeState,
+  notices: Notices,
+): CodeHistory {
   const { autosave } = code;
   const starter = filesWithoutBom(givenFiles(data));
 

@@ -8,19 +8,24 @@ import type { StorageProblem } from '../../storage/storage-problem.ts';
 import type { Notices } from './notices.ts';
 import { openCode, saveOnLeaving, type CodeState } from './code.ts';
 
-const recoveredSnapshots = 'A tab was closed before its code was saved. You can find that code in the history.';
+const recoveredSnapshots =
+  'A tab was closed before its code was saved. You can find that code in the history.';
 
-/** What is stored of a kata. */
+/** A kata's stored code and results. */
 export interface KataStorage {
   store: WorkspaceStore;
   code: CodeState;
   results: ResultsRecord;
-  /** Why verdicts or copies wait to be stored. */
+  /** Why results or snapshots are not yet stored. */
   storageProblem: ReadonlySignal<StorageProblem | undefined>;
 }
 
-/** Opens it. Where the storage fails, work begins all the same, and is stored once that can be done. */
-export async function openKataStorage(data: PageData, channel: TabsChannel, notices: Notices): Promise<KataStorage> {
+/** Succeeds even if storage fails: the learner can work, and the work is stored once storage recovers. */
+export async function openKataStorage(
+  data: PageData,
+  channel: TabsChannel,
+  notices: Notices,
+): Promise<KataStorage> {
   const store = openStore();
   const { slug } = data.kata;
   const results = await store.readResults(slug).catch(() => emptyResults(slug));

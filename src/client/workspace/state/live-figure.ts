@@ -9,22 +9,22 @@ import { workerRuntime } from '../../../grading/runtimes/site.ts';
 import type { Session } from '../session/session.ts';
 import { gradedFiles } from '../verdict/submission.ts';
 
-/** Who types is left alone; the figure follows once nothing has been typed for so many ms. */
+/** The figure updates after this long a pause in typing. */
 const debounceMs = 700;
 
-/** The kata's live figure, driven by the text as it stands. */
+/** The kata's live figure, driven by the learner's current code. */
 export interface LiveFigure {
   source: ReadonlySignal<Source<unknown, unknown>>;
-  /** What stopped the code the last time that it was played. */
+  /** The error from the latest run of the code. */
   failure: ReadonlySignal<Failure | undefined>;
-  /** Fetches what plays the code, once; after a failure it tries again. */
+  /** Fetches the scene that runs the code, once. A failure is not cached. */
   loadScene(): Promise<string>;
 }
 
-/** `url` is where the scene is. */
+/** `url` is the scene's URL. */
 export function createLiveFigure(url: string, session: ReadonlySignal<Session>): LiveFigure {
   const loadScene = once(async () => (await fetchFile(url)).text());
-  // Now, while there is a network and the host has the scene that fits this page.
+  // Prefetch while the network is up and the host still has this version of the scene.
   loadScene().catch(() => undefined);
   const files = debounced(computed(() => gradedFiles('submit', session.value.files)));
   const failure = signal<Failure | undefined>();
@@ -44,7 +44,7 @@ export function createLiveFigure(url: string, session: ReadonlySignal<Session>):
   return { source, failure, loadScene };
 }
 
-/** The files as they were when the last pause in typing began. */
+/** The files as of the last pause in typing. */
 function debounced(files: ReadonlySignal<Files>): ReadonlySignal<Files> {
   let current = JSON.stringify(files.value);
   const settled = signal(files.value);

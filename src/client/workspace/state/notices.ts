@@ -1,10 +1,10 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 
-/** Something said once in the page, above the code; it goes when the learner says so. */
-export interface Notice {
+/** A dismissible message above the code. */
+interface Notice {
   text: string;
-  /** What can be done about it. Taking it dismisses the notice. */
+  /** Running the action dismisses the notice. */
   action?: { label: string; run: () => void };
 }
 
@@ -15,8 +15,8 @@ export interface Notices {
 }
 
 /**
- * Returns a function that waits for what `load` gives, with a notice as long as `what` is missing. Of several calls that wait
- * only the last is answered, so that three clicks in a tunnel save one file.
+ * Wraps `load` with retries, and shows a notice about `what` while it fails. Only the latest of several pending
+ * calls gets the result, so that three clicks while offline download one file.
  */
 export function loaderWithNotice<T>(
   notices: Notices,

@@ -8,7 +8,7 @@ import { gradedFiles } from '../verdict/submission.ts';
 import type { Runtimes } from './runtimes.ts';
 import type { CodeState } from './code.ts';
 
-/** The console of a kata that is a server; it serves the text as it stands, without its tests. */
+/** The request console of a server kata. It serves the learner's current code, without tests. */
 export function openRequests(
   { code, requests }: NonNullable<PageData['server']>,
   { slug, limits }: Kata,

@@ -6,28 +6,31 @@ import { mayBoot } from '../../../grading/runtimes/webcontainer/permission.ts';
 import { jsonItem } from '../../storage/stored-item.ts';
 import { oneOf, persistedSignal } from '../layout/persisted-signal.ts';
 
-/** What the learner may wish for. */
 export const runtimePreferences = ['auto', 'worker', 'webcontainer'] as const;
 export type RuntimePreference = (typeof runtimePreferences)[number];
 
 export interface Runtimes {
-  /** Whether there can be a WebContainer: the kata wants one, and their host may be asked for it. */
+  /** Whether the kata supports WebContainers and the site is allowed to boot one. */
   hasContainer: boolean;
   preference: Signal<RuntimePreference>;
   status: ReadonlySignal<RuntimeStatus>;
-  /** Somebody has begun to work; before that, their WebContainer's host is not called. */
+  /** Signals that the learner has started to work. The WebContainer's host is not contacted before that. */
   begin(): void;
   choose(): RuntimeChoice;
-  /** Where a learner's server can live now. */
+  /** The runtime for the learner's server, if it is available now. */
   place(name: 'worker' | 'webcontainer'): ServerPlace | undefined;
 }
 
 /**
- * Prepares the runtime that the learner prefers, as far as the kata allows it, in the background, from the moment they
- * begin to work; and again when they change their mind.
+ * Prepares the preferred runtime in the background, if the kata supports it: when the learner starts to work, and
+ * again when the preference changes.
  */
 export function openRuntimes({ runtimes }: Pick<Kata, 'runtimes'>): Runtimes {
-  const preference = persistedSignal<RuntimePreference>(jsonItem('runtime'), 'auto', oneOf(...runtimePreferences));
+  const preference = persistedSignal<RuntimePreference>(
+    jsonItem('runtime'),
+    'auto',
+    oneOf(...runtimePreferences),
+  );
   const status = signal<RuntimeStatus>({ webcontainer: 'off', worker: 'ready' });
   const hasContainer = runtimes.includes('webcontainer') && mayBoot();
   const isStarted = signal(false);

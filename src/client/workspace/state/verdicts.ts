@@ -10,43 +10,43 @@ import { passedStages } from '../verdict/stages.ts';
 import type { GradeKind, TestSelection } from '../verdict/submission.ts';
 import { reportSummary, stageAnnouncement } from '../verdict/format.ts';
 
-/** A run under way, and what it has said so far. */
-export interface Grading {
+/** A run in progress, with its partial report. */
+interface Grading {
   kind: GradeKind;
   report?: Report;
 }
 
-/** The verdicts on a learner's text. */
+/** Grading and its stored results. */
 export interface Verdicts {
   results: ReadonlySignal<ResultsRecord>;
-  /** Something may have changed what is stored: reads it again. */
+  /** Reads the results from storage again. */
   refresh(): Promise<void>;
-  /** Stores what is on the page, if that was erased. */
+  /** Stores the results on the page again after an erasure. */
   saveAgain(): Promise<void>;
   grading: ReadonlySignal<Grading | undefined>;
-  /** Why the last attempt could not even begin. */
+  /** Why the last run could not start. */
   error: ReadonlySignal<string | undefined>;
-  /** Said to screen readers, one line a stage. */
+  /** For screen readers: one line per stage. */
   announcements: ReadonlySignal<readonly string[]>;
-  /** Resolves to the report, unless there is none or it was stopped. */
+  /** Resolves to undefined if the run was stopped or could not start. */
   grade(kind: GradeKind, files: Files, only?: TestSelection): Promise<Report | undefined>;
   stop(): void;
-  /** Notes that `count` hints of a stage have been opened, and returns the most that ever were. */
+  /** Records that `count` hints of a stage were opened, and returns the highest count so far. */
   countHint(stage: string, count: number): Promise<number>;
 }
 
-export interface VerdictsOptions extends Omit<GraderOptions, 'onReport'> {
+interface VerdictsOptions extends Omit<GraderOptions, 'onReport'> {
   results: ResultsRecord;
   store: WorkspaceStore;
-  /** The name of a stage, for announcements. */
+  /** A stage's title, for announcements. */
   titleOf: (stage: string) => string;
   onStored: () => void;
 }
 
-/** A hundred tests finish faster than anyone reads; drawing each would slow down what is being timed. */
+/** Rendering after every test would be too fast to read, and would slow down the run that is being timed. */
 const renderIntervalMs = 250;
 
-/** Grades, shows the report as it grows, and keeps the last verdict of each kind. */
+/** Grades submissions, shows partial reports, and stores the last verdict of each kind. */
 export function openVerdicts(options: VerdictsOptions): Verdicts {
   const results = signal(options.results);
   const grading = signal<Grading | undefined>();
@@ -72,8 +72,10 @@ export function openVerdicts(options: VerdictsOptions): Verdicts {
   const updateResults = async (update: (old: ResultsRecord) => ResultsRecord) => {
     const onPage = results.value;
     results.value = update(onPage);
-    // What is on the page may have been erased elsewhere.
-    results.value = await options.store.updateResults(options.results.slug, (old) => update(mergeResults(onPage, old)));
+    // Merge in the page's results: another tab may have erased the stored ones.
+    results.value = await options.store.updateResults(options.results.slug, (old) =>
+      update(mergeResults(onPage, old)),
+    );
     options.onStored();
   };
   const saveVerdict = (kind: GradeKind, verdict: Verdict) => {
@@ -94,7 +96,7 @@ export function openVerdicts(options: VerdictsOptions): Verdicts {
   return {
     results: computed(() => results.value),
     async refresh() {
-      // While it cannot be read, or if it was erased, what is on the page stays: there is no other place that has it.
+      // If storage is unreadable or was erased, keep the page's results: they are the only copy.
       const found = await options.store.readResults(options.results.slug).catch(() => undefined);
       if (found && (found.run ?? found.submit ?? found.passed[0])) results.value = found;
     },

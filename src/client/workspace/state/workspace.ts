@@ -34,7 +34,7 @@ import { createProjectDownload } from './download-project.ts';
 import type { CodeState } from './code.ts';
 import { openVerdicts, type Verdicts } from './verdicts.ts';
 
-/** All that the kata's page knows and can do; the views show it and call it. */
+/** The state and actions of a kata's page, which the views render and call. */
 export interface Workspace {
   kata: Kata;
   code: CodeState;
@@ -50,30 +50,30 @@ export interface Workspace {
   live: LiveFigure | undefined;
   /** Only if the kata is a server. */
   requests: RequestConsole | undefined;
-  /** Saves the kata as a project that runs elsewhere. */
+  /** Downloads the kata as a standalone project. */
   downloadProject(): Promise<void>;
   solution: Solution;
   next: NextSteps;
-  /** The kata to solve next: the first after this one that is not solved, if there is any. */
+  /** The first unsolved kata after this one. */
   nextUnsolved(): Promise<NextSteps['katas'][number] | undefined>;
-  /** Set once Monaco is there. */
+  /** Set once Monaco has loaded. */
   editor: Signal<WorkspaceEditor | undefined>;
-  /** What the compiler says of all files. */
+  /** TypeScript's diagnostics for all files. */
   problems: Signal<readonly Problem[]>;
   leftBehind: LeftBehind;
-  /** Why the last verdict did not come from a WebContainer; said with the first verdict of a visit. */
+  /** Why the verdict did not come from a WebContainer. Shown only once per visit. */
   runtimeNote: Signal<string | undefined>;
-  /** Grades the text as it is; a Run may be about one test. */
+  /** Grades the current code. `only` limits a Run to one test. */
   grade(kind: GradeKind, only?: TestSelection): Promise<void>;
-  /** Formats the file that is open, and saves all. */
+  /** Formats the open file and saves. */
   save(): Promise<void>;
-  /** Stores what is on the page after it was erased elsewhere. */
+  /** Stores the page's code and results again after an erasure. */
   saveAgain(): Promise<void>;
-  /** Shows a place in the learner's own files. */
+  /** Shows a location in the editor. */
   reveal(location: Location): void;
 }
 
-/** Opens the kata's page: its text and verdicts as they were left. */
+/** Loads a kata's stored code and results, and sets up the page's state. */
 export async function openWorkspace(data: PageData): Promise<Workspace> {
   const { kata } = data;
   const notices = createNotices();
@@ -104,7 +104,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   let isNoteShown = false;
   const editor = signal<WorkspaceEditor | undefined>();
   const hiddenSuites = fetchHiddenSuites(data.suite);
-  // Now, so that the first Submit need not wait; if it fails, that Submit says so.
+  // Prefetch, so that the first Submit does not wait. That Submit retries and reports any failure.
   hiddenSuites().catch(() => undefined);
   const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
   const verdicts = openVerdicts({
@@ -131,7 +131,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   });
   channel.listen((message) => void (message === 'text' ? code.autosave.sync() : verdicts.refresh()));
   effect(() => {
-    // What could not be read before can be now.
+    // Storage may have just become readable again.
     if (!derived.storageProblem.value) void verdicts.refresh();
   });
 
@@ -188,7 +188,10 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   };
 }
 
-/** Returns a function that fetches and opens the hidden suites, once; after a failure it tries again. Rejects with a sentence for the learner. */
+/**
+ * Returns a function that fetches and decrypts the hidden suites once. It rejects with a message for the learner,
+ * and a failure is not cached.
+ */
 const fetchHiddenSuites = ({ url, key }: PageData['suite']): (() => Promise<StageSuite[]>) =>
   once(async () => {
     const response = await fetch(url).catch(() => undefined);
@@ -205,7 +208,7 @@ const fetchHiddenSuites = ({ url, key }: PageData['suite']): (() => Promise<Stag
     return openSuite(await response.arrayBuffer(), key);
   });
 
-/** The kata's solution, which is fetched when the learner asks for it. */
+/** The reference solution, fetched on request. */
 interface Solution {
   /** What the learner has built once all stages pass. */
   built: string | undefined;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { changedFiles } from './changed-files.ts';
 
-it('lists what differs, with what is on one side only, and leaves out what is alike', () => {
+it('lists changed and one-sided files, and omits identical ones', () => {
   const mine = { 'ring.ts': 'mine', 'hash.ts': 'given' };
   const theirs = { 'ring.ts': 'theirs', 'hash.ts': 'given', 'point.ts': 'new' };
   expect(changedFiles(mine, theirs)).toEqual([

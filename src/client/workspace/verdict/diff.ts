@@ -1,19 +1,19 @@
-/** A stretch of a line; `differs` where the other side has something else. */
-export interface DiffSegment {
+/** Part of a line. `differs` is true if the other side has something else there. */
+interface DiffSegment {
   text: string;
   differs: boolean;
 }
 
-/** One printed line: on both sides alike, or on one of them. */
+/** A line that both sides have, or only one. */
 export interface DiffLine {
   side: 'both' | 'expected' | 'received';
   segments: DiffSegment[];
 }
 
-/** Beyond this many lines, or words, on a side no longest common subsequence is sought: its table grows with the square. */
+/** Longer inputs, in lines or words, skip the longest common subsequence, whose table grows quadratically. */
 const maxLcsLength = 400;
 
-/** Compares two printed values line by line; lines that stand opposite each other are compared word by word. */
+/** Compares two formatted values line by line, and paired lines word by word. */
 export function diffLines(expected: string, received: string): DiffLine[] {
   const [left, right] = [expected.split('\n'), received.split('\n')];
   const lines: DiffLine[] = [];
@@ -36,7 +36,7 @@ export function diffLines(expected: string, received: string): DiffLine[] {
 
 type Step = { side: DiffLine['side']; text: string };
 
-/** The lines of both sides in one order, those of a longest common subsequence together. */
+/** Merges both sides into one sequence, aligned on a longest common subsequence. */
 function lcsSteps(left: readonly string[], right: readonly string[]): Step[] {
   const all = (side: Step['side'], texts: readonly string[]) => texts.map((text) => ({ side, text }));
   if (left.length > maxLcsLength || right.length > maxLcsLength)
@@ -63,7 +63,7 @@ function lcsSteps(left: readonly string[], right: readonly string[]): Step[] {
 
 const at = (table: readonly number[][], i: number, j: number): number => table[i]?.[j] ?? 0;
 
-/** `table[i][j]`: how many lines `left` from `i` and `right` from `j` have in common, in order. */
+/** `table[i][j]` is the length of the longest common subsequence of `left` from `i` and `right` from `j`. */
 function lcsTable(left: readonly string[], right: readonly string[]): number[][] {
   const table = Array.from({ length: left.length + 1 }, () => new Array<number>(right.length + 1).fill(0));
   for (let i = left.length - 1; i >= 0; i -= 1) {
@@ -78,7 +78,7 @@ function lcsTable(left: readonly string[], right: readonly string[]): number[][]
   return table;
 }
 
-/** Lines without a twin, in pairs as far as they go. */
+/** Pairs up the unmatched lines of both sides, as far as possible. */
 function pairLines(left: readonly string[], right: readonly string[]): DiffLine[] {
   const pairs = left.map((text, index) => compareLines(text, right[index]));
   const back = right.map((text, index) => pairs[index]?.[1] ?? [{ text, differs: true }]);
@@ -88,10 +88,10 @@ function pairLines(left: readonly string[], right: readonly string[]): DiffLine[
   ];
 }
 
-/** A value, a word, or a sign: a short text in quotes is one, for half of `'n2'` says nothing. */
+/** A value, a word or a symbol. A short quoted string is one token, because half of `'n2'` means nothing. */
 const tokenPattern = /'(?:[^'\\]|\\.){0,24}'|[\w$]+(?:\.\d+)?|,? +|[^]/gu;
 
-/** The commas and blanks around what differs are not worth a mark. */
+/** Does not highlight the commas and spaces around a difference. */
 function trimEdges(segment: DiffSegment): DiffSegment[] {
   const [, before = '', text = '', after = ''] = /^([, ]*)([^]*?)([, ]*)$/.exec(segment.text) ?? [];
   if (!segment.differs || text === '') return [segment];
@@ -99,11 +99,11 @@ function trimEdges(segment: DiffSegment): DiffSegment[] {
   return [...(edges[0] ?? []), { text, differs: true }, ...(edges[1] ?? [])];
 }
 
-/** Two lines word by word, each with the words marked that the other lacks. */
+/** Compares two lines word by word, and marks the words that the other line lacks. */
 function compareLines(expected: string, received: string | undefined): [DiffSegment[], DiffSegment[]] {
   if (received === undefined) return [[{ text: expected, differs: true }], []];
   const steps = lcsSteps(expected.match(tokenPattern) ?? [], received.match(tokenPattern) ?? []);
-  // Where no word is on both sides, everything differs: marks would say nothing.
+  // If the lines share no word, highlighting everything would not help.
   if (!steps.some(({ side, text }) => side === 'both' && /[\p{L}\p{N}]/u.test(text)))
     return [[{ text: expected, differs: false }], [{ text: received, differs: false }]];
   const segmentsOf = (side: Step['side']): DiffSegment[] => {

@@ -19,7 +19,7 @@ const failed = (title: string, message: string, more: Partial<Failure> = {}): Te
 const titles = (tests: TestReport[]) =>
   groupFailures(tests).map(({ lead, others }) => [lead.id, ...others.map(({ id }) => id)]);
 
-it('puts failures together that show the same, whatever the values and wherever they were found', () => {
+it('groups failures of the same shape, whatever their values and locations', () => {
   const tests = [
     failed('keys', "expected ['a', 'b'], received ['b', 'a']"),
     failed('refuses', '[0].granted: expected false, received true'),
@@ -40,7 +40,7 @@ it('puts failures together that show the same, whatever the values and wherever 
   ]);
 });
 
-it('tells a cause by its shortest story, and not first by one that a search has found', () => {
+it('leads a group with its shortest story, and ranks a failure found by search lower', () => {
   const tests = [
     failed('long', 'expected 1, received 2', { story: steps(30) }),
     failed('found', "expected 'x', received 'y'", { story: steps(4, '(The smallest of the failing cases)') }),
@@ -51,7 +51,7 @@ it('tells a cause by its shortest story, and not first by one that a search has 
   expect(leadingFailure([{ ...failed('skipped', ''), outcome: 'skipped' }, ...tests])?.id).toBe('short');
 });
 
-it('begins with the rule that the suite begins with, however short the story of a later one', () => {
+it('starts with the suite’s first failure, even if a later one has a shorter story', () => {
   const tests = [
     failed('promotes', "expected ['a'], received ['b']", { story: steps(9) }),
     failed('refuses a capacity of 0', 'expected RangeError, received undefined', { story: steps(1) }),

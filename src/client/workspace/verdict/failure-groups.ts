@@ -1,21 +1,21 @@
 import type { Failure, TestReport } from '../../../domain/report.ts';
 
-/** Failed tests that seem to go back to one mistake. */
-export interface FailureGroup {
-  /** The one that tells it most directly. */
+/** Failed tests that appear to share a cause. */
+interface FailureGroup {
+  /** The test that shows the cause most directly. */
   lead: TestReport;
-  /** The others, in the order of the suite. */
+  /** In suite order. */
   others: TestReport[];
 }
 
-/** How a search for a failing case begins its story: what it found is right, but less to the point. */
+/** The story of a failure found by search starts with a parenthesis. Such a failure is real, but harder to read. */
 const isFromSearch = ({ story }: Failure): boolean => story?.[0]?.startsWith('(') ?? false;
 
-/** Whether a test fails by itself, with a story that its author wrote. */
+/** Whether the test failed with a story that its author wrote, and not by a timeout, a simulation or a search. */
 const isPlain = ({ outcome, failures: [failure] }: TestReport): boolean =>
   outcome === 'failed' && failure !== undefined && failure.trace === undefined && !isFromSearch(failure);
 
-/** How long it takes to see what a failed test is about, in handfuls of steps: one step more or less changes nothing. */
+/** The effort of understanding a failure, in units of four steps, so that small differences do not matter. */
 function readingCost({ outcome, failures: [failure] }: TestReport): number {
   if (!failure) return Infinity;
   const penalty = (failure.trace === undefined ? 0 : 40) + (isFromSearch(failure) ? 10 : 0);
@@ -23,8 +23,8 @@ function readingCost({ outcome, failures: [failure] }: TestReport): number {
 }
 
 /**
- * What a failure has in common with others of the same cause: what was thrown and where or, of a comparison, which
- * property it is about, the kinds of the values, and the method that was called last.
+ * What failures with the same cause share: the error and its location or, for a comparison, the property, the types
+ * of the values and the last method called.
  */
 function signatureOf({ failures: [failure] }: TestReport): string {
   if (!failure) return '';
@@ -38,8 +38,8 @@ function signatureOf({ failures: [failure] }: TestReport): string {
 }
 
 /**
- * The failed tests by what seems to be their cause, in the order of the suite, which begins with a stage's rule. Only what
- * a search found or a clock ended does not come first if there is something plainer.
+ * Groups failed tests by apparent cause, in suite order, because a suite starts with the stage's main rule. The
+ * first group with a plain failure moves to the front.
  */
 export function groupFailures(tests: readonly TestReport[]): FailureGroup[] {
   const groups = new Map<string, TestReport[]>();
@@ -55,14 +55,14 @@ export function groupFailures(tests: readonly TestReport[]): FailureGroup[] {
   return [...failureGroups].sort((a, b) => Number(b === first) - Number(a === first));
 }
 
-/** The test whose story is the shortest; the earlier one of two. */
+/** The test with the lowest reading cost. The earlier one wins a tie. */
 const mostDirect = (tests: readonly TestReport[]): TestReport | undefined =>
   [...tests].sort((a, b) => readingCost(a) - readingCost(b))[0];
 
-/** Whether a test has been judged, and did not pass. */
+/** Whether a test ran and did not pass. */
 export const isFailed = ({ outcome }: TestReport): boolean =>
   outcome === 'failed' || outcome === 'timeout' || outcome === 'crashed';
 
-/** The failed test that a stage is told by. */
+/** The failed test that represents a stage. */
 export const leadingFailure = (tests: readonly TestReport[]): TestReport | undefined =>
   groupFailures(tests.filter(isFailed))[0]?.lead;

@@ -3,7 +3,7 @@ import type { RuntimeName } from '../../../domain/kata.ts';
 import { plural } from '../../../domain/text.ts';
 import { isFailed, leadingFailure } from './failure-groups.ts';
 
-/** How a test stands, in a word; never in colour alone. */
+/** An outcome is never shown by colour alone. */
 export const outcomeLabels: Record<TestReport['outcome'], string> = {
   pending: 'waiting',
   running: 'running',
@@ -15,21 +15,21 @@ export const outcomeLabels: Record<TestReport['outcome'], string> = {
   lost: 'not run',
 };
 
-/** Where a verdict came from, as in “in a Web Worker”. */
+/** Completes “Vitest in …”. */
 export const runtimeLabels: Record<RuntimeName, string> = {
   worker: 'a Web Worker',
   webcontainer: 'a WebContainer',
   node: 'Node',
 };
 
-/** A duration for reading: `0.4 ms`, `12 ms`, `1.3 s`. */
+/** `0.4 ms`, `12 ms`, `1.3 s`. */
 export function formatDuration(ms: number): string {
   if (ms < 0.1) return '<0.1 ms';
   if (ms < 1) return `${ms.toFixed(1)} ms`;
   return ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
 }
 
-/** A point in time: the time of day and, before today, the date. */
+/** The time of day, with the date unless it is today. */
 export function formatTime(at: number, now: number = Date.now()): string {
   const then = new Date(at);
   const today = then.toDateString() === new Date(now).toDateString();
@@ -43,7 +43,7 @@ export function formatTime(at: number, now: number = Date.now()): string {
 const passedIn = (tests: readonly TestReport[]): number =>
   tests.filter(({ outcome }) => outcome === 'passed').length;
 
-/** One stage's tests in a phrase: `8 tests passed`, `2 of 8 tests failed`. */
+/** `8 tests passed`, `2 of 8 tests failed`. */
 export function stageSummary({ state, tests, failures }: StageReport): string {
   if (state === 'pending') return 'not run';
   if (state === 'running') return `running, ${passedIn(tests)} of ${plural(tests.length, 'test')} passed`;
@@ -56,7 +56,7 @@ export function stageSummary({ state, tests, failures }: StageReport): string {
     : `${passed} of ${plural(tests.length, 'test')} passed`;
 }
 
-/** A failure as plain text, to be asked about elsewhere. */
+/** A failure as plain text, for the clipboard. */
 export function failureText({ message, story = [], expected, received, why, location }: Failure): string {
   const parts = [
     message,
@@ -69,7 +69,7 @@ export function failureText({ message, story = [], expected, received, why, loca
   return parts.filter(Boolean).join('\n');
 }
 
-/** A whole run in a sentence, for the head of the results and for screen readers. */
+/** A one-sentence summary, for the results pane and for screen readers. */
 export function reportSummary(report: Report): string {
   if (report.death) return report.death.message;
   const stages = report.stages.filter(({ state }) => state === 'passed').length;
@@ -84,7 +84,7 @@ export function reportSummary(report: Report): string {
     : `${failed ? `${stageSummary(failed)}.` : 'Nothing was run.'}`;
 }
 
-/** What a screen reader is told of one stage, once it is judged: of a failed one, the test to begin with. */
+/** The screen reader announcement for a finished stage, with its leading failure if it failed. */
 export function stageAnnouncement(title: string, stage: StageReport): string {
   const summary = `${title}: ${stageSummary(stage)}.`;
   if (stage.state !== 'failed') return summary;
@@ -92,5 +92,7 @@ export function stageAnnouncement(title: string, stage: StageReport): string {
   if (stageFailure) return `${summary} ${stageFailure.message}`;
   const lead = leadingFailure(stage.tests);
   const [failure] = lead?.failures ?? [];
-  return lead && failure ? `${summary} First failed test: ${lead.path.join(', ')}. ${failure.message}` : summary;
+  return lead && failure
+    ? `${summary} First failed test: ${lead.path.join(', ')}. ${failure.message}`
+    : summary;
 }

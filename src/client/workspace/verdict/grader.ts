@@ -9,7 +9,7 @@ import type { Verdict } from '../../storage/records.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { gradedFiles, ownSuites, type GradeKind, type TestSelection } from './submission.ts';
 
-/** `grade` of `src/grading/core/grade.ts`, passed in. */
+/** The type of `grade` in `src/grading/core/grade.ts`. */
 type Grade = (
   request: GradeRequest,
   runtime: Runtime,
@@ -22,20 +22,23 @@ export interface GraderOptions {
   limits: Limits;
   kataVersion: number;
   chooseRuntime: () => Runtime;
-  /** The hidden suites, opened; rejects with a sentence for the learner. */
+  /** Rejects with a message for the learner. */
   hiddenSuites: () => Promise<StageSuite[]>;
   now: () => number;
-  /** The report so far, at each event. */
+  /** Receives the partial report after each event. */
   onReport: (report: Report, event: RunEvent) => void;
 }
 
-export interface Grader {
-  /** Grades `files`, with the test `only` if it is given; undefined if it was stopped. Rejects only if the hidden suites cannot be had. */
+interface Grader {
+  /**
+   * `only` limits the run to one test. Resolves to undefined if the run was stopped. Rejects only if the hidden
+   * suites cannot be loaded.
+   */
   grade(kind: GradeKind, files: Files, only?: TestSelection): Promise<Verdict | undefined>;
   stop(): void;
 }
 
-/** Grades one submission at a time; a new one stops the one before. */
+/** Grades one submission at a time: a new one stops the previous one. */
 export function createGrader(options: GraderOptions): Grader {
   let current: AbortController | undefined;
   return {
@@ -52,7 +55,12 @@ export function createGrader(options: GraderOptions): Grader {
         run.signal,
       );
       if (run.signal.aborted) return undefined;
-      return { report, at: options.now(), text: fingerprint(request.files), kataVersion: options.kataVersion };
+      return {
+        report,
+        at: options.now(),
+        text: fingerprint(request.files),
+        kataVersion: options.kataVersion,
+      };
     },
     stop: () => current?.abort(),
   };
@@ -72,7 +80,7 @@ async function requestFor(
   return { files: graded, stages: await hiddenSuites(), limits, stopAtFailure: true };
 }
 
-/** Reduces events to the report so far; a stopped run says nothing more. */
+/** Reduces events to partial reports, until the run is stopped. */
 function trackReport(onReport: GraderOptions['onReport'], signal: AbortSignal): (event: RunEvent) => void {
   let report: Report | undefined;
   return (event) => {

@@ -3,19 +3,19 @@ import type { Report, StageReport } from '../../../domain/report.ts';
 import { plural } from '../../../domain/text.ts';
 import type { FailureMark } from '../../editor/failure-marks.ts';
 
-/** Where a learner stands with a stage; `open` can be passed next, `locked` waits for the one before. */
+/** An `open` stage can be passed next. A `locked` stage needs the previous one to be passed first. */
 export type StageAccess = 'passed' | 'open' | 'locked';
 
-/** A stage of the kata with where the learner stands, and what the last submission said of it. */
-export interface StageRow {
+/** A stage with its access and its report from the last submission. */
+interface StageRow {
   id: string;
   title: string;
   access: StageAccess;
-  /** Undefined where the last submission did not get this far. */
+  /** Undefined if the last submission did not reach this stage. */
   report?: StageReport;
 }
 
-/** The access of each stage, in order: what was ever passed stays passed, and opens the next. */
+/** A stage that was ever passed stays passed, and unlocks the next. */
 export function accessOf(stages: readonly Pick<Stage, 'id'>[], passed: readonly string[]): StageAccess[] {
   return stages.map(({ id }, index) => {
     if (passed.includes(id)) return 'passed';
@@ -24,7 +24,6 @@ export function accessOf(stages: readonly Pick<Stage, 'id'>[], passed: readonly 
   });
 }
 
-/** The kata's stages with the report of a submission, as the page lists them. */
 export function stageRows(stages: readonly Stage[], passed: readonly string[], report?: Report): StageRow[] {
   const access = accessOf(stages, passed);
   return stages.map(({ id, title }, index) => {
@@ -34,11 +33,10 @@ export function stageRows(stages: readonly Stage[], passed: readonly string[], r
   });
 }
 
-/** The ids of the stages that a report passes. */
 export const passedStages = (report: Report): string[] =>
   report.stages.filter(({ state }) => state === 'passed').map(({ id }) => id);
 
-/** The lines that failures point at, each once, for the editor: how many beside the line, the first one in words on demand. */
+/** One editor mark per line that failures point to, with their number and the first message. */
 export function failureMarksOf(report: Report): FailureMark[] {
   const inStages = report.stages.flatMap((stage) => [
     ...stage.failures,

@@ -34,12 +34,12 @@ const kataStages = ['store', 'evict', 'expire'].map((id) => ({
   suite: `${id}.test.ts`,
 }));
 
-it('opens the stage after the last one passed, and no later one', () => {
+it('unlocks only the stage after the last one passed', () => {
   expect(accessOf(kataStages, [])).toEqual(['open', 'locked', 'locked']);
   expect(accessOf(kataStages, ['store'])).toEqual(['passed', 'open', 'locked']);
 });
 
-it('keeps a stage passed that a later submission fails', () => {
+it('keeps a stage passed when a later submission fails it', () => {
   const rows = stageRows(
     kataStages,
     ['store'],
@@ -58,7 +58,7 @@ it('counts only passed stages as passed', () => {
   ]);
 });
 
-it('sums up a stage and a report in words', () => {
+it('summarises a stage and a report', () => {
   expect(stageSummary(stage('store', 'passed', [test('passed')]))).toBe('1 test passed');
   expect(stageSummary(stage('store', 'failed', [test('passed'), test('timeout')]))).toBe(
     '1 of 2 tests failed',
@@ -83,7 +83,7 @@ it('announces a stage once, with its first failed test', () => {
   );
 });
 
-it('writes durations as people say them', () => {
+it('formats durations', () => {
   expect([0.04, 0.34, 7.6, 999, 1340].map(formatDuration)).toEqual([
     '<0.1 ms',
     '0.3 ms',
@@ -104,13 +104,13 @@ it('marks each line once in the editor, however many failures point at it', () =
   ]);
 });
 
-it('grades tests of the learner’s own in a Run, and leaves them out of a submission', () => {
+it('includes the learner’s tests in a Run, but not in a submission', () => {
   const files = { 'b.test.ts': 'b', 'a.test.ts': 'a', 'lru-cache.ts': 'c' };
   expect(ownSuites(files).map(({ id }) => id)).toEqual(['a.test.ts', 'b.test.ts']);
   expect(gradedFiles('submit', files)).toEqual({ 'lru-cache.ts': 'c' });
 });
 
-it('tells texts apart by their fingerprint, wherever the difference is', () => {
+it('gives different files different fingerprints', () => {
   const texts: Files[] = [{ a: 'x' }, { a: 'y' }, { b: 'x' }, { a: 'x', b: '' }, { a: 'x\n' }, { ab: 'x' }];
   expect(new Set(texts.map(fingerprint)).size).toBe(texts.length);
   expect(fingerprint({ a: '1', b: '2' })).toBe(fingerprint({ b: '2', a: '1' }));
@@ -122,7 +122,7 @@ const marked = (expected: string, received: string): string[] =>
       `${side}: ${segments.map(({ text, differs }) => (differs ? `[${text}]` : text)).join('')}`,
   );
 
-it('marks the words in which two lines differ, never parts of them', () => {
+it('marks whole words where two lines differ', () => {
   expect(marked("['a', 'b']", "['a', 'c']")).toEqual(["expected: ['a', ['b']]", "received: ['a', ['c']]"]);
   expect(marked('{ granted: true }', '{ granted: false }')).toEqual([
     'expected: { granted: [true] }',
@@ -136,7 +136,7 @@ it('marks the words in which two lines differ, never parts of them', () => {
   ]);
 });
 
-it('shows lines that both sides have once', () => {
+it('shows a common line once', () => {
   expect(marked('{\n  a: 1,\n  b: 2\n}', '{\n  b: 2\n}')).toEqual([
     'both: {',
     'expected: [  a: 1,]',
@@ -145,7 +145,7 @@ it('shows lines that both sides have once', () => {
   ]);
 });
 
-it('compares long values without a table that grows with their square', () => {
+it('compares long values without a quadratic table', () => {
   const long = Array.from({ length: 5_000 }, (_, line) => `line ${line}`).join('\n');
   expect(diffLines(long, `${long}!`)).toHaveLength(10_000);
 });

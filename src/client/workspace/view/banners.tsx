@@ -3,7 +3,7 @@ import type { Workspace } from '../state/workspace.ts';
 import type { StorageProblem } from '../../storage/storage-problem.ts';
 import { dialogs, openDialog } from './dialogs/dialogs.tsx';
 
-/** What the learner must know or decide, above the code. */
+/** Warnings, decisions and notices above the code. */
 export function Banners({ workspace }: { workspace: Workspace }) {
   const { notices, derived } = workspace;
   const [conflict, storageProblem, newVersion] = [
@@ -42,7 +42,13 @@ const storageMessages: Record<StorageProblem, string> = {
     'What this browser had stored was erased. Your code and its results are still on this page, and nowhere else.',
 };
 
-function StorageBanner({ storageProblem, workspace }: { storageProblem: StorageProblem; workspace: Workspace }) {
+function StorageBanner({
+  storageProblem,
+  workspace,
+}: {
+  storageProblem: StorageProblem;
+  workspace: Workspace;
+}) {
   return (
     <Banner text={storageMessages[storageProblem]}>
       {storageProblem === 'erased' ? (

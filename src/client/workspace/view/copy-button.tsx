@@ -3,11 +3,10 @@ import { copyText } from '../../clipboard.ts';
 
 interface CopyButtonProps {
   text: () => string;
-  /** What is copied, in a word, for those who cannot see where the button stands. */
+  /** Names what is copied, for screen readers. */
   what: string;
 }
 
-/** Copies a text, and says that it has. */
 export function CopyButton({ text, what }: CopyButtonProps) {
   const [state, setState] = useState<'ready' | 'done' | 'failed'>('ready');
   const copy = (): void => void copyText(text()).then((isCopied) => setState(isCopied ? 'done' : 'failed'));

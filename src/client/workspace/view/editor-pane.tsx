@@ -10,7 +10,7 @@ import { PrintedCode } from './printed-code.tsx';
 import { tabId } from './tabs.tsx';
 import { useLazy } from '../../loading/use-lazy.ts';
 
-/** The code: printed at first, then in Monaco; or the reason why that is not there. */
+/** Shows static code until Monaco has loaded, and any load error. */
 export function EditorPane({ workspace }: { workspace: Workspace }) {
   const host = useRef<HTMLDivElement>(null);
   const printed = useRef<HTMLDivElement>(null);
@@ -36,7 +36,12 @@ export function EditorPane({ workspace }: { workspace: Workspace }) {
     };
   }, [workspace, loaded]);
   return (
-    <div class="editor" id="editor" role="tabpanel" aria-labelledby={tabId(workspace.layout.activeFile.value)}>
+    <div
+      class="editor"
+      id="editor"
+      role="tabpanel"
+      aria-labelledby={tabId(workspace.layout.activeFile.value)}
+    >
       <div class="editor-host" ref={host} />
       {!workspace.editor.value && (
         <PrintedCode workspace={workspace} place={printed} onPoint={(place) => (clicked.current = place)} />
@@ -50,15 +55,19 @@ export function EditorPane({ workspace }: { workspace: Workspace }) {
   );
 }
 
-/** Shows in the editor what was seen in print, and puts the caret where somebody has pointed to. */
-function continueFromPrinted({ editor, layout }: Workspace, printed: HTMLElement | null, place: TextPosition | undefined): void {
+/** Carries the scroll position, the clicked position and the focus over from the static code to the editor. */
+function continueFromPrinted(
+  { editor, layout }: Workspace,
+  printed: HTMLElement | null,
+  place: TextPosition | undefined,
+): void {
   const code = printed?.querySelector('pre');
   if (code) editor.value?.scrollTo(code.scrollTop);
   if (place) editor.value?.reveal(layout.activeFile.value, place.line, place.column);
   else if (code && code === document.activeElement) editor.value?.focus();
 }
 
-/** Creates the editor and ties it to the workspace; the function that comes back unties and ends it. */
+/** Creates the editor and connects it to the workspace. Returns a function that disposes of it. */
 async function attachEditor(host: HTMLElement, workspace: Workspace): Promise<() => void> {
   const { kata, code, layout, leftBehind } = workspace;
   const editor = await createWorkspaceEditor(host, {
@@ -84,7 +93,7 @@ async function attachEditor(host: HTMLElement, workspace: Workspace): Promise<()
   };
 }
 
-/** Shows the failures of the verdict that is on the page. */
+/** Marks the failures of the visible verdict. */
 function markFailures(editor: WorkspaceEditor, { verdicts, layout }: Workspace): void {
   const verdict = verdicts.results.value[layout.results.value];
   editor.markFailures(verdict && !verdicts.grading.value ? failureMarksOf(verdict.report) : []);

@@ -13,7 +13,7 @@ interface FigureModule {
 
 const figures = import.meta.glob<FigureModule>('/katas/*/figure.tsx');
 
-/** The kata's live figure with the learner's code behind it; it is loaded, and played, once it is looked at. */
+/** The kata's live figure, driven by the learner's code. It loads and runs only once it is visible. */
 export function FigurePane({ workspace, live }: { workspace: Workspace; live: LiveFigure }) {
   const isVisible = workspace.layout.isVisible('figure');
   const load = async (): Promise<FigureModule | undefined> => {

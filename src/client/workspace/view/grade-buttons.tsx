@@ -8,10 +8,7 @@ const shortcuts: Record<GradeKind, string> = {
   submit: 'Control+Shift+Enter Meta+Shift+Enter',
 };
 
-/**
- * Run and Submit. While code runs, the button that started it stops it: it stays where it is, and so does
- * the focus that may be on it.
- */
+/** Run and Submit. The button that started a run becomes Stop, so that neither it nor the focus moves. */
 export function GradeButtons({ workspace, kinds }: { workspace: Workspace; kinds: readonly GradeKind[] }) {
   const keys = gradeShortcuts();
   const running = workspace.verdicts.grading.value?.kind;

@@ -1,4 +1,4 @@
-/** A sentence in which names of code stand between backticks. */
+/** Renders the parts of `text` between backticks as code. */
 export function InlineCode({ text }: { text: string }) {
   return (
     <>

@@ -6,16 +6,16 @@ import type { Workspace } from '../state/workspace.ts';
 interface PrintedCodeProps {
   workspace: Workspace;
   place: RefObject<HTMLDivElement>;
-  /** Somebody wants to write here. */
+  /** Called with the position that the learner clicked. */
   onPoint: (place: TextPosition) => void;
 }
 
-/** The file that is open, printed, where the editor will stand. */
+/** The open file as static HTML, until the editor replaces it. */
 export function PrintedCode({ workspace, place, onPoint }: PrintedCodeProps) {
   const path = workspace.layout.activeFile.value;
   const text = workspace.code.session.value.files[path] ?? '';
   const html = usePrinted(path, text, workspace.history.starter[path]);
-  // As it was left, where the editor will go on from.
+  // Scroll to the position that the editor will restore.
   useLayoutEffect(() => {
     place.current?.querySelector('pre')?.scrollTo({ top: workspace.leftBehind.read()?.top ?? 0 });
   }, [html === undefined]);
@@ -34,7 +34,9 @@ export function PrintedCode({ workspace, place, onPoint }: PrintedCodeProps) {
   );
 }
 
-/** The HTML of a text: the page brings that of the starter; the learner's own is coloured as soon as that can be done. */
+/**
+ * The highlighted HTML. The page includes it for the starter; edited code is highlighted once the highlighter loads.
+ */
 function usePrinted(path: string, text: string, starter: string | undefined): string | undefined {
   const [printed] = useState(readPrinted);
   const [own, setOwn] = useState<{ text: string; html: string }>();
@@ -43,7 +45,7 @@ function usePrinted(path: string, text: string, starter: string | undefined): st
     if (known !== undefined) return;
     void import('../../editor/highlighter.ts').then(
       async ({ printCode }) => setOwn({ text, html: await printCode(text) }),
-      () => undefined, // It can be read without colours.
+      () => undefined, // The code is readable without highlighting.
     );
   }, [text, known]);
   return known ?? (own?.text === text ? own.html : undefined);

@@ -8,7 +8,7 @@ const names: Record<RuntimePreference, string> = {
   webcontainer: 'WebContainer',
 };
 
-/** Where the code is to run, and how the WebContainer is doing. */
+/** Selects the runtime, and shows the WebContainer's status. */
 export function RuntimeChooser({ workspace: { runtimes } }: { workspace: Workspace }) {
   if (!runtimes.hasContainer) return null;
   return (
@@ -19,7 +19,7 @@ export function RuntimeChooser({ workspace: { runtimes } }: { workspace: Workspa
           value={runtimes.preference.value}
           onChange={(event) => {
             runtimes.preference.value = event.currentTarget.value as RuntimePreference;
-            // Who asks for a container wants it now.
+            // An explicit choice boots the container immediately.
             if (runtimes.preference.value === 'webcontainer') runtimes.begin();
           }}
         >
@@ -31,7 +31,7 @@ export function RuntimeChooser({ workspace: { runtimes } }: { workspace: Workspa
           ))}
         </select>
       </label>
-      {/* Who sees the page reads it in the list, and with each verdict. */}
+      {/* Sighted users see this in the list and with each verdict. */}
       <span class="visually-hidden" role="status">
         {bootState(runtimes.status.value)}
       </span>
@@ -46,7 +46,7 @@ const stateSuffixes: Record<RuntimeStatus['webcontainer'], string> = {
   failed: ', not available',
 };
 
-/** In few words; why a WebContainer could not boot is said with the first verdict. */
+/** The reason for a failed boot is shown with the first verdict. */
 function bootState({ webcontainer }: RuntimeStatus): string {
   switch (webcontainer) {
     case 'off':

@@ -1,24 +1,22 @@
 import { isMac, formatShortcut } from '../../reader/site-keys.ts';
 import type { GradeKind } from '../verdict/submission.ts';
 
-/** The keys of Run and Submit as this machine prints them. */
 export const gradeShortcuts = (): Record<GradeKind, string> => ({
   run: formatShortcut('Ctrl + Enter'),
   submit: formatShortcut('Ctrl + Shift + Enter'),
 });
 
-/** Within some parts of the page, as the form of a request, these keys mean something else. */
+/** Some parts of the page, such as the request form, handle these keys themselves. */
 const hasOwnKeys = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest('[data-own-keys]') !== null;
 
-export interface ShortcutActions {
+interface ShortcutActions {
   grade: (kind: GradeKind) => void;
   save: () => void;
-  /** Goes to the next failed test, or to the one before. */
+  /** Goes to the next or previous failed test. */
   failure: (step: 1 | -1) => void;
 }
 
-/** What a key asks for, if it is one of the page's. */
 function actionOf(event: KeyboardEvent, { grade, save, failure }: ShortcutActions): (() => void) | undefined {
   const command = isMac() ? event.metaKey : event.ctrlKey;
   if (event.altKey || hasOwnKeys(event.target)) return undefined;
@@ -29,8 +27,8 @@ function actionOf(event: KeyboardEvent, { grade, save, failure }: ShortcutAction
 }
 
 /**
- * Listens to the page's keys, wherever the focus is. It does so before Monaco, for which some of them
- * insert lines. The function that comes back ends it.
+ * Handles the page's shortcuts in the capture phase, before Monaco, where some of them insert lines. Returns a
+ * function that removes the listener.
  */
 export function listenForShortcuts(actions: ShortcutActions): () => void {
   const listen = (event: KeyboardEvent) => {

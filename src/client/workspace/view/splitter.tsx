@@ -3,19 +3,19 @@ import { shareAfterKey, shareAtPointer, type SplitRange } from '../layout/split.
 
 interface SplitterProps {
   label: string;
-  /** A vertical line stands between left and right, a horizontal one between above and below. */
+  /** A vertical splitter separates left from right; a horizontal one, top from bottom. */
   orientation: 'vertical' | 'horizontal';
   share: Signal<number>;
-  /** Where a double click puts it. */
+  /** The share that a double click restores. */
   initial: number;
   range: SplitRange;
-  /** The id of the pane before it, whose share it changes. */
+  /** The ID of the first pane, whose share it changes. */
   controls: string;
-  /** The element that is being shared, around the splitter. */
+  /** A selector for the ancestor that the panes share. */
   frame: string;
 }
 
-/** A line between two panes that can be moved by pointer and by keyboard. */
+/** A separator between two panes, movable by pointer and keyboard. */
 export function Splitter({ label, orientation, share, initial, range, controls, frame }: SplitterProps) {
   const set = (next: number | undefined) => {
     if (next !== undefined) share.value = Math.round(next * 10) / 10;

@@ -6,7 +6,7 @@ import { formatProblemCount } from './dialogs/problems.tsx';
 import { RuntimeChooser } from './runtime-chooser.tsx';
 import { WorkMenu } from './work-menu.tsx';
 
-/** Below the editor: how to leave it, whether all is saved, where code runs, and the learner's work. */
+/** The bar below the editor. */
 export function StatusBar({ workspace }: { workspace: Workspace }) {
   return (
     <div class="bar status-bar">
@@ -28,7 +28,6 @@ export function StatusBar({ workspace }: { workspace: Workspace }) {
   );
 }
 
-/** Whether there are results that were put away. */
 const hasHiddenResults = ({ layout, verdicts: { results } }: Workspace): boolean =>
   !layout.narrow.value && !layout.resultsOpen.value && Boolean(results.value.run ?? results.value.submit);
 

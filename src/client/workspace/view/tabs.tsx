@@ -2,7 +2,7 @@ interface TabsProps<T extends string> {
   label: string;
   tabs: readonly { id: T; text: string }[];
   selected: T;
-  /** The id of the element that the tabs fill. */
+  /** The ID of a tab's panel. */
   panel: (id: T) => string;
   onSelect: (id: T) => void;
 }
@@ -14,7 +14,7 @@ const steps: Record<string, (index: number, count: number) => number> = {
   End: (_index, count) => count - 1,
 };
 
-/** Tabs as WAI-ARIA describes them: one stop for the Tab key, arrows between them. */
+/** WAI-ARIA tabs: one stop for the Tab key, and arrow keys between the tabs. */
 export function Tabs<T extends string>({ label, tabs, selected, panel, onSelect }: TabsProps<T>) {
   const move = (event: KeyboardEvent) => {
     const index = tabs.findIndex(({ id }) => id === selected);
@@ -46,5 +46,5 @@ export function Tabs<T extends string>({ label, tabs, selected, panel, onSelect 
   );
 }
 
-/** The id of a tab, for the panel that it labels. */
+/** A tab's element ID, for its panel's `aria-labelledby`. */
 export const tabId = (id: string): string => `tab-${id.replace(/[^\w-]/g, '-')}`;

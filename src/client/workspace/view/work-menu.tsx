@@ -4,7 +4,7 @@ import { showShortcutHelp } from '../../reader/site-keys.ts';
 import type { Workspace } from '../state/workspace.ts';
 import { dialogs, openDialog } from './dialogs/dialogs.tsx';
 
-/** What can be done with the learner's work as a whole. */
+/** The “Your work” menu. */
 export function WorkMenu({ workspace }: { workspace: Workspace }) {
   const menu = useRef<HTMLDetailsElement>(null);
   const file = useRef<HTMLInputElement>(null);

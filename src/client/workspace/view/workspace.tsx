@@ -14,13 +14,13 @@ import { StatusBar } from './status-bar.tsx';
 import { GradeButtons } from './grade-buttons.tsx';
 import { Tabs } from './tabs.tsx';
 
-/** The kata page's tool: code and results, beside the brief that the page brings. */
+/** The kata page's island: the code and the results, beside the static brief. */
 export function Tool() {
   const [workspace, setWorkspace] = useState<Workspace>();
   useEffect(() => {
     void openWorkspace(readPageData()).then(setWorkspace);
   }, []);
-  // In one step with what it replaces: no click falls between the two.
+  // A layout effect, so that no click falls between the placeholder's removal and the mount.
   useLayoutEffect(() => (workspace ? mount(workspace) : undefined), [workspace]);
   return workspace ? <WorkspacePanes workspace={workspace} /> : null;
 }
@@ -52,7 +52,7 @@ function WorkspacePanes({ workspace }: { workspace: Workspace }) {
   );
 }
 
-/** Speaks the verdict to screen readers: a line a stage, and one for the whole. */
+/** Announces the verdict to screen readers: one line per stage, then a summary. */
 function Announcer({ workspace }: { workspace: Workspace }) {
   return (
     <div class="visually-hidden" role="log" aria-label="Verdict">
@@ -63,10 +63,8 @@ function Announcer({ workspace }: { workspace: Workspace }) {
   );
 }
 
-/** Whose servers are called once somebody works here, while that can still be declined. */
-function ContainerNote({
-  runtimes: { hasContainer, preference, status },
-}: Pick<Workspace, 'runtimes'>) {
+/** Names the WebContainer's provider while the learner can still opt out. */
+function ContainerNote({ runtimes: { hasContainer, preference, status } }: Pick<Workspace, 'runtimes'>) {
   if (!hasContainer || !shouldBoot(preference.value) || status.value.webcontainer !== 'off') return null;
   return (
     <p class="container-note">
@@ -78,7 +76,7 @@ function ContainerNote({
   );
 }
 
-/** The files, and what can be done with them. */
+/** The file tabs, and the Run and Submit buttons. */
 function Toolbar({ workspace }: { workspace: Workspace }) {
   const { layout, kata, derived } = workspace;
   const tabs = tabOrder(derived.paths.value, kata.entry).map((path) => ({ id: path, text: path }));

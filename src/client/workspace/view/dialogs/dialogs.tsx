@@ -7,7 +7,6 @@ import { History } from './history.tsx';
 import { Problems } from './problems.tsx';
 import { SolutionView } from './solution-view.tsx';
 
-/** The ids of the page's dialogs. */
 export const dialogs = {
   files: 'dialog-files',
   handIn: 'dialog-hand-in',
@@ -21,10 +20,9 @@ type DialogId = (typeof dialogs)[keyof typeof dialogs];
 
 const element = (id: DialogId) => document.getElementById(id) as HTMLDialogElement | null;
 
-/** Opens one of them; the browser keeps the focus inside and gives it back afterwards. */
+/** The browser traps the focus in a modal dialog, and restores it on close. */
 export const openDialog = (id: DialogId): void => element(id)?.showModal();
 
-/** All dialogs of the page, closed. */
 export function Dialogs({ workspace }: { workspace: Workspace }) {
   const { history } = workspace;
   return (
@@ -81,7 +79,7 @@ function closeAnd(id: DialogId, act: () => Promise<void>): void {
   void act();
 }
 
-/** What it holds is made when it is opened, and goes when it is closed. */
+/** Renders its children only while it is open. */
 function Dialog({ id, title, children }: { id: DialogId; title: string; children: ComponentChildren }) {
   const [isOpen, setOpen] = useState(false);
   return (
@@ -92,7 +90,7 @@ function Dialog({ id, title, children }: { id: DialogId; title: string; children
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <div class="dialog-head">
-        {/* What is opened is read from its title on. */}
+        {/* Screen readers start at the title. */}
         <h2 id={`${id}-title`} tabIndex={-1} autofocus>
           {title}
         </h2>

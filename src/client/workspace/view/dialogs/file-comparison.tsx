@@ -6,16 +6,16 @@ import { Tabs } from '../tabs.tsx';
 import { useLazy } from '../../../loading/use-lazy.ts';
 
 interface FileComparisonProps {
-  /** Tells apart what stands on one page. */
+  /** Must be unique on the page. */
   id: string;
   files: readonly ChangedFile[];
-  /** Whose the two versions are. */
+  /** Labels for the two versions. */
   names: { before: string; after: string };
-  /** The file to begin with. */
+  /** The file to show first. */
   first?: string;
 }
 
-/** Files in two versions, one of them shown, with what differs marked. */
+/** A diff view with one tab per changed file. */
 export function FileComparison({ id, files, names, first }: FileComparisonProps) {
   const host = useRef<HTMLDivElement>(null);
   const [comparison, setComparison] = useState<Comparison>();

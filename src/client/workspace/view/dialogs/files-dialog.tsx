@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { tabOrder } from '../../page-data.ts';
 import type { Workspace } from '../../state/workspace.ts';
 
-/** The files of the kata: new ones, other names, and less of them. */
+/** Adds, renames and deletes files. */
 export function FilesDialog({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
   const { derived, kata, fileActions } = workspace;
   const [renaming, setRenaming] = useState<string>();
@@ -56,7 +56,7 @@ interface NameFormProps {
   action: string;
   initial: string;
   hint?: string;
-  /** Returns why the name is refused. */
+  /** Returns an error message if the name is rejected. */
   onName: (name: string) => string | undefined;
   onDone: () => void;
 }

@@ -5,7 +5,7 @@ import type { Workspace } from '../../state/workspace.ts';
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 
-/** Asks for a name, and saves the learner's code under it as a file for whoever teaches them. */
+/** Asks for a name, and downloads the learner's code as a file for their instructor. */
 export function HandIn({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
   const name = useMemo(() => persistedSignal(jsonItem('name'), '', isText), []);
   const submit = (event: Event) => {

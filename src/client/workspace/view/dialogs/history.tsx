@@ -7,7 +7,7 @@ import { FileComparison } from './file-comparison.tsx';
 
 type HistoryState = readonly Snapshot[] | Error | undefined;
 
-/** The copies that were kept of this kata, newest first. They are read when the dialog opens. */
+/** The kata's snapshots, newest first. They are read when the dialog opens. */
 export function History({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
   const [snapshots, setSnapshots] = useState<HistoryState>();
   useEffect(() => {
@@ -27,7 +27,8 @@ interface SnapshotListProps {
 }
 
 function SnapshotList({ snapshots, workspace, onRestore }: SnapshotListProps) {
-  if (snapshots instanceof Error) return <p class="trouble">The history could not be read: {snapshots.message}</p>;
+  if (snapshots instanceof Error)
+    return <p class="trouble">The history could not be read: {snapshots.message}</p>;
   if (!snapshots) return null;
   if (snapshots.length === 0)
     return (
@@ -49,7 +50,7 @@ function SnapshotList({ snapshots, workspace, onRestore }: SnapshotListProps) {
   );
 }
 
-/** One copy; opened, it shows how the code on the page differs from it. */
+/** Expands to a diff against the current code. */
 function SnapshotItem({
   snapshot: { id, at, reason, files, passed },
   workspace,

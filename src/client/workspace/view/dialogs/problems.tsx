@@ -1,11 +1,10 @@
 import { plural } from '../../../../domain/text.ts';
 import type { Workspace } from '../../state/workspace.ts';
 
-/** How many problems the compiler has found in all files; it opens their list. */
 export const formatProblemCount = ({ length }: Workspace['problems']['value']): string =>
   plural(length, 'problem');
 
-/** What the compiler says of all files; each leads to its place. */
+/** TypeScript's diagnostics for all files, each linked to its location. */
 export function Problems({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
   const problems = workspace.problems.value;
   if (problems.length === 0) return <p>TypeScript finds nothing wrong.</p>;

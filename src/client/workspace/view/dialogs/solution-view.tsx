@@ -6,7 +6,7 @@ import { gradedFiles } from '../../verdict/submission.ts';
 import { FileComparison } from './file-comparison.tsx';
 import { useLazy } from '../../../loading/use-lazy.ts';
 
-/** The solution beside the learner's code, with what is said of it. Before all stages pass, they are asked once whether they want it. */
+/** Compares the learner's code with the solution. Until all stages pass, it asks for confirmation once. */
 export function SolutionView({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
   const { kata, solution, verdicts } = workspace;
   const [agreed, setAgreed] = useState(solution.wasRequested());
@@ -53,7 +53,7 @@ function SolutionComparison({ workspace: { kata, solution, code } }: { workspace
   );
 }
 
-/** What differs, and why: the page brings it. */
+/** Notes on the solution, from a template in the page. */
 function SolutionNotes({ text }: { text: HTMLTemplateElement }) {
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => container.current?.replaceChildren(text.content.cloneNode(true)), [text]);

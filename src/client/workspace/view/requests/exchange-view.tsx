@@ -17,7 +17,7 @@ interface ExchangeProps {
   onReveal: (location: Location) => void;
 }
 
-/** A request and its answer: a line, and all of it for the newest or on demand. */
+/** A request and its response. Only the newest is expanded by default. */
 export function ExchangeView({ exchange, requests, isNewest, onReveal }: ExchangeProps) {
   const { request, answer } = exchange;
   return (
@@ -56,7 +56,8 @@ function ResponseStatus({ answer }: { answer: Answer | undefined }) {
       <span class="exchange-status">
         {failure && (
           <span class="outcome" data-outcome="failed">
-            <StatusIcon of={failure.kind === 'timeout' ? 'timeout' : 'crashed'} /> {response ? '' : 'no answer'}
+            <StatusIcon of={failure.kind === 'timeout' ? 'timeout' : 'crashed'} />{' '}
+            {response ? '' : 'no answer'}
           </span>
         )}
         {response && statusLine(response)}
@@ -118,7 +119,7 @@ function RedirectLink({ exchange, onFollow }: { exchange: Exchange; onFollow: ()
   );
 }
 
-/** The headers of a message, in the order in which they came, and its body. */
+/** The headers of a request or response, in their original order, and its body. */
 function MessageView({ headers, body }: { headers: HttpHeaders; body: string }) {
   return (
     <>

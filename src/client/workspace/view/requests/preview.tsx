@@ -2,12 +2,12 @@ import { useState } from 'preact/hooks';
 import type { RequestConsole } from '../../requests/request-console.ts';
 import type { RunningServer } from '../../requests/server-supervisor.ts';
 
-/** The HTTP server as a browser sees it, where there is to be one; it is loaded anew when the server is. */
+/** Shows the WebContainer's HTTP server in a frame, which reloads when the server restarts. */
 export function Preview({ requests: { place, running } }: { requests: RequestConsole }) {
   const [path, setPath] = useState('/');
   const [loadedPath, setLoadedPath] = useState('/');
   const [loads, setLoads] = useState(0);
-  // A page that nobody looks at would still be asked for.
+  // A frame in a closed `<details>` would still send requests.
   const [isOpen, setOpen] = useState(false);
   if (place.value !== 'webcontainer') return null;
   const server = running.value;
@@ -40,7 +40,7 @@ export function Preview({ requests: { place, running } }: { requests: RequestCon
 
 function Page({ server: { baseUrl }, path }: { server: RunningServer; path: string }) {
   const url = `${baseUrl.replace(/\/$/, '')}${path}`;
-  // No link: in a tab of its own the address of a WebContainer does not answer.
+  // Not a link: a WebContainer's URL does not work in a separate tab.
   return (
     <>
       <p>{url}</p>

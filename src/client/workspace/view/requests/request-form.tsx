@@ -3,10 +3,11 @@ import { hasBody, methods, type RequestDraft } from '../../requests/draft.ts';
 import type { RequestConsole } from '../../requests/request-console.ts';
 import { InlineCode } from '../inline-code.tsx';
 
-/** Where a request is written. Enter in the path, or Control and Enter anywhere, sends it. */
+/** Enter in the path, or Ctrl + Enter anywhere, sends the request. */
 export function RequestForm({ requests }: { requests: RequestConsole }) {
   const draft = requests.draft.value;
-  const change = (part: Partial<RequestDraft>) => (requests.draft.value = { ...requests.draft.peek(), ...part });
+  const change = (part: Partial<RequestDraft>) =>
+    (requests.draft.value = { ...requests.draft.peek(), ...part });
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
@@ -40,7 +41,9 @@ export function RequestForm({ requests }: { requests: RequestConsole }) {
         </button>
       </div>
       <TextArea label="Headers" text={draft.headers} onChange={(headers) => change({ headers })} />
-      {hasBody(draft.method) && <TextArea label="Body" text={draft.body} onChange={(body) => change({ body })} />}
+      {hasBody(draft.method) && (
+        <TextArea label="Body" text={draft.body} onChange={(body) => change({ body })} />
+      )}
       {requests.problem.value && (
         <p class="trouble" role="alert">
           <InlineCode text={requests.problem.value} />
@@ -81,7 +84,15 @@ function MethodSelect({ method, onChange }: { method: string; onChange: (method:
 
 const rowsOf = (text: string): number => Math.min(12, text.split('\n').length);
 
-function TextArea({ label, text, onChange }: { label: string; text: string; onChange: (text: string) => void }) {
+function TextArea({
+  label,
+  text,
+  onChange,
+}: {
+  label: string;
+  text: string;
+  onChange: (text: string) => void;
+}) {
   const id = useId();
   return (
     <>

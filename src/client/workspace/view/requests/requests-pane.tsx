@@ -12,7 +12,6 @@ interface PaneProps {
   requests: RequestConsole;
 }
 
-/** Requests to the learner's server, and what it answers. */
 export function RequestsPane({ workspace, requests }: PaneProps) {
   return (
     <>
@@ -44,7 +43,11 @@ function Entries({ workspace, requests }: PaneProps) {
   );
 }
 
-function Entry({ entry, workspace, ...rest }: PaneProps & { entry: Exchange | ServerEvent; isNewest: boolean }) {
+function Entry({
+  entry,
+  workspace,
+  ...rest
+}: PaneProps & { entry: Exchange | ServerEvent; isNewest: boolean }) {
   if (entry.kind === 'exchange')
     return <ExchangeView exchange={entry} onReveal={workspace.reveal} {...rest} />;
   return (

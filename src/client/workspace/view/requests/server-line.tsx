@@ -7,7 +7,7 @@ const serverLabels: Record<ServerRuntime, string> = {
   webcontainer: 'an HTTP server, in a WebContainer',
 };
 
-/** Who answers, whether they are there, and how to have them forget everything. */
+/** The server's runtime and status, and the button that restarts it. */
 export function ServerLine({ workspace, requests }: { workspace: Workspace; requests: RequestConsole }) {
   const running = requests.running.value;
   const isHttp = requests.place.value === 'webcontainer';

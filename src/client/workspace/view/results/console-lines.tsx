@@ -5,7 +5,6 @@ import { plural } from '../../../../domain/text.ts';
 export const linesPrinted = ({ length }: readonly ConsoleLine[]): string =>
   `${plural(length, 'line')} printed`;
 
-/** What the code printed. */
 export function ConsoleLines({ lines }: { lines: readonly ConsoleLine[] }) {
   if (lines.length === 0) return null;
   return (

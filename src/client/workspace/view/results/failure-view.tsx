@@ -10,7 +10,7 @@ interface FailureProps {
   onReveal: (location: Location) => void;
 }
 
-/** One failure: what was done, what was expected, what came back, why it matters, and where to look. */
+/** A failure: the calls made, the expected and received values, why it matters, and its location. */
 export function FailureView({ failure, onReveal }: FailureProps) {
   const { message, story, expected, received, why, location, trace } = failure;
   return (
@@ -43,7 +43,7 @@ export function FailureView({ failure, onReveal }: FailureProps) {
   );
 }
 
-/** What was done; folded where a timeline shows the same. */
+/** The test's steps. They are collapsed if a timeline shows them too. */
 function Story({ steps, folded }: { steps: readonly string[]; folded: boolean }) {
   const list = (
     <ol class="story">
@@ -79,7 +79,7 @@ function Value({ label, text }: { label: string; text: string }) {
   );
 }
 
-/** The trace of a failed simulation as a timeline, which is only loaded where there is one to show. */
+/** The trace of a failed simulation. The timeline's code is loaded only when it is needed. */
 function TraceView({ json }: { json: string }) {
   const { loaded, error } = useLazy(
     'The timeline',
@@ -95,7 +95,7 @@ const names: Record<DiffLine['side'], string> = {
   received: 'received',
 };
 
-/** Expected and received beneath each other, line by line, with the words marked in which they differ. */
+/** A line-by-line diff of the expected and received values. */
 function DiffView({ expected, received }: { expected: string; received: string }) {
   return (
     <table class="difference">
@@ -112,7 +112,9 @@ function DiffView({ expected, received }: { expected: string; received: string }
             </th>
             <td>
               <code>
-                {segments.map(({ text, differs }, piece) => (differs ? <mark key={piece}>{text}</mark> : text))}
+                {segments.map(({ text, differs }, piece) =>
+                  differs ? <mark key={piece}>{text}</mark> : text,
+                )}
               </code>
             </td>
           </tr>

@@ -17,7 +17,7 @@ const tabs = [
   { id: 'submit', text: 'Hidden tests' },
 ] as const;
 
-/** What became of the last Run and the last Submit, or of the one under way. */
+/** The results of the last Run and the last Submit, or of the run in progress. */
 export function Results({ workspace }: { workspace: Workspace }) {
   const { layout, verdicts } = workspace;
   const view = layout.results.value;
@@ -120,7 +120,7 @@ function OwnTests({ workspace, report }: { workspace: Workspace; report: Report 
   );
 }
 
-/** In a low pane, the stages that passed would push the failure out of sight. */
+/** In a short pane, the passed stages would push the failure out of view. */
 function showFirstFailure(body: HTMLElement): void {
   const failure = body.querySelector('.failure');
   const stage = failure?.closest('.stage-result');
@@ -130,7 +130,7 @@ function showFirstFailure(body: HTMLElement): void {
     body.scrollBy({ top: stage.getBoundingClientRect().top - top });
 }
 
-/** Below a verdict that passes every stage: what was built, how else it can be done, and where to go on. */
+/** Shown when every stage passes: what was built, the solution, and what to do next. */
 function CompletionPanel({ workspace: { solution, nextUnsolved, next } }: { workspace: Workspace }) {
   const [kata, setKata] = useState<NextSteps['katas'][number]>();
   useEffect(() => void nextUnsolved().then(setKata), []);

@@ -2,13 +2,13 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { hintsOf } from '../../page/hints.ts';
 import { dialogs, openDialog } from '../dialogs/dialogs.tsx';
 
-/** The hints of a stage beside its failure, one at a time, and after the last one the way to the solution. */
+/** Reveals a stage's hints one at a time beside its failure, then links to the solution. */
 export function StageHelp({ stage }: { stage: string }) {
   const [hints] = useState(() => hintsOf(document, stage));
   const [revealed, setRevealed] = useState(0);
   const next = hints[revealed];
   const show = (hint: HTMLDetailsElement) => {
-    // It is open in the brief too, which counts it.
+    // Opening the hint in the brief is what records it.
     hint.open = true;
     setRevealed(revealed + 1);
   };
@@ -30,7 +30,7 @@ export function StageHelp({ stage }: { stage: string }) {
   );
 }
 
-/** A hint of the brief once more, without its summary. */
+/** A copy of a hint in the brief, without its summary. */
 function HintText({ hint }: { hint: HTMLDetailsElement }) {
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => {

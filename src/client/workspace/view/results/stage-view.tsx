@@ -10,10 +10,10 @@ import { TestsView } from './tests-view.tsx';
 interface StageProps {
   title: string;
   report?: StageReport;
-  /** Given for stages of the kata, not for the learner's own test files. */
+  /** Set for the kata's stages, but not for the learner's test files. */
   access?: StageAccess;
   onReveal: (location: Location) => void;
-  /** What helps with a failure: it stands beside the first one. */
+  /** Shown beside the first failure. */
   help?: ComponentChildren;
   onRunOnly?: (test: TestReport) => void;
 }
@@ -24,7 +24,7 @@ const accessLabels: Record<StageAccess, string> = {
   locked: 'locked: pass the previous stage first',
 };
 
-/** One stage: its name, where it stands and, once they have run, its tests. A stage of the kata that passed is folded. */
+/** A stage's title, status and tests. A passed stage of the kata is collapsed. */
 export function StageView({ title, report, access, onReveal, help, onRunOnly }: StageProps) {
   const status = report?.state ?? access ?? 'pending';
   const head = (
@@ -33,7 +33,9 @@ export function StageView({ title, report, access, onReveal, help, onRunOnly }: 
       <span class="stage-title">{title}</span>
       <span class="stage-note">
         {report ? stageSummary(report) : access && accessLabels[access]}
-        {report?.durationMs !== undefined && <span class="test-time">{formatDuration(report.durationMs)}</span>}
+        {report?.durationMs !== undefined && (
+          <span class="test-time">{formatDuration(report.durationMs)}</span>
+        )}
       </span>
     </h3>
   );

@@ -3,7 +3,7 @@ import { outcomeLabels } from '../../verdict/format.ts';
 
 type Status = TestReport['outcome'] | 'open' | 'locked';
 
-/** One shape for each outcome, told apart without colour; drawn in a box of 16. */
+/** One shape per status in a 16 × 16 box, so that none depends on colour. */
 const shapes: Record<Status, string> = {
   passed: 'M3 8.5 6.5 12 13 4.5',
   failed: 'M4 4 12 12 M12 4 4 12',
@@ -17,7 +17,7 @@ const shapes: Record<Status, string> = {
   locked: 'M4.5 7.5h7v5.5h-7z M6 7.5V5.6a2 2 0 0 1 4 0v1.9',
 };
 
-/** The shape of an outcome; the word stands beside it, so that nobody needs to see it. */
+/** Hidden from screen readers, because a label is always beside it. */
 export function StatusIcon({ of }: { of: Status }) {
   return (
     <svg class="mark-shape" data-outcome={of} viewBox="0 0 16 16" aria-hidden="true">
@@ -26,7 +26,6 @@ export function StatusIcon({ of }: { of: Status }) {
   );
 }
 
-/** The shape and the word. */
 export function OutcomeBadge({ of }: { of: TestReport['outcome'] }) {
   return (
     <span class="outcome" data-outcome={of}>

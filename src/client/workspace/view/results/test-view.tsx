@@ -8,14 +8,14 @@ import { OutcomeBadge } from './status-icon.tsx';
 
 interface TestProps {
   test: TestReport;
-  /** Whether what there is to say of it is shown from the start. */
+  /** Whether the details start expanded. */
   open?: boolean;
   onReveal: (location: Location) => void;
-  /** Runs this test alone; only the learner's own can be. */
+  /** Only the learner's own tests can be run alone. */
   onRunOnly?: ((test: TestReport) => void) | undefined;
 }
 
-/** One test: a line and, folded below it, what went wrong and what was printed. A failed one is a heading. */
+/** A test's line, which expands to its failures and output. A failed test is a heading. */
 export function TestView({ test, open = false, onReveal, onRunOnly }: TestProps) {
   const { outcome, failures, console } = test;
   const [isOpen, setOpen] = useState(open);

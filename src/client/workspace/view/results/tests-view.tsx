@@ -11,8 +11,8 @@ interface TestsProps {
 }
 
 /**
- * The tests of a stage: as they run, while they run, with the first failure open. Once it has failed, the failure that tells most directly is open and
- * comes first, followed by those that fail in the same way, by the other failures, and by what did not fail.
+ * A stage's tests. While it runs, they are in run order with the first failure expanded. Once it has failed, the
+ * leading failure comes first, expanded, followed by similar failures, the other failures, and the remaining tests.
  */
 export function TestsView({ stage: { state, tests }, onReveal, help, onRunOnly }: TestsProps) {
   const list = (some: readonly TestReport[], open?: TestReport) =>
@@ -59,7 +59,7 @@ export function TestsView({ stage: { state, tests }, onReveal, help, onRunOnly }
 
 const fail = ({ length }: readonly TestReport[]): string => (length === 1 ? 'fails' : 'fail');
 
-/** So many titles are read at a glance; more are folded. */
+/** Longer lists start collapsed. */
 const maxExpanded = 5;
 
 interface CollapsibleProps {

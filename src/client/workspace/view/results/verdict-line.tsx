@@ -12,13 +12,13 @@ interface VerdictLineProps {
   view: ResultsView;
 }
 
-/** Where some stages passed, the sentence is about them: the cross stands beside the one that failed. */
+/** If some stages passed, the summary is about them, so it has no cross. The failed stage has one. */
 function statusOf({ state, death, stages }: Report): 'passed' | 'failed' | 'partly' {
   if (state === 'passed') return 'passed';
   return !death && stages.some((stage) => stage.state === 'passed') ? 'partly' : 'failed';
 }
 
-/** The verdict in a sentence: what, by whom, how fast, and whether it still holds. */
+/** The verdict's summary, runtime and duration, and whether it is out of date. */
 export function VerdictLine({ workspace, running, verdict, view }: VerdictLineProps) {
   if (running) return <p class="verdict">Running…</p>;
   if (!verdict) return null;
