@@ -14,8 +14,9 @@ function importDeck(text: string) {
       ([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain,
     );
     const column = (name: string) => fields[Number(headers.get(`${name} column`)) - 1];
-    const [front, back, ...more] = fields.slice(2);
-    return { guid: column('guid'), tags: column('tags'), front, back, more };
+    const special = ['guid', 'tags', 'deck'].map((name) => Number(headers.get(`${name} column`)) - 1);
+    const [front, back, ...more] = fields.filter((_, index) => !special.includes(index));
+    return { guid: column('guid'), tags: column('tags'), deck: column('deck'), front, back, more };
   });
   return { headers, notes };
 }
@@ -35,11 +36,12 @@ const partWith = (card: Partial<Card>): PartCards[] => [
 
 test('a card is a note, tagged with its part', () => {
   const { headers, notes } = importDeck(ankiDeck(partWith({ choices: ['a < b', 'b'] }), undefined));
-  expect(Object.fromEntries(headers)).toMatchObject({ separator: 'tab', html: 'true', deck: 'Lockstep' });
+  expect(Object.fromEntries(headers)).toMatchObject({ separator: 'tab', html: 'true' });
   expect(notes).toEqual([
     {
       guid: 'lockstep/caching/lru/q-1',
       tags: 'lockstep::caching',
+      deck: 'Lockstep',
       front: '<p>Why?</p><ul><li>a &lt; b</li><li>b</li></ul>',
       back: '<p>So.</p><p><small>LRU caching</small></p>',
       more: [],
@@ -78,4 +80,5 @@ test('the cards of two courses do not replace each other', () => {
   const [note] = importDeck(ankiDeck(partWith({}), undefined, 'Data Bases')).notes;
   expect(note?.guid).toMatch(/^data-bases\//);
   expect(note?.tags).toBe('data-bases::caching');
+  expect(note?.deck).toBe('Data Bases');
 });

@@ -4,13 +4,14 @@ import { escapeHtml } from './card-html.ts';
 import type { PartCards } from './cards.ts';
 
 /** What Anki's importer reads first: https://docs.ankiweb.net/importing/text-files.html#file-headers */
-const headers = (deck: string): string[] => [
+const headers = [
   '#separator:tab',
   '#html:true',
   '#notetype:Basic',
-  `#deck:${deck}`,
   '#guid column:1',
   '#tags column:2',
+  // `#deck:` only selects a deck that exists; a deck that a column names is created.
+  '#deck column:5',
 ];
 
 /**
@@ -30,11 +31,12 @@ export function ankiDeck(parts: readonly PartCards[], site: URL | undefined, dec
           `${course}::${part.id}`,
           placed(card.ask + choiceList(card), site),
           placed(card.answer + source, site),
+          deck,
         ];
       }),
     ),
   );
-  return [...headers(deck), ...lines.map((fields) => fields.map(quoted).join('\t'))].join('\n') + '\n';
+  return [...headers, ...lines.map((fields) => fields.map(quoted).join('\t'))].join('\n') + '\n';
 }
 
 const choiceList = ({ choices = [] }: Card): string =>
