@@ -10,11 +10,13 @@ import { formulaStyles } from './src/integrations/formula-styles.mjs';
 import { guideLinks } from './src/integrations/guide-links.ts';
 import { joinedUnits } from './src/loaders/lessons/joined-units.ts';
 import { offlineFiles } from './src/integrations/offline-files.ts';
+import { prebuiltTypeChecker } from './src/integrations/prebuilt-type-checker.ts';
 import { publishedFiles } from './src/integrations/published-files.ts';
+import { startBackgroundJobs } from './src/loaders/background/jobs.ts';
 import { courseRoot, root } from './src/loaders/root.ts';
 import { siteHeaders } from './src/integrations/site-headers.ts';
 import { siteMap } from './src/integrations/sitemap.ts';
-import { darkCodeTheme, hangingIndent, lightCodeTheme, unhurried } from './src/styles/code-themes.mjs';
+import { hangingIndent, lightDarkCodeTheme, noBackground, unhurried } from './src/styles/code-themes.mjs';
 
 // The languages of `<Diagram>`: never shown as text, but Shiki must know their names to pass them on.
 const diagramLanguages = ['dot', 'sequence'].map((name) => ({
@@ -26,15 +28,30 @@ const diagramLanguages = ['dot', 'sequence'].map((name) => ({
 /** Where the site will be served, for canonical links and the sitemap: `https://course.example`. */
 const site = process.env.SITE_URL;
 
+/** @type {import('astro').AstroIntegration} */
+const backgroundJobs = {
+  name: 'lockstep:background-jobs',
+  hooks: {
+    'astro:config:setup': ({ command }) => {
+      if (command === 'build') startBackgroundJobs();
+    },
+  },
+};
+
+/** @type {{ runtime: 'automatic', importSource: string }} */
+const jsx = { runtime: 'automatic', importSource: 'preact' };
+
 /** The course is Astro's root: `content/`, `katas/` and `public/` are found there, and `dist/` is written there. */
 export default defineConfig({
   srcDir: join(root, 'src'),
-  // Only our own components: Babel would go through all of Monaco on its way to the browser.
   integrations: [
+    backgroundJobs,
     mdx(),
     preact({
       include: ['**/src/**/*.tsx', '**/content/**/*.tsx', '**/katas/**/*.tsx'],
       exclude: [], // Lockstep itself may lie in `node_modules`.
+      // The integration would compile JSX with Babel; Vite's own compiler (`oxc` below) does it far faster.
+      babel: { ignore: [() => true] },
     }),
     offlineFiles(),
     publishedFiles(),
@@ -47,18 +64,20 @@ export default defineConfig({
   markdown: {
     processor: satteri({ mdastPlugins: [joinedUnits, guideLinks] }),
     shikiConfig: {
-      themes: { light: lightCodeTheme, dark: darkCodeTheme },
-      defaultColor: false,
+      theme: lightDarkCodeTheme,
       langs: diagramLanguages,
-      transformers: [unhurried, hangingIndent],
+      transformers: [unhurried, hangingIndent, noBackground],
     },
   },
   vite: {
     cacheDir: '.cache/vite',
-    plugins: [authorFiles(), courseImports(), editorStyles(), formulaStyles()],
+    plugins: [authorFiles(), courseImports(), editorStyles(), formulaStyles(), prebuiltTypeChecker()],
+    oxc: { jsx },
     server: { fs: { allow: [courseRoot, root] } },
-    // A small font within a style sheet would be fetched by every page.
-    build: { assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined) },
+    build: {
+      // A small font within a style sheet would be fetched by every page.
+      assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
+    },
     worker: { format: 'es' },
     // What only an island imports is found here when the server starts; found later, it would reload the page.
     optimizeDeps: {
@@ -66,7 +85,7 @@ export default defineConfig({
         `${root.replaceAll('\\', '/')}/src/client/{editor,reader,workspace}/**/*.{ts,tsx}`,
         '!**/*.test.ts',
       ],
-      rolldownOptions: { transform: { jsx: { runtime: 'automatic', importSource: 'preact' } } },
+      rolldownOptions: { transform: { jsx } },
     },
     // esbuild and Vitest's command line run in Node only, at build time.
     ssr: {

@@ -6,18 +6,25 @@ import { courseRoot, root } from '../loaders/root.ts';
 const bundled = ['lockstep', '@astrojs/internal-helpers', '@astrojs/mdx', '@astrojs/preact'];
 
 /**
+ * The paths to redirect, relative or absolute, lead into the course's `src/`. Unless the importer can be in there too,
+ * they name that folder, and the bundler need not ask about Monaco's thousands of imports.
+ */
+const hasOwnSources = courseRoot !== root && existsSync(join(courseRoot, 'src'));
+
+/**
  * Finds what a course imports from Lockstep by its address in a checkout, `src/…`, wherever Lockstep is; widgets also
  * where they once were, in `src/figures/widgets/`.
  */
 export const courseImports = (): Plugin => ({
   name: 'lockstep:course-imports',
   enforce: 'pre',
-  resolveId(source, importer, options) {
-    // Astro asks for what runs in the browser by its whole path.
-    if (!/^[./]|^\w:/.test(source)) return null;
-    const wanted = resolve(dirname(importer ?? courseRoot), source);
-    const found = findImport(wanted);
-    return found && found !== wanted ? this.resolve(found, importer, { ...options, skipSelf: true }) : null;
+  resolveId: {
+    filter: { id: hasOwnSources ? /^(?:[./]|\w:)/ : /^(?:[./]|\w:).*src[\\/]/ },
+    handler(source, importer, options) {
+      const wanted = resolve(dirname(importer ?? courseRoot), source);
+      const found = findImport(wanted);
+      return found && found !== wanted ? this.resolve(found, importer, { ...options, skipSelf: true }) : null;
+    },
   },
   // Astro sees by itself what it has to bundle only where the course's own `package.json` names Lockstep.
   configEnvironment: (name) => (name === 'client' ? undefined : { resolve: { noExternal: bundled } }),

@@ -8,9 +8,11 @@ export function formulaStyles() {
   return {
     name: 'lockstep:formula-styles',
     enforce: 'pre',
-    transform(code, id) {
-      if (!id.includes('/katex/dist/katex.css')) return null;
-      return { code: code.replace(/,\s*url\([^)]*\.(?:woff|ttf)\)\s*format\([^)]*\)/g, ''), map: null };
+    transform: {
+      filter: { id: /\/katex\/dist\/katex\.css/ },
+      handler(code) {
+        return { code: code.replace(/,\s*url\([^)]*\.(?:woff|ttf)\)\s*format\([^)]*\)/g, ''), map: null };
+      },
     },
   };
 }

@@ -1,18 +1,21 @@
 import type { Plugin } from 'vite';
 import { once } from '../domain/once.ts';
 import { editorTypes } from '../loaders/bundles/editor-types.ts';
-import { bundleEngine } from '../loaders/bundles/engine-bundle.ts';
-import { bundleLab } from '../loaders/bundles/lab-scene.ts';
 import { hashedName } from '../loaders/bundles/hashed-name.ts';
+import { labScene, nodeEngine, workerEngine } from '../loaders/bundles/lazy-files.ts';
 import { sandboxPage } from '../loaders/bundles/sandbox-page.ts';
 
 /** Files that scripts fetch lazily and that must be of the same version: the address in the source, and the name in a build. */
 const files = [
-  { address: '/engine/worker.js', name: 'grading-engine.js', build: once(() => bundleEngine('worker')) },
-  { address: '/engine/node.mjs', name: 'node-engine.mjs', build: once(() => bundleEngine('node')) },
+  { address: '/engine/worker.js', name: 'grading-engine.js', build: workerEngine },
+  { address: '/engine/node.mjs', name: 'node-engine.mjs', build: nodeEngine },
   { address: '/sandbox.html', name: 'sandbox.html', build: once(sandboxPage) },
-  { address: '/lab/scene.js', name: 'lab-scene.js', build: once(bundleLab) },
-  { address: '/editor/types.json', name: 'editor-types.json', build: () => JSON.stringify(editorTypes()) },
+  { address: '/lab/scene.js', name: 'lab-scene.js', build: labScene },
+  {
+    address: '/editor/types.json',
+    name: 'editor-types.json',
+    build: async () => JSON.stringify(await editorTypes()),
+  },
 ];
 
 /**

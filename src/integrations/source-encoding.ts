@@ -9,13 +9,16 @@ import { shown } from '../loaders/problems.ts';
 export const authorFiles = (): Plugin => ({
   name: 'lockstep:author-files',
   enforce: 'pre',
-  async load(id) {
-    const [path = '', query] = id.split('?');
-    const isOurs = [contentDir, katasDir].some((dir) => path.startsWith(`${dir.replaceAll('\\', '/')}/`));
-    if (!isOurs || !/\.(mdx?|json|ya?ml|http|tsx?|css)$/.test(path)) return undefined;
-    if (query !== undefined && query !== 'raw') return undefined;
-    const text = await readAuthorFile(path);
-    if (text !== undefined && path.endsWith('.mdx')) readFrontMatter(text, shown(path));
-    return query === 'raw' ? `export default ${JSON.stringify(text)}` : text;
+  load: {
+    filter: { id: /\/(content|katas)\// },
+    async handler(id) {
+      const [path = '', query] = id.split('?');
+      const isOurs = [contentDir, katasDir].some((dir) => path.startsWith(`${dir.replaceAll('\\', '/')}/`));
+      if (!isOurs || !/\.(mdx?|json|ya?ml|http|tsx?|css)$/.test(path)) return undefined;
+      if (query !== undefined && query !== 'raw') return undefined;
+      const text = await readAuthorFile(path);
+      if (text !== undefined && path.endsWith('.mdx')) readFrontMatter(text, shown(path));
+      return query === 'raw' ? `export default ${JSON.stringify(text)}` : text;
+    },
   },
 });

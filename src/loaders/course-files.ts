@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { courseSchema, sectionSchema, type Part, type Section } from '../domain/lesson.ts';
 import { siteSchema, type Site } from '../domain/site.ts';
+import { cachedInBuild } from './build-cache.ts';
 import { readJsonFile } from './files/data-file.ts';
 import { courseError, shown } from './problems.ts';
 import { courseRoot, root } from './root.ts';
@@ -24,13 +25,14 @@ export const readOutline = async (dir = contentDir): Promise<Section[]> =>
   existsSync(join(dir, 'outline.json')) ? readFile(dir, 'outline.json', z.array(sectionSchema)) : [];
 
 /** Reads what the site says of itself, `site.json`; a course without one goes by Lockstep's name. */
-export const readSite = (dir = contentDir): Promise<Site> =>
+export const readSite = cachedInBuild((dir: string = contentDir): Promise<Site> =>
   readFile(
     existsSync(join(dir, 'site.json')) ? dir : join(root, 'content'),
     'site.json',
     siteSchema,
     'katas/site.schema.json',
-  );
+  ),
+);
 
 async function readFile<T>(
   dir: string,

@@ -3,6 +3,7 @@ import { checkCourse } from '../domain/course.ts';
 import { kataSchema, type Kata } from '../domain/kata.ts';
 import type { Part } from '../domain/lesson.ts';
 import { placeLessons, type Place, type WrittenLesson } from '../domain/places.ts';
+import { cachedInBuild } from './build-cache.ts';
 import { readOutline, readPlan } from './course-files.ts';
 
 interface LessonEntry extends WrittenLesson {
@@ -27,22 +28,15 @@ const kataFiles = import.meta.glob<unknown>('/katas/*/kata.json', { eager: true,
 /** The `kata.json` of every kata. */
 export const readKatas = (): Kata[] => Object.values(kataFiles).map((json) => kataSchema.parse(json));
 
-let built: Promise<Course> | undefined;
-
 /** Reads the plan, lessons and katas; throws a `CourseError` if a lesson has no place or names what does not exist. */
-export function loadCourse(): Promise<Course> {
-  // Nothing changes during a build, and its pages ask thousands of times.
-  return import.meta.env.PROD ? (built ??= readCourse()) : readCourse();
-}
-
-async function readCourse(): Promise<Course> {
+export const loadCourse = cachedInBuild(async (): Promise<Course> => {
   const parts = await readPlan();
   const katas = readKatas();
   const places = placeLessons(parts, await readEntries());
   checkCourse(places, { sections: await readOutline(), katas: katas.map(({ slug }) => slug) });
   const lessons = places.flatMap(({ written, part }) => (written ? [{ ...written, part }] : []));
   return { parts, places, lessons, katas };
-}
+});
 
 const readEntries = async (): Promise<LessonEntry[]> =>
   (await getCollection('lessons')).map((entry) => ({

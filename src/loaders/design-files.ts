@@ -2,20 +2,23 @@ import { join } from 'node:path';
 import { CourseError } from '../domain/course-error.ts';
 import { designAt } from '../lab/model/change.ts';
 import { designFileSchema, type DesignFile } from '../lab/model/design.ts';
+import { cachedInBuild } from './build-cache.ts';
 import { contentDir } from './course-files.ts';
 import { readJsonFile } from './files/data-file.ts';
 import { list } from './files/folder.ts';
 import { courseError, shown } from './problems.ts';
 
 /** Reads every design of the course by its slug, with each of its steps checked; throws a `CourseError` at a mistake. */
-export async function readDesigns(dir = contentDir): Promise<Map<string, DesignFile>> {
-  const folder = join(dir, 'designs');
-  const names = (await list(folder))?.files ?? [];
-  const slugs = names.filter((name) => /^[^.]+\.json$/.test(name)).map((name) => name.slice(0, -5));
-  return new Map(
-    await Promise.all(slugs.map(async (slug) => [slug, await readDesign(folder, slug)] as const)),
-  );
-}
+export const readDesigns = cachedInBuild(
+  async (dir: string = contentDir): Promise<Map<string, DesignFile>> => {
+    const folder = join(dir, 'designs');
+    const names = (await list(folder))?.files ?? [];
+    const slugs = names.filter((name) => /^[^.]+\.json$/.test(name)).map((name) => name.slice(0, -5));
+    return new Map(
+      await Promise.all(slugs.map(async (slug) => [slug, await readDesign(folder, slug)] as const)),
+    );
+  },
+);
 
 async function readDesign(folder: string, slug: string): Promise<DesignFile> {
   const problems: string[] = [];

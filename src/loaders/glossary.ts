@@ -1,5 +1,6 @@
 import { checkGlossary, type Term } from '../domain/glossary.ts';
 import type { Place } from '../domain/places.ts';
+import { cachedInBuild } from './build-cache.ts';
 import { loadCourse } from './course.ts';
 import { readTerms } from './glossary-files.ts';
 
@@ -8,14 +9,8 @@ export interface TaughtTerm extends Term {
   place: Place;
 }
 
-let built: Promise<TaughtTerm[]> | undefined;
-
 /** The glossary by the alphabet; throws a `CourseError` at what is wrong in it. */
-export function loadGlossary(): Promise<TaughtTerm[]> {
-  return import.meta.env.PROD ? (built ??= readGlossary()) : readGlossary();
-}
-
-async function readGlossary(): Promise<TaughtTerm[]> {
+export const loadGlossary = cachedInBuild(async (): Promise<TaughtTerm[]> => {
   const { places } = await loadCourse();
   const byId = new Map(places.map((place) => [place.id, place]));
   const terms = await readTerms();
@@ -25,4 +20,4 @@ async function readGlossary(): Promise<TaughtTerm[]> {
     return place ? [{ ...term, place }] : [];
   });
   return taught.sort((a, b) => a.term.localeCompare(b.term, 'en'));
-}
+});

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Kata } from '../domain/kata.ts';
 import type { DesignFile } from '../lab/model/design.ts';
+import { cachedInBuild } from './build-cache.ts';
 import { contentDir } from './course-files.ts';
 import { readDesigns } from './design-files.ts';
 import { list } from './files/folder.ts';
@@ -14,7 +15,7 @@ export interface SitePlace {
 }
 
 /** The places of the site, in the order of the header. */
-export async function sitePlaces(): Promise<SitePlace[]> {
+export const sitePlaces = cachedInBuild(async (): Promise<SitePlace[]> => {
   const hasFiles = async (folder: string): Promise<boolean> =>
     ((await list(join(contentDir, folder)))?.files.length ?? 0) > 0;
   return [
@@ -24,7 +25,7 @@ export async function sitePlaces(): Promise<SitePlace[]> {
     { href: '/cards/', name: 'Cards', isThere: true },
     { href: '/glossary/', name: 'Glossary', isThere: await hasFiles('glossary') },
   ];
-}
+});
 
 /** The answer for a page that the course has nothing for: a build leaves it out, as it would not if it were an error. */
 export const leftOut = (): Response => new Response(null, { status: import.meta.env.PROD ? 204 : 404 });

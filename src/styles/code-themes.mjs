@@ -46,7 +46,8 @@ const themeOf = (type, inks) => ({
   ],
 });
 
-export const lightCodeTheme = themeOf('light', {
+/** @type {Inks} */
+const lightInks = {
   ground: '#f4f1e9',
   ink: '#211e1a',
   comment: '#6b6459',
@@ -55,9 +56,10 @@ export const lightCodeTheme = themeOf('light', {
   number: '#7a4a00',
   line: '#ece8dd',
   selection: '#cfdfea',
-});
+};
 
-export const darkCodeTheme = themeOf('dark', {
+/** @type {Inks} */
+const darkInks = {
   ground: '#211e1a',
   ink: '#e9e4da',
   comment: '#989082',
@@ -66,7 +68,36 @@ export const darkCodeTheme = themeOf('dark', {
   number: '#e3b873',
   line: '#2a2621',
   selection: '#34495a',
-});
+};
+
+export const lightCodeTheme = themeOf('light', lightInks);
+export const darkCodeTheme = themeOf('dark', darkInks);
+
+/** Both themes in one, for the build: given two themes, Shiki tokenises all code twice. */
+export const lightDarkCodeTheme = {
+  ...themeOf(
+    'light',
+    /** @type {Inks} */ (
+      Object.fromEntries(
+        Object.entries(darkInks).map(([role, dark]) => [
+          role,
+          `light-dark(${lightInks[/** @type {keyof Inks} */ (role)]},${dark})`,
+        ]),
+      )
+    ),
+  ),
+  name: 'lockstep-light-dark',
+};
+
+/**
+ * A Shiki transformer that leaves a block's background to the style sheets.
+ * @type {import('shiki').ShikiTransformer}
+ */
+export const noBackground = {
+  pre(node) {
+    node.properties['style'] = String(node.properties['style']).replace(/background-color:[^;]*;/, '');
+  },
+};
 
 /**
  * A Shiki transformer that takes away the time limit of 500 ms for one line: on a busy machine the first line

@@ -1,4 +1,5 @@
-import { generateDtsBundle } from 'dts-bundle-generator';
+import { once } from '../../domain/once.ts';
+import { backgroundResult } from '../background/jobs.ts';
 import { chaiNamespace } from './editor-types/chai.ts';
 import { packageFolder, root } from '../root.ts';
 
@@ -11,32 +12,29 @@ const modules = {
 /** Packages whose declarations are copied in, so that each module is one self-contained file. */
 const inlinedLibraries = ['lockstep', 'vitest', '@vitest/spy', '@vitest/mocker', 'fast-check', 'pure-rand'];
 
-/** A build has this module twice, for its plugins and for its pages. */
-const shared = globalThis as { lockstepEditorTypes?: Record<string, string> };
+/** The declarations that the browser's TypeScript needs: path to text. A build generates them in the background. */
+export const editorTypes = once(async () => (await backgroundResult('editorTypes')) ?? generateEditorTypes());
 
-/** The declarations that the browser's TypeScript needs: path to text. Takes some seconds, once a process. */
-export function editorTypes(): Record<string, string> {
-  shared.lockstepEditorTypes ??= {
+/** Generates `editorTypes` on this thread, which takes a few seconds. */
+export async function generateEditorTypes(): Promise<Record<string, string>> {
+  // Loaded only here, because it loads the TypeScript compiler.
+  const { generateDtsBundle } = await import('dts-bundle-generator');
+  // One call for all modules, so that they share one compilation. Its `tsconfig.json` sets `noCheck`:
+  // `npm run check` type-checks these sources, and the declarations are the same without it.
+  const bundles = generateDtsBundle(
+    Object.values(modules).map((entry) => ({
+      filePath: `${root}/${entry}`,
+      libraries: { inlinedLibraries, allowedTypesLibraries: [] },
+      output: { noBanner: true },
+    })),
+    { preferredConfigPath: `${root}/src/loaders/bundles/editor-types/tsconfig.json` },
+  ).map((text) => text.replace(/\/\*\*[\s\S]*?\*\//g, withoutExamples));
+  return {
     'node_modules/@types/chai/index.d.ts': chaiNamespace(`${packageFolder('@types/chai')}/index.d.ts`),
     ...Object.fromEntries(
-      Object.entries(modules).map(([name, entry]) => [`node_modules/${name}/index.d.ts`, bundle(entry)]),
+      Object.keys(modules).map((name, index) => [`node_modules/${name}/index.d.ts`, bundles[index] ?? '']),
     ),
   };
-  return shared.lockstepEditorTypes;
-}
-
-function bundle(entry: string): string {
-  const [text = ''] = generateDtsBundle(
-    [
-      {
-        filePath: `${root}/${entry}`,
-        libraries: { inlinedLibraries, allowedTypesLibraries: [] },
-        output: { noBanner: true },
-      },
-    ],
-    { preferredConfigPath: `${root}/src/loaders/bundles/editor-types/tsconfig.json` },
-  );
-  return text.replace(/\/\*\*[\s\S]*?\*\//g, withoutExamples);
 }
 
 /** A comment without its `@example` blocks: they are long, and a hover is read at a glance. */

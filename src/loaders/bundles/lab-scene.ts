@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { allRead } from '../../domain/course-error.ts';
-import { once } from '../../domain/once.ts';
 import type { OwnKata } from '../../lab/model/own-kata.ts';
+import { cachedInBuild } from '../build-cache.ts';
 import { list } from '../files/folder.ts';
 import { bundleFor } from './kata-bundle.ts';
 import { katasDir, listKatas, loadKata, type LoadedKata } from '../katas/katas.ts';
@@ -45,14 +45,11 @@ const parts = {${(await Promise.all(parts)).join(',\n')}};
 exports.play = (run) => engine.playOwn(run, parts);`;
 }
 
-async function readKatasWithLab(): Promise<LoadedKata[]> {
+const katasWithLab = cachedInBuild(async (): Promise<LoadedKata[]> => {
   const dirs = (await listKatas()).map((slug) => join(katasDir, slug));
   const has = await Promise.all(dirs.map(async (dir) => (await list(dir))?.files.includes(file)));
-  return allRead(dirs.filter((_, index) => has[index]).map(loadKata));
-}
-
-/** Nothing changes during a build, and every page with a design asks. Commands run without Vite's `env`. */
-const katasWithLab = import.meta.env?.PROD ? once(readKatasWithLab) : readKatasWithLab;
+  return allRead(dirs.filter((_, index) => has[index]).map((dir) => loadKata(dir)));
+});
 
 async function bundleEngine(): Promise<string> {
   const { outputFiles } = await build({

@@ -1,10 +1,11 @@
 import { candidatesFor } from '../../grading/compile/import-paths.ts';
 import type { StageSuite } from '../../grading/core/runtime.ts';
+import { cachedInBuild } from '../build-cache.ts';
 import { bundleFor } from './kata-bundle.ts';
 import type { LoadedKata } from '../katas/katas.ts';
 
 /** Bundles each hidden suite with its support files, in the order of the stages. Throws a `CourseError`. */
-export async function bundleSuites(kata: LoadedKata): Promise<StageSuite[]> {
+export const bundleSuites = cachedInBuild(async (kata: LoadedKata): Promise<StageSuite[]> => {
   const { stages } = kata.kata;
   const workspace = { ...kata.starter, ...kata.solution };
   const codes = await bundleFor(kata, {
@@ -20,4 +21,4 @@ export async function bundleSuites(kata: LoadedKata): Promise<StageSuite[]> {
     path: `${id}.hidden.test.ts`,
     code: codes[index] as string,
   }));
-}
+});

@@ -4,6 +4,7 @@ import { chooseCards, type Card, type LessonCards } from '../../domain/card.ts';
 import type { Term } from '../../domain/glossary.ts';
 import type { Part } from '../../domain/lesson.ts';
 import { attributeOf, cardHtml, escapeHtml, wordsOf, type LessonNode } from './card-html.ts';
+import { cachedInBuild } from '../build-cache.ts';
 import { readPlan } from '../course-files.ts';
 import { readTerms } from '../glossary-files.ts';
 import { readLessons, type LessonFile } from '../lessons/lesson-files.ts';
@@ -16,7 +17,7 @@ export interface PartCards {
 }
 
 /** The cards of the whole course, in reading order: made from the quizzes of lessons and the terms they teach. */
-export async function readCards(): Promise<PartCards[]> {
+export const readCards = cachedInBuild(async (): Promise<PartCards[]> => {
   const [plan, files, terms] = await Promise.all([readPlan(), readLessons(), readTerms()]);
   const byId = new Map(files.map((file) => [file.id, file]));
   return plan.map((part) => ({
@@ -26,7 +27,7 @@ export async function readCards(): Promise<PartCards[]> {
       return file ? [lessonCards(file, terms)] : [];
     }),
   }));
-}
+});
 
 /** The cards of one lesson; `terms` is the whole glossary. */
 export function lessonCards(

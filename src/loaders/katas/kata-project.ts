@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { Files } from '../../domain/files.ts';
 import { briefMarkdown } from './brief-markdown.ts';
+import { cachedInBuild } from '../build-cache.ts';
 import { editorTypes } from '../bundles/editor-types.ts';
 import type { LoadedKata } from './katas.ts';
 import { courseRoot, packageFolder, root } from '../root.ts';
@@ -62,7 +63,7 @@ export async function kataProject({ kata }: LoadedKata, site: string | undefined
       exports: { './kit': { types: './kit.d.ts', default: './kit.js' } },
     }),
     'lockstep/kit.js': await bundleKit(),
-    'lockstep/kit.d.ts': editorTypes()['node_modules/lockstep/kit/index.d.ts'] ?? '',
+    'lockstep/kit.d.ts': (await editorTypes())['node_modules/lockstep/kit/index.d.ts'] ?? '',
   };
 }
 
@@ -79,7 +80,7 @@ your code there, or hand in this folder.
 ${brief}
 `;
 
-async function bundleKit(): Promise<string> {
+const bundleKit = cachedInBuild(async (): Promise<string> => {
   const { outputFiles } = await build({
     entryPoints: [join(root, 'src/kit/index.ts')],
     bundle: true,
@@ -90,4 +91,4 @@ async function bundleKit(): Promise<string> {
     charset: 'utf8',
   });
   return outputFiles[0]?.text ?? '';
-}
+});

@@ -5,6 +5,7 @@ import type { PreparedRequest } from '../../domain/http.ts';
 import type { Impostor, Kata } from '../../domain/kata.ts';
 import type { Mutation } from '../../domain/mutation.ts';
 import type { Rules } from '../../domain/rules.ts';
+import { cachedInBuild } from '../build-cache.ts';
 import { list } from '../files/folder.ts';
 import { readParts } from './kata-parts.ts';
 import { findMisfits } from './kata-rules.ts';
@@ -47,7 +48,7 @@ export async function loadKatas(dir: string = katasDir): Promise<LoadedKata[]> {
 }
 
 /** Loads the kata in the folder `dir`. Throws one `CourseError` with all that is wrong with it. */
-export async function loadKata(dir: string): Promise<LoadedKata> {
+export const loadKata = cachedInBuild(async (dir: string): Promise<LoadedKata> => {
   const problems: string[] = [];
   const parts = await readParts(dir, problems);
   problems.push(...findMisfits(parts).map((text) => `${text}.`));
@@ -70,4 +71,4 @@ export async function loadKata(dir: string): Promise<LoadedKata> {
   );
   const { live, requests, mutation, rules } = parts;
   return { kata, dir, starter, samples, solution, impostors, live, requests, mutation, rules };
-}
+});

@@ -4,6 +4,7 @@ import { describeIssue } from '../../domain/issue.ts';
 import { lessonSchema, type Lesson } from '../../domain/lesson.ts';
 import type { WrittenLesson } from '../../domain/places.ts';
 import { readAuthorFile } from '../files/read-source.ts';
+import { cachedInBuild } from '../build-cache.ts';
 import { contentDir, rules } from '../course-files.ts';
 import { list } from '../files/folder.ts';
 import { readFrontMatter } from '../files/front-matter.ts';
@@ -15,8 +16,9 @@ export interface LessonFile extends WrittenLesson {
 }
 
 /** Reads every written lesson, for tools that run without Astro; throws a `CourseError` at a bad front matter. */
-export const readLessons = async (dir = contentDir): Promise<LessonFile[]> =>
-  allRead((await listLessons(dir)).map((id) => readLesson(id, dir)));
+export const readLessons = cachedInBuild(async (dir: string = contentDir): Promise<LessonFile[]> =>
+  allRead((await listLessons(dir)).map((id) => readLesson(id, dir))),
+);
 
 /** The ids of all written lessons; as for a build, a text that lies too high or too deep is one of them. */
 export const listLessons = (dir = contentDir): Promise<string[]> => textsIn(join(dir, 'lessons'));

@@ -1,5 +1,5 @@
 import type { APIRoute } from 'astro';
-import { bundleEngine } from '../../loaders/bundles/engine-bundle.ts';
+import { nodeEngine } from '../../loaders/bundles/lazy-files.ts';
 
 export const GET: APIRoute = async () =>
-  new Response(await bundleEngine('node'), { headers: { 'Content-Type': 'text/javascript; charset=utf-8' } });
+  new Response(await nodeEngine(), { headers: { 'Content-Type': 'text/javascript; charset=utf-8' } });

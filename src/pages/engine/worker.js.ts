@@ -1,7 +1,7 @@
 import type { APIRoute } from 'astro';
-import { bundleEngine } from '../../loaders/bundles/engine-bundle.ts';
+import { workerEngine } from '../../loaders/bundles/lazy-files.ts';
 
 export const GET: APIRoute = async () =>
-  new Response(await bundleEngine('worker'), {
+  new Response(await workerEngine(), {
     headers: { 'Content-Type': 'text/javascript; charset=utf-8' },
   });

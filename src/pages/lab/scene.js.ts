@@ -1,6 +1,6 @@
 import type { APIRoute } from 'astro';
-import { bundleLab } from '../../loaders/bundles/lab-scene.ts';
+import { labScene } from '../../loaders/bundles/lazy-files.ts';
 
 /** What runs a design beside the learner's own code. */
 export const GET: APIRoute = async () =>
-  new Response(await bundleLab(), { headers: { 'Content-Type': 'text/javascript' } });
+  new Response(await labScene(), { headers: { 'Content-Type': 'text/javascript' } });

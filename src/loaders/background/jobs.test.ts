@@ -1,0 +1,27 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { tinyKata, writeFiles } from '../katas/kata-fixture.ts';
+import { backgroundResult, startBackgroundJobs } from './jobs.ts';
+
+test('background jobs hand over results and errors, and a failed job does not stop the next', async () => {
+  const course = await mkdtemp(join(tmpdir(), 'lockstep-jobs-'));
+  onTestFinished(() => rm(course, { recursive: true }));
+  await writeFiles(join(course, 'katas/tiny'), {
+    ...tinyKata,
+    'impostors/one-up/impostor.json': tinyKata['impostors/one-up/impostor.json'].replace('any', 'no'),
+  });
+  vi.stubEnv('LOCKSTEP_COURSE', course);
+  expect(await backgroundResult('labRuns')).toBeUndefined();
+
+  startBackgroundJobs();
+  expect(await backgroundResult('labRuns')).toEqual(new Map());
+  await expect(backgroundResult('sealedSuites')).rejects.toMatchObject({
+    name: 'CourseError',
+    message: expect.stringContaining('names the test `up › adds no number`'),
+    hint: expect.stringContaining('kata -- check tiny'),
+  });
+  const types = await backgroundResult('editorTypes');
+  expect(types?.['node_modules/lockstep/kit/index.d.ts']).toMatch(/declare (function|const) story\b/);
+});

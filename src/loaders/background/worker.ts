@@ -1,0 +1,44 @@
+/** The entry of a build's background thread: see `jobs.ts`. */
+import { parentPort } from 'node:worker_threads';
+import { generateEditorTypes } from '../bundles/editor-types.ts';
+import { bundleEngine } from '../bundles/engine-bundle.ts';
+import { bundleLab } from '../bundles/lab-scene.ts';
+import { sealSuites, type SealedSuites } from '../bundles/seal.ts';
+import { bundleSuites } from '../bundles/suite-bundle.ts';
+import { readDesigns } from '../design-files.ts';
+import { checkImpostorNames } from '../katas/impostor-names.ts';
+import { loadKatas } from '../katas/katas.ts';
+import { simulateLabRuns } from '../lab-runs.ts';
+
+/** In the order in which a build needs them. They run one at a time: a blocked thread would trip the grader's watchdog. */
+const jobs = {
+  editorTypes: generateEditorTypes,
+  workerEngine: () => bundleEngine('worker'),
+  nodeEngine: () => bundleEngine('node'),
+  labScene: bundleLab,
+  async sealedSuites() {
+    const sealed = new Map<string, SealedSuites>();
+    for (const loaded of await loadKatas()) {
+      await checkImpostorNames(loaded);
+      sealed.set(loaded.kata.slug, sealSuites(await bundleSuites(loaded)));
+    }
+    return sealed;
+  },
+  async labRuns() {
+    return new Map([...(await readDesigns())].map(([slug, file]) => [slug, simulateLabRuns(file)]));
+  },
+};
+
+export type JobName = keyof typeof jobs;
+export type JobResult<Name extends JobName> = Awaited<ReturnType<(typeof jobs)[Name]>>;
+
+/** An error loses its own fields, such as a `CourseError`'s name and hint, when it is cloned; they travel beside it. */
+export type JobMessage = { name: JobName } & ({ result: unknown } | { error: Error; errorFields: object });
+
+for (const name of Object.keys(jobs) as JobName[]) {
+  const message: JobMessage = await jobs[name]().then(
+    (result) => ({ name, result }),
+    (error: Error) => ({ name, error, errorFields: { ...error } }),
+  );
+  parentPort?.postMessage(message);
+}
