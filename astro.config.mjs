@@ -4,6 +4,7 @@ import mdx from '@astrojs/mdx';
 import preact from '@astrojs/preact';
 import { defineConfig } from 'astro/config';
 import { authorFiles } from './src/integrations/source-encoding.ts';
+import { buildProgress } from './src/integrations/build-progress.ts';
 import { courseImports } from './src/integrations/course-imports.ts';
 import { editorStyles } from './src/integrations/editor-styles.mjs';
 import { formulaStyles } from './src/integrations/formula-styles.mjs';
@@ -56,6 +57,7 @@ export default defineConfig({
     offlineFiles(),
     publishedFiles(),
     ...(site ? siteMap() : []),
+    buildProgress(),
   ],
   ...(site && { site }),
   base: process.env.SITE_BASE ?? '/',
@@ -77,6 +79,8 @@ export default defineConfig({
     build: {
       // A small font within a style sheet would be fetched by every page.
       assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
+      // In kB. Monaco's core is one chunk of almost this size, which only an editor loads.
+      chunkSizeWarningLimit: 3_000,
     },
     worker: { format: 'es' },
     // What only an island imports is found here when the server starts; found later, it would reload the page.
