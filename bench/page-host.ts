@@ -6,10 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 
 /** Lighthouse's slow 4G: 1.6 Mbit/s, and 150 ms for each request. */
-const line = { bytesPerMs: 200, latencyMs: 150 };
-const pieceBytes = 4_000;
+const link = { bytesPerMs: 200, latencyMs: 150 };
+const chunkBytes = 4_000;
 
-const types: Record<string, string> = {
+const contentTypes: Record<string, string> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.css': 'text/css',
@@ -17,20 +17,20 @@ const types: Record<string, string> = {
 };
 
 /** A static host with gzip behind one slow line. Unlike the browser's own throttling, it also slows and counts what Workers fetch. */
-export interface SlowHost {
+export interface ThrottledHost {
   origin: string;
   /** Waits until nothing has been sent for a while; gives the bytes since the last call, by the files' extension. */
   drain(): Promise<Record<string, number>>;
   close(): void;
 }
 
-export async function serveSlowly(folder: string): Promise<SlowHost> {
+export async function serveThrottled(folder: string): Promise<ThrottledHost> {
   const packed = new Map<string, Buffer>();
   let sent: Record<string, number> = {};
   let freeAt = 0;
 
   async function send(file: string, response: ServerResponse): Promise<void> {
-    await sleep(line.latencyMs);
+    await sleep(link.latencyMs);
     const body = packed.get(file) ?? gzipSync(readFileSync(join(folder, file)));
     packed.set(file, body);
     const kind = extname(file);
@@ -39,11 +39,11 @@ export async function serveSlowly(folder: string): Promise<SlowHost> {
     response.writeHead(200, {
       'Cache-Control': 'max-age=600',
       'Content-Encoding': 'gzip',
-      'Content-Type': types[kind] ?? 'application/octet-stream',
+      'Content-Type': contentTypes[kind] ?? 'application/octet-stream',
     });
-    for (let at = 0; at < body.length; at += pieceBytes) {
-      const piece = body.subarray(at, at + pieceBytes);
-      freeAt = Math.max(freeAt, performance.now()) + piece.length / line.bytesPerMs;
+    for (let at = 0; at < body.length; at += chunkBytes) {
+      const piece = body.subarray(at, at + chunkBytes);
+      freeAt = Math.max(freeAt, performance.now()) + piece.length / link.bytesPerMs;
       await sleep(Math.max(0, freeAt - performance.now()));
       response.write(piece);
     }

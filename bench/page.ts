@@ -6,27 +6,27 @@ import { chromium, type Browser } from '@playwright/test';
 import { findBrowser } from '../e2e/support/browser.ts';
 import { serveSite, siteFolder } from '../e2e/support/serve.ts';
 import type { Row } from './main.ts';
-import { serveSlowly, type SlowHost } from './page-host.ts';
+import { serveThrottled, type ThrottledHost } from './page-host.ts';
 import { buildStarlight, starlightVersion } from './page-starlight.ts';
 
 const lesson = 'caching/lru';
 
 interface Visit {
   page: string;
-  host: SlowHost;
+  host: ThrottledHost;
   path: string;
   /** What one has come for: the time ends when text in it is painted. */
   content: string;
   hasEditor?: boolean;
   /** With all that the service worker fetches in the background, once a device. */
-  hasWorker?: boolean;
+  hasServiceWorker?: boolean;
 }
 
 export default async function benchPage(rounds = 5): Promise<Row[]> {
   const built = process.env['LOCKSTEP_BUILT_SITE'];
   if (!built) (await serveSite(0)).close();
-  const theirs = await serveSlowly(await buildStarlight(lesson));
-  const host = await serveSlowly(built ?? siteFolder);
+  const theirs = await serveThrottled(await buildStarlight(lesson));
+  const host = await serveThrottled(built ?? siteFolder);
   const path = `/lessons/${lesson}/`;
   const visits: Visit[] = [
     {
@@ -36,7 +36,7 @@ export default async function benchPage(rounds = 5): Promise<Row[]> {
       content: '.sl-markdown-content > p',
     },
     { page: 'lesson', host, path, content: '.prose > p' },
-    { page: 'lesson and service worker', host, path, content: '.prose > p', hasWorker: true },
+    { page: 'lesson and service worker', host, path, content: '.prose > p', hasServiceWorker: true },
     { page: 'home', host, path: '/', content: 'h1' },
     {
       page: 'kata: starter code',
@@ -62,14 +62,14 @@ export default async function benchPage(rounds = 5): Promise<Row[]> {
 
 async function measure(
   browser: Browser,
-  { host, path, content, hasEditor, hasWorker }: Visit,
+  { host, path, content, hasEditor, hasServiceWorker: hasWorker }: Visit,
 ): Promise<Record<string, number>> {
   const page = await browser.newPage({
     viewport: { width: 1366, height: 768 },
     serviceWorkers: hasWorker ? 'allow' : 'block',
   });
   page.setDefaultTimeout(120_000);
-  await page.addInitScript(notePaint, content);
+  await page.addInitScript(recordFirstPaint, content);
   await page.goto(host.origin + path);
   const visible = Number(await page.locator('html[data-painted]').getAttribute('data-painted'));
   const editor =
@@ -95,7 +95,7 @@ async function measure(
 }
 
 /** Runs in the page: notes when the browser first paints text of `selector`, by Element Timing. */
-function notePaint(selector: string): void {
+function recordFirstPaint(selector: string): void {
   const marking = new MutationObserver(() => {
     for (const element of document.querySelectorAll(selector))
       element.setAttribute('elementtiming', 'content');

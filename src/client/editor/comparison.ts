@@ -1,7 +1,7 @@
 import type { editor } from 'monaco-editor/editor';
 import { letTabLeaveAfterEscape } from './leave-key.ts';
 import { loadMonaco } from './load.ts';
-import { frameIn, quietOptions } from './options.ts';
+import { appendContainer, baseOptions } from './options.ts';
 
 /** Two texts beside each other, or one below the other where there is no room. */
 export interface Comparison {
@@ -15,10 +15,10 @@ export async function openComparison(
   names: { before: string; after: string },
 ): Promise<Comparison> {
   const monaco = await loadMonaco();
-  const frame = frameIn(host);
+  const frame = appendContainer(host);
   frame.style.height = '100%';
   const instance = monaco.editor.createDiffEditor(frame, {
-    ...quietOptions(host),
+    ...baseOptions(host),
     readOnly: true,
     originalEditable: false,
     originalAriaLabel: names.before,

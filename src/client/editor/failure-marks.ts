@@ -1,5 +1,5 @@
 import type { editor } from 'monaco-editor/editor';
-import type { Models } from './models.ts';
+import type { FileModels } from './models.ts';
 
 /** A failed test that points at a line of the learner's own file; lines count from 1. */
 export interface FailureMark {
@@ -11,7 +11,7 @@ export interface FailureMark {
   message: string;
 }
 
-const decoration = (
+const toDecoration = (
   model: editor.ITextModel,
   { line, note, message }: FailureMark,
 ): editor.IModelDeltaDecoration => ({
@@ -32,7 +32,7 @@ const decoration = (
 });
 
 /** Returns a function that shows the given marks in place of those shown before; marks of closed files are left out. */
-export function failureMarks(models: Models): (marks: readonly FailureMark[]) => void {
+export function createFailureMarker(models: FileModels): (marks: readonly FailureMark[]) => void {
   let shown: { model: editor.ITextModel; ids: string[] }[] = [];
   return (marks) => {
     for (const { model, ids } of shown) if (!model.isDisposed()) model.deltaDecorations(ids, []);
@@ -45,7 +45,7 @@ export function failureMarks(models: Models): (marks: readonly FailureMark[]) =>
           model,
           ids: model.deltaDecorations(
             [],
-            mine.map((mark) => decoration(model, mark)),
+            mine.map((mark) => toDecoration(model, mark)),
           ),
         },
       ];

@@ -1,20 +1,20 @@
 /** A test as it is written: `line` counts from 1; `name` joins its titles, from the outermost `describe` inwards. */
-export interface FoundTest {
+export interface TestLocation {
   line: number;
   name: string;
 }
 
-const call = /^( *)(describe|it|test)(?:\.only)?\( *(['"`])((?:(?!\3)[^\\$])+)\3/;
+const testCall = /^( *)(describe|it|test)(?:\.only)?\( *(['"`])((?:(?!\3)[^\\$])+)\3/;
 
 /**
  * The tests of a file whose titles stand in it word by word. What is indented further than a `describe` is in it.
  * Of tests with one name, the second ends in ` #2`, as in reports.
  */
-export function findTests(text: string): FoundTest[] {
+export function findTests(text: string): TestLocation[] {
   const around: { indent: number; title: string }[] = [];
   const times = new Map<string, number>();
   return text.split('\n').flatMap((source, index) => {
-    const [, { length: indent } = '', kind, , title = ''] = call.exec(source) ?? [];
+    const [, { length: indent } = '', kind, , title = ''] = testCall.exec(source) ?? [];
     if (kind === undefined) return [];
     while ((around.at(-1)?.indent ?? -1) >= indent) around.pop();
     if (kind === 'describe') {

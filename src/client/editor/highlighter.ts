@@ -13,21 +13,21 @@ export const createHighlighter = (
     engine: createJavaScriptRegexEngine(),
   });
 
-let printer: Promise<HighlighterCore> | undefined;
+let sharedHighlighter: Promise<HighlighterCore> | undefined;
 
 /** Prints code as the site's build does: a `<pre class="astro-code">`, coloured for light and dark. */
 export async function printCode(code: string): Promise<string> {
-  printer ??= createHighlighter();
-  return (await printer).codeToHtml(code, {
+  sharedHighlighter ??= createHighlighter();
+  return (await sharedHighlighter).codeToHtml(code, {
     lang: 'typescript',
     themes: { light: lightCodeTheme.name, dark: darkCodeTheme.name },
     defaultColor: false,
-    transformers: [unhurried, hangingIndent, asOnPages],
+    transformers: [unhurried, hangingIndent, astroAttributes],
   });
 }
 
 /** The class and the tab stop that Astro gives to printed code. */
-const asOnPages = {
+const astroAttributes = {
   pre(node: { properties: Record<string, unknown> }): void {
     node.properties['class'] = 'astro-code';
     node.properties['tabindex'] = '0';

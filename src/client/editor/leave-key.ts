@@ -5,7 +5,7 @@ import type { Monaco } from './set-up.ts';
 export const leaveHint = 'Esc, then Tab to leave the editor';
 
 /** Escape has its own work while one of these holds. */
-const busy = [
+const escapeConsumers = [
   'suggestWidgetVisible',
   'parameterHintsVisible',
   'findWidgetVisible',
@@ -29,7 +29,7 @@ export function letTabLeaveAfterEscape(monaco: Monaco, target: editor.IStandalon
     id: 'lockstep.leave',
     label: 'Let Tab leave the editor',
     keybindings: [monaco.KeyCode.Escape],
-    keybindingContext: ['editorTextFocus', ...busy.map((key) => `!${key}`)].join(' && '),
+    keybindingContext: ['editorTextFocus', ...escapeConsumers.map((key) => `!${key}`)].join(' && '),
     run: () => setLeaving(true),
   });
   const keepsLeaving = [monaco.KeyCode.Escape, monaco.KeyCode.Tab, monaco.KeyCode.Shift];

@@ -1,25 +1,25 @@
 import type { editor } from 'monaco-editor/editor';
 import type { Files } from '../../domain/files.ts';
 import type { Monaco } from './set-up.ts';
-import { markRefused } from './refused-marks.ts';
+import { markUnsupportedSyntax } from './refused-marks.ts';
 import { replacementBetween, withoutBom } from './text.ts';
 
 /** The files of one editor as Monaco's models: one model a file, so that each keeps its own undo history. */
-export interface Models {
+export interface FileModels {
   get(path: string): editor.ITextModel | undefined;
   all(): [path: string, model: editor.ITextModel][];
   /** Makes the models equal to `files`, as one undoable step each; `onChange` is not called for it. */
-  adopt(files: Files): void;
+  setFiles(files: Files): void;
   dispose(): void;
 }
 
 /** Opens `files` below `file:///<root>/`, where their imports of each other resolve. */
-export function openModels(
+export function createFileModels(
   monaco: Monaco,
   root: string,
   files: Files,
   onChange: (path: string, text: string) => void,
-): Models {
+): FileModels {
   const models = new Map<string, editor.ITextModel>();
   let adopting = false;
 
@@ -29,7 +29,7 @@ export function openModels(
     model.onDidChangeContent(() => {
       if (!adopting) onChange(path, model.getValue());
     });
-    markRefused(monaco, model);
+    markUnsupportedSyntax(monaco, model);
     models.set(path, model);
   };
   const close = (path: string) => {
@@ -51,7 +51,7 @@ export function openModels(
   return {
     get: (path) => models.get(path),
     all: () => [...models],
-    adopt,
+    setFiles: adopt,
     dispose: () => [...models.keys()].forEach(close),
   };
 }

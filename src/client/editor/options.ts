@@ -1,7 +1,7 @@
 import type { editor } from 'monaco-editor/editor';
 
 /** What Monaco must be told of a font, taken from the element it will stand in: CSS stays the one place for type. */
-function fontOf(host: HTMLElement): editor.IEditorOptions {
+function fontOptions(host: HTMLElement): editor.IEditorOptions {
   const style = getComputedStyle(host);
   const fontSize = parseFloat(style.fontSize);
   return {
@@ -14,16 +14,16 @@ function fontOf(host: HTMLElement): editor.IEditorOptions {
 }
 
 /** An element for an editor in `host`. Monaco's menus stand beside the editor, and take their colours from this class. */
-export function frameIn(host: HTMLElement): HTMLElement {
+export function appendContainer(host: HTMLElement): HTMLElement {
   const frame = host.appendChild(document.createElement('div'));
   frame.className = 'monaco-component';
   return frame;
 }
 
 /** Options of every editor on the site: quiet, still, and as accessible as Monaco can be. */
-export function quietOptions(host: HTMLElement): editor.IStandaloneEditorConstructionOptions {
+export function baseOptions(host: HTMLElement): editor.IStandaloneEditorConstructionOptions {
   return {
-    ...fontOf(host),
+    ...fontOptions(host),
     accessibilitySupport: 'auto',
     // Monaco's own themes for high contrast take most of Shiki's tokens for keywords.
     autoDetectHighContrast: false,

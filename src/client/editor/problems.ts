@@ -1,4 +1,4 @@
-import type { Models } from './models.ts';
+import type { FileModels } from './models.ts';
 import type { Monaco } from './set-up.ts';
 
 /** What the compiler has to say of a place; lines and columns count from 1. */
@@ -11,9 +11,9 @@ export interface Problem {
 }
 
 /** Calls back with the problems of all files whenever they change. The function that comes back ends it. */
-export function watchProblems(
+export function watchDiagnostics(
   monaco: Monaco,
-  models: Models,
+  models: FileModels,
   onChange: (problems: readonly Problem[]) => void,
 ): () => void {
   const { Error: error, Warning: warning } = monaco.MarkerSeverity;

@@ -7,7 +7,7 @@ const owner = 'lockstep';
 const pauseMs = 300;
 
 /** Marks what is TypeScript but cannot be run by the grader, in the words of the verdict, as long as the model lives. */
-export function markRefused(monaco: Monaco, model: editor.ITextModel): void {
+export function markUnsupportedSyntax(monaco: Monaco, model: editor.ITextModel): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const mark = (): void => {
     if (model.isDisposed()) return;

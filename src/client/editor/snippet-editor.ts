@@ -1,9 +1,9 @@
 import type { editor } from 'monaco-editor/editor';
 import { letTabLeaveAfterEscape } from './leave-key.ts';
-import type { EditorLeft } from './view-state.ts';
+import type { EditorViewState } from './view-state.ts';
 import { loadMonaco } from './load.ts';
-import { openModels } from './models.ts';
-import { frameIn, quietOptions } from './options.ts';
+import { createFileModels } from './models.ts';
+import { appendContainer, baseOptions } from './options.ts';
 import { watchChecker } from './workers.ts';
 
 /** A lesson's runnable snippet, once the reader has touched it. */
@@ -12,7 +12,7 @@ export interface SnippetEditor {
   /** Puts the caret where the reader has pointed (viewport coordinates) or, without that, into view: the page does not scroll. */
   focus(point?: { clientX: number; clientY: number }): void;
   /** How it stands now. */
-  leave(): EditorLeft;
+  leave(): EditorViewState;
   dispose(): void;
 }
 
@@ -23,12 +23,12 @@ export interface SnippetOptions {
   onChange: (text: string) => void;
   /** Called with why the type checker is missing, and with undefined once it has come. */
   onTrouble?: (trouble: string | undefined) => void;
-  left?: EditorLeft | undefined;
+  left?: EditorViewState | undefined;
 }
 
 export { loadMonaco };
 
-let mounted = 0;
+let snippetCount = 0;
 
 /**
  * Puts an editor into `host`, which brings the font, the padding and the ground of the static code block
@@ -39,13 +39,13 @@ export async function mountSnippetEditor(
   { path, text, onChange, onTrouble, left }: SnippetOptions,
 ): Promise<SnippetEditor> {
   const monaco = await loadMonaco();
-  mounted += 1;
-  const models = openModels(monaco, `snippets/${mounted}`, { [path]: text }, (_path, changed) =>
+  snippetCount += 1;
+  const models = createFileModels(monaco, `snippets/${snippetCount}`, { [path]: text }, (_path, changed) =>
     onChange(changed),
   );
-  const frame = frameIn(host);
+  const frame = appendContainer(host);
   const instance = monaco.editor.create(frame, {
-    ...quietOptions(host),
+    ...baseOptions(host),
     model: models.get(path) ?? null,
     ariaLabel: path,
     lineNumbers: 'off',
@@ -74,7 +74,7 @@ export async function mountSnippetEditor(
       instance.render(true); // lines that are not drawn yet cannot be pointed at
       const pointed = point && instance.getTargetAtClientPoint(point.clientX, point.clientY)?.position;
       instance.setPosition(pointed ?? { lineNumber: firstLineInView(instance), column: 1 });
-      focusInPlace(instance);
+      focusWithoutScrolling(instance);
     },
     leave: () => ({ views: { [path]: instance.saveViewState() }, top: 0 }),
     dispose() {
@@ -87,7 +87,7 @@ export async function mountSnippetEditor(
 }
 
 /** The browser scrolls to the top of whatever takes the focus, which for Monaco is the whole editor. */
-function focusInPlace(instance: editor.IStandaloneCodeEditor): void {
+function focusWithoutScrolling(instance: editor.IStandaloneCodeEditor): void {
   const { scrollX: left, scrollY: top } = window;
   instance.focus();
   window.scrollTo({ left, top, behavior: 'instant' });

@@ -6,7 +6,7 @@ import { currentScheme, watchScheme, type Scheme } from './scheme.ts';
 import type { Monaco } from './set-up.ts';
 
 /** Blue and orange, which the colour-blind tell apart too; signs stand beside them. */
-const differences = {
+const diffColours = {
   light: {
     'diffEditor.insertedLineBackground': '#0072b214',
     'diffEditor.insertedTextBackground': '#0072b22b',
@@ -25,7 +25,7 @@ const differences = {
  * The page paints the ground behind code, static or in an editor: Monaco stays transparent above it. What
  * floats over the code takes the theme's own few colours.
  */
-function onPageGround(theme: typeof lightCodeTheme): ThemeRegistration {
+function withEditorColours(theme: typeof lightCodeTheme): ThemeRegistration {
   const {
     'editor.background': ground,
     'editor.foreground': ink,
@@ -46,7 +46,7 @@ function onPageGround(theme: typeof lightCodeTheme): ThemeRegistration {
     colors: {
       ...theme.colors,
       ...floating,
-      ...differences[theme.type as 'light' | 'dark'],
+      ...diffColours[theme.type as 'light' | 'dark'],
       'editor.background': '#00000000',
       'editorGutter.background': '#00000000',
       'editorSuggestWidget.selectedBackground': line,
@@ -78,7 +78,7 @@ function onPageGround(theme: typeof lightCodeTheme): ThemeRegistration {
 
 /** Colours Monaco with the site's Shiki themes, now and whenever the reader switches between light and dark. */
 export async function applyThemes(monaco: Monaco): Promise<void> {
-  const highlighter = await createHighlighter(onPageGround);
+  const highlighter = await createHighlighter(withEditorColours);
   // The first line compiles the grammar's expressions, which may take a second: cut short, it would stay uncoloured.
   shikiToMonaco(highlighter, monaco, { tokenizeTimeLimit: 0 });
   const show = (scheme: Scheme) =>

@@ -1,14 +1,14 @@
 import type { editor } from 'monaco-editor/editor';
 import { isTestFile, type Files } from '../../domain/files.ts';
-import { failureMarks, type FailureMark } from './failure-marks.ts';
+import { createFailureMarker, type FailureMark } from './failure-marks.ts';
 import { letTabLeaveAfterEscape } from './leave-key.ts';
-import type { EditorLeft } from './view-state.ts';
+import type { EditorViewState } from './view-state.ts';
 import { loadMonaco } from './load.ts';
-import { openModels } from './models.ts';
+import { createFileModels } from './models.ts';
 import type { Monaco } from './set-up.ts';
-import { markTests } from './test-marks.ts';
-import { watchProblems, type Problem } from './problems.ts';
-import { frameIn, quietOptions } from './options.ts';
+import { addRunTestButtons } from './run-test-buttons.ts';
+import { watchDiagnostics, type Problem } from './problems.ts';
+import { appendContainer, baseOptions } from './options.ts';
 
 export interface WorkspaceEditorOptions {
   /** A folder name that no other editor on the page uses. */
@@ -22,7 +22,7 @@ export interface WorkspaceEditorOptions {
   onRunTest: (path: string, name: string) => void;
   /** Called with what the compiler says of all files, whenever that changes. */
   onProblems: (problems: readonly Problem[]) => void;
-  left?: EditorLeft | undefined;
+  left?: EditorViewState | undefined;
 }
 
 /** The editor of the kata page: several files, one of them shown. */
@@ -40,7 +40,7 @@ export interface WorkspaceEditor {
   format(): Promise<void>;
   focus(): void;
   /** How it stands now. */
-  leave(): EditorLeft;
+  leave(): EditorViewState;
   dispose(): void;
 }
 
@@ -50,41 +50,41 @@ export async function createWorkspaceEditor(
   options: WorkspaceEditorOptions,
 ): Promise<WorkspaceEditor> {
   const monaco = await loadMonaco();
-  const models = openModels(monaco, options.root, options.files, options.onChange);
-  const frame = frameIn(host);
+  const models = createFileModels(monaco, options.root, options.files, options.onChange);
+  const frame = appendContainer(host);
   frame.style.height = '100%';
   const instance = monaco.editor.create(frame, {
-    ...quietOptions(host),
+    ...baseOptions(host),
     model: null,
-    ...gutterFor(host),
+    ...gutterOptions(host),
     padding: { top: 8, bottom: 8 },
   });
   letTabLeaveAfterEscape(monaco, instance);
   let shown = options.shown;
   const views = new Map(Object.entries(options.left?.views ?? {}));
-  const tabs = openTabs(instance, models.get, views);
+  const tabs = createTabs(instance, models.get, views);
   const show = (path: string): void => {
     shown = path;
     tabs.show(path);
   };
-  markTests(
+  addRunTestButtons(
     instance,
     () => isTestFile(shown),
     (name) => options.onRunTest(shown, name),
   );
   show(shown);
-  const stopWatching = watchProblems(monaco, models, options.onProblems);
-  await colour(monaco, models.get(options.shown));
+  const stopWatching = watchDiagnostics(monaco, models, options.onProblems);
+  await highlightFirstLines(monaco, models.get(options.shown));
   return {
     show,
-    adopt: models.adopt,
+    adopt: models.setFiles,
     reveal(path, line, column) {
       show(path);
       instance.setPosition({ lineNumber: line, column });
       instance.revealLineInCenterIfOutsideViewport(line);
       instance.focus();
     },
-    markFailures: failureMarks(models),
+    markFailures: createFailureMarker(models),
     scrollTo: (top) => instance.setScrollTop(top),
     format: async () => instance.getAction('editor.action.formatDocument')?.run(),
     focus: () => instance.focus(),
@@ -102,17 +102,17 @@ export async function createWorkspaceEditor(
 }
 
 /** On a phone, two more letters a line are worth more than folding; `code.css` prints code with the same gutter. */
-const gutterFor = (host: HTMLElement): editor.IEditorOptions =>
+const gutterOptions = (host: HTMLElement): editor.IEditorOptions =>
   host.clientWidth < 30 * parseFloat(getComputedStyle(document.documentElement).fontSize)
     ? { lineNumbersMinChars: 3, lineDecorationsWidth: 12, folding: false }
     : { lineNumbersMinChars: 3, lineDecorationsWidth: 12 };
 
 /** So many lines are coloured before the editor is shown; it goes on with the others by itself. */
-const colouredFirst = 200;
+const eagerlyHighlightedLines = 200;
 
 /** Colours the beginning of a text line by line, so that the page stays quick: the first one compiles the whole grammar. */
-async function colour(monaco: Monaco, model: editor.ITextModel | undefined): Promise<void> {
-  for (let line = 1; line <= Math.min(model?.getLineCount() ?? 0, colouredFirst); line += 1) {
+async function highlightFirstLines(monaco: Monaco, model: editor.ITextModel | undefined): Promise<void> {
+  for (let line = 1; line <= Math.min(model?.getLineCount() ?? 0, eagerlyHighlightedLines); line += 1) {
     if (!model || model.isDisposed()) return;
     monaco.editor.colorizeModelLine(model, line);
     if (line % 10 === 1) await new Promise((resolve) => setTimeout(resolve));
@@ -120,7 +120,7 @@ async function colour(monaco: Monaco, model: editor.ITextModel | undefined): Pro
 }
 
 /** Switches between models as tabs do: each comes back as it was left, which `views` holds by path. */
-function openTabs(
+function createTabs(
   instance: editor.IStandaloneCodeEditor,
   modelOf: (path: string) => editor.ITextModel | undefined,
   views: Map<string, editor.ICodeEditorViewState | null>,

@@ -2,13 +2,13 @@ import type { editor } from 'monaco-editor/editor';
 import { findTests } from './find-tests.ts';
 
 /** Written behind the first line of each test; a click on it runs that test alone. */
-const mark: editor.InjectedTextOptions = { content: '  ▷', inlineClassName: 'run-test' };
+const runButton: editor.InjectedTextOptions = { content: '  ▷', inlineClassName: 'run-test' };
 
 /**
  * Marks the tests of the file that is shown, and adds a command for the one at the caret to the editor's menu.
  * `onRun` is told the name of a test, as `findTests` gives it.
  */
-export function markTests(
+export function addRunTestButtons(
   instance: editor.IStandaloneCodeEditor,
   isTestFile: () => boolean,
   onRun: (name: string) => void,
@@ -26,7 +26,7 @@ export function markTests(
       tests().map(({ line }) => {
         const column = instance.getModel()?.getLineMaxColumn(line) ?? 1;
         const range = { startLineNumber: line, endLineNumber: line, startColumn: column, endColumn: column };
-        return { range, options: { after: mark, showIfCollapsed: true } };
+        return { range, options: { after: runButton, showIfCollapsed: true } };
       }),
     );
   };
