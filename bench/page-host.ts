@@ -5,7 +5,7 @@ import { extname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 
-/** Lighthouse's slow 4G: 1.6 Mbit/s, and 150 ms for each request. */
+/** Lighthouse's slow 4G: 1.6 Mbit/s, with 150 ms latency per request. */
 const link = { bytesPerMs: 200, latencyMs: 150 };
 const chunkBytes = 4_000;
 
@@ -16,36 +16,36 @@ const contentTypes: Record<string, string> = {
   '.svg': 'image/svg+xml',
 };
 
-/** A static host with gzip behind one slow line. Unlike the browser's own throttling, it also slows and counts what Workers fetch. */
+/** A static host with gzip behind one slow link. Unlike the browser's throttling, it also slows and counts Workers' requests. */
 export interface ThrottledHost {
   origin: string;
-  /** Waits until nothing has been sent for a while; gives the bytes since the last call, by the files' extension. */
+  /** Waits until the link is idle. Returns the bytes sent since the last call, by file extension. */
   drain(): Promise<Record<string, number>>;
   close(): void;
 }
 
 export async function serveThrottled(folder: string): Promise<ThrottledHost> {
-  const packed = new Map<string, Buffer>();
+  const gzipped = new Map<string, Buffer>();
   let sent: Record<string, number> = {};
-  let freeAt = 0;
+  let linkFreeAt = 0;
 
   async function send(file: string, response: ServerResponse): Promise<void> {
     await sleep(link.latencyMs);
-    const body = packed.get(file) ?? gzipSync(readFileSync(join(folder, file)));
-    packed.set(file, body);
-    const kind = extname(file);
-    sent[kind] = (sent[kind] ?? 0) + body.length;
-    // Ten minutes, as GitHub Pages has it.
+    const body = gzipped.get(file) ?? gzipSync(readFileSync(join(folder, file)));
+    gzipped.set(file, body);
+    const extension = extname(file);
+    sent[extension] = (sent[extension] ?? 0) + body.length;
+    // Ten minutes, as on GitHub Pages.
     response.writeHead(200, {
       'Cache-Control': 'max-age=600',
       'Content-Encoding': 'gzip',
-      'Content-Type': contentTypes[kind] ?? 'application/octet-stream',
+      'Content-Type': contentTypes[extension] ?? 'application/octet-stream',
     });
-    for (let at = 0; at < body.length; at += chunkBytes) {
-      const piece = body.subarray(at, at + chunkBytes);
-      freeAt = Math.max(freeAt, performance.now()) + piece.length / link.bytesPerMs;
-      await sleep(Math.max(0, freeAt - performance.now()));
-      response.write(piece);
+    for (let offset = 0; offset < body.length; offset += chunkBytes) {
+      const chunk = body.subarray(offset, offset + chunkBytes);
+      linkFreeAt = Math.max(linkFreeAt, performance.now()) + chunk.length / link.bytesPerMs;
+      await sleep(Math.max(0, linkFreeAt - performance.now()));
+      response.write(chunk);
     }
     response.end();
   }
@@ -59,7 +59,7 @@ export async function serveThrottled(folder: string): Promise<ThrottledHost> {
     origin: `http://localhost:${String((server.address() as AddressInfo).port)}`,
     async drain() {
       do await sleep(1_000);
-      while (performance.now() < freeAt + 2_000);
+      while (performance.now() < linkFreeAt + 2_000);
       const all = sent;
       sent = {};
       return all;

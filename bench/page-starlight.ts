@@ -22,13 +22,13 @@ export const collections = { docs: defineCollection({ loader: docsLoader(), sche
 };
 
 /**
- * Builds a Starlight site with its defaults, in which the lesson `id` has its text, code and tables, and no figures. The
- * other lessons are titles in its menu. The first call installs Starlight below `.cache`. Returns the site's folder.
+ * Builds a default Starlight site with the text, code and tables of the lesson `id`, without figures. The other lessons are
+ * only titles in its menu. The first call installs Starlight under `.cache`. Returns the site's folder.
  */
 export async function buildStarlight(id: string): Promise<string> {
   const pages = (await readLessons()).map((lesson): [string, string] => [
     `src/content/docs/lessons/${lesson.id}.md`,
-    `---\ntitle: ${JSON.stringify(lesson.data.topic)}\n---\n\n${lesson.id === id ? markdownOf(lesson) : ''}\n`,
+    `---\ntitle: ${JSON.stringify(lesson.data.topic)}\n---\n\n${lesson.id === id ? toMarkdown(lesson) : ''}\n`,
   ]);
   await rm(join(folder, 'src'), { recursive: true, force: true });
   for (const [path, text] of [...Object.entries(project), ...pages]) {
@@ -41,7 +41,7 @@ export async function buildStarlight(id: string): Promise<string> {
   return join(folder, 'dist');
 }
 
-const markdownOf = ({ mdx }: LessonFile): string =>
+const toMarkdown = ({ mdx }: LessonFile): string =>
   briefMarkdown(
     mdx.replace(/^---[^]*?\n---/, '').replace(/<Diagram[^]*?<\/Diagram>/g, ''),
     { stages: [] },

@@ -1,6 +1,6 @@
 /**
- * What a first visit weighs and how long it takes on a slow line, beside Starlight's page on the same text. Pages take turns;
- * each figure is the median of `--count` visits. `LOCKSTEP_BUILT_SITE` names a folder in which the site is built already.
+ * Measures the size and load time of a first visit on a slow link, compared with Starlight on the same text. Visits are
+ * interleaved; each figure is the median of `--count` visits. Set `LOCKSTEP_BUILT_SITE` to a built site's folder to skip the build.
  */
 import { chromium, type Browser } from '@playwright/test';
 import { findBrowser } from '../e2e/support/browser.ts';
@@ -15,23 +15,23 @@ interface Visit {
   page: string;
   host: ThrottledHost;
   path: string;
-  /** What one has come for: the time ends when text in it is painted. */
+  /** Selects the main content. The page counts as visible when its text is painted. */
   content: string;
   hasEditor?: boolean;
-  /** With all that the service worker fetches in the background, once a device. */
+  /** Includes what the service worker precaches, once per device. */
   hasServiceWorker?: boolean;
 }
 
 export default async function benchPage(rounds = 5): Promise<Row[]> {
   const built = process.env['LOCKSTEP_BUILT_SITE'];
   if (!built) (await serveSite(0)).close();
-  const theirs = await serveThrottled(await buildStarlight(lesson));
+  const starlightHost = await serveThrottled(await buildStarlight(lesson));
   const host = await serveThrottled(built ?? siteFolder);
   const path = `/lessons/${lesson}/`;
   const visits: Visit[] = [
     {
       page: `lesson in Starlight ${starlightVersion}`,
-      host: theirs,
+      host: starlightHost,
       path,
       content: '.sl-markdown-content > p',
     },
@@ -50,23 +50,23 @@ export default async function benchPage(rounds = 5): Promise<Row[]> {
   try {
     const measured = new Map(visits.map((visit) => [visit, [] as Record<string, number>[]]));
     for (let round = 0; round < rounds; round += 1) {
-      for (const [visit, all] of measured) all.push(await measure(browser, visit));
+      for (const [visit, samples] of measured) samples.push(await measure(browser, visit));
     }
-    return [...measured].map(([{ page }, all]) => ({ page, ...medians(all) }));
+    return [...measured].map(([{ page }, samples]) => ({ page, ...medians(samples) }));
   } finally {
     await browser.close();
     host.close();
-    theirs.close();
+    starlightHost.close();
   }
 }
 
 async function measure(
   browser: Browser,
-  { host, path, content, hasEditor, hasServiceWorker: hasWorker }: Visit,
+  { host, path, content, hasEditor, hasServiceWorker }: Visit,
 ): Promise<Record<string, number>> {
   const page = await browser.newPage({
     viewport: { width: 1366, height: 768 },
-    serviceWorkers: hasWorker ? 'allow' : 'block',
+    serviceWorkers: hasServiceWorker ? 'allow' : 'block',
   });
   page.setDefaultTimeout(120_000);
   await page.addInitScript(recordFirstPaint, content);
@@ -78,11 +78,11 @@ async function measure(
       .locator('.view-line')
       .first()
       .evaluate(() => performance.now()));
-  if (hasWorker) await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  if (hasServiceWorker) await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
   const sent = await host.drain();
   await page.close();
-  const kilobytes = (...kinds: string[]): number =>
-    kinds.reduce((sum, kind) => sum + (sent[kind] ?? 0), 0) / 1_000;
+  const kilobytes = (...extensions: string[]): number =>
+    extensions.reduce((sum, extension) => sum + (sent[extension] ?? 0), 0) / 1_000;
   return {
     'HTML kB': kilobytes('.html'),
     'CSS kB': kilobytes('.css'),
@@ -94,21 +94,25 @@ async function measure(
   };
 }
 
-/** Runs in the page: notes when the browser first paints text of `selector`, by Element Timing. */
+/** Runs in the page. Uses Element Timing to record when text matching `selector` is first painted. */
 function recordFirstPaint(selector: string): void {
-  const marking = new MutationObserver(() => {
+  const observer = new MutationObserver(() => {
     for (const element of document.querySelectorAll(selector))
       element.setAttribute('elementtiming', 'content');
   });
-  marking.observe(document, { childList: true, subtree: true });
+  observer.observe(document, { childList: true, subtree: true });
   new PerformanceObserver((painted) => {
-    marking.disconnect();
+    observer.disconnect();
     document.documentElement.dataset['painted'] ??= String(painted.getEntries()[0]?.startTime);
   }).observe({ type: 'element' });
 }
 
-function medians(all: readonly Record<string, number>[]): Row {
+function medians(samples: readonly Record<string, number>[]): Row {
   const median = (column: string): number =>
-    all.map((one) => one[column] ?? NaN).toSorted((a, b) => a - b)[Math.floor(all.length / 2)] ?? NaN;
-  return Object.fromEntries(Object.keys(all[0] ?? {}).map((column) => [column, Math.round(median(column))]));
+    samples.map((sample) => sample[column] ?? NaN).toSorted((a, b) => a - b)[
+      Math.floor(samples.length / 2)
+    ] ?? NaN;
+  return Object.fromEntries(
+    Object.keys(samples[0] ?? {}).map((column) => [column, Math.round(median(column))]),
+  );
 }

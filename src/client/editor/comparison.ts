@@ -3,21 +3,21 @@ import { letTabLeaveAfterEscape } from './leave-key.ts';
 import { loadMonaco } from './load.ts';
 import { appendContainer, baseOptions } from './options.ts';
 
-/** Two texts beside each other, or one below the other where there is no room. */
+/** A read-only diff of two texts: side by side, or inline where there is no room. */
 export interface Comparison {
   show(before: string, after: string): void;
   dispose(): void;
 }
 
-/** Fills `host` with a comparison that can be read, not written. Rejects if Monaco cannot be loaded. */
+/** Fills `host` with a diff editor. Rejects if Monaco cannot be loaded. */
 export async function openComparison(
   host: HTMLElement,
   names: { before: string; after: string },
 ): Promise<Comparison> {
   const monaco = await loadMonaco();
-  const frame = appendContainer(host);
-  frame.style.height = '100%';
-  const instance = monaco.editor.createDiffEditor(frame, {
+  const container = appendContainer(host);
+  container.style.height = '100%';
+  const instance = monaco.editor.createDiffEditor(container, {
     ...baseOptions(host),
     readOnly: true,
     originalEditable: false,
@@ -36,22 +36,22 @@ export async function openComparison(
   });
   for (const side of [instance.getOriginalEditor(), instance.getModifiedEditor()])
     letTabLeaveAfterEscape(monaco, side as editor.IStandaloneCodeEditor);
-  const close = (): void => {
-    const shown = instance.getModel();
+  const disposeModels = (): void => {
+    const models = instance.getModel();
     instance.setModel(null);
-    shown?.original.dispose();
-    shown?.modified.dispose();
+    models?.original.dispose();
+    models?.modified.dispose();
   };
   return {
     show(before, after) {
-      close();
-      const modelOf = (text: string): editor.ITextModel => monaco.editor.createModel(text, 'typescript');
-      instance.setModel({ original: modelOf(before), modified: modelOf(after) });
+      disposeModels();
+      const toModel = (text: string): editor.ITextModel => monaco.editor.createModel(text, 'typescript');
+      instance.setModel({ original: toModel(before), modified: toModel(after) });
     },
     dispose() {
-      close();
+      disposeModels();
       instance.dispose();
-      frame.remove();
+      container.remove();
     },
   };
 }

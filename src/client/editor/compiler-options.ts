@@ -2,23 +2,22 @@ import type { typescriptDefaults } from 'monaco-editor/languages/features/typesc
 
 type Defaults = typeof typescriptDefaults;
 
-/** TypeScript's own numbers: Monaco's enums stop before `bundler`, `force` and ES2023. */
+/** TypeScript's enum values: Monaco's enums lack `bundler`, `force` and ES2023. */
 const ES2023 = 10;
 const MODULE_ESNEXT = 99;
-const RESOLVE_LIKE_A_BUNDLER = 100;
-const EVERY_FILE_IS_A_MODULE = 3;
+const MODULE_RESOLUTION_BUNDLER = 100;
+const MODULE_DETECTION_FORCE = 3;
 
 /**
- * As `katas/tsconfig.base.json` has them for the authors, but without `document` and `window`, which no runtime has. Learners may
- * also write what takes more than leaving out types, as enums and `constructor(private a: A)`: the grader runs it.
- * What it cannot run is marked by `refused-marks.ts`.
+ * The options of `katas/tsconfig.base.json`, without `document` and `window`, which no runtime has. Learners may also use
+ * non-erasable syntax, such as enums and parameter properties. `models.ts` marks the syntax that the grader cannot run.
  */
 export const compilerOptions = {
   target: ES2023,
   lib: ['lib.es2023.d.ts', 'lib.esnext.disposable.d.ts', 'lib.webworker.d.ts', 'lib.webworker.iterable.d.ts'],
   module: MODULE_ESNEXT,
-  moduleResolution: RESOLVE_LIKE_A_BUNDLER,
-  moduleDetection: EVERY_FILE_IS_A_MODULE,
+  moduleResolution: MODULE_RESOLUTION_BUNDLER,
+  moduleDetection: MODULE_DETECTION_FORCE,
   allowImportingTsExtensions: true,
   allowNonTsExtensions: true,
   noEmit: true,
@@ -28,10 +27,10 @@ export const compilerOptions = {
   isolatedModules: true,
 };
 
-/** Sets the compiler of the page's editors. */
+/** Applies to all editors on the page. */
 export function configureCompiler(defaults: Defaults): void {
   const options: Record<string, unknown> = compilerOptions;
   defaults.setCompilerOptions(options as Parameters<Defaults['setCompilerOptions']>[0]);
-  // A test imports its subject: the compiler must know every file, not only the tab that is open.
+  // Tests import the code under test, so the compiler needs every file, not only the open one.
   defaults.setEagerModelSync(true);
 }

@@ -1,13 +1,13 @@
 import type { editor } from 'monaco-editor/editor';
 import type { FileModels } from './models.ts';
 
-/** A failed test that points at a line of the learner's own file; lines count from 1. */
+/** A test failure at a line of the learner's code. `line` is 1-based. */
 export interface FailureMark {
   path: string;
   line: number;
-  /** A word or two beside the line: longer ones would break it, and move the code. */
+  /** One or two words after the line. A longer note would wrap and shift the code. */
   note: string;
-  /** Shown when the line is pointed at. */
+  /** Shown on hover. */
   message: string;
 }
 
@@ -31,21 +31,21 @@ const toDecoration = (
   },
 });
 
-/** Returns a function that shows the given marks in place of those shown before; marks of closed files are left out. */
+/** Returns a function that replaces the current marks. It ignores marks for files that have no model. */
 export function createFailureMarker(models: FileModels): (marks: readonly FailureMark[]) => void {
-  let shown: { model: editor.ITextModel; ids: string[] }[] = [];
+  let current: { model: editor.ITextModel; ids: string[] }[] = [];
   return (marks) => {
-    for (const { model, ids } of shown) if (!model.isDisposed()) model.deltaDecorations(ids, []);
-    shown = [...new Set(marks.map((mark) => mark.path))].flatMap((path) => {
+    for (const { model, ids } of current) if (!model.isDisposed()) model.deltaDecorations(ids, []);
+    current = [...new Set(marks.map((mark) => mark.path))].flatMap((path) => {
       const model = models.get(path);
       if (!model) return [];
-      const mine = marks.filter((mark) => mark.path === path && mark.line <= model.getLineCount());
+      const inFile = marks.filter((mark) => mark.path === path && mark.line <= model.getLineCount());
       return [
         {
           model,
           ids: model.deltaDecorations(
             [],
-            mine.map((mark) => toDecoration(model, mark)),
+            inFile.map((mark) => toDecoration(model, mark)),
           ),
         },
       ];

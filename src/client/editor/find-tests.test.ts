@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findTests } from './find-tests.ts';
 
-it('finds tests with the names that reports give them, and leaves out titles that are computed', () => {
+it('names tests as reports do, and skips computed titles', () => {
   const text = `it('a', () => {});
 describe("cache", () => {
   test('a', () => {

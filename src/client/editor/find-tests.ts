@@ -1,4 +1,4 @@
-/** A test as it is written: `line` counts from 1; `name` joins its titles, from the outermost `describe` inwards. */
+/** `line` is 1-based. `name` joins the titles of the enclosing `describe` blocks and the test's own. */
 export interface TestLocation {
   line: number;
   name: string;
@@ -7,23 +7,23 @@ export interface TestLocation {
 const testCall = /^( *)(describe|it|test)(?:\.only)?\( *(['"`])((?:(?!\3)[^\\$])+)\3/;
 
 /**
- * The tests of a file whose titles stand in it word by word. What is indented further than a `describe` is in it.
- * Of tests with one name, the second ends in ` #2`, as in reports.
+ * Finds the tests whose titles are string literals. Nesting is inferred from indentation.
+ * The second test with the same name ends in ` #2`, as in reports.
  */
 export function findTests(text: string): TestLocation[] {
-  const around: { indent: number; title: string }[] = [];
-  const times = new Map<string, number>();
+  const suites: { indent: number; title: string }[] = [];
+  const nameCounts = new Map<string, number>();
   return text.split('\n').flatMap((source, index) => {
     const [, { length: indent } = '', kind, , title = ''] = testCall.exec(source) ?? [];
     if (kind === undefined) return [];
-    while ((around.at(-1)?.indent ?? -1) >= indent) around.pop();
+    while ((suites.at(-1)?.indent ?? -1) >= indent) suites.pop();
     if (kind === 'describe') {
-      around.push({ indent, title });
+      suites.push({ indent, title });
       return [];
     }
-    const name = [...around.map((each) => each.title), title].join(' › ');
-    const count = (times.get(name) ?? 0) + 1;
-    times.set(name, count);
+    const name = [...suites.map((suite) => suite.title), title].join(' › ');
+    const count = (nameCounts.get(name) ?? 0) + 1;
+    nameCounts.set(name, count);
     return [{ line: index + 1, name: count === 1 ? name : `${name} #${String(count)}` }];
   });
 }

@@ -3,19 +3,19 @@ import { createJavaScriptRegexEngine } from 'shiki/engine/javascript';
 import typescriptGrammar from 'shiki/langs/typescript.mjs';
 import { darkCodeTheme, hangingIndent, lightCodeTheme, unhurried } from '../../styles/code-themes.mjs';
 
-/** A highlighter for TypeScript; `themed` may add to each of the site's two themes. */
+/** A TypeScript highlighter. `extendTheme` can add to each of the site's two themes. */
 export const createHighlighter = (
-  themed: (theme: typeof lightCodeTheme) => ThemeRegistration = (theme) => theme,
+  extendTheme: (theme: typeof lightCodeTheme) => ThemeRegistration = (theme) => theme,
 ): Promise<HighlighterCore> =>
   createHighlighterCore({
-    themes: [themed(lightCodeTheme), themed(darkCodeTheme)],
+    themes: [extendTheme(lightCodeTheme), extendTheme(darkCodeTheme)],
     langs: [typescriptGrammar],
     engine: createJavaScriptRegexEngine(),
   });
 
 let sharedHighlighter: Promise<HighlighterCore> | undefined;
 
-/** Prints code as the site's build does: a `<pre class="astro-code">`, coloured for light and dark. */
+/** Highlights code as the build does: a `<pre class="astro-code">` with light and dark colours. */
 export async function printCode(code: string): Promise<string> {
   sharedHighlighter ??= createHighlighter();
   return (await sharedHighlighter).codeToHtml(code, {
@@ -26,7 +26,7 @@ export async function printCode(code: string): Promise<string> {
   });
 }
 
-/** The class and the tab stop that Astro gives to printed code. */
+/** The class and tab stop that Astro adds to code blocks. */
 const astroAttributes = {
   pre(node: { properties: Record<string, unknown> }): void {
     node.properties['class'] = 'astro-code';

@@ -1,10 +1,10 @@
 import type { editor } from 'monaco-editor/editor';
 import type { Monaco } from './set-up.ts';
 
-/** Said beside every editor: a person who cannot use a mouse must know the way out before going in. */
+/** Shown beside every editor: keyboard users must know how to leave it before they enter it. */
 export const leaveHint = 'Esc, then Tab to leave the editor';
 
-/** Escape has its own work while one of these holds. */
+/** Context keys under which Monaco uses Escape itself. */
 const escapeConsumers = [
   'suggestWidgetVisible',
   'parameterHintsVisible',
@@ -20,21 +20,21 @@ const escapeConsumers = [
 ];
 
 /**
- * Lets the keyboard out of an editor (WCAG 2.1.2): after Escape, Tab and Shift+Tab move the focus as in any
- * page; any other key, or leaving, gives Tab back to indentation. Ctrl+M, Monaco's own switch, works too.
+ * Prevents a keyboard trap (WCAG 2.1.2). After Escape, Tab and Shift+Tab move the focus. Any other key, or losing the
+ * focus, makes Tab indent again. Monaco's own toggle, Ctrl+M, also works.
  */
 export function letTabLeaveAfterEscape(monaco: Monaco, target: editor.IStandaloneCodeEditor): void {
-  const setLeaving = (leaving: boolean) => target.updateOptions({ tabFocusMode: leaving });
+  const setTabFocusMode = (isOn: boolean) => target.updateOptions({ tabFocusMode: isOn });
   target.addAction({
     id: 'lockstep.leave',
     label: 'Let Tab leave the editor',
     keybindings: [monaco.KeyCode.Escape],
     keybindingContext: ['editorTextFocus', ...escapeConsumers.map((key) => `!${key}`)].join(' && '),
-    run: () => setLeaving(true),
+    run: () => setTabFocusMode(true),
   });
-  const keepsLeaving = [monaco.KeyCode.Escape, monaco.KeyCode.Tab, monaco.KeyCode.Shift];
+  const keysThatKeepMode = [monaco.KeyCode.Escape, monaco.KeyCode.Tab, monaco.KeyCode.Shift];
   target.onKeyDown((event) => {
-    if (!keepsLeaving.includes(event.keyCode)) setLeaving(false);
+    if (!keysThatKeepMode.includes(event.keyCode)) setTabFocusMode(false);
   });
-  target.onDidBlurEditorWidget(() => setLeaving(false));
+  target.onDidBlurEditorWidget(() => setTabFocusMode(false));
 }

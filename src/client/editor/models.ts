@@ -1,19 +1,19 @@
 import type { editor } from 'monaco-editor/editor';
 import type { Files } from '../../domain/files.ts';
+import { findRefused } from '../../grading/compile/unsupported-syntax.ts';
 import type { Monaco } from './set-up.ts';
-import { markUnsupportedSyntax } from './refused-marks.ts';
 import { replacementBetween, withoutBom } from './text.ts';
 
-/** The files of one editor as Monaco's models: one model a file, so that each keeps its own undo history. */
+/** An editor's files, with one Monaco model each, so that each has its own undo history. */
 export interface FileModels {
   get(path: string): editor.ITextModel | undefined;
   all(): [path: string, model: editor.ITextModel][];
-  /** Makes the models equal to `files`, as one undoable step each; `onChange` is not called for it. */
+  /** Updates the models to match `files`, as one undoable edit per file. Does not call `onChange`. */
   setFiles(files: Files): void;
   dispose(): void;
 }
 
-/** Opens `files` below `file:///<root>/`, where their imports of each other resolve. */
+/** Creates the models under `file:///<root>/`, so that relative imports between them resolve. */
 export function createFileModels(
   monaco: Monaco,
   root: string,
@@ -21,13 +21,13 @@ export function createFileModels(
   onChange: (path: string, text: string) => void,
 ): FileModels {
   const models = new Map<string, editor.ITextModel>();
-  let adopting = false;
+  let isSettingFiles = false;
 
   const open = (path: string, text: string) => {
     const uri = monaco.Uri.parse(`file:///${root}/${path}`);
     const model = monaco.editor.createModel(withoutBom(text), 'typescript', uri);
     model.onDidChangeContent(() => {
-      if (!adopting) onChange(path, model.getValue());
+      if (!isSettingFiles) onChange(path, model.getValue());
     });
     markUnsupportedSyntax(monaco, model);
     models.set(path, model);
@@ -36,22 +36,22 @@ export function createFileModels(
     models.get(path)?.dispose();
     models.delete(path);
   };
-  const adopt = (next: Files) => {
-    adopting = true;
+  const setFiles = (next: Files) => {
+    isSettingFiles = true;
     for (const path of models.keys()) if (!(path in next)) close(path);
     for (const [path, text] of Object.entries(next)) {
       const model = models.get(path);
       if (model) replaceText(monaco, model, withoutBom(text));
       else open(path, text);
     }
-    adopting = false;
+    isSettingFiles = false;
   };
 
   for (const [path, text] of Object.entries(files)) open(path, text);
   return {
     get: (path) => models.get(path),
     all: () => [...models],
-    setFiles: adopt,
+    setFiles,
     dispose: () => [...models.keys()].forEach(close),
   };
 }
@@ -66,4 +66,30 @@ function replaceText(monaco: Monaco, model: editor.ITextModel, text: string): vo
   model.pushStackElement();
   model.pushEditOperations([], [{ range, text: change.text }], () => null);
   model.pushStackElement();
+}
+
+const markerOwner = 'lockstep';
+/** Keeps typing smooth, and is shorter than the delay of TypeScript's own diagnostics. */
+const debounceMs = 300;
+
+/** Marks valid TypeScript that the grader cannot run, with the grader's message, until the model is disposed. */
+function markUnsupportedSyntax(monaco: Monaco, model: editor.ITextModel): void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const update = (): void => {
+    if (model.isDisposed()) return;
+    const markers = findRefused(model.getValue()).map(({ line, column, endColumn, message }) => ({
+      startLineNumber: line,
+      endLineNumber: line,
+      startColumn: column,
+      endColumn,
+      message,
+      severity: monaco.MarkerSeverity.Error,
+    }));
+    monaco.editor.setModelMarkers(model, markerOwner, markers);
+  };
+  model.onDidChangeContent(() => {
+    clearTimeout(timer);
+    timer = setTimeout(update, debounceMs);
+  });
+  update();
 }

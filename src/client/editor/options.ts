@@ -1,6 +1,6 @@
 import type { editor } from 'monaco-editor/editor';
 
-/** What Monaco must be told of a font, taken from the element it will stand in: CSS stays the one place for type. */
+/** Reads the font from `host`, so that typography is defined only in CSS. */
 function fontOptions(host: HTMLElement): editor.IEditorOptions {
   const style = getComputedStyle(host);
   const fontSize = parseFloat(style.fontSize);
@@ -13,19 +13,19 @@ function fontOptions(host: HTMLElement): editor.IEditorOptions {
   };
 }
 
-/** An element for an editor in `host`. Monaco's menus stand beside the editor, and take their colours from this class. */
+/** Monaco's menus are siblings of the editor, and take their colours from this container's class. */
 export function appendContainer(host: HTMLElement): HTMLElement {
-  const frame = host.appendChild(document.createElement('div'));
-  frame.className = 'monaco-component';
-  return frame;
+  const container = host.appendChild(document.createElement('div'));
+  container.className = 'monaco-component';
+  return container;
 }
 
-/** Options of every editor on the site: quiet, still, and as accessible as Monaco can be. */
+/** The options that all editors share: few distractions, little motion and full accessibility. */
 export function baseOptions(host: HTMLElement): editor.IStandaloneEditorConstructionOptions {
   return {
     ...fontOptions(host),
     accessibilitySupport: 'auto',
-    // Monaco's own themes for high contrast take most of Shiki's tokens for keywords.
+    // Monaco's high-contrast themes would colour most of Shiki's tokens as keywords.
     autoDetectHighContrast: false,
     automaticLayout: true,
     fixedOverflowWidgets: true,
@@ -39,9 +39,9 @@ export function baseOptions(host: HTMLElement): editor.IStandaloneEditorConstruc
     renderLineHighlight: 'none',
     occurrencesHighlight: 'off',
     guides: { indentation: false },
-    // Models take this one by its flat name only, which Monaco's types do not know.
+    // Models accept this option only under its dotted name, which Monaco's types lack.
     ...({ 'bracketPairColorization.enabled': false } as object),
-    // With it, Monaco pastes a moment later, and not at all if the caret has moved by then.
+    // When enabled, pasting is asynchronous, and is dropped if the caret moves in the meantime.
     pasteAs: { enabled: false },
     glyphMargin: false,
     wordBasedSuggestions: 'off',

@@ -1,7 +1,7 @@
 import type { FileModels } from './models.ts';
 import type { Monaco } from './set-up.ts';
 
-/** What the compiler has to say of a place; lines and columns count from 1. */
+/** A compiler error or warning. `line` and `column` are 1-based. */
 export interface Problem {
   path: string;
   line: number;
@@ -10,11 +10,11 @@ export interface Problem {
   kind: 'error' | 'warning';
 }
 
-/** Calls back with the problems of all files whenever they change. The function that comes back ends it. */
+/** Calls `onChange` with the diagnostics of all files whenever they change. Returns a function that unsubscribes. */
 export function watchDiagnostics(
   monaco: Monaco,
   models: FileModels,
-  onChange: (problems: readonly Problem[]) => void,
+  onChange: (diagnostics: readonly Problem[]) => void,
 ): () => void {
   const { Error: error, Warning: warning } = monaco.MarkerSeverity;
   const list = (): Problem[] =>
@@ -29,8 +29,8 @@ export function watchDiagnostics(
           message,
           kind: severity === error ? ('error' as const) : ('warning' as const),
         }))
-        .sort((one, other) => one.line - other.line || one.column - other.column),
+        .sort((a, b) => a.line - b.line || a.column - b.column),
     );
-  const watching = monaco.editor.onDidChangeMarkers(() => onChange(list()));
-  return () => watching.dispose();
+  const subscription = monaco.editor.onDidChangeMarkers(() => onChange(list()));
+  return () => subscription.dispose();
 }

@@ -1,28 +1,28 @@
 import type { editor } from 'monaco-editor/editor';
 import { findTests } from './find-tests.ts';
 
-/** Written behind the first line of each test; a click on it runs that test alone. */
+/** Shown after the first line of each test. Clicking it runs only that test. */
 const runButton: editor.InjectedTextOptions = { content: '  ▷', inlineClassName: 'run-test' };
 
 /**
- * Marks the tests of the file that is shown, and adds a command for the one at the caret to the editor's menu.
- * `onRun` is told the name of a test, as `findTests` gives it.
+ * Adds a run button to each test in the open file, and a context menu command for the test at the caret.
+ * `onRun` receives the test's name as `findTests` returns it.
  */
 export function addRunTestButtons(
   instance: editor.IStandaloneCodeEditor,
   isTestFile: () => boolean,
   onRun: (name: string) => void,
 ): void {
-  const marks = instance.createDecorationsCollection();
-  const inTests = instance.createContextKey<boolean>('lockstep.tests', false);
+  const buttons = instance.createDecorationsCollection();
+  const isTestFileKey = instance.createContextKey<boolean>('lockstep.tests', false);
   const tests = () => (isTestFile() ? findTests(instance.getValue()) : []);
   const runAt = (line = 0): void => {
     const found = tests().findLast((test) => test.line <= line);
     if (found) onRun(found.name);
   };
   const update = (): void => {
-    inTests.set(isTestFile());
-    marks.set(
+    isTestFileKey.set(isTestFile());
+    buttons.set(
       tests().map(({ line }) => {
         const column = instance.getModel()?.getLineMaxColumn(line) ?? 1;
         const range = { startLineNumber: line, endLineNumber: line, startColumn: column, endColumn: column };
@@ -32,7 +32,7 @@ export function addRunTestButtons(
   };
   instance.onDidChangeModel(update);
   instance.onDidChangeModelContent(update);
-  // At mouse-up, the pointer belongs to the whole editor.
+  // On mouse-up, the editor has captured the pointer, so the button is no longer the target.
   instance.onMouseDown(({ target }) => {
     if (target.element?.classList.contains('run-test')) runAt(target.position?.lineNumber);
   });

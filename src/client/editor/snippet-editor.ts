@@ -6,23 +6,22 @@ import { createFileModels } from './models.ts';
 import { appendContainer, baseOptions } from './options.ts';
 import { watchChecker } from './workers.ts';
 
-/** A lesson's runnable snippet, once the reader has touched it. */
+/** The editor of a lesson's runnable snippet. */
 export interface SnippetEditor {
   getText(): string;
-  /** Puts the caret where the reader has pointed (viewport coordinates) or, without that, into view: the page does not scroll. */
+  /** Puts the caret at `point` (viewport coordinates), or on the first visible line. Does not scroll the page. */
   focus(point?: { clientX: number; clientY: number }): void;
-  /** How it stands now. */
   leave(): EditorViewState;
   dispose(): void;
 }
 
 export interface SnippetOptions {
-  /** The file's name, for the compiler and for screen readers. */
+  /** The file name, for the compiler and screen readers. */
   path: string;
   text: string;
   onChange: (text: string) => void;
-  /** Called with why the type checker is missing, and with undefined once it has come. */
-  onTrouble?: (trouble: string | undefined) => void;
+  /** Called with the reason why the type checker has not loaded, and with undefined once it has. */
+  onTrouble?: (message: string | undefined) => void;
   left?: EditorViewState | undefined;
 }
 
@@ -31,8 +30,8 @@ export { loadMonaco };
 let snippetCount = 0;
 
 /**
- * Puts an editor into `host`, which brings the font, the padding and the ground of the static code block
- * that it replaces; it grows with its text as that block does. Rejects if Monaco cannot be loaded.
+ * Creates an editor in `host`, which supplies the font, padding and background of the code block that it replaces.
+ * The editor grows with its text. Rejects if Monaco cannot be loaded.
  */
 export async function mountSnippetEditor(
   host: HTMLElement,
@@ -43,8 +42,8 @@ export async function mountSnippetEditor(
   const models = createFileModels(monaco, `snippets/${snippetCount}`, { [path]: text }, (_path, changed) =>
     onChange(changed),
   );
-  const frame = appendContainer(host);
-  const instance = monaco.editor.create(frame, {
+  const container = appendContainer(host);
+  const instance = monaco.editor.create(container, {
     ...baseOptions(host),
     model: models.get(path) ?? null,
     ariaLabel: path,
@@ -59,21 +58,21 @@ export async function mountSnippetEditor(
       useShadows: false,
     },
   });
-  const fit = () => {
-    frame.style.height = `${instance.getContentHeight()}px`;
+  const fitHeight = () => {
+    container.style.height = `${instance.getContentHeight()}px`;
     instance.layout();
   };
-  instance.onDidContentSizeChange((event) => event.contentHeightChanged && fit());
-  fit();
+  instance.onDidContentSizeChange((event) => event.contentHeightChanged && fitHeight());
+  fitHeight();
   letTabLeaveAfterEscape(monaco, instance);
   instance.restoreViewState(left?.views[path] ?? null);
-  const stopWatching = watchChecker((trouble) => onTrouble?.(trouble));
+  const stopWatching = watchChecker((message) => onTrouble?.(message));
   return {
     getText: () => instance.getValue(),
     focus(point) {
-      instance.render(true); // lines that are not drawn yet cannot be pointed at
-      const pointed = point && instance.getTargetAtClientPoint(point.clientX, point.clientY)?.position;
-      instance.setPosition(pointed ?? { lineNumber: firstLineInView(instance), column: 1 });
+      instance.render(true); // Hit testing needs rendered lines.
+      const clicked = point && instance.getTargetAtClientPoint(point.clientX, point.clientY)?.position;
+      instance.setPosition(clicked ?? { lineNumber: firstLineInView(instance), column: 1 });
       focusWithoutScrolling(instance);
     },
     leave: () => ({ views: { [path]: instance.saveViewState() }, top: 0 }),
@@ -81,19 +80,19 @@ export async function mountSnippetEditor(
       stopWatching();
       instance.dispose();
       models.dispose();
-      frame.remove();
+      container.remove();
     },
   };
 }
 
-/** The browser scrolls to the top of whatever takes the focus, which for Monaco is the whole editor. */
+/** The browser scrolls to the top of the focused element, which for Monaco is the whole editor. */
 function focusWithoutScrolling(instance: editor.IStandaloneCodeEditor): void {
   const { scrollX: left, scrollY: top } = window;
   instance.focus();
   window.scrollTo({ left, top, behavior: 'instant' });
 }
 
-/** The first line that is wholly within the window; an editor as high as its text has lines above and below it. */
+/** The editor is as tall as its text, so its first lines may be above the viewport. */
 function firstLineInView(instance: editor.IStandaloneCodeEditor): number {
   const top = instance.getDomNode()?.getBoundingClientRect().top ?? 0;
   const lines = instance.getModel()?.getLineCount() ?? 1;

@@ -6,7 +6,7 @@ const apply = (before: string, after: string): string => {
   return change ? before.slice(0, change.start) + change.text + before.slice(change.end) : before;
 };
 
-it('drops a byte-order mark and keeps the line ends', () => {
+it('drops a byte-order mark and keeps line endings', () => {
   expect(filesWithoutBom({ 'a.ts': '\uFEFFlet a\r\nlet b\r\n' })).toEqual({ 'a.ts': 'let a\r\nlet b\r\n' });
 });
 
@@ -15,7 +15,7 @@ it('replaces only what differs', () => {
   expect(replacementBetween('same', 'same')).toBeUndefined();
 });
 
-it('turns any text into any other, repeated letters included', () => {
+it('handles empty texts and repeated characters', () => {
   for (const [before, after] of [
     ['', 'abc'],
     ['abc', ''],

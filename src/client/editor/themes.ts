@@ -2,10 +2,9 @@ import { shikiToMonaco } from '@shikijs/monaco';
 import type { ThemeRegistration } from 'shiki/core';
 import { darkCodeTheme, lightCodeTheme } from '../../styles/code-themes.mjs';
 import { createHighlighter } from './highlighter.ts';
-import { currentScheme, watchScheme, type Scheme } from './scheme.ts';
 import type { Monaco } from './set-up.ts';
 
-/** Blue and orange, which the colour-blind tell apart too; signs stand beside them. */
+/** Blue and orange are colour-blind safe; the lines also have + and − signs. */
 const diffColours = {
   light: {
     'diffEditor.insertedLineBackground': '#0072b214',
@@ -21,23 +20,20 @@ const diffColours = {
   },
 };
 
-/**
- * The page paints the ground behind code, static or in an editor: Monaco stays transparent above it. What
- * floats over the code takes the theme's own few colours.
- */
+/** The editor is transparent, because the page paints the background of all code. Popups reuse the theme's colours. */
 function withEditorColours(theme: typeof lightCodeTheme): ThemeRegistration {
   const {
-    'editor.background': ground,
-    'editor.foreground': ink,
-    'editor.lineHighlightBackground': line,
+    'editor.background': background,
+    'editor.foreground': foreground,
+    'editor.lineHighlightBackground': highlight,
   } = theme.colors;
-  const soft = theme.colors['editorLineNumber.foreground'];
-  const floating = Object.fromEntries(
+  const muted = theme.colors['editorLineNumber.foreground'];
+  const popupColours = Object.fromEntries(
     ['editorWidget', 'editorSuggestWidget', 'editorHoverWidget', 'quickInput', 'menu', 'input'].flatMap(
       (part) => [
-        [`${part}.background`, ground],
-        [`${part}.foreground`, ink],
-        [`${part}.border`, soft],
+        [`${part}.background`, background],
+        [`${part}.foreground`, foreground],
+        [`${part}.border`, muted],
       ],
     ),
   );
@@ -45,44 +41,52 @@ function withEditorColours(theme: typeof lightCodeTheme): ThemeRegistration {
     ...theme,
     colors: {
       ...theme.colors,
-      ...floating,
+      ...popupColours,
       ...diffColours[theme.type as 'light' | 'dark'],
       'editor.background': '#00000000',
       'editorGutter.background': '#00000000',
-      'editorSuggestWidget.selectedBackground': line,
-      'editorSuggestWidget.selectedForeground': ink,
-      'editorSuggestWidget.highlightForeground': ink,
-      'editorSuggestWidget.focusHighlightForeground': ink,
-      'peekView.border': soft,
-      'peekViewTitle.background': line,
-      'peekViewTitleLabel.foreground': ink,
-      'peekViewTitleDescription.foreground': soft,
-      'peekViewEditor.background': ground,
-      'peekViewEditor.matchHighlightBackground': `${soft}40`,
-      'peekViewResult.background': ground,
-      'peekViewResult.fileForeground': ink,
-      'peekViewResult.lineForeground': ink,
-      'peekViewResult.matchHighlightBackground': `${soft}40`,
-      'peekViewResult.selectionBackground': line,
-      'peekViewResult.selectionForeground': ink,
-      'editorMarkerNavigation.background': ground,
-      'list.hoverBackground': line,
-      'scrollbarSlider.background': `${soft}40`,
-      'scrollbarSlider.hoverBackground': `${soft}66`,
-      'scrollbarSlider.activeBackground': `${soft}80`,
+      'editorSuggestWidget.selectedBackground': highlight,
+      'editorSuggestWidget.selectedForeground': foreground,
+      'editorSuggestWidget.highlightForeground': foreground,
+      'editorSuggestWidget.focusHighlightForeground': foreground,
+      'peekView.border': muted,
+      'peekViewTitle.background': highlight,
+      'peekViewTitleLabel.foreground': foreground,
+      'peekViewTitleDescription.foreground': muted,
+      'peekViewEditor.background': background,
+      'peekViewEditor.matchHighlightBackground': `${muted}40`,
+      'peekViewResult.background': background,
+      'peekViewResult.fileForeground': foreground,
+      'peekViewResult.lineForeground': foreground,
+      'peekViewResult.matchHighlightBackground': `${muted}40`,
+      'peekViewResult.selectionBackground': highlight,
+      'peekViewResult.selectionForeground': foreground,
+      'editorMarkerNavigation.background': background,
+      'list.hoverBackground': highlight,
+      'scrollbarSlider.background': `${muted}40`,
+      'scrollbarSlider.hoverBackground': `${muted}66`,
+      'scrollbarSlider.activeBackground': `${muted}80`,
       'widget.shadow': '#00000000',
       'scrollbar.shadow': '#00000000',
     },
   };
 }
 
-/** Colours Monaco with the site's Shiki themes, now and whenever the reader switches between light and dark. */
+/** Applies the site's Shiki themes to Monaco, and follows switches between light and dark. */
 export async function applyThemes(monaco: Monaco): Promise<void> {
   const highlighter = await createHighlighter(withEditorColours);
-  // The first line compiles the grammar's expressions, which may take a second: cut short, it would stay uncoloured.
+  // Tokenising compiles the grammar's regular expressions, which can take a second. A line that timed out would stay plain.
   shikiToMonaco(highlighter, monaco, { tokenizeTimeLimit: 0 });
-  const show = (scheme: Scheme) =>
-    monaco.editor.setTheme(scheme === 'dark' ? darkCodeTheme.name : lightCodeTheme.name);
-  show(currentScheme());
-  watchScheme(show);
+  const prefersDark = matchMedia('(prefers-color-scheme: dark)');
+  const forcedColours = matchMedia('(forced-colors: active)');
+  const update = (): void => {
+    const chosen = document.documentElement.dataset.theme;
+    // With forced colours, the system sets the background, whatever the reader chose.
+    const isChosen = (chosen === 'light' || chosen === 'dark') && !forcedColours.matches;
+    const isDark = isChosen ? chosen === 'dark' : prefersDark.matches;
+    monaco.editor.setTheme(isDark ? darkCodeTheme.name : lightCodeTheme.name);
+  };
+  update();
+  new MutationObserver(update).observe(document.documentElement, { attributeFilter: ['data-theme'] });
+  for (const query of [prefersDark, forcedColours]) query.addEventListener('change', update);
 }

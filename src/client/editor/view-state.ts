@@ -1,34 +1,34 @@
 import type { editor } from 'monaco-editor/editor';
 import { tabItem } from '../storage/tab-item.ts';
 
-/** How an editor was left, to be found again after a reload; it can be stored as JSON. */
+/** What an editor restores after a reload. It is stored as JSON. */
 export interface EditorViewState {
-  /** Caret, selection and folds of each file, as Monaco has them. */
+  /** Each file's caret, selection and folds, by path. */
   views: Record<string, editor.ICodeEditorViewState | null>;
-  /** How far the file that was shown was scrolled, in pixels. */
+  /** The open file's scroll position in pixels. */
   top: number;
 }
 
-/** Caret and scroll position of a kata or a snippet, for a reload of this tab; they may be lost without harm. */
+/** Stores the view state of a kata or snippet for this tab. Losing it is harmless. */
 export interface LeftBehind {
   read(): EditorViewState | undefined;
-  /** Saves the result of `leave` whenever the page may be unloaded. Returns a function that stops doing so. */
-  follow(leave: () => EditorViewState): () => void;
+  /** Saves the result of `getState` whenever the page may be unloaded. Returns a function that stops doing so. */
+  follow(getState: () => EditorViewState): () => void;
   forget(): void;
 }
 
-/** `name` tells an editor from all others of the site. */
+/** `name` must be unique among all editors of the site. */
 export function openLeftBehind(name: string): LeftBehind {
   const item = tabItem<EditorViewState>(`editor:${name}`);
   return {
     read: item.read,
-    follow(leave) {
-      const following = new AbortController();
-      const { signal } = following;
+    follow(getState) {
+      const controller = new AbortController();
+      const { signal } = controller;
       // A hidden tab may be discarded without a `pagehide`.
-      for (const kind of ['pagehide', 'visibilitychange'])
-        addEventListener(kind, () => item.keep(leave()), { signal });
-      return () => following.abort();
+      for (const type of ['pagehide', 'visibilitychange'])
+        addEventListener(type, () => item.keep(getState()), { signal });
+      return () => controller.abort();
     },
     forget: () => void item.keep(undefined),
   };

@@ -2,12 +2,12 @@ import { once } from '../../domain/once.ts';
 import { fetchFile } from '../loading/fetch-file.ts';
 
 /**
- * Returns a function that fetches a Worker's script, once, and gives the address of a copy in this page's memory. Workers are
- * started again and again, also in a tunnel, or when a deployment has taken the file away.
+ * Returns a function that downloads a Worker's script once and resolves to a blob URL. Workers restart often, and must
+ * also do so offline or after a deployment has removed the file.
  */
 export const workerFile = (url: string): (() => Promise<string>) =>
   once(async () => {
     const script = await fetchFile(url);
-    // While one develops, it imports other files by their paths.
+    // In development the script has relative imports, which a blob URL cannot resolve.
     return import.meta.env.DEV ? url : URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
   });

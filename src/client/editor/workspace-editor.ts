@@ -14,65 +14,64 @@ export interface WorkspaceEditorOptions {
   /** A folder name that no other editor on the page uses. */
   root: string;
   files: Files;
-  /** The file that is shown first. */
+  /** The file to open first. */
   shown: string;
-  /** Called with a file's whole text at each change by the learner, not at `adopt`. */
+  /** Called with a file's whole text on each edit by the learner, but not for `setFiles`. */
   onChange: (path: string, text: string) => void;
-  /** Called when the learner wants one of their tests run alone; `name` is as in `findTests`. */
+  /** Called when the learner runs a single test. `name` is as `findTests` returns it. */
   onRunTest: (path: string, name: string) => void;
-  /** Called with what the compiler says of all files, whenever that changes. */
+  /** Called with the diagnostics of all files whenever they change. */
   onProblems: (problems: readonly Problem[]) => void;
   left?: EditorViewState | undefined;
 }
 
-/** The editor of the kata page: several files, one of them shown. */
+/** The kata page's editor. It holds several files and shows one at a time. */
 export interface WorkspaceEditor {
-  /** Shows a file where the learner left it: same caret, same scroll position, same undo history. */
+  /** Opens a file with its previous caret, scroll position and undo history. */
   show(path: string): void;
-  /** Takes over files that changed elsewhere; the learner can undo it. */
+  /** Applies changes that were made outside the editor. The learner can undo them. */
   adopt(files: Files): void;
-  /** Shows a place and puts the caret there; lines and columns count from 1. */
+  /** Opens a file and moves the caret. `line` and `column` are 1-based. */
   reveal(path: string, line: number, column: number): void;
   markFailures(marks: readonly FailureMark[]): void;
-  /** Shows the file from this many pixels on. */
+  /** `top` is in pixels. */
   scrollTo(top: number): void;
-  /** Formats the file that is shown; the learner can undo it. */
+  /** Formats the open file. The learner can undo it. */
   format(): Promise<void>;
   focus(): void;
-  /** How it stands now. */
   leave(): EditorViewState;
   dispose(): void;
 }
 
-/** Fills `host` with an editor in the font of `host`. Rejects if Monaco cannot be loaded. */
+/** Fills `host` with an editor that uses its font. Rejects if Monaco cannot be loaded. */
 export async function createWorkspaceEditor(
   host: HTMLElement,
   options: WorkspaceEditorOptions,
 ): Promise<WorkspaceEditor> {
   const monaco = await loadMonaco();
   const models = createFileModels(monaco, options.root, options.files, options.onChange);
-  const frame = appendContainer(host);
-  frame.style.height = '100%';
-  const instance = monaco.editor.create(frame, {
+  const container = appendContainer(host);
+  container.style.height = '100%';
+  const instance = monaco.editor.create(container, {
     ...baseOptions(host),
     model: null,
     ...gutterOptions(host),
     padding: { top: 8, bottom: 8 },
   });
   letTabLeaveAfterEscape(monaco, instance);
-  let shown = options.shown;
+  let activePath = options.shown;
   const views = new Map(Object.entries(options.left?.views ?? {}));
   const tabs = createTabs(instance, models.get, views);
   const show = (path: string): void => {
-    shown = path;
+    activePath = path;
     tabs.show(path);
   };
   addRunTestButtons(
     instance,
-    () => isTestFile(shown),
-    (name) => options.onRunTest(shown, name),
+    () => isTestFile(activePath),
+    (name) => options.onRunTest(activePath, name),
   );
-  show(shown);
+  show(activePath);
   const stopWatching = watchDiagnostics(monaco, models, options.onProblems);
   await highlightFirstLines(monaco, models.get(options.shown));
   return {
@@ -89,28 +88,28 @@ export async function createWorkspaceEditor(
     format: async () => instance.getAction('editor.action.formatDocument')?.run(),
     focus: () => instance.focus(),
     leave() {
-      tabs.leave();
+      tabs.saveView();
       return { views: Object.fromEntries(views), top: instance.getScrollTop() };
     },
     dispose() {
       stopWatching();
       instance.dispose();
       models.dispose();
-      frame.remove();
+      container.remove();
     },
   };
 }
 
-/** On a phone, two more letters a line are worth more than folding; `code.css` prints code with the same gutter. */
+/** On a phone, two more characters per line are worth more than folding. `code.css` gives static code the same gutter. */
 const gutterOptions = (host: HTMLElement): editor.IEditorOptions =>
   host.clientWidth < 30 * parseFloat(getComputedStyle(document.documentElement).fontSize)
     ? { lineNumbersMinChars: 3, lineDecorationsWidth: 12, folding: false }
     : { lineNumbersMinChars: 3, lineDecorationsWidth: 12 };
 
-/** So many lines are coloured before the editor is shown; it goes on with the others by itself. */
+/** Monaco highlights the remaining lines in the background. */
 const eagerlyHighlightedLines = 200;
 
-/** Colours the beginning of a text line by line, so that the page stays quick: the first one compiles the whole grammar. */
+/** Yields between lines to keep the page responsive, because tokenising compiles the grammar. */
 async function highlightFirstLines(monaco: Monaco, model: editor.ITextModel | undefined): Promise<void> {
   for (let line = 1; line <= Math.min(model?.getLineCount() ?? 0, eagerlyHighlightedLines); line += 1) {
     if (!model || model.isDisposed()) return;
@@ -119,23 +118,23 @@ async function highlightFirstLines(monaco: Monaco, model: editor.ITextModel | un
   }
 }
 
-/** Switches between models as tabs do: each comes back as it was left, which `views` holds by path. */
+/** Switches between models, saving and restoring each file's view state in `views`. */
 function createTabs(
   instance: editor.IStandaloneCodeEditor,
-  modelOf: (path: string) => editor.ITextModel | undefined,
+  getModel: (path: string) => editor.ITextModel | undefined,
   views: Map<string, editor.ICodeEditorViewState | null>,
 ) {
-  let shown: string | undefined;
-  const leave = (): void => {
-    if (shown !== undefined && instance.getModel()) views.set(shown, instance.saveViewState());
+  let activePath: string | undefined;
+  const saveView = (): void => {
+    if (activePath !== undefined && instance.getModel()) views.set(activePath, instance.saveViewState());
   };
   return {
-    leave,
+    saveView,
     show(path: string): void {
-      const next = modelOf(path);
+      const next = getModel(path);
       if (!next || next === instance.getModel()) return;
-      leave();
-      shown = path;
+      saveView();
+      activePath = path;
       instance.setModel(next);
       instance.updateOptions({ ariaLabel: path });
       const view = views.get(path);
