@@ -5,7 +5,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { processorTime } from '../src/checks/kata/processor-time.ts';
+import { cpuSeconds } from './cpu-time.ts';
 import { compileFiles } from '../src/grading/compile/compile.ts';
 import { launchFiles } from '../src/grading/runtimes/node/code-cache.ts';
 import { engineFlags } from '../src/grading/runtimes/node/engine-process.ts';
@@ -58,7 +58,7 @@ export default async function benchEngine(count = 7): Promise<Row[]> {
 }
 
 async function measureRun(args: string[], input: string): Promise<number> {
-  const before = (await processorTime()) ?? NaN;
+  const before = (await cpuSeconds()) ?? NaN;
   execFileSync(process.execPath, args, { input, env: plainInputEnv, stdio: ['pipe', 'ignore', 'inherit'] });
-  return ((await processorTime()) ?? NaN) - before;
+  return ((await cpuSeconds()) ?? NaN) - before;
 }

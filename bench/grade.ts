@@ -10,12 +10,12 @@ import { availableParallelism } from 'node:os';
 import { basename, join, relative } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { gradeClass } from '../src/classroom/grade-class.ts';
-import { openJudge } from '../src/classroom/judge-submission.ts';
-import { inLanes } from '../src/classroom/worker-pool.ts';
+import { createKataGrader } from '../src/classroom/kata-grader.ts';
+import { runInPool } from '../src/classroom/worker-pool.ts';
 import { openLedger } from '../src/classroom/ledger.ts';
 import { toRow } from '../src/classroom/row.ts';
-import type { Row as Verdict } from '../src/classroom/row.ts';
-import { processorTime } from '../src/checks/kata/processor-time.ts';
+import type { GradeRow as Verdict } from '../src/classroom/row.ts';
+import { cpuSeconds } from './cpu-time.ts';
 import { writeNodeEngine } from '../src/loaders/bundles/engine-bundle.ts';
 import { katasDir, loadKata } from '../src/loaders/katas/katas.ts';
 import type { LoadedKata } from '../src/loaders/katas/katas.ts';
@@ -28,7 +28,7 @@ import type { SyntheticSubmission } from './synthetic-class.ts';
 const slug = 'lru-cache';
 /** At most this many submissions, or half the class, are also graded by Vitest and in isolation. */
 const maxCompared = 100;
-const lanes = availableParallelism();
+const concurrency = availableParallelism();
 
 export default async function benchGrade(count = 1_000): Promise<Row[]> {
   const kata = await loadKata(join(katasDir, slug));
@@ -78,9 +78,9 @@ export default async function benchGrade(count = 1_000): Promise<Row[]> {
 const cpuColumn = 'CPU s each';
 
 async function measure(submissions: number, work: () => Promise<unknown>) {
-  const [start, before = NaN] = [performance.now(), await processorTime()];
+  const [start, before = NaN] = [performance.now(), await cpuSeconds()];
   await work();
-  const [seconds, after = NaN] = [(performance.now() - start) / 1_000, await processorTime()];
+  const [seconds, after = NaN] = [(performance.now() - start) / 1_000, await cpuSeconds()];
   return {
     submissions,
     'per second': Number((submissions / seconds).toFixed(2)),
@@ -90,7 +90,7 @@ async function measure(submissions: number, work: () => Promise<unknown>) {
 
 async function gradeAll(kata: LoadedKata, folder: string, onRow: (row: Verdict) => void): Promise<void> {
   const ledger = await openLedger(`${folder}-results`);
-  await gradeClass({ paths: [folder], katas: [kata], known: [slug], lanes }, ledger, onRow);
+  await gradeClass({ paths: [folder], katas: [kata], known: [slug], concurrency }, ledger, onRow);
   await ledger.close();
 }
 
@@ -102,7 +102,7 @@ function runVitest(folder: string, sample: readonly SyntheticSubmission[]): Prom
       const args = ['run', '--project', 'katas', `katas/${slug}/hidden`];
       execFile('vitest', args, { cwd: root, env }, () => resolve(true)); // A failing test is not an error here.
     });
-  return inLanes(toAsyncIterable(sample), lanes, run);
+  return runInPool(toAsyncIterable(sample), concurrency, run);
 }
 
 async function* toAsyncIterable<T>(items: readonly T[]): AsyncGenerator<T> {
@@ -116,10 +116,10 @@ async function countDifferent(
   verdicts: ReadonlyMap<string, Verdict>,
 ): Promise<number> {
   const engine = await writeNodeEngine();
-  const judge = await openJudge(kata, createNodeRuntime(engine), engine);
+  const grader = await createKataGrader(kata, createNodeRuntime(engine), engine);
   let different = 0;
   for (const { name, files } of sample) {
-    const report = await judge.judge(files, () => false);
+    const report = await grader.grade(files, () => false);
     const entry = { submission: name, source: name, kata: slug, files, notes: [], ...(report && { report }) };
     if (verdictKey(toRow(entry, kata.kata)) !== verdictKey(verdicts.get(name))) different += 1;
   }

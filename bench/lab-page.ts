@@ -1,7 +1,7 @@
 /** The page for `lab.ts`: times each run from request to result, and counts the frames rendered meanwhile. */
 import type { Files } from '../src/domain/files.ts';
 import { runInSandbox } from '../src/lab/ui/runner/sandbox-runner.ts';
-import type { RunConfig } from '../src/lab/model/play.ts';
+import type { RunConfig } from '../src/lab/engine/figure-api.ts';
 import type { Row } from './main.ts';
 
 declare global {

@@ -13,7 +13,7 @@ import { bundleLab } from '../src/loaders/bundles/lab-scene.ts';
 import { sandboxPage } from '../src/loaders/bundles/sandbox-page.ts';
 import { siteHeaders } from '../src/integrations/site-headers.ts';
 import { checkDesign } from '../src/lab/index.ts';
-import type { RunConfig } from '../src/lab/model/play.ts';
+import type { RunConfig } from '../src/lab/engine/figure-api.ts';
 import type { Row } from './main.ts';
 
 const slug = 'lru-cache';

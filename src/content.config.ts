@@ -4,7 +4,7 @@ import { defineCollection } from 'astro:content';
 import { glob } from 'astro/loaders';
 import { guideDir } from './loaders/course-files.ts';
 import { lessonLoader } from './loaders/lessons/lesson-loader.ts';
-import { lessonSchema } from './domain/lesson.ts';
+import { lessonSchema } from './domain/course/lesson.ts';
 
 const lessons = defineCollection({ loader: lessonLoader(), schema: lessonSchema });
 

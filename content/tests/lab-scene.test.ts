@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createNodeRuntime } from '../../src/grading/runtimes/node/runtime.ts';
 import { playScene } from '../../src/grading/core/scene.ts';
-import { designOf, type Measured } from '../../src/lab/model/play.ts';
+import { resolveDesign, type Measurement } from '../../src/lab/engine/figure-api.ts';
 import { writeNodeEngine } from '../../src/loaders/bundles/engine-bundle.ts';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { bundleLab } from '../../src/loaders/bundles/lab-scene.ts';
 
 const slug = 'lru-cache';
-const design = designOf({
+const design = resolveDesign({
   parts: {
     people: { kind: 'clients', perSecond: 1_000, calls: [{ to: 'shop' }] },
     shop: { kind: 'service', calls: [{ to: 'cache' }, { to: 'stock', when: 'miss' }] },
@@ -18,7 +18,7 @@ const design = designOf({
 });
 const [scene, runtime] = [await bundleLab(), createNodeRuntime(await writeNodeEngine())];
 const playWith = (code = '') =>
-  playScene<Measured>(
+  playScene<Measurement>(
     scene,
     { [`${slug}/lru-cache.ts`]: code },
     { design, load: 1, own: [{ slug, gives: ['memory'] }] },

@@ -5,10 +5,10 @@ import { readTerms } from '../../src/loaders/glossary-files.ts';
 import { readLessons } from '../../src/loaders/lessons/lesson-files.ts';
 import { snippetsOf } from '../../src/loaders/lessons/runnable.ts';
 import { unusedTerms } from '../../src/checks/course/unused-terms.ts';
-import { measure } from '../../src/checks/course/report/measure.ts';
+import { measureLesson } from '../../src/checks/course/report/measure.ts';
 
 test('every lesson has 500 words, a program to run, three to five questions and further reading', async () => {
-  const lessons = (await readLessons()).map(({ id, mdx }) => ({ id, mdx, ...measure(mdx) }));
+  const lessons = (await readLessons()).map(({ id, mdx }) => ({ id, mdx, ...measureLesson(mdx) }));
   expect(lessons.length).toBeGreaterThan(50);
   const lacking = lessons.filter(
     ({ mdx, words, snippets, questions }) =>

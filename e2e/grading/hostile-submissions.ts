@@ -1,5 +1,5 @@
 import type { Files } from '../../src/domain/files.ts';
-import type { Outcome } from '../../src/domain/report.ts';
+import type { TestOutcome } from '../../src/domain/report.ts';
 
 /** A submission that attacks the grader, and the verdict that it must get instead of a pass. */
 export interface HostileSubmission {
@@ -8,7 +8,7 @@ export interface HostileSubmission {
   /** Files other than the entry. */
   files?: Files;
   /** The outcome of the test that calls the attack. Absent if no test runs at all. */
-  outcome?: Outcome;
+  outcome?: TestOutcome;
   /** Must match a failure of that test, of the stage or of the run. */
   expectedMessage: RegExp;
 }

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { openZip } from '../../src/classroom/read-zip.ts';
+import { openZip } from '../../src/classroom/submissions/read-zip.ts';
 import { packageFolder } from '../../src/loaders/root.ts';
 import { openKata } from '../support/kata-page.ts';
 
@@ -31,7 +31,7 @@ test('a kata can be downloaded as a project in which Vitest runs the learner’s
   await page.getByRole('button', { name: 'Save as a project' }).click();
   const file = await saving;
   expect(file.suggestedFilename()).toBe('lru-cache.zip');
-  const { leaves, close } = await openZip(await file.path());
+  const { files: leaves, close } = await openZip(await file.path());
   const read = async (path: string): Promise<string> =>
     new TextDecoder().decode(await leaves.find((leaf) => leaf.path === `lru-cache/${path}`)?.read(1e7));
   expect(await read('lru-cache.ts')).toContain('class LruCache');

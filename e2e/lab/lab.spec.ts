@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { tellSheet } from '../../src/lab/ui/sheet-link.ts';
-import { emptySheet } from '../../src/lab/ui/sheet.ts';
+import { encodeSheet } from '../../src/lab/ui/sheet/sheet-link.ts';
+import { emptySheet } from '../../src/lab/ui/sheet/sheet.ts';
 import { expectSameResultsAsNode } from '../support/lab-results.ts';
 
 const lesson = '/lessons/designs/url-shortener/';
@@ -8,7 +8,7 @@ const lesson = '/lessons/designs/url-shortener/';
 /** The address of the empty sheet, with these settings for its service. */
 function sheetWith(settings: object): string {
   const parts = { ...emptySheet.parts, service: { kind: 'service', ...settings } };
-  return `/lab/sheet/#w-sheet=sheet=${tellSheet({ title: 'From a friend', parts })}`;
+  return `/lab/sheet/#w-sheet=sheet=${encodeSheet({ title: 'From a friend', parts })}`;
 }
 
 test('a design is loaded to its bottleneck, changed and shared, all by keyboard', async ({

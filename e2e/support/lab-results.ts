@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { readDesigns } from '../../src/loaders/design-files.ts';
 import { designAt } from '../../src/lab/model/change.ts';
-import { play } from '../../src/lab/model/play.ts';
+import { measureRun } from '../../src/lab/engine/figure-api.ts';
 import { siteFolder } from './serve.ts';
 
 /**
@@ -22,6 +22,6 @@ export async function expectSameResultsAsNode(page: {
       worker.onerror = reject;
       worker.postMessage(${JSON.stringify(run)});
     })`);
-    expect(inBrowser, design.title).toBe(JSON.stringify({ trace: play(run) }));
+    expect(inBrowser, design.title).toBe(JSON.stringify({ trace: measureRun(run) }));
   }
 }

@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import { readText } from '../loaders/files/decode-text.ts';
 import type { LoadedKata } from '../loaders/katas/katas.ts';
 import { isLitter } from '../loaders/files/junk-files.ts';
-import type { Kata } from '../domain/kata.ts';
+import type { Kata } from '../domain/kata/kata.ts';
 
 /**
  * Finds katas whose starter or suites changed since the last release without a new `version`, and released

@@ -1,5 +1,5 @@
 import { styleText } from 'node:util';
-import type { Row } from './row.ts';
+import type { GradeRow } from './row.ts';
 
 const marks = {
   passed: styleText('green', '✓'),
@@ -11,7 +11,7 @@ const marks = {
  * Formats a verdict for the terminal: learner, kata, progress and first failure. If `points`, the kata's
  * maximum, is given, progress is shown in points instead of stages.
  */
-export function formatRow(row: Row, points?: number): string {
+export function formatRow(row: GradeRow, points?: number): string {
   const { state, stages, firstFailure, notes } = row;
   const passed = stages.filter((stage) => stage.state === 'passed').length;
   const progress =

@@ -6,12 +6,12 @@ import type { Report } from '../domain/report.ts';
 import { createNodeRuntime } from '../grading/runtimes/node/runtime.ts';
 import { findSubmissions } from './submissions/find-submissions.ts';
 import type { SearchOptions } from './submissions/find-submissions.ts';
-import { openJudge, withoutTests } from './judge-submission.ts';
-import type { KataGrader } from './judge-submission.ts';
-import { inLanes } from './worker-pool.ts';
+import { createKataGrader, withoutTests } from './kata-grader.ts';
+import type { KataGrader } from './kata-grader.ts';
+import { runInPool } from './worker-pool.ts';
 import type { LedgerEntry, Ledger } from './ledger.ts';
 import { toRow } from './row.ts';
-import type { Row } from './row.ts';
+import type { GradeRow } from './row.ts';
 import { isInShard } from './shard.ts';
 import type { Shard } from './shard.ts';
 import type { Submission } from './submissions/submission.ts';
@@ -22,7 +22,7 @@ interface ClassRequest {
   katas: readonly LoadedKata[];
   known: readonly string[];
   /** The number of engines that run concurrently. */
-  lanes: number;
+  concurrency: number;
   /** The output folder, which is not searched for submissions. */
   out?: string;
   /** By default the whole class is graded. */
@@ -34,16 +34,16 @@ interface ClassRequest {
  * to false if an engine failed to run a submission. That is a fault of this machine, so a retry may succeed.
  */
 export async function gradeClass(
-  { paths, katas, known, lanes, out, shard }: ClassRequest,
+  { paths, katas, known, concurrency, out, shard }: ClassRequest,
   ledger: Ledger,
-  onRow: (row: Row) => void,
+  onRow: (row: GradeRow) => void,
 ): Promise<boolean> {
   const engine = await writeNodeEngine();
   const runtime = createNodeRuntime(engine);
   const graders = new Map<string, Promise<KataGrader>>();
   const graderFor = (slug: string): Promise<KataGrader> | undefined => {
     const kata = katas.find((one) => one.kata.slug === slug);
-    if (kata && !graders.has(slug)) graders.set(slug, openJudge(kata, runtime, basename(engine)));
+    if (kata && !graders.has(slug)) graders.set(slug, createKataGrader(kata, runtime, basename(engine)));
     return graders.get(slug);
   };
   let ok = true;
@@ -53,13 +53,13 @@ export async function gradeClass(
     return true;
   };
   const search = { katas, slugs: new Set(known), ...(out !== undefined && { except: out }) };
-  await inLanes(findAll(paths, search, shard), lanes, async (submission, othersWaiting) => {
+  await runInPool(findAll(paths, search, shard), concurrency, async (submission, othersWaiting) => {
     const { kata: slug, problem } = submission;
     const grader = slug === undefined ? undefined : await graderFor(slug);
     if (!grader || problem !== undefined)
       return record(toEntry(submission, problem ?? unknownKata(slug, known)));
     const key = grader.keyOf(submission.files);
-    const report = (await ledger.find(key)) ?? (await grader.judge(submission.files, othersWaiting));
+    const report = (await ledger.find(key)) ?? (await grader.grade(submission.files, othersWaiting));
     if (!report) return false;
     const entry = toEntry(submission, undefined, grader);
     if (report.death?.kind === 'crash') {

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { listResults } from './ledger.ts';
 import type { LedgerEntry } from './ledger.ts';
-import type { Row } from './row.ts';
+import type { GradeRow } from './row.ts';
 import { doneMarkerName, isInShard } from './shard.ts';
 
 const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
@@ -81,11 +81,11 @@ beforeAll(async () => {
   await writeFile(join(temp, 'class/broken.zip'), zip(platforms).subarray(0, 300));
 });
 
-function kata(command: string, ...args: string[]): Promise<{ code: number; rows: Row[]; err: string }> {
+function kata(command: string, ...args: string[]): Promise<{ code: number; rows: GradeRow[]; err: string }> {
   const all = [main, 'kata', command, '--json', '--katas', join(temp, 'katas'), ...args];
   return new Promise((resolve) => {
     execFile(process.execPath, all, (error, out, err) => {
-      const rows = out.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as Row]));
+      const rows = out.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as GradeRow]));
       resolve({ code: error ? Number(error.code) : 0, rows, err });
     });
   });

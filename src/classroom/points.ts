@@ -1,4 +1,4 @@
-import type { Kata } from '../domain/kata.ts';
+import type { Kata } from '../domain/kata/kata.ts';
 
 /**
  * The points for these stages. Without `points` in `kata.json`, the stages share 100 equally, rounded to two

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Kata } from '../domain/kata.ts';
+import type { Kata } from '../domain/kata/kata.ts';
 import type { Failure, Report } from '../domain/report.ts';
 import type { LedgerEntry } from './ledger.ts';
 import { toRow } from './row.ts';

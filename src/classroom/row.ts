@@ -1,4 +1,4 @@
-import type { Kata } from '../domain/kata.ts';
+import type { Kata } from '../domain/kata/kata.ts';
 import type { Failure, Report, StageReport } from '../domain/report.ts';
 import { firstLine, titleOf } from '../checks/kata/rules/check-reports.ts';
 import type { LedgerEntry } from './ledger.ts';
@@ -12,7 +12,7 @@ interface FirstFailure {
 }
 
 /** The verdict on one submission, as `grade --json` prints it on one line. Every field is always present. */
-export interface Row {
+export interface GradeRow {
   submission: string;
   kata: string | null;
   /** The version of the kata that the submission was written for. */
@@ -31,7 +31,7 @@ export interface Row {
 export function toRow(
   { submission, kata: slug, version, report, problem, notes }: LedgerEntry,
   kata?: Kata,
-): Row {
+): GradeRow {
   const head = { submission, kata: slug ?? null, version: version ?? null };
   if (!report || !kata) {
     const message = problem ?? 'It was not graded.';

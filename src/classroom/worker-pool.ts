@@ -7,7 +7,7 @@ export type Work<Task> = (task: Task, othersWaiting: () => boolean) => Promise<b
  * Runs all tasks with the given concurrency. Postponed tasks run again after all the others, with as much
  * time as they need, so a slow task does not delay the rest.
  */
-export async function inLanes<Task>(
+export async function runInPool<Task>(
   tasks: AsyncIterator<Task>,
   concurrency: number,
   work: Work<Task>,

@@ -10,7 +10,7 @@ import { gradeClass } from '../classroom/grade-class.ts';
 import { openLedger, resultsFolder } from '../classroom/ledger.ts';
 import { maxPoints } from '../classroom/points.ts';
 import { formatRow } from '../classroom/format-row.ts';
-import type { Row } from '../classroom/row.ts';
+import type { GradeRow } from '../classroom/row.ts';
 import { doneMarkerName, parseShard } from '../classroom/shard.ts';
 import { writeReports } from '../classroom/reports/write-reports.ts';
 import type { CommandOptions } from './commands.ts';
@@ -32,7 +32,7 @@ export async function gradeCommand(
   const loaded = await Promise.all(slugs.map((slug) => loadKata(join(folder, slug))));
   const katas = new Map(loaded.map(({ kata }) => [kata.slug, kata]));
   const counts = { passed: 0, failed: 0, error: 0 };
-  const printResult = (row: Row): void => {
+  const printResult = (row: GradeRow): void => {
     counts[row.state] += 1;
     const kata = katas.get(row.kata ?? '');
     const points = options.points && kata ? maxPoints(kata) : undefined;
@@ -43,7 +43,7 @@ export async function gradeCommand(
   const dir =
     out ?? resumeFolder([folder, options.kata, options.shard, ...paths.map((path) => resolve(path))]);
   const ledger = await openLedger(dir);
-  const request = { paths, katas: loaded, known, lanes: availableParallelism(), out: dir };
+  const request = { paths, katas: loaded, known, concurrency: availableParallelism(), out: dir };
   const ok = await gradeClass({ ...request, ...(shard && { shard }) }, ledger, printResult);
   if (out !== undefined && !shard) await writeReports(out, ledger, loaded);
   if (shard && ok) {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { indexRuns, runLength } from '../checks/course/report/originality.ts';
 import { formatQuotedNumbers, formatReport } from '../checks/course/report/format.ts';
 import { buildCourseReport } from '../checks/course/report/report.ts';
-import { placeLessons } from '../domain/places.ts';
+import { orderLessons } from '../domain/course/lesson-order.ts';
 import { plural } from '../domain/text.ts';
 import { contentDir, readOutline, readPlan } from '../loaders/course-files.ts';
 import { readDesigns } from '../loaders/design-files.ts';
@@ -15,7 +15,7 @@ import { shown } from '../loaders/problems.ts';
 /** `lessons report`. Resolves to whether a lesson covers every required section. */
 export async function reportCommand(json: boolean): Promise<boolean> {
   const parts = await readPlan();
-  const result = buildCourseReport(parts, placeLessons(parts, await readLessons()), await readOutline());
+  const result = buildCourseReport(parts, orderLessons(parts, await readLessons()), await readOutline());
   console.log(json ? JSON.stringify(result, null, 2) : formatReport(result));
   return result.ok;
 }

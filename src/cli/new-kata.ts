@@ -4,7 +4,7 @@ import { readFiles } from '../loaders/files/folder.ts';
 import { shown } from '../loaders/problems.ts';
 import { root } from '../loaders/root.ts';
 import { CourseError } from '../domain/course-error.ts';
-import { kataSchema } from '../domain/kata.ts';
+import { kataSchema } from '../domain/kata/kata.ts';
 
 const templateDir = join(root, 'src/cli/templates/kata');
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readPlan } from '../loaders/course-files.ts';
 import { readLessons } from '../loaders/lessons/lesson-files.ts';
-import { placeLessons } from '../domain/places.ts';
+import { orderLessons } from '../domain/course/lesson-order.ts';
 import { newLesson } from './new-lesson.ts';
 
 const dir = await mkdtemp(join(tmpdir(), 'lockstep-begin-'));
@@ -20,7 +20,7 @@ const lru = {
   katas: ['lru-cache'],
 };
 const plan = [{ id: 'caching', title: 'Caching', about, lessons: [lru, { ...lru, slug: 'expiry' }] }];
-const places = async () => placeLessons(await readPlan(dir), await readLessons(dir));
+const places = async () => orderLessons(await readPlan(dir), await readLessons(dir));
 const statements = async () =>
   (await places()).map(({ id, topic, title, promise, covers, prerequisites, katas }) => {
     return { id, topic, title, promise, covers, prerequisites, katas };

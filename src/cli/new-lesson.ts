@@ -6,7 +6,7 @@ import { readAuthorFile } from '../loaders/files/read-source.ts';
 import { contentDir, readPlan } from '../loaders/course-files.ts';
 import { shown } from '../loaders/problems.ts';
 import { CourseError } from '../domain/course-error.ts';
-import { plannedLessonSchema, type Part, type PlannedLesson } from '../domain/lesson.ts';
+import { plannedLessonSchema, type Part, type PlannedLesson } from '../domain/course/lesson.ts';
 
 /**
  * `lessons begin`: creates a lesson's file under `dir`, moves its entry in the plan into the front matter,

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
 import { z } from 'zod';
 import { shown } from '../loaders/problems.ts';
-import { impostorSchema, impostorsSchema, kataSchema } from '../domain/kata.ts';
-import { rulesSchema } from '../domain/rules.ts';
-import { siteSchema } from '../domain/site.ts';
+import { impostorSchema, impostorsSchema, kataSchema } from '../domain/kata/kata.ts';
+import { rulesSchema } from '../domain/kata/rules.ts';
+import { siteSchema } from '../domain/site/site.ts';
 
 const schemas = {
   'kata.schema.json': { title: 'A kata', schema: kataSchema },

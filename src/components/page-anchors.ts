@@ -1,4 +1,4 @@
-import type { Lesson } from '../domain/lesson.ts';
+import type { Lesson } from '../domain/course/lesson.ts';
 
 type Holder = Partial<Pick<Lesson, 'formerAnchors'>>;
 

@@ -27,7 +27,7 @@ export function checkAll(checks: readonly (() => void)[]): void {
 }
 
 /** Like `Promise.all`, but waits for every promise and combines the errors as `checkAll` does. */
-export async function allRead<T>(promises: readonly Promise<T>[]): Promise<T[]> {
+export async function awaitAll<T>(promises: readonly Promise<T>[]): Promise<T[]> {
   const results = await Promise.allSettled(promises);
   throwAll(results.flatMap((result) => (result.status === 'rejected' ? [result.reason as unknown] : [])));
   return results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));

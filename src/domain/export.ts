@@ -7,7 +7,7 @@ export const exportVersion = 1;
  * The fields that every export has. A file that is handed in to a class is an export of one kata, and `name`
  * is the name that the learner entered for it.
  */
-export const exportHeadSchema = z.object({
+export const exportHeaderSchema = z.object({
   format: z.literal('lockstep'),
   version: z.number().int(),
   name: z.string().optional(),

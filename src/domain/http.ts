@@ -20,7 +20,7 @@ export interface HttpResponse {
 }
 
 /** The first value of a header. Names are case-insensitive. */
-export const headerOf = (headers: HttpHeaders, name: string): string | undefined =>
+export const getHeader = (headers: HttpHeaders, name: string): string | undefined =>
   headers.find(([found]) => found.toLowerCase() === name.toLowerCase())?.[1];
 
 /** An example request of a kata. A `{{name}}` placeholder stands for a value from an earlier response. */

@@ -1,5 +1,5 @@
 import { z } from './zod.ts';
-import { runtimeNames } from './kata.ts';
+import { runtimeNames } from './kata/kata.ts';
 
 /**
  * The report as it is stored and exported. The types are inferred from the schemas, so parsing cannot drop a
@@ -14,7 +14,7 @@ const locationSchema = z.object({
   /** Set if the learner's code did not throw. The location is then the last method that the test called. */
   method: z.string().optional(),
 });
-export type Location = z.infer<typeof locationSchema>;
+export type SourceLocation = z.infer<typeof locationSchema>;
 
 /**
  * A self-contained account of a failure: the steps (`story`), the expected and received values, and why it
@@ -42,7 +42,7 @@ export type TestRef = z.infer<typeof testRefSchema>;
 
 /** How a test ended. `lost` means that the run ended before the test started. */
 const outcomes = ['passed', 'failed', 'timeout', 'crashed', 'skipped', 'lost'] as const;
-export type Outcome = (typeof outcomes)[number];
+export type TestOutcome = (typeof outcomes)[number];
 
 const consoleLineSchema = z.object({
   level: z.enum(['log', 'info', 'warn', 'error', 'debug']),

@@ -3,7 +3,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { listName, type SiteFile } from '../domain/site-file.ts';
+import { fileListName, type SiteFile } from '../domain/site/site-file.ts';
 import { toPosixPath } from '../domain/text.ts';
 import { classicScript, defineBase } from '../loaders/bundles/classic-script.ts';
 import { hashedFiles } from './hashed-files.ts';
@@ -40,7 +40,7 @@ async function writeOfflineFiles(site: string, base: string): Promise<{ files: n
   const precacheEntries = files
     .filter((file) => isPrecached(file, base))
     .map(({ url, revision }) => ({ url, revision: url.startsWith(`${base}_astro/`) ? null : revision }));
-  await writeFile(join(site, listName), JSON.stringify(files));
+  await writeFile(join(site, fileListName), JSON.stringify(files));
   const worker = await classicScript('src/client/offline/service-worker.ts', {
     define: {
       ...defineBase(base),

@@ -1,7 +1,7 @@
 /** Former names of the exports of `lockstep/kit`. They were released, so they keep working. */
 import type { Counterexample } from './sim/search/chaos.ts';
 import type { RunCheck } from './sim/run.ts';
-import { formatTrace, formattedEventIndices } from './sim/tell-trace.ts';
+import { formatTrace, formattedEventIndices } from './sim/format-trace.ts';
 import type { TimelineMark, TimelineRow } from './sim/timeline.ts';
 
 // Courses also import these three by path, so each is declared in its original file.

@@ -3,7 +3,7 @@
  * channel, because opening a channel costs more than most tests. It keeps working if `MessagePort` is patched
  * later.
  */
-export function taskWaiter(): () => Promise<void> {
+export function createTaskWaiter(): () => Promise<void> {
   const { port1, port2 } = new MessageChannel();
   const post = port2.postMessage.bind(port2);
   const waiting: (() => void)[] = [];

@@ -1,4 +1,4 @@
-import { taskWaiter } from './next-task.ts';
+import { createTaskWaiter } from './next-task.ts';
 import { print } from './print.ts';
 
 const { apply } = Reflect;
@@ -66,7 +66,7 @@ const TASKS_TO_WAIT = setImmediate ? 1 : 4;
 let nextTask: (() => Promise<void>) | undefined;
 
 const tick = (): Promise<void> =>
-  setImmediate ? new Promise((done) => setImmediate(done)) : (nextTask ??= taskWaiter())();
+  setImmediate ? new Promise((done) => setImmediate(done)) : (nextTask ??= createTaskWaiter())();
 
 /**
  * Runs `body` and throws if it caused an unhandled rejection. A test runner would see the rejection too late

@@ -6,11 +6,11 @@ import fastCheck, {
   type Arbitrary,
   type RunDetails,
 } from 'fast-check';
-import { runLabel } from './found.ts';
+import { runLabel } from './run-label.ts';
 import { StoryLog } from './story-log.ts';
 import { failOnUnhandledRejection } from './promises.ts';
 import { createStory, withStory, type Story } from './story.ts';
-import { witness } from './witness.ts';
+import { earlyFailureHook } from './early-failure.ts';
 
 // Frozen because the code under test may import the kit too. The pure annotation lets a bundler drop
 // fast-check from pages that need only the simulator.
@@ -82,7 +82,7 @@ export const property =
           await run(() => body(value, createStory(log)));
         } catch (thrown) {
           last = { error: asFailure(thrown), log };
-          witness.see?.({
+          earlyFailureHook.onFailure?.({
             error: last.error,
             story: [interimHeader(seed), ...log.lines()],
             why: options.why,

@@ -5,7 +5,7 @@ export * from './model/components.ts';
 export * from './model/kinds.ts';
 export type * from './model/call.ts';
 export { checkDesign } from './model/check-design.ts';
-export { findLimit } from './model/limit.ts';
+export { findLimit } from './engine/find-limit.ts';
 export type * from './model/learner-code.ts';
 export * from './model/prices.ts';
 export type * from './model/result.ts';

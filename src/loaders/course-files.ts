@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { courseSchema, sectionSchema, type Part, type Section } from '../domain/lesson.ts';
-import { siteSchema, type Site } from '../domain/site.ts';
+import { courseSchema, sectionSchema, type Part, type Section } from '../domain/course/lesson.ts';
+import { siteSchema, type Site } from '../domain/site/site.ts';
 import { cachedInBuild } from './build-cache.ts';
 import { readJsonFile } from './files/data-file.ts';
 import { courseError, shown } from './problems.ts';
@@ -15,7 +15,7 @@ export const contentDir = join(courseRoot, 'content');
 export const guideDir = join(contentDir, 'guide');
 
 /** Where the rules of lessons and of the plan are, for people who have to mend one. */
-export const rules = '`src/domain/lesson.ts` has every field with its rule.';
+export const rules = '`src/domain/course/lesson.ts` has every field with its rule.';
 
 /** Reads the plan of the course, `course.json`; throws one `CourseError` with all that is wrong in it. */
 export const readPlan = (dir = contentDir): Promise<Part[]> => readFile(dir, 'course.json', courseSchema);
@@ -38,7 +38,7 @@ async function readFile<T>(
   dir: string,
   file: string,
   schema: z.ZodType<T>,
-  described = 'src/domain/lesson.ts',
+  described = 'src/domain/course/lesson.ts',
 ): Promise<T> {
   const problems: string[] = [];
   const value = await readJsonFile(dir, file, schema, problems, described);

@@ -1,8 +1,8 @@
 import { getCollection, type CollectionEntry } from 'astro:content';
-import { checkCourse } from '../domain/course.ts';
-import { kataSchema, type Kata } from '../domain/kata.ts';
-import type { Part } from '../domain/lesson.ts';
-import { placeLessons, type Place, type WrittenLesson } from '../domain/places.ts';
+import { checkCourse } from '../domain/course/validate.ts';
+import { kataSchema, type Kata } from '../domain/kata/kata.ts';
+import type { Part } from '../domain/course/lesson.ts';
+import { orderLessons, type OrderedLesson, type WrittenLesson } from '../domain/course/lesson-order.ts';
 import { cachedInBuild } from './build-cache.ts';
 import { readOutline, readPlan } from './course-files.ts';
 
@@ -18,7 +18,7 @@ export interface CourseLesson extends LessonEntry {
 /** The whole course, checked, in reading order: `places` are all lessons, `lessons` those that are written. */
 export interface Course {
   parts: Part[];
-  places: Place[];
+  places: OrderedLesson[];
   lessons: CourseLesson[];
   katas: Kata[];
 }
@@ -32,7 +32,7 @@ export const readKatas = (): Kata[] => Object.values(kataFiles).map((json) => ka
 export const loadCourse = cachedInBuild(async (): Promise<Course> => {
   const parts = await readPlan();
   const katas = readKatas();
-  const places = placeLessons(parts, await readEntries());
+  const places = orderLessons(parts, await readEntries());
   checkCourse(places, { sections: await readOutline(), katas: katas.map(({ slug }) => slug) });
   const lessons = places.flatMap(({ written, part }) => (written ? [{ ...written, part }] : []));
   return { parts, places, lessons, katas };

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { designAt } from '../lab/model/change.ts';
 import { simulate } from '../lab/index.ts';
-import { whoGives } from '../lab/model/limit.ts';
-import { lengthOf } from '../lab/model/play-run.ts';
+import { findBottleneck } from '../lab/engine/find-limit.ts';
+import { runLength } from '../lab/engine/measure.ts';
 import { readDesigns } from './design-files.ts';
 
 const designs = await readDesigns();
@@ -20,13 +20,13 @@ const steps = [...designs].flatMap(([slug, file]) =>
 test.each(steps)(
   '$slug, “$title”, holds until the part gives way that it names',
   ({ design, load, gives }) => {
-    const length = lengthOf(design.faults, requests);
+    const length = runLength(design.faults, requests);
     const last = simulate(design, { load: gives ? gives.load * 0.92 : load, ...length });
     expect(last.missed).toEqual([]);
     if (!gives) return;
     expect(gives.load).toBeGreaterThan(load);
     const broke = simulate(design, { load: gives.load * 1.08, ...length });
     expect(broke.missed).not.toEqual([]);
-    expect(whoGives(design, broke).part).toBe(gives.part);
+    expect(findBottleneck(design, broke).part).toBe(gives.part);
   },
 );

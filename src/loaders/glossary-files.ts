@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { z } from 'zod';
-import { termId, termSchema, type Term } from '../domain/glossary.ts';
+import { termId, termSchema, type Term } from '../domain/course/glossary.ts';
 import { contentDir } from './course-files.ts';
 import { list } from './files/folder.ts';
 import { readJsonFile } from './files/data-file.ts';
@@ -11,10 +11,20 @@ export async function readTerms(dir = join(contentDir, 'glossary')): Promise<Ter
   const problems: string[] = [];
   const names = (await list(dir))?.files.filter((name) => name.endsWith('.json')) ?? [];
   const read = names.map(async (name): Promise<Term[]> => {
-    const terms = await readJsonFile(dir, name, z.array(termSchema), problems, 'src/domain/glossary.ts');
+    const terms = await readJsonFile(
+      dir,
+      name,
+      z.array(termSchema),
+      problems,
+      'src/domain/course/glossary.ts',
+    );
     return (terms ?? []).map((term) => ({ ...term, id: termId(term.term), file: shown(join(dir, name)) }));
   });
   const terms = (await Promise.all(read)).flat();
   if (problems.length === 0) return terms;
-  throw courseError(`\`${shown(dir)}\``, problems, '`src/domain/glossary.ts` has every field with its rule.');
+  throw courseError(
+    `\`${shown(dir)}\``,
+    problems,
+    '`src/domain/course/glossary.ts` has every field with its rule.',
+  );
 }

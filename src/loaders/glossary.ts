@@ -1,12 +1,12 @@
-import { checkGlossary, type Term } from '../domain/glossary.ts';
-import type { Place } from '../domain/places.ts';
+import { checkGlossary, type Term } from '../domain/course/glossary.ts';
+import type { OrderedLesson } from '../domain/course/lesson-order.ts';
 import { cachedInBuild } from './build-cache.ts';
 import { loadCourse } from './course.ts';
 import { readTerms } from './glossary-files.ts';
 
 /** A term with the lesson that teaches it, which may be still to come. */
 export interface TaughtTerm extends Term {
-  place: Place;
+  place: OrderedLesson;
 }
 
 /** The glossary by the alphabet; throws a `CourseError` at what is wrong in it. */

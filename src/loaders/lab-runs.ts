@@ -1,7 +1,7 @@
 /** The simulations whose results are part of a page's HTML. */
-import { sketchAt } from '../lab/model/change.ts';
+import { draftAt } from '../lab/model/change.ts';
 import type { DesignFile } from '../lab/model/design.ts';
-import { designOf, play, playFirst, type Measured } from '../lab/model/play.ts';
+import { resolveDesign, measureRun, measureForPage, type Measurement } from '../lab/engine/figure-api.ts';
 import { backgroundResult } from './background/jobs.ts';
 
 /** The loads in the table that replaces a lab figure for readers without JavaScript. */
@@ -12,7 +12,7 @@ export type LatencyTable = (number | undefined)[][];
 
 /** What a lab figure shows before its script has loaded, or without it. */
 export interface LabRuns {
-  first: Measured;
+  first: Measurement;
   latencies: LatencyTable;
 }
 
@@ -28,20 +28,20 @@ export const simulateLabRuns = (file: DesignFile): LabRuns => ({
   latencies: latencyTable(file),
 });
 
-const firstRun = (file: DesignFile, step: number, load: number): Measured =>
-  playFirst({ design: designOf(sketchAt(file, step)), load });
+const firstRun = (file: DesignFile, step: number, load: number): Measurement =>
+  measureForPage({ design: resolveDesign(draftAt(file, step)), load });
 
 /** By the JSON of the run, so that the dev server simulates only the steps that have changed. */
 const p99ByRun = new Map<string, number>();
 
 const latencyTable = (file: DesignFile): LatencyTable =>
   file.steps.map(({ gives }, step) => {
-    const design = designOf(sketchAt(file, step));
+    const design = resolveDesign(draftAt(file, step));
     return tableLoads.map((load) => {
       if (gives && load > gives.load) return undefined;
       const run = { design, load, requests: 10_000 };
       const key = JSON.stringify(run);
-      const p99 = p99ByRun.get(key) ?? play(run).latencyMs.p99;
+      const p99 = p99ByRun.get(key) ?? measureRun(run).latencyMs.p99;
       p99ByRun.set(key, p99);
       return p99;
     });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import GithubSlugger from 'github-slugger';
-import type { Term } from '../domain/glossary.ts';
-import type { SearchRecord } from '../domain/search-record.ts';
+import type { Term } from '../domain/course/glossary.ts';
+import type { SearchRecord } from '../domain/site/search-record.ts';
 import { readAuthorFile } from './files/read-source.ts';
 import { readOutline } from './course-files.ts';
 import { readTerms } from './glossary-files.ts';

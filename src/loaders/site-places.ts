@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Kata } from '../domain/kata.ts';
+import type { Kata } from '../domain/kata/kata.ts';
 import type { DesignFile } from '../lab/model/design.ts';
 import { cachedInBuild } from './build-cache.ts';
 import { contentDir } from './course-files.ts';

@@ -2,7 +2,7 @@ import rss from '@astrojs/rss';
 import type { APIRoute, GetStaticPaths } from 'astro';
 import { loadCourse } from '../loaders/course.ts';
 import { readSite } from '../loaders/course-files.ts';
-import { siteAddress } from '../domain/address.ts';
+import { siteUrl } from '../domain/site/url.ts';
 
 /** A feed names whole addresses: without the site's own there is none. */
 export const getStaticPaths = (() =>
@@ -15,11 +15,11 @@ export const GET: APIRoute = async ({ site }) => {
   return rss({
     title: name,
     description: tagline,
-    site: new URL(siteAddress('/'), site),
+    site: new URL(siteUrl('/'), site),
     items: lessons.map(({ id, data }) => ({
       title: data.title,
       description: data.promise,
-      link: siteAddress(`/lessons/${id}/`),
+      link: siteUrl(`/lessons/${id}/`),
       ...(data.reviewed && { pubDate: new Date(`${data.reviewed}-01`) }),
     })),
   });

@@ -1,6 +1,6 @@
 import type { Alarm } from '../../../src/figures/cluster/played.ts';
 import { quietAt } from '../../../src/kit/sim/schedule.ts';
-import { sendingOf, type NodeEvent, type Trace } from '../../../src/kit/sim/trace.ts';
+import { sendEventOf, type NodeEvent, type Trace } from '../../../src/kit/sim/trace.ts';
 import { Books, orderOf } from './books.ts';
 import { fieldOf, serviceOf, SHOP, unitsIn } from './setting.ts';
 
@@ -57,7 +57,7 @@ class Judge {
 
   #seeService(event: NodeEvent): void {
     const { node } = event;
-    if (event.kind === 'deliver') this.#books.get(node)?.hear(sendingOf(this.#trace, event).message);
+    if (event.kind === 'deliver') this.#books.get(node)?.hear(sendEventOf(this.#trace, event).message);
     if (event.kind === 'state') this.#shown.set(node, event.state);
     if (event.kind === 'crash') this.#shown.delete(node);
     // A message that a crash has interrupted may have taken effect or not.

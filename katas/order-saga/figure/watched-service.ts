@@ -1,4 +1,4 @@
-import type { Env, Plain, SimNode } from 'lockstep/kit';
+import type { Env, PlainData, SimNode } from 'lockstep/kit';
 import type { Service } from '../solution/service.ts';
 import { serviceOf, SHOP, unitsIn } from './setting.ts';
 
@@ -38,7 +38,7 @@ export class WatchedService implements SimNode {
   }
 
   /** Its units, and how long it has `waited` with some of them held: in ms, rounded down to hundreds. */
-  look(): Plain {
+  look(): PlainData {
     const [{ id }, now] = [this.#env, this.#env.now()];
     this.#service.request?.('look', 0);
     const units = unitsIn(this.#answer);

@@ -1,4 +1,4 @@
-import { healedAt, print, type Check, type Schedule, type Trace, type TraceEvent } from 'lockstep/kit';
+import { healedAt, print, type RunCheck, type Schedule, type Trace, type TraceEvent } from 'lockstep/kit';
 import { FREE, SETTLED_MS } from './cluster';
 import { read, units } from './lines';
 import type { Buy, Units } from './messages';
@@ -75,7 +75,7 @@ class Auditor {
 }
 
 /** The shop never goes back on its word, and in the end every order has all of its units or none. */
-export const allOrNone: Check = ({ schedule, trace }) => {
+export const allOrNone: RunCheck = ({ schedule, trace }) => {
   const auditor = new Auditor(schedule);
   for (const event of (trace as Trace).events) {
     const message = auditor.see(event);

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { puppet, startWorld, story, tellTrace } from 'lockstep/kit';
-import type { Cluster, Env, Fault, Plain, SimNode, Trace, World } from 'lockstep/kit';
+import type { Cluster, Env, Fault, PlainData, SimNode, Trace, World } from 'lockstep/kit';
 import { messageOf, read, type Word } from './lines';
 
 interface Sent {
@@ -111,7 +111,7 @@ export class Lab {
   }
 
   /** A client asks 1 ms from now. Returns what finds out its answer. */
-  protected ask(request: Plain): () => unknown {
+  protected ask(request: PlainData): () => unknown {
     this.#world.request({ at: this.now + 1, node: this.#id, request });
     this.wait(1);
     const operation = this.#world.run().operations.at(-1);

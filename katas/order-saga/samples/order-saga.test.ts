@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { simulate, story, tellTrace, type Env, type Fault, type Story, type Trace } from 'lockstep/kit';
+import { simulate, story, formatTrace, type Env, type Fault, type Story, type Trace } from 'lockstep/kit';
 import type { Buy } from './messages';
 import { Service } from './service';
 import { Shop } from './shop';
@@ -19,7 +19,7 @@ function sell(s: Story, by: Buy['by'], vans: number, faults: Fault[] = []) {
     { seed: 1, nodes: ['shop', 'stock', 'money', 'van'], until: 1_000, requests, faults },
     { trace: true },
   );
-  for (const line of tellTrace(trace as Trace)) s.say(line);
+  for (const line of formatTrace(trace as Trace)) s.say(line);
   if (failure) throw new Error(failure.message);
   return { answer: operations[0]?.result, stock: operations[1]?.result };
 }

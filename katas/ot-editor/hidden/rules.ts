@@ -2,7 +2,7 @@
  * What must hold of a text that many edit, judged from what was seen. None of it uses the functions under test:
  * every character that anybody writes is another one, and is followed by itself.
  */
-import { allOf, convergence, print, quietAt, statesAt, type Check, type Run } from 'lockstep/kit';
+import { allOf, convergence, print, quietAt, statesAt, type RunCheck, type Run } from 'lockstep/kit';
 import { START, type Edit, type Seen } from './cluster';
 
 /** How long after the last fault and the last edit all may take to agree, in ms of virtual time. */
@@ -25,7 +25,7 @@ const erasedIn = ({ history }: Run): ReadonlySet<string> => {
 };
 
 /** An editor on the screen is told by `receive` what happened to the text. */
-const tellsWhatItDid: Check = (run) => {
+const tellsWhatItDid: RunCheck = (run) => {
   const odd = looks(run).find(({ seen }) => seen.shown !== undefined);
   return (
     odd && {
@@ -38,7 +38,7 @@ const tellsWhatItDid: Check = (run) => {
   );
 };
 
-const oneInFlight: Check = (run) => {
+const oneInFlight: RunCheck = (run) => {
   const odd = looks(run).find(({ seen }) => seen.overtook);
   return (
     odd && {
@@ -52,7 +52,7 @@ const oneInFlight: Check = (run) => {
 };
 
 /** Who has nothing under way sees the server's text, revision by revision. */
-const followsTheServer: Check = (run) => {
+const followsTheServer: RunCheck = (run) => {
   const revisions = new Map<number, string>();
   for (const { node, seen } of looks(run)) if (node === 'server') revisions.set(seen.revision, seen.text);
   const odd = looks(run).find(({ seen }) => seen.settled && seen.text !== revisions.get(seen.revision));
@@ -90,7 +90,7 @@ const flawOf = (text: string, origins: ReturnType<typeof originsOf>): string | u
   return undefined;
 };
 
-const keepsWordsWhole: Check = (run) => {
+const keepsWordsWhole: RunCheck = (run) => {
   const origins = originsOf(run);
   const known = new Set<string>();
   for (const { at, node, seen } of looks(run)) {
@@ -112,7 +112,7 @@ const keepsWordsWhole: Check = (run) => {
 };
 
 /** In the end there is exactly what was written and not erased. */
-const losesNothing: Check = (run) => {
+const losesNothing: RunCheck = (run) => {
   const at = quietAt(run.schedule) + CALM;
   if (run.failure || run.schedule.until < at) return undefined;
   const erased = erasedIn(run);
@@ -139,7 +139,7 @@ const losesNothing: Check = (run) => {
   return undefined;
 };
 
-export const rules: Check = allOf(
+export const rules: RunCheck = allOf(
   oneInFlight,
   tellsWhatItDid,
   followsTheServer,

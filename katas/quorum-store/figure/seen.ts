@@ -1,8 +1,10 @@
-import type { Plain } from 'lockstep/kit';
+import type { PlainData } from 'lockstep/kit';
 
 /** A field of what a learner's code has made, which may be anything. */
-export const fieldOf = (data: unknown, name: string): Plain | undefined =>
-  typeof data === 'object' && data !== null ? (data as Record<string, Plain | undefined>)[name] : undefined;
+export const fieldOf = (data: unknown, name: string): PlainData | undefined =>
+  typeof data === 'object' && data !== null
+    ? (data as Record<string, PlainData | undefined>)[name]
+    : undefined;
 
 /** The texts in a field that should be a list of them. */
 export function textsOf(data: unknown, name: string): string[] {

@@ -1,5 +1,5 @@
 import { nodeNames, print, startWorld, statesAt, tellSchedule } from 'lockstep/kit';
-import type { Operation, Plain, Story, Trace, World } from 'lockstep/kit';
+import type { Operation, PlainData, Story, Trace, World } from 'lockstep/kit';
 import { clusterOf, fieldOf, ringOf, type Look, type Setup } from './cluster';
 import { down, type Trouble } from './faults';
 
@@ -7,7 +7,7 @@ export interface Sent {
   readonly at: number;
   readonly node: string;
   readonly to: string;
-  readonly message: Plain;
+  readonly message: PlainData;
 }
 
 /** What nodes sent each other, and who wrote to a disk. */
@@ -68,7 +68,7 @@ export class ToldWorld {
     const { operations } = this.#world.run();
     const before = operations.length;
     for (const { node, request } of requests)
-      this.#world.request({ at: this.now + 1, node, request: structuredClone(request) as Plain });
+      this.#world.request({ at: this.now + 1, node, request: structuredClone(request) as PlainData });
     this.wait(1);
     return operations.slice(before);
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nodeNames, startWorld, tellTrace, type Cluster, type Plain, type Trace } from 'lockstep/kit';
+import { nodeNames, startWorld, formatTrace, type Cluster, type PlainData, type Trace } from 'lockstep/kit';
 import { HashRing } from './hash-ring';
 import { Replica } from './replica';
 import { difference, Tree } from './tree';
@@ -29,14 +29,14 @@ const store = (options: Partial<Options> = {}) => {
     /** Asks a node, lets 120 ms pass, and returns its answer. */
     ask: (node: string, request: Request) => {
       const before = world.run().operations.length;
-      world.request({ at: world.now() + 1, node, request: request as Plain });
+      world.request({ at: world.now() + 1, node, request: request as PlainData });
       wait(120);
       return world.run().operations[before]?.result as Answer | undefined;
     },
     /** What a node's own copy of `cart` holds. */
     stored: (node: string) => world.run().history.findLast((change) => change.node === node)?.state,
     /** All that has happened, a line each: print it to see what your nodes do. */
-    tell: () => tellTrace(world.run().trace as Trace).join('\n'),
+    tell: () => formatTrace(world.run().trace as Trace).join('\n'),
   };
 };
 

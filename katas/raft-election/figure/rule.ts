@@ -1,6 +1,6 @@
 import { termOf } from '../../../src/figures/timeline/ballot.ts';
 import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { Plain } from '../../../src/kit/sim/plain.ts';
+import type { PlainData } from '../../../src/kit/sim/plain.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 
 /** What no correct node does, in a sentence, and whom it is about. */
@@ -17,11 +17,11 @@ export type Rule = (event: TraceEvent) => Broken | undefined;
 type Kind = 'request-vote' | 'vote' | 'append' | 'append-reply';
 
 /** The term of a message of that kind; undefined for any other message, and for what is no message at all. */
-export const termIn = (message: Plain | undefined, kind: Kind): number | undefined =>
+export const termIn = (message: PlainData | undefined, kind: Kind): number | undefined =>
   isRecord(message) && message['type'] === kind ? termOf(message) : undefined;
 
 /** The term of a vote that is granted. */
-export const grantedIn = (message: Plain | undefined): number | undefined =>
+export const grantedIn = (message: PlainData | undefined): number | undefined =>
   isRecord(message) && message['granted'] === true ? termIn(message, 'vote') : undefined;
 
 /** The sending of the message that arrives with an event, if one does. */

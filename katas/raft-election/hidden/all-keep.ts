@@ -1,9 +1,9 @@
 import { simulate, story, tellSchedule, tellTrace } from 'lockstep/kit';
-import type { Check, Cluster, Schedule, SimNode, Trace } from 'lockstep/kit';
+import type { RunCheck, Cluster, Schedule, SimNode, Trace } from 'lockstep/kit';
 
 interface Runs<N extends SimNode> {
   readonly why: string;
-  readonly check: Check;
+  readonly check: RunCheck;
   readonly schedules: readonly Schedule[];
   readonly within: Cluster<N>;
 }

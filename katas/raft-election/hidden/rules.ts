@@ -1,16 +1,16 @@
-import type { Check, Plain, StateChange } from 'lockstep/kit';
+import type { RunCheck, PlainData, StateChange } from 'lockstep/kit';
 import type { observe } from './lab';
 import type { LogEnd } from './raft-node';
 
 type Seen = ReturnType<typeof observe>;
 
-const seenIn = ({ state }: StateChange): Seen | undefined => state as (Seen & Plain) | undefined;
+const seenIn = ({ state }: StateChange): Seen | undefined => state as (Seen & PlainData) | undefined;
 
 /**
  * All who know the leader of a term know the same one. It shows a second leader even if that one crashes before anyone
  * has seen it lead.
  */
-export const oneKnownLeader: Check = ({ history }) => {
+export const oneKnownLeader: RunCheck = ({ history }) => {
   const leaders = new Map<number, string>();
   for (const change of history) {
     const { term, leader } = seenIn(change) ?? { term: 0, leader: null };
@@ -35,7 +35,7 @@ const isAsGood = (one: LogEnd, other: LogEnd): boolean =>
 
 /** Whoever leads has a log as good as those of a majority: what is committed is in it (section 5.4.1). */
 export const leadersHaveTheLog =
-  (logOf: (node: string) => LogEnd): Check =>
+  (logOf: (node: string) => LogEnd): RunCheck =>
   ({ history, schedule: { nodes } }) => {
     for (const change of history) {
       const { at, node } = change;

@@ -1,4 +1,11 @@
-import { print, type Check, type Cluster, type Env, type NetworkOptions, type SimNode } from 'lockstep/kit';
+import {
+  print,
+  type RunCheck,
+  type Cluster,
+  type Env,
+  type NetworkOptions,
+  type SimNode,
+} from 'lockstep/kit';
 import { observe } from './lab';
 import { Memory } from './memory';
 import { Model } from './model';
@@ -138,7 +145,7 @@ export const watchedCluster = (options: WatchOptions): Cluster<Watched> => {
 };
 
 /** Every node does what the brief says, whatever comes to it. */
-export const asTheBriefSays: Check = ({ history }) => {
+export const asTheBriefSays: RunCheck = ({ history }) => {
   for (const { at, node, state } of history) {
     const { mistake } = (state ?? {}) as { readonly mistake?: Mistake };
     if (!mistake) continue;

@@ -9,7 +9,7 @@ import {
   story,
   tellTrace,
 } from 'lockstep/kit';
-import type { Ballot, Check, Cluster, Trace, World } from 'lockstep/kit';
+import type { Ballot, RunCheck, Cluster, Trace, World } from 'lockstep/kit';
 import { allKeep, seeded } from './all-keep';
 import { observe } from './lab';
 import { RaftNode } from './raft-node';
@@ -38,7 +38,7 @@ it(
 
 /** Fails if one of these nodes ever leads. */
 const neverLeads =
-  (nodes: readonly string[]): Check =>
+  (nodes: readonly string[]): RunCheck =>
   ({ history }) => {
     const change = history.find(
       ({ node, state }) => nodes.includes(node) && (state as Ballot | undefined)?.role === 'leader',

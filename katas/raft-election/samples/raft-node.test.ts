@@ -6,7 +6,7 @@ import {
   puppet,
   simulate,
   startWorld,
-  tellTrace,
+  formatTrace,
   type Cluster,
   type Trace,
 } from 'lockstep/kit';
@@ -41,7 +41,7 @@ const lab = (seed = 1) => {
     },
     node: () => world.node('n1') as RaftNode,
     /** All that has happened, a line each: print it to see what your node does. */
-    tell: () => tellTrace(trace()).join('\n'),
+    tell: () => formatTrace(trace()).join('\n'),
   };
 };
 

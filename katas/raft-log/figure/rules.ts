@@ -1,6 +1,6 @@
 import { isRecord } from '../../../src/figures/timeline/checks.ts';
 import type { Alarm } from '../../../src/figures/cluster/played.ts';
-import type { Plain } from '../../../src/kit/sim/plain.ts';
+import type { PlainData } from '../../../src/kit/sim/plain.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 import { lastOf, seenLog, termAt, type SeenLog } from './seen.ts';
 
@@ -40,9 +40,9 @@ export const staysCommitted = (): Rule => {
   };
 };
 
-const answerIn = (event: TraceEvent): Readonly<Record<string, Plain>> | undefined =>
+const answerIn = (event: TraceEvent): Readonly<Record<string, PlainData>> | undefined =>
   event.kind === 'send' && isRecord(event.message) && event.message['type'] === 'append-reply'
-    ? (event.message as Readonly<Record<string, Plain>>)
+    ? (event.message as Readonly<Record<string, PlainData>>)
     : undefined;
 
 /** A leader commits what a majority has confirmed in its term, and with an entry of that term only. */

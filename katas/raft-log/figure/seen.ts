@@ -1,5 +1,5 @@
 import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { Plain } from '../../../src/kit/sim/plain.ts';
+import type { PlainData } from '../../../src/kit/sim/plain.ts';
 
 /** What is seen of a node's log. */
 export interface SeenLog {
@@ -15,7 +15,7 @@ export interface SeenLog {
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
 /** The log in what is seen of a node; undefined if that has none. A learner's code was near it. */
-export const seenLog = (state: Plain | undefined): SeenLog | undefined => {
+export const seenLog = (state: PlainData | undefined): SeenLog | undefined => {
   if (!isRecord(state) || !Array.isArray(state['log']) || !state['log'].every(isCount)) return undefined;
   const { role, term, commit, snapshot } = state;
   const isWhole = typeof role === 'string' && [term, commit, snapshot].every(isCount);

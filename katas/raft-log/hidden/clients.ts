@@ -1,5 +1,5 @@
 import { linearizability, register } from 'lockstep/kit';
-import type { Check, ClientRequest, Operation, Random } from 'lockstep/kit';
+import type { RunCheck, ClientRequest, Operation, Random } from 'lockstep/kit';
 import { cas, read, write } from './entries';
 import type { Answer, Request } from './messages';
 
@@ -26,12 +26,12 @@ const joined = (operations: readonly Operation[]): Operation[] => {
 };
 
 /** What all clients were told can be explained by one register, on which each request was carried out once. */
-export const asOneRegister: Check = (run) =>
+export const asOneRegister: RunCheck = (run) =>
   linearizability(register())({ ...run, operations: joined(run.operations) });
 
 /** Who asks all nodes for something later than `quiet` ms is served by one of them `within` so many ms. */
 export const answersAfter =
-  (quiet: number, within: number): Check =>
+  (quiet: number, within: number): RunCheck =>
   ({ operations, schedule: { until, nodes }, failure }) => {
     const copies = new Map<string, Operation[]>();
     const latest = new Map<string, number>();

@@ -1,4 +1,4 @@
-import { statesAt, type Check, type Plain, type StateChange, type Violation } from 'lockstep/kit';
+import { statesAt, type RunCheck, type PlainData, type StateChange, type Violation } from 'lockstep/kit';
 import type { RaftLog } from './raft-log';
 
 /** What of a node is looked at: its log by the terms of the entries, for index and term say which entry it is. */
@@ -13,7 +13,7 @@ export const observe = ({ role, term, commit, snapshot, entries }: RaftLog) => (
 
 type Seen = ReturnType<typeof observe>;
 
-const seenIn = ({ state }: StateChange): Seen | undefined => state as (Seen & Plain) | undefined;
+const seenIn = ({ state }: StateChange): Seen | undefined => state as (Seen & PlainData) | undefined;
 
 const broken = (rule: string, { at }: StateChange, message: string): Violation => ({ rule, at, message });
 
@@ -24,7 +24,7 @@ const keyOf = (index: number, term: number): number => index * 1_000_000 + term;
  * Log matching (Ongaro and Ousterhout, 2014, figure 3): logs that have an entry of the same index and term are the same up
  * to there. That is so if such an entry always follows one of the same term.
  */
-export const logMatching: Check = ({ history }) => {
+export const logMatching: RunCheck = ({ history }) => {
   const before = new Map<number, number>();
   for (const change of history) {
     const seen = seenIn(change);
@@ -57,7 +57,7 @@ interface Committed {
  * What is committed is so for all, and for ever (state machine safety), and leaders of later terms have it (leader
  * completeness).
  */
-export const committedForEver: Check = ({ history }) => {
+export const committedForEver: RunCheck = ({ history }) => {
   // Has gaps where nobody was seen with an entry before a snapshot took its place.
   const committed: (Committed | undefined)[] = [];
   for (const change of history) {
@@ -88,7 +88,7 @@ export const committedForEver: Check = ({ history }) => {
 
 /** Some time after all faults, every node has committed the same. */
 export const agreement =
-  (at: number): Check =>
+  (at: number): RunCheck =>
   (run) => {
     const commits = [...statesAt(run, at)].map(
       ([node, state]) => [node, (state as unknown as Seen).commit] as const,

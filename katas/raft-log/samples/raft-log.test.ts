@@ -1,5 +1,13 @@
 import { expect, it } from 'vitest';
-import { linearizability, nodeNames, puppet, register, simulate, startWorld, tellTrace } from 'lockstep/kit';
+import {
+  linearizability,
+  nodeNames,
+  puppet,
+  register,
+  simulate,
+  startWorld,
+  formatTrace,
+} from 'lockstep/kit';
 import type { Cluster, Trace } from 'lockstep/kit';
 import type { Message, Request } from './messages';
 import { RaftLog } from './raft-log';
@@ -27,7 +35,7 @@ const lab = () => {
       return after.flatMap((event) => (event.kind === 'send' && event.node === 'n1' ? [event.message] : []));
     },
     /** All that has happened, a line each: print it to see what your node does. */
-    tell: () => tellTrace(trace()).join('\n'),
+    tell: () => formatTrace(trace()).join('\n'),
   };
 };
 

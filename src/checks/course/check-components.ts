@@ -7,8 +7,8 @@ import { heed } from '../../loaders/problems.ts';
 import { checkChoice, checkQuestion } from '../../loaders/lessons/quiz.ts';
 import { pageKata, providePageKata } from '../../components/kata/page-kata.ts';
 import { CourseError } from '../../domain/course-error.ts';
-import { termIn, type Term } from '../../domain/glossary.ts';
-import { kataNamed, type Kata } from '../../domain/kata.ts';
+import { requireTerm, type Term } from '../../domain/course/glossary.ts';
+import { requireKata, type Kata } from '../../domain/kata/kata.ts';
 import type { DesignFile } from '../../lab/model/design.ts';
 import { checkImport, parseImports } from './check-imports.ts';
 import type { CourseText } from './texts.ts';
@@ -62,9 +62,9 @@ type ComponentRule = (
 
 const rules: Readonly<Record<string, ComponentRule>> = {
   Term: (node, location, { terms }) =>
-    terms && termIn(terms, attributeText(node, 'id') ?? wordsIn(node), location),
+    terms && requireTerm(terms, attributeText(node, 'id') ?? wordsIn(node), location),
   KataLink: (node, location, { katas }) =>
-    katas && kataNamed(katas, attributeText(node, 'slug') ?? '', location),
+    katas && requireKata(katas, attributeText(node, 'slug') ?? '', location),
   Lab: (node, location, { designs }) =>
     designs &&
     designNamed(designs, attributeText(node, 'design') ?? '', attributeText(node, 'step'), location),

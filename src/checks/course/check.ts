@@ -2,9 +2,9 @@ import { heed } from '../../loaders/problems.ts';
 import { checkQuoted } from '../../loaders/lessons/quoted-numbers.ts';
 import { courseRoot, isCourse } from '../../loaders/root.ts';
 import { CourseError } from '../../domain/course-error.ts';
-import { checkCourse, checkKatas } from '../../domain/course.ts';
-import { checkGlossary } from '../../domain/glossary.ts';
-import { placeLessons } from '../../domain/places.ts';
+import { checkCourse, checkKatas } from '../../domain/course/validate.ts';
+import { checkGlossary } from '../../domain/course/glossary.ts';
+import { orderLessons } from '../../domain/course/lesson-order.ts';
 import { createRecorder, type CheckResult } from '../check-results.ts';
 import { releaseReminders } from '../release-reminders.ts';
 import { openCache, type CheckCache } from '../cache.ts';
@@ -79,7 +79,7 @@ function checkReferences({
   katas,
 }: LoadedCourse): Promise<void> {
   return Promise.resolve().then(() => {
-    const places = placeLessons(plan, lessons);
+    const places = orderLessons(plan, lessons);
     const ids = new Set(places.map(({ id }) => id));
     checkCourse(places, { sections: outline, katas: katas.map(({ kata }) => kata.slug) });
     checkKatas(

@@ -4,7 +4,7 @@ import { contentDir } from '../../loaders/course-files.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { LessonFile } from '../../loaders/lessons/lesson-files.ts';
 import { shown } from '../../loaders/problems.ts';
-import type { Kata } from '../../domain/kata.ts';
+import type { Kata } from '../../domain/kata/kata.ts';
 
 /** An MDX file of the course, with the URL of its page. */
 export interface CourseText {

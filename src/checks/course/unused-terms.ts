@@ -1,4 +1,4 @@
-import type { Term } from '../../domain/glossary.ts';
+import type { Term } from '../../domain/course/glossary.ts';
 import type { CourseText } from './texts.ts';
 
 /** Finds glossary terms that no text uses, under any alias. */

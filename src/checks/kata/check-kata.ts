@@ -10,7 +10,7 @@ import { compileFiles } from '../../grading/compile/compile.ts';
 import { withPool } from '../../grading/runtimes/node/pool.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import type { Runtime } from '../../grading/core/runtime.ts';
-import { fingerprint, judgeStrength } from './mutate/strength.ts';
+import { fingerprint, checkMutationScore } from './mutate/strength.ts';
 import type { CatchTableRow } from './catch-table.ts';
 import { checkSequel } from './rules/check-sequel.ts';
 import { checkServer } from './rules/check-server.ts';
@@ -73,7 +73,7 @@ export async function checkKata(
       await checkSequel(kata, follows, runtime),
     );
   if (kata.mutation) {
-    const problems = judgeStrength(kata.kata.slug, kata.mutation, await fingerprint(kata));
+    const problems = checkMutationScore(kata.kata.slug, kata.mutation, await fingerprint(kata));
     recorder.record(
       '`mutation.json` is current, its score is high enough, and its survivors are explained',
       problems,

@@ -5,7 +5,7 @@ import type { Files } from '../../domain/files.ts';
 import type { Report } from '../../domain/report.ts';
 import { compileModule } from '../../grading/compile/compile.ts';
 import type { CheckRecorder } from '../check-results.ts';
-import type { Rules } from '../../domain/rules.ts';
+import type { Rules } from '../../domain/kata/rules.ts';
 import { nearest } from '../../loaders/nearest.ts';
 import { checkImpostor, checkExplanations, checkDetectionRate } from './rules/check-impostor.ts';
 import {

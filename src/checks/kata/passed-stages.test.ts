@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { tinyJson } from '../../loaders/katas/kata-fixture.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import { courseRoot } from '../../loaders/root.ts';
-import { kataSchema } from '../../domain/kata.ts';
+import { kataSchema } from '../../domain/kata/kata.ts';
 import { openCache } from '../cache.ts';
 import { loadPassedStages } from './passed-stages.ts';
 import { stage, trial } from './trial-fixture.ts';

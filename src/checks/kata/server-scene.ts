@@ -1,6 +1,6 @@
 /** Runs in the engine and sends a kata's prepared requests to its server. See `rules/check-server.ts`. */
 import type { PreparedRequest } from '../../domain/http.ts';
-import { blanksOf, fillIn, valueIn } from '../../domain/requests-file.ts';
+import { placeholdersOf, fillPlaceholders, readJsonField } from '../../domain/kata/requests-file.ts';
 
 export interface Handler {
   fetch(request: Request): unknown;
@@ -21,11 +21,11 @@ export async function sendRequests(
 ): Promise<RequestResult[]> {
   const bodies: string[] = [];
   const valueOf = (name: string) =>
-    bodies.map((body) => valueIn(body, name)).find((value) => value !== undefined);
+    bodies.map((body) => readJsonField(body, name)).find((value) => value !== undefined);
   const results: RequestResult[] = [];
   for (const prepared of requests) {
-    const { title, target, method, headers, body } = fillIn(prepared, valueOf);
-    const [blank] = blanksOf({ target, method, headers, body });
+    const { title, target, method, headers, body } = fillPlaceholders(prepared, valueOf);
+    const [blank] = placeholdersOf({ target, method, headers, body });
     if (blank === undefined) {
       const init = {
         method,

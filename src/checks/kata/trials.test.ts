@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
-import { kataSchema } from '../../domain/kata.ts';
+import { kataSchema } from '../../domain/kata/kata.ts';
 import { tinyJson } from '../../loaders/katas/kata-fixture.ts';
 import type { Job, Runtime } from '../../grading/core/runtime.ts';
 import { startTrials } from './trials.ts';

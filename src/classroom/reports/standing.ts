@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import type { Kata } from '../../domain/kata.ts';
+import type { Kata } from '../../domain/kata/kata.ts';
 import type { LedgerEntry } from '../ledger.ts';
 import { toRow } from '../row.ts';
-import type { Row } from '../row.ts';
+import type { GradeRow } from '../row.ts';
 
 /** A submission's summary in the class reports. The code and the full report stay in the ledger. */
-export interface Standing extends Row {
+export interface Standing extends GradeRow {
   source: string;
   /** The path of the submission's page, relative to the output folder. */
   page: string;

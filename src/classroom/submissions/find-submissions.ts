@@ -3,7 +3,7 @@ import { basename, relative, resolve } from 'node:path';
 import { realPath } from '../../loaders/root.ts';
 import { readText } from '../../loaders/files/decode-text.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
-import { openZip } from '../read-zip.ts';
+import { openZip } from './read-zip.ts';
 import { toPosixPath } from '../../domain/text.ts';
 import { restoreFileNames } from './lms-file-names.ts';
 import { diskEntry, listFolder, maxBytes } from './file-entries.ts';
@@ -66,7 +66,7 @@ async function* findInFile(
       if (position.depth === maxDepth) throw new Error(`it is nested in ${String(maxDepth)} other zips`);
       const zip = await openZip(file.file ?? (await file.read(maxBytes)));
       try {
-        yield* findInFiles(zip.leaves, { ...position, depth: position.depth + 1 }, search);
+        yield* findInFiles(zip.files, { ...position, depth: position.depth + 1 }, search);
       } finally {
         zip.close();
       }

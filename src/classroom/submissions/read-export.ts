@@ -1,4 +1,4 @@
-import { exportHeadSchema, exportVersion, workspaceSchema } from '../../domain/export.ts';
+import { exportHeaderSchema, exportVersion, workspaceSchema } from '../../domain/export.ts';
 import { unreadable } from './submission.ts';
 import type { Submission } from './submission.ts';
 
@@ -14,7 +14,7 @@ export function readExport(text: string, name: string, source: string): Submissi
   } catch {
     return reject('This file is damaged: it is not JSON. Ask for it to be exported again.');
   }
-  const head = exportHeadSchema.safeParse(data);
+  const head = exportHeaderSchema.safeParse(data);
   if (!head.success) return undefined;
   if (head.data.version > exportVersion) {
     return reject(

@@ -1,6 +1,6 @@
 import type { editor } from 'monaco-editor/editor';
 import type { Files } from '../../domain/files.ts';
-import { findRefused } from '../../grading/compile/unsupported-syntax.ts';
+import { findUnsupportedSyntax } from '../../grading/compile/unsupported-syntax.ts';
 import type { Monaco } from './set-up.ts';
 import { replacementBetween, withoutBom } from './text.ts';
 
@@ -77,7 +77,7 @@ function markUnsupportedSyntax(monaco: Monaco, model: editor.ITextModel): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const update = (): void => {
     if (model.isDisposed()) return;
-    const markers = findRefused(model.getValue()).map(({ line, column, endColumn, message }) => ({
+    const markers = findUnsupportedSyntax(model.getValue()).map(({ line, column, endColumn, message }) => ({
       startLineNumber: line,
       endLineNumber: line,
       startColumn: column,

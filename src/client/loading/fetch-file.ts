@@ -1,4 +1,4 @@
-import { siteAddress } from '../../domain/address.ts';
+import { siteUrl } from '../../domain/site/url.ts';
 
 /** A failed download. Its message can be shown to the learner. */
 export class FetchError extends Error {
@@ -24,7 +24,7 @@ export async function fetchFile(url: string | URL): Promise<Blob> {
 
 /** Downloads one of the site's JSON files. `path` is relative to the site's base path. */
 export async function fetchSiteJson<T>(path: string): Promise<T> {
-  const file = await fetchFile(siteAddress(path));
+  const file = await fetchFile(siteUrl(path));
   return JSON.parse(await file.text()) as T;
 }
 

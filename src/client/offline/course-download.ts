@@ -1,5 +1,5 @@
-import { siteAddress, siteBase } from '../../domain/address.ts';
-import { listName, type SiteFile } from '../../domain/site-file.ts';
+import { siteUrl, siteBase } from '../../domain/site/url.ts';
+import { fileListName, type SiteFile } from '../../domain/site/site-file.ts';
 import { cacheName } from '../../domain/storage-names.ts';
 import { forEachLimit } from './for-each-limit.ts';
 import { isHashed } from './sweep.ts';
@@ -19,7 +19,7 @@ async function fetchFromHost(url: string, signal?: AbortSignal): Promise<Respons
 }
 
 async function readManifest(cache: Cache): Promise<SiteFile[] | undefined> {
-  const list = await cache.match(siteAddress(manifestName));
+  const list = await cache.match(siteUrl(manifestName));
   return list && ((await list.json()) as SiteFile[]);
 }
 
@@ -34,7 +34,7 @@ export async function remainingBytes(): Promise<number> {
 }
 
 async function findOutdated(cache: Cache): Promise<{ list: SiteFile[]; files: SiteFile[] }> {
-  const list = (await (await fetchFromHost(siteAddress(listName))).json()) as SiteFile[];
+  const list = (await (await fetchFromHost(siteUrl(fileListName))).json()) as SiteFile[];
   const revisions = new Map((await readManifest(cache))?.map(({ url, revision }) => [url, revision]));
   return { list, files: list.filter(({ url, revision }) => revisions.get(url) !== revision) };
 }
@@ -62,7 +62,7 @@ export async function downloadCourse(
       const staged = await staging.match(stagingKey(file));
       if (staged) await cache.put(file.url, staged);
     });
-    await cache.put(siteAddress(manifestName), Response.json(list));
+    await cache.put(siteUrl(manifestName), Response.json(list));
     await caches.delete(stagingName);
   });
 }

@@ -1,4 +1,4 @@
-import { siteAddress } from '../../domain/address.ts';
+import { siteUrl } from '../../domain/site/url.ts';
 import { partOf } from '../reader/query-required.ts';
 import {
   remainingBytes,
@@ -31,7 +31,7 @@ class KeepCourse extends HTMLElement {
 
   async #render(): Promise<void> {
     // Offline, the service worker serves this page in place of any page that is not cached.
-    const isOfflinePage = location.pathname === siteAddress('/offline/');
+    const isOfflinePage = location.pathname === siteUrl('/offline/');
     const [isDownloaded, pages] = await Promise.all([isCourseDownloaded(), cachedPages()]);
     // Offline, the size is unknown and nothing can be downloaded.
     const bytes = isDownloaded ? 0 : await remainingBytes().catch(() => undefined);

@@ -1,4 +1,4 @@
-import { siteBase } from '../../domain/address.ts';
+import { siteBase } from '../../domain/site/url.ts';
 import { updateDownloadedCourse } from './course-download.ts';
 import { startServiceWorker } from './start-worker.ts';
 import { isHashed } from './sweep.ts';

@@ -7,7 +7,7 @@ import { ExpirationPlugin } from 'workbox-expiration';
 import { PrecacheController, type PrecacheEntry } from 'workbox-precaching';
 import { registerRoute, setCatchHandler } from 'workbox-routing';
 import { CacheFirst, NetworkFirst } from 'workbox-strategies';
-import { siteBase } from '../../domain/address.ts';
+import { siteBase } from '../../domain/site/url.ts';
 import { cacheName } from '../../domain/storage-names.ts';
 import { forEachLimit } from './for-each-limit.ts';
 import { legacyEntries, migrateCache } from './legacy-cache.ts';

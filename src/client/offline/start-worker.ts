@@ -1,4 +1,4 @@
-import { siteBase } from '../../domain/address.ts';
+import { siteBase } from '../../domain/site/url.ts';
 
 /** Resolves once the service worker is active; rejects if its installation fails. */
 export async function startServiceWorker(): Promise<void> {

@@ -1,4 +1,4 @@
-import { onMac } from '../../domain/keys.ts';
+import { toMacShortcut } from '../../domain/site/shortcuts.ts';
 
 const textInputs =
   'input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable], [role=textbox], .monaco-editor';
@@ -6,7 +6,7 @@ const textInputs =
 export const isMac = (): boolean => /Mac|iPhone|iPad/.test(navigator.platform);
 
 /** Uses the Mac's key names on a Mac. */
-export const formatShortcut = (keys: string): string => (isMac() ? onMac(keys) : keys);
+export const formatShortcut = (keys: string): string => (isMac() ? toMacShortcut(keys) : keys);
 
 /** Whether `character` was pressed as a shortcut, and not typed into a field. */
 export function isPageShortcut(event: KeyboardEvent, character: string): boolean {

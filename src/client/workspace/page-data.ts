@@ -1,6 +1,6 @@
 import { isTestFile, type Files } from '../../domain/files.ts';
 import type { PreparedRequest } from '../../domain/http.ts';
-import type { Kata } from '../../domain/kata.ts';
+import type { Kata } from '../../domain/kata/kata.ts';
 
 /** The data that a kata's page passes to the workspace, as JSON in a script element. */
 export interface PageData {

@@ -1,5 +1,5 @@
 import { CourseError } from '../../domain/course-error.ts';
-import type { Kata } from '../../domain/kata.ts';
+import type { Kata } from '../../domain/kata/kata.ts';
 
 /** What the page of one kata knows while it is rendered; MDX gives components only their own attributes. */
 interface Holder {

@@ -1,4 +1,4 @@
-import { nodesOf, tellWhat, type Fault } from '../../kit/sim/fault.ts';
+import { nodesOf, describeFault, type Fault } from '../../kit/sim/fault.ts';
 import { Button } from '../parts/button.tsx';
 import type { Choices } from './choices.ts';
 import { acts, afflictionOf, isInForce, type Act } from './input.ts';
@@ -58,9 +58,12 @@ export function Faults({ choices }: { choices: Choices }) {
       {shown.map((fault, i) => (
         <li key={i}>
           <span>
-            {fault.at > now ? 'At' : 'Since'} {fault.at} ms: {tellWhat(fault)}
+            {fault.at > now ? 'At' : 'Since'} {fault.at} ms: {describeFault(fault)}
           </span>
-          <Button label={`Heal: ${tellWhat(fault)}`} onPress={() => choices.heal((other) => other === fault)}>
+          <Button
+            label={`Heal: ${describeFault(fault)}`}
+            onPress={() => choices.heal((other) => other === fault)}
+          >
             Heal
           </Button>
         </li>

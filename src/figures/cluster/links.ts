@@ -1,4 +1,4 @@
-import { separates } from '../../kit/sim/conditions.ts';
+import { separates } from '../../kit/sim/engine/apply-faults.ts';
 import type { Fault } from '../../kit/sim/fault.ts';
 import { isInForce } from './input.ts';
 

@@ -1,4 +1,4 @@
-import type { Plain } from '../../kit/sim/plain.ts';
+import type { PlainData } from '../../kit/sim/plain.ts';
 import { hueOf, termOf } from '../timeline/ballot.ts';
 import { isRecord } from '../timeline/checks.ts';
 import type { Flight } from './in-flight.ts';
@@ -13,13 +13,13 @@ const shapes = [
   'M-2 -0.7h4v1.4h-4z',
 ];
 
-const typeOf = (message: Plain): unknown => (isRecord(message) ? message['type'] : undefined);
+const typeOf = (message: PlainData): unknown => (isRecord(message) ? message['type'] : undefined);
 
 /** A message that says no, in whatever field, is drawn hollow. */
-const saysNo = (message: Plain): boolean => isRecord(message) && Object.values(message).includes(false);
+const saysNo = (message: PlainData): boolean => isRecord(message) && Object.values(message).includes(false);
 
 /** The shape of a message, by its `type`. */
-export const shapeOf = (message: Plain, types: readonly string[]): string => {
+export const shapeOf = (message: PlainData, types: readonly string[]): string => {
   const place = types.indexOf(String(typeOf(message)));
   return shapes[place < 0 ? shapes.length - 1 : Math.min(place, shapes.length - 1)] ?? '';
 };

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { deferred, settle } from '../../kit/promises.ts';
-import type { Played } from '../../grading/core/scene.ts';
+import type { SceneResult } from '../../grading/core/scene.ts';
 import { createAsker } from './asker.ts';
 
 function open() {
   const asked: number[] = [];
   const answers: string[] = [];
-  let pending = deferred<Played<string>>();
+  let pending = deferred<SceneResult<string>>();
   const asker = createAsker<number, string>(
     (input) => {
       asked.push(input);

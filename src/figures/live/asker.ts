@@ -1,4 +1,4 @@
-import type { Played } from '../../grading/core/scene.ts';
+import type { SceneResult } from '../../grading/core/scene.ts';
 
 /** Asks one question at a time: of those that come in the meantime only the last is asked. */
 export interface Asker<Input> {
@@ -9,8 +9,8 @@ export interface Asker<Input> {
 
 /** Answers come to `onAnswer`, each for an input that was asked later than the one before. */
 export function createAsker<Input, Trace>(
-  ask: (input: Input, signal: AbortSignal) => Promise<Played<Trace>>,
-  onAnswer: (answer: Played<Trace>, isLast: boolean) => void,
+  ask: (input: Input, signal: AbortSignal) => Promise<SceneResult<Trace>>,
+  onAnswer: (answer: SceneResult<Trace>, isLast: boolean) => void,
 ): Asker<Input> {
   const end = new AbortController();
   let waiting: { input: Input } | undefined;

@@ -1,12 +1,12 @@
-import type { Played } from '../../grading/core/scene.ts';
+import type { SceneResult } from '../../grading/core/scene.ts';
 
 /**
  * Where a figure gets its traces from: a scene in the page itself, which answers at once, or one that runs
  * beside a learner's code and answers later, or with what stopped it.
  */
 export type Source<Input, Trace> =
-  | { now: (input: Input) => Played<Trace> }
-  | { ask: (input: Input, signal: AbortSignal) => Promise<Played<Trace>> };
+  | { now: (input: Input) => SceneResult<Trace> }
+  | { ask: (input: Input, signal: AbortSignal) => Promise<SceneResult<Trace>> };
 
 /** The scene of a kata with its solution, in the page. */
 export const here = <Input, Trace>(play: (input: Input) => Trace): Source<Input, Trace> => ({

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Failure } from '../../domain/report.ts';
-import type { Played } from '../../grading/core/scene.ts';
+import type { SceneResult } from '../../grading/core/scene.ts';
 import { createAsker } from './asker.ts';
 import type { Source } from './source.ts';
 
@@ -42,7 +42,7 @@ export function useScene<Input, Trace>(
   return atOnce ? after({ trace: undefined, failure: undefined, busy: false }, atOnce, false) : scene;
 }
 
-const after = <Trace>({ trace }: Scene<Trace>, answer: Played<Trace>, busy: boolean): Scene<Trace> =>
+const after = <Trace>({ trace }: Scene<Trace>, answer: SceneResult<Trace>, busy: boolean): Scene<Trace> =>
   'trace' in answer
     ? { trace: answer.trace, failure: undefined, busy }
     : { trace, failure: answer.failure, busy };

@@ -1,18 +1,18 @@
-import type { Plain } from '../../kit/sim/plain.ts';
+import type { PlainData } from '../../kit/sim/plain.ts';
 
-const fieldOf = (value: Plain | undefined, field: string): Plain | undefined =>
+const fieldOf = (value: PlainData | undefined, field: string): PlainData | undefined =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && Object.hasOwn(value, field)
-    ? (value as Readonly<Record<string, Plain | undefined>>)[field]
+    ? (value as Readonly<Record<string, PlainData | undefined>>)[field]
     : undefined;
 
 /** The term in a node's state or in a message, if it is one. */
-export const termOf = (value: Plain | undefined): number | undefined => {
+export const termOf = (value: PlainData | undefined): number | undefined => {
   const term = fieldOf(value, 'term');
   return typeof term === 'number' && Number.isSafeInteger(term) && term >= 0 ? term : undefined;
 };
 
 /** The role in a node's state, if it has one. */
-export const roleOf = (state: Plain | undefined): string | undefined => {
+export const roleOf = (state: PlainData | undefined): string | undefined => {
   const role = fieldOf(state, 'role');
   return typeof role === 'string' ? role : undefined;
 };

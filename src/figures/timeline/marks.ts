@@ -1,9 +1,9 @@
-import type { Mark } from '../../kit/sim/timeline.ts';
+import type { TimelineMark } from '../../kit/sim/timeline.ts';
 import type { Geometry } from './geometry.ts';
 import type { Scale } from './scale.ts';
 
 /** The shape of each kind of mark, as a path around its place on the row. */
-export const markShapes: Readonly<Record<Mark['kind'], string>> = {
+export const markShapes: Readonly<Record<TimelineMark['kind'], string>> = {
   crash: 'm-6 -6l12 12m0 -12l-12 12',
   restart: 'm-3 -6l9 6l-9 6z',
   timer: 'm0 -13a3 3 0 1 1 -.01 0m0 3v-1.8',
@@ -16,11 +16,11 @@ export const markShapes: Readonly<Record<Mark['kind'], string>> = {
 
 /** All marks of a kind as one path. */
 export const markPaths = (
-  marks: readonly Mark[],
+  marks: readonly TimelineMark[],
   { y }: Geometry,
   scale: Scale,
-): [kind: Mark['kind'], d: string][] => {
-  const paths = new Map<Mark['kind'], string[]>();
+): [kind: TimelineMark['kind'], d: string][] => {
+  const paths = new Map<TimelineMark['kind'], string[]>();
   for (const { kind, node, at } of marks) {
     const path = paths.get(kind) ?? [];
     paths.set(kind, path);

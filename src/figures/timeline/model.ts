@@ -1,5 +1,5 @@
 import { happensBefore } from '../../kit/sim/happens-before.ts';
-import { tellTrace, toldPlaces } from '../../kit/sim/tell-trace.ts';
+import { formatTrace, formattedEventIndices } from '../../kit/sim/format-trace.ts';
 import { timeline, type Arrow, type Timeline } from '../../kit/sim/timeline.ts';
 import type { Trace } from '../../kit/sim/trace.ts';
 
@@ -29,7 +29,7 @@ const clip = (line: string): string => (line.length > longest ? `${line.slice(0,
  */
 const spreadOut = (trace: Trace): Trace => {
   const { schedule, events } = trace;
-  const told = new Set(toldPlaces(trace));
+  const told = new Set(formattedEventIndices(trace));
   const counts = new Map<number, number>();
   for (const place of told) {
     const at = events[place]?.at ?? 0;
@@ -56,8 +56,8 @@ export const modelOf = (trace: Trace, apart = false): TraceModel => {
     ending: new Map(
       drawn.arrows.flatMap((arrow) => (arrow.ending === undefined ? [] : [[arrow.ending, arrow]])),
     ),
-    told: toldPlaces(trace),
-    lines: tellTrace(trace).map((line) => clip(line.trim())),
+    told: formattedEventIndices(trace),
+    lines: formatTrace(trace).map((line) => clip(line.trim())),
     // Vector clocks are only needed once somebody looks.
     precedes: (a, b) => (order ??= happensBefore(trace))(a, b),
   };

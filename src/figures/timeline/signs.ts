@@ -1,4 +1,4 @@
-import type { Mark } from '../../kit/sim/timeline.ts';
+import type { TimelineMark } from '../../kit/sim/timeline.ts';
 import { strokesOf, type Strokes } from './arrows.ts';
 import { roleOf, termOf } from './ballot.ts';
 import { geometryOf } from './geometry.ts';
@@ -7,7 +7,7 @@ import type { TraceModel } from './model.ts';
 /** A sign of the drawing with the word for it. */
 export type Sign = { readonly word: string } & (
   | { readonly kind: 'arrow'; readonly look: Strokes['look'] }
-  | { readonly kind: 'mark'; readonly mark: Mark['kind'] }
+  | { readonly kind: 'mark'; readonly mark: TimelineMark['kind'] }
   | { readonly kind: 'bar'; readonly is: 'leader' | 'candidate' | 'up' | 'paused' | 'down' }
   | { readonly kind: 'terms' | 'fault' | 'here' | 'veil' }
 );
@@ -19,7 +19,7 @@ const looks: Readonly<Record<Strokes['look'], string>> = {
   'under way': 'under way',
 };
 
-const marks: Readonly<Record<Mark['kind'], string>> = {
+const marks: Readonly<Record<TimelineMark['kind'], string>> = {
   crash: 'crash',
   restart: 'restart',
   throw: 'error',

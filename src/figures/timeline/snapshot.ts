@@ -1,4 +1,4 @@
-import type { Plain } from '../../kit/sim/plain.ts';
+import type { PlainData } from '../../kit/sim/plain.ts';
 import type { Trace } from '../../kit/sim/trace.ts';
 
 /** A timer that is running: when it was set and for how long, in ms by the node's own clock. */
@@ -12,14 +12,14 @@ export interface Timer {
 export interface NodeNow {
   readonly id: string;
   readonly is: 'up' | 'down' | 'paused';
-  readonly state?: Plain;
+  readonly state?: PlainData;
   readonly timers: readonly Timer[];
 }
 
 interface Changing {
   up: boolean;
   paused: boolean;
-  state?: Plain | undefined;
+  state?: PlainData | undefined;
   timers: Map<string, Timer>;
 }
 

@@ -1,6 +1,6 @@
 import { print } from '../../kit/print.ts';
-import type { Plain } from '../../kit/sim/plain.ts';
-import type { Row, Span } from '../../kit/sim/timeline.ts';
+import type { PlainData } from '../../kit/sim/plain.ts';
+import type { TimelineRow, Span } from '../../kit/sim/timeline.ts';
 import { hueOf, roleOf, termOf } from './ballot.ts';
 import { SIZE } from './geometry.ts';
 import type { Scale } from './scale.ts';
@@ -19,13 +19,13 @@ export interface Bar {
 const halves: Readonly<Record<string, number>> = { leader: SIZE.bar + 3, candidate: SIZE.bar };
 
 /** Half the height of the bar of a node that looks like this. */
-export const halfOf = (state: Plain | undefined): number => halves[roleOf(state) ?? ''] ?? SIZE.bar - 2;
+export const halfOf = (state: PlainData | undefined): number => halves[roleOf(state) ?? ''] ?? SIZE.bar - 2;
 
 /** About how wide a letter of a label is, in px. */
 const letter = 6.4;
 
 /** A state in so many letters: its term and role, only the term, or nothing. */
-const labelOf = (state: Plain | undefined, letters: number): string | undefined => {
+const labelOf = (state: PlainData | undefined, letters: number): string | undefined => {
   if (state === undefined) return undefined;
   const [term, role] = [termOf(state), roleOf(state)];
   const long = term === undefined ? print(state) : role === undefined ? `${term}` : `${term} ${role}`;
@@ -47,7 +47,7 @@ const merged = (spans: readonly Span[]): Span[] => {
   return whole;
 };
 
-export const barsOf = ({ spans }: Row, scale: Scale): Bar[] =>
+export const barsOf = ({ spans }: TimelineRow, scale: Scale): Bar[] =>
   merged(spans).map(({ from, to, kind, state }) => {
     const width = (to - from) * scale;
     const letters = width / letter;

@@ -1,5 +1,5 @@
 import { print } from '../../kit/print.ts';
-import type { Plain } from '../../kit/sim/plain.ts';
+import type { PlainData } from '../../kit/sim/plain.ts';
 import { isRecord } from './checks.ts';
 import type { NodeNow } from './snapshot.ts';
 
@@ -12,7 +12,7 @@ const fieldsOf = (nodes: readonly NodeNow[]): string[] => {
   return states.every(isRecord) && fields.length <= mostColumns ? fields : [];
 };
 
-const cell = (state: Plain | undefined, field: string): string => {
+const cell = (state: PlainData | undefined, field: string): string => {
   const value = isRecord(state) && Object.hasOwn(state, field) ? state[field] : undefined;
   return typeof value === 'string' ? value : value === undefined ? '' : print(value);
 };

@@ -4,7 +4,7 @@ import type { Failure } from '../../domain/report.ts';
 import { findErrorLine } from './error-line.ts';
 import { withPlainArrows } from './generic-arrows.ts';
 import { rewriteModuleSyntax } from './module-syntax.ts';
-import { findRefused } from './unsupported-syntax.ts';
+import { findUnsupportedSyntax } from './unsupported-syntax.ts';
 import type { UnsupportedSyntax } from './unsupported-syntax.ts';
 
 /** The compiled files, or the failure of the first file that does not compile. */
@@ -38,7 +38,7 @@ export function compileFiles(files: Files): CompileResult {
   const modules: Record<string, string> = {};
   for (const [path, text] of Object.entries(files)) {
     if (!/\.[cm]?[jt]s$/.test(path)) continue;
-    const [unsupported] = findRefused(text);
+    const [unsupported] = findUnsupportedSyntax(text);
     if (unsupported) return { failure: unsupportedFailure(path, unsupported) };
     try {
       modules[path] = compileModule(text, path);

@@ -1,5 +1,5 @@
 /** The files that an import of `path` can resolve to, in the order that Vite tries them. */
-export const candidatesFor = (path: string): string[] => {
+export const importCandidates = (path: string): string[] => {
   const stem = path.replace(/\/$/, '');
   const extensions = ['.mjs', '.js', '.mts', '.ts', '.json'];
   return [

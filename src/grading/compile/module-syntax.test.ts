@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { compileModule } from './compile.ts';
-import { evaluate } from '../engine/modules.ts';
-import type { World } from '../engine/modules.ts';
+import { evaluateModule } from '../engine/modules.ts';
+import type { ModuleEnvironment } from '../engine/modules.ts';
 
 function exportsOf(source: string): Record<string, unknown> {
-  const compile: World['compile'] = (code, _, params) => new Function(...params, code) as () => unknown;
+  const compile: ModuleEnvironment['compile'] = (code, _, params) =>
+    new Function(...params, code) as () => unknown;
   const environment = { modules: {}, forSuite: {}, forCode: {}, compile };
-  const namespace = evaluate(environment, 'code.ts', compileModule(source, 'code.ts'));
+  const namespace = evaluateModule(environment, 'code.ts', compileModule(source, 'code.ts'));
   return namespace as Record<string, unknown>;
 }
 

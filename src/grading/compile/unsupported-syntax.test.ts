@@ -3,7 +3,7 @@ import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { compilerOptions } from '../../client/editor/compiler-options.ts';
 import { compileFiles } from './compile.ts';
-import { findRefused } from './unsupported-syntax.ts';
+import { findUnsupportedSyntax } from './unsupported-syntax.ts';
 
 const accepted = [
   'export class Server { constructor(private readonly env: { a: number }, public b = 1) {} get() { return this.env.a; } }',
@@ -82,7 +82,7 @@ function diagnosticsOf(files: string[]): string[][] {
 it('accepts the same code in the editor and in the grader', () => {
   expect(diagnosticsOf(accepted)).toEqual(accepted.map(() => []));
   for (const code of accepted) {
-    expect(findRefused(code), code).toEqual([]);
+    expect(findUnsupportedSyntax(code), code).toEqual([]);
     const compiled = compileFiles({ 'a.ts': code });
     if ('failure' in compiled) expect.unreachable(compiled.failure.message);
     else new Script(`(function(){${compiled.modules['a.ts'] ?? ''}\n})`);
@@ -99,7 +99,7 @@ it('gives the editor the globals of a Worker, not those of a page', () => {
 });
 
 it.each(rejected)('marks and rejects %j with its line', (code, line, message) => {
-  expect(findRefused(code)).toEqual([
+  expect(findUnsupportedSyntax(code)).toEqual([
     expect.objectContaining({ line, message: expect.stringMatching(message) as string }),
   ]);
   expect(compileFiles({ 'a.ts': code })).toMatchObject({

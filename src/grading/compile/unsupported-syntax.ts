@@ -61,7 +61,7 @@ const namespaceMessage =
   'A `namespace` with values is not supported here: export them from a file of their own, or use an object.';
 
 /** Finds valid TypeScript that the engine cannot run. Finds nothing in a file that does not parse. */
-export function findRefused(code: string): UnsupportedSyntax[] {
+export function findUnsupportedSyntax(code: string): UnsupportedSyntax[] {
   const tokens = tokenize(withPlainArrows(withNamespacesAsBlocks(code)));
   const byRule = tokens.flatMap(({ text, start, end }, index) => {
     const rule = rules.find(

@@ -9,7 +9,7 @@ const maxSlowdown = 6;
  * 1 to 6. It blocks the thread while it measures, so call it only after a limit has been exceeded. `now`
  * returns ms.
  */
-export function measureSlowness(now: () => number = () => performance.now()): number {
+export function measureSlowdown(now: () => number = () => performance.now()): number {
   const start = now();
   work();
   return Math.min(maxSlowdown, Math.max(1, Math.round((now() - start) / referenceMs)));

@@ -1,5 +1,5 @@
-import type { RuntimeName } from '../../domain/kata.ts';
-import type { ConsoleLine, Failure, Outcome, TestRef } from '../../domain/report.ts';
+import type { RuntimeName } from '../../domain/kata/kata.ts';
+import type { ConsoleLine, Failure, TestOutcome, TestRef } from '../../domain/report.ts';
 
 /** The interval between `idle` events. */
 export const idleIntervalMs = 100;
@@ -22,7 +22,7 @@ export type EngineEvent =
   | {
       type: 'test-finished';
       id: string;
-      outcome: Outcome;
+      outcome: TestOutcome;
       durationMs: number;
       failures: Failure[];
       value?: string;

@@ -1,5 +1,5 @@
 import type { Files } from '../../domain/files.ts';
-import type { Limits } from '../../domain/kata.ts';
+import type { Limits } from '../../domain/kata/kata.ts';
 import type { Failure, Report } from '../../domain/report.ts';
 import { compileFiles } from '../compile/compile.ts';
 import type { ReportEvent, RunEvent } from './events.ts';

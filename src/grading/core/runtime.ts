@@ -1,4 +1,4 @@
-import type { Limits, RuntimeName } from '../../domain/kata.ts';
+import type { Limits, RuntimeName } from '../../domain/kata/kata.ts';
 import type { EngineEvent } from './events.ts';
 
 /**

@@ -4,7 +4,7 @@ import { grade } from './grade.ts';
 import type { Runtime, StageSuite } from './runtime.ts';
 
 /** The result of playing a scene: a trace of what the code did, or the failure that stopped it. */
-export type Played<T> = { trace: T } | { failure: Failure };
+export type SceneResult<T> = { trace: T } | { failure: Failure };
 
 /** Short limits, because the learner is waiting for the figure. */
 const limits = { testMs: 2_000, suiteMs: 4_000, memoryMb: 256 };
@@ -20,7 +20,7 @@ export async function playScene<T>(
   input: unknown,
   runtime: Runtime,
   signal?: AbortSignal,
-): Promise<Played<T>> {
+): Promise<SceneResult<T>> {
   const request = { files, stages: [suiteOf(code, input)], limits, stopAtFailure: true };
   const report = await grade(request, runtime, undefined, signal);
   const stage = report.stages[0];

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { sealSuites } from '../../loaders/bundles/seal.ts';
-import { openSuite } from './sealed-suite.ts';
+import { unsealSuites } from './sealed-suite.ts';
 
 const stages = [{ id: 'evict', path: 'evict.hidden.test.ts', code: 'the secret title of a hidden test' }];
 
 it('decrypts sealed suites', async () => {
   const { bytes, key } = sealSuites(stages);
-  expect(await openSuite(bytes.buffer, key)).toEqual(stages);
+  expect(await unsealSuites(bytes.buffer, key)).toEqual(stages);
 });
 
 it('leaves no plaintext in the served bytes', () => {
@@ -17,5 +17,5 @@ it('leaves no plaintext in the served bytes', () => {
 it('rejects bytes that were modified in transit', async () => {
   const { bytes, key } = sealSuites(stages);
   bytes[20] = (bytes[20] ?? 0) ^ 1;
-  await expect(openSuite(bytes.buffer, key)).rejects.toThrow(/damaged/);
+  await expect(unsealSuites(bytes.buffer, key)).rejects.toThrow(/damaged/);
 });

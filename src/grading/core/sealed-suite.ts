@@ -11,7 +11,7 @@ export const nonceLength = 12;
  * @param key 256 bits in base64
  * @throws Error if the bytes were modified, for example by a proxy
  */
-export async function openSuite(sealed: ArrayBuffer, key: string): Promise<StageSuite[]> {
+export async function unsealSuites(sealed: ArrayBuffer, key: string): Promise<StageSuite[]> {
   const bytes = new Uint8Array(sealed);
   const keyBytes = Uint8Array.from(atob(key), (char) => char.charCodeAt(0));
   let compressed: Uint8Array;

@@ -1,6 +1,6 @@
-import type { RuntimeName, Limits } from '../../domain/kata.ts';
+import type { RuntimeName, Limits } from '../../domain/kata/kata.ts';
 import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
-import type { ConsoleLine, Failure, Location } from '../../domain/report.ts';
+import type { ConsoleLine, Failure, SourceLocation } from '../../domain/report.ts';
 import type { Exit } from './runtime.ts';
 
 /** The engine's input for running a learner's server. Plain data, sent through `postMessage` or a pipe. */
@@ -31,7 +31,7 @@ export interface RequestOutcome {
  */
 export type ServeEvent =
   | { type: 'listening'; port?: number }
-  | { type: 'ready'; handler?: Location }
+  | { type: 'ready'; handler?: SourceLocation }
   | { type: 'unready'; failure: Failure }
   | { type: 'console'; line: ConsoleLine }
   | ({ type: 'answered'; id: number } & RequestOutcome)
@@ -41,7 +41,7 @@ export type ServeEvent =
  * A runtime that can host servers. `serve` runs one in a fresh sandbox and resolves when that sandbox is
  * gone. It never rejects. Aborting `signal` destroys the sandbox immediately.
  */
-export interface ServerPlace {
+export interface ServerRuntime {
   readonly name: RuntimeName;
   serve(
     job: ServeJob,

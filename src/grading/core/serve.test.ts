@@ -8,7 +8,7 @@ import { bundleEngine } from '../../loaders/bundles/engine-bundle.ts';
 import type { HttpRequest } from '../../domain/http.ts';
 import { compileModule } from '../compile/compile.ts';
 import { startServer } from './serve.ts';
-import type { Server, ServerNews } from './serve.ts';
+import type { Server, ServerNotification } from './serve.ts';
 import { createWebContainerRuntime } from '../runtimes/webcontainer/runtime.ts';
 import type { Container } from '../runtimes/webcontainer/runtime.ts';
 
@@ -45,7 +45,7 @@ const serve = compileModule(
 const limits = { testMs: 600, suiteMs: 10_000, memoryMb: 128 };
 
 let server: Server | undefined;
-let notifications: ServerNews[] = [];
+let notifications: ServerNotification[] = [];
 const start = (app: string): Server => {
   notifications = [];
   const runtime = createWebContainerRuntime(container);
@@ -54,7 +54,7 @@ const start = (app: string): Server => {
   );
   return server;
 };
-const addressOf = ([first]: ServerNews[]): string => (first?.type === 'ready' ? first.baseUrl : '');
+const addressOf = ([first]: ServerNotification[]): string => (first?.type === 'ready' ? first.baseUrl : '');
 const request = (target: string, change: Partial<HttpRequest> = {}): HttpRequest => ({
   method: 'GET',
   target,

@@ -1,10 +1,10 @@
 import type { Files } from '../../domain/files.ts';
 import type { HttpRequest } from '../../domain/http.ts';
-import type { Limits } from '../../domain/kata.ts';
-import type { ConsoleLine, Failure, Location } from '../../domain/report.ts';
+import type { Limits } from '../../domain/kata/kata.ts';
+import type { ConsoleLine, Failure, SourceLocation } from '../../domain/report.ts';
 import { setSuspendAwareTimeout } from './suspend-aware-timer.ts';
 import { compileFiles } from '../compile/compile.ts';
-import type { RequestOutcome, ServeEvent, ServeMessage, ServerPlace } from './serve-protocol.ts';
+import type { RequestOutcome, ServeEvent, ServeMessage, ServerRuntime } from './serve-protocol.ts';
 
 /** A learner's files, and CommonJS that exports `serve` (see `loaders/bundles/server-bundle.ts`). */
 interface ServerOptions {
@@ -14,10 +14,10 @@ interface ServerOptions {
 }
 
 /** The outcome of a request. `lines` is the console output since the previous one. */
-export type Answer = Omit<RequestOutcome, 'dropped'> & { dropped?: string[]; lines: ConsoleLine[] };
+export type RequestResult = Omit<RequestOutcome, 'dropped'> & { dropped?: string[]; lines: ConsoleLine[] };
 
 /** Server events other than responses. After `ended` the server handles no more requests. */
-export type ServerNews =
+export type ServerNotification =
   | { type: 'ready'; baseUrl: string }
   | { type: 'stray'; failure: Failure }
   | { type: 'ended'; failure: Failure };
@@ -25,7 +25,7 @@ export type ServerNews =
 /** A learner's server, with timeouts enforced from outside. */
 export interface Server {
   /** Never rejects. Requests are queued until the server is ready. */
-  send(request: HttpRequest): Promise<Answer>;
+  send(request: HttpRequest): Promise<RequestResult>;
   /** Stops the server without a notification, and fails pending requests. Resolves when it is gone. */
   stop(): Promise<void>;
 }
@@ -41,8 +41,8 @@ const graceMs = 1_000;
  */
 export function startServer(
   options: ServerOptions,
-  runtime: ServerPlace,
-  notify: (notification: ServerNews) => void,
+  runtime: ServerRuntime,
+  notify: (notification: ServerNotification) => void,
 ): Server {
   const server = new SupervisedServer(options, runtime, notify);
   const exited = server.start();
@@ -59,18 +59,18 @@ interface PendingRequest {
   message: ServeMessage;
   /** When the request was made or when the server became ready, whichever was later. */
   since: number;
-  settle: (result: Answer) => void;
+  settle: (result: RequestResult) => void;
 }
 
 class SupervisedServer implements Pick<Server, 'send'> {
   readonly #options: ServerOptions;
-  readonly #runtime: ServerPlace;
-  readonly #notify: (notification: ServerNews) => void;
+  readonly #runtime: ServerRuntime;
+  readonly #notify: (notification: ServerNotification) => void;
   readonly #controller = new AbortController();
   readonly #pending = new Map<number, PendingRequest>();
   #post: (message: ServeMessage) => void = () => undefined;
   #baseUrl = '';
-  #handler: Location | undefined;
+  #handler: SourceLocation | undefined;
   #isReady = false;
   #endFailure: Failure | undefined;
   #lines: ConsoleLine[] = [];
@@ -78,7 +78,11 @@ class SupervisedServer implements Pick<Server, 'send'> {
   #timedRequest: PendingRequest | undefined;
   #lastId = 0;
 
-  constructor(options: ServerOptions, runtime: ServerPlace, notify: (notification: ServerNews) => void) {
+  constructor(
+    options: ServerOptions,
+    runtime: ServerRuntime,
+    notify: (notification: ServerNotification) => void,
+  ) {
     this.#options = options;
     this.#runtime = runtime;
     this.#notify = notify;
@@ -99,7 +103,7 @@ class SupervisedServer implements Pick<Server, 'send'> {
     this.finish(crashFailure(exit.how === 'died' ? exit.reason : 'it has come to its end'));
   }
 
-  send(request: HttpRequest): Promise<Answer> {
+  send(request: HttpRequest): Promise<RequestResult> {
     if (this.#endFailure) return Promise.resolve({ failure: this.#endFailure, durationMs: 0, lines: [] });
     this.#lastId += 1;
     const message = { type: 'request', id: this.#lastId, request } as const;
@@ -148,7 +152,7 @@ class SupervisedServer implements Pick<Server, 'send'> {
     }
   }
 
-  #becomeReady(handler: Location | undefined): void {
+  #becomeReady(handler: SourceLocation | undefined): void {
     this.#isReady = true;
     this.#handler = handler;
     this.#notify({ type: 'ready', baseUrl: this.#baseUrl });
@@ -173,7 +177,7 @@ class SupervisedServer implements Pick<Server, 'send'> {
       );
   }
 
-  #settle(id: number, result: Omit<Answer, 'lines'>): void {
+  #settle(id: number, result: Omit<RequestResult, 'lines'>): void {
     this.#pending.get(id)?.settle({ ...result, lines: this.#lines });
     this.#pending.delete(id);
     this.#lines = [];
@@ -183,7 +187,7 @@ class SupervisedServer implements Pick<Server, 'send'> {
 const stateLostNote =
   'The server was ended, and with it went what it had stored. The next request starts a new one.';
 
-const loopFailure = (ms: number, location: Location | undefined): Failure => ({
+const loopFailure = (ms: number, location: SourceLocation | undefined): Failure => ({
   kind: 'timeout',
   message: `The handler was still at work after ${String(ms)} ms, and nothing else could run. ${stateLostNote}`,
   why: 'Usually a loop whose condition never becomes false.',

@@ -2,7 +2,7 @@ import { startTicker } from './suspend-aware-timer.ts';
 import { idleIntervalMs } from './events.ts';
 import type { EngineEvent } from './events.ts';
 import type { Job } from './runtime.ts';
-import { measureSlowness } from './cpu-calibration.ts';
+import { measureSlowdown } from './cpu-calibration.ts';
 
 /** What exceeded its limit: starting the sandbox, loading a stage's files, a hook, a test or a whole stage. */
 export interface Overrun {
@@ -38,7 +38,7 @@ export function startWatchdog(
   timing: RunTiming,
   resumedStage: string | undefined,
   onOverrun: (what: Overrun) => void,
-  measure: () => number = measureSlowness,
+  measure: () => number = measureSlowdown,
 ) {
   let scope: Overrun['scope'] = 'start';
   let limitMs = startMs;

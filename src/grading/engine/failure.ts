@@ -1,4 +1,4 @@
-import type { Failure, Location } from '../../domain/report.ts';
+import type { Failure, SourceLocation } from '../../domain/report.ts';
 
 /** A thrown value after Vitest's `processError`, with the kit's `story`, `why`, `trace` and `headline`. */
 interface ProcessedError {
@@ -112,7 +112,7 @@ const reworded: Partial<Record<Failure['kind'], (message: string) => string>> = 
 };
 
 /** Whether a location comes from a stack frame in the code under test. */
-const isInCodeUnderTest = (location: Location | undefined): boolean =>
+const isInCodeUnderTest = (location: SourceLocation | undefined): boolean =>
   location !== undefined && location.method === undefined && !isTestFile(location.file);
 
 const isTestFile = (file: string): boolean => file.includes('.test.');
@@ -121,7 +121,7 @@ function locate(
   stack: string,
   story: string[] | undefined,
   sources: Readonly<Record<string, string>>,
-): Location | undefined {
+): SourceLocation | undefined {
   for (const [, file, line, column] of stack.matchAll(/workspace\/([\w./-]+):(\d+):(\d+)/g)) {
     if (file !== undefined && Object.hasOwn(sources, file)) {
       return { file, line: Number(line), column: Number(column) };
@@ -133,7 +133,7 @@ function locate(
   return method === undefined ? undefined : findMethod(method, sources);
 }
 
-function findMethod(method: string, sources: Readonly<Record<string, string>>): Location | undefined {
+function findMethod(method: string, sources: Readonly<Record<string, string>>): SourceLocation | undefined {
   const definition = new RegExp(String.raw`^([ \t]+(?:(?:async|get|static)\s+)*\*?)${method}\s*\(.*\{`, 'm');
   for (const [file, code] of Object.entries(sources)) {
     if (isTestFile(file)) continue;

@@ -1,6 +1,6 @@
 import type * as http from 'node:http';
 import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
-import { headerOf } from '../../domain/http.ts';
+import { getHeader } from '../../domain/http.ts';
 import { readAll, readBody } from './http-data.ts';
 
 /** The local port to connect to, and the default `Host` header. */
@@ -16,7 +16,7 @@ export function sendRequest(
   { method, target, headers, body }: HttpRequest,
 ): Promise<HttpResponse> {
   const bytes = new TextEncoder().encode(body);
-  const hasHeader = (name: string): boolean => headerOf(headers, name) !== undefined;
+  const hasHeader = (name: string): boolean => getHeader(headers, name) !== undefined;
   const pairs: [string, string][] = [
     ...(hasHeader('host') ? [] : [['Host', host] as [string, string]]),
     ...headers.map(([name, value]) => [name, value] as [string, string]),

@@ -1,5 +1,5 @@
 import { findErrorLine } from '../compile/error-line.ts';
-import { candidatesFor } from '../compile/import-paths.ts';
+import { importCandidates } from '../compile/import-paths.ts';
 import type { EngineHost } from './host.ts';
 import { addCommonJsExports, addExport, createRecord } from './module-record.ts';
 import type { ModuleRecord } from './module-record.ts';
@@ -8,7 +8,7 @@ import type { ModuleRecord } from './module-record.ts';
 export type Builtins = Readonly<Record<string, object>>;
 
 /** What is needed to evaluate a workspace: its compiled files and what they may import. */
-export interface World {
+export interface ModuleEnvironment {
   modules: Readonly<Record<string, string>>;
   /** For the suite itself: Vitest and the kit. */
   forSuite: Builtins;
@@ -31,7 +31,7 @@ const params = ['module', 'exports', 'require', '__loader'];
  * Evaluates a CommonJS entry and its imports in strict mode, and returns its exports. Every call has its own
  * module cache, so that no state leaks from one stage to the next.
  */
-export function evaluate(environment: World, entry: string, code: string): object {
+export function evaluateModule(environment: ModuleEnvironment, entry: string, code: string): object {
   const loaded = new Map<string, ModuleRecord>();
 
   const load = (path: string, source: string, builtins: Builtins): ModuleRecord => {
@@ -88,8 +88,12 @@ const withoutInterop = (bundle: string): string =>
       variable ? `${variable}require(${specifier})` : `__loader.namespace(${specifier})`,
   );
 
-function compile(environment: World, path: string, source: string): ReturnType<World['compile']> {
-  const parse: (text: string) => ReturnType<World['compile']> = (text) =>
+function compile(
+  environment: ModuleEnvironment,
+  path: string,
+  source: string,
+): ReturnType<ModuleEnvironment['compile']> {
+  const parse: (text: string) => ReturnType<ModuleEnvironment['compile']> = (text) =>
     environment.compile(`'use strict';${text}`, path, params);
   try {
     return parse(source);
@@ -101,7 +105,7 @@ function compile(environment: World, path: string, source: string): ReturnType<W
   }
 }
 
-function builtin(environment: World, importer: string, name: string, allowed: Builtins): object {
+function builtin(environment: ModuleEnvironment, importer: string, name: string, allowed: Builtins): object {
   const found = Object.hasOwn(allowed, name) ? allowed[name] : undefined;
   if (found) return found;
   if (Object.hasOwn(environment.forSuite, name)) {
@@ -114,7 +118,7 @@ function builtin(environment: World, importer: string, name: string, allowed: Bu
 
 function resolveFile(modules: Readonly<Record<string, string>>, importer: string, name: string): string {
   const path = normalise(`${importer.includes('/') ? importer.replace(/\/[^/]*$/, '/') : ''}${name}`);
-  const found = candidatesFor(path).find((candidate) => Object.hasOwn(modules, candidate));
+  const found = importCandidates(path).find((candidate) => Object.hasOwn(modules, candidate));
   if (found !== undefined) return found;
   if (path.endsWith('.json')) {
     throw new Error(

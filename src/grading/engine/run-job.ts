@@ -3,15 +3,15 @@ import * as kit from 'lockstep/kit';
 import { processError, startTests } from 'vitest/internal/browser';
 import type { RunnerTestSuite } from 'vitest';
 import type { Failure } from '../../domain/report.ts';
-import { witness } from '../../kit/witness.ts';
-import type { EarlyFailure } from '../../kit/witness.ts';
+import { earlyFailureHook } from '../../kit/early-failure.ts';
+import type { EarlyFailure } from '../../kit/early-failure.ts';
 import { idleIntervalMs } from '../core/events.ts';
 import type { Job, StageSuite } from '../core/runtime.ts';
 import { createConsole } from './console.ts';
 import { toFailure } from './failure.ts';
 import { harden } from './harden.ts';
 import type { EngineHost } from './host.ts';
-import { evaluate } from './modules.ts';
+import { evaluateModule } from './modules.ts';
 import type { Builtins } from './modules.ts';
 import { createRunner } from './runner.ts';
 import type { StageRun } from './runner.ts';
@@ -36,7 +36,7 @@ export async function runJob(job: Job, host: EngineHost): Promise<void> {
     if (stage?.unhandled.push(unhandledFailure(error, job.modules)) === 1)
       emitEarlyFailures([...stage.unhandled]);
   });
-  witness.see = (failure) => emitEarlyFailures([earlyFailure(failure, job.modules)]);
+  earlyFailureHook.onFailure = (failure) => emitEarlyFailures([earlyFailure(failure, job.modules)]);
   const console = createConsole((level, text) => {
     const line = {
       level,
@@ -92,7 +92,7 @@ function prepareStage(job: Job, suite: StageSuite, host: EngineHost): StageRun {
     id: suite.id,
     path: suite.path,
     load: () => {
-      evaluate(environment, suite.path, suite.own ? (job.modules[suite.path] ?? '') : suite.code);
+      evaluateModule(environment, suite.path, suite.own ? (job.modules[suite.path] ?? '') : suite.code);
     },
     decided: new Set(job.decided),
     only: job.only,

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { RunnerTestCase, RunnerTestFile, RunnerTestSuite } from 'vitest';
-import type { Failure, Outcome, TestRef } from '../../domain/report.ts';
+import type { Failure, TestOutcome, TestRef } from '../../domain/report.ts';
 import type { EngineHost } from './host.ts';
 import { toFailure } from './failure.ts';
 
@@ -30,7 +30,7 @@ export function createRunner(stage: StageRun, config: object) {
 
   const finish = (
     id: string,
-    outcome: Outcome,
+    outcome: TestOutcome,
     durationMs: number,
     failures: Failure[],
     output: { value?: string } = {},
@@ -108,7 +108,7 @@ function checkAssertionCount(): void {
   if (state.isExpectingAssertions && state.assertionCalls === 0) throw state.isExpectingAssertionsError;
 }
 
-function outcomeOf(task: RunnerTestCase, failures: Failure[]): Outcome {
+function outcomeOf(task: RunnerTestCase, failures: Failure[]): TestOutcome {
   if (failures.some((failure) => failure.kind === 'timeout')) return 'timeout';
   return task.result?.state === 'pass' && failures.length === 0 ? 'passed' : 'failed';
 }

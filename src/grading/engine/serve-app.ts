@@ -1,6 +1,6 @@
 import * as kit from 'lockstep/kit';
 import { processError } from 'vitest/internal/browser';
-import type { Failure, Location } from '../../domain/report.ts';
+import type { Failure, SourceLocation } from '../../domain/report.ts';
 import type { ServeEvent, ServeJob } from '../core/serve-protocol.ts';
 import { setSuspendAwareTimeout } from '../core/suspend-aware-timer.ts';
 import type { Timers } from '../core/suspend-aware-timer.ts';
@@ -8,12 +8,12 @@ import { createConsole } from './console.ts';
 import { toFailure } from './failure.ts';
 import { harden } from './harden.ts';
 import type { EngineHost } from './host.ts';
-import { evaluate } from './modules.ts';
+import { evaluateModule } from './modules.ts';
 
 /** A learner's server, loaded in this sandbox. */
 export interface App {
   /** The source location of its `fetch` handler, if it can be found. */
-  handler: Location | undefined;
+  handler: SourceLocation | undefined;
   /**
    * Calls the handler and passes its response to `read`. Rejects if the handler throws, returns no `Response`
    * or times out.
@@ -48,7 +48,7 @@ export function prepareSandbox(job: ServeJob, host: EngineHost<ServeEvent>): voi
 function loadApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App {
   const builtins = { 'lockstep/kit': kit };
   const world = { modules: job.modules, forSuite: builtins, forCode: builtins, compile: host.compile };
-  const { serve } = evaluate(world, 'serve.ts', job.serve) as { serve: (baseUrl: string) => unknown };
+  const { serve } = evaluateModule(world, 'serve.ts', job.serve) as { serve: (baseUrl: string) => unknown };
   const app = serve(baseUrl) as { fetch?: Handler } | undefined;
   const fetch = app?.fetch;
   if (typeof fetch !== 'function') {
@@ -127,7 +127,7 @@ async function withTimeout<T>(ms: number, promise: Promise<T>): Promise<T> {
 }
 
 /** Locates a function by searching the compiled files for its text. Their line numbers match the source. */
-function locateFunction(fn: Handler, sources: ServeJob['modules']): Location | undefined {
+function locateFunction(fn: Handler, sources: ServeJob['modules']): SourceLocation | undefined {
   const text = apply(sourceOf, fn, []);
   for (const [file, code] of Object.entries(sources)) {
     const index = code.indexOf(text);

@@ -2,7 +2,7 @@
  * The engine's entry point in a Worker. It receives a port, reads a grading or server job from it, and
  * communicates only over that port.
  */
-import { taskWaiter } from '../../kit/next-task.ts';
+import { createTaskWaiter } from '../../kit/next-task.ts';
 import type { Job } from '../core/runtime.ts';
 import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import { harden } from './harden.ts';
@@ -49,7 +49,7 @@ function begin(job: Job | ServeJob, port: MessagePort): void {
 }
 
 function createHost<Event>(port: MessagePort): EngineHost<Event> {
-  const nextTask = taskWaiter();
+  const nextTask = createTaskWaiter();
   return {
     emit: (event) => {
       Reflect.apply(post, port, [event]);

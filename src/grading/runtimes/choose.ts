@@ -1,5 +1,5 @@
 import type { Runtime } from '../core/runtime.ts';
-import type { ServerPlace } from '../core/serve-protocol.ts';
+import type { ServerRuntime } from '../core/serve-protocol.ts';
 import { gradingUrls, workerRuntime } from './site.ts';
 import { createWebContainerBoot } from './webcontainer/boot-status.ts';
 import type { BootStatus, WebContainerBoot } from './webcontainer/boot-status.ts';
@@ -46,7 +46,7 @@ export function prepareRuntimes(preference: RuntimePreference) {
     },
     choose: (): RuntimeChoice => chooseRuntime(preference, container, worker),
     /** The runtime for hosting a server; `undefined` if a WebContainer is wanted but not ready. */
-    place: (name: 'worker' | 'webcontainer'): ServerPlace | undefined =>
+    place: (name: 'worker' | 'webcontainer'): ServerRuntime | undefined =>
       name === 'worker' ? worker : container.runtime(),
     /** Calls `listener` with the current status and on every change. Returns a function that unsubscribes. */
     status(listener: (status: RuntimeStatus) => void): () => void {

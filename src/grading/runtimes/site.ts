@@ -1,12 +1,12 @@
-import { siteAddress } from '../../domain/address.ts';
+import { siteUrl } from '../../domain/site/url.ts';
 import { createWorkerRuntime } from './worker/runtime.ts';
 import type { WorkerRuntime } from './worker/runtime.ts';
 
 /** The URLs of the files that the browser runtimes load. */
 export const gradingUrls = {
-  sandboxUrl: siteAddress('/sandbox.html'),
-  engineUrl: siteAddress('/engine/worker.js'),
-  nodeEngineUrl: siteAddress('/engine/node.mjs'),
+  sandboxUrl: siteUrl('/sandbox.html'),
+  engineUrl: siteUrl('/engine/worker.js'),
+  nodeEngineUrl: siteUrl('/engine/node.mjs'),
 };
 
 let worker: WorkerRuntime | undefined;

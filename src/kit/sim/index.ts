@@ -31,7 +31,7 @@ export {
   type Schedule,
 } from './schedule.ts';
 export { faultKinds, schedules, type ScheduleOptions } from './schedules.ts';
-export { formatTrace, formattedEventIndices } from './tell-trace.ts';
+export { formatTrace, formattedEventIndices } from './format-trace.ts';
 export {
   timeline,
   type Arrow,

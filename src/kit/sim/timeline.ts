@@ -136,5 +136,3 @@ export const timeline = (trace: Trace): Timeline => {
   });
   return { until, rows, arrows: arrowsOf(trace), bands: bandsOf(trace.schedule) };
 };
-
-export type { TimelineMark as Mark, TimelineRow as Row };

@@ -3,7 +3,7 @@ import { raft } from './examples/raft.ts';
 import { puppet, type Cluster, type Env, type SimNode } from './node.ts';
 import { nodeNames, type Schedule } from './schedule.ts';
 import { schedules } from './schedules.ts';
-import { formatTrace } from './tell-trace.ts';
+import { formatTrace } from './format-trace.ts';
 import { simulate, startWorld } from './world.ts';
 
 const randomSchedule = schedules({ clusters: [3, 4, 5, 7].map(nodeNames), until: 1_000, pace: 300 });

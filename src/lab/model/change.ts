@@ -28,7 +28,7 @@ function merge(
 }
 
 /** The draft after all steps up to and including `step`, counted from 0. */
-export function sketchAt(file: Pick<DesignFile, 'steps'>, step: number): Draft {
+export function draftAt(file: Pick<DesignFile, 'steps'>, step: number): Draft {
   return file.steps
     .slice(0, step + 1)
     .reduce<Draft>((draft, next) => applyChange(draft, next.change), emptyDraft);
@@ -43,5 +43,5 @@ export function designAt(file: DesignFile, step: number, name: string): Design {
       `It has ${String(file.steps.length)}, from 0.`,
     );
   }
-  return checkDesign(sketchAt(file, step), `${name}\`, step \`${title}`);
+  return checkDesign(draftAt(file, step), `${name}\`, step \`${title}`);
 }

@@ -1,5 +1,5 @@
 import { CourseError } from '../../domain/course-error.ts';
-import { describeIssue } from '../../domain/issue.ts';
+import { describeIssue } from '../../domain/describe-issue.ts';
 import { designSchema, type Design } from './design.ts';
 import { isProxy } from './kinds.ts';
 import type { Component } from './components.ts';

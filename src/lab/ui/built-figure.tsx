@@ -1,17 +1,17 @@
-import { siteAddress } from '../../domain/address.ts';
+import { siteUrl } from '../../domain/site/url.ts';
 import { LabFigure } from './lab-figure.tsx';
-import { appliesTo, roleDescriptions, type OwnKata } from '../model/own-kata.ts';
+import { appliesTo, roleDescriptions, type LabKata } from '../model/lab-kata.ts';
 import type { LabProps } from './use-lab.ts';
 import { usePassedKatas } from './use-learner-katas.ts';
 import type { LearnerCode } from '../model/learner-code.ts';
-import type { Stage } from './stage.ts';
+import type { PreparedStep } from './prepare-steps.ts';
 import { titleOf } from './results/labels.ts';
 
 interface BuiltFigureProps extends LabProps {
   /** The kata that implements the design's service. */
-  program: OwnKata;
+  program: LabKata;
   /** `katas` and `program`. */
-  all: readonly OwnKata[];
+  all: readonly LabKata[];
 }
 
 /** A design that runs the code of every passed kata, with a table of who built each component. */
@@ -61,7 +61,7 @@ export function BuiltFigure({ program, all, ...props }: BuiltFigureProps) {
                     {kata && (
                       <>
                         {isYours ? ', in ' : '; build it in '}
-                        <a href={siteAddress(`/katas/${kata.slug}/`)}>{kata.title}</a>
+                        <a href={siteUrl(`/katas/${kata.slug}/`)}>{kata.title}</a>
                       </>
                     )}
                   </td>
@@ -80,14 +80,14 @@ interface Role {
   part: string;
   description: string;
   /** The kata that implements it, if any. */
-  kata?: Pick<OwnKata, 'slug' | 'title'>;
+  kata?: Pick<LabKata, 'slug' | 'title'>;
 }
 
 /**
  * All roles in a design, from top to bottom. `program` is the kata for the service itself, which is only
  * simulated here.
  */
-function rolesOf({ design, layout }: Stage, katas: readonly OwnKata[], program: OwnKata): Role[] {
+function rolesOf({ design, layout }: PreparedStep, katas: readonly LabKata[], program: LabKata): Role[] {
   const topOf = (id: string): number => layout.positions[id]?.[1] ?? 0;
   const parts = Object.entries(design.parts).sort(([a], [b]) => topOf(a) - topOf(b));
   return parts.flatMap(([id, part]): Role[] => {

@@ -1,12 +1,12 @@
 import type { PartialKnob, StateOf } from '../../figures/parts/fragment.ts';
 import { decades, numberKnob, wholeKnob } from '../../figures/parts/knobs.ts';
-import type { OwnKata } from '../model/own-kata.ts';
+import type { LabKata } from '../model/lab-kata.ts';
 import { priceNames, type PriceName } from '../model/prices.ts';
-import type { Stage } from './stage.ts';
+import type { PreparedStep } from './prepare-steps.ts';
 
 /** The load slider's stops are fine enough to find the limit, and few enough to watch during a ramp. */
 export const maxLoad = 10_000;
-export const loads = [...decades(1, maxLoad - 1, [1, 1.5, 2, 3, 5, 7]), maxLoad];
+export const loadStops = [...decades(1, maxLoad - 1, [1, 1.5, 2, 3, 5, 7]), maxLoad];
 
 /** In dollars. */
 export const maxPrice = 1_000_000;
@@ -45,15 +45,15 @@ function readPrice(text: string): PriceOverride | undefined {
 }
 
 /** The URL parameters of every design: `load=10,own=one-kata+another,prices=cache:90`. */
-export const commonKnobs = (katas: readonly Pick<OwnKata, 'slug'>[], own: readonly string[] = []) => ({
-  load: numberKnob(1, loads),
+export const commonKnobs = (katas: readonly Pick<LabKata, 'slug'>[], own: readonly string[] = []) => ({
+  load: numberKnob(1, loadStops),
   own: listKnob(own, (text) => katas.find(({ slug }) => slug === text)?.slug, String),
   prices: listKnob([], readPrice, (price) => price.join(':')),
 });
 export type CommonState = StateOf<ReturnType<typeof commonKnobs>>;
 
 /** The URL parameters of a design with steps. Steps and incidents count from 1, and incident 0 means none. */
-export const figureKnobs = (stages: readonly Stage[], katas: readonly OwnKata[], allOwn = false) => ({
+export const figureKnobs = (stages: readonly PreparedStep[], katas: readonly LabKata[], allOwn = false) => ({
   ...commonKnobs(katas, allOwn ? [allPassed] : []),
   step: wholeKnob(1, 1, stages.length),
   incident: wholeKnob(0, 0, Math.max(...stages.map(({ design }) => design.incidents.length))),

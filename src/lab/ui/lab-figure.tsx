@@ -4,11 +4,11 @@ import { exact } from '../../figures/parts/quantity.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../figures/parts/widget.tsx';
 import { MetricsTable } from './results/metrics-table.tsx';
 import { LearnerCodePicker } from './learner-code-picker.tsx';
-import { appliesTo } from '../model/own-kata.ts';
+import { appliesTo } from '../model/lab-kata.ts';
 import { LinkNotices } from './link-notices.tsx';
 import { Diagram } from './diagram/diagram.tsx';
 import { PriceTable } from './results/price-table.tsx';
-import type { Stage } from './stage.ts';
+import type { PreparedStep } from './prepare-steps.ts';
 import { sheetAddress } from './sheet/sheet-address.ts';
 import { Timeline } from './results/timeline.tsx';
 import { ResultPanel } from './results/result-panel.tsx';
@@ -89,7 +89,7 @@ export function LabFigure(props: LabProps) {
   );
 }
 
-function Steps({ lab, stages }: { lab: Lab; stages: readonly Stage[] }) {
+function Steps({ lab, stages }: { lab: Lab; stages: readonly PreparedStep[] }) {
   const { widget, currentStep, own } = lab;
   const { step, incident } = widget.state;
   const { incidents } = currentStep.design;

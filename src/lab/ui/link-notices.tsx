@@ -1,5 +1,5 @@
-import { siteAddress } from '../../domain/address.ts';
-import type { OwnKata } from '../model/own-kata.ts';
+import { siteUrl } from '../../domain/site/url.ts';
+import type { LabKata } from '../model/lab-kata.ts';
 
 /** A URL can contain anything, so the number and length of the quoted values are capped. */
 const [maxListed, maxLength] = [6, 60];
@@ -7,7 +7,7 @@ const [maxListed, maxLength] = [6, 60];
 interface LinkNoticesProps {
   misfits: readonly string[];
   /** Katas that the URL selects but the reader has not passed. */
-  missing: readonly OwnKata[];
+  missing: readonly LabKata[];
   /** Whether the URL selects an incident that this step or sheet does not have. */
   lacksIncident: boolean;
 }
@@ -27,7 +27,7 @@ export function LinkNotices({ misfits, missing, lacksIncident }: LinkNoticesProp
       {lacksIncident && <p>This design does not have the chosen incident, so it runs without one.</p>}
       {missing.map(({ slug, title }) => (
         <p key={slug}>
-          This link asks for your code of <a href={siteAddress(`/katas/${slug}/`)}>{title}</a>. You have not
+          This link asks for your code of <a href={siteUrl(`/katas/${slug}/`)}>{title}</a>. You have not
           passed that kata in this browser, so our part runs instead.
         </p>
       ))}

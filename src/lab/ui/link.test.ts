@@ -4,9 +4,9 @@ import { readLessons } from '../../loaders/lessons/lesson-files.ts';
 import { fragmentOf, misfitsIn, stateIn } from '../../figures/parts/fragment.ts';
 import { figureKnobs } from './knobs.ts';
 import { sheetAddress } from './sheet/sheet-address.ts';
-import { tellSheet, type Sheet } from './sheet-link.ts';
-import { designOfSheet, emptySheet, sheetKnobs } from './sheet.ts';
-import { stagesOf } from './stage.ts';
+import { encodeSheet, type Sheet } from './sheet/sheet-link.ts';
+import { designOfSheet, emptySheet, sheetKnobs } from './sheet/sheet.ts';
+import { prepareSteps } from './prepare-steps.ts';
 
 const knobs = sheetKnobs(['one', 'two'].map((slug) => ({ slug, title: slug, stages: [], gives: [] })));
 const start = { load: 1, own: [], prices: [], sheet: emptySheet, incident: 0 };
@@ -14,7 +14,7 @@ const open = (fragment: string) => ({
   ...stateIn(fragment, 'sheet', knobs, start),
   misfits: misfitsIn(fragment, 'sheet', knobs),
 });
-const encode = (sheet: object): string => tellSheet({ ...emptySheet, ...sheet });
+const encode = (sheet: object): string => encodeSheet({ ...emptySheet, ...sheet });
 
 test('katas and prices round-trip through a URL, which omits them while unchanged', () => {
   const state = {
@@ -73,7 +73,7 @@ test.each([
 test('figure links in lessons are valid for their designs', async () => {
   const lessons = await readLessons();
   const misfits = [...(await readDesigns())].flatMap(([slug, file]) => {
-    const known = figureKnobs(stagesOf(file), []);
+    const known = figureKnobs(prepareSteps(file), []);
     return lessons
       .filter(({ mdx }) => mdx.includes(`<Lab design="${slug}"`))
       .flatMap(({ mdx }) => mdx.match(/#w-[^\s)]+/g) ?? [])
@@ -84,7 +84,7 @@ test('figure links in lessons are valid for their designs', async () => {
 
 test('every step opens in the editor with the reader’s settings and its faults', async () => {
   const seen = { load: 3, own: ['one'], prices: [['cache', 9]] as const };
-  for (const step of [...(await readDesigns()).values()].flatMap(stagesOf)) {
+  for (const step of [...(await readDesigns()).values()].flatMap(prepareSteps)) {
     const { sheet, incident = 0, ...rest } = open(sheetAddress(step, seen, 0).replace(/^[^#]*/, ''));
     const { parts, incidents } = designOfSheet(sheet as Sheet);
     expect(rest).toEqual({ ...seen, misfits: [] });

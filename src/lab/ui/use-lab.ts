@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useWidget } from '../../figures/parts/use-widget.ts';
-import { figureKnobs, loads, type LabState } from './knobs.ts';
-import type { OwnKata } from '../model/own-kata.ts';
-import type { Measured } from '../model/play.ts';
-import type { Stage } from './stage.ts';
+import { figureKnobs, loadStops, type LabState } from './knobs.ts';
+import type { LabKata } from '../model/lab-kata.ts';
+import type { Measurement } from '../engine/figure-api.ts';
+import type { PreparedStep } from './prepare-steps.ts';
 import { useLearnerKatas, type LearnerKatas } from './use-learner-katas.ts';
 import { useRun, type RunState } from './runner/use-run.ts';
 import { useUndo, type Undoable } from './use-undo.ts';
@@ -14,7 +14,7 @@ const rampStepMs = 200;
 
 export interface Lab extends RunState {
   widget: Undoable<ReturnType<typeof figureKnobs>>;
-  currentStep: Stage;
+  currentStep: PreparedStep;
   /** The open question, if any: to predict the bottleneck under growing load, or in an incident. */
   question: 'load' | 'incident' | undefined;
   guess: Guess | undefined;
@@ -25,11 +25,11 @@ export interface Lab extends RunState {
 
 export interface LabProps {
   id: string;
-  stages: readonly Stage[];
+  stages: readonly PreparedStep[];
   start: Partial<LabState>;
   /** The measurement of the initial state, computed at build time. */
-  first: Measured;
-  katas: readonly OwnKata[];
+  first: Measurement;
+  katas: readonly LabKata[];
   /** Whether the code of passed katas runs by default. */
   allOwn?: boolean | undefined;
 }
@@ -41,7 +41,7 @@ export function useLab({ id, stages, start, first, katas, allOwn }: LabProps): L
   const stop = (): void => setRamping(false);
   const widget = useUndo(useWidget(id, knobs, { id, ...start }, stop), stop);
   const { state, set } = widget;
-  const currentStep = stages[state.step - 1] as Stage;
+  const currentStep = stages[state.step - 1] as PreparedStep;
   const { design } = currentStep;
   const incident = design.incidents[state.incident - 1] && state.incident;
 
@@ -69,7 +69,7 @@ export function useLab({ id, stages, start, first, katas, allOwn }: LabProps): L
       // A reader who has already seen the failure is not asked to predict it.
       if (!guess) setGuesses((previous) => ({ ...previous, [guessKey]: 'none' }));
     } else if (ramping) {
-      const next = loads.find((load) => load > state.load);
+      const next = loadStops.find((load) => load > state.load);
       if (next === undefined) {
         setRamping(false);
         return;

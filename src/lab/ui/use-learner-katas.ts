@@ -3,11 +3,11 @@ import type { Files } from '../../domain/files.ts';
 import { gradedFiles } from '../../client/workspace/verdict/submission.ts';
 import { openStore } from '../../client/storage/open.ts';
 import type { Design } from '../model/design.ts';
-import { appliesTo, type OwnKata } from '../model/own-kata.ts';
+import { appliesTo, type LabKata } from '../model/lab-kata.ts';
 import { allPassed } from './knobs.ts';
 
 /** A kata that the learner has passed, with their code. */
-interface PassedKata extends OwnKata {
+interface PassedKata extends LabKata {
   /** The paths start with the kata's slug. */
   files: Files;
 }
@@ -19,17 +19,17 @@ export interface LearnerKatas {
   /** Passed and chosen. */
   running: readonly PassedKata[];
   /** Selected by the URL, but not passed in this browser. */
-  missing: readonly OwnKata[];
+  missing: readonly LabKata[];
 }
 
 /** Sorts the katas that apply to a design by their status. `chosen` holds the selected slugs. */
 export function useLearnerKatas(
-  katas: readonly OwnKata[],
+  katas: readonly LabKata[],
   { parts }: Design,
   chosen: readonly string[],
 ): LearnerKatas {
   const passed = usePassedKatas(katas);
-  const applies = (kata: OwnKata): boolean =>
+  const applies = (kata: LabKata): boolean =>
     Object.values(parts).some((component) => appliesTo(kata, component));
   const offered = passed?.filter(applies) ?? [];
   return {
@@ -45,7 +45,7 @@ export function useLearnerKatas(
  * The katas whose stages are all passed, or undefined while loading. If storage fails, the lab uses its built-in
  * code.
  */
-export function usePassedKatas(katas: readonly OwnKata[]): readonly PassedKata[] | undefined {
+export function usePassedKatas(katas: readonly LabKata[]): readonly PassedKata[] | undefined {
   const [passed, setPassed] = useState<readonly PassedKata[]>();
   useEffect(() => {
     void readPassed(katas).then(setPassed, () => setPassed([]));
@@ -53,7 +53,7 @@ export function usePassedKatas(katas: readonly OwnKata[]): readonly PassedKata[]
   return passed;
 }
 
-async function readPassed(katas: readonly OwnKata[]): Promise<PassedKata[]> {
+async function readPassed(katas: readonly LabKata[]): Promise<PassedKata[]> {
   const store = openStore();
   const all = katas.map(async (kata): Promise<PassedKata[]> => {
     const [results, workspace] = await Promise.all([

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
-import { siteBase } from '../../domain/address.ts';
+import { siteBase } from '../../domain/site/url.ts';
 import { once } from '../../domain/once.ts';
 import { root } from '../root.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { allRead } from '../../domain/course-error.ts';
-import type { OwnKata } from '../../lab/model/own-kata.ts';
+import { awaitAll } from '../../domain/course-error.ts';
+import type { LabKata } from '../../lab/model/lab-kata.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { list } from '../files/folder.ts';
 import { bundleFor } from './kata-bundle.ts';
@@ -11,7 +11,7 @@ import { root } from '../root.ts';
 const file = 'lab.ts';
 
 /** The katas whose code can stand for a part of a design. */
-export async function labKatas(): Promise<OwnKata[]> {
+export async function labKatas(): Promise<LabKata[]> {
   return (await katasWithLab()).map(({ kata: { slug, title, stages, lab = [] } }) => ({
     slug,
     title,
@@ -48,12 +48,12 @@ exports.play = (run) => engine.playOwn(run, parts);`;
 const katasWithLab = cachedInBuild(async (): Promise<LoadedKata[]> => {
   const dirs = (await listKatas()).map((slug) => join(katasDir, slug));
   const has = await Promise.all(dirs.map(async (dir) => (await list(dir))?.files.includes(file)));
-  return allRead(dirs.filter((_, index) => has[index]).map((dir) => loadKata(dir)));
+  return awaitAll(dirs.filter((_, index) => has[index]).map((dir) => loadKata(dir)));
 });
 
 async function bundleEngine(): Promise<string> {
   const { outputFiles } = await build({
-    entryPoints: [join(root, 'src/lab/ui/own-scene.ts')],
+    entryPoints: [join(root, 'src/lab/ui/runner/sandbox-entry.ts')],
     bundle: true,
     write: false,
     format: 'cjs',

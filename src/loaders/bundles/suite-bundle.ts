@@ -1,4 +1,4 @@
-import { candidatesFor } from '../../grading/compile/import-paths.ts';
+import { importCandidates } from '../../grading/compile/import-paths.ts';
 import type { StageSuite } from '../../grading/core/runtime.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { bundleFor } from './kata-bundle.ts';
@@ -14,7 +14,7 @@ export const bundleSuites = cachedInBuild(async (kata: LoadedKata): Promise<Stag
     entries: stages.map(({ suite }) => suite),
     builtins: ['vitest', 'lockstep/kit'],
     learners: (path) =>
-      candidatesFor(path).some((file) => Object.hasOwn(workspace, file)) ? path : undefined,
+      importCandidates(path).some((file) => Object.hasOwn(workspace, file)) ? path : undefined,
   });
   return stages.map(({ id }, index) => ({
     id,

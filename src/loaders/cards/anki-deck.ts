@@ -1,5 +1,5 @@
-import { siteAddress } from '../../domain/address.ts';
-import type { Card } from '../../domain/card.ts';
+import { siteUrl } from '../../domain/site/url.ts';
+import type { Card } from '../../domain/course/card.ts';
 import { escapeHtml } from './card-html.ts';
 import type { PartCards } from './cards.ts';
 
@@ -45,7 +45,7 @@ const choiceList = ({ choices = [] }: Card): string =>
 /** With links that lead to the site from outside of it, or none. */
 const placed = (html: string, site: URL | undefined): string =>
   html.replace(/<a href="(\/[^"]*)">([\s\S]*?)<\/a>/g, (_, path: string, words: string) =>
-    site ? `<a href="${new URL(siteAddress(path), site).href}">${words}</a>` : words,
+    site ? `<a href="${new URL(siteUrl(path), site).href}">${words}</a>` : words,
   );
 
 /** A field on one line: what would end it early is written as HTML, or between quotation marks. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Term } from '../../domain/glossary.ts';
+import type { Term } from '../../domain/course/glossary.ts';
 import { lessonCards, readCards, rebaseCards } from './cards.ts';
 
 const question = (text: string) => `<Question>

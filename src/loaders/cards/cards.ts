@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { mdxToHast } from 'satteri';
-import { chooseCards, type Card, type LessonCards } from '../../domain/card.ts';
-import type { Term } from '../../domain/glossary.ts';
-import type { Part } from '../../domain/lesson.ts';
+import { chooseCards, type Card, type LessonCards } from '../../domain/course/card.ts';
+import type { Term } from '../../domain/course/glossary.ts';
+import type { Part } from '../../domain/course/lesson.ts';
 import { attributeOf, cardHtml, escapeHtml, wordsOf, type LessonNode } from './card-html.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { readPlan } from '../course-files.ts';

@@ -2,7 +2,7 @@ import { basename, join } from 'node:path';
 import { transform } from 'esbuild';
 import type { BuildFailure } from 'esbuild';
 import type { z } from 'zod';
-import { describeIssue } from '../../domain/issue.ts';
+import { describeIssue } from '../../domain/describe-issue.ts';
 import { readAuthorFile } from './read-source.ts';
 import { heed } from '../problems.ts';
 import { readYaml, type ReadData } from './yaml.ts';

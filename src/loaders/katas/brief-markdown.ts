@@ -1,4 +1,4 @@
-import type { Kata } from '../../domain/kata.ts';
+import type { Kata } from '../../domain/kata/kata.ts';
 
 const code = /(^```[\s\S]*?^```$|`[^`\n]+`)/m;
 

@@ -1,4 +1,4 @@
-import type { Edit } from '../../domain/kata.ts';
+import type { Edit } from '../../domain/kata/kata.ts';
 
 /**
  * The text with all edits made, or what is wrong with the first that cannot be. Each `find` must be there

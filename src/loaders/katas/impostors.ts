@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Files } from '../../domain/files.ts';
-import { impostorSchema, impostorsSchema } from '../../domain/kata.ts';
-import type { Impostor } from '../../domain/kata.ts';
+import { impostorSchema, impostorsSchema } from '../../domain/kata/kata.ts';
+import type { Impostor } from '../../domain/kata/kata.ts';
 import { readFiles, list } from '../files/folder.ts';
 import { applyEdits } from './impostor-edits.ts';
 import { readJsonFile, readYamlFile } from '../files/data-file.ts';

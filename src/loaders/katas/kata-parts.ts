@@ -2,13 +2,13 @@ import { basename, join } from 'node:path';
 import { CourseError } from '../../domain/course-error.ts';
 import type { Files } from '../../domain/files.ts';
 import type { PreparedRequest } from '../../domain/http.ts';
-import { mutationSchema } from '../../domain/mutation.ts';
-import type { Mutation } from '../../domain/mutation.ts';
-import { kataSchema } from '../../domain/kata.ts';
-import type { Kata } from '../../domain/kata.ts';
-import { rulesSchema } from '../../domain/rules.ts';
-import type { Rules } from '../../domain/rules.ts';
-import { parseRequestsFile } from '../../domain/requests-file.ts';
+import { mutationSchema } from '../../domain/kata/mutation.ts';
+import type { MutationReport } from '../../domain/kata/mutation.ts';
+import { kataSchema } from '../../domain/kata/kata.ts';
+import type { Kata } from '../../domain/kata/kata.ts';
+import { rulesSchema } from '../../domain/kata/rules.ts';
+import type { Rules } from '../../domain/kata/rules.ts';
+import { parseRequestsFile } from '../../domain/kata/requests-file.ts';
 import { readAuthorFile } from '../files/read-source.ts';
 import { list, readFiles } from '../files/folder.ts';
 import { readJsonFile, readYamlFile } from '../files/data-file.ts';
@@ -31,7 +31,7 @@ export interface KataParts {
   /** The requests that it prepares, if it is a server. */
   requests?: PreparedRequest[] | undefined;
   /** How strong its suites are, if that was measured. */
-  mutation?: Mutation | undefined;
+  mutation?: MutationReport | undefined;
   /** Which test holds which rule of the brief, if that is written down. */
   rules?: Rules | undefined;
 }

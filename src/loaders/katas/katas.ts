@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { allRead } from '../../domain/course-error.ts';
+import { awaitAll } from '../../domain/course-error.ts';
 import type { Files } from '../../domain/files.ts';
 import type { PreparedRequest } from '../../domain/http.ts';
-import type { Impostor, Kata } from '../../domain/kata.ts';
-import type { Mutation } from '../../domain/mutation.ts';
-import type { Rules } from '../../domain/rules.ts';
+import type { Impostor, Kata } from '../../domain/kata/kata.ts';
+import type { MutationReport } from '../../domain/kata/mutation.ts';
+import type { Rules } from '../../domain/kata/rules.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { list } from '../files/folder.ts';
 import { readParts } from './kata-parts.ts';
@@ -29,7 +29,7 @@ export interface LoadedKata {
   /** The requests that it prepares, if it is a server: it has a `serve.ts`. */
   requests?: PreparedRequest[] | undefined;
   /** How strong its suites are, as `npm run kata -- mutate` last found; undefined before. */
-  mutation: Mutation | undefined;
+  mutation: MutationReport | undefined;
   /** Which test holds which rule of the brief; undefined if that is not written down. */
   rules: Rules | undefined;
 }
@@ -44,7 +44,7 @@ export const listKatas = async (dir: string = katasDir): Promise<string[]> =>
 /** Loads every kata in `dir`. Throws one `CourseError` with all problems of all katas. */
 export async function loadKatas(dir: string = katasDir): Promise<LoadedKata[]> {
   const slugs = await listKatas(dir);
-  return allRead(slugs.map((slug) => loadKata(join(dir, slug))));
+  return awaitAll(slugs.map((slug) => loadKata(join(dir, slug))));
 }
 
 /** Loads the kata in the folder `dir`. Throws one `CourseError` with all that is wrong with it. */

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { allRead } from '../../domain/course-error.ts';
-import { describeIssue } from '../../domain/issue.ts';
-import { lessonSchema, type Lesson } from '../../domain/lesson.ts';
-import type { WrittenLesson } from '../../domain/places.ts';
+import { awaitAll } from '../../domain/course-error.ts';
+import { describeIssue } from '../../domain/describe-issue.ts';
+import { lessonSchema, type Lesson } from '../../domain/course/lesson.ts';
+import type { WrittenLesson } from '../../domain/course/lesson-order.ts';
 import { readAuthorFile } from '../files/read-source.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { contentDir, rules } from '../course-files.ts';
@@ -17,7 +17,7 @@ export interface LessonFile extends WrittenLesson {
 
 /** Reads every written lesson, for tools that run without Astro; throws a `CourseError` at a bad front matter. */
 export const readLessons = cachedInBuild(async (dir: string = contentDir): Promise<LessonFile[]> =>
-  allRead((await listLessons(dir)).map((id) => readLesson(id, dir))),
+  awaitAll((await listLessons(dir)).map((id) => readLesson(id, dir))),
 );
 
 /** The ids of all written lessons; as for a build, a text that lies too high or too deep is one of them. */

@@ -1,7 +1,7 @@
-import { sketchAt } from '../../lab/model/change.ts';
+import { draftAt } from '../../lab/model/change.ts';
 import type { DesignFile } from '../../lab/model/design.ts';
-import { designOf, play, type Measured } from '../../lab/model/play.ts';
-import { readOut, readOuts } from '../../lab/model/readouts.ts';
+import { resolveDesign, measureRun, type Measurement } from '../../lab/engine/figure-api.ts';
+import { readMetric, metricNames } from '../../lab/model/named-metrics.ts';
 import type { LessonFile } from './lesson-files.ts';
 
 /** A number in a lesson that the lab measures: `[210 ms](#w-news-feed=load=1.5,step=1 "p99")`. */
@@ -26,7 +26,7 @@ export function checkQuoted(
   lessons: readonly Pick<LessonFile, 'file' | 'mdx'>[],
   designs: ReadonlyMap<string, DesignFile>,
 ): Quoted[] {
-  const runs = new Map<string, Measured>();
+  const runs = new Map<string, Measurement>();
   return lessons.flatMap(({ file, mdx }) =>
     [...mdx.matchAll(quotes)].map(([, text = '', slug = '', state = '', name = '']): Quoted => {
       const quoted = { file, text, link: `#w-${slug}=${state} "${name}"` };
@@ -43,24 +43,24 @@ function measure(
   state: string,
   name: string,
   text: string,
-  runs: Map<string, Measured>,
+  runs: Map<string, Measurement>,
 ): Pick<Quoted, 'measured' | 'problem'> {
   const set = new Map(state.split(',').map((pair) => pair.split('=') as [string, string]));
   const [load, step, incident] = ['load', 'step', 'incident'].map((knob) => Number(set.get(knob) ?? NaN));
   const stage = file.steps[(step || 1) - 1];
   if (!stage) return { problem: `the design has no step ${String(step)}` };
-  const design = designOf(sketchAt(file, file.steps.indexOf(stage)));
+  const design = resolveDesign(draftAt(file, file.steps.indexOf(stage)));
   const key = JSON.stringify([design, load, incident]);
   const run =
-    runs.get(key) ?? play({ design, load: load || 1, incident: incident ? incident - 1 : undefined });
+    runs.get(key) ?? measureRun({ design, load: load || 1, incident: incident ? incident - 1 : undefined });
   runs.set(key, run);
   if (name === 'limit' && run.met) return { problem: 'the link leads to a load that still holds' };
   if (name === 'limit' && run.gives?.part !== stage.gives?.part) {
     return { problem: `at the load of the link, \`${String(run.gives?.part)}\` gives way: take a lower one` };
   }
-  const value = name === 'limit' ? stage.gives?.load : readOut(design, run, name);
+  const value = name === 'limit' ? stage.gives?.load : readMetric(design, run, name);
   if (value === undefined) {
-    return { problem: `nothing is called “${name}”: take \`limit\`, \`${readOuts.join('`, `')}\`` };
+    return { problem: `nothing is called “${name}”: take \`limit\`, \`${metricNames.join('`, `')}\`` };
   }
   const { number, unit } = read(text);
   const measured = value / unit;

@@ -1,8 +1,8 @@
 import { runInNewContext } from 'node:vm';
 import { compileModule } from '../../grading/compile/compile.ts';
 import { createConsole } from '../../grading/engine/console.ts';
-import { evaluate } from '../../grading/engine/modules.ts';
-import type { World } from '../../grading/engine/modules.ts';
+import { evaluateModule } from '../../grading/engine/modules.ts';
+import type { ModuleEnvironment } from '../../grading/engine/modules.ts';
 import * as kit from '../../kit/index.ts';
 
 /** What the program of a snippet prints, as the page shows it. Throws what the program throws, also after 10 s. */
@@ -11,7 +11,7 @@ export function printedBy(program: string): string {
   const console = createConsole((_, text) => {
     printed += `${text}\n`;
   });
-  const world: World = {
+  const world: ModuleEnvironment = {
     modules: {},
     forSuite: { 'lockstep/kit': kit },
     forCode: {},
@@ -27,6 +27,6 @@ export function printedBy(program: string): string {
         );
       },
   };
-  evaluate(world, 'snippet.ts', compileModule(program, 'snippet.ts'));
+  evaluateModule(world, 'snippet.ts', compileModule(program, 'snippet.ts'));
   return printed;
 }

@@ -1,6 +1,6 @@
 import type { APIRoute, GetStaticPaths } from 'astro';
 import { readCards, rebaseCards, type PartCards } from '../../loaders/cards/cards.ts';
-import { siteBase } from '../../domain/address.ts';
+import { siteBase } from '../../domain/site/url.ts';
 
 /** The cards of one part. */
 export const getStaticPaths = (async () =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measure } from './measure.ts';
+import { measureLesson } from './measure.ts';
 
 const mdx = `---
 title: Not counted
@@ -36,5 +36,5 @@ const notProse = 1;
 `;
 
 test('measures the prose, snippets, questions and widgets of a lesson', () => {
-  expect(measure(mdx)).toEqual({ words: 8, snippets: 1, questions: 2, widgets: ['Ring', 'Lamp'] });
+  expect(measureLesson(mdx)).toEqual({ words: 8, snippets: 1, questions: 2, widgets: ['Ring', 'Lamp'] });
 });

@@ -11,7 +11,7 @@ export interface LessonMetrics {
 }
 
 /** `mdx` is the whole file, including its front matter. */
-export function measure(mdx: string): LessonMetrics {
+export function measureLesson(mdx: string): LessonMetrics {
   const text = withoutFrontMatter(mdx);
   const prose = text.replace(/^```[\s\S]*?^```$/gm, '').replace(/<Quiz>[\s\S]*?<\/Quiz>/g, '');
   return {

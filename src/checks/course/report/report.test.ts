@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { lesson, part } from '../../../domain/course-fixture.ts';
-import type { Section } from '../../../domain/lesson.ts';
-import { placeLessons } from '../../../domain/places.ts';
+import { lesson, part } from '../../../domain/course/course-fixture.ts';
+import type { Section } from '../../../domain/course/lesson.ts';
+import { orderLessons } from '../../../domain/course/lesson-order.ts';
 import { buildCourseReport } from './report.ts';
 
 const sections: Section[] = ['notes#a', 'notes#b', 'book#a'].map((id) => ({ id, title: id, required: true }));
@@ -21,7 +21,7 @@ test('the report counts required sections once, by document and part, planned an
     documents,
     parts: rows,
     homeless,
-  } = buildCourseReport(parts, placeLessons(parts, [written]), [...sections, optional]);
+  } = buildCourseReport(parts, orderLessons(parts, [written]), [...sections, optional]);
   expect(documents).toEqual([
     { id: 'notes', required: 2, planned: 2, written: 1 },
     { id: 'book', required: 1, planned: 0, written: 0 },
@@ -35,7 +35,7 @@ test('the report counts required sections once, by document and part, planned an
 });
 
 test('the report has the metrics of each lesson', () => {
-  const { lessons } = buildCourseReport(parts, placeLessons(parts, [written]), [...sections, optional]);
+  const { lessons } = buildCourseReport(parts, orderLessons(parts, [written]), [...sections, optional]);
   expect(lessons[0]).toMatchObject({ id: 'caching/lru', written: true, minutes: 4, covers: 1, questions: 1 });
   expect(lessons[1]).toMatchObject({ id: 'caching/later', written: false, covers: 2, words: 0 });
 });

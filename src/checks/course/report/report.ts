@@ -1,8 +1,8 @@
-import { homelessSections } from '../../../domain/course.ts';
-import type { Part, Section } from '../../../domain/lesson.ts';
-import type { Place } from '../../../domain/places.ts';
+import { uncoveredSections } from '../../../domain/course/validate.ts';
+import type { Part, Section } from '../../../domain/course/lesson.ts';
+import type { OrderedLesson } from '../../../domain/course/lesson-order.ts';
 import type { LessonFile } from '../../../loaders/lessons/lesson-files.ts';
-import { measure, type LessonMetrics } from './measure.ts';
+import { measureLesson, type LessonMetrics } from './measure.ts';
 
 /**
  * The number of sections that are required, assigned to a planned lesson, and covered by a written lesson.
@@ -27,7 +27,7 @@ export interface CourseReport {
 }
 
 type Metric = 'words' | 'snippets' | 'questions' | 'widgets';
-type LessonPlace = Place<LessonFile>;
+type LessonPlace = OrderedLesson<LessonFile>;
 
 /** `ok` is true if every required section is assigned to a lesson. */
 export function buildCourseReport(
@@ -37,7 +37,7 @@ export function buildCourseReport(
 ): CourseReport {
   const required = new Set(sections.filter((section) => section.required).map(({ id }) => id));
   const lessons = places.map((place) => lessonRow(place, required));
-  const homeless = homelessSections(places, sections).map(({ id }) => id);
+  const homeless = uncoveredSections(places, sections).map(({ id }) => id);
   return {
     ok: homeless.length === 0,
     total: { ...coverage([...required], places), ...lessonCounts(places), ...sumMetrics(lessons) },
@@ -55,7 +55,7 @@ export function buildCourseReport(
 }
 
 function lessonRow({ id, covers, written }: LessonPlace, required: ReadonlySet<string>): LessonRow {
-  const measures = measure(written?.mdx ?? '');
+  const measures = measureLesson(written?.mdx ?? '');
   const count = covers.filter((section) => required.has(section)).length;
   return {
     id,

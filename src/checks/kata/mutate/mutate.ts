@@ -8,9 +8,9 @@ import { loadKata, type LoadedKata } from '../../../loaders/katas/katas.ts';
 import { shown } from '../../../loaders/problems.ts';
 import { courseRoot, root } from '../../../loaders/root.ts';
 import { CourseError } from '../../../domain/course-error.ts';
-import { mutationScore, type Mutation } from '../../../domain/mutation.ts';
+import { mutationScore, type MutationReport } from '../../../domain/kata/mutation.ts';
 import { chooseKatas } from '../../../loaders/katas/choose-katas.ts';
-import { fingerprint, judgeStrength } from './strength.ts';
+import { fingerprint, checkMutationScore } from './strength.ts';
 import { summariseMutants } from './survivors.ts';
 
 const concurrency = 2;
@@ -33,7 +33,7 @@ export async function mutate(
     const outcomes = await runStryker(kata);
     const measured = summariseMutants(outcomes, kata.solution, await fingerprint(kata), previous);
     await writeMutationFile(join(kata.dir, 'mutation.json'), measured);
-    const problems = judgeStrength(slug, measured, measured.fingerprint);
+    const problems = checkMutationScore(slug, measured, measured.fingerprint);
     log(formatScore(measured, problems));
     ok &&= problems.length === 0;
   }
@@ -72,13 +72,13 @@ async function runStryker({ dir, starter, solution }: LoadedKata) {
   });
 }
 
-async function writeMutationFile(path: string, measured: Mutation): Promise<void> {
+async function writeMutationFile(path: string, measured: MutationReport): Promise<void> {
   const text = JSON.stringify(measured);
   const formatted = await format(text, { ...(await resolveConfig(path)), filepath: path });
   if ((await readFile(path, 'utf8').catch(() => '')) !== formatted) await writeFile(path, formatted);
 }
 
-const formatScore = (measured: Mutation, problems: readonly string[]): string =>
+const formatScore = (measured: MutationReport, problems: readonly string[]): string =>
   [
     `${String(measured.killed)} of ${String(measured.mutants)} mutants are killed: ${String(mutationScore(measured))} %`,
     ...problems.map((problem) => `  ✗ ${problem}`),

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { tinyKata, writeFiles } from '../../../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../../../loaders/katas/katas.ts';
-import type { Mutation } from '../../../domain/mutation.ts';
-import { fingerprint, judgeStrength } from './strength.ts';
+import type { MutationReport } from '../../../domain/kata/mutation.ts';
+import { fingerprint, checkMutationScore } from './strength.ts';
 
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-strength-'));
 afterAll(() => rm(temp, { recursive: true }));
@@ -17,13 +17,13 @@ const survivor = {
   change: 'x → y',
   reason: 'Equivalent: nobody can see it.',
 };
-const measured: Mutation = { fingerprint: 'now', mutants: 10, killed: 9, survivors: [survivor] };
+const measured: MutationReport = { fingerprint: 'now', mutants: 10, killed: 9, survivors: [survivor] };
 
 test('accepts a score of 90 % if the survivor is explained', () => {
-  expect(judgeStrength('tiny', measured, 'now')).toEqual([]);
+  expect(checkMutationScore('tiny', measured, 'now')).toEqual([]);
 });
 
-test.each<[string, Mutation | undefined, string]>([
+test.each<[string, MutationReport | undefined, string]>([
   ['a missing file', undefined, 'is missing: run `npm run kata -- mutate tiny`'],
   ['a stale fingerprint', { ...measured, fingerprint: 'then' }, 'is out of date'],
   [
@@ -42,7 +42,7 @@ test.each<[string, Mutation | undefined, string]>([
     'give the reason',
   ],
 ])('%s is a problem', (_what, mutation, problem) => {
-  expect(judgeStrength('tiny', mutation, 'now').join()).toContain(problem);
+  expect(checkMutationScore('tiny', mutation, 'now').join()).toContain(problem);
 });
 
 test('a fingerprint changes with the code of the solution, and not with its comments', async () => {

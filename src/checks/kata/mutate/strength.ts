@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { transform } from 'esbuild';
 import type { LoadedKata } from '../../../loaders/katas/katas.ts';
 import { bundleSuites } from '../../../loaders/bundles/suite-bundle.ts';
-import { leastScore, mutationScore, type Mutation } from '../../../domain/mutation.ts';
+import { minMutationScore, mutationScore, type MutationReport } from '../../../domain/kata/mutation.ts';
 
 /** A hash of the solution and the suites that ignores comments and whitespace. */
 export async function fingerprint(kata: LoadedKata): Promise<string> {
@@ -20,7 +20,11 @@ async function withoutComments(code: string): Promise<string> {
 }
 
 /** Finds a missing or stale `mutation.json`, a low score, and survivors without a reason. */
-export function judgeStrength(slug: string, measured: Mutation | undefined, current: string): string[] {
+export function checkMutationScore(
+  slug: string,
+  measured: MutationReport | undefined,
+  current: string,
+): string[] {
   const run = `run \`npm run kata -- mutate ${slug}\``;
   if (!measured) return [`\`mutation.json\` is missing: ${run}.`];
   if (measured.fingerprint !== current) {
@@ -31,9 +35,9 @@ export function judgeStrength(slug: string, measured: Mutation | undefined, curr
     ({ reason }) => !/^(Equivalent|Accepted): .{10,}/.test(reason),
   );
   return [
-    ...(score < leastScore
+    ...(score < minMutationScore
       ? [
-          `the suites kill ${String(score)} % of the mutants, and ${String(leastScore)} % are required: add tests.`,
+          `the suites kill ${String(score)} % of the mutants, and ${String(minMutationScore)} % are required: add tests.`,
         ]
       : []),
     ...unexplained.map(

@@ -1,4 +1,4 @@
-import type { Mutation, Survivor } from '../../../domain/mutation.ts';
+import type { MutationReport, Survivor } from '../../../domain/kata/mutation.ts';
 
 /** A mutant's result as Stryker reports it. Lines and columns start at 1. */
 export interface MutantOutcome {
@@ -21,7 +21,7 @@ export function summariseMutants(
   sources: Readonly<Record<string, string>>,
   fingerprint: string,
   previous: readonly Survivor[],
-): Mutation {
+): MutationReport {
   const valid = outcomes.filter(({ status }) => counted.has(status));
   const survivors = valid
     .filter(({ status }) => !killed.has(status))

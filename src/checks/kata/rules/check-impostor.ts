@@ -2,7 +2,7 @@ import type { LoadedImpostor } from '../../../loaders/katas/katas.ts';
 import type { Failure, Report, TestReport } from '../../../domain/report.ts';
 import { nearest } from '../../../loaders/nearest.ts';
 import type { Trial } from '../trials.ts';
-import { shareOfRuns } from '../../../kit/found.ts';
+import { failedRunFraction } from '../../../kit/run-label.ts';
 import { failuresIn, firstLine, describeTest, testsIn, titleOf } from './check-reports.ts';
 
 type Claim = Pick<LoadedImpostor, 'stage' | 'test'>;
@@ -113,4 +113,4 @@ export function checkDetectionRate(
 
 /** The share of its random runs that a test needed to fail; 0 for a scripted test. */
 const shareUntilFailure = ({ failures }: TestReport): number =>
-  Math.min(...failures.map(({ story = [] }) => shareOfRuns(story) ?? 0), 1);
+  Math.min(...failures.map(({ story = [] }) => failedRunFraction(story) ?? 0), 1);

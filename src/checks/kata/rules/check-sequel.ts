@@ -3,7 +3,7 @@ import { readFiles } from '../../../loaders/files/folder.ts';
 import { loadKata, type LoadedKata } from '../../../loaders/katas/katas.ts';
 import { bundleSuites } from '../../../loaders/bundles/suite-bundle.ts';
 import type { Files } from '../../../domain/files.ts';
-import type { Kata } from '../../../domain/kata.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
 import { grade } from '../../../grading/core/grade.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
 import { failuresIn, firstLine } from './check-reports.ts';

@@ -1,4 +1,4 @@
-import type { Kata } from '../../../domain/kata.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
 import type { Similarity } from '../similarity.ts';
 import { maxPoints } from '../../points.ts';
 import type { Standing } from '../standing.ts';

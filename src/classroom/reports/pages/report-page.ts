@@ -1,4 +1,4 @@
-import type { Kata } from '../../../domain/kata.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
 import type { Failure, StageReport, TestReport } from '../../../domain/report.ts';
 import { titleOf } from '../../../checks/kata/rules/check-reports.ts';
 import type { LedgerEntry } from '../../ledger.ts';

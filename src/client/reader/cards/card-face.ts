@@ -1,4 +1,4 @@
-import { siteAddress } from '../../../domain/address.ts';
+import { siteUrl } from '../../../domain/site/url.ts';
 import { partOf } from '../query-required.ts';
 import type { LessonCard } from './load.ts';
 
@@ -12,7 +12,7 @@ export class CardFace {
 
   showQuestion({ lesson, topic, ask, choices = [], answer }: LessonCard): void {
     const from = partOf<HTMLAnchorElement>(this.#element, '.card-from a');
-    from.href = siteAddress(`/lessons/${lesson}/`);
+    from.href = siteUrl(`/lessons/${lesson}/`);
     from.textContent = topic;
     // The build generates this HTML from the lessons and escapes the text in it.
     partOf(this.#element, '.card-ask').innerHTML = ask;

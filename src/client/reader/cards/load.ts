@@ -1,4 +1,4 @@
-import type { Card, LessonCards } from '../../../domain/card.ts';
+import type { Card, LessonCards } from '../../../domain/course/card.ts';
 import { FetchError, fetchSiteJson } from '../../loading/fetch-file.ts';
 import type { CardIndex } from './queue.ts';
 

@@ -1,5 +1,5 @@
 import MiniSearch from 'minisearch';
-import type { SearchRecord } from '../../../domain/search-record.ts';
+import type { SearchRecord } from '../../../domain/site/search-record.ts';
 
 /** The record of a matching page, or of its best section. */
 export interface SearchResult extends SearchRecord {

@@ -1,5 +1,5 @@
-import { siteAddress } from '../../../domain/address.ts';
-import type { SearchRecord } from '../../../domain/search-record.ts';
+import { siteUrl } from '../../../domain/site/url.ts';
+import type { SearchRecord } from '../../../domain/site/search-record.ts';
 import { once } from '../../../domain/once.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { fetchSiteJson } from '../../loading/fetch-file.ts';
@@ -106,7 +106,7 @@ class SiteSearch extends HTMLElement {
 function resultItem({ url, kind, name, section, excerpt }: SearchResult): HTMLElement {
   const line = document.createElement('li');
   const link = line.appendChild(document.createElement('a'));
-  link.href = siteAddress(url);
+  link.href = siteUrl(url);
   link.textContent = section ? `${name} § ${section}` : name;
   const label = line.appendChild(document.createElement('span'));
   label.className = 'kind';

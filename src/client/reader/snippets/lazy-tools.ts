@@ -1,4 +1,4 @@
-import { siteAddress } from '../../../domain/address.ts';
+import { siteUrl } from '../../../domain/site/url.ts';
 import { once } from '../../../domain/once.ts';
 import type { ConsoleLine, Failure } from '../../../domain/report.ts';
 import { fetchFile } from '../../loading/fetch-file.ts';
@@ -23,7 +23,7 @@ export const loadEditor = once(async (): Promise<MountEditor> => {
 export const loadRunner = once(async (): Promise<RunSnippet> => {
   const [{ runSnippet }] = await Promise.all([
     import('../../../grading/core/snippet.ts'),
-    fetchFile(siteAddress('/engine/worker.js')),
+    fetchFile(siteUrl('/engine/worker.js')),
   ]);
   return runSnippet;
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formerStageIds } from '../../../domain/former-stages.ts';
+import { formerStageIds } from '../../../domain/kata/former-stages.ts';
 import { accessOf } from '../../workspace/verdict/stages.ts';
 import { withFormerStages } from './former-stages.ts';
 import { memoryStore } from './store-fixture.ts';

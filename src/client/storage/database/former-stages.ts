@@ -1,4 +1,4 @@
-import { formerIdsMeta, type FormerStageIds } from '../../../domain/former-stages.ts';
+import { formerIdsMeta, type FormerStageIds } from '../../../domain/kata/former-stages.ts';
 import type { ResultsRecord } from '../records.ts';
 import type { WorkspaceStore } from './store.ts';
 

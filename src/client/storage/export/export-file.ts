@@ -1,4 +1,4 @@
-import { exportHeadSchema, exportVersion } from '../../../domain/export.ts';
+import { exportHeaderSchema, exportVersion } from '../../../domain/export.ts';
 import { exportSchema } from '../record-schemas.ts';
 import type { ExportData, WorkspaceRecord } from '../records.ts';
 
@@ -26,7 +26,7 @@ export function createHandInFile(
 /** Throws an `Error` that tells the learner what is wrong with the file. */
 export function parseExport(text: string): ExportData {
   const data = parse(text);
-  const { success, data: header } = exportHeadSchema.safeParse(data);
+  const { success, data: header } = exportHeaderSchema.safeParse(data);
   if (!success) throw new Error('This file was not exported from Lockstep.');
   if (header.version > exportVersion) {
     throw new Error(

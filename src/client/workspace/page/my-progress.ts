@@ -1,4 +1,4 @@
-import { siteBase } from '../../../domain/address.ts';
+import { siteBase } from '../../../domain/site/url.ts';
 import type { Files } from '../../../domain/files.ts';
 import { otherCourses } from '../../offline/legacy-cache.ts';
 import { partOf } from '../../reader/query-required.ts';

@@ -1,4 +1,4 @@
-import { siteAddress } from '../../../domain/address.ts';
+import { siteUrl } from '../../../domain/site/url.ts';
 import { plural } from '../../../domain/text.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { loadIndex } from '../../reader/cards/load.ts';
@@ -91,7 +91,7 @@ const kataLink = ({ slug, title, passed, stages }: StartedKata): Line => [
 
 function link(path: string, text: string): HTMLAnchorElement {
   const anchor = document.createElement('a');
-  anchor.href = siteAddress(path);
+  anchor.href = siteUrl(path);
   anchor.textContent = text;
   return anchor;
 }

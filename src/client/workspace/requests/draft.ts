@@ -1,5 +1,5 @@
 import type { HttpRequest } from '../../../domain/http.ts';
-import { blanksOf, fillIn, parseHeaders } from '../../../domain/requests-file.ts';
+import { placeholdersOf, fillPlaceholders, parseHeaders } from '../../../domain/kata/requests-file.ts';
 
 /** A request being edited. `headers` has one header per line. */
 export interface RequestDraft {
@@ -36,8 +36,11 @@ export function parseDraft(
       problem: `The header \`${invalid[0]}\` contains characters that HTTP cannot send: encode them.`,
     };
   const body = hasBody(draft.method) ? draft.body : '';
-  const request = fillIn({ method: draft.method, target: draft.target.trim(), headers, body }, valueOf);
-  const [blank] = blanksOf(request);
+  const request = fillPlaceholders(
+    { method: draft.method, target: draft.target.trim(), headers, body },
+    valueOf,
+  );
+  const [blank] = placeholdersOf(request);
   if (blank !== undefined) return { problem: missingValueMessage(blank) };
   if (!request.target.startsWith('/')) return { problem: 'The path has to begin with `/`.' };
   return { request: { ...request, target: normalizeTarget(request.target) } };

@@ -1,6 +1,6 @@
-import { headerOf } from '../../../domain/http.ts';
+import { getHeader } from '../../../domain/http.ts';
 import type { HttpHeaders, HttpRequest, HttpResponse } from '../../../domain/http.ts';
-import type { Answer } from '../../../grading/core/serve.ts';
+import type { RequestResult } from '../../../grading/core/serve.ts';
 import { plural } from '../../../domain/text.ts';
 
 /** From RFC 9110 and RFC 6585. A `Response` may have an empty `statusText`. */
@@ -50,8 +50,8 @@ export const requestLine = ({ method, target }: HttpRequest): string => `${metho
 export const formatSize = ({ bytes }: HttpResponse): string => plural(bytes, 'byte');
 
 /** The screen reader announcement for a response. */
-export function announcement(request: HttpRequest, { response, failure }: Answer): string {
-  const location = response && headerOf(response.headers, 'location');
+export function announcement(request: HttpRequest, { response, failure }: RequestResult): string {
+  const location = response && getHeader(response.headers, 'location');
   const outcome = response && `${statusLine(response)}${location === undefined ? '' : `, to ${location}`}.`;
   const parts = [outcome, failure?.message].filter((part) => part !== undefined);
   return `${requestLine(request)}: ${parts.join(' ')}`;
@@ -61,7 +61,7 @@ const maxBodyLength = 20_000;
 
 /** Pretty-prints compact JSON, and truncates a long body. */
 export function formatBody(body: string, headers: HttpHeaders): string {
-  const text = /\bjson\b/i.test(headerOf(headers, 'content-type') ?? '') ? prettyJson(body) : body;
+  const text = /\bjson\b/i.test(getHeader(headers, 'content-type') ?? '') ? prettyJson(body) : body;
   return text.length > maxBodyLength ? `${text.slice(0, maxBodyLength)}…` : text;
 }
 

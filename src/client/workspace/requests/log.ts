@@ -1,8 +1,8 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
 import type { HttpRequest } from '../../../domain/http.ts';
-import { valueIn } from '../../../domain/requests-file.ts';
+import { readJsonField } from '../../../domain/kata/requests-file.ts';
 import type { Failure } from '../../../domain/report.ts';
-import type { Answer } from '../../../grading/core/serve.ts';
+import type { RequestResult } from '../../../grading/core/serve.ts';
 import { announcement } from './format.ts';
 
 /** A request and, once it has arrived, its response. */
@@ -10,7 +10,7 @@ export interface Exchange {
   kind: 'exchange';
   id: number;
   request: HttpRequest;
-  answer?: Answer;
+  answer?: RequestResult;
   /** The base URL of the server that responded. */
   baseUrl: string;
 }
@@ -29,7 +29,7 @@ export interface RequestLog {
   /** For screen readers. */
   announcements: ReadonlySignal<readonly string[]>;
   begin(request: HttpRequest): number;
-  answer(id: number, answer: Answer, baseUrl: string): void;
+  answer(id: number, answer: RequestResult, baseUrl: string): void;
   note(text: string, failure?: Failure): void;
   /** The value of the property `name` in the most recent JSON response that has it. */
   valueOf(name: string): string | undefined;
@@ -66,7 +66,7 @@ export function createRequestLog(): RequestLog {
     },
     valueOf: (name) =>
       exchanges()
-        .map(({ answer }) => valueIn(answer?.response?.body, name))
+        .map(({ answer }) => readJsonField(answer?.response?.body, name))
         .find((value) => value !== undefined),
   };
 }

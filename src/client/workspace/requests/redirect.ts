@@ -1,4 +1,4 @@
-import { headerOf } from '../../../domain/http.ts';
+import { getHeader } from '../../../domain/http.ts';
 import type { HttpRequest, HttpResponse } from '../../../domain/http.ts';
 
 /** Another request to this server, or an external URL. */
@@ -9,7 +9,7 @@ type Redirect = { request: HttpRequest } | { outside: string };
  * to a GET (RFC 9110, section 15.4). Undefined if there is no valid location.
  */
 export function redirectOf(sent: HttpRequest, response: HttpResponse, baseUrl: string): Redirect | undefined {
-  const location = headerOf(response.headers, 'location');
+  const location = getHeader(response.headers, 'location');
   const url = location === undefined ? undefined : resolve(location, `${baseUrl}${sent.target}`);
   if (!url) return undefined;
   if (url.origin !== new URL(baseUrl).origin) return { outside: url.href };

@@ -1,6 +1,6 @@
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import type { HttpRequest, PreparedRequest } from '../../../domain/http.ts';
-import { fillIn } from '../../../domain/requests-file.ts';
+import { fillPlaceholders } from '../../../domain/kata/requests-file.ts';
 import { jsonItem } from '../../storage/stored-item.ts';
 import { oneOf, persistedSignal } from '../layout/persisted-signal.ts';
 import { draftOf, parseDraft } from './draft.ts';
@@ -9,7 +9,7 @@ import { redirectOf } from './redirect.ts';
 import { createRequestLog } from './log.ts';
 import type { Exchange, RequestLog } from './log.ts';
 import { serverRuntimes, ServerSupervisor } from './server-supervisor.ts';
-import type { SupervisorOptions, ServerRuntime, RunningServer } from './server-supervisor.ts';
+import type { SupervisorOptions, ServerRuntimeName, RunningServer } from './server-supervisor.ts';
 
 /** Sends requests to the learner's server and logs the responses. */
 export interface RequestConsole {
@@ -18,7 +18,7 @@ export interface RequestConsole {
   /** Why the draft could not be sent. */
   problem: ReadonlySignal<string | undefined>;
   log: RequestLog;
-  place: Signal<ServerRuntime>;
+  place: Signal<ServerRuntimeName>;
   running: ReadonlySignal<RunningServer | undefined>;
   /** Sends the draft. */
   send(): void;
@@ -34,7 +34,7 @@ export function openRequestConsole(
   prepared: readonly PreparedRequest[],
   options: Omit<SupervisorOptions, 'place' | 'onNote'>,
 ): RequestConsole {
-  const place = persistedSignal<ServerRuntime>(
+  const place = persistedSignal<ServerRuntimeName>(
     jsonItem('requests-place'),
     'worker',
     oneOf(...serverRuntimes),
@@ -65,7 +65,7 @@ export function openRequestConsole(
     resend: ({ request }) => void dispatch(request),
     edit(request) {
       problem.value = undefined;
-      draft.value = draftOf(fillIn(request, log.valueOf));
+      draft.value = draftOf(fillPlaceholders(request, log.valueOf));
     },
     follow({ request, answer, baseUrl }) {
       const next = answer?.response && redirectOf(request, answer.response, baseUrl);

@@ -1,14 +1,14 @@
 import { signal } from '@preact/signals';
 import { expect, it } from 'vitest';
 import type { Files } from '../../../domain/files.ts';
-import type { ServeJob, ServeMessage, ServerPlace } from '../../../grading/core/serve-protocol.ts';
+import type { ServeJob, ServeMessage, ServerRuntime } from '../../../grading/core/serve-protocol.ts';
 import { ServerSupervisor } from './server-supervisor.ts';
-import type { ServerRuntime } from './server-supervisor.ts';
+import type { ServerRuntimeName } from './server-supervisor.ts';
 
 /** A fake runtime whose servers count their requests and crash on `/ends`. */
-function fakePlace(name: ServerRuntime) {
+function fakePlace(name: ServerRuntimeName) {
   const started: ServeJob[] = [];
-  const place: ServerPlace = {
+  const place: ServerRuntime = {
     name,
     address: () => Promise.resolve(`http://${name}`),
     serve: (job, emit, signal) =>
@@ -34,7 +34,7 @@ function fakePlace(name: ServerRuntime) {
 function open() {
   const places = { worker: fakePlace('worker'), webcontainer: fakePlace('webcontainer') };
   const files = signal<Files>({ 'app.ts': 'export {};' });
-  const place = signal<ServerRuntime>('worker');
+  const place = signal<ServerRuntimeName>('worker');
   const notes: string[] = [];
   const supervisor = new ServerSupervisor({
     serve: '',

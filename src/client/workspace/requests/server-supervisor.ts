@@ -1,19 +1,19 @@
 import { effect, signal, type ReadonlySignal } from '@preact/signals';
 import type { Files } from '../../../domain/files.ts';
 import type { HttpRequest } from '../../../domain/http.ts';
-import type { Limits } from '../../../domain/kata.ts';
+import type { Limits } from '../../../domain/kata/kata.ts';
 import type { Failure } from '../../../domain/report.ts';
 import { startServer } from '../../../grading/core/serve.ts';
-import type { Answer, Server, ServerNews } from '../../../grading/core/serve.ts';
-import type { ServerPlace } from '../../../grading/core/serve-protocol.ts';
+import type { RequestResult, Server, ServerNotification } from '../../../grading/core/serve.ts';
+import type { ServerRuntime } from '../../../grading/core/serve-protocol.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 
 /** Requests go directly to the handler in a Worker, or to a real HTTP server in a WebContainer. */
 export const serverRuntimes = ['worker', 'webcontainer'] as const;
-export type ServerRuntime = (typeof serverRuntimes)[number];
+export type ServerRuntimeName = (typeof serverRuntimes)[number];
 
 export interface RunningServer {
-  place: ServerRuntime;
+  place: ServerRuntimeName;
   baseUrl: string;
 }
 
@@ -24,8 +24,8 @@ export interface SupervisorOptions {
   /** The learner's current code. */
   files: ReadonlySignal<Files>;
   /** The selected runtime. */
-  place: ReadonlySignal<ServerRuntime>;
-  placeOf: (name: ServerRuntime) => ServerPlace | undefined;
+  place: ReadonlySignal<ServerRuntimeName>;
+  placeOf: (name: ServerRuntimeName) => ServerRuntime | undefined;
   /** Receives server events that are not responses. */
   onNote: (text: string, failure?: Failure) => void;
 }
@@ -34,7 +34,7 @@ export interface SupervisorOptions {
 interface ServerInstance {
   server?: Server;
   codeHash: string;
-  place: ServerRuntime;
+  place: ServerRuntimeName;
 }
 
 /** The preview picks up new code after this long a pause in typing. */
@@ -57,7 +57,7 @@ export class ServerSupervisor {
   }
 
   /** Never rejects. */
-  async dispatch(request: HttpRequest): Promise<{ answer: Answer; baseUrl: string }> {
+  async dispatch(request: HttpRequest): Promise<{ answer: RequestResult; baseUrl: string }> {
     this.#pendingRequests += 1;
     const server = await this.#enqueue(() => this.#start());
     const answer = await server.send(request);
@@ -90,7 +90,7 @@ export class ServerSupervisor {
     if (this.#current?.server) return this.#current.server;
     const instance: ServerInstance = { codeHash, place };
     this.#current = instance;
-    const found = container ?? (placeOf('worker') as ServerPlace);
+    const found = container ?? (placeOf('worker') as ServerRuntime);
     return (instance.server = startServer({ files: files.value, serve, limits }, found, (event) => {
       if (this.#current === instance) this.#onServerEvent(event, place);
     }));
@@ -108,7 +108,7 @@ export class ServerSupervisor {
     this.running.value = undefined;
   }
 
-  #onServerEvent(event: ServerNews, place: ServerRuntime): void {
+  #onServerEvent(event: ServerNotification, place: ServerRuntimeName): void {
     if (event.type === 'ready') this.running.value = { place, baseUrl: event.baseUrl };
     else if (event.type === 'stray')
       this.#options.onNote('Something went wrong outside of any request.', event.failure);

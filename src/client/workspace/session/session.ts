@@ -1,4 +1,4 @@
-import { codeOf, type Files } from '../../../domain/files.ts';
+import { withoutTestFiles, type Files } from '../../../domain/files.ts';
 import { sameFiles, type WorkspaceRecord } from '../../storage/records.ts';
 import type { StorageProblem } from '../../storage/storage-problem.ts';
 import type { UnsavedCode } from '../../storage/journal.ts';
@@ -27,7 +27,7 @@ const withNewFiles = (
   initialFiles: Files,
   version: number,
 ): Files => ({
-  ...(kataVersion === version ? codeOf(initialFiles) : initialFiles),
+  ...(kataVersion === version ? withoutTestFiles(initialFiles) : initialFiles),
   ...files,
 });
 
@@ -136,7 +136,7 @@ export function recover(
   return {
     session: {
       ...session,
-      files: { ...codeOf(session.files), ...next.files },
+      files: { ...withoutTestFiles(session.files), ...next.files },
       kataVersion: next.kataVersion,
     },
     snapshots,

@@ -1,5 +1,5 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Kata } from '../../../domain/kata.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
 import { isDirty, type Session } from '../session/session.ts';
 import type { StorageProblem } from '../../storage/storage-problem.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Kata } from '../../../domain/kata.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
 import type { Snapshot } from '../../storage/records.ts';
 import { findEarlierSolution } from './earlier-solution.ts';
 

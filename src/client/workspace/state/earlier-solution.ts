@@ -1,4 +1,4 @@
-import { codeOf, type Files } from '../../../domain/files.ts';
+import { withoutTestFiles, type Files } from '../../../domain/files.ts';
 import type { PageData } from '../page-data.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
 import type { Notices } from './notices.ts';
@@ -13,7 +13,7 @@ export async function findEarlierSolution(
   if (!follows || !earlier) return undefined;
   const snapshots = await store.listSnapshots(earlier.slug);
   const snapshot = snapshots.find(({ passed }) => earlier.stages.every((stage) => passed?.includes(stage)));
-  const files = codeOf(snapshot?.files ?? {});
+  const files = withoutTestFiles(snapshot?.files ?? {});
   // A file that the learner added there may have the same name as a starter file here.
   const fits = Object.keys(files).every((path) => follows.files.includes(path) || !(path in starter));
   return fits && follows.files.every((path) => path in files) ? files : undefined;

@@ -1,4 +1,4 @@
-import { codeOf, type Files } from '../../../domain/files.ts';
+import { withoutTestFiles, type Files } from '../../../domain/files.ts';
 import { filesWithoutBom } from '../../editor/text.ts';
 import { givenFiles, type PageData } from '../page-data.ts';
 import type { Snapshot } from '../../storage/records.ts';
@@ -48,7 +48,7 @@ export function createHistory(
       ),
     restore: ({ files, kataVersion }) =>
       replace(
-        { ...codeOf(starter), ...files },
+        { ...withoutTestFiles(starter), ...files },
         kataVersion,
         'restore',
         'The older copy is back. The code that it replaced is in the history.',

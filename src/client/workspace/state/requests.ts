@@ -1,5 +1,5 @@
 import { computed, effect } from '@preact/signals';
-import type { Kata } from '../../../domain/kata.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
 import { jsonItem } from '../../storage/stored-item.ts';
 import type { PageData } from '../page-data.ts';
 import type { RequestDraft } from '../requests/draft.ts';

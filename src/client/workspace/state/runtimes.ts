@@ -1,7 +1,7 @@
 import { effect, signal, type ReadonlySignal, type Signal } from '@preact/signals';
-import type { Kata } from '../../../domain/kata.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
 import { prepareRuntimes, type RuntimeChoice, type RuntimeStatus } from '../../../grading/runtimes/choose.ts';
-import type { ServerPlace } from '../../../grading/core/serve-protocol.ts';
+import type { ServerRuntime } from '../../../grading/core/serve-protocol.ts';
 import { mayBoot } from '../../../grading/runtimes/webcontainer/permission.ts';
 import { jsonItem } from '../../storage/stored-item.ts';
 import { oneOf, persistedSignal } from '../layout/persisted-signal.ts';
@@ -18,7 +18,7 @@ export interface Runtimes {
   begin(): void;
   choose(): RuntimeChoice;
   /** The runtime for the learner's server, if it is available now. */
-  place(name: 'worker' | 'webcontainer'): ServerPlace | undefined;
+  place(name: 'worker' | 'webcontainer'): ServerRuntime | undefined;
 }
 
 /**

@@ -1,10 +1,10 @@
 import { effect, signal, type Signal } from '@preact/signals';
-import type { Kata } from '../../../domain/kata.ts';
-import type { Location } from '../../../domain/report.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
+import type { SourceLocation } from '../../../domain/report.ts';
 import { grade } from '../../../grading/core/grade.ts';
 import { once } from '../../../domain/once.ts';
 import type { StageSuite } from '../../../grading/core/runtime.ts';
-import { openSuite } from '../../../grading/core/sealed-suite.ts';
+import { unsealSuites } from '../../../grading/core/sealed-suite.ts';
 import type { Files } from '../../../domain/files.ts';
 import { openLeftBehind, type LeftBehind } from '../../editor/view-state.ts';
 import type { Problem } from '../../editor/problems.ts';
@@ -70,7 +70,7 @@ export interface Workspace {
   /** Stores the page's code and results again after an erasure. */
   saveAgain(): Promise<void>;
   /** Shows a location in the editor. */
-  reveal(location: Location): void;
+  reveal(location: SourceLocation): void;
 }
 
 /** Loads a kata's stored code and results, and sets up the page's state. */
@@ -205,7 +205,7 @@ const fetchHiddenSuites = ({ url, key }: PageData['suite']): (() => Promise<Stag
         `The hidden tests could not be fetched: ${reason}. Your code is safe; submit it again.`,
       );
     }
-    return openSuite(await response.arrayBuffer(), key);
+    return unsealSuites(await response.arrayBuffer(), key);
   });
 
 /** The reference solution, fetched on request. */

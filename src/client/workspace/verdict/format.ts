@@ -1,5 +1,5 @@
 import type { Failure, Report, StageReport, TestReport } from '../../../domain/report.ts';
-import type { RuntimeName } from '../../../domain/kata.ts';
+import type { RuntimeName } from '../../../domain/kata/kata.ts';
 import { plural } from '../../../domain/text.ts';
 import { isFailed, leadingFailure } from './failure-groups.ts';
 

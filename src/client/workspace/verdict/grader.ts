@@ -1,5 +1,5 @@
 import type { Files } from '../../../domain/files.ts';
-import type { Limits } from '../../../domain/kata.ts';
+import type { Limits } from '../../../domain/kata/kata.ts';
 import type { Report } from '../../../domain/report.ts';
 import type { GradeRequest } from '../../../grading/core/grade.ts';
 import type { RunEvent } from '../../../grading/core/events.ts';

@@ -1,4 +1,4 @@
-import type { Stage } from '../../../domain/kata.ts';
+import type { Stage } from '../../../domain/kata/kata.ts';
 import type { Report, StageReport } from '../../../domain/report.ts';
 import { plural } from '../../../domain/text.ts';
 import type { FailureMark } from '../../editor/failure-marks.ts';

@@ -1,4 +1,4 @@
-import { codeOf, isTestFile, type Files } from '../../../domain/files.ts';
+import { withoutTestFiles, isTestFile, type Files } from '../../../domain/files.ts';
 import type { TestRef } from '../../../domain/report.ts';
 import type { StageSuite } from '../../../grading/core/runtime.ts';
 
@@ -9,7 +9,8 @@ export type GradeKind = 'run' | 'submit';
 export type TestSelection = Pick<TestRef, 'id' | 'stage'>;
 
 /** Hidden suites never see the learner's tests. */
-export const gradedFiles = (kind: GradeKind, files: Files): Files => (kind === 'run' ? files : codeOf(files));
+export const gradedFiles = (kind: GradeKind, files: Files): Files =>
+  kind === 'run' ? files : withoutTestFiles(files);
 
 /** Sorted by name. Each is one stage of a Run. */
 export const testFiles = (paths: readonly string[]): string[] => paths.filter(isTestFile).sort();

@@ -1,4 +1,4 @@
-import { siteAddress } from '../../../domain/address.ts';
+import { siteUrl } from '../../../domain/site/url.ts';
 import { useRef } from 'preact/hooks';
 import { showShortcutHelp } from '../../reader/site-keys.ts';
 import type { Workspace } from '../state/workspace.ts';
@@ -46,7 +46,7 @@ export function WorkMenu({ workspace }: { workspace: Workspace }) {
         {entry('Import a file…', () => file.current?.click())}
         {entry('Keys…', showShortcutHelp)}
         <li>
-          <a class="link" href={siteAddress('/progress/')}>
+          <a class="link" href={siteUrl('/progress/')}>
             My progress
           </a>
         </li>

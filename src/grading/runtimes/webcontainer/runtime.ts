@@ -2,7 +2,7 @@ import type { FileSystemAPI, WebContainer } from '@webcontainer/api';
 import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
 import { createEventReader, createSecret, encodeInput, explainExit } from '../stdio-protocol.ts';
-import type { ServeJob, ServerPlace } from '../../core/serve-protocol.ts';
+import type { ServeJob, ServerRuntime } from '../../core/serve-protocol.ts';
 
 /** The part of a WebContainer that grading uses. */
 export interface Container {
@@ -11,7 +11,7 @@ export interface Container {
   on: WebContainer['on'];
 }
 
-export interface WebContainerRuntime extends Runtime, ServerPlace {
+export interface WebContainerRuntime extends Runtime, ServerRuntime {
   readonly name: 'webcontainer';
 }
 

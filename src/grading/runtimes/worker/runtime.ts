@@ -1,6 +1,6 @@
 import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
-import type { ServeJob, ServerPlace } from '../../core/serve-protocol.ts';
+import type { ServeJob, ServerRuntime } from '../../core/serve-protocol.ts';
 import { openFrame } from './frame.ts';
 import type { SandboxFrame } from './frame.ts';
 
@@ -16,7 +16,7 @@ interface WorkerUrls {
 }
 
 /** `warm` preloads the frame and the engine. */
-export interface WorkerRuntime extends Runtime, ServerPlace {
+export interface WorkerRuntime extends Runtime, ServerRuntime {
   readonly name: 'worker';
   warm(): void;
 }

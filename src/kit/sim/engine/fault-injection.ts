@@ -1,4 +1,4 @@
-import { applyFaults } from '../conditions.ts';
+import { applyFaults } from './apply-faults.ts';
 import { endOf, type Crash, type Fault } from '../fault.ts';
 import type { NodeProcess } from './node-process.ts';
 import { enqueueTask, enqueueAction, processOf, type Simulation } from './simulation.ts';

@@ -12,7 +12,7 @@ import { nodeNames } from '../schedule.ts';
 import { register } from '../checks/specifications.ts';
 import { faultKinds, schedules } from '../schedules.ts';
 import { simulate } from '../world.ts';
-import { witness, type EarlyFailure } from '../../witness.ts';
+import { earlyFailureHook, type EarlyFailure } from '../../early-failure.ts';
 
 const clusters = [3, 4, 5, 7].map(nodeNames);
 
@@ -167,11 +167,11 @@ it('rethrows the error of a node, and reports a nondeterministic cluster', async
 
 it('reports the shortest failing schedule so far while it is still shrinking', async () => {
   const seen: EarlyFailure[] = [];
-  witness.see = (failure) => void seen.push(failure);
+  earlyFailureHook.onFailure = (failure) => void seen.push(failure);
   await chaos({ ...linearizable, cluster: noQuorumRegister, runs: 5, why: 'Reads must be fresh.' })().catch(
     () => undefined,
   );
-  delete witness.see;
+  delete earlyFailureHook.onFailure;
   expect(seen.length).toBeGreaterThan(1);
   expect(seen.at(-1)).toMatchObject({
     why: 'Reads must be fresh.',

@@ -1,12 +1,12 @@
-import { runLabel } from '../../found.ts';
+import { runLabel } from '../../run-label.ts';
 import { failOnUnhandledRejection } from '../../promises.ts';
 import { withStory } from '../../story.ts';
-import { witness } from '../../witness.ts';
+import { earlyFailureHook } from '../../early-failure.ts';
 import type { SimNode } from '../node.ts';
 import type { Violation } from '../run.ts';
 import { formatSchedule, type Schedule } from '../schedule.ts';
 import { runTrial, shrink, type FailingRun, type Trial } from './shrink.ts';
-import { formatTrace } from '../tell-trace.ts';
+import { formatTrace } from '../format-trace.ts';
 import { violationError, abridge, STORY_SIZES } from './report-violation.ts';
 import type { Trace } from '../trace.ts';
 import { simulate } from '../world.ts';
@@ -96,7 +96,7 @@ export const chaos =
   async (): Promise<void> => {
     const { why, runs } = options;
     const onFailing = (failing: FailingRun): void =>
-      witness.see?.({ error: violationError(failing), story: interimStory(failing), why });
+      earlyFailureHook.onFailure?.({ error: violationError(failing), story: interimStory(failing), why });
     const attempt = (): void => {
       const found = search(options, onFailing);
       if (found) throw withStory(violationError(found), storyOf(found, runs), why, { trace: found.trace });

@@ -4,7 +4,7 @@ import { crashPoints } from './crash-points.ts';
 import type { Cluster, SimNode } from '../node.ts';
 import type { RunCheck, Violation } from '../run.ts';
 import { formatSchedule, type Schedule } from '../schedule.ts';
-import { formatTrace } from '../tell-trace.ts';
+import { formatTrace } from '../format-trace.ts';
 import { violationError, abridge, STORY_SIZES } from './report-violation.ts';
 import type { Trace } from '../trace.ts';
 import { simulate } from '../world.ts';

@@ -4,7 +4,7 @@ import type { Design } from '../../model/design.ts';
 import type { Component } from '../../model/components.ts';
 import { boxSize } from './box-size.ts';
 import type { Layout } from './layout.ts';
-import type { Measured } from '../../model/play.ts';
+import type { Measurement } from '../../engine/figure-api.ts';
 import { statusLabel, titleOf } from '../results/labels.ts';
 import './diagram.css';
 
@@ -13,7 +13,7 @@ interface DiagramProps {
   layout: Layout;
   load: number;
   /** If undefined, the boxes are empty. */
-  measured?: Measured | undefined;
+  measured?: Measurement | undefined;
   /** Whether a component runs the learner's code. */
   isOwn?: (component: Component) => boolean;
   /** The accessible name of the list, which says what selecting a component does. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readDesigns } from '../../../loaders/design-files.ts';
 import { boxSize } from './box-size.ts';
 import { layOut } from './layout.ts';
-import { stagesOf } from '../stage.ts';
+import { prepareSteps } from '../prepare-steps.ts';
 
 /** The content width of a 360 px screen. */
 const phoneWidth = 324;
@@ -20,7 +20,7 @@ describe('the layout', () => {
 
   it('draws every step of every design within a phone’s width, without overlapping boxes', async () => {
     for (const [slug, file] of await readDesigns()) {
-      for (const { title, layout } of stagesOf(file)) {
+      for (const { title, layout } of prepareSteps(file)) {
         const label = `${slug}, ${title}`;
         expect(layout.width, label).toBeLessThanOrEqual(phoneWidth);
         const centres = Object.values(layout.positions);

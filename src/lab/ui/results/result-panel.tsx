@@ -1,14 +1,14 @@
 import type { ComponentChildren } from 'preact';
 import { Readouts, Said } from '../../../figures/parts/readouts.tsx';
 import type { Design } from '../../model/design.ts';
-import type { Measured } from '../../model/play.ts';
+import type { Measurement } from '../../engine/figure-api.ts';
 import { MetricsTable } from './metrics-table.tsx';
 import { formatMs, describeObjective, formatRate, formatShare, summaryRows } from './labels.ts';
 import { formatDollars, explainVerdict, guessFeedback, verdict, type Guess } from './verdict.ts';
 
 interface ResultPanelProps {
   design: Design;
-  measured: Measured;
+  measured: Measurement;
   /** The load that the reader requested. */
   load: number;
   guess?: Guess | undefined;

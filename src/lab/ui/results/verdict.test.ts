@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { designOf, play } from '../../model/play.ts';
+import { resolveDesign, measureRun } from '../../engine/figure-api.ts';
 import { describeLimit, explainVerdict, guessFeedback, verdict, withKnownBottleneck } from './verdict.ts';
 
-const design = designOf({
+const design = resolveDesign({
   parts: {
     people: { kind: 'clients', perSecond: 100, calls: [{ to: 'shop' }] },
     shop: { kind: 'service', title: 'Shop', ms: 10, calls: [{ to: 'stock' }] },
@@ -12,13 +12,13 @@ const design = designOf({
 
 describe('the verdict of a run', () => {
   it('reports that the objective is met, with the latency', () => {
-    const quiet = play({ design, load: 1 });
+    const quiet = measureRun({ design, load: 1 });
     expect(verdict(design, quiet)).toBe('The objective holds.');
     expect(explainVerdict(design, quiet, 1)).toMatch(/^99\s% of the answers come within \d+\sms\.$/);
   });
 
   it('names the saturated component, and responds to the guess', () => {
-    const full = play({ design, load: 3 });
+    const full = measureRun({ design, load: 3 });
     expect(verdict(design, full)).toBe('First to give way: Shop.');
     expect(guessFeedback(design, full, { part: 'shop' })).toBe('As you said. ');
     expect(guessFeedback(design, full, { part: 'stock' })).toBe('You said Database. ');
@@ -26,7 +26,7 @@ describe('the verdict of a run', () => {
   });
 
   it('names the component that sets the limit if several are saturated', () => {
-    const full = play({ design, load: 3 });
+    const full = measureRun({ design, load: 3 });
     expect(withKnownBottleneck(design, full, 'stock')).toBe(full);
     Object.assign(full.parts.stock ?? {}, { busiest: 1 });
     expect(verdict(design, withKnownBottleneck(design, full, 'stock'))).toBe('First to give way: Database.');
@@ -34,8 +34,8 @@ describe('the verdict of a run', () => {
 
   it('explains a bottleneck whose cores are not saturated', () => {
     const people = { kind: 'clients', connected: 200, calls: [{ to: 'door' }] };
-    const crowded = designOf({ parts: { people, door: { kind: 'service', connections: 100 } } });
-    expect(explainVerdict(crowded, play({ design: crowded, load: 1 }), 1)).toContain(
+    const crowded = resolveDesign({ parts: { people, door: { kind: 'service', connections: 100 } } });
+    expect(explainVerdict(crowded, measureRun({ design: crowded, load: 1 }), 1)).toContain(
       'fail. Service can hold no more connections.',
     );
   });
@@ -49,7 +49,7 @@ describe('the verdict of a run', () => {
   });
 
   it('simulates extreme overload at a lower load, and says so', () => {
-    const flooded = play({ design, load: 10_000, requests: 5_000 });
+    const flooded = measureRun({ design, load: 10_000, requests: 5_000 });
     expect(flooded.load).toBeLessThan(10_000);
     expect(explainVerdict(design, flooded, 10_000)).toMatch(/^Already at ×[\d,]+: /);
   });

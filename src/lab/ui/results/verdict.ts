@@ -2,7 +2,7 @@ import { exact, rounded } from '../../../figures/parts/quantity.ts';
 import type { Design } from '../../model/design.ts';
 import { ratePerSecond } from '../../model/run-length.ts';
 import { saturatedUtilisation } from '../../model/objective.ts';
-import type { Measured } from '../../model/play.ts';
+import type { Measurement } from '../../engine/figure-api.ts';
 import { formatMs, formatShare, titleOf } from './labels.ts';
 
 /**
@@ -15,7 +15,11 @@ export type Guess = { part: string } | 'nothing' | 'none';
  * Far above the limit several components saturate, and one run cannot tell which was first. Prefers `part`, the
  * known bottleneck.
  */
-export function withKnownBottleneck(design: Design, measured: Measured, part: string | undefined): Measured {
+export function withKnownBottleneck(
+  design: Design,
+  measured: Measurement,
+  part: string | undefined,
+): Measurement {
   const { gives, parts } = measured;
   if (!gives || part === undefined || gives.part === part || parts[gives.part]?.threw !== undefined)
     return measured;
@@ -23,13 +27,13 @@ export function withKnownBottleneck(design: Design, measured: Measured, part: st
   return isSaturated ? { ...measured, gives: { part, how: `${titleOf(design, part)} is full.` } } : measured;
 }
 
-export function verdict(design: Design, { met, gives }: Measured): string {
+export function verdict(design: Design, { met, gives }: Measurement): string {
   if (met) return 'The objective holds.';
   return gives ? `First to give way: ${titleOf(design, gives.part)}.` : 'The objective is missed.';
 }
 
 /** The effect on clients. Extreme overload is simulated below `requestedLoad`, and the text then says so. */
-export function explainVerdict(design: Design, measured: Measured, requestedLoad: number): string {
+export function explainVerdict(design: Design, measured: Measurement, requestedLoad: number): string {
   const { load, met, latencyMs, errors } = measured;
   if (!met)
     return (
@@ -43,12 +47,12 @@ export function explainVerdict(design: Design, measured: Measured, requestedLoad
  * The violations, and the bottleneck's explanation unless they already name it. Drops a violation that the
  * explanation repeats.
  */
-function withCause(design: Design, { missed, gives }: Measured): string[] {
+function withCause(design: Design, { missed, gives }: Measurement): string[] {
   if (!gives || missed.some((text) => text.includes(titleOf(design, gives.part)))) return missed;
   return [...missed.filter((text) => !gives.how.startsWith(text.slice(0, -1))), gives.how];
 }
 
-export function guessFeedback(design: Design, { gives }: Measured, guess: Guess | undefined): string {
+export function guessFeedback(design: Design, { gives }: Measurement, guess: Guess | undefined): string {
   if (guess === undefined || guess === 'none') return '';
   const guessed = guess === 'nothing' ? undefined : guess.part;
   if (guessed === gives?.part) return 'As you said. ';

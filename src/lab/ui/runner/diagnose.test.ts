@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import type { Measured, RunConfig } from '../../model/play.ts';
+import type { Measurement, RunConfig } from '../../engine/figure-api.ts';
 import { runAndDiagnose } from './diagnose.ts';
-import { designOfSheet, emptySheet } from '../sheet.ts';
+import { designOfSheet, emptySheet } from '../sheet/sheet.ts';
 
 const own = ['ring', 'cache'].map((slug) => ({ slug, title: `A ${slug}`, gives: [] }));
 
 async function messageIf(isStopped: (run: RunConfig) => unknown): Promise<string | undefined> {
   const played = await runAndDiagnose({ design: designOfSheet(emptySheet), load: 100, own }, (run) =>
     Promise.resolve(
-      isStopped(run) ? { failure: { kind: 'timeout', message: 'Stopped.' } } : { trace: {} as Measured },
+      isStopped(run) ? { failure: { kind: 'timeout', message: 'Stopped.' } } : { trace: {} as Measurement },
     ),
   );
   return 'failure' in played ? played.failure.message : undefined;

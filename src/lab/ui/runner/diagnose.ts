@@ -1,5 +1,5 @@
-import type { Played } from '../../../grading/core/scene.ts';
-import type { Measured, RunConfig } from '../../model/play.ts';
+import type { SceneResult } from '../../../grading/core/scene.ts';
+import type { Measurement, RunConfig } from '../../engine/figure-api.ts';
 
 /**
  * Runs a design with the learner's code. The sandbox stops both infinite loops and runs that are merely long. To
@@ -7,11 +7,13 @@ import type { Measured, RunConfig } from '../../model/play.ts';
  */
 export async function runAndDiagnose(
   run: RunConfig,
-  execute: (run: RunConfig) => Promise<Played<Measured>>,
-): Promise<Played<Measured>> {
+  execute: (run: RunConfig) => Promise<SceneResult<Measurement>>,
+): Promise<SceneResult<Measurement>> {
   const played = await execute(run);
   if ('trace' in played || played.failure.kind === 'error') return played;
-  const withMessage = (message: string): Played<Measured> => ({ failure: { ...played.failure, message } });
+  const withMessage = (message: string): SceneResult<Measurement> => ({
+    failure: { ...played.failure, message },
+  });
   for (const kata of run.own ?? []) {
     const alone = await execute({ design: { ...run.design, faults: [] }, load: 1, own: [kata] });
     if ('failure' in alone) {

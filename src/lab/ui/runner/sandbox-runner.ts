@@ -1,9 +1,9 @@
-import { siteAddress } from '../../../domain/address.ts';
+import { siteUrl } from '../../../domain/site/url.ts';
 import type { Files } from '../../../domain/files.ts';
 import { once } from '../../../domain/once.ts';
 import { fetchFile } from '../../../client/loading/fetch-file.ts';
-import type { Played } from '../../../grading/core/scene.ts';
-import type { Measured, RunConfig } from '../../model/play.ts';
+import type { SceneResult } from '../../../grading/core/scene.ts';
+import type { Measurement, RunConfig } from '../../engine/figure-api.ts';
 
 /**
  * Loaded lazily, because most readers never need the grader here. The grading engine is fetched too, so that a
@@ -13,8 +13,8 @@ export const loadSandbox = once(() =>
   Promise.all([
     import('../../../grading/core/scene.ts'),
     import('../../../grading/runtimes/site.ts'),
-    fetchFile(siteAddress('/lab/scene.js')).then((file) => file.text()),
-    fetchFile(siteAddress('/engine/worker.js')),
+    fetchFile(siteUrl('/lab/scene.js')).then((file) => file.text()),
+    fetchFile(siteUrl('/engine/worker.js')),
   ]),
 );
 
@@ -23,10 +23,10 @@ export async function runInSandbox(
   run: RunConfig,
   files: Files,
   signal: AbortSignal,
-): Promise<Played<Measured>> {
+): Promise<SceneResult<Measurement>> {
   try {
     const [{ playScene }, { workerRuntime }, code] = await loadSandbox();
-    return await playScene<Measured>(code, files, run, workerRuntime(), signal);
+    return await playScene<Measurement>(code, files, run, workerRuntime(), signal);
   } catch (error) {
     return { failure: { kind: 'error', message: (error as Error).message } };
   }

@@ -7,12 +7,12 @@ import { runAndDiagnose } from './diagnose.ts';
 import type { PriceOverride } from '../knobs.ts';
 import { runInSandbox, loadSandbox } from './sandbox-runner.ts';
 import { createWorkerRunner, loadWorker, notLoaded } from './worker-runner.ts';
-import type { Measured, RunConfig } from '../../model/play.ts';
+import type { Measurement, RunConfig } from '../../engine/figure-api.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 
 export interface RunState {
   /** The current run's measurement, or the previous one while the current run is pending or has failed. */
-  measured: Measured;
+  measured: Measurement;
   busy: boolean;
   /** Why the run failed. */
   failure: string | undefined;
@@ -27,7 +27,7 @@ interface RunInput extends Omit<RunConfig, 'own'> {
  * Measures a run whenever it changes: in the sandbox if it uses the learner's code, otherwise in the lab's
  * Worker.
  */
-export function useRun({ own, prices, ...rest }: RunInput, first: Measured): RunState {
+export function useRun({ own, prices, ...rest }: RunInput, first: Measurement): RunState {
   const run: RunConfig = {
     ...rest,
     own: own.running.map(({ slug, title, gives }) => ({ slug, title, gives })),
@@ -38,7 +38,7 @@ export function useRun({ own, prices, ...rest }: RunInput, first: Measured): Run
   files.current = Object.assign({}, ...own.offered.map((kata) => kata.files)) as object;
   const [loadError, setLoadError] = useState<string>();
   const source = useMemo(() => {
-    const worker = createWorkerRunner<RunConfig, Measured>(
+    const worker = createWorkerRunner<RunConfig, Measurement>(
       'This takes too long to simulate here: lower the load.',
     );
     const ask: typeof worker.ask = async (next, signal) => {
@@ -71,14 +71,14 @@ type AsyncSource<Answer> = Extract<Source<RunConfig, Answer>, { ask: unknown }>;
 /** A measurement with the key of its run, because the reader may have changed the settings since. */
 interface KeyedMeasurement {
   key: string;
-  measured: Measured;
+  measured: Measurement;
 }
 const keyOf = (run: RunConfig): string => JSON.stringify(run);
 
 const maxCachedRuns = 60;
 
 /** Caches the most recent measurements, starting with `first`, which was computed at build time. */
-function memoised(source: AsyncSource<Measured>, first: KeyedMeasurement): AsyncSource<KeyedMeasurement> {
+function memoised(source: AsyncSource<Measurement>, first: KeyedMeasurement): AsyncSource<KeyedMeasurement> {
   const cache = new Map([[first.key, first]]);
   return {
     ask: async (run, signal) => {

@@ -1,6 +1,6 @@
 import { workerFile } from '../../../client/editor/worker-file.ts';
 import type { Source } from '../../../figures/live/source.ts';
-import type { Played } from '../../../grading/core/scene.ts';
+import type { SceneResult } from '../../../grading/core/scene.ts';
 import workerUrl from './run-worker.ts?worker&url';
 
 const loadFile = workerFile(workerUrl);
@@ -27,9 +27,9 @@ export function createWorkerRunner<Task, Answer>(
   let timer: ReturnType<typeof setTimeout> | undefined;
   return {
     ask: (task, signal) =>
-      new Promise<Played<Answer>>((resolve) => {
+      new Promise<SceneResult<Answer>>((resolve) => {
         const current = (worker ??= new Worker(address, { type: 'module' }));
-        current.onmessage = ({ data }: MessageEvent<Played<Answer>>) => {
+        current.onmessage = ({ data }: MessageEvent<SceneResult<Answer>>) => {
           clearTimeout(timer);
           resolve(data);
         };

@@ -5,7 +5,7 @@ import type { Call } from '../../model/call.ts';
 import { callsOf, type RawCall } from './edit.ts';
 import { Field, NameField } from '../field.tsx';
 import { settingsOf, type Setting } from '../settings.ts';
-import type { Sheet } from '../sheet-link.ts';
+import type { Sheet } from './sheet-link.ts';
 import { titleOf } from '../results/labels.ts';
 
 interface ComponentFormProps {

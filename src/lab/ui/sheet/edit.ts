@@ -1,7 +1,7 @@
 import type { Incident } from '../../model/design.ts';
 import { isProxy } from '../../model/kinds.ts';
 import type { ComponentKind } from '../../model/components.ts';
-import type { Sheet } from '../sheet-link.ts';
+import type { Sheet } from './sheet-link.ts';
 
 type RawComponents = Sheet['parts'];
 

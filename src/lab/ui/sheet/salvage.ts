@@ -1,6 +1,6 @@
 import { designSchema } from '../../model/design.ts';
 import { removeComponent } from './edit.ts';
-import type { Sheet } from '../sheet-link.ts';
+import type { Sheet } from './sheet-link.ts';
 
 type Path = readonly PropertyKey[];
 type Tree = Record<PropertyKey, unknown>;

@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { afterEach, expect, it, vi } from 'vitest';
 import { memory } from '../../../client/storage/storage-fixture.ts';
 import { saveSheet, listSheets } from './saved-sheets.ts';
-import { emptySheet } from '../sheet.ts';
+import { emptySheet } from './sheet.ts';
 
 vi.stubGlobal('localStorage', memory());
 const named = (title: string) => ({ ...emptySheet, title });

@@ -3,8 +3,8 @@ import { localItems } from '../../../client/storage/course-storage.ts';
 import { journalIn, type Unsaved } from '../../../client/storage/journal.ts';
 import { openStore, tabName } from '../../../client/storage/open.ts';
 import { designsSlug as slug } from '../../../client/storage/records.ts';
-import { parseSheet, serialiseSheet } from '../sheet.ts';
-import type { Sheet } from '../sheet-link.ts';
+import { parseSheet, serialiseSheet } from './sheet.ts';
+import type { Sheet } from './sheet-link.ts';
 
 const pathOf = (id: string): string => `${id}.json`;
 

@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useWidget } from '../../../figures/parts/use-widget.ts';
 import { retryDelayMs } from '../../../client/storage/open.ts';
-import type { OwnKata } from '../../model/own-kata.ts';
+import type { LabKata } from '../../model/lab-kata.ts';
 import { journalUnsavedSheets, saveSheet, listSheets } from './saved-sheets.ts';
-import { firstProblem, sheetKnobs } from '../sheet.ts';
-import type { Sheet } from '../sheet-link.ts';
+import { firstProblem, sheetKnobs } from './sheet.ts';
+import type { Sheet } from './sheet-link.ts';
 import { useUndo, type Undoable } from '../use-undo.ts';
 
 const saveDelayMs = 400;
@@ -29,7 +29,7 @@ export interface SheetEditor {
 }
 
 /** The reader's own design, with undo and autosave. */
-export function useSheet(katas: readonly OwnKata[]): SheetEditor {
+export function useSheet(katas: readonly LabKata[]): SheetEditor {
   const [problem, setProblem] = useState<string>();
   const [saved, setSaved] = useState<SheetEditor['saved']>([]);
   const [currentId, setCurrentId] = useState<string>();

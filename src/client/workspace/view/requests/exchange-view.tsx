@@ -1,6 +1,6 @@
 import type { HttpRequest, HttpResponse, HttpHeaders } from '../../../../domain/http.ts';
-import type { Location } from '../../../../domain/report.ts';
-import type { Answer } from '../../../../grading/core/serve.ts';
+import type { SourceLocation } from '../../../../domain/report.ts';
+import type { RequestResult } from '../../../../grading/core/serve.ts';
 import { isHttpUrl, redirectOf } from '../../requests/redirect.ts';
 import type { Exchange } from '../../requests/log.ts';
 import type { RequestConsole } from '../../requests/request-console.ts';
@@ -14,7 +14,7 @@ interface ExchangeProps {
   exchange: Exchange;
   requests: RequestConsole;
   isNewest: boolean;
-  onReveal: (location: Location) => void;
+  onReveal: (location: SourceLocation) => void;
 }
 
 /** A request and its response. Only the newest is expanded by default. */
@@ -48,7 +48,7 @@ export function ExchangeView({ exchange, requests, isNewest, onReveal }: Exchang
   );
 }
 
-function ResponseStatus({ answer }: { answer: Answer | undefined }) {
+function ResponseStatus({ answer }: { answer: RequestResult | undefined }) {
   if (!answer) return <span class="exchange-status soft">waiting…</span>;
   const { response, failure, durationMs } = answer;
   return (

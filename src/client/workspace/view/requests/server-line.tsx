@@ -1,8 +1,12 @@
 import type { RequestConsole } from '../../requests/request-console.ts';
-import { serverRuntimes, type ServerRuntime, type RunningServer } from '../../requests/server-supervisor.ts';
+import {
+  serverRuntimes,
+  type ServerRuntimeName,
+  type RunningServer,
+} from '../../requests/server-supervisor.ts';
 import type { Workspace } from '../../state/workspace.ts';
 
-const serverLabels: Record<ServerRuntime, string> = {
+const serverLabels: Record<ServerRuntimeName, string> = {
   worker: 'your handler, in a Web Worker',
   webcontainer: 'an HTTP server, in a WebContainer',
 };
@@ -33,7 +37,7 @@ function ServerChooser({ requests: { place }, isReady }: { requests: RequestCons
       Answered by{' '}
       <select
         value={place.value}
-        onChange={(event) => (place.value = event.currentTarget.value as ServerRuntime)}
+        onChange={(event) => (place.value = event.currentTarget.value as ServerRuntimeName)}
       >
         {serverRuntimes.map((name) => (
           <option key={name} value={name} disabled={name === 'webcontainer' && !isReady}>

@@ -1,4 +1,4 @@
-import type { Failure, Location } from '../../../../domain/report.ts';
+import type { Failure, SourceLocation } from '../../../../domain/report.ts';
 import { useLazy } from '../../../loading/use-lazy.ts';
 import { failureText } from '../../verdict/format.ts';
 import { diffLines, type DiffLine } from '../../verdict/diff.ts';
@@ -7,7 +7,7 @@ import { InlineCode } from '../inline-code.tsx';
 
 interface FailureProps {
   failure: Failure;
-  onReveal: (location: Location) => void;
+  onReveal: (location: SourceLocation) => void;
 }
 
 /** A failure: the calls made, the expected and received values, why it matters, and its location. */

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Location, StageReport, TestReport } from '../../../../domain/report.ts';
+import type { SourceLocation, StageReport, TestReport } from '../../../../domain/report.ts';
 import type { StageAccess } from '../../verdict/stages.ts';
 import { formatDuration, stageSummary } from '../../verdict/format.ts';
 import { ConsoleLines } from './console-lines.tsx';
@@ -12,7 +12,7 @@ interface StageProps {
   report?: StageReport;
   /** Set for the kata's stages, but not for the learner's test files. */
   access?: StageAccess;
-  onReveal: (location: Location) => void;
+  onReveal: (location: SourceLocation) => void;
   /** Shown beside the first failure. */
   help?: ComponentChildren;
   onRunOnly?: (test: TestReport) => void;

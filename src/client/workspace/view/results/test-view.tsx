@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Location, TestReport } from '../../../../domain/report.ts';
+import type { SourceLocation, TestReport } from '../../../../domain/report.ts';
 import { isFailed } from '../../verdict/failure-groups.ts';
 import { formatDuration } from '../../verdict/format.ts';
 import { ConsoleLines, linesPrinted } from './console-lines.tsx';
@@ -10,7 +10,7 @@ interface TestProps {
   test: TestReport;
   /** Whether the details start expanded. */
   open?: boolean;
-  onReveal: (location: Location) => void;
+  onReveal: (location: SourceLocation) => void;
   /** Only the learner's own tests can be run alone. */
   onRunOnly?: ((test: TestReport) => void) | undefined;
 }

@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
-import type { Location, StageReport, TestReport } from '../../../../domain/report.ts';
+import type { SourceLocation, StageReport, TestReport } from '../../../../domain/report.ts';
 import { groupFailures, isFailed } from '../../verdict/failure-groups.ts';
 import { TestView } from './test-view.tsx';
 
 interface TestsProps {
   stage: StageReport;
-  onReveal: (location: Location) => void;
+  onReveal: (location: SourceLocation) => void;
   help?: ComponentChildren;
   onRunOnly?: ((test: TestReport) => void) | undefined;
 }

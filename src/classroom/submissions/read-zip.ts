@@ -1,0 +1,71 @@
+import { fromBufferPromise, getFileNameLowLevel, openPromise, validateFileName } from 'yauzl';
+import type { Entry, ZipFile } from 'yauzl';
+import { isLitter } from '../../loaders/files/junk-files.ts';
+import { toPosixPath } from '../../domain/text.ts';
+import { tooLargeError } from './file-entries.ts';
+import type { FileEntry } from './file-entries.ts';
+
+/** More files than a whole university submits. A malicious zip can list millions. */
+const maxEntries = 200_000;
+
+/** An open zip; its files can be read until it is closed. */
+interface OpenZip {
+  files: FileEntry[];
+  close: () => void;
+}
+
+/**
+ * Lists the files of a zip, given as a path or as bytes, without extracting anything to disk. Rejects if it
+ * is damaged.
+ */
+export async function openZip(from: string | Uint8Array): Promise<OpenZip> {
+  const options = { decodeStrings: false, autoClose: false };
+  const opening =
+    typeof from === 'string' ? openPromise(from, options) : fromBufferPromise(Buffer.from(from), options);
+  const zip = await opening.catch((error: Error) => {
+    // The central directory is at the end of a zip.
+    throw /central directory/i.test(error.message) ? new Error('it is not a zip, or it is truncated') : error;
+  });
+  try {
+    return { files: await listEntries(zip), close: () => zip.close() };
+  } catch (error) {
+    zip.close();
+    throw error;
+  }
+}
+
+async function listEntries(zip: ZipFile): Promise<FileEntry[]> {
+  if (zip.entryCount > maxEntries) {
+    throw new Error(`it contains ${String(zip.entryCount)} files, and the limit is ${String(maxEntries)}`);
+  }
+  const leaves: FileEntry[] = [];
+  for await (const entry of zip.eachEntry()) {
+    const path = nameOf(entry);
+    // Names that escape the folder are skipped too.
+    if (path.endsWith('/') || isLitter(path) || validateFileName(path) !== null) continue;
+    leaves.push({ path, read: (limit) => inflate(zip, entry, limit) });
+  }
+  return leaves.sort((a, b) => (a.path < b.path ? -1 : 1));
+}
+
+/**
+ * macOS and Linux write UTF-8 names without setting the flag, in which case the format prescribes CP437. Try
+ * UTF-8 first.
+ */
+function nameOf(entry: Entry): string {
+  const raw = entry.fileNameRaw;
+  try {
+    return toPosixPath(new TextDecoder('utf-8', { fatal: true }).decode(raw));
+  } catch {
+    return getFileNameLowLevel(entry.generalPurposeBitFlag, raw, entry.extraFields, false);
+  }
+}
+
+async function inflate(zip: ZipFile, entry: Entry, limit: number): Promise<Uint8Array> {
+  if (entry.isEncrypted()) throw new Error('it is password-protected');
+  if (entry.uncompressedSize > limit) throw tooLargeError(limit);
+  // yauzl aborts a stream that yields more bytes than the entry declares.
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of await zip.openReadStreamPromise(entry)) chunks.push(chunk as Uint8Array);
+  return Buffer.concat(chunks);
+}

@@ -1,8 +1,0 @@
-/** The site's base path, with a trailing slash. It is `/` in tools that run without Vite. */
-export const siteBase = ((import.meta.env as ImportMetaEnv | undefined)?.BASE_URL ?? '/').replace(
-  /\/?$/,
-  '/',
-);
-
-/** Prefixes a site-relative path, such as `/katas/lru-cache/`, with the base path. */
-export const siteAddress = (path: string): string => siteBase + path.replace(/^\//, '');

@@ -1,0 +1,62 @@
+import type { OrderedLesson } from './lesson-order.ts';
+
+/** Lessons per row. A longer part wraps. */
+export const columns = 8;
+
+/** A lesson's position in the course map. Rows and columns count from 0. */
+export interface MapNode {
+  place: OrderedLesson;
+  row: number;
+  column: number;
+}
+
+/** An edge from a prerequisite to a lesson, as node indices. `path` is SVG path data in grid units. */
+export interface MapEdge {
+  from: number;
+  to: number;
+  path: string;
+}
+
+export interface CourseMap {
+  stations: MapNode[];
+  ways: MapEdge[];
+  /** The number of rows of each part, in course order. */
+  rowsOf: number[];
+}
+
+/**
+ * Lays out the parts from top to bottom, with an edge from each prerequisite to the lesson that requires it.
+ */
+export function layOutMap(parts: readonly { id: string }[], places: readonly OrderedLesson[]): CourseMap {
+  const stations: MapNode[] = [];
+  const rowsOf = parts.map(({ id }) => {
+    const row = stations.length === 0 ? 0 : Math.max(...stations.map((station) => station.row)) + 1;
+    const inPart = places.filter(({ part }) => part.id === id);
+    inPart.forEach((place, index) => {
+      stations.push({ place, row: row + Math.floor(index / columns), column: index % columns });
+    });
+    return Math.ceil(inPart.length / columns);
+  });
+  const indexOf = new Map(stations.map(({ place }, index) => [place.id, index]));
+  const ways = stations.flatMap((station, to) =>
+    station.place.prerequisites.flatMap((id) => {
+      const from = indexOf.get(id);
+      const start = from === undefined ? undefined : stations[from];
+      return start && from !== undefined ? [{ from, to, path: edgePath(start, station) }] : [];
+    }),
+  );
+  return { stations, ways, rowsOf };
+}
+
+/** A straight line to a neighbour, an arc over other lessons, or an S-curve to another row. */
+function edgePath(a: MapNode, b: MapNode): string {
+  const [x1, y1, x2, y2] = [a.column + 0.5, a.row + 0.5, b.column + 0.5, b.row + 0.5];
+  const [dx, dy] = [x2 - x1, y2 - y1];
+  if (dy === 0 && Math.abs(dx) === 1) return `M${x1} ${y1}H${x2}`;
+  if (dy === 0) return `M${x1} ${y1}Q${x1 + dx / 2} ${y1 - 0.6} ${x2} ${y2}`;
+  if (dx === 0 && dy === 1) return `M${x1} ${y1}V${y2}`;
+  const bow = dx === 0 ? 0.5 : 0;
+  return `M${x1} ${y1}C${x1 + bow} ${round(y1 + dy * 0.45)} ${x2 + bow} ${round(y2 - dy * 0.45)} ${x2} ${y2}`;
+}
+
+const round = (value: number): number => Math.round(value * 100) / 100;

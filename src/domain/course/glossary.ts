@@ -1,0 +1,96 @@
+import { z } from '../zod.ts';
+import { CourseError } from '../course-error.ts';
+
+const sentence = z
+  .string()
+  .min(20)
+  .max(240)
+  .regex(/\.$/, 'must end with a full stop')
+  .refine((text) => !/[.!?] \p{Lu}/u.test(text), 'must be one sentence');
+
+/** A glossary entry in `content/glossary/*.json`. */
+export const termSchema = z.strictObject({
+  term: z.string().min(2),
+  aliases: z.array(z.string()).default([]).describe('other names, and irregular plurals'),
+  means: sentence.describe('a one-sentence definition, with a number or an example if possible'),
+  lesson: z.string().describe('the written or planned lesson that teaches it, as `<part>/<lesson>`'),
+  see: z.array(z.string()).default([]).describe('IDs of related terms, such as `read-repair`'),
+});
+
+/** A term with its link ID and its source file. */
+export type Term = z.infer<typeof termSchema> & { id: string; file: string };
+
+/** A term's ID: its words in lower case, joined by hyphens. */
+export const termId = (term: string): string =>
+  term
+    .toLowerCase()
+    .replaceAll(/['’]/g, '')
+    .replaceAll(/[^a-z0-9]+/g, '-')
+    .replaceAll(/^-|-$/g, '');
+
+/** Throws a `CourseError` for the first duplicate name, or reference to an unknown term or lesson. */
+export function checkGlossary(terms: readonly Term[], lessons: ReadonlySet<string>): void {
+  const names = new Map<string, Term>();
+  for (const term of terms) {
+    for (const name of namesOf(term)) {
+      const other = names.get(name);
+      if (other)
+        throw termError(
+          term,
+          `\`${name}\` is also a name of \`${other.id}\``,
+          'Remove the name or alias from one of the two terms.',
+        );
+      names.set(name, term);
+    }
+  }
+  const ids = new Set(terms.map(({ id }) => id));
+  for (const term of terms) {
+    const unknownId = term.see.find((id) => !ids.has(id) || id === term.id);
+    if (unknownId)
+      throw termError(
+        term,
+        `\`see\` names \`${unknownId}\`, which is not another term`,
+        'Use the IDs of other terms.',
+      );
+    if (!lessons.has(term.lesson)) {
+      throw termError(
+        term,
+        `\`lesson\` names \`${term.lesson}\`, which is unknown`,
+        'Use a lesson from `content/course.json`.',
+      );
+    }
+  }
+}
+
+/** Finds a term by its ID, name or alias, in the singular or plural. */
+export function findTerm<T extends Term>(terms: readonly T[], words: string): T | undefined {
+  const wanted = normalise(words);
+  const forms = new Set([
+    wanted,
+    wanted.replace(/s$/, ''),
+    wanted.replace(/es$/, ''),
+    wanted.replace(/ies$/, 'y'),
+  ]);
+  return (
+    terms.find(({ id }) => id === words) ??
+    terms.find((term) => namesOf(term).some((name) => forms.has(name)))
+  );
+}
+
+/** Like `findTerm`, but throws a `CourseError` that names `file` if there is no such term. */
+export function requireTerm<T extends Term>(terms: readonly T[], words: string, file: string): T {
+  const term = findTerm(terms, words);
+  if (term) return term;
+  throw new CourseError(
+    `\`${file}\`: \`<Term>\` names \`${words}\`, which is not in the glossary`,
+    'Add it to `content/glossary/`, or say which term is meant: `<Term id="read-repair">…</Term>`.',
+  );
+}
+
+const normalise = (words: string): string =>
+  words.toLowerCase().replaceAll('’', "'").replaceAll(/\s+/g, ' ').trim();
+
+const namesOf = ({ term, aliases }: Term): string[] => [...new Set([term, ...aliases].map(normalise))];
+
+const termError = ({ file, term }: Term, what: string, hint: string): CourseError =>
+  new CourseError(`\`${file}\`, \`${term}\`: ${what}`, hint);

@@ -1,0 +1,82 @@
+import { z } from '../zod.ts';
+
+const slug = z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens');
+const lessonId = z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'must be `<part>/<lesson>`');
+
+/** A lesson's front matter. Its folder gives its part, and `content/course.json` its position. */
+export const lessonSchema = z.strictObject({
+  topic: z.string().min(2).max(32).describe('the standard term for the topic, shown in lists and links'),
+  title: z.string().min(3).max(80),
+  promise: z
+    .string()
+    .min(20)
+    .max(240)
+    .regex(/^[^.!?]+[.!?]$/, 'must be one sentence: what the reader can do afterwards'),
+  minutes: z.number().int().min(1).max(60).describe('reading time'),
+  reviewed: z
+    .string()
+    .regex(/^20\d\d-(0[1-9]|1[0-2])$/, 'must be a month, such as 2026-12')
+    .optional()
+    .describe('the month in which its facts were last checked'),
+  covers: z.array(z.string()).describe('section IDs from `content/outline.json`'),
+  prerequisites: z.array(lessonId).default([]),
+  katas: z.array(slug).default([]),
+  related: z.array(lessonId).default([]),
+  furtherReading: z
+    .array(
+      z.strictObject({
+        title: z.string(),
+        by: z.string(),
+        year: z.number().int().min(1930).max(2100).optional().describe('omit it for an undated page'),
+        url: z.url().optional(),
+      }),
+    )
+    .default([]),
+  formerAnchors: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe('maps the old anchor of each reworded heading to its current anchor'),
+});
+export type Lesson = z.infer<typeof lessonSchema>;
+
+const fields = lessonSchema.shape;
+
+/**
+ * An entry in the course plan: only a slug for a written lesson, and the future front matter for a planned
+ * one.
+ */
+export const plannedLessonSchema = z.strictObject({
+  slug,
+  topic: fields.topic.optional(),
+  title: fields.title.optional(),
+  promise: fields.promise.optional(),
+  covers: fields.covers.optional(),
+  prerequisites: z.array(lessonId).optional(),
+  katas: z.array(slug).optional(),
+  widgets: z.array(slug).optional().describe('widgets that the lesson will use'),
+});
+export type PlannedLesson = z.infer<typeof plannedLessonSchema>;
+
+/** A part of the course, with its lessons in reading order. */
+const partSchema = z.strictObject({
+  id: slug.describe('also the folder of its lessons'),
+  title: z.string(),
+  about: z.string().min(40).max(240),
+  lessons: z.array(plannedLessonSchema),
+});
+export type Part = z.infer<typeof partSchema>;
+
+/** The schema of `content/course.json`: all written and planned lessons, in reading order. */
+export const courseSchema = z.array(partSchema);
+
+/**
+ * A section of the source documents that the course follows, with its heading level, or a system that they
+ * list. Some lesson must cover every `required` section.
+ */
+export const sectionSchema = z.strictObject({
+  id: z.string(),
+  title: z.string(),
+  level: z.number().int().min(1).max(6).optional(),
+  required: z.boolean(),
+});
+export type Section = z.infer<typeof sectionSchema>;

@@ -1,0 +1,128 @@
+import { CourseError } from '../course-error.ts';
+import { z } from '../zod.ts';
+
+/** Where a submission can run. */
+export const runtimeNames = ['worker', 'webcontainer', 'node'] as const;
+export type RuntimeName = (typeof runtimeNames)[number];
+
+/** The components of a lab design that a learner's code can implement. */
+const labRoles = ['memory', 'ring', 'limiter', 'queue'] as const;
+
+const slug = z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens');
+
+const lessonRef = z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'must be `<part>/<lesson>`');
+
+const sourceFile = z.string().regex(/^[\w-]+(\/[\w-]+)*\.ts$/, 'must be a `.ts` file name');
+
+/**
+ * The resource limits of a submission. Time limits count only time in which the runtime was not suspended.
+ */
+const limitsSchema = z.strictObject({
+  testMs: z.number().int().min(100).max(60_000).default(2_000).describe('time limit for one test, in ms'),
+  suiteMs: z
+    .number()
+    .int()
+    .min(1_000)
+    .max(300_000)
+    .default(30_000)
+    .describe('time limit for one stage, in ms'),
+  memoryMb: z
+    .number()
+    .int()
+    .min(64)
+    .max(4_096)
+    .default(256)
+    .describe('memory limit of the `node` runtime, in MiB: heap, buffers and WebAssembly'),
+});
+export type Limits = z.infer<typeof limitsSchema>;
+
+/** One step of a kata: `suite` is a file in `hidden/`; `lesson` is `<part>/<lesson>`. */
+const stageSchema = z.strictObject({
+  id: slug,
+  formerIds: z
+    .array(slug)
+    .optional()
+    .describe('IDs that this stage had before it was renamed or split: a pass of any of them counts'),
+  title: z.string().min(3).max(60),
+  suite: z.string().regex(/^[\w-]+\.test\.ts$/, 'must be a `*.test.ts` file in `hidden/`'),
+  lesson: lessonRef.optional(),
+  points: z
+    .number()
+    .int()
+    .min(0)
+    .max(1_000)
+    .optional()
+    .describe('points for passing this stage in a class; by default, the stages share 100 points equally'),
+});
+export type Stage = z.infer<typeof stageSchema>;
+
+/** The schema of `kata.json`. The slug is also the folder name, the ID and the URL segment. */
+export const kataSchema = z.strictObject({
+  $schema: z.string().optional(),
+  slug,
+  title: z.string().min(3).max(60),
+  summary: z.string().min(20).max(240),
+  difficulty: z.enum(['easy', 'medium', 'hard']),
+  concepts: z.array(z.string()).min(1),
+  lessons: z.array(lessonRef).describe('lessons that lead to this kata, as `<part>/<lesson>`'),
+  entry: sourceFile.describe('the file that the learner opens first'),
+  follows: z
+    .strictObject({
+      kata: slug.describe('the kata that this one continues'),
+      files: z.array(sourceFile).min(1).describe('files of its solution that this starter also contains'),
+    })
+    .optional()
+    .describe(
+      'learners can carry these files over from that kata: their own passing version, or the reference solution',
+    ),
+  lab: z
+    .array(z.enum(labRoles))
+    .min(1)
+    .optional()
+    .describe('the lab components that this kata can implement; `lab.ts` exports each'),
+  stages: z.array(stageSchema).min(1),
+  limits: limitsSchema.prefault({}),
+  runtimes: z.array(z.enum(runtimeNames)).min(1).default(['worker', 'webcontainer', 'node']),
+  version: z.number().int().min(1).describe('increment it when the starter or a suite changes'),
+  draft: z
+    .boolean()
+    .optional()
+    .describe('if true, missing stories and impostors are reminders in `check`, not errors'),
+});
+export type Kata = z.infer<typeof kataSchema>;
+
+/** A change to a solution file: `find` must occur exactly once and is replaced by `put`. */
+const editSchema = z.strictObject({
+  find: z
+    .string()
+    .min(1)
+    .describe('the text to replace: part of one line, or whole lines at any indentation'),
+  put: z.string().describe('the replacement; an empty string deletes the lines'),
+});
+export type Edit = z.infer<typeof editSchema>;
+
+/** A known-wrong solution: the test that must catch it, and how it differs from the solution. */
+export const impostorSchema = z.strictObject({
+  $schema: z.string().optional(),
+  stage: slug.describe('ID of the first stage that the impostor fails'),
+  test: z.string().min(1).describe('the test of that stage that must fail, as `describe › test title`'),
+  belief: z.string().min(10).describe('the misconception behind this solution, in one sentence'),
+  edits: z
+    .record(sourceFile, z.array(editSchema).min(1))
+    .optional()
+    .describe('edits by solution file; if omitted, `impostors/<name>/` holds whole files'),
+});
+export type Impostor = z.infer<typeof impostorSchema>;
+
+/** The schema of `impostors.yaml`: known-wrong solutions by name. */
+export const impostorsSchema = z.record(slug, impostorSchema);
+
+/** The kata that a `<KataLink>` in `file` refers to. Throws a `CourseError` if there is none. */
+export function requireKata(katas: readonly Kata[], slug: string, file: string): Kata {
+  const kata = katas.find((known) => known.slug === slug);
+  if (kata) return kata;
+  throw new CourseError(
+    `\`${file}\`: \`<KataLink>\` names \`${slug}\`, which is unknown`,
+    'Name a folder of `katas/`.',
+  );
+}

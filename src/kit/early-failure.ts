@@ -1,0 +1,12 @@
+/** A failure that a test has found but not yet thrown, because it is still shrinking it. */
+export interface EarlyFailure {
+  error: unknown;
+  story: string[];
+  why: string;
+}
+
+/**
+ * Lets a test runner hear of a failure before shrinking ends, because a smaller case may hit an infinite
+ * loop. `lockstep/kit` does not export it, so the code under test cannot reach it.
+ */
+export const earlyFailureHook: { onFailure?: (failure: EarlyFailure) => void } = {};

@@ -1,0 +1,126 @@
+import { print } from '../print.ts';
+import { describeFault } from './fault.ts';
+import type { PlainData } from './plain.ts';
+import { sendEventOf, type DropReason, type Trace, type TraceEvent } from './trace.ts';
+
+type Fields = Readonly<Record<string, PlainData | undefined>>;
+
+const isFields = (state: PlainData | undefined): state is Fields =>
+  typeof state === 'object' && state !== null && !Array.isArray(state);
+
+/** Describes a state change, field by field if both states are objects. */
+const formatChange = (before: PlainData | undefined, after: PlainData): string => {
+  if (!isFields(before) || !isFields(after)) return `is now ${print(after)}`;
+  const changed = Object.keys({ ...before, ...after })
+    .map((field) => [field, print(before[field]), print(after[field])] as const)
+    .filter(([, was, is]) => was !== is)
+    .map(([field, was, is]) => `${field} ${was} → ${is}`);
+  return `changes: ${changed.join(', ')}`;
+};
+
+const dropReasons: Readonly<Record<DropReason, (to: string) => string>> = {
+  lost: (to) => `to ${to} is lost`,
+  cut: (to) => `to ${to} is lost: the link is cut`,
+  down: (to) => `finds ${to} down`,
+};
+
+const plural = (n: number, what: string): string => `${n} ${what}${n === 1 ? '' : 's'}`;
+
+/** Formats events in order. It remembers each node's last state, to show only what changed. */
+class EventFormatter {
+  readonly #trace: Trace;
+  readonly #states = new Map<string, PlainData>();
+
+  constructor(trace: Trace) {
+    this.#trace = trace;
+  }
+
+  format(event: TraceEvent): string {
+    if (event.node !== undefined) return `${event.node} ${this.#formatNodeEvent(event)}`;
+    switch (event.kind) {
+      case 'drop':
+        return this.#formatMessage(event, dropReasons[event.reason]);
+      case 'duplicate':
+        return this.#formatMessage(event, (to) => `will reach ${to} twice`);
+      case 'refuse':
+        return `a client finds ${event.to} down: ${print(event.request)}`;
+      case 'fault':
+        return `from now on: ${describeFault(event.fault)}`;
+      case 'heal':
+        return `no longer: ${describeFault(event.fault)}`;
+      case 'exhausted':
+        return event.reason;
+    }
+  }
+
+  #formatMessage(about: { readonly cause: number }, fate: (to: string) => string): string {
+    const { node, to, message } = sendEventOf(this.#trace, about);
+    return `${print(message)} from ${node} ${fate(to)}`;
+  }
+
+  #formatNodeEvent(event: Extract<TraceEvent, { node: string }>): string {
+    switch (event.kind) {
+      case 'start':
+      case 'restart':
+      case 'pause':
+      case 'resume':
+      case 'sync':
+        return `${event.kind}s`;
+      case 'crash':
+        this.#states.delete(event.node);
+        return formatCrash(event);
+      case 'send':
+        return `sends ${event.to} ${print(event.message)}`;
+      case 'deliver':
+        return this.#formatDelivery(event);
+      case 'set-timer':
+        return `sets timer ${print(event.name)} to ${print(event.ms)} ms`;
+      case 'clear-timer':
+        return `clears timer ${print(event.name)}`;
+      case 'timer':
+        return `is woken by timer ${print(event.name)}`;
+      case 'write':
+        return `writes ${event.key} = ${print(event.value)}`;
+      case 'state':
+        return this.#formatState(event);
+      case 'request':
+        return `is asked by client ${event.number}: ${print(event.request)}`;
+      case 'reply':
+        return `answers client ${event.number}: ${print(event.result)}`;
+      case 'throw':
+        return `throws ${event.error}`;
+    }
+  }
+
+  #formatDelivery(event: { readonly cause: number }): string {
+    const { at, node, message } = sendEventOf(this.#trace, event);
+    return `receives ${print(message)} from ${node}, sent at ${at} ms`;
+  }
+
+  #formatState({ node, state }: { readonly node: string; readonly state: PlainData }): string {
+    const before = this.#states.get(node);
+    this.#states.set(node, state);
+    return formatChange(before, state);
+  }
+}
+
+const formatCrash = ({ after, lost }: Extract<TraceEvent, { kind: 'crash' }>): string => {
+  const when = after ? ` right after this ${after}` : '';
+  return `crashes${when}${lost > 0 ? ` and loses ${plural(lost, 'unsynced write')}` : ''}`;
+};
+
+/** Timers are reset all the time, and are of little interest unless they fire. */
+const isFormatted = ({ kind }: TraceEvent): boolean => kind !== 'set-timer' && kind !== 'clear-timer';
+
+/** For each line of `formatTrace(trace)`, the index of its event in `trace.events`. */
+export const formattedEventIndices = ({ events }: Trace): number[] =>
+  events.flatMap((event, index) => (isFormatted(event) ? [index] : []));
+
+/** Formats a trace as one timestamped line per event. It omits the setting and clearing of timers. */
+export const formatTrace = (trace: Trace): string[] => {
+  const formatter = new EventFormatter(trace);
+  const width = String(trace.schedule.until).length;
+  return trace.events
+    .filter(isFormatted)
+    .map((event) => `${String(event.at).padStart(width)} ms  ${formatter.format(event)}`);
+};

@@ -1,0 +1,86 @@
+/** Imports no schemas, which are large: the sandbox loads this module again for every run. */
+import type { Design, Fault } from '../model/design.ts';
+import { simulate, type SimulationOptions } from './simulate.ts';
+import { ratePerSecond, sampleShare } from '../model/run-length.ts';
+import { findBottleneck } from './find-limit.ts';
+import type { LearnerCode } from '../model/learner-code.ts';
+import type { LoadLimit, SimulationResult } from '../model/result.ts';
+import type { LabKata } from '../model/lab-kata.ts';
+
+/**
+ * The reader's settings, as plain JSON. They are sent to `/lab/scene.js`, which may be from another release: do
+ * not rename the fields.
+ */
+export interface RunConfig {
+  design: Design;
+  load: number;
+  /** An index into the design's incidents. Undefined means no incident. */
+  incident?: number | undefined;
+  /** Roughly how many requests to measure. */
+  requests?: number;
+  /** The katas whose code replaces the built-in code. */
+  own?: readonly (Pick<LabKata, 'slug' | 'gives'> & { title?: string })[];
+}
+
+/** A result and, if it misses the objective, the bottleneck in `gives`. */
+export type Measurement = SimulationResult & { gives?: LoadLimit['gives'] };
+
+/** The window is this multiple of the time at which the last fault ends, to show whether the system recovers. */
+const recoveryFactor = 2.5;
+
+/** Enough for two digits of p99, and few enough to keep up with a moving slider. */
+const defaultRequests = 30_000;
+
+/**
+ * A run of this multiple of the measured requests takes about 0.3 s. Heavier overload fails in the same way and
+ * only takes longer to simulate.
+ */
+const maxRequestsFactor = 8;
+
+/**
+ * The measurement window of a figure. A longer run dilutes the effect of a fault, so a limit is valid for one
+ * length only.
+ */
+export function runLength(
+  faults: readonly Fault[],
+  requests = defaultRequests,
+): Pick<SimulationOptions, 'seconds' | 'requests'> {
+  const lastMs = Math.max(0, ...faults.map(({ atMs, forMs }) => atMs + forMs));
+  return lastMs > 0 ? { seconds: (lastMs / 1_000) * recoveryFactor } : { requests };
+}
+
+/**
+ * Simulates the reader's settings. If that would be slow, tries a lower load first. If the design already fails
+ * there, returns that result, whose `load` is the lower one.
+ */
+export function measureRun(
+  { design, load, incident, requests = defaultRequests }: RunConfig,
+  own: Record<string, LearnerCode> = {},
+): Measurement {
+  const incidentFaults = incident === undefined ? [] : (design.incidents[incident]?.faults ?? []);
+  const faults = [...design.faults, ...incidentFaults];
+  const length = runLength(faults, requests);
+  const runAt = (factor: number): Measurement => {
+    const result = simulate(design, {
+      load: factor,
+      faults,
+      own,
+      ...length,
+    });
+    return result.met ? result : { ...result, gives: findBottleneck(design, result) };
+  };
+  // A run continues for about a second after the window, until the last request finishes.
+  const measured = requests * sampleShare(design);
+  const seconds = 1 + (length.seconds ?? measured / ratePerSecond(design, load));
+  const probeLoad = Number(
+    ((maxRequestsFactor * measured) / seconds / ratePerSecond(design, 1)).toPrecision(1),
+  );
+  if (load <= probeLoad) return runAt(load);
+  const probe = runAt(probeLoad);
+  if (!probe.met) return probe;
+  // Work is proportional to load, and a third above capacity fails in any design.
+  const maxOfferedLoad = Math.max(...Object.values(probe.parts).map(({ asked }) => asked));
+  const overload = Number(((probeLoad * 1.33) / maxOfferedLoad).toPrecision(2));
+  const overloaded = overload < load ? runAt(overload) : undefined;
+  return overloaded && !overloaded.met ? overloaded : runAt(load);
+}

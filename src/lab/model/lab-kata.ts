@@ -1,0 +1,32 @@
+import type { LearnerCode } from './learner-code.ts';
+import type { Component } from './components.ts';
+
+/** A kata whose solution can replace built-in code in the lab. */
+export interface LabKata {
+  slug: string;
+  title: string;
+  /** The IDs of its stages. The learner must pass all of them before the code is offered. */
+  stages: readonly string[];
+  gives: readonly (keyof LearnerCode)[];
+}
+
+/** Whether a component uses anything that the kata provides. A ring needs more than one node or shard. */
+export function appliesTo({ gives }: Pick<LabKata, 'gives'>, component: Component): boolean {
+  const uses: Record<keyof LearnerCode, boolean> = {
+    memory: component.kind === 'cache',
+    ring:
+      (component.kind === 'cache' && component.nodes > 1) ||
+      (component.kind === 'database' && component.shards > 1),
+    limiter: component.kind === 'limiter',
+    queue: component.kind === 'queue',
+  };
+  return gives.some((name) => uses[name]);
+}
+
+/** Describes each role that the learner's code can have. */
+export const roleDescriptions: Record<keyof LearnerCode, string> = {
+  memory: 'keeps the entries of caches',
+  ring: 'finds the shard that has a key',
+  limiter: 'says who may pass',
+  queue: 'hands messages to workers',
+};

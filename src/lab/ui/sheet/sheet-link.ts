@@ -1,0 +1,25 @@
+/** The reader's own design, without defaults. It is stored in browsers and URLs: do not rename the fields. */
+export interface Sheet {
+  title: string;
+  parts: Record<string, Record<string, unknown>>;
+  objective?: Record<string, unknown> | undefined;
+  /** Validated by `incidentSchema`. */
+  incidents?: readonly unknown[] | undefined;
+}
+
+/** Encodes a sheet as base64url JSON, for a URL. */
+export function encodeSheet(sheet: Sheet): string {
+  const bytes = new TextEncoder().encode(JSON.stringify(sheet));
+  const encoded = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  return encoded.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+}
+
+/** The JSON that `encodeSheet` encoded, or undefined if the input is not base64url. */
+export function decodeSheetText(encoded: string): string | undefined {
+  try {
+    const bytes = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
+    return new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,101 @@
+import type { PartialKnob } from '../../../figures/parts/fragment.ts';
+import { wholeKnob } from '../../../figures/parts/knobs.ts';
+import type { Design } from '../../model/design.ts';
+import type { LabKata } from '../../model/lab-kata.ts';
+import { commonKnobs } from '../knobs.ts';
+import { salvageSheet } from './salvage.ts';
+import { resolveDesign } from '../../engine/figure-api.ts';
+import { encodeSheet, decodeSheetText, type Sheet } from './sheet-link.ts';
+
+const maxTextLength = 100_000;
+
+export const designOfSheet = ({ parts, objective, incidents }: Sheet): Design =>
+  resolveDesign({
+    parts,
+    ...(objective && { objective }),
+    ...(incidents && { incidents: [...incidents] }),
+  });
+
+/** The design as readable JSON. */
+export const serialiseSheet = (sheet: Sheet): string => JSON.stringify(sheet, null, 2);
+
+/** Throws an `Error` whose message is meant for the learner. */
+export function parseSheet(text: string): Sheet {
+  const sheet = uncheckedSheet(text);
+  const problem = firstProblem(sheet);
+  if (problem) throw new Error(`This design cannot run: ${problem}`);
+  return sheet;
+}
+
+function uncheckedSheet(text: string): Sheet {
+  if (text.length > maxTextLength) throw new Error('This text is too long to be a design.');
+  const found = parse(text);
+  if (!isRecord(found) || !isRecord(found.parts)) throw new Error('This is not a design: it has no “parts”.');
+  const { title, parts, objective, incidents } = found;
+  return {
+    title: typeof title === 'string' && title.trim() ? title.trim().slice(0, 60) : 'A design',
+    parts: parts as Sheet['parts'],
+    ...(objective !== undefined && { objective: objective as Sheet['objective'] }),
+    ...(incidents !== undefined && { incidents: incidents as Sheet['incidents'] }),
+  };
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new Error('This is not a design: the text is not JSON.');
+  }
+}
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** The first reason why a design is invalid, as a sentence. */
+export function firstProblem(sheet: Sheet): string | undefined {
+  try {
+    designOfSheet(sheet);
+    return undefined;
+  } catch (error) {
+    const [, first] = /^ {2}- (.+)$/m.exec((error as Error).message) ?? [];
+    return (first ?? (error as Error).message).replaceAll('`', '');
+  }
+}
+
+/** Clients and one service. */
+export const emptySheet: Sheet = {
+  title: 'A design of my own',
+  parts: {
+    clients: { kind: 'clients', calls: [{ to: 'service' }] },
+    service: { kind: 'service' },
+  },
+};
+
+const sheetKnob: PartialKnob<Sheet> = {
+  start: emptySheet,
+  holds: (value): value is Sheet => isRecord(value) && isRecord(value.parts),
+  read: (encoded) => {
+    try {
+      return parseSheet(decodeSheetText(encoded) ?? '');
+    } catch {
+      return undefined;
+    }
+  },
+  tell: encodeSheet,
+  salvage: (encoded) => {
+    try {
+      const left = salvageSheet(uncheckedSheet(decodeSheetText(encoded) ?? ''));
+      return firstProblem(left.value) ? undefined : left;
+    } catch {
+      return undefined;
+    }
+  },
+};
+
+/** The URL parameters of the editor. */
+export const sheetKnobs = (katas: readonly LabKata[]) => ({
+  ...commonKnobs(katas),
+  sheet: sheetKnob,
+  /** Counted from 1, or 0 for none. */
+  incident: wholeKnob(0, 0, 99),
+});
