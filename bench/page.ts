@@ -4,7 +4,7 @@
  */
 import { chromium, type Browser } from '@playwright/test';
 import { findBrowser } from '../e2e/support/browser.ts';
-import { serveSite, siteFolder } from '../e2e/support/serve.ts';
+import { serveTestSite, siteFolder } from '../e2e/support/serve.ts';
 import type { Row } from './main.ts';
 import { serveThrottled, type ThrottledHost } from './page-host.ts';
 import { buildStarlight, starlightVersion } from './page-starlight.ts';
@@ -24,7 +24,7 @@ interface Visit {
 
 export default async function benchPage(rounds = 5): Promise<Row[]> {
   const built = process.env['LOCKSTEP_BUILT_SITE'];
-  if (!built) (await serveSite(0)).close();
+  if (!built) (await serveTestSite(0)).close();
   const starlightHost = await serveThrottled(await buildStarlight(lesson));
   const host = await serveThrottled(built ?? siteFolder);
   const path = `/lessons/${lesson}/`;

@@ -9,15 +9,15 @@ import { chromium } from '@playwright/test';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import { findBrowser } from '../e2e/support/browser.ts';
 import { fillEditor, openKata, submit } from '../e2e/support/kata-page.ts';
-import { serveSite } from '../e2e/support/serve.ts';
+import { serveTestSite } from '../e2e/support/serve.ts';
 import { writeNodeEngine } from '../src/loaders/bundles/engine-bundle.ts';
 import { katasDir, loadKata } from '../src/loaders/katas/katas.ts';
 import { root } from '../src/loaders/root.ts';
 import { bundleSuites } from '../src/loaders/bundles/suite-bundle.ts';
 import { grade } from '../src/grading/core/grade.ts';
 import { createNodeRuntime } from '../src/grading/runtimes/node/runtime.ts';
-import { startHost } from '../e2e/support/webcontainer-host/host.ts';
-import { standIn } from '../e2e/support/webcontainer-host/stand-in.ts';
+import { startWebContainerHost } from '../e2e/support/webcontainer-host/host.ts';
+import { routeToStandIn } from '../e2e/support/webcontainer-host/stand-in.ts';
 import type { Row } from './main.ts';
 
 const slug = 'lru-cache';
@@ -27,8 +27,8 @@ const rounds = 7;
 export default async function benchVerdict(): Promise<Row[]> {
   const kata = await loadKata(`${katasDir}/${slug}`);
   const [entry] = Object.values(kata.solution);
-  const site = await serveSite(port);
-  const host = await startHost();
+  const site = await serveTestSite(port);
+  const host = await startWebContainerHost();
   const { executablePath, args, env } = await findBrowser();
   const browser = await chromium.launch({
     args,
@@ -102,7 +102,7 @@ async function openSolved(
 ): Promise<Page> {
   const context: BrowserContext = await browser.newContext({ baseURL: `http://localhost:${String(port)}` });
   const page = await context.newPage();
-  if (host !== undefined) await standIn(page, host);
+  if (host !== undefined) await routeToStandIn(page, host);
   await openKata(page, slug);
   await fillEditor(page, solution);
   await page.getByLabel('Runs in').selectOption(runtime);

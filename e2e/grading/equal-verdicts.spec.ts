@@ -15,8 +15,8 @@ import { grade } from '../../src/grading/core/grade.ts';
 import type { GradeRequest } from '../../src/grading/core/grade.ts';
 import { createNodeRuntime } from '../../src/grading/runtimes/node/runtime.ts';
 import type { StageSuite } from '../../src/grading/core/runtime.ts';
-import { startHost } from '../support/webcontainer-host/host.ts';
-import { standIn } from '../support/webcontainer-host/stand-in.ts';
+import { startWebContainerHost } from '../support/webcontainer-host/host.ts';
+import { routeToStandIn } from '../support/webcontainer-host/stand-in.ts';
 import type { PlainProject } from './plain-vitest/vitest.config.ts';
 import { resultOf } from './plain-vitest/outcomes-reporter.ts';
 import type { TestResults, PlainOutcomes } from './plain-vitest/outcomes-reporter.ts';
@@ -47,7 +47,7 @@ for (const kata of await loadKatas()) {
   }) => {
     test.setTimeout(600_000);
     const plain = await runPlainVitest(kata, targets);
-    const host = await startHost();
+    const host = await startWebContainerHost();
     try {
       await compare(kata, targets, plain, await openGraders(kata, page, host.origin));
     } finally {
@@ -110,7 +110,7 @@ async function openGraders(
   page: Page,
   hostOrigin: string,
 ): Promise<Record<string, Grader>> {
-  await standIn(page, hostOrigin);
+  await routeToStandIn(page, hostOrigin);
   await openGradingPage(page);
   await page.evaluate(() => window.bootWebContainer());
   const request = (files: Files, stages: StageSuite[]): GradeRequest => ({

@@ -4,7 +4,7 @@ import type { Fixture } from '../support/webcontainer-host/fixture/in-page.ts';
 import { apiKey } from '../support/webcontainer-host/fixture/site.ts';
 import { requestFor, submissions } from '../support/webcontainer-host/fixture/submissions.ts';
 import { test } from '../support/webcontainer-host/fixture/test.ts';
-import { startHost } from '../support/webcontainer-host/host.ts';
+import { startWebContainerHost } from '../support/webcontainer-host/host.ts';
 
 declare const fixture: Fixture;
 
@@ -21,7 +21,7 @@ test('loads nothing where the page is not cross-origin isolated', async ({ conta
 });
 
 test('reports an unreachable host long before the timeout @slow', async ({ containerPage }) => {
-  const closedHost = await startHost();
+  const closedHost = await startWebContainerHost();
   await closedHost.close();
   await containerPage.openWithHost(closedHost.origin);
   expect(await containerPage.boot(300_000)).toMatchObject({
@@ -92,7 +92,7 @@ test('fails to boot if a smoke test does not run in the container', async ({ con
 });
 
 test('the stand-in host rejects requests with another Host or Origin header', async () => {
-  const host = await startHost();
+  const host = await startWebContainerHost();
   const { port } = new URL(host.origin);
   const statusOf = (headers: Record<string, string>): Promise<number | undefined> =>
     new Promise((resolve, reject) => {

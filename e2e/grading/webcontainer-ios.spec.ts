@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { openKata, submit } from '../support/kata-page.ts';
-import { startHost } from '../support/webcontainer-host/host.ts';
-import { standIn } from '../support/webcontainer-host/stand-in.ts';
+import { startWebContainerHost } from '../support/webcontainer-host/host.ts';
+import { routeToStandIn } from '../support/webcontainer-host/stand-in.ts';
 
 test.use({
   userAgent:
@@ -9,10 +9,10 @@ test.use({
 });
 
 test('an iPad starts a WebContainer only when it is chosen @slow', async ({ page }) => {
-  const host = await startHost();
+  const host = await startWebContainerHost();
   try {
     await page.addInitScript(() => Object.defineProperty(navigator, 'maxTouchPoints', { value: 5 }));
-    await standIn(page, host.origin);
+    await routeToStandIn(page, host.origin);
     await openKata(page);
     await expect(page.locator('.container-note')).toHaveCount(0);
     await submit(page);

@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { fillEditor, openKata, submit } from '../support/kata-page.ts';
-import { startHost } from '../support/webcontainer-host/host.ts';
-import { standIn } from '../support/webcontainer-host/stand-in.ts';
+import { startWebContainerHost } from '../support/webcontainer-host/host.ts';
+import { routeToStandIn } from '../support/webcontainer-host/stand-in.ts';
 
 const { solution, impostors } = await loadKata(`${katasDir}/lru-cache`);
 const correct = solution['lru-cache.ts'] ?? '';
@@ -124,9 +124,9 @@ test('the keyboard can leave the editor', async ({ page }) => {
 });
 
 test('a WebContainer boots when the learner starts to edit, and then gives the verdict', async ({ page }) => {
-  const host = await startHost();
+  const host = await startWebContainerHost();
   try {
-    await standIn(page, host.origin);
+    await routeToStandIn(page, host.origin);
     await openKata(page);
     await expect(page.getByText('the servers of StackBlitz')).toBeVisible();
     expect(page.frames().map((frame) => new URL(frame.url()).origin)).not.toContain(host.origin);
@@ -144,7 +144,7 @@ test('if no WebContainer boots, the Worker gives the verdict and the page says w
   page,
 }) => {
   await page.route('https://webcontainer.invalid/**', (route) => route.abort());
-  await standIn(page, 'https://webcontainer.invalid');
+  await routeToStandIn(page, 'https://webcontainer.invalid');
   await openKata(page);
   await submit(page);
   await expect(page.getByText('WebContainer is not available')).toBeVisible();

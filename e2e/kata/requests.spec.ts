@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { fillEditor, openKata } from '../support/kata-page.ts';
-import { startHost } from '../support/webcontainer-host/host.ts';
-import { standIn } from '../support/webcontainer-host/stand-in.ts';
+import { startWebContainerHost } from '../support/webcontainer-host/host.ts';
+import { routeToStandIn } from '../support/webcontainer-host/stand-in.ts';
 
 /** A minimal URL shortener for the prepared requests, with a route that loops and one that throws. */
 const app = `import type { App, Env } from './env';
@@ -95,9 +95,9 @@ test('an invalid request is explained and not sent @slow', async ({ page }) => {
 test('a WebContainer serves the same code over HTTP, with a preview that follows edits @slow', async ({
   page,
 }) => {
-  const host = await startHost();
+  const host = await startWebContainerHost();
   try {
-    await standIn(page, host.origin);
+    await routeToStandIn(page, host.origin);
     await openRequestsPane(page);
     await expect(page.getByText('WebContainer is ready')).toBeVisible();
     await pane(page).getByLabel('Answered by').selectOption('webcontainer');

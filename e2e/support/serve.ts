@@ -77,7 +77,7 @@ function updateTestSite(): void {
 }
 
 /** Serves the test site on `port` of localhost, after building it if necessary. */
-export function serveSite(port: number): Promise<Server> {
+export function serveTestSite(port: number): Promise<Server> {
   updateTestSite();
   return serveFolder(port, siteFolder, '/');
 }
@@ -109,4 +109,4 @@ export async function serveFolder(port: number, folder: string, base: string): P
   return server;
 }
 
-if (import.meta.main) await serveSite(Number(process.argv[2]));
+if (import.meta.main) await serveTestSite(Number(process.argv[2]));

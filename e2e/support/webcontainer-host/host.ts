@@ -26,7 +26,7 @@ export interface HostOptions {
   node?: string;
 }
 
-export interface Host {
+export interface WebContainerHost {
   origin: string;
   /** The open containers, each with its folder and its number of processes. */
   containers(): { root: string; processes: number }[];
@@ -35,7 +35,7 @@ export interface Host {
 }
 
 /** Starts a host on a free port of 127.0.0.1. */
-export async function startHost(options: HostOptions = {}): Promise<Host> {
+export async function startWebContainerHost(options: HostOptions = {}): Promise<WebContainerHost> {
   const page = await bundlePage();
   const containers = new Map<string, HostedContainer>();
   const server = createServer((request, response) => {

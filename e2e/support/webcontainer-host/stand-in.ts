@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
  * Points pages at the WebContainer host at `origin` instead of StackBlitz's, and allows it in their content security
  * policy. Any port is allowed, because each server in a container has its own.
  */
-export async function standIn(page: Page, origin: string): Promise<void> {
+export async function routeToStandIn(page: Page, origin: string): Promise<void> {
   // A page that a test fulfils counts as public, and needs this permission to reach the local machine.
   await page.context().grantPermissions(['local-network-access']);
   await page.addInitScript((host) => {
