@@ -1,6 +1,5 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { writeNodeEngine } from '../../../loaders/bundles/engine-bundle.ts';
 import type { Report } from '../../../domain/report.ts';
@@ -249,11 +248,12 @@ it('exits when the grader is killed', async () => {
   const grader = `const engine = require('node:child_process').spawn(process.execPath, [process.argv[1]], {
     stdio: ['pipe', 'pipe', 'ignore'] });
     engine.stdin.end(process.argv[2]);
-    engine.stdout.once('data', () => { console.log(engine.pid); process.kill(process.pid, 'SIGKILL'); });`;
+    engine.stdout.once('data', () => { console.log(String(engine.pid)); process.kill(process.pid, 'SIGKILL'); });`;
   const child = spawn(process.execPath, ['-e', grader, await writeNodeEngine(), input], { stdio: 'pipe' });
   const [pid] = (await once(child.stdout, 'data')) as [Buffer];
-  const isAlive = () => existsSync(`/proc/${String(pid).trim()}`);
-  await vi.waitFor(() => expect(isAlive()).toBe(false), { timeout: 30_000, interval: 100 });
+  // Signal 0 only checks that the process exists.
+  const probe = () => process.kill(Number(String(pid)), 0);
+  await vi.waitFor(() => expect(probe).toThrow('ESRCH'), { timeout: 30_000, interval: 100 });
 });
 
 it.each([
