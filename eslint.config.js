@@ -87,6 +87,18 @@ const packageBans = [
   { files: [`src/${tests}`], ignores: ['src/grading/engine/**'], patterns: [noVitestInternals] },
 ];
 
+const storageGlobals = ['localStorage', 'sessionStorage', 'indexedDB'].map((name) => ({
+  name,
+  message: 'Only client/storage uses browser storage. Add a key to storage-names.ts and use `jsonItem`.',
+}));
+/** Their inline scripts run before the first paint, so they cannot import. They get their keys from `browserKey`. */
+const firstPaintScripts = [
+  'ThemeScript',
+  'ReaderNow',
+  'kata/WorkspaceFrame',
+  'kata/WorkspacePlaceholder',
+].map((name) => `src/components/${name}.astro/**`);
+
 export default tseslint.config(
   {
     ignores: [
@@ -115,6 +127,11 @@ export default tseslint.config(
   { plugins: { lockstep: { rules: { layers: layerRule } } } },
   { files: ['src/**'], ignores: [tests], rules: { 'lockstep/layers': 'error' } },
   { files: courseFigures, ignores: [tests], rules: { 'lockstep/layers': ['error', 'figures'] } },
+  {
+    files: ['src/**', ...courseFigures],
+    ignores: [tests, 'src/client/storage/**', ...firstPaintScripts],
+    rules: { 'no-restricted-globals': ['error', { globals: storageGlobals, checkGlobalObject: true }] },
+  },
   ...packageBans.map(({ files, ignores, patterns }) => ({
     files,
     ...(ignores && { ignores }),

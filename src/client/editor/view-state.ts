@@ -1,5 +1,5 @@
 import type { editor } from 'monaco-editor/editor';
-import { tabItem } from '../storage/tab-item.ts';
+import { jsonItem } from '../storage/stored-item.ts';
 
 /** What an editor restores after a reload. It is stored as JSON. */
 export interface EditorViewState {
@@ -19,7 +19,7 @@ export interface LeftBehind {
 
 /** `name` must be unique among all editors of the site. */
 export function openLeftBehind(name: string): LeftBehind {
-  const item = tabItem<EditorViewState>(`editor:${name}`);
+  const item = jsonItem<EditorViewState>('editor', name);
   return {
     read: item.read,
     follow(getState) {
@@ -27,9 +27,9 @@ export function openLeftBehind(name: string): LeftBehind {
       const { signal } = controller;
       // A hidden tab may be discarded without a `pagehide`.
       for (const type of ['pagehide', 'visibilitychange'])
-        addEventListener(type, () => item.keep(getState()), { signal });
+        addEventListener(type, () => item.write(getState()), { signal });
       return () => controller.abort();
     },
-    forget: () => void item.keep(undefined),
+    forget: () => item.write(undefined),
   };
 }

@@ -126,12 +126,3 @@ export const allUnsavedCode = (storage: KeyValueStorage): (UnsavedCode & { slug:
       const code = parse<UnsavedCode>(entry);
       return code ? [{ slug, ...code }] : [];
     });
-
-/** @deprecated Use `UnsavedCode`. */
-export type Unsaved = UnsavedCode;
-
-/** @deprecated Use `codeJournal`. */
-export function journalIn(storage: () => KeyValueStorage, slug: string, tab: string) {
-  const journal = codeJournal(slug, storage(), tab);
-  return { ...journal, find: journal.readAll, take: journal.claim };
-}

@@ -20,9 +20,3 @@ export const openStore = (): RetryingStore =>
     ),
     readFormerStageIds(),
   ));
-
-/** @deprecated Use `retryLater`. */
-export const retryDelayMs = 5_000;
-
-/** @deprecated `codeJournal` has its own ID for the tab. */
-export const tabName = Math.random().toString(36).slice(2);

@@ -1,7 +1,6 @@
 import type { Files } from '../../../domain/files.ts';
-import { localItems } from '../../../client/storage/course-storage.ts';
-import { journalIn, type Unsaved } from '../../../client/storage/journal.ts';
-import { openStore, tabName } from '../../../client/storage/open.ts';
+import { codeJournal, type UnsavedCode } from '../../../client/storage/journal.ts';
+import { openStore } from '../../../client/storage/open.ts';
 import { designsSlug as slug } from '../../../client/storage/records.ts';
 import { parseSheet, serialiseSheet } from './sheet.ts';
 import type { Sheet } from './sheet-link.ts';
@@ -9,14 +8,14 @@ import type { Sheet } from './sheet-link.ts';
 const pathOf = (id: string): string => `${id}.json`;
 
 /** Holds designs that could not be saved, from this tab and from others. */
-const journal = journalIn(() => localItems, slug, tabName);
+const journal = codeJournal(slug);
 let unsaved: Files = {};
 /** The revision of the stored designs when this tab last read or wrote them. */
 let knownRevision = 0;
 
 /** The learner's designs by ID, the most recently changed last. Unreadable ones are skipped but not deleted. */
 export async function listSheets(): Promise<[id: string, sheet: Sheet][]> {
-  const files = await recoverUnsaved(journal.find());
+  const files = await recoverUnsaved(journal.readAll());
   return Object.entries(files).flatMap(([path, text]): [string, Sheet][] => {
     try {
       return [[path.replace(/\.json$/, ''), parseSheet(text)]];
@@ -27,13 +26,13 @@ export async function listSheets(): Promise<[id: string, sheet: Sheet][]> {
 }
 
 /** The stored designs merged with unsaved ones from the journal, which are saved now if possible. */
-async function recoverUnsaved(found: readonly Unsaved[]): Promise<Files> {
+async function recoverUnsaved(found: readonly UnsavedCode[]): Promise<Files> {
   const join = (files: Files, revision: number): Files =>
     found.reduce((all, one) => withUnsaved(all, one, revision), files);
   if (found.length > 0) {
     try {
       const files = await updateFiles(join);
-      found.forEach(journal.take);
+      found.forEach(journal.claim);
       clearUnsaved();
       return files;
     } catch {
@@ -91,7 +90,7 @@ async function updateFiles(how: (files: Files, revision: number) => Files): Prom
 }
 
 /** Merges in unsaved designs. One that conflicts with a newer stored version is added as a copy. */
-const withUnsaved = (files: Files, { files: unsaved, base }: Unsaved, revision: number): Files => {
+const withUnsaved = (files: Files, { files: unsaved, base }: UnsavedCode, revision: number): Files => {
   const named = Object.entries(unsaved).map(([path, text]) => {
     const isFree = base === revision || files[path] === undefined || files[path] === text;
     return [isFree ? path : path.replace(/(\.json)$/, '-unsaved$1'), text];

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useWidget } from '../../../figures/parts/use-widget.ts';
-import { retryDelayMs } from '../../../client/storage/open.ts';
+import { retryLater } from '../../../client/storage/retry.ts';
 import type { LabKata } from '../../model/lab-kata.ts';
 import { journalUnsavedSheets, saveSheet, listSheets } from './saved-sheets.ts';
 import { firstProblem, sheetKnobs } from './sheet.ts';
@@ -48,9 +48,10 @@ export function useSheet(katas: readonly LabKata[]): SheetEditor {
   const refresh = (): Promise<void> => listSheets().then(setSaved);
   useEffect(() => void refresh().catch(() => undefined), []);
 
-  const retryTimer = useRef(0);
+  // Only the latest save is retried: an older one would overwrite it.
+  const latestSave = useRef(0);
   const save = (id: string, sheet: Sheet | undefined): void => {
-    clearTimeout(retryTimer.current);
+    const attempt = (latestSave.current += 1);
     saveSheet(id, sheet).then(
       () => {
         setStatus(sheet ? 'Saved in this browser.' : 'Deleted.');
@@ -58,9 +59,9 @@ export function useSheet(katas: readonly LabKata[]): SheetEditor {
       },
       () => {
         setStatus('Not saved yet: this browser’s storage is full or fails. It is tried again by itself.');
-        retryTimer.current = window.setTimeout(() => {
-          save(id, sheet);
-        }, retryDelayMs);
+        retryLater(() => {
+          if (attempt === latestSave.current) save(id, sheet);
+        });
       },
     );
   };
