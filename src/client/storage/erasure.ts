@@ -4,7 +4,7 @@
  */
 import { portableKey, portablePrefix } from '../../domain/storage-names.ts';
 import { keysIn, localItems, sessionItems, tryStorage } from './course-storage.ts';
-import { hasLegacyKeys, removeLegacyKeys } from './legacy-keys.ts';
+import { hasLegacyKeys, removeLegacyKeys } from './legacy/legacy-keys.ts';
 
 const erasedEvent = 'lockstep:erased';
 

@@ -1,6 +1,6 @@
 import { tryStorage } from './course-storage.ts';
 import { followErasures } from './erasure.ts';
-import { migrateKeys } from './legacy-keys.ts';
+import { migrateKeys } from './legacy/legacy-keys.ts';
 
 /** Must run before any other script reads storage. A step that fails because storage is blocked or full is repeated by the next page. */
 export function prepareStorage(): void {

@@ -1,6 +1,6 @@
 /**
  * Migrates the database from format 1, which all courses of an origin shared. As with the keys in
- * `src/client/storage/legacy-keys.ts`, records are copied, not moved, and every page load looks for changes.
+ * `src/client/storage/legacy/legacy-keys.ts`, records are copied, not moved, and every page load looks for changes.
  */
 import { wrap } from 'idb';
 import { fingerprint } from '../../../domain/fingerprint.ts';

@@ -2,7 +2,7 @@ import { siteBase } from '../../../domain/site/url.ts';
 import type { Files } from '../../../domain/files.ts';
 import { otherCourses } from '../../offline/legacy-cache.ts';
 import { partOf } from '../../reader/query-required.ts';
-import { hasLegacyKeys, removeLegacyKeys } from '../../storage/legacy-keys.ts';
+import { hasLegacyKeys, removeLegacyKeys } from '../../storage/legacy/legacy-keys.ts';
 import { downloadFile } from '../../storage/export/download.ts';
 import { evictsStorageAfterAWeek } from '../../storage/persistence.ts';
 import { hasLegacyRecords, removeLegacyRecords } from '../../storage/legacy/legacy-database.ts';

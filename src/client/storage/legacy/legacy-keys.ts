@@ -3,9 +3,9 @@
  * copied, not moved, because another course on the origin may need them too. This runs on every page load, because
  * an open tab or an offline page of the old version can still write them.
  */
-import { fingerprint } from '../../domain/fingerprint.ts';
-import { keyPrefix, migratedKey, portableKey, portablePrefix } from '../../domain/storage-names.ts';
-import { courseStorage, keysIn, type KeyValueStorage } from './course-storage.ts';
+import { fingerprint } from '../../../domain/fingerprint.ts';
+import { keyPrefix, migratedKey, portableKey, portablePrefix } from '../../../domain/storage-names.ts';
+import { courseStorage, keysIn, type KeyValueStorage } from '../course-storage.ts';
 
 /** Copies each format 1 item that is new or has changed since the last call. What does not fit is left for the next call. */
 export function migrateKeys(storage: KeyValueStorage, prefix: string = keyPrefix): void {

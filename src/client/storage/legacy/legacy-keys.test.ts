@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { memory } from './storage-fixture.ts';
-import { courseStorage, keysIn } from './course-storage.ts';
+import { memory } from '../storage-fixture.ts';
+import { courseStorage, keysIn } from '../course-storage.ts';
 import { migrateKeys } from './legacy-keys.ts';
 
 function origin() {
