@@ -130,6 +130,7 @@ export default tseslint.config(
   {
     files: ['src/**', ...courseFigures],
     ignores: [tests, 'src/client/storage/**', ...firstPaintScripts],
+    languageOptions: { globals: { window: 'readonly', self: 'readonly' } },
     rules: { 'no-restricted-globals': ['error', { globals: storageGlobals, checkGlobalObject: true }] },
   },
   ...packageBans.map(({ files, ignores, patterns }) => ({
