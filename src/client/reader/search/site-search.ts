@@ -5,15 +5,15 @@ import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { fetchSiteJson } from '../../loading/fetch-file.ts';
 import { partOf } from '../query-required.ts';
 import { isPageShortcut } from '../site-keys.ts';
-import type { SearchResult, SearchIndex } from './search-index.ts';
+import type { SearchResult, Searcher } from './searcher.ts';
 
 /** Builds the index on first use. A failure is not cached. */
-const loadSearchIndex = once(async (): Promise<SearchIndex> => {
-  const [{ createSearchIndex }, records] = await Promise.all([
-    import('./search-index.ts'),
+const loadSearchIndex = once(async (): Promise<Searcher> => {
+  const [{ createSearcher }, records] = await Promise.all([
+    import('./searcher.ts'),
     fetchSiteJson<SearchRecord[]>('search.json'),
   ]);
-  return createSearchIndex(records);
+  return createSearcher(records);
 });
 
 /** Further results are only counted. */

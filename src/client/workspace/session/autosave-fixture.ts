@@ -23,12 +23,12 @@ export function createBrowser(
 ): { store: WorkspaceStore; openTab: (name: string) => Promise<Tab> } {
   const tabs: Tab[] = [];
   const local = memory();
-  const journal = (tab: string) => codeJournal('lru-cache', local, tab);
+  const journal = (tab: string) => codeJournal('counter', local, tab);
   async function openTab(name: string): Promise<Tab> {
-    const stored = await store.readWorkspace('lru-cache');
+    const stored = await store.readWorkspace('counter');
     const own = journal(name);
     const entries = own.readAll();
-    const recovered = recover(createSession('lru-cache', stored, starter, 1), entries);
+    const recovered = recover(createSession('counter', stored, starter, 1), entries);
     let fireSaveTimer: (() => void) | undefined;
     let retryTask: (() => void) | undefined;
     const tab: Tab = {

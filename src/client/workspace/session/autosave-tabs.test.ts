@@ -29,7 +29,7 @@ it('reports a conflict when both tabs have edits, and overwrites neither version
   expect(two.autosave.session.conflict?.files).toEqual({ 'a.ts': 'from one' });
   two.autosave.edit('a.ts', 'from two, more');
   await two.fireSaveTimer();
-  expect((await store.readWorkspace('lru-cache'))?.files).toEqual({ 'a.ts': 'from one' });
+  expect((await store.readWorkspace('counter'))?.files).toEqual({ 'a.ts': 'from one' });
   expect(two.isSaveScheduled).toBe(false);
 });
 
@@ -38,7 +38,7 @@ it('loses neither version if the browser crashes during a conflict', async () =>
   two.autosave.edit('a.ts', 'from two, more');
   await two.fireSaveTimer();
   expect((await openTab('three')).shown).toEqual({ 'a.ts': 'from one' });
-  expect(await store.listSnapshots('lru-cache')).toMatchObject([
+  expect(await store.listSnapshots('counter')).toMatchObject([
     { files: { 'a.ts': 'from two, more' }, reason: 'unsaved' },
   ]);
 });
@@ -51,16 +51,16 @@ it('saves over another tab’s save of unchanged code, even without a broadcast'
   await one.autosave.flush();
   await two.fireSaveTimer();
   await two.fireSaveTimer();
-  expect((await store.readWorkspace('lru-cache'))?.files).toEqual({ 'a.ts': 'mine' });
+  expect((await store.readWorkspace('counter'))?.files).toEqual({ 'a.ts': 'mine' });
 });
 
 it('snapshots the other tab’s code when this tab’s is chosen, and the other tab follows', async () => {
   const { store, one, two } = await conflictingTabs();
   await two.autosave.resolve('mine');
   await settle();
-  expect((await store.readWorkspace('lru-cache'))?.files).toEqual({ 'a.ts': 'from two' });
+  expect((await store.readWorkspace('counter'))?.files).toEqual({ 'a.ts': 'from two' });
   expect(one.shown).toEqual({ 'a.ts': 'from two' });
-  expect(await store.listSnapshots('lru-cache')).toMatchObject([
+  expect(await store.listSnapshots('counter')).toMatchObject([
     { files: { 'a.ts': 'from one' }, reason: 'other-tab' },
   ]);
 });
@@ -71,7 +71,7 @@ it('snapshots this tab’s code when the other’s is chosen, including edits ma
   two.autosave.edit('a.ts', 'from two, and a word');
   await resolving;
   expect(two.shown).toEqual({ 'a.ts': 'from one' });
-  const snapshots = await store.listSnapshots('lru-cache');
+  const snapshots = await store.listSnapshots('counter');
   expect(snapshots[0]).toMatchObject({ files: { 'a.ts': 'from two, and a word' }, reason: 'this-tab' });
 });
 

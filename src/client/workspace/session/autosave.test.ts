@@ -14,7 +14,7 @@ it('saves an edit, and a new tab starts with it', async () => {
 it('writes nothing before the first edit', async () => {
   const { store, openTab } = createBrowser();
   await (await openTab('one')).autosave.flush();
-  expect(await store.readWorkspace('lru-cache')).toBeUndefined();
+  expect(await store.readWorkspace('counter')).toBeUndefined();
 });
 
 it('keeps edits made during a save', async () => {
@@ -25,7 +25,7 @@ it('keeps edits made during a save', async () => {
   tab.autosave.edit('a.ts', 'second');
   await saving;
   await tab.fireSaveTimer();
-  expect((await store.readWorkspace('lru-cache'))?.files).toEqual({ 'a.ts': 'second' });
+  expect((await store.readWorkspace('counter'))?.files).toEqual({ 'a.ts': 'second' });
 });
 
 /** A browser whose database is full until `free` is called. */
@@ -49,7 +49,7 @@ it('reports full storage, keeps the edits, and saves once there is space', async
   free();
   await tab.fireRetry();
   expect(tab.autosave.session.storageProblem).toBeUndefined();
-  expect((await store.readWorkspace('lru-cache'))?.files).toEqual({ 'a.ts': 'mine' });
+  expect((await store.readWorkspace('counter'))?.files).toEqual({ 'a.ts': 'mine' });
 });
 
 it('recovers a crashed tab’s unsaved code, even while storage is still full', async () => {
@@ -65,7 +65,7 @@ it('reports an erasure, and saves again only after an edit or on request', async
   const { store, openTab } = createBrowser();
   const tab = await openTab('one');
   const erase = () => store.updateAll(() => ({ workspaces: [], results: [], snapshots: [] }));
-  const stored = async () => (await store.readWorkspace('lru-cache'))?.files;
+  const stored = async () => (await store.readWorkspace('counter'))?.files;
   tab.autosave.edit('a.ts', 'mine');
   await tab.fireSaveTimer();
   await erase();

@@ -1,10 +1,10 @@
 import { beforeAll, expect, it } from 'vitest';
 import { readSearchRecords } from '../../../loaders/search-records.ts';
-import { createSearchIndex, type SearchIndex } from './search-index.ts';
+import { createSearcher, type Searcher } from './searcher.ts';
 
-let searchIndex: SearchIndex;
+let searchIndex: Searcher;
 beforeAll(async () => {
-  searchIndex = await createSearchIndex(await readSearchRecords());
+  searchIndex = await createSearcher(await readSearchRecords());
 });
 
 /** Realistic queries, and the page that must rank first. */

@@ -6,7 +6,7 @@ export interface SearchResult extends SearchRecord {
   excerpt: Excerpt;
 }
 
-export interface SearchIndex {
+export interface Searcher {
   /** The matching pages, best first, without duplicates. */
   find(query: string): SearchResult[];
 }
@@ -17,7 +17,7 @@ const boost = { name: 8, section: 3, also: 4, text: 1 };
 const kindWeights = { Lesson: 1, Kata: 0.9, Glossary: 0.2 };
 
 /** Indexes `records` in chunks, so that typing stays responsive. */
-export async function createSearchIndex(records: readonly SearchRecord[]): Promise<SearchIndex> {
+export async function createSearcher(records: readonly SearchRecord[]): Promise<Searcher> {
   const index = new MiniSearch<SearchRecord>({
     idField: 'url',
     fields: Object.keys(boost),
