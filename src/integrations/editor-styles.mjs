@@ -3,36 +3,94 @@ import { root } from '../loaders/root.ts';
 
 const icons = join(root, 'src/styles/editor-icons.css');
 
-/** @param {string} sheet */
-const inline = (sheet) => JSON.stringify(`${sheet}?inline`);
+/** Folders of Monaco features that our options turn off, that have no provider for TypeScript, or that debug Monaco. */
+const unusedFeatures = [
+  'codelens',
+  'colorPicker',
+  'floatingMenu',
+  'gpu',
+  'inlayHints',
+  'inlineCompletions',
+  'inspectTokens',
+  'linkedEditing',
+  'placeholderText',
+  'sectionHeaders',
+  'semanticTokens',
+  'stickyScroll',
+  'tokenization',
+  'unusualLineTerminators',
+  'wordHighlighter',
+];
 
 /**
- * Lets Monaco's style sheets travel with Monaco's code. Astro links every style sheet that a page can ever
- * reach, also behind `import()`: each lesson with an editor would wait for 28 KB that most readers never use.
+ * Adapts Monaco for the production bundle. The development server uses it unchanged.
+ *
+ * @returns {import('vite').Plugin[]}
+ */
+export const editorStyles = () => [removeUnusedFeatures(), inlineStyles()];
+
+/**
+ * Importing only the features that we use would not help: Monaco's TypeScript support imports all of them again, through
+ * `internal/common/workers.js`.
  *
  * @returns {import('vite').Plugin}
  */
-export function editorStyles() {
+const removeUnusedFeatures = () => ({
+  name: 'lockstep:editor-features',
+  apply: 'build',
+  transform: {
+    filter: { id: /\/monaco-editor\/.*\/(features\/register\.all|internal\/common\/workers)\.js$/ },
+    handler(source, id) {
+      let code = source;
+      for (const feature of unusedFeatures) {
+        const remaining = code.replace(new RegExp(`^import '.*/${feature}/.*';$`, 'gm'), '');
+        if (remaining === code)
+          this.error(`\`${id}\` no longer imports \`${feature}\`: update \`unusedFeatures\`.`);
+        code = remaining;
+      }
+      return { code, map: null };
+    },
+  },
+});
+
+/** @param {string} sheet */
+const inlineSpecifier = (sheet) => JSON.stringify(`${sheet}?inline`);
+
+/**
+ * Bundles Monaco's style sheets with its code. Astro links every style sheet that a page can reach, even through
+ * `import()`, so each lesson with an editor would wait for 28 kB that most readers never use.
+ *
+ * @returns {import('vite').Plugin}
+ */
+function inlineStyles() {
   const prefix = '\0editor-style:';
   return {
     name: 'lockstep:editor-styles',
     enforce: 'pre',
     apply: 'build',
-    async resolveId(source, importer, options) {
-      if (!source.endsWith('.css') || !importer?.includes('/monaco-editor/')) return null;
-      const found = await this.resolve(source, importer, { ...options, skipSelf: true });
-      return found && `${prefix}${found.id}.js`;
+    resolveId: {
+      filter: { id: /\.css$/ },
+      async handler(source, importer, options) {
+        if (!importer?.includes('/monaco-editor/')) return null;
+        const resolved = await this.resolve(source, importer, { ...options, skipSelf: true });
+        return resolved && `${prefix}${resolved.id}.js`;
+      },
     },
-    load(id) {
-      if (!id.startsWith(prefix)) return null;
-      const sheet = id.slice(prefix.length, -'.js'.length);
-      // Ours comes after Monaco's font, as the last face for a character is the one that is fetched.
-      const ours = sheet.endsWith('/codicon.css') ? `import ours from ${inline(icons)};` : `const ours = '';`;
-      return `import css from ${inline(sheet)};
-${ours}
+    load: {
+      filter: { id: /editor-style:/ },
+      handler(id) {
+        if (!id.startsWith(prefix)) return null;
+        const sheet = id.slice(prefix.length, -'.js'.length);
+        // Our icon font follows Monaco's, because the browser downloads the last font face that covers a character.
+        const iconImport = sheet.endsWith('/codicon.css')
+          ? `import icons from ${inlineSpecifier(icons)};`
+          : `const icons = '';`;
+        return `import css from ${inlineSpecifier(sheet)};
+${iconImport}
 const style = document.createElement('style');
-style.textContent = css + ours;
+style.textContent = css + icons;
 document.head.append(style);`;
+      },
     },
   };
 }

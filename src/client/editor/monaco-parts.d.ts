@@ -1,3 +1,3 @@
-// Parts of Monaco without declarations; they are imported only to have them at hand.
+// Monaco modules without declarations, which are imported only to preload them.
 declare module 'monaco-editor/languages/definitions/typescript/typescript';
 declare module 'monaco-editor/languages/features/typescript/tsMode';

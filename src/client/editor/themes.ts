@@ -1,5 +1,5 @@
 import { shikiToMonaco } from '@shikijs/monaco';
-import type { ThemeRegistration } from 'shiki/core';
+import type { HighlighterCore, ThemeRegistration } from 'shiki/core';
 import { darkCodeTheme, lightCodeTheme } from '../../styles/code-themes.mjs';
 import { createHighlighter } from './highlighter.ts';
 import type { Monaco } from './set-up.ts';
@@ -72,9 +72,28 @@ function withEditorColours(theme: typeof lightCodeTheme): ThemeRegistration {
   };
 }
 
-/** Applies the site's Shiki themes to Monaco, and follows switches between light and dark. */
-export async function applyThemes(monaco: Monaco): Promise<void> {
+/** Typical code. Tokenising it compiles most of the grammar's regular expressions. */
+const warmUpLines = [
+  "import { a, type B } from './a.ts'; // Comment",
+  '/** Comment with `code`. */',
+  "export type C = 'a' | 'b';",
+  'export interface D<T> { a?: number; b: (c: T) => void }',
+  'export class E<T> { #a = new Map<T, B>(); constructor(b: D<T>) {} get c(): number { return 1; } }',
+  "export function f(a: string[]): void { const b = { a }; if (!b) throw new Error('c'); }",
+];
+
+/** Creates the highlighter, which does not need Monaco. Resolves to a function that connects the two. */
+export async function prepareThemes(): Promise<(monaco: Monaco) => void> {
   const highlighter = await createHighlighter(withEditorColours);
+  for (const line of warmUpLines) {
+    highlighter.getLanguage('typescript').tokenizeLine2(line, null);
+    await new Promise((resolve) => setTimeout(resolve));
+  }
+  return (monaco) => applyThemes(monaco, highlighter);
+}
+
+/** Applies the site's Shiki themes to Monaco, and follows switches between light and dark. */
+function applyThemes(monaco: Monaco, highlighter: HighlighterCore): void {
   // Tokenising compiles the grammar's regular expressions, which can take a second. A line that timed out would stay plain.
   shikiToMonaco(highlighter, monaco, { tokenizeTimeLimit: 0 });
   const prefersDark = matchMedia('(prefers-color-scheme: dark)');

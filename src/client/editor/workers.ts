@@ -3,32 +3,37 @@ import typeScriptUrl from 'monaco-editor/language/typescript/ts.worker?worker&ur
 import { loadWithRetry } from '../loading/load-with-retry.ts';
 import { workerFile } from './worker-file.ts';
 
-const [editorFile, typeScriptFile] = [workerFile(editorUrl), workerFile(typeScriptUrl)];
-const troubles = new EventTarget();
+const loadEditorScript = workerFile(editorUrl);
+const loadTypeScriptScript = workerFile(typeScriptUrl);
+/** Each event's type is a Worker's label. */
+const loadErrors = new EventTarget();
 
-/** Calls back with why the type checker is missing, and with undefined once it has come. The function that comes back ends it. */
-export function watchChecker(onTrouble: (trouble: string | undefined) => void): () => void {
-  const listen = (event: Event): void => onTrouble((event as CustomEvent<string | null>).detail ?? undefined);
-  troubles.addEventListener('typescript', listen);
-  return () => troubles.removeEventListener('typescript', listen);
+/** Reports why the type checker has not loaded, and undefined once it has. Returns a function that unsubscribes. */
+export function watchChecker(onError: (message: string | undefined) => void): () => void {
+  const listener = (event: Event): void => onError((event as CustomEvent<string | null>).detail ?? undefined);
+  loadErrors.addEventListener('typescript', listener);
+  return () => loadErrors.removeEventListener('typescript', listener);
 }
 
-/** Tells Monaco where its Workers are; they start when the first model is made, not before. */
-export function provideWorkers(): void {
-  globalThis.MonacoEnvironment = { getWorker: (_id, label) => startWorker(label) };
+/** Tells Monaco how to start its Workers. Nothing is downloaded until an editor has a model. */
+export function provideWorkers(loadDeclarations: () => Promise<void>): void {
+  // Without the declarations, the type checker's first result would mark every import of Vitest as an error.
+  const loadTypeChecker = async (): Promise<string> =>
+    (await Promise.all([loadTypeScriptScript(), loadDeclarations()]))[0];
+  globalThis.MonacoEnvironment = {
+    getWorker: (_id, label) =>
+      startWorker(label, label === 'typescript' ? loadTypeChecker : loadEditorScript),
+  };
 }
 
-/** Monaco asks once and does without a Worker that fails, so it is given one whose file has come. */
-async function startWorker(label: string): Promise<Worker> {
-  const say = (detail?: string): void => void troubles.dispatchEvent(new CustomEvent(label, { detail }));
-  const url = await loadWithRetry(
-    'The type checker',
-    label === 'typescript' ? typeScriptFile : editorFile,
-    say,
-  );
+/** Monaco never retries a Worker that failed, so the Worker starts only once its script has been downloaded. */
+async function startWorker(label: string, loadScript: () => Promise<string>): Promise<Worker> {
+  const setError = (detail?: string): void =>
+    void loadErrors.dispatchEvent(new CustomEvent(label, { detail }));
+  const url = await loadWithRetry('The type checker', loadScript, setError);
   if (url === undefined) throw new Error(`Monaco has no Worker for ${label}.`);
-  say();
-  // Monaco may want its own Worker days later, when the host has only one that does not fit.
-  editorFile().catch(() => undefined);
+  setError();
+  // Monaco may first need its own Worker days later, after a deployment has removed the script.
+  loadEditorScript().catch(() => undefined);
   return new Worker(url, { type: 'module', name: label });
 }

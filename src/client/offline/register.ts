@@ -1,4 +1,5 @@
 import { siteBase } from '../../domain/site/url.ts';
+import { afterEditorDownload } from '../editor/load.ts';
 import { updateDownloadedCourse } from './course-download.ts';
 import { startServiceWorker } from './start-worker.ts';
 import { isHashed } from './sweep.ts';
@@ -11,6 +12,7 @@ const isFirstVisit = !isControlled();
 
 /** Starts the service worker and, on a first visit, caches the current page. */
 async function register(): Promise<void> {
+  await afterEditorDownload(); // Precaching would take most of the bandwidth.
   await startServiceWorker();
   if (isFirstVisit && isControlled()) cacheCurrentPage();
   else if (isFirstVisit)
