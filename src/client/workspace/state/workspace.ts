@@ -1,7 +1,9 @@
 import { effect, signal, type Signal } from '@preact/signals';
 import type { Kata } from '../../../domain/kata/kata.ts';
 import type { SourceLocation } from '../../../domain/report.ts';
+import { loadMonaco } from '../../editor/load.ts';
 import { grade } from '../../../grading/core/grade.ts';
+import { workerRuntime } from '../../../grading/runtimes/site.ts';
 import { once } from '../../../domain/once.ts';
 import type { StageSuite } from '../../../grading/core/runtime.ts';
 import { unsealSuites } from '../../../grading/core/sealed-suite.ts';
@@ -104,8 +106,11 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   let isNoteShown = false;
   const editor = signal<WorkspaceEditor | undefined>();
   const hiddenSuites = fetchHiddenSuites(data.suite);
-  // Prefetch, so that the first Submit does not wait. That Submit retries and reports any failure.
-  hiddenSuites().catch(() => undefined);
+  // Prefetch after the editor, so that the first Submit does not wait. That Submit retries and reports any failure.
+  void Promise.allSettled([loadMonaco()]).then(() => {
+    workerRuntime().warm();
+    hiddenSuites().catch(() => undefined);
+  });
   const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
   const verdicts = openVerdicts({
     grade,
