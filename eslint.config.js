@@ -115,6 +115,8 @@ export default tseslint.config(
   ...astro.configs.recommended,
   {
     files: ['**/*.ts', '**/*.tsx'],
+    // Scripts in Astro files are linted as virtual files, which no TypeScript project contains.
+    ignores: ['**/*.astro/**'],
     languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
     rules: {
       '@typescript-eslint/no-floating-promises': 'error',
