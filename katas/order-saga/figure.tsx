@@ -14,7 +14,7 @@ import './figure/orders.css';
 
 type By = Input['by'];
 
-/** `by` is the kind of orders to begin with. */
+/** `by` is the initial protocol. */
 export interface Start {
   by?: By;
 }
@@ -33,7 +33,7 @@ const faces: Record<By, Faces> = {
   saga: { types: ['step', 'result', 'undo', 'ack'], below },
 };
 
-/** The figure's name in links: it includes the kind of orders. */
+/** The figure's ID in URLs, which includes the protocol. */
 const nameOf = (by: By): string => `orders-${by}`;
 
 const ordering = (source: Source<Input, Played>, by: By): Source<ClusterInput, Played> =>
@@ -41,7 +41,7 @@ const ordering = (source: Source<Input, Played>, by: By): Source<ClusterInput, P
     ? { now: (input) => source.now({ ...input, by }) }
     : { ask: (input, signal) => source.ask({ ...input, by }, signal) };
 
-/** The kind of orders that the reader has chosen, or a link. */
+/** The protocol selected by the reader or by the URL fragment. */
 function useWay(first: By): [By, (by: By) => void] {
   const [by, setBy] = useState(first);
   useEffect(() => {
@@ -56,7 +56,7 @@ function useWay(first: By): [By, (by: By) => void] {
   return [by, setBy];
 }
 
-/** A shop and its services: which units are free, held and taken, and what faults do to an order. */
+/** A shop and its services: which units are free, held and taken, and how faults affect an order. */
 export function Figure({ source, by: first = 'commit' }: Start & { source: Source<Input, Played> }) {
   const [by, setBy] = useWay(first);
   const orders = useMemo(() => ordering(source, by), [source, by]);

@@ -14,7 +14,7 @@ export interface Input {
   faults: readonly Fault[];
 }
 
-/** Everything that happened, and what ended it before its time. */
+/** The trace, and the error that ended the run early, if any. */
 export interface Played {
   trace: Trace;
   broken?: string;
@@ -26,7 +26,7 @@ export interface Code {
   Service: typeof Service;
 }
 
-/** Plays a few orders with such a shop and such services. */
+/** Simulates a few orders with the given implementations. */
 export function playWith(code: Code, { by, nodes, seed, until, faults }: Input): Played {
   const names = nodeNames(nodes);
   const heldSince = new Map<string, number>();
@@ -43,5 +43,5 @@ export function playWith(code: Code, { by, nodes, seed, until, faults }: Input):
   return { trace: trace as Trace, ...(failure && { broken: failure.message }) };
 }
 
-/** The same with the learner's own. */
+/** Simulates them with the learner's implementations. */
 export const play = (input: Input): Played => playWith({ Shop, Service }, input);

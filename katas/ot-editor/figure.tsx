@@ -22,7 +22,7 @@ export type { Start };
 export const caption =
   'Type into any of the texts, at once or one after the other: your code carries the edits to the others. Time passes ten times slower than in life.';
 
-/** People who write into one text, the server between them, and every message on its way. */
+/** Users editing one text, the server between them, and every message in flight. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
   const choices = useMemo(() => openChoices(start), []);
   const { input, situation } = choices;
@@ -47,7 +47,7 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
   );
 }
 
-/** Where the code throws before anything has happened, there is no picture. */
+/** Shown while loading, or if the code throws before the first event. */
 function Nothing({ scene }: { scene: ReturnType<typeof useScene<Input, Trace>> }) {
   const { broken } = scene.trace ?? {};
   if (broken === undefined) return <Waiting scene={scene} />;
@@ -68,7 +68,7 @@ function Played({ trace, choices, play, isAhead }: PlayedProps) {
   const last = trace.moments.length - 1;
   const flaw = trace.flaw && trace.flaw.place <= place ? trace.flaw : undefined;
   const { people } = input.value;
-  // At rest, what is typed sets out at once. Who has stopped the time wants to do more than one thing in it.
+  // At the end of the run, a new edit starts playback. A reader who paused earlier may want to add several actions.
   const act = (deed: Deed) => {
     choices.act(deed);
     if (place === last && !wantsLessMotion()) play.play();
@@ -121,7 +121,7 @@ function Played({ trace, choices, play, isAhead }: PlayedProps) {
   );
 }
 
-/** What is wrong with a person’s text, in a few words. */
+/** A short label for what is wrong with a user's text. */
 const alarmOf = ({ isDiverged, desks, server }: Moment, who: number, flaw?: Flaw): string | undefined => {
   if (flaw?.who === who) return flaw.label;
   return isDiverged && desks[who]?.text !== server.text ? 'not the server’s text' : undefined;

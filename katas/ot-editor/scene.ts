@@ -10,7 +10,7 @@ const code: Code = {
   client: (id, text, send: (submission: Submission) => void) => new Client({ id, text, revision: 0, send }),
 };
 
-/** People at clients, a server between them, and all that they send each other. */
+/** Simulates the clients, the server and the messages between them. */
 export const play = (input: Input): Trace => {
   try {
     return judged(input, code);

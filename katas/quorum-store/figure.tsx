@@ -16,7 +16,7 @@ const faces: Faces = {
   below: (nodes) => <Copies nodes={nodes} />,
 };
 
-/** A store without a leader: which node holds which values and hints, and how copies catch up after faults. */
+/** A leaderless store: which node holds which values and hints, and how replicas catch up after faults. */
 export function Figure({ source, id = 'store', ...start }: Start & { source: Source<Input, Played> }) {
   return (
     <ClusterFigure

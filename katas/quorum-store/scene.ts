@@ -4,7 +4,7 @@ import { clusterOf } from './figure/cluster.ts';
 import { HashRing } from './solution/hash-ring.ts';
 import { Replica } from './solution/replica.ts';
 
-/** A cluster of `nodes` nodes and what goes wrong with it; `until` is in ms of virtual time. */
+/** The cluster size and the faults to inject. `until` is in virtual ms. */
 export interface Input {
   nodes: number;
   seed: number;
@@ -12,13 +12,13 @@ export interface Input {
   faults: readonly Fault[];
 }
 
-/** Everything that happened, and what ended it before its time. */
+/** The trace, and the error that ended the run early, if any. */
 export interface Played {
   trace: Trace;
   broken?: string;
 }
 
-/** The key comes first on the ring, then the nodes in order: n1 to n3 own it, and n4 is the substitute. */
+/** The key comes first on the ring, then the nodes in order: n1 to n3 own it, and n4 is the fallback node. */
 const ringOf = (names: readonly string[]): HashRing => {
   const ring = new HashRing({
     vnodes: 1,
@@ -28,7 +28,7 @@ const ringOf = (names: readonly string[]): HashRing => {
   return ring;
 };
 
-/** Plays a cluster of such nodes from its start to `until`, or to what breaks it. */
+/** Simulates a cluster of `Node` until `until` or the first error. */
 export const playWith = (Node: typeof Replica, { nodes, seed, until, faults }: Input): Played => {
   const names = nodeNames(nodes);
   const options = { n: 3, r: 2, w: 2, handoffMs: 100, compareMs: 1_200 };
@@ -43,5 +43,5 @@ export const playWith = (Node: typeof Replica, { nodes, seed, until, faults }: I
   return { trace: trace as Trace, ...(failure && { broken: failure.message }) };
 };
 
-/** The same with the learner's nodes. */
+/** Simulates a cluster of the learner's nodes. */
 export const play = (input: Input): Played => playWith(Replica, input);

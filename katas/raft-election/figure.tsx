@@ -16,7 +16,7 @@ const faces: Faces = {
   note: voteOf,
 };
 
-/** A Raft cluster at work: whoever leads, in which term, with whose votes, and what faults do to it. */
+/** A Raft cluster: its leader, terms and votes, and how faults affect them. */
 export function Figure({ source, id = 'raft', ...start }: Start & { source: Source<Input, Played> }) {
   return (
     <ClusterFigure

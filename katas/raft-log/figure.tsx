@@ -16,7 +16,7 @@ const faces: Faces = {
   below: (nodes) => <Logs nodes={nodes} />,
 };
 
-/** A cluster that keeps one log: who has which entries, which are committed, and what faults do to them. */
+/** A replicated log: which node has which entries, which are committed, and how faults affect them. */
 export function Figure({ source, id = 'log', ...start }: Start & { source: Source<Input, Played> }) {
   return (
     <ClusterFigure

@@ -1,7 +1,7 @@
 import { nodeNames, simulate, type ClientRequest, type Cluster, type Fault, type Trace } from 'lockstep/kit';
 import { RaftLog } from './solution/raft-log.ts';
 
-/** A cluster of `nodes` nodes and what goes wrong with it; `until` is in ms of virtual time. */
+/** The cluster size and the faults to inject. `until` is in virtual ms. */
 export interface Input {
   nodes: number;
   seed: number;
@@ -9,7 +9,7 @@ export interface Input {
   faults: readonly Fault[];
 }
 
-/** Everything that happened, and what ended it before its time. */
+/** The trace, and the error that ended the run early, if any. */
 export interface Played {
   trace: Trace;
   broken?: string;
@@ -24,21 +24,24 @@ const clusterOf = (Node: typeof RaftLog): Cluster<RaftLog> => ({
     snapshot: snapshot.lastIndex,
     log: entries.map((entry) => entry.term),
   }),
-  // Slow enough for a message to be seen on its way between two heartbeats.
+  // Slow enough for a message to be visible in flight between two heartbeats.
   network: { latency: { low: 4, high: 16 } },
-  // Twenty seconds of seven healthy nodes take 18,000 steps: more than this is a storm.
+  // Seven healthy nodes take 18,000 steps in 20 s, so exceeding this budget indicates a message storm.
   budget: 26_000,
-  // What is not synced goes with a crash, as on a real disk.
+  // A crash loses unsynced writes, as on a real disk.
   storage: 'buffered',
 });
 
-/** When the client asks: often at first, when there is most to see. */
+/** Requests are frequent at the start, when there is most to see. */
 const times = [
   ...Array.from({ length: 26 }, (_, i) => 220 + 50 * i),
   ...Array.from({ length: 23 }, (_, i) => 2_000 + 800 * i),
 ];
 
-/** One client that writes 1, 2, 3 … and now and then reads. It does not know who leads, and asks everybody. */
+/**
+ * One client writes 1, 2, 3 … and occasionally reads. It does not know the leader, so it sends each request
+ * to every node.
+ */
 const requestsTo = (nodes: readonly string[], until: number): ClientRequest[] =>
   times.flatMap((at, i) => {
     const serial = i + 1;
@@ -49,7 +52,7 @@ const requestsTo = (nodes: readonly string[], until: number): ClientRequest[] =>
     return at > until ? [] : nodes.map((node) => ({ at, node, request }));
   });
 
-/** Plays a cluster of such nodes from its start to `until`, or to what breaks it. */
+/** Simulates a cluster of `Node` until `until` or the first error. */
 export const playWith = (Node: typeof RaftLog, { nodes, seed, until, faults }: Input): Played => {
   const names = nodeNames(nodes);
   const schedule = { seed, nodes: names, until, faults, requests: requestsTo(names, until) };
@@ -57,5 +60,5 @@ export const playWith = (Node: typeof RaftLog, { nodes, seed, until, faults }: I
   return { trace: trace as Trace, ...(failure && { broken: failure.message }) };
 };
 
-/** The same with the learner's nodes. */
+/** Simulates a cluster of the learner's nodes. */
 export const play = (input: Input): Played => playWith(RaftLog, input);

@@ -22,10 +22,10 @@ const kinds = [
   { id: 'bucket', title: names.bucket },
   { id: 'window', title: names.window },
 ];
-/** The frame moves by so many ms. */
+/** The step of the frame slider, in ms. */
 const step = 20;
 
-/** A limiter at work beside a counter that starts again each second, and a frame that finds the fullest second. */
+/** A limiter beside a fixed-window counter, with a movable frame for finding the peak second. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
   const choices = useMemo(() => openChoices(start), []);
   const { kind, stream, limit, burst, input } = choices;
@@ -67,7 +67,7 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
   );
 }
 
-/** What both let through, in a picture, in words and in numbers. */
+/** What each limiter allowed, as a chart, a sentence and numbers. */
 function Doors({ trace, choices }: { trace: Trace; choices: Choices }) {
   const [input, from] = [choices.input.value, choices.from.value];
   const counter = counterOf(input);

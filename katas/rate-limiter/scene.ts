@@ -3,7 +3,7 @@ import { createLimiter, createWindow } from './solution/rate-limiter.ts';
 
 const perMs = 1_000;
 
-/** Takes requests of one key to a new limiter. */
+/** Sends requests for one key to a new limiter. */
 export const play = ({ kind, limit, burst, times }: Input): Trace =>
   traceOf(
     (now) =>

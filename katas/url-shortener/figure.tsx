@@ -20,7 +20,7 @@ export type { Start };
 export const caption =
   'Every request, every call of the store and every answer. Let two visitors come at once, or two links draw one code, and see whether anything is lost.';
 
-/** The way of requests through two instances of the app and their store. `first` is the trace to begin with. */
+/** The path of requests through two instances of the app and their store. `first` is a precomputed initial trace. */
 export function Figure({ source, first, ...start }: Start & { source: Source<Input, Trace>; first?: Trace }) {
   const choices = useMemo(() => openChoices(start), []);
   const [moves, letters] = [choices.moves.value, choices.letters.value];
@@ -41,7 +41,7 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
     isNew.current = !matchMedia('(prefers-reduced-motion: reduce)').matches;
     choices.add(move, isNew.current ? total : Infinity);
   };
-  // What a move brings is shown once it has come.
+  // Start playback once the trace for a new move has arrived.
   useEffect(() => {
     if (!isNew.current || position >= total) return;
     isNew.current = false;
@@ -89,7 +89,6 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
   );
 }
 
-/** What can be done now. */
 function Moves({
   act,
   link,
@@ -143,7 +142,7 @@ function Moves({
   );
 }
 
-/** The messages of the act at hand, and what came of it in words. */
+/** The messages of the current step, and a summary of its outcome. */
 function Picture({ moment, broken, quiet }: { moment: Moment; broken: string | undefined; quiet: boolean }) {
   const { act, shown, isOver } = moment;
   const last = act?.messages[shown - 1];

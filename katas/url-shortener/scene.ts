@@ -4,5 +4,5 @@ import { createApp } from './solution/app.ts';
 
 export type { Input };
 
-/** Two instances of the app on one store, and visitors who do what the reader chose. */
+/** Runs the reader's moves against two instances of the app that share a store. */
 export const play = (input: Input): Promise<Trace> => direct(createApp, input);

@@ -1,7 +1,7 @@
 import { createApp } from './solution/app.ts';
 import { memoryStore, type App } from './solution/env.ts';
 
-/** The app in a fresh world: an empty store, the real clock, real chance, a small cache, and a limit that is soon reached. */
+/** A fresh app with an empty store, the real clock and randomness, a small cache and a low rate limit. */
 export const serve = (baseUrl: string): App =>
   createApp({
     store: memoryStore(),

@@ -2,7 +2,7 @@ import { fieldOf } from './setting.ts';
 
 type Share = 'held' | 'taken' | 'none';
 
-/** What one service must have, by the messages that have reached it. */
+/** The state that one service must be in, given the messages delivered to it. */
 export class Books {
   readonly shares = new Map<string, Share>();
   readonly #total: number;
@@ -30,7 +30,7 @@ export class Books {
   }
 }
 
-/** The order that a message or request is about. */
+/** The ID of the order that a message or request refers to. */
 export const orderOf = (message: unknown): string => {
   const id = fieldOf(message, 'id');
   return typeof id === 'string' ? id : 'an order without an id';

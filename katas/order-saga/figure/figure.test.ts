@@ -12,7 +12,7 @@ import { situations } from './situations.ts';
 
 type By = Input['by'];
 
-/** What a reader may do, at random. */
+/** A random sequence of the faults that a reader can inject. */
 const mischief = (by: By, seed: number): Input => {
   const luck = random(seed);
   const nodes = luck.int(3, 7);
@@ -30,15 +30,18 @@ const prepared = (by: By, id: string, until = 5_000): Input => {
   return { ...situation.start, by, until };
 };
 
-it.each(['commit', 'saga'] as const)('says nothing against the solution, whatever is done to a %s', (by) => {
-  const runs = Array.from({ length: 60 }, (_, seed) => mischief(by, seed));
-  for (const input of [...runs, ...situations[by].map(({ id }) => prepared(by, id))]) {
-    const { trace, broken } = play(input);
-    expect([judge(trace), broken, input]).toEqual([[], undefined, input]);
-  }
-});
+it.each(['commit', 'saga'] as const)(
+  'reports no violation for the solution under random faults (%s)',
+  (by) => {
+    const runs = Array.from({ length: 60 }, (_, seed) => mischief(by, seed));
+    for (const input of [...runs, ...situations[by].map(({ id }) => prepared(by, id))]) {
+      const { trace, broken } = play(input);
+      expect([judge(trace), broken, input]).toEqual([[], undefined, input]);
+    }
+  },
+);
 
-it('shows for how long a service has held its unit, also through its own crash', () => {
+it('shows how long a service has held its unit, including across its own crash', () => {
   const input = prepared('commit', 'in-doubt', 800);
   const run = play({ ...input, faults: [...input.faults, { kind: 'crash', node: 'n2', at: 200, for: 50 }] });
   expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
@@ -56,7 +59,7 @@ it.each<[string, By, string, RegExp]>([
   ['late-step-after-its-undo', 'saga', 'overtaken', /^n4 shows 2 free, 0 held and 1 taken/],
   ['first-step-not-stored', 'saga', 'resumed', /order-1 is still half done/],
   ['refuses-before-it-has-undone', 'saga', 'full', /refuses order-4, and n2 has not given back/],
-])('says of %s what is wrong, by %s in the situation %s', async (impostor, by, id, says) => {
+])('reports the violation of %s (%s, situation %s)', async (impostor, by, id, says) => {
   const { Shop } = await importImpostor<Code>('order-saga', impostor);
   const besideIt = join(courseRoot, '.cache/impostors/order-saga', impostor, 'service.ts');
   const { Service } = (await import(/* @vite-ignore */ besideIt)) as Code;

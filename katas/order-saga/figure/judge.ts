@@ -4,10 +4,10 @@ import { sendEventOf, type NodeEvent, type Trace } from '../../../src/kit/sim/tr
 import { Books, orderOf } from './books.ts';
 import { fieldOf, serviceOf, SHOP, unitsIn } from './setting.ts';
 
-/** So long after the last fault and the last order, all is over. */
+/** Every order must be complete this long after the last fault and the last request. */
 const SETTLED_MS = 2_000;
 
-/** With each of these a node's turn begins, so the turn before it is over. */
+/** Each of these events starts a handler on a node, so the previous handler has finished. */
 const turns: ReadonlySet<string> = new Set(['start', 'restart', 'deliver', 'timer', 'request']);
 
 const tellUnits = (state: unknown): string => {
@@ -19,7 +19,7 @@ class Judge {
   readonly alarms: Alarm[] = [];
   readonly #trace: Trace;
   readonly #books: Map<string, Books>;
-  /** What each service that is up shows. */
+  /** The latest state reported by each running service. */
   readonly #shown = new Map<string, unknown>();
   readonly #outcomes = new Map<string, string>();
   readonly #requests = new Map<number, unknown>();
@@ -60,7 +60,7 @@ class Judge {
     if (event.kind === 'deliver') this.#books.get(node)?.hear(sendEventOf(this.#trace, event).message);
     if (event.kind === 'state') this.#shown.set(node, event.state);
     if (event.kind === 'crash') this.#shown.delete(node);
-    // A message that a crash has interrupted may have taken effect or not.
+    // A message whose handler was interrupted by a crash may or may not have taken effect.
     if (event.kind === 'crash' && event.after) this.#books.delete(node);
   }
 
@@ -120,7 +120,7 @@ class Judge {
   }
 }
 
-/** The first thing that no correct shop or service does. After it the books are wrong, and prove nothing more. */
+/** Reports only the first violation: after it, the expected state is no longer reliable. */
 export function judge(trace: Trace): readonly Alarm[] {
   const judging = new Judge(trace);
   for (const event of trace.events) if (event.node !== undefined) judging.see(event);

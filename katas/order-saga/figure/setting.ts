@@ -4,21 +4,21 @@ export const SHOP = 'n1';
 
 const TRADES = ['stock', 'money', 'box', 'crew', 'crane'];
 
-/** What a service is called, and how many units it begins with. The last is the van, which is full first. */
+/** A service's role and initial units. The last service is the van, which runs out first. */
 export const serviceOf = (id: string, nodes: readonly string[]): { role: string; free: number } =>
   id === nodes.at(-1) ? { role: 'van', free: 3 } : { role: TRADES[nodes.indexOf(id) - 1] ?? id, free: 5 };
 
-/** The first order has time to itself, so that it can be followed through a fault. */
+/** The first order runs alone, so that the reader can follow it through a fault. */
 export const ordersUntil = (until: number, by: string): ClientRequest[] =>
   [20, 1_200, 1_500, 1_800, 3_000]
     .filter((at) => at <= until)
     .map((at, i) => ({ at, node: SHOP, request: { op: 'buy', id: `order-${i + 1}`, by } }));
 
-/** A field of what may be anything. */
+/** Reads a field of an untrusted value. */
 export const fieldOf = (value: unknown, field: string): unknown =>
   (value as Readonly<Record<string, unknown>> | null | undefined)?.[field];
 
-/** The units in what a learner's code has answered. What is no number counts as 0. */
+/** The unit counts in a response from the learner's code. Anything but a finite number counts as 0. */
 export const unitsIn = (value: unknown): { free: number; held: number; taken: number } => {
   const count = (field: string): number =>
     Number.isFinite(fieldOf(value, field)) ? Number(fieldOf(value, field)) : 0;

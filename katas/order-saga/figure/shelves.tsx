@@ -2,7 +2,7 @@ import type { NodeNow } from '../../../src/figures/timeline/snapshot.ts';
 import { fieldOf, serviceOf, unitsIn } from './setting.ts';
 import './shelves.css';
 
-/** Wrong code may count any number of units. So many have room. */
+/** Buggy code can report any number of units; only this many fit. */
 const SHOWN = 6;
 const kinds = ['taken', 'held', 'free'] as const;
 
@@ -19,7 +19,7 @@ function tell({ state }: NodeNow): string {
   return typeof waited === 'number' && waited > 0 ? `${held} held for ${waited} ms` : `${held} held`;
 }
 
-/** The units of each service, and for how long it has held some. */
+/** The units of each service, and how long it has been holding any. */
 export function Shelves({ nodes }: { nodes: readonly NodeNow[] }) {
   const ids = nodes.map(({ id }) => id);
   return (

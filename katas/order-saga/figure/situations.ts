@@ -5,7 +5,7 @@ import type { Input } from '../scene.ts';
 
 const from = (at: number, ...faults: Fault[]): Shared => ({ nodes: 4, seed: 1, at, faults });
 
-/** Runs in which known mistakes show. The first of each kind is the one to begin with. */
+/** Runs that expose known bugs. The first of each protocol is the default. */
 export const situations: Record<Input['by'], readonly [Situation, ...Situation[]]> = {
   commit: [
     {

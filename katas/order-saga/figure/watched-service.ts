@@ -2,7 +2,10 @@ import type { Env, PlainData, SimNode } from 'lockstep/kit';
 import type { Service } from '../solution/service.ts';
 import { serviceOf, SHOP, unitsIn } from './setting.ts';
 
-/** A learner's service that can be asked for `'look'` after all it handles, without a client in the trace. */
+/**
+ * Wraps the learner's service so that its state can be read after every event, without a client request in
+ * the trace.
+ */
 export class WatchedService implements SimNode {
   readonly #env: Env;
   readonly #role: string;
@@ -10,7 +13,7 @@ export class WatchedService implements SimNode {
   readonly #heldSince: Map<string, number>;
   #answer: unknown;
 
-  /** `heldSince` outlives crashes: since when each service has held something without a break. */
+  /** `heldSince` survives crashes. It maps each service to the time since which it has continuously held a unit. */
   constructor(env: Env, Kind: typeof Service, nodes: readonly string[], heldSince: Map<string, number>) {
     const { role, free } = serviceOf(env.id, nodes);
     this.#env = env;
@@ -37,7 +40,7 @@ export class WatchedService implements SimNode {
     this.#service.timer?.(name);
   }
 
-  /** Its units, and how long it has `waited` with some of them held: in ms, rounded down to hundreds. */
+  /** The unit counts, and how long (`waited`) any unit has been held, rounded down to 100 ms. */
   look(): PlainData {
     const [{ id }, now] = [this.#env, this.#env.now()];
     this.#service.request?.('look', 0);

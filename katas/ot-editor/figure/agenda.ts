@@ -1,7 +1,7 @@
-/** Something that is going to happen at a virtual time in ms, and tells in words what it was. */
+/** An event scheduled at a virtual time in ms. `run` returns a description of what happened. */
 interface Due {
   readonly at: number;
-  /** What arrives comes before what people do at the same time: they have seen it. */
+  /** At equal times, arrivals precede user actions, so a user acts on what has arrived. */
   readonly rank: 'arrival' | 'action';
   readonly act: () => string;
 }
@@ -9,7 +9,7 @@ interface Due {
 const isSooner = (a: Due, b: Due): boolean =>
   a.at < b.at || (a.at === b.at && a.rank === 'arrival' && b.rank === 'action');
 
-/** What is going to happen; of what is due at one time, in the order in which it was added. */
+/** Pending events. Those with equal time and rank run in insertion order. */
 export class Agenda {
   readonly #due: Due[] = [];
 

@@ -2,28 +2,28 @@ import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import type { Action, Input } from './input.ts';
 import { situationOf } from './situations.ts';
 
-/** Where the figure starts: a situation of `situations.ts`, and a time in it, in ms. */
+/** The initial state: the ID of a situation in `situations.ts`, and a time within it in ms. */
 export interface Start {
   situation?: string;
   at?: number;
 }
 
-/** An action without its time: it happens at the time that is looked at. */
+/** An action without a timestamp: it happens at the current playback time. */
 export type Deed = Action extends infer A ? (A extends Action ? Omit<A, 'at'> : never) : never;
 
-/** What the reader has chosen. Any change plays everything again, from the start. */
+/** The reader's settings. Any change replays the simulation from the start. */
 export interface Choices {
   situation: ReadonlySignal<string>;
   input: ReadonlySignal<Input>;
-  /** The virtual time that is looked at, in ms; between two events it may be a fraction. */
+  /** The playback position in virtual ms. It may be fractional between two events. */
   time: ReadonlySignal<number>;
   choose(situation: string): void;
-  /** Does something at the time that is looked at. What the script had in store for later does not happen. */
+  /** Adds an action at the playback position and discards all later scripted actions. */
   act(deed: Deed): void;
   goTo(time: number): void;
 }
 
-/** A slider that is dragged sets its value many times: only the last at one time counts. */
+/** Dragging a slider sets its value many times; only the last value at a given time counts. */
 const replaces = (action: Action, old: Action): boolean =>
   action.does === 'delay' && old.does === 'delay' && old.who === action.who && old.at === action.at;
 

@@ -1,4 +1,4 @@
-/** The code under observation, which is not trusted: only what it does counts, not what its types say. */
+/** The code under observation. It is untrusted, so its declared types are not relied on. */
 export interface Code {
   server(text: string, broadcast: (change: unknown) => void): ServerLike;
   client(id: string, text: string, send: (submission: unknown) => void): ClientLike;

@@ -5,14 +5,14 @@ import type { Choices } from './choices.ts';
 import type { Desk, Flight } from './trace.ts';
 import { Wire } from './wire.tsx';
 
-/** The longest delay that can be chosen, in ms, one way. */
+/** The maximum one-way delay, in ms. */
 const MOST = 400;
 
 interface SeatProps {
   who: number;
   people: readonly string[];
   desk: Desk;
-  /** What is wrong with the text, in a few words. */
+  /** A short label for what is wrong with the text. */
   alarm: string | undefined;
   flights: readonly Flight[];
   time: ReadonlySignal<number>;
@@ -20,7 +20,7 @@ interface SeatProps {
   act: Choices['act'];
 }
 
-/** One person: the connection, the text to type into, what is under way, and how bad the connection is. */
+/** One user's connection, text box, pending edits and network controls. */
 export function Seat({ who, people, desk, alarm, flights, time, isAhead, act }: SeatProps) {
   const name = people[who] ?? '';
   return (

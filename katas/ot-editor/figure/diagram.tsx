@@ -4,18 +4,21 @@ import type { Flight, Trace } from './trace.ts';
 
 const ROW = 40;
 const TOP = 26;
-/** Names stand in front of the lines, so far to the left, in px. */
+/** The x offset of the lane labels, in px. */
 const NAMES = -52;
-/** At least so much time is shown, and at most, in ms. */
+/** The minimum and maximum time span displayed, in ms. */
 const [SHORTEST, LONGEST] = [400, 1_000];
 
-/** The stretch of time that is shown, in ms. */
+/** The displayed time span, in ms. */
 interface Window {
   readonly from: number;
   readonly to: number;
 }
 
-/** All of a short history; of a longer one what lies around the time that is looked at, moved on by halves. */
+/**
+ * Covers a short run entirely. For a longer one it surrounds the playback position and advances in half-
+ * window steps.
+ */
 export const windowAround = (time: number, end: number): Window => {
   const length = Math.min(LONGEST, Math.max(SHORTEST, end * 1.05));
   if (end <= length) return { from: 0, to: length };
@@ -28,7 +31,7 @@ const percentIn =
   (at: number): string =>
     `${(((at - from) / (to - from)) * 100).toFixed(2)}%`;
 
-/** The server is the second line: between two people, or after the first of three. */
+/** The server is the second lane: between two users, or after the first of three. */
 const rowOf = (who: number): number => TOP + ROW * (who === 0 ? 0 : who + 1);
 const SERVER = TOP + ROW;
 
@@ -39,7 +42,7 @@ interface DiagramProps {
   onPick: (time: number) => void;
 }
 
-/** Time from left to right, a line for each machine, and each message from where it is sent to where it arrives. */
+/** A space-time diagram: time runs left to right, with a lane per node and an arrow per message. */
 export function Diagram({ trace, people, time, onPick }: DiagramProps) {
   const end = trace.brokenAt ?? trace.moments.at(-1)?.at ?? 0;
   const { from, to } = windowAround(time.value, end);
@@ -62,7 +65,7 @@ export function Diagram({ trace, people, time, onPick }: DiagramProps) {
   );
 }
 
-/** The first moment at which something is wrong that nothing will mend. */
+/** The first point at which something has gone permanently wrong. */
 const alarmIn = ({ moments, flaw, brokenAt }: Trace): { at: number; label: string } | undefined => {
   if (flaw) return { at: moments[flaw.place]?.at ?? 0, label: flaw.label };
   const apart = moments.find(({ isDiverged }) => isDiverged);
@@ -70,7 +73,7 @@ const alarmIn = ({ moments, flaw, brokenAt }: Trace): { at: number; label: strin
   return brokenAt === undefined ? undefined : { at: brokenAt, label: 'the code threw' };
 };
 
-/** Words stand behind their line, or in front of it where there would be no room. */
+/** Puts a label to the right of its line, or to the left where there is no room. */
 const beside = (at: number, { from, to }: Window) =>
   at - from < (to - from) / 2 ? { dx: 4 } : { dx: -4, 'text-anchor': 'end' as const };
 
@@ -125,7 +128,7 @@ function Lane({ name, y }: { name: string; y: number }) {
   );
 }
 
-/** A disc where it is sent, a ring where it arrives, a cross where it is lost. */
+/** A dot marks the send, a ring the arrival, and a cross the loss of a message. */
 function Arrow({ flight, shown }: { flight: Flight; shown: Window }) {
   const { who, isUp, sentAt, arrivesAt, lostAt, author } = flight;
   const x = percentIn(shown);

@@ -1,7 +1,7 @@
-/** Something that a person does, or that befalls their connection, at a virtual time in ms. */
+/** A user's edit, or a change to their connection, at a virtual time in ms. */
 export type Action = { readonly at: number; readonly who: number } & (
   | {
-      /** At a place of the text that this person sees, erases so many characters and writes others. */
+      /** At position `place` of this user's text, deletes `erase` characters and inserts `write`. */
       readonly does: 'edit';
       readonly place: number;
       readonly erase: number;
@@ -11,12 +11,12 @@ export type Action = { readonly at: number; readonly who: number } & (
   | { readonly does: 'connect'; readonly isOnline: boolean }
 );
 
-/** All that a history depends on, beside the code. `who` is a place in `people`. */
+/** Everything that determines a run, apart from the code. `who` is an index into `people`. */
 export interface Input {
   readonly text: string;
   readonly people: readonly string[];
   readonly actions: readonly Action[];
 }
 
-/** How long a message takes, one way, in ms, unless an action says otherwise. */
+/** The default one-way message delay, in ms. */
 export const USUAL_DELAY = 80;

@@ -1,4 +1,7 @@
-/** What holds of every right solution, whatever it puts first: seen from the texts alone, with none of its functions. */
+/**
+ * Invariants of every correct solution, however it breaks ties. They are checked on the texts alone, without
+ * calling its functions.
+ */
 import type { Code } from './code.ts';
 import type { Input } from './input.ts';
 import { markedCopy, type Marked } from './marked.ts';
@@ -6,7 +9,7 @@ import { quote } from './plain.ts';
 import type { Flaw, Moment, Trace } from './trace.ts';
 import { World } from './world.ts';
 
-/** One copy of the text as it goes through a history; `gone` are characters that were in it and no longer are. */
+/** One replica of the text during a run. `removed` holds the characters that it once contained and no longer does. */
 interface Copy {
   readonly owner: string;
   readonly who: number | undefined;
@@ -19,14 +22,17 @@ const textOf = ({ server, desks }: Moment, who: number | undefined): string =>
 
 type Finding = Pick<Flaw, 'label' | 'words'>;
 
-/** Plays a script, and once more with marked letters: what is wrong with them is wrong with the others. */
+/**
+ * Runs a script twice, the second time with tagged characters. A violation in the tagged run applies to the
+ * real one too.
+ */
 export const judged = (input: Input, code: Code): Trace => {
   const [real, marked] = [new World(input, code).run(), markedCopy(input)];
   const flaw = findFlaw(real, new World(marked.input, code).run(), marked);
   return flaw ? { ...real, flaw } : real;
 };
 
-/** Judges a history of marked letters; of one with the letters as they are, whether it went the same way. */
+/** Checks the invariants on the tagged run, and that the real run produced the same texts. */
 const findFlaw = (real: Trace, marked: Trace, { input, read }: Marked): Flaw | undefined => {
   const [written, erased] = [new Set(input.text), new Set<string>()];
   const copies = [undefined, ...input.people.keys()].map((who): Copy => {
@@ -52,7 +58,7 @@ interface Known {
   readonly read: Marked['read'];
 }
 
-/** What is wrong with a text, after the same text a moment before. */
+/** Checks a replica's text against its previous text, and records the new one. */
 const look = (copy: Copy, text: string, { written, erased, read }: Known): Finding | undefined => {
   const characters = [...text];
   const there = new Set(characters);

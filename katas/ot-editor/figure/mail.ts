@@ -1,14 +1,14 @@
 import type { Flight } from './trace.ts';
 import { USUAL_DELAY } from './input.ts';
 
-/** A message with what is in it. */
+/** A message with its payload. */
 export type Letter = { -readonly [Key in keyof Flight]: Flight[Key] } & { readonly content: unknown };
 export type Draft = Pick<Letter, 'who' | 'isUp' | 'label' | 'author' | 'content'>;
 
-/** One person's connection. It keeps the order of what is sent, each way. */
+/** One user's connection. It is FIFO in each direction. */
 export class Line {
   isOnline = true;
-  /** How long a message takes that is sent from now on, in ms. */
+  /** The delay of messages sent from now on, in ms. */
   delay = USUAL_DELAY;
   readonly #latest = { up: 0, down: 0 };
 
@@ -20,10 +20,10 @@ export class Line {
 
 const MOST = 2_000;
 
-/** All messages of a history. */
+/** All messages of a run. */
 export class Mail {
   readonly #letters: Letter[] = [];
-  /** Those that have neither arrived nor been lost. */
+  /** Messages that have neither arrived nor been lost. */
   readonly #underWay = new Set<Letter>();
 
   get count(): number {
@@ -42,12 +42,12 @@ export class Mail {
     return letter;
   }
 
-  /** Whether it arrives: it does not, if it was lost on the way. */
+  /** Returns false if the message was lost in transit. */
   arrives(letter: Letter): boolean {
     return this.#underWay.delete(letter);
   }
 
-  /** Loses all that is on its way from and to one person, and says how many messages that were. */
+  /** Drops every in-flight message to or from one user, and returns how many there were. */
   lose(who: number, at: number): number {
     const lost = [...this.#underWay].filter((letter) => letter.who === who);
     for (const letter of lost) {

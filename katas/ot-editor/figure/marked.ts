@@ -1,18 +1,18 @@
 import type { Input } from './input.ts';
 
-/** What people do, with letters that only the judge can read. */
+/** A script in which every character is replaced by a unique tag. */
 export interface Marked {
   readonly input: Input;
-  /** What stands for itself is left as it is. */
+  /** Restores the original characters. Characters that are not tags are left unchanged. */
   read(text: string): string;
 }
 
-/** The first characters of Unicode’s private areas: of one UTF-16 unit, and of two. */
+/** The first code points of the Unicode private use areas: one UTF-16 code unit long, and two. */
 const [SHORT, LONG] = [0xe000, 0xf0000];
 
 /**
- * The same edits of a text in which no character is there twice, so that each can be followed wherever the code takes it. A
- * character of two UTF-16 units stays one: who counts units goes wrong in the same places.
+ * Makes every character of a script unique, so that each can be tracked through the code. A surrogate pair
+ * stays a surrogate pair, so code that counts UTF-16 units fails at the same positions.
  */
 export const markedCopy = (input: Input): Marked => {
   const originals = new Map<string, string>();

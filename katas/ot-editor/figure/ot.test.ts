@@ -27,13 +27,13 @@ const texts = (trace: Trace) => [
   ...(last(trace)?.desks.map(({ text }) => text) ?? []),
 ];
 
-/** The solution, but for what is said. */
+/** The solution's server with the given client. */
 const code = (client: Code['client']): Code => ({
   server: (text, broadcast) => new Server({ text, broadcast }),
   client,
 });
 const client: Code['client'] = (id, text, send) => new Client({ id, text, revision: 0, send });
-/** A client whose `receive` is another. */
+/** The solution with the client's `receive` replaced. */
 const hearing = (receive: ClientLike['receive']) =>
   code((...args) => {
     const real = client(...args);
@@ -50,7 +50,7 @@ const hearing = (receive: ClientLike['receive']) =>
     };
   });
 
-test.each(situations)('in “$title” everyone ends with the same text and nothing under way', (situation) => {
+test.each(situations)('in “$title” all replicas converge and no edit is left pending', (situation) => {
   const trace = play(situation);
   expect([trace.broken, trace.flaw]).toEqual([undefined, undefined]);
   expect(new Set(texts(trace)).size).toBe(1);
@@ -61,13 +61,13 @@ test.each(situations)('in “$title” everyone ends with the same text and noth
   expect(situation.at).toBeLessThan(last(trace)?.at ?? 0);
 });
 
-test('a history is plain JSON, and the same each time', () => {
+test('a trace is plain JSON and deterministic', () => {
   const trace = play(situations[0] as Input);
   expect(JSON.parse(JSON.stringify(trace))).toEqual(trace);
   expect(play(situations[0] as Input)).toEqual(trace);
 });
 
-test('a message takes the delay of its connection, each way, and none overtakes another', () => {
+test('a message has the delay of its connection in each direction, and is never reordered', () => {
   const slow = (at: number, ms: number): Action => ({ does: 'delay', at, who: 0, ms });
   const { flights } = play(input(slow(0, 200), edit(0, 0, 0, 'x'), edit(0, 1, 2, 'y'), slow(210, 10)));
   const times = flights.map(({ who, isUp, sentAt, arrivesAt }) => [who, isUp, sentAt, arrivesAt]);
@@ -81,7 +81,7 @@ test('a message takes the delay of its connection, each way, and none overtakes 
   ]);
 });
 
-test('who goes offline loses what is on the way, and is given it when back', () => {
+test('a client that goes offline loses in-flight messages and catches up when it reconnects', () => {
   const connect = (at: number, isOnline: boolean): Action => ({ does: 'connect', at, who: 1, isOnline });
   const trace = play(
     input(edit(0, 0, 0, 'x'), connect(100, false), edit(120, 1, 2, 'y'), connect(300, true)),
@@ -91,14 +91,14 @@ test('who goes offline loses what is on the way, and is given it when back', () 
   expect(trace.moments.some(({ isDiverged }) => isDiverged)).toBe(false);
 });
 
-test('texts that differ are a divergence as soon as everyone is connected and nothing is on its way', () => {
+test('different texts count as diverged once everyone is online and no message is in flight', () => {
   const deaf = hearing(() => undefined);
   const { moments } = new World(input(edit(0, 0, 0, 'x')), deaf).run();
   expect(moments.filter(({ isDiverged }) => isDiverged)).toEqual([moments.at(-1)]);
   expect(last({ moments, flights: [] })?.at).toBe(160);
 });
 
-test('a client that does not show what its user does is told so at that moment', () => {
+test('a client that does not apply a local edit is reported immediately', () => {
   const blind = code((...args) => {
     const real = client(...args);
     return { text: 'ab', revision: 0, edit: () => {}, receive: () => undefined, resend: () => real.resend() };
@@ -113,7 +113,7 @@ test('a client that does not show what its user does is told so at that moment',
   expect(new World(input(), other).run().moments[0]?.wrong).toContain('the text that they were given');
 });
 
-/** The solution, but for what its server shows. */
+/** The solution with the server's `text` replaced. */
 const showing = (shown: (text: string, revision: number, first: string) => string): Code => ({
   client,
   server: (first, broadcast) => {
@@ -143,14 +143,14 @@ test.each([
     'With other letters in the same places, the server’s text would be another',
     (text) => text.replace('b', 'B'),
   ],
-] as [string, Parameters<typeof showing>[0]][])('the judge says: %s', (words, shown) => {
+] as [string, Parameters<typeof showing>[0]][])('reports the violation: %s', (words, shown) => {
   const { flaw, moments } = judged(input(edit(0, 0, 0, 'x', 1), edit(200, 1, 2, 'y')), showing(shown));
   expect(flaw?.words).toContain(words);
   expect(flaw?.who).toBeUndefined();
   expect(moments[flaw?.place ?? 0]?.server.text).not.toBe(moments[(flaw?.place ?? 0) - 1]?.server.text);
 });
 
-test('what the code throws ends the history, and says when', () => {
+test('an exception ends the run and is reported with its time', () => {
   const thrower = hearing(() => {
     throw new Error('mine');
   });
@@ -159,7 +159,7 @@ test('what the code throws ends the history, and says when', () => {
   expect(last(trace)?.at).toBe(80);
 });
 
-test('code that sends for ever, or what is no data, ends the history, too', () => {
+test('sending too many messages, or a value that is not plain data, ends the run', () => {
   const sending = (what: unknown, times: number) =>
     code((id, text, send) => {
       const edits = () => {
@@ -180,27 +180,27 @@ test('code that sends for ever, or what is no data, ends the history, too', () =
   expect(broken(() => {}, 1)).toContain('plain data');
 });
 
-test('an operation is told by what is written and deleted, and where; anything else as what it is', () => {
+test('describes the inserts and deletes of an operation with their positions, and tolerates invalid input', () => {
   expect(tellOperation([4, 'black ', 8])).toBe('‘black ’ at 4');
   expect(tellOperation([1, 'x', { delete: 2 }, 1, { delete: 1 }])).toBe('‘x’ at 1, −2 at 1, −1 at 4');
   expect(tellOperation([3])).toBe('nothing');
   expect(['no', undefined, [null]].map(tellOperation)).toEqual(['no operation', 'no operation', '?']);
 });
 
-test('the change between two texts is the shortest single one, in code points', () => {
+test('the difference between two texts is the shortest single replacement, in code points', () => {
   expect(replacementBetween('abc', 'axc')).toEqual({ place: 1, erase: 1, write: 'x' });
   expect(replacementBetween('aa', 'aaa')).toEqual({ place: 2, erase: 0, write: 'a' });
   expect(replacementBetween('😀🚀b', '😀b')).toEqual({ place: 1, erase: 1, write: '' });
 });
 
-test('a caret stays with its words when text comes in from outside', () => {
+test('the caret keeps its position in the text when a remote edit arrives', () => {
   expect(caretAfter(2, 'abcd', 'xxabcd')).toBe(4);
   expect(caretAfter(2, 'abcd', 'abxxcd')).toBe(2);
   expect(caretAfter(3, 'abcd', 'ad')).toBe(1);
   expect(caretAfter(3, '😀b', '😀🚀b')).toBe(5);
 });
 
-test('what the reader does takes the place of what the script had in store for later', () => {
+test('an action by the reader discards later scripted actions', () => {
   const choices = openChoices({ situation: 'tunnel', at: 170 });
   choices.act({ does: 'delay', who: 0, ms: 100 });
   choices.act({ does: 'delay', who: 0, ms: 120 });
@@ -214,7 +214,7 @@ test('what the reader does takes the place of what the script had in store for l
   expect(actions.at(-1)).toMatchObject({ ms: 120 });
 });
 
-test('the diagram shows all of a short history, and of a long one a second around the time looked at', () => {
+test('the diagram shows all of a short run, and one second of a long run around the playback position', () => {
   expect(windowAround(50, 160)).toEqual({ from: 0, to: 400 });
   expect(windowAround(50, 5_000)).toEqual({ from: 0, to: 1_000 });
   const { from, to } = windowAround(3_100, 5_000);

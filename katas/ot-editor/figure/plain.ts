@@ -1,4 +1,4 @@
-/** What came out of somebody's code, as what it should have been. It may be anything. */
+/** Coerces and formats untrusted values from the learner's code. */
 
 export const plainCopy = (value: unknown): unknown => {
   const json = JSON.stringify(value) as string | undefined;
@@ -37,7 +37,7 @@ const step = ({ at, told }: Walk, part: unknown): Walk => {
   return { at: at + count, told: [...told, Number.isNaN(count) ? '?' : `−${count} at ${at}`] };
 };
 
-/** An operation in a few words: what is written or deleted, and at which places of the text before it. */
+/** Summarises an operation: its inserts and deletes, at their positions in the original text. */
 export const tellOperation = (operation: unknown): string => {
   if (!Array.isArray(operation)) return 'no operation';
   const { told } = operation.reduce<Walk>(step, { at: 0, told: [] });

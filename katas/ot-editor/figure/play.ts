@@ -2,24 +2,24 @@ import { useFrames, usePlayer, wantsLessMotion } from '../../../src/figures/part
 import type { Choices } from './choices.ts';
 import type { Trace } from './trace.ts';
 
-/** How much slower than life it is played: 80 ms between two people take four fifths of a second. */
+/** The slowdown of playback: an 80 ms delay lasts 0.8 s on screen. */
 export const SLOWER = 10;
-/** Between two events, for readers who asked for less motion, in ms. */
+/** The pause between events when the reader prefers reduced motion, in ms. */
 const STILL = 700;
 
-/** The place of the last moment up to a time. */
+/** The index of the last snapshot at or before `time`. */
 export const momentAt = ({ moments }: Trace, time: number): number =>
   Math.max(
     0,
     moments.findLastIndex(({ at }) => at <= time),
   );
 
-/** Going through a history: by frames, or from event to event for readers who asked for less motion. */
+/** Plays a trace frame by frame, or event by event when the reader prefers reduced motion. */
 export interface Play {
   readonly isPlaying: boolean;
   play(): void;
   pause(): void;
-  /** Goes to the next event; false if there is none. */
+  /** Advances to the next event. Returns false if there is none. */
   step(): boolean;
 }
 

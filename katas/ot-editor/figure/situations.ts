@@ -1,6 +1,6 @@
 import type { Action, Input } from './input.ts';
 
-/** A script to begin with, and the time at which the figure stands still on it, in ms. */
+/** A preset script, and the time in ms at which the figure is initially paused. */
 export interface Situation extends Input {
   readonly id: string;
   readonly title: string;
@@ -23,7 +23,7 @@ const connect = (at: number, who: number, isOnline: boolean): Action => ({
 });
 const delay = (who: number, ms: number): Action => ({ does: 'delay', at: 0, who, ms });
 
-/** A word, letter by letter. */
+/** Types a word one character at a time. */
 const typed = (at: number, who: number, place: number, word: string, every = 20): Action[] =>
   [...word].map((letter, i) => edit(at + i * every, who, place + i, 0, letter));
 

@@ -1,54 +1,54 @@
-/** One message on its way between a person and the server, at virtual times in ms. */
+/** One message between a client and the server. Times are in virtual ms. */
 export interface Flight {
   readonly who: number;
   readonly isUp: boolean;
   readonly sentAt: number;
   readonly arrivesAt: number;
-  /** The connection broke before it arrived. */
+  /** Set if the connection dropped before the message arrived. */
   readonly lostAt?: number;
-  /** Whose operation it carries, if one person's. */
+  /** The author of the operation that it carries, if there is a single one. */
   readonly author?: number;
   readonly label: string;
 }
 
-/** What is to be seen of one person. */
+/** The visible state of one client. */
 export interface Desk {
   readonly text: string;
   readonly revision: number;
   readonly isOnline: boolean;
   readonly delay: number;
-  /** The operation that was sent and is not acknowledged. */
+  /** The operation that has been sent but not acknowledged. */
   readonly inFlight?: string;
-  /** Edits made since, which were not sent. */
+  /** The number of edits buffered since then. */
   readonly waiting: number;
 }
 
-/** How things stand after something has happened, and what that was. */
+/** The state after an event. `words` describes the event. */
 export interface Moment {
   readonly at: number;
   readonly words: string;
-  /** What the code should have done in this moment, and has not. */
+  /** Describes what the code failed to do in this event. */
   readonly wrong?: string;
-  /** What a person wrote and erased in this moment, if one did. */
+  /** The text inserted and deleted, if the event was an edit. */
   readonly edit?: { readonly wrote: string; readonly erased: string };
   readonly server: { readonly text: string; readonly revision: number };
   readonly desks: readonly Desk[];
-  /** Everyone is connected, nothing is on its way, and the texts are not the same: they never will be. */
+  /** Everyone is online and no message is in flight, yet the texts differ, so they will never converge. */
   readonly isDiverged: boolean;
 }
 
-/** The first thing in a history that no right solution does. */
+/** The first invariant violation of a run. */
 export interface Flaw {
-  /** Which moment it is, from 0. */
+  /** An index into `moments`. */
   readonly place: number;
-  /** In whose text; the server’s, if nobody’s. */
+  /** The user whose text is wrong; undefined for the server. */
   readonly who?: number;
-  /** Two or three words for it, and a sentence. */
+  /** A short label; `words` is the full sentence. */
   readonly label: string;
   readonly words: string;
 }
 
-/** A whole history; `broken` says what the code threw after the last moment, if it did, and when. */
+/** A complete run. `broken` describes an exception thrown after the last snapshot, and `brokenAt` is its time. */
 export interface Trace {
   readonly moments: readonly Moment[];
   readonly flights: readonly Flight[];

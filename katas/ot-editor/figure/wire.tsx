@@ -1,13 +1,13 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Flight } from './trace.ts';
 
-/** How long it can be seen that a message was lost, in ms of virtual time. */
+/** How long a lost message stays visible, in virtual ms. */
 const LOST_FOR = 60;
 
 const isSeen = ({ sentAt, arrivesAt, lostAt }: Flight, time: number): boolean =>
   sentAt <= time && time < (lostAt === undefined ? arrivesAt : lostAt + LOST_FOR);
 
-/** How far a message has come, from 0 at the person to 1 at the server. */
+/** A message's position, from 0 at the client to 1 at the server. */
 const placeOf = ({ sentAt, arrivesAt, lostAt, isUp }: Flight, time: number): number => {
   const way = (Math.min(time, lostAt ?? time) - sentAt) / (arrivesAt - sentAt);
   return isUp ? way : 1 - way;
@@ -21,7 +21,7 @@ interface WireProps {
   isOnline: boolean;
 }
 
-/** The connection of one person with the server, and what is on it. */
+/** One client's connection to the server, with the messages on it. */
 export function Wire({ name, people, flights, time, isOnline }: WireProps) {
   const now = time.value;
   const seen = flights.filter((flight) => isSeen(flight, now));

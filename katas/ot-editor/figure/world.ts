@@ -5,14 +5,14 @@ import { Line, Mail, type Draft, type Letter } from './mail.ts';
 import { fieldOf, messageOf, numberOf, plainCopy, tellOperation, textOf } from './plain.ts';
 import type { Desk, Moment, Trace } from './trace.ts';
 
-/** What is kept of a person beside the client. */
+/** A client, and the state that the simulation tracks for it. */
 interface Person {
   readonly who: number;
   readonly id: string;
   readonly name: string;
   readonly client: ClientLike;
   readonly line: Line;
-  /** What was sent last, until it is acknowledged, and how many edits were made since. */
+  /** The last submission, until it is acknowledged. `waiting` counts the edits made since. */
   submitted: { number: unknown; label: string } | undefined;
   waiting: number;
 }
@@ -21,7 +21,7 @@ type Edit = Extract<Action, { does: 'edit' }>;
 
 const tellCount = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`;
 
-/** Plays a script through the code, message by message, until nothing is left to happen or something is thrown. */
+/** Runs a script against the code, message by message, until no event is left or the code throws. */
 export class World {
   readonly #server: ServerLike;
   readonly #people: readonly Person[];
@@ -32,7 +32,7 @@ export class World {
   #wrong: string | undefined;
   #edited: Moment['edit'];
   readonly #text: string;
-  /** What the code is being asked to do, should it throw. */
+  /** Describes the current call into the code, for the error message if it throws. */
   #doing = '';
 
   constructor({ text, people, actions }: Input, code: Code) {
@@ -75,7 +75,7 @@ export class World {
     this.#note('Everyone has the same text.');
   }
 
-  // What people do.
+  // User actions
 
   #perform(action: Action): string {
     const person = this.#person(action.who);
@@ -120,7 +120,7 @@ export class World {
     return `${name} is back, and asks for what came after revision ${since}.`;
   }
 
-  // What is sent.
+  // Sending
 
   #post(draft: Draft): void {
     const { line } = this.#person(draft.who);
@@ -145,7 +145,7 @@ export class World {
     for (const { who } of this.#people) this.#post({ who, isUp: false, author, label, content: [content] });
   }
 
-  // What arrives.
+  // Delivery
 
   #arrive(letter: Letter): string {
     if (!this.#mail.arrives(letter)) return '';
@@ -189,7 +189,7 @@ export class World {
     return `${told} by ${from}, and makes of it: ${done === undefined ? 'nothing' : tellOperation(plainCopy(done))}.`;
   }
 
-  // What is to be seen.
+  // Snapshots
 
   #note(words: string): void {
     if (words === '') return;

@@ -7,7 +7,7 @@ export const OWNERS = ['n1', 'n2', 'n3'];
 export const roleOf = (node: string): string =>
   OWNERS.includes(node) ? 'owner' : node === 'n4' ? 'substitute' : 'other';
 
-/** Each client always asks the same owner. */
+/** Each client always uses the same coordinator. */
 export const CLIENTS: Readonly<Record<string, string>> = { n1: 'Ada', n3: 'Bob' };
 
 interface Visit {
@@ -30,7 +30,7 @@ const round: readonly Visit[] = [
   { at: 1_500, node: 'n1', op: 'get' },
 ];
 
-/** The same every two seconds, with values that no earlier put had. */
+/** The round repeats every two seconds, with unique values. */
 export const visits: readonly Visit[] = Array.from({ length: 10 }, (_, i) =>
   round.map((visit) => ({
     ...visit,
@@ -39,7 +39,10 @@ export const visits: readonly Visit[] = Array.from({ length: 10 }, (_, i) =>
   })),
 ).flat();
 
-/** A write has the context of its client's last read. `saw` says what that returned, for the reader and the judge. */
+/**
+ * A write carries the context of its client's last read. `saw` lists that read's values, for the reader and
+ * the invariant checks.
+ */
 export function requestOf({ at, node, ...asked }: Visit, before: readonly Operation[]): ClientRequest {
   const read = before.findLast(
     (one) => one.node === node && fieldOf(one.request, 'op') === 'get' && isOk(one.result),

@@ -21,7 +21,7 @@ function tell({ request, answer }: Exchange): string {
   return `${asked} → ${request.op === 'get' ? inWords(textsOf(answer, 'values')) : 'ok'}`;
 }
 
-/** A node of which its copy, its hints and its client's last request can be seen. */
+/** Wraps a node to expose its stored values, its hints and its client's last request. */
 function watched(env: Env, create: (env: Env) => Replica): Watched {
   let last: Exchange | undefined;
   const reply: Env['reply'] = (number, answer) => {
@@ -49,7 +49,7 @@ function watched(env: Env, create: (env: Env) => Replica): Watched {
 export const clusterOf = (create: (env: Env) => Replica): Cluster<Watched> => ({
   create: (env) => watched(env, create),
   observe: (node) => node.look(),
-  // Slow enough for a message to be seen on its way.
+  // Slow enough for a message to be visible in flight.
   network: { latency: { low: 6, high: 18 } },
   storage: 'buffered',
   budget: 26_000,

@@ -6,7 +6,7 @@ import './copies.css';
 
 const puts = visits.flatMap(({ value }) => value ?? []);
 
-/** What each node holds, one below the other, and what the clients asked last. A value has one colour everywhere. */
+/** Lists each node's values and each client's last request. A value has the same colour everywhere. */
 export function Copies({ nodes }: { nodes: readonly NodeNow[] }) {
   return (
     <dl class="copies">

@@ -13,7 +13,7 @@ import { absent, situations } from './situations.ts';
 
 const startOf = (id: string): Shared => situations.find((situation) => situation.id === id)?.start ?? absent;
 
-it('has nothing to say against correct nodes, whatever is done to them', () => {
+it('reports no violation for the solution under random faults', () => {
   const anySchedule = schedules({ clusters: [3, 4, 7].map(nodeNames), until: 4_000, pace: 200 });
   for (let seed = 0; seed < 60; seed++) {
     const { nodes, until, faults = [] } = anySchedule(seed);
@@ -27,7 +27,7 @@ it.each<[impostor: string, situation: string, says: RegExp]>([
   ['keeps-what-was-seen', 'absent', /a confirmed write has replaced pen/],
   ['hints-count', 'failed', /^n3 confirms lamp, which no other node has stored/],
   ['never-syncs', 'power', /^n1 answers a get with nothing, though \w+ was confirmed/],
-])('marks what %s does wrong in the situation %s', async (impostor, situation, says) => {
+])('reports the violation of %s in situation %s', async (impostor, situation, says) => {
   const { Replica: Wrong } = await importImpostor<{ Replica: typeof Replica }>('quorum-store', impostor);
   expect(judge(playWith(Wrong, { ...startOf(situation), until: 2_000 }).trace)[0]?.message).toMatch(says);
 });
@@ -39,7 +39,7 @@ it.each<[situation: string, until: number, held: string[]]>([
   ['failed', 750, ['book,lamp', 'book,lamp', 'book,lamp', '']],
   ['delete', 1_190, ['', 'mug', '', '']],
   ['delete', 1_490, ['', '', '', '']],
-])('shows in the situation %s at %i ms what its words promise', (situation, until, held) => {
+])('situation %s at %i ms matches its description', (situation, until, held) => {
   const { trace } = play({ ...startOf(situation), until });
   const nodes = snapshot(trace, trace.events.length - 1);
   expect(nodes.map(({ state }) => [...textsOf(state, 'stored'), ...textsOf(state, 'hinted')].join())).toEqual(
@@ -47,7 +47,7 @@ it.each<[situation: string, until: number, held: string[]]>([
   );
 });
 
-it('plays seven nodes for as long as the figure goes', () => {
+it('simulates seven nodes for the maximum duration of the figure', () => {
   const run = play({ nodes: 7, seed: 1, until: 20_000, faults: [] });
   expect(run.broken).toBe(undefined);
   expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);

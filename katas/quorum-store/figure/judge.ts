@@ -2,11 +2,11 @@ import type { Alarm } from '../../../src/figures/cluster/played.ts';
 import type { Trace } from '../../../src/kit/sim/trace.ts';
 import { fieldOf, inWords, isOk, textsOf } from './seen.ts';
 
-/** What has happened so far. Each list holds requests. */
+/** The history so far. Both lists hold requests. */
 interface Past {
   readonly begun: unknown[];
   readonly confirmed: unknown[];
-  /** All values that each node has ever stored. */
+  /** Every value that each node has ever stored. */
   readonly stored: Map<string, Set<string>>;
 }
 
@@ -33,13 +33,16 @@ function judgeRead(values: string[], confirmed: readonly unknown[], { begun }: P
   return lost && `${answers}, though ${lost} was confirmed and no write has replaced it.`;
 }
 
-/** The first answer that no correct store with N = 3 and R = W = 2 gives. Those after it may only follow from it. */
+/**
+ * Finds the first response that no correct store with N = 3 and R = W = 2 gives. Later ones may only be
+ * consequences of it.
+ */
 export function judge({ events }: Trace): readonly Alarm[] {
   const past: Past = { begun: [], confirmed: [], stored: new Map() };
   const open = new Map<number, { request: unknown; confirmed: unknown[] }>();
   for (const event of events) {
     if (event.kind === 'state') noteStored(past, event.node, textsOf(event.state, 'stored'));
-    // A node that crashes at work is not seen afterwards: it may have stored anything.
+    // A node that crashes inside a handler reports no state for it, so it may have stored anything.
     if (event.kind === 'crash' && event.after) noteStored(past, event.node, putBy(past.begun));
     if (event.kind === 'request') {
       past.begun.push(event.request);

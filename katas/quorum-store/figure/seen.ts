@@ -1,12 +1,12 @@
 import type { PlainData } from 'lockstep/kit';
 
-/** A field of what a learner's code has made, which may be anything. */
+/** Reads a field of an untrusted value from the learner's code. */
 export const fieldOf = (data: unknown, name: string): PlainData | undefined =>
   typeof data === 'object' && data !== null
     ? (data as Record<string, PlainData | undefined>)[name]
     : undefined;
 
-/** The texts in a field that should be a list of them. */
+/** The sorted strings in a field that should be an array of strings. */
 export function textsOf(data: unknown, name: string): string[] {
   const list: unknown = fieldOf(data, name);
   return Array.isArray(list) ? list.filter((item: unknown) => typeof item === 'string').sort() : [];

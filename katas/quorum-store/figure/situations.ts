@@ -5,10 +5,10 @@ import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 
 const run = (at: number, ...faults: Fault[]): Shared => ({ nodes: 4, seed: 1, at, faults });
 
-/** n2 has missed two concurrent writes, and n4 keeps them for it. */
+/** n2 has missed two concurrent writes, and n4 holds them as hints. */
 export const absent = run(450, { kind: 'partition', side: ['n2'], at: 280, for: 210 });
 
-/** The first is the one to begin with. */
+/** The first is the default. */
 export const situations: readonly Situation[] = [
   {
     id: 'absent',

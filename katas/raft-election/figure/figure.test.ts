@@ -29,7 +29,7 @@ const nodeNow = (at: number, node: string, role: string, term: number): TraceEve
   state: { role, term },
 });
 
-it('says when a term gets a second leader, however long after the first', () => {
+it('reports a second leader in a term, however long after the first', () => {
   const rule = oneLeader();
   const events = [
     nodeNow(10, 'n1', 'leader', 1),
@@ -48,7 +48,7 @@ it('says when a term gets a second leader, however long after the first', () => 
   ]);
 });
 
-it('says first why there can be a second leader, and then that there is one', async () => {
+it('reports the cause of a second leader before the second leader itself', async () => {
   const half = await wrongNode('half-is-enough');
   const { trace } = playWith(half, { ...startOf('half'), until: 2_500 });
   expect(judge(trace).map(({ message }) => message)).toEqual([
@@ -57,7 +57,7 @@ it('says first why there can be a second leader, and then that there is one', as
   ]);
 });
 
-it('says when a candidate has the votes of a majority and does not lead', () => {
+it('reports a candidate that has a majority of votes and does not become leader', () => {
   const schedule = { seed: 1, nodes: nodeNames(3), until: 99 };
   const message = { type: 'vote', term: 1, granted: true };
   const events: TraceEvent[] = [
@@ -75,7 +75,7 @@ it('says when a candidate has the votes of a majority and does not lead', () => 
   ]);
 });
 
-/** What a reader may do to a cluster, at random. */
+/** A random sequence of the faults that a reader can inject. */
 const mischief = (seed: number): Input => {
   const luck = random(seed);
   const nodes = luck.int(3, 7);
@@ -87,7 +87,7 @@ const mischief = (seed: number): Input => {
   return { nodes, seed, until: 3_000, faults: Array.from({ length: luck.int(0, 6) }, anyFaults).flat() };
 };
 
-it('has nothing to say against correct nodes, whatever is done to them', () => {
+it('reports no violation for the solution under random faults', () => {
   const runs = Array.from({ length: 60 }, (_, seed) => mischief(seed));
   for (const { start } of situations)
     for (let seed = 0; seed < 8; seed++) runs.push({ ...start, seed, until: 3_000 });
@@ -112,12 +112,12 @@ const wrong: [impostor: string, situation: string, says: RegExp][] = [
   ['leads-on-after-a-crash', 'power', /^n\d comes back from its crash as a leader/],
   ['stands-only-once', 'candidates', /^n\d has heard of no leader for 300 ms/],
 ];
-it.each(wrong)('says of %s what is wrong, in the situation %s', async (impostor, id, says) => {
+it.each(wrong)('reports the violation of %s in situation %s', async (impostor, id, says) => {
   const { trace } = playWith(await wrongNode(impostor), { ...startOf(id), until: 2_500 });
   expect(judge(trace)[0]?.message).toMatch(says);
 });
 
-it('begins with a leader that has just crashed, and elects another', () => {
+it('starts with a leader that has just crashed, and elects another', () => {
   const run = play({ nodes: 5, seed: 30, until: 1_000, faults: [{ kind: 'crash', node: 'n1', at: 400 }] });
   expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
   const leaders = run.trace.events.flatMap((event) =>
@@ -128,13 +128,13 @@ it('begins with a leader that has just crashed, and elects another', () => {
   expect(run.broken).toBe(undefined);
 });
 
-it('plays seven nodes for as long as the figure goes', () => {
+it('simulates seven nodes for the maximum duration of the figure', () => {
   const run = play({ nodes: 7, seed: 1, until: 20_000, faults: [] });
   expect(run.broken).toBe(undefined);
   expect(readPlayed(run)).toBeDefined();
 });
 
-it('says for whom a node has voted, and nothing of what is no vote', () => {
+it('labels a node with its vote, and ignores invalid votes', () => {
   const node = { id: 'n1', is: 'up', timers: [] } as const;
   expect(voteOf({ ...node, state: { votedFor: 'n2' } })).toBe('voted n2');
   for (const votedFor of [null, 7, {}, 'a very long name'])

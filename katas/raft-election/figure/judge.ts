@@ -18,7 +18,10 @@ const rulesFor = (trace: Trace): Rule[] => [
   freshWaits(),
 ];
 
-/** The end of a run that nothing has ended before its time: who has been silent until then has been so too long. */
+/**
+ * A synthetic last event for a run that was not aborted, so that deadlines missed after the last real event
+ * are detected.
+ */
 const endOf = ({ schedule, events }: Trace): TraceEvent[] => {
   const last = events.at(-1)?.kind;
   const isCut = last === 'throw' || last === 'exhausted';
@@ -34,6 +37,6 @@ const firstBroken = (trace: Trace, rules: readonly Rule[]): Alarm[] => {
   return [];
 };
 
-/** The first thing in a run that no correct node does, and the worst that can come of it: a second leader. */
+/** The first violation in a run, and its worst possible consequence if that occurs: a second leader in one term. */
 export const judge = (trace: Trace): readonly Alarm[] =>
   [...firstBroken(trace, rulesFor(trace)), ...firstBroken(trace, [oneLeader()])].sort((a, b) => a.at - b.at);

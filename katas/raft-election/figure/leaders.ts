@@ -2,11 +2,11 @@ import { roleOf, termOf } from '../../../src/figures/timeline/ballot.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 import { grantedIn, sendingOf, termIn, type Rule } from './rule.ts';
 
-/** The term that a node is seen to lead. */
+/** The term in which a state event shows its node as leader. */
 const ledIn = (event: TraceEvent): number | undefined =>
   event.kind === 'state' && roleOf(event.state) === 'leader' ? termOf(event.state) : undefined;
 
-/** Election safety: a term has one leader, in all that happened. */
+/** Election safety: at most one leader per term, over the whole run. */
 export const oneLeader = (): Rule => {
   const leaders = new Map<number, string>();
   return (event) => {
@@ -20,7 +20,7 @@ export const oneLeader = (): Rule => {
   };
 };
 
-/** Who comes back from a crash is a follower, whatever it was: the others may have moved on. */
+/** A node restarts as a follower, whatever its previous role: the others may have moved on to a later term. */
 export const followersReturn = (): Rule => {
   const back = new Set<string>();
   return (event) => {
@@ -33,7 +33,7 @@ export const followersReturn = (): Rule => {
   };
 };
 
-/** Counts the votes that reach each node, its own included, as the events of a run are told. */
+/** Counts the votes delivered to each node, including its own. */
 const countVotes = (trace: Trace) => {
   const votes = new Map<string, Set<string>>();
   const votersFor = (node: string, term: number): Set<string> => {
@@ -53,7 +53,7 @@ const countVotes = (trace: Trace) => {
   };
 };
 
-/** Who leads, or speaks as a leader, has been told by a majority that it has their votes. */
+/** A node that is leader, or sends `append`, has received votes from a majority. */
 export const leadersWon = (trace: Trace): Rule => {
   const all = trace.schedule.nodes.length;
   const votes = countVotes(trace);
@@ -68,7 +68,7 @@ export const leadersWon = (trace: Trace): Rule => {
   };
 };
 
-/** A candidate that has been told so leads when it is done with that message. */
+/** A candidate is leader by the time it has handled the vote that completes its majority. */
 export const winnersLead = (trace: Trace): Rule => {
   const all = trace.schedule.nodes.length;
   const votes = countVotes(trace);

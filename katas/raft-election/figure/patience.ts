@@ -2,19 +2,19 @@ import { roleOf, termOf } from '../../../src/figures/timeline/ballot.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 import { grantedIn, sendingOf, termIn, type Broken, type Rule } from './rule.ts';
 
-/** How long a node waits before it stands, at least and at most, and a leader before it speaks again, in ms. */
+/** The range of the election timeout, and the heartbeat interval, in ms. */
 const WAIT = { least: 150, most: 299, leader: 50 };
 
-/** What is known of one node's waiting. */
+/** What the trace reveals about one node's timers. */
 interface Waiting {
   isUp: boolean;
-  /** Since when it can do anything at all: `Infinity` while it is paused. */
+  /** When it last resumed; `Infinity` while it is paused. */
   awakeSince: number;
   leads: boolean;
   term: number;
-  /** The term in which it stood last. */
+  /** The term of its last election. */
   stoodIn: number;
-  /** When it last had a reason to wait anew, and which. */
+  /** When it last had to reset its timer, and why. */
   since: number;
   reason: string;
   allowance: number;
@@ -38,7 +38,7 @@ const judgeStanding = (node: string, term: number, at: number, waiting: Waiting)
   return { message, nodes: [node] };
 };
 
-/** The reason that an event gives a node to wait anew, if it gives one. */
+/** Why an event makes a node reset its timer, if it does. */
 const reasonIn = (event: TraceEvent, trace: Trace, { term, leads }: Waiting): string | undefined => {
   if (event.kind === 'start' || event.kind === 'restart') return 'it started';
   if (event.kind === 'send') {
@@ -51,7 +51,6 @@ const reasonIn = (event: TraceEvent, trace: Trace, { term, leads }: Waiting): st
   return sending && isCurrent ? `it heard from ${sending.node}, its leader` : undefined;
 };
 
-/** Takes in what an event changes about a node's waiting. */
 const update = (waiting: Waiting, event: TraceEvent, trace: Trace): void => {
   const reason = reasonIn(event, trace, waiting);
   if (reason !== undefined) Object.assign(waiting, { since: event.at, reason });
@@ -64,11 +63,11 @@ const update = (waiting: Waiting, event: TraceEvent, trace: Trace): void => {
   waiting.term = termOf(event.state) ?? 0;
 };
 
-/** How much later than it should a node may act, in ms: that it is slow is no fault of its code. */
+/** How late a node may act, in ms: injected slowness is not a bug in its code. */
 const allowanceFor = (node: string, { schedule: { faults = [] } }: Trace): number =>
   faults.reduce((sum, fault) => sum + (fault.kind === 'slow' && fault.node === node ? 2 * fault.by : 0), 0);
 
-/** When a node must have acted at the latest. */
+/** The latest time by which a node must start an election or send a heartbeat. */
 const deadlineOf = ({ isUp, leads, since, awakeSince, allowance }: Waiting): number =>
   isUp ? Math.max(since, awakeSince) + (leads ? WAIT.leader : WAIT.most) + allowance : Infinity;
 
@@ -83,7 +82,10 @@ const newWaiting = (allowance: number): Waiting => ({
   allowance,
 });
 
-/** Nobody stands too early, which deposes healthy leaders, or too late, which leaves a cluster without one. */
+/**
+ * No node starts an election too early, which deposes a healthy leader, or too late, which leaves the cluster
+ * without one.
+ */
 export const patience = (trace: Trace): Rule => {
   const all = new Map(trace.schedule.nodes.map((id) => [id, newWaiting(allowanceFor(id, trace))]));
   return (event) => {
@@ -101,10 +103,10 @@ export const patience = (trace: Trace): Rule => {
   };
 };
 
-/** So many equal waits in a row are no chance: a correct node has them once in a billion. */
+/** A correct node draws this many equal timeouts in a row less than once in a billion times. */
 const ODD = 6;
 
-/** Waits are drawn anew each time: candidates that wait equally long split the votes again and again. */
+/** Every election timeout is drawn at random: candidates with equal timeouts split the vote repeatedly. */
 export const freshWaits = (): Rule => {
   const last = new Map<string, { ms: number; times: number }>();
   return (event) => {

@@ -3,28 +3,31 @@ import { isRecord } from '../../../src/figures/timeline/checks.ts';
 import type { PlainData } from '../../../src/kit/sim/plain.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 
-/** What no correct node does, in a sentence, and whom it is about. */
+/** A description of a violated invariant, and the nodes involved. */
 export interface Broken {
   readonly message: string;
   readonly nodes: readonly string[];
-  /** When it could first be seen, in ms, if that was before the event that showed it. */
+  /** When the violation occurred, in ms, if that was before the event that revealed it. */
   readonly at?: number;
 }
 
-/** Is told all events of a run in order, and says what the latest one breaks. It remembers what came before. */
+/**
+ * A stateful check. It is called with every event of a run in order, and returns the violation that the event
+ * reveals.
+ */
 export type Rule = (event: TraceEvent) => Broken | undefined;
 
 type Kind = 'request-vote' | 'vote' | 'append' | 'append-reply';
 
-/** The term of a message of that kind; undefined for any other message, and for what is no message at all. */
+/** The term of a message of the given type; undefined for any other value. */
 export const termIn = (message: PlainData | undefined, kind: Kind): number | undefined =>
   isRecord(message) && message['type'] === kind ? termOf(message) : undefined;
 
-/** The term of a vote that is granted. */
+/** The term of a granted vote. */
 export const grantedIn = (message: PlainData | undefined): number | undefined =>
   isRecord(message) && message['granted'] === true ? termIn(message, 'vote') : undefined;
 
-/** The sending of the message that arrives with an event, if one does. */
+/** For a `deliver` event, the matching `send` event. */
 export const sendingOf = ({ events }: Trace, event: TraceEvent) => {
   const sending = event.kind === 'deliver' ? events[event.cause] : undefined;
   return sending?.kind === 'send' ? sending : undefined;

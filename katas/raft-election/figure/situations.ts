@@ -5,7 +5,7 @@ import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 
 const five = nodeNames(5);
 
-/** The leader of the first term crashes, for good. */
+/** The leader of the first term crashes and never restarts. */
 export const leaderCrashes: Shared = {
   nodes: 5,
   seed: 30,
@@ -13,7 +13,7 @@ export const leaderCrashes: Shared = {
   faults: [{ kind: 'crash', node: 'n1', at: 400 }],
 };
 
-/** Each a night on which a known mistake shows. The first is the one to begin with. */
+/** Runs that expose known bugs. The first is the default. */
 export const situations: readonly Situation[] = [
   {
     id: 'crash',

@@ -2,7 +2,7 @@ import { termOf } from '../../../src/figures/timeline/ballot.ts';
 import type { Trace } from '../../../src/kit/sim/trace.ts';
 import { sendingOf, type Rule } from './rule.ts';
 
-/** A node's term never falls, crashes included. */
+/** A node's term never decreases, even across crashes. */
 export const risingTerms = (): Rule => {
   const terms = new Map<string, number>();
   return (event) => {
@@ -16,7 +16,7 @@ export const risingTerms = (): Rule => {
   };
 };
 
-/** Whoever hears of a higher term has joined it when it is done with that message. */
+/** A node has adopted a higher term by the time it has handled the message that carries it. */
 export const joinedTerms = (trace: Trace): Rule => {
   const terms = new Map<string, number>();
   const heard = new Map<string, { term: number; from: string }>();

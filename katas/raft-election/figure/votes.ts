@@ -3,7 +3,7 @@ import { isRecord } from '../../../src/figures/timeline/checks.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 import { grantedIn, sendingOf, termIn, type Rule } from './rule.ts';
 
-/** For whom a node votes in which term, by what it says or shows; `null`: it shows that it has not voted. */
+/** The vote that a message or state reveals. `candidate` is null if the state shows that the node has not voted. */
 const voteIn = (event: TraceEvent): { term: number; candidate: string | null } | undefined => {
   if (event.kind === 'send') {
     const [own, given] = [termIn(event.message, 'request-vote'), grantedIn(event.message)];
@@ -16,7 +16,7 @@ const voteIn = (event: TraceEvent): { term: number; candidate: string | null } |
   return term !== undefined && isVote ? { term, candidate } : undefined;
 };
 
-/** A vote is given once in a term, and remembered as long as that lasts, crashes included. */
+/** A node votes once per term and remembers its vote, even across crashes. */
 export const oneVote = (): Rule => {
   const votes = new Map<string, string>();
   return (event) => {
@@ -37,7 +37,10 @@ export const oneVote = (): Rule => {
   };
 };
 
-/** Who has a vote left gives it to the first that asks in its term: in this figure all logs are the same. */
+/**
+ * A node that has not voted grants its vote to the first candidate of the term, since all logs in this figure
+ * are equal.
+ */
 export const noVoteKept = (trace: Trace): Rule => {
   const votes = new Map<string, string>();
   const asked = new Map<string, number>();

@@ -13,7 +13,7 @@ import { cutOff, situations } from './situations.ts';
 
 const startOf = (id: string): Shared => situations.find((situation) => situation.id === id)?.start ?? cutOff;
 
-/** What a reader may do to a cluster, at random. */
+/** A random sequence of the faults that a reader can inject. */
 const mischief = (seed: number): Input => {
   const luck = random(seed);
   const nodes = luck.int(3, 7);
@@ -25,7 +25,7 @@ const mischief = (seed: number): Input => {
   return { nodes, seed, until: 3_000, faults: Array.from({ length: luck.int(0, 6) }, anyFaults).flat() };
 };
 
-it('has nothing to say against correct nodes, whatever is done to them', () => {
+it('reports no violation for the solution under random faults', () => {
   const runs = Array.from({ length: 40 }, (_, seed) => mischief(seed));
   for (const { start } of situations)
     for (let seed = 28; seed < 32; seed++) runs.push({ ...start, seed, until: 3_000 });
@@ -36,19 +36,19 @@ it.each<[impostor: string, situation: string, says: RegExp]>([
   ['counts-what-was-sent', 'cut', /^n\d takes entry \d+ for committed, and 2 of 5 have confirmed it/],
   ['reads-from-memory', 'cut', /^n1 answers a read with \d+, though \d+ was written/],
   ['never-syncs', 'power', /has (no such entry|one of term \d in its place)/],
-])('marks what %s does wrong in the situation %s', async (impostor, situation, says) => {
+])('reports the violation of %s in situation %s', async (impostor, situation, says) => {
   const { RaftLog: Wrong } = await importImpostor<{ RaftLog: typeof RaftLog }>('raft-log', impostor);
   const { trace } = playWith(Wrong, { ...startOf(situation), until: 3_000 });
   expect(judge(trace).map(({ message }) => message)).toContainEqual(expect.stringMatching(says));
 });
 
-it('plays seven nodes for as long as the figure goes', () => {
+it('simulates seven nodes for the maximum duration of the figure', () => {
   const run = play({ nodes: 7, seed: 1, until: 20_000, faults: [] });
   expect(run.broken).toBe(undefined);
   expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
 });
 
-it('begins with entries that two of five have and nobody has committed', () => {
+it('starts with uncommitted entries in the log of the partitioned leader', () => {
   const { trace } = play({ ...cutOff, until: cutOff.at });
   const states = new Map(
     trace.events.flatMap((event) => (event.kind === 'state' ? [[event.node, event.state]] : [])),

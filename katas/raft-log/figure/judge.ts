@@ -2,7 +2,7 @@ import type { Alarm } from '../../../src/figures/cluster/played.ts';
 import type { Trace } from '../../../src/kit/sim/trace.ts';
 import { hasWhatItCommits, majorityHasIt, readsWhatWasWritten, staysCommitted } from './rules.ts';
 
-/** What no correct node does, by rule: the first time that each is broken, in order of time. */
+/** The first violation of each invariant, in time order. */
 export const judge = (trace: Trace): readonly Alarm[] => {
   const rules = [hasWhatItCommits(), majorityHasIt(trace), staysCommitted(), readsWhatWasWritten()];
   const alarms = rules.flatMap((rule): Alarm[] => {

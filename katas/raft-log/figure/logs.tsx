@@ -3,7 +3,7 @@ import type { NodeNow } from '../../../src/figures/timeline/snapshot.ts';
 import { lastOf, seenLog, termAt, type SeenLog } from './seen.ts';
 import './logs.css';
 
-/** So many entries have room beside one another on a telephone. */
+/** The number of entries that fit side by side on a phone. */
 const SHOWN = 10;
 
 const stateOf = (seen: SeenLog, index: number): 'committed' | 'open' | 'snapshot' | 'none' => {
@@ -12,7 +12,7 @@ const stateOf = (seen: SeenLog, index: number): 'committed' | 'open' | 'snapshot
   return index <= seen.commit ? 'committed' : 'open';
 };
 
-/** The ends of all logs, one below the other: the same entry stands in the same column. */
+/** The tail of every log, one per row, aligned by index. */
 export function Logs({ nodes }: { nodes: readonly NodeNow[] }) {
   const logs = nodes.map(({ id, state }) => ({ id, seen: seenLog(state) }));
   const last = Math.max(SHOWN, ...logs.map(({ seen }) => (seen ? lastOf(seen) : 0)));

@@ -4,16 +4,19 @@ import type { PlainData } from '../../../src/kit/sim/plain.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 import { lastOf, seenLog, termAt, type SeenLog } from './seen.ts';
 
-/** Is told all events of a run in order, and says what the latest one breaks. It remembers what came before. */
+/**
+ * A stateful check. It is called with every event of a run in order, and returns the violation that the event
+ * reveals.
+ */
 export type Rule = (event: TraceEvent) => Omit<Alarm, 'at'> | undefined;
 
-/** The log of a node that has just changed. */
+/** The node and log of a state event. */
 const changedIn = (event: TraceEvent): [node: string, seen: SeenLog] | undefined => {
   const seen = event.kind === 'state' ? seenLog(event.state) : undefined;
   return seen && event.node !== undefined ? [event.node, seen] : undefined;
 };
 
-/** What is committed is the same for all, for ever, and whoever leads later has it. */
+/** A committed entry never changes on any node, and every later leader has it (leader completeness). */
 export const staysCommitted = (): Rule => {
   const committed = new Map<
     number,
@@ -45,7 +48,7 @@ const answerIn = (event: TraceEvent): Readonly<Record<string, PlainData>> | unde
     ? (event.message as Readonly<Record<string, PlainData>>)
     : undefined;
 
-/** A leader commits what a majority has confirmed in its term, and with an entry of that term only. */
+/** A leader commits only an entry of its own term that a majority has acknowledged in that term. */
 export const majorityHasIt = ({ schedule: { nodes } }: Trace): Rule => {
   const confirmed = new Map<string, number>();
   const before = new Map<string, SeenLog>();
@@ -76,7 +79,7 @@ export const majorityHasIt = ({ schedule: { nodes } }: Trace): Rule => {
   };
 };
 
-/** The client writes 1, 2, 3 …: once it was told that one is written, no read answers a lower one. */
+/** The client writes 1, 2, 3 … Once a write is acknowledged, no later read returns a lower value. */
 export const readsWhatWasWritten = (): Rule => {
   const asked = new Map<
     number,
@@ -96,7 +99,7 @@ export const readsWhatWasWritten = (): Rule => {
   };
 };
 
-/** A log that is longer than what is known of it: nobody commits what it does not have. */
+/** The commit index never exceeds the last index of the log. */
 export const hasWhatItCommits = (): Rule => (event) => {
   const [node, seen] = changedIn(event) ?? [];
   if (node === undefined || !seen || seen.commit <= lastOf(seen)) return undefined;

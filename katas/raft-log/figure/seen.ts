@@ -1,12 +1,12 @@
 import { isRecord } from '../../../src/figures/timeline/checks.ts';
 import type { PlainData } from '../../../src/kit/sim/plain.ts';
 
-/** What is seen of a node's log. */
+/** The observed state of a node's log. */
 export interface SeenLog {
   readonly role: string;
   readonly term: number;
   readonly commit: number;
-  /** The last entry that its snapshot stands for. */
+  /** The last index that its snapshot covers. */
   readonly snapshot: number;
   /** The terms of the entries after it. */
   readonly log: readonly number[];
@@ -14,7 +14,7 @@ export interface SeenLog {
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-/** The log in what is seen of a node; undefined if that has none. A learner's code was near it. */
+/** Validates a node's state, which comes from the learner's code. Returns undefined if it holds no valid log. */
 export const seenLog = (state: PlainData | undefined): SeenLog | undefined => {
   if (!isRecord(state) || !Array.isArray(state['log']) || !state['log'].every(isCount)) return undefined;
   const { role, term, commit, snapshot } = state;
@@ -22,7 +22,7 @@ export const seenLog = (state: PlainData | undefined): SeenLog | undefined => {
   return isWhole ? (state as unknown as SeenLog) : undefined;
 };
 
-/** The term of an entry; undefined if there is none, or only a snapshot that stands for it. */
+/** The term of an entry; undefined if the entry is missing or compacted into the snapshot. */
 export const termAt = ({ snapshot, log }: SeenLog, index: number): number | undefined =>
   log[index - snapshot - 1];
 

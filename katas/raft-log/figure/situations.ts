@@ -3,7 +3,7 @@ import type { Situation } from '../../../src/figures/cluster/situations.tsx';
 import type { Fault } from '../../../src/kit/sim/fault.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 
-/** The first leader is cut off with one follower, and neither knows. */
+/** The first leader and one follower are partitioned from the rest, and neither knows it. */
 export const cutOff: Shared = {
   nodes: 5,
   seed: 30,
@@ -11,7 +11,7 @@ export const cutOff: Shared = {
   faults: [{ kind: 'partition', side: ['n1', 'n2'], at: 450, for: 700 }],
 };
 
-/** Each a night on which a known mistake shows. The first is the one to begin with. */
+/** Runs that expose known bugs. The first is the default. */
 export const situations: readonly Situation[] = [
   {
     id: 'cut',

@@ -13,7 +13,7 @@ const inputs: Input[] = streams.flatMap(({ times }) =>
   ]),
 );
 
-test('the solution is right for all that the figure offers, and no second is too full', () => {
+test('the solution decides every preset correctly and never exceeds the limit in any second', () => {
   for (const input of inputs) {
     const { allowed } = play(input);
     expect(firstWrong(input, allowed)).toBe(undefined);
@@ -23,7 +23,7 @@ test('the solution is right for all that the figure offers, and no second is too
 
 const turn: Input = { kind: 'window', limit: 5, burst: 2, times: streams[0]?.times ?? [] };
 
-test('a counter lets twice the limit through around a full second, and is found wrong as a window', () => {
+test('a fixed-window counter allows twice the limit at a window boundary, so it fails as a sliding window', () => {
   const counter = counterOf(turn);
   expect(fullest(turn.times, counter)).toBe(10);
   expect(firstWrong(turn, counter)).toBe(5);
@@ -32,12 +32,12 @@ test('a counter lets twice the limit through around a full second, and is found 
   );
 });
 
-test('whoever refuses what fits is wrong from there on', () => {
+test('rejecting a request that is within the limit is a wrong decision', () => {
   const nobody = traceOf(() => ({ take: () => ({ allowed: false }) }), turn.times);
   expect(firstWrong(turn, nobody.allowed)).toBe(0);
 });
 
-test('a limiter that throws leaves the answers before it, and its message', () => {
+test('a limiter that throws yields its earlier decisions and the error message', () => {
   let calls = 0;
   const take = () => {
     if (++calls > 2) throw new Error('no tokens');
@@ -50,7 +50,7 @@ test.each([
   [0.05, 200_000, 100],
   [50, 2_000, 1],
   [20_000, 200, 0.01],
-])('in the lab it lets %d a second through, and a burst', (perSecond, ms, pace) => {
+])('in the lab it allows %d requests per second plus a burst', (perSecond, ms, pace) => {
   const { allow } = limiter({ perSecond, burst: 10 });
   let passed = 0;
   for (let now = 0; now <= ms; now += pace) passed += Number(allow(now));

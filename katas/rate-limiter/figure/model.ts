@@ -2,13 +2,12 @@ import { computed, signal, type ReadonlySignal, type Signal } from '@preact/sign
 import { streams } from './streams.ts';
 import type { Input } from './trace.ts';
 
-/** Where the figure starts: the kind of limiter, and where the frame of a second stands, in ms. */
+/** The initial state: the algorithm, and the start of the one-second frame in ms. */
 export interface Start {
   kind?: Input['kind'];
   from?: number;
 }
 
-/** What the reader has chosen. */
 export interface Choices {
   kind: Signal<Input['kind']>;
   stream: Signal<string>;

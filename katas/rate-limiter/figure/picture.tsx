@@ -4,24 +4,25 @@ import { length } from './streams.ts';
 export interface Row {
   name: string;
   allowed: readonly boolean[];
-  /** The first request that was answered wrongly, by its place. */
+  /** The index of the first wrong decision. */
   wrong?: number | undefined;
 }
 
 interface Props {
   times: readonly number[];
   rows: readonly Row[];
-  /** Where the frame begins, in ms. */
+  /** The start of the frame, in ms. */
   from: number;
-  /** The most that a second may have. */
+  /** The maximum number of requests allowed in any second. */
   most: number;
 }
 
 const percent = (ms: number): string => `${(100 * ms) / length}%`;
 
 /**
- * The requests of three seconds, a row for each limiter: a bar for who was let through, a short stroke for who was not, and a
- * frame of one second over all. Hidden from screen readers, who are told the counts in words.
+ * Three seconds of requests, with a row per limiter: a bar for an allowed request, a short tick for a
+ * rejected one, and a one-second frame across all rows. Hidden from screen readers, which get the counts as
+ * text.
  */
 export function Picture({ times, rows, from, most }: Props) {
   return (

@@ -2,17 +2,20 @@ import type { Input } from './trace.ts';
 
 export const second = 1_000;
 
-/** The most that any second may have. */
+/** The maximum number of requests allowed in any second. */
 export const mostIn = ({ kind, limit, burst }: Input): number => (kind === 'bucket' ? limit + burst : limit);
 
-/** Whether a request at `at` fits, after those that passed: the rule itself, and no limiter. */
+/**
+ * Whether a request at `at` is within the limit, given those allowed before. This is the specification,
+ * independent of any limiter.
+ */
 function fits({ kind, limit, burst }: Input, passed: readonly number[], at: number): boolean {
   if (kind === 'window') return passed.filter((time) => time > at - second).length < limit;
   const mostSince = (time: number) => burst + (limit * (at - time)) / second;
   return burst > 0 && passed.every((time, index) => passed.length - index + 1 <= mostSince(time));
 }
 
-/** The first request that a limiter answered wrongly, by its place; undefined if there is none. */
+/** The index of the limiter's first wrong decision, if any. */
 export function firstWrong(input: Input, allowed: readonly boolean[]): number | undefined {
   const passed: number[] = [];
   for (const [place, isAllowed] of allowed.entries()) {
@@ -23,7 +26,7 @@ export function firstWrong(input: Input, allowed: readonly boolean[]): number | 
   return undefined;
 }
 
-/** What a counter lets through that starts again with each full second. */
+/** The decisions of a fixed-window counter that resets every second. */
 export function counterOf({ limit, times }: Input): boolean[] {
   const counts = new Map<number, number>();
   return times.map((at) => {
@@ -34,10 +37,10 @@ export function counterOf({ limit, times }: Input): boolean[] {
   });
 }
 
-/** How many were let through in the second that begins at `from`. */
+/** The number of requests allowed in the second that starts at `from`. */
 export const countFrom = (from: number, times: readonly number[], allowed: readonly boolean[]): number =>
   times.filter((at, place) => allowed[place] && at >= from && at < from + second).length;
 
-/** The most that were let through in any second, wherever it begins. */
+/** The highest number of requests allowed in any one-second interval. */
 export const fullest = (times: readonly number[], allowed: readonly boolean[]): number =>
   Math.max(0, ...times.map((at) => countFrom(at, times, allowed)));

@@ -5,7 +5,7 @@ export const names = { bucket: 'Token bucket', window: 'Sliding window' } as con
 
 const seconds = (ms: number): string => `${(ms / second).toFixed(2)} s`;
 
-/** What both limiters let through in the frame, in a sentence. */
+/** A sentence on how many requests each limiter allowed within the frame. */
 export function sentenceOf(
   input: Input,
   from: number,
@@ -25,7 +25,7 @@ function ruleOf(input: Input): string {
     : `${most}: ${input.burst} at once, and ${input.limit} that flow back.`;
 }
 
-/** What is wrong with the answer to the request at `place`. */
+/** Describes the wrong decision for the request at `index`. */
 export function faultOf({ times }: Input, place: number, isAllowed: boolean): string {
   const what = isAllowed ? 'lets a request through that does not fit' : 'refuses a request that fits';
   return `At ${seconds(times[place] as number)} the limiter ${what}.`;

@@ -1,6 +1,6 @@
 import { seededRandom } from '../../../src/figures/parts/random.ts';
 
-/** How long the picture is, in ms. */
+/** The time span of the chart, in ms. */
 export const length = 3_000;
 
 interface Stream {
@@ -14,7 +14,7 @@ const every = (ms: number, from = 0, until = length): number[] =>
 
 const random = seededRandom(4);
 
-/** What the figure offers to send. */
+/** The traffic patterns that the reader can choose from. */
 export const streams: readonly Stream[] = [
   {
     id: 'turn',

@@ -1,25 +1,25 @@
-/** What is asked of a limiter, and when: times in ms, the earliest first. */
+/** A limiter's settings and the request times in ms, in ascending order. */
 export interface Input {
   kind: 'bucket' | 'window';
-  /** So many requests a second. */
+  /** Requests per second. */
   limit: number;
-  /** How many the bucket holds; a window has no use for it. */
+  /** The capacity of the token bucket. The sliding window ignores it. */
   burst: number;
   times: readonly number[];
 }
 
-/** Whether each request was let through; `broken` says what the limiter threw at the next one, if it did. */
+/** Whether each request was allowed. `broken` is the error thrown by the next request, if any. */
 export interface Trace {
   allowed: boolean[];
   broken?: string;
 }
 
-/** What the figure asks of a limiter. */
+/** The part of a limiter's API that the figure uses. */
 interface Taking {
   take(key: string): { allowed: boolean };
 }
 
-/** Takes the requests to a new limiter, whose clock is at the time of each. */
+/** Sends the requests to a new limiter, setting its clock to the time of each. */
 export function traceOf(make: (now: () => number) => Taking, times: readonly number[]): Trace {
   const allowed: boolean[] = [];
   let time = 0;

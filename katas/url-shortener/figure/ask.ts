@@ -9,11 +9,11 @@ export type Sent = [method: string, path: string, body?: { url: string; alias?: 
 
 export interface Asked {
   response: Response | undefined;
-  /** The answer as it is told: more can be said of it. */
+  /** The response's message in the trace. Callers may add text or a fault to it. */
   answer: Message;
 }
 
-/** Sends a request to the app at `at` and tells what comes of it; what the app throws is told as its answer. */
+/** Sends a request to instance `at` and records the exchange. An exception from the app is recorded as its response. */
 export async function ask(stage: Stage, app: App, at: Instance, [method, path, body]: Sent): Promise<Asked> {
   const visitor = visitorAt[at];
   stage.say({ from: visitor, to: at, text: [method, path, body?.alias].filter(Boolean).join(' ') });
@@ -35,7 +35,7 @@ export async function ask(stage: Stage, app: App, at: Instance, [method, path, b
   return { response, answer };
 }
 
-/** A visit that is redirected without a look into the store can only come from the instance's memory. */
+/** A redirect without a store lookup must have come from the instance's cache. */
 function tellOfCache(messages: Message[], at: Instance, from: number): void {
   const asked = messages
     .slice(from)

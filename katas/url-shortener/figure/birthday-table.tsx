@@ -2,7 +2,7 @@ import { codesOf, evenChance } from './birthdays.ts';
 
 const grouped = (value: number): string => value.toLocaleString('en');
 
-/** How soon a code comes up that is taken: for codes of 1 to 7 letters, the chosen length marked. */
+/** How soon a collision is likely, for codes of 1 to 7 characters. The selected length is highlighted. */
 export function BirthdayTable({ letters }: { letters: number }) {
   return (
     <table class="url-birthdays">

@@ -8,12 +8,12 @@ import type { Act, Input, Instance, Message, Move, Trace } from './trace.ts';
 export const cacheMs = 5_000;
 const mostLinks = 2_000;
 
-/** A url that comes out changed if anybody tidies, decodes, encodes or lower-cases it. */
+/** A URL that changes if the app normalises, decodes, encodes or lower-cases it. */
 const urlOf = (number: number): string => `https://example.com?No=%23${number}`;
 const pathOf = ({ code }: Entry) => `/${code}`;
 const apiOf = ({ code }: Entry) => `/api/links/${code}`;
 
-/** Plays `moves` with two instances of an app, and writes down what it does. Never rejects. */
+/** Runs `moves` against two instances of an app and records what they do. Never rejects. */
 export async function direct(createApp: (env: Env) => App, { moves, letters }: Input): Promise<Trace> {
   const acts: Act[] = [];
   try {
@@ -31,14 +31,14 @@ class Director {
   readonly #ledger: Ledger;
   readonly #codes: number;
   readonly #luck: Record<Instance, () => number> = { a: () => 0, b: () => 0 };
-  /** First draws that have come up, each with the link that got it. */
+  /** The seeds used so far, each with the link that it produced. */
   readonly #drawn = new Map<number, Entry | undefined>();
   #made = 0;
   #asked = 0;
   #draws = 0;
   #shortening = 0;
   #aliases = 0;
-  /** Answers to visits that the app had not counted by then. */
+  /** Responses that were sent before the app had counted the visit. */
   #uncounted: [Message, Entry][] = [];
 
   constructor(createApp: (env: Env) => App, letters: number) {
@@ -61,7 +61,7 @@ class Director {
     this.#stage.messages = [];
     this.#uncounted = [];
     await this.#do(move);
-    // A visit that is still not counted is lost, and the link says so.
+    // A visit that is still uncounted is lost, which the link's state reports instead.
     for (const [answer, link] of this.#uncounted)
       if (await this.#ledger.isCounted(link)) answer.fault = 'answered before it is counted';
     const { messages } = this.#stage;
@@ -101,7 +101,7 @@ class Director {
     if (link) await run(link);
   }
 
-  /** One of as many first draws as there are codes. */
+  /** Picks one of as many seeds as there are codes, so that seeds collide as often as codes would. */
   #draw(): number {
     return Math.floor(fractionOf(11, this.#draws++) * this.#codes);
   }
@@ -118,7 +118,7 @@ class Director {
     await this.#shorten('a', draw);
   }
 
-  /** Has both ask for one alias at once: one must get it, and the other hear that it is taken. */
+  /** Both instances request one alias concurrently: one must get it, and the other must receive a conflict. */
   async #claim(alias: string): Promise<void> {
     const before = this.#made;
     const draw = this.#draw();
@@ -128,7 +128,7 @@ class Director {
   }
 
   async #shorten(at: Instance, draw: number, isShown = true, alias?: string): Promise<void> {
-    // Numbers of its own for each draw: whatever an app makes of them, the same draw begins the same.
+    // Each seed has its own random sequence, so equal seeds produce the same first code, however the app derives it.
     let place = 0;
     this.#luck[at] = () => fractionOf(draw, place++);
     const url = urlOf(++this.#asked);
@@ -177,7 +177,7 @@ class Director {
     else if (link.wanted !== null) answer.fault = '204 was expected';
   }
 
-  /** Has both instances do something at once: their calls of the store take turns. */
+  /** Runs an action on both instances concurrently, alternating their store calls. */
   async #both(run: (at: Instance) => Promise<void>): Promise<void> {
     let open = 2;
     this.#stage.isHolding = true;

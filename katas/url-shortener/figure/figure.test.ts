@@ -16,14 +16,14 @@ const visit = (at: 'a' | 'b'): Move => ({ do: 'visit', at, link: 0 });
 const last = ({ acts }: Trace): Act => acts.at(-1) as Act;
 const texts = ({ messages }: Act): string[] => messages.map(({ text }) => text);
 
-/** The solution on a store that does what `broken` says in place of its own calls. */
+/** Runs the solution on a store with some methods overridden. */
 const onBrokenStore = (broken: (store: Store) => Partial<Store>, moves: Move[]): Promise<Trace> =>
   direct((env: Env) => createApp({ ...env, store: { ...env.store, ...broken(env.store) } }), {
     moves,
     letters: 1,
   });
 
-test('the solution counts two visitors at once, whose calls of the store take turns', async () => {
+test('the solution counts two concurrent visits whose store calls interleave', async () => {
   const act = last(await play({ moves: [shorten, visitBoth], letters: 2 }));
   expect(act.messages.filter(({ to }) => to === 'store').map(({ from }) => from)).toEqual([
     'a',
@@ -34,7 +34,7 @@ test('the solution counts two visitors at once, whose calls of the store take tu
   expect(act.links).toMatchObject([{ visits: 2, clicks: 2, faults: [] }]);
 });
 
-test('a counter that is read and then written loses one of two visits, and the figure says so', async () => {
+test('reports the lost update of a read-modify-write counter', async () => {
   const readAndWrite = (store: Store): Partial<Store> => ({
     increment: async (key) => {
       const sum = Number((await store.get(key)) ?? 0) + 1;
@@ -50,7 +50,7 @@ test('a counter that is read and then written loses one of two visits, and the f
   expect(summaryOf(act)).toMatch(/^Wrong: .* was visited 2 times, and counted once\.$/);
 });
 
-test('of two who draw the same code the second draws again, and without a check overwrites the first', async () => {
+test('on a code collision the second instance retries, or without a check overwrites the first link', async () => {
   const both: Move = { do: 'both-shorten' };
   const right = last(await play({ moves: [both], letters: 2 }));
   expect(texts(right)).toContain('false');
@@ -65,7 +65,7 @@ test('of two who draw the same code the second draws again, and without a check 
   expect(wrong.links[0]?.faults).toContain('overwritten');
 });
 
-test('what another instance has in its cache may be late for five seconds, and no longer', async () => {
+test('the cache of the other instance may be stale for five seconds and no longer', async () => {
   const moves: Move[] = [shorten, visitBoth, change, visit('b')];
   const late = last(await play({ moves, letters: 2 }));
   expect(texts(late)).toContain('has it in its cache');
@@ -75,7 +75,7 @@ test('what another instance has in its cache may be late for five seconds, and n
   expect(texts(fresh).at(-1)).toBe('302 to …?No=%231&v=2');
 });
 
-test('an instance that does not see its own change is at fault', async () => {
+test('reports an instance that does not read its own write', async () => {
   const remembering = (env: Env): App => {
     const app = createApp(env);
     const kept = new Map<string, Promise<Response>>();
@@ -92,7 +92,7 @@ test('an instance that does not see its own change is at fault', async () => {
   expect(last(trace).messages.at(-1)).toMatchObject({ fault: 'should lead to …?No=%231&v=2' });
 });
 
-/** The solution with its answers to visitors changed. */
+/** The solution with its redirects transformed. */
 const answering =
   (change: (response: Response, location: string) => Response) =>
   (env: Env): App => {
@@ -106,7 +106,7 @@ const answering =
     };
   };
 
-test('a redirect that is permanent, or not to the url as it was given, is at fault', async () => {
+test('reports a permanent redirect, and a redirect to a normalised URL', async () => {
   const permanent = answering((_, location) => new Response(null, { status: 301, headers: { location } }));
   const tidy = answering((_, location) => Response.redirect(location, 302));
   const input = { moves: [shorten, visit('a')], letters: 2 };
@@ -116,7 +116,7 @@ test('a redirect that is permanent, or not to the url as it was given, is at fau
   );
 });
 
-test('a visitor who is answered before the visit is counted is an answer at fault', async () => {
+test('reports a response that is sent before the visit is counted', async () => {
   const inPassing = (env: Env): App => {
     const increment: Store['increment'] = (key) => (void env.store.increment(key), Promise.resolve(1));
     return createApp({ ...env, store: { ...env.store, increment } });
@@ -126,7 +126,7 @@ test('a visitor who is answered before the visit is counted is an answer at faul
   expect(summaryOf(act)).toContain('answered before it is counted');
 });
 
-test('of two who ask for one alias one gets it, and the figure says so if both do', async () => {
+test('only one of two requests for an alias succeeds, and it is reported if both do', async () => {
   const both: Move = { do: 'both-alias' };
   const right = last(await play({ moves: [both], letters: 2 }));
   expect(right.links).toMatchObject([{ code: 'guide', faults: [] }]);
@@ -139,14 +139,14 @@ test('of two who ask for one alias one gets it, and the figure says so if both d
   expect(wrong.messages.at(-1)).toMatchObject({ fault: 'one of the two should get /guide' });
 });
 
-test('a first draw among few codes meets a taken one soon', async () => {
+test('a small code space soon produces a collision', async () => {
   const act = last(await play({ moves: [{ do: 'until-taken' }], letters: 1 }));
   expect(act.made).toBeLessThan(62);
   expect(act.links).toHaveLength(2);
   expect(summaryOf(act)).toContain('a code came up that was taken');
 });
 
-test('an app that throws or makes no link is shown to do so', async () => {
+test('reports an app that throws on a request or on creation', async () => {
   const throwing = (): App => ({ fetch: () => Promise.reject(new Error('no idea')) });
   const { acts, broken } = await direct(throwing, { moves: [shorten, visitBoth], letters: 2 });
   expect(broken).toBe(undefined);
@@ -161,7 +161,7 @@ test('an app that throws or makes no link is shown to do so', async () => {
   expect(unmade).toEqual({ acts: [], broken: 'not yet' });
 });
 
-test('a moment shows the act that the last message belongs to, and the links as they were before it is over', async () => {
+test('a playback position shows the step of its last message, and the links as of the last completed step', async () => {
   const trace = await play({ moves: [shorten, visit('a'), { do: 'visit', at: 'a', link: 7 }], letters: 2 });
   const first = trace.acts[0]?.messages.length ?? 0;
   expect(momentOf(trace, 0)).toMatchObject({ act: undefined, links: [] });
@@ -177,7 +177,7 @@ test('a moment shows the act that the last message belongs to, and the links as 
   });
 });
 
-test('two of 23 people share a birthday as likely as not', () => {
+test('matches the birthday problem: a 50% chance of a collision among 23 people', () => {
   expect(evenChance(365)).toBe(23);
   expect(evenChance(codesOf(7))).toBe(2_209_524);
 });

@@ -1,14 +1,14 @@
 import type { App } from '../solution/env.ts';
 import type { Instance, LinkState } from './trace.ts';
 
-/** What became of a link at some moment: where it should lead to from then on. */
+/** An update or deletion of a link. `wanted` is its target from then on. */
 interface Change {
   wanted: string | null;
   at: Instance;
   when: number;
 }
 
-/** A link as those know it who made, visited and changed it. */
+/** The expected state of a link, from the requests that created, visited and changed it. */
 export class Entry {
   readonly code: string;
   readonly url: string;
@@ -26,16 +26,16 @@ export class Entry {
   }
 }
 
-/** Keeps account of what holds for every correct app, to compare what the app says with it. */
+/** Tracks the state that any correct app must have, and compares the app's responses with it. */
 export class Ledger {
-  /** The links that are shown, in the order in which they came. */
+  /** The displayed links, in the order in which they were added. */
   readonly entries: Entry[] = [];
   readonly #codes = new Set<string>();
   readonly #urls = new Set<string>();
   readonly #owner: App;
   readonly #cacheMs: number;
 
-  /** `owner` is an instance that is asked what the app says of its links; nobody hears of that. */
+  /** `inspector` is an extra instance for querying the app's links. Its requests are not recorded. */
   constructor(owner: App, cacheMs: number) {
     this.#owner = owner;
     this.#cacheMs = cacheMs;
@@ -53,18 +53,21 @@ export class Ledger {
     if (!this.entries.includes(entry)) this.entries.push(entry);
   }
 
-  /** Whether a key of the store belongs to a link that was made. */
+  /** Whether a store key belongs to an existing link. */
   holds(key: string): boolean {
     return [...this.#codes].some((code) => key.endsWith(code));
   }
 
-  /** Whether the app has counted all visits of a link that were answered; true while it counts none at all. */
+  /** Whether the app has counted every redirect of a link. True if the app does not count visits at all. */
   async isCounted({ code, visits }: Entry): Promise<boolean> {
     const { clicks = Infinity } = await this.#look(code);
     return clicks >= visits;
   }
 
-  /** What is to be said of a visit that led to `location` (null: nowhere); nothing, if it is as it should be. */
+  /**
+   * Checks a visit that was redirected to `location` (null if it was not). Returns undefined if that is the
+   * current target.
+   */
   judge(
     link: Entry,
     at: Instance,

@@ -2,7 +2,7 @@ import type { LinkState } from './trace.ts';
 
 const short = (url: string | null): string => url?.replace('https://example.com', '…') ?? '—';
 
-/** The links as the app shows them to their owner, and what is wrong with them. Picks the one to visit. */
+/** The links as the app reports them, with their faults. The reader selects the one to visit. */
 export function LinksTable({
   links,
   picked,

@@ -1,10 +1,10 @@
 import { directionOf } from './say.ts';
 import { places, type Act, type Message, type Place } from './trace.ts';
 
-/** The middle of a place's lane, in the picture's own units. */
+/** The centre of a participant's lane, in SVG units. */
 const middle = (place: Place): number => places.indexOf(place) * 40 + 20;
 
-/** Who takes part, above the lanes: visitors are round, instances square, the store a drum. */
+/** The icons above the lanes: circles for visitors, squares for instances and a cylinder for the store. */
 export function Cast() {
   return (
     <div class="url-row url-cast" aria-hidden="true">
@@ -32,7 +32,7 @@ export function Cast() {
   );
 }
 
-/** The messages of one act, the first `shown` of them with their arrows. */
+/** The messages of one step. The first `shown` have their arrows displayed. */
 export function Messages({ act, shown }: { act: Act; shown: number }) {
   return (
     <ol class="url-messages">

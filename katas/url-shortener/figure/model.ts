@@ -1,21 +1,21 @@
 import { batch, signal, type ReadonlySignal } from '@preact/signals';
 import type { Move } from './trace.ts';
 
-/** Where the figure starts: what was done already, and how many letters a first draw can differ in. */
+/** The initial state: the moves already made, and the effective code length (see `Input`). */
 export interface Start {
   moves?: readonly Move[];
   letters?: number;
 }
 
-/** What the reader has chosen. Any change plays all moves again. */
+/** The reader's settings. Any change replays all moves. */
 export interface Choices {
   moves: ReadonlySignal<readonly Move[]>;
   letters: ReadonlySignal<number>;
-  /** How many messages are shown; Infinity for all there are. */
+  /** The number of messages displayed; Infinity for all. */
   position: ReadonlySignal<number>;
-  /** The link that visits and changes are about. */
+  /** The index of the link that visits and changes apply to. */
   link: ReadonlySignal<number>;
-  /** Adds a move, of which nothing is shown yet: `shown` messages came before it. */
+  /** Appends a move and sets the playback position to `shown` messages. */
   add(move: Move, shown: number): void;
   showUpTo(position: number): void;
   pick(link: number): void;
@@ -23,10 +23,10 @@ export interface Choices {
   restart(): void;
 }
 
-/** So many moves are played in an instant, and can still be followed. */
+/** Few enough to replay instantly and for the reader to follow. */
 export const mostMoves = 40;
 
-/** Two visitors at once: the question that an app has to answer first. */
+/** Two concurrent visits: the first problem that an app must handle. */
 const begun: readonly Move[] = [{ do: 'shorten' }, { do: 'both-visit', link: 0 }];
 
 export function openChoices({ moves: done = begun, letters: length = 2 }: Start): Choices {

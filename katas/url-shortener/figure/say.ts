@@ -8,7 +8,7 @@ const names: Record<Place, string> = {
   second: 'Visitor 2',
 };
 
-/** Who says something to whom, for those who do not see the arrow. */
+/** A message's sender and recipient, as a text alternative to its arrow. */
 export const directionOf = ({ from, to }: Message): string =>
   from === to ? `${names[from]}: ` : `${names[from]} to ${names[to]}: `;
 
@@ -25,16 +25,16 @@ const faultsOf = ({ code, wanted, leadsTo, visits, clicks, faults }: LinkState):
     return `/${code}: ${fault}`;
   });
 
-/** What is wrong after an act, the newest link first, and what was wrong in it; empty if nothing is. */
+/** The faults of the links after a step, newest link first, followed by the faults of its messages. */
 export function faultsAfter({ messages, links }: Act): string[] {
   const said = messages.flatMap(({ fault, text }) => (fault === undefined ? [] : [`${fault} (${text})`]));
   return [...new Set([...[...links].reverse().flatMap(faultsOf), ...said])];
 }
 
-/** An act in a sentence or two, once it is over. */
+/** Summarises a completed step in a sentence or two. */
 export function summaryOf(act: Act): string {
   const faults = faultsAfter(act);
-  // One sentence is enough: the others are marked where they happen.
+  // One fault is enough: the others are marked where they occur.
   if (faults.length > 0) return `Wrong: ${faults[0]}.`;
   const { messages, move, made } = act;
   const calls = messages.filter(({ to, from }) => to === 'store' && from !== 'store').length;

@@ -1,7 +1,7 @@
 import type { Json, Store } from '../solution/env.ts';
 import type { Instance, Message } from './trace.ts';
 
-/** A call of the store that has not happened yet. */
+/** A store call that has not been executed yet. */
 interface Waiting {
   at: Instance;
   happen: () => void;
@@ -14,7 +14,7 @@ const turn = (): Promise<void> =>
     port2.postMessage(null);
   });
 
-/** How values look in the picture: a link, however the app writes it down, by the url that it has. */
+/** Formats a value for display. A link is shown as its URL, however the app stores it. */
 const shown = (value: unknown): string => {
   if (value === undefined) return 'nothing';
   const json = JSON.stringify(value);
@@ -24,17 +24,17 @@ const shown = (value: unknown): string => {
 };
 
 /**
- * What instances of the app share in the figure: a clock, and a store that writes down every call. It can
- * hold calls back, so that two instances take turns.
+ * What the app's instances share: a clock, and a store that records every call. The store can hold calls back
+ * in order to interleave two instances.
  */
 export class Stage {
   now = 1_800_000_000_000;
   messages: Message[] = [];
   isHolding = false;
-  /** Keys that hold what belongs to somebody: whoever overwrites one does harm. */
+  /** Whether a key belongs to an existing link, so that overwriting it is a fault. */
   isTaken: (key: string) => boolean = () => false;
   readonly #values = new Map<string, string>();
-  /** What each key held when an instance last had to do with it. */
+  /** The value of each key when each instance last accessed it. */
   readonly #seen = { a: new Map<string, string | undefined>(), b: new Map<string, string | undefined>() };
   #waiting: Waiting[] = [];
 
@@ -42,7 +42,7 @@ export class Stage {
     this.messages.push(message);
   }
 
-  /** A store whose calls are told as `at`'s; without it they are not told. */
+  /** A store whose calls are recorded as coming from `at`. Without `at`, they are not recorded. */
   store(at?: Instance): Store {
     const call = <T>(name: string, key: string, run: () => T, value?: Json): Promise<T> =>
       this.#call(at, { op: name, key, value }, run);
@@ -62,7 +62,7 @@ export class Stage {
     };
   }
 
-  /** Lets all go on that can, until so many calls wait for their turn as there are requests `open`. */
+  /** Yields until there are as many pending store calls as `open` requests. */
   async rest(open: () => number): Promise<void> {
     for (let turns = 0; turns < 200; turns++) {
       for (let ticks = 0; ticks < 30; ticks++) await Promise.resolve();
@@ -71,7 +71,7 @@ export class Stage {
     }
   }
 
-  /** Lets one call happen: of whoever had not the last turn, if both wait. */
+  /** Executes one pending call, preferring the instance that did not go last. */
   release(last: Instance | undefined): Instance | undefined {
     const next = this.#waiting.find(({ at }) => at !== last) ?? this.#waiting[0];
     if (!next) return undefined;
@@ -106,7 +106,7 @@ export class Stage {
       this.say({ from: 'store', to: at, text: shown(result) });
   }
 
-  /** Whether another has written `key` since `at` had to do with it. */
+  /** Whether another instance has changed `key` since `at` last accessed it. */
   #isNews(at: Instance | undefined, key: string): boolean {
     return at !== undefined && this.#seen[at].has(key) && this.#seen[at].get(key) !== this.#values.get(key);
   }

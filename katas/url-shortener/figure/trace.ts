@@ -1,9 +1,9 @@
-/** Who takes part: two visitors, each in front of an instance of the app, and the store between the instances. */
+/** Two visitors, each in front of an instance of the app, and the store between the instances. */
 export const places = ['first', 'a', 'store', 'b', 'second'] as const;
 export type Place = (typeof places)[number];
 export type Instance = 'a' | 'b';
 
-/** What the reader can have done: `link` is the number of a link, in the order of their making. */
+/** An action by the reader. `link` is the index of a link, in creation order. */
 export type Move =
   | { do: 'shorten' }
   | { do: 'until-taken' }
@@ -16,44 +16,43 @@ export type Move =
 
 export interface Input {
   moves: readonly Move[];
-  /** How many letters a first draw can differ in: of 62 to the power of so many codes one comes up. */
+  /** The effective code length: the first code generated for a link is one of 62 ** letters. */
   letters: number;
 }
 
-/** One message, or what happens at one place (`from` and `to` are the same). */
+/** A message, or a local event if `from` equals `to`. */
 export interface Message {
   from: Place;
   to: Place;
   text: string;
-  /** What is wrong with it. */
+  /** What is wrong with the message, if anything. */
   fault?: string;
 }
 
-/** A link as its maker would see it: what was asked for, and what the app says of it. */
+/** The expected state of a link, and the state that the app reports. */
 export interface LinkState {
   code: string;
-  /** What its maker wants: where it leads to, or null once it is deleted. */
+  /** The expected target, or null once the link is deleted. */
   wanted: string | null;
-  /** Where the app says that it leads to; null if it says that there is none. */
+  /** The target that the app reports, or null if it reports no link. */
   leadsTo: string | null;
   visits: number;
-  /** Undefined while the app does not count. */
+  /** Undefined if the app does not count visits. */
   clicks: number | undefined;
   faults: string[];
 }
 
-/** One move: what was sent for it, and the links after it. */
+/** One move, with its messages and the state of the links after it. */
 export interface Act {
   move: Move;
   messages: Message[];
   links: LinkState[];
-  /** Links that were made in this act, or null if it made none. */
+  /** The total number of links created so far, or null if this step created none. */
   made: number | null;
 }
 
-/** All that the app did. */
 export interface Trace {
   acts: Act[];
-  /** What ended the history before its time. */
+  /** The error that ended the run early, if any. */
   broken?: string;
 }

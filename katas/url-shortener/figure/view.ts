@@ -1,21 +1,20 @@
 import type { Act, LinkState, Trace } from './trace.ts';
 
-/** What is to be seen after so many messages. */
+/** What is displayed at a playback position. */
 export interface Moment {
-  /** The act that the last message shown belongs to; undefined before the first. */
+  /** The step that contains the last displayed message; undefined before the first. */
   act: Act | undefined;
-  /** How many of its messages are shown. */
+  /** How many of its messages are displayed. */
   shown: number;
   isOver: boolean;
-  /** The links as the last act left them that is over. */
+  /** The links as of the last completed step. */
   links: readonly LinkState[];
 }
 
-/** How many messages there are in all acts. */
 export const messagesIn = (trace: Trace | undefined): number =>
   trace?.acts.reduce((sum, { messages }) => sum + messages.length, 0) ?? 0;
 
-/** The moment after `position` messages. An act that sent none, because there was no such link, is not seen. */
+/** The state after `position` messages. A step without messages, whose link did not exist, is skipped. */
 export function momentOf({ acts }: Trace, position: number): Moment {
   let [rest, links]: [number, readonly LinkState[]] = [position, []];
   let moment: Moment = { act: undefined, shown: 0, isOver: true, links };
