@@ -1,6 +1,6 @@
 import { nodeNames, simulate, type Cluster, type Fault, type Trace } from 'lockstep/kit';
-import { ordersUntil, SHOP } from './figure/setting.ts';
-import { WatchedService } from './figure/watched-service.ts';
+import { ordersUntil, SHOP } from './figure/setup.ts';
+import { ObservedService } from './figure/observed-service.ts';
 import type { Buy } from './solution/messages.ts';
 import { Service } from './solution/service.ts';
 import { Shop } from './solution/shop.ts';
@@ -32,8 +32,8 @@ export function playWith(code: Code, { by, nodes, seed, until, faults }: Input):
   const heldSince = new Map<string, number>();
   const cluster: Cluster = {
     create: (env) =>
-      env.id === SHOP ? new code.Shop(env) : new WatchedService(env, code.Service, names, heldSince),
-    observe: (node) => (node instanceof WatchedService ? node.look() : { role: 'shop' }),
+      env.id === SHOP ? new code.Shop(env) : new ObservedService(env, code.Service, names, heldSince),
+    observe: (node) => (node instanceof ObservedService ? node.observe() : { role: 'shop' }),
     network: { latency: { low: 10, high: 20 } },
     storage: 'buffered',
     budget: 60_000,

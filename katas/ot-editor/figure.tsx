@@ -8,13 +8,13 @@ import { Select } from '../../src/figures/parts/fields.tsx';
 import { wantsLessMotion } from '../../src/figures/parts/player.ts';
 import { Said } from '../../src/figures/parts/readouts.tsx';
 import { Scrubber } from '../../src/figures/parts/scrubber.tsx';
-import { openChoices, type Choices, type Deed, type Start } from './figure/choices.ts';
-import { Seat } from './figure/desk.tsx';
+import { createModel, type FigureModel, type UntimedAction, type Start } from './figure/model.ts';
+import { ClientPanel } from './figure/client-panel.tsx';
 import { Diagram } from './figure/diagram.tsx';
 import type { Input } from './figure/input.ts';
-import { momentAt, SLOWER, usePlay, type Play } from './figure/play.ts';
+import { snapshotIndexAt, SLOWDOWN, usePlayback, type Playback } from './figure/playback.ts';
 import { situations } from './figure/situations.ts';
-import type { Flaw, Moment, Trace } from './figure/trace.ts';
+import type { Violation, Snapshot, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
 export type { Start };
@@ -24,10 +24,10 @@ export const caption =
 
 /** Users editing one text, the server between them, and every message in flight. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
-  const choices = useMemo(() => openChoices(start), []);
-  const { input, situation } = choices;
+  const model = useMemo(() => createModel(start), []);
+  const { input, situation } = model;
   const scene = useScene(source, input.value);
-  const play = usePlay(scene.trace, choices);
+  const play = usePlayback(scene.trace, model);
   return (
     <div class="figure-body">
       <Controls>
@@ -35,47 +35,47 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
           label="Situation"
           options={situations}
           value={situation.value}
-          onChange={(id) => (play.pause(), choices.choose(id))}
+          onChange={(id) => (play.pause(), model.choose(id))}
         />
       </Controls>
       {scene.trace?.moments[0] ? (
-        <Played trace={scene.trace} choices={choices} play={play} isAhead={scene.busy} />
+        <TraceView trace={scene.trace} model={model} play={play} isAhead={scene.busy} />
       ) : (
-        <Nothing scene={scene} />
+        <Placeholder scene={scene} />
       )}
     </div>
   );
 }
 
 /** Shown while loading, or if the code throws before the first event. */
-function Nothing({ scene }: { scene: ReturnType<typeof useScene<Input, Trace>> }) {
+function Placeholder({ scene }: { scene: ReturnType<typeof useScene<Input, Trace>> }) {
   const { broken } = scene.trace ?? {};
   if (broken === undefined) return <Waiting scene={scene} />;
   return <Said>{`Before anybody could write, the code threw ${broken}`}</Said>;
 }
 
-interface PlayedProps {
+interface TraceViewProps {
   trace: Trace;
-  choices: Choices;
-  play: Play;
+  model: FigureModel;
+  play: Playback;
   isAhead: boolean;
 }
 
-function Played({ trace, choices, play, isAhead }: PlayedProps) {
-  const { time, input } = choices;
-  const place = useMemo(() => computed(() => momentAt(trace, time.value)), [trace]).value;
-  const moment = trace.moments[place] as Moment;
+function TraceView({ trace, model, play, isAhead }: TraceViewProps) {
+  const { time, input } = model;
+  const place = useMemo(() => computed(() => snapshotIndexAt(trace, time.value)), [trace]).value;
+  const snapshot = trace.moments[place] as Snapshot;
   const last = trace.moments.length - 1;
   const flaw = trace.flaw && trace.flaw.place <= place ? trace.flaw : undefined;
   const { people } = input.value;
   // At the end of the run, a new edit starts playback. A reader who paused earlier may want to add several actions.
-  const act = (deed: Deed) => {
-    choices.act(deed);
+  const act = (untimed: UntimedAction) => {
+    model.act(untimed);
     if (place === last && !wantsLessMotion()) play.play();
   };
   const goTo = (at: number) => {
     play.pause();
-    choices.goTo(at);
+    model.goTo(at);
   };
   return (
     <>
@@ -84,17 +84,17 @@ function Played({ trace, choices, play, isAhead }: PlayedProps) {
           <p class={flaw && flaw.who === undefined ? 'ot-server is-wrong' : 'ot-server'}>
             <strong>Server</strong>
             {flaw && flaw.who === undefined && <em>✕ {flaw.label}</em>}
-            <span>revision {moment.server.revision}</span>
-            <output class="ot-text">{moment.server.text}</output>
+            <span>revision {snapshot.server.revision}</span>
+            <output class="ot-text">{snapshot.server.text}</output>
           </p>
-          {moment.desks.map((desk, who) => (
-            <Seat
-              key={`${choices.situation.value} ${who}`}
+          {snapshot.desks.map((state, who) => (
+            <ClientPanel
+              key={`${model.situation.value} ${who}`}
               who={who}
               people={people}
-              desk={desk}
-              alarm={alarmOf(moment, who, flaw)}
-              flights={trace.flights.filter((flight) => flight.who === who)}
+              state={state}
+              alarm={alarmOf(snapshot, who, flaw)}
+              flights={trace.flights.filter((message) => message.who === who)}
               time={time}
               isAhead={isAhead}
               act={act}
@@ -102,8 +102,8 @@ function Played({ trace, choices, play, isAhead }: PlayedProps) {
           ))}
         </div>
       </div>
-      <Told
-        moment={moment}
+      <Narration
+        snapshot={snapshot}
         flaw={flaw}
         broken={place === last ? trace.broken : undefined}
         isQuiet={play.isPlaying}
@@ -113,34 +113,38 @@ function Played({ trace, choices, play, isAhead }: PlayedProps) {
         label="Event"
         last={last}
         position={place}
-        words={`${moment.at} ms: ${moment.words}`}
+        words={`${snapshot.at} ms: ${snapshot.words}`}
         onMove={(to) => goTo(trace.moments[to]?.at ?? 0)}
       />
-      <Buttons play={play} isOver={place === last} choices={choices} />
+      <PlaybackControls play={play} isOver={place === last} model={model} />
     </>
   );
 }
 
 /** A short label for what is wrong with a user's text. */
-const alarmOf = ({ isDiverged, desks, server }: Moment, who: number, flaw?: Flaw): string | undefined => {
+const alarmOf = (
+  { isDiverged, desks, server }: Snapshot,
+  who: number,
+  flaw?: Violation,
+): string | undefined => {
   if (flaw?.who === who) return flaw.label;
   return isDiverged && desks[who]?.text !== server.text ? 'not the server’s text' : undefined;
 };
 
-interface ToldProps {
-  moment: Moment;
-  flaw: Flaw | undefined;
+interface NarrationProps {
+  snapshot: Snapshot;
+  flaw: Violation | undefined;
   broken: string | undefined;
   isQuiet: boolean;
 }
 
-function Told({ moment, flaw, broken, isQuiet }: ToldProps) {
+function Narration({ snapshot, flaw, broken, isQuiet }: NarrationProps) {
   return (
     <Said quiet={isQuiet}>
-      {`${moment.at} ms: ${moment.words}`}
-      {moment.wrong !== undefined && <strong class="ot-alarm">{` ✕ ${moment.wrong}`}</strong>}
+      {`${snapshot.at} ms: ${snapshot.words}`}
+      {snapshot.wrong !== undefined && <strong class="ot-alarm">{` ✕ ${snapshot.wrong}`}</strong>}
       {flaw && <strong class="ot-alarm">{` ✕ ${flaw.words}`}</strong>}
-      {moment.isDiverged && !flaw && (
+      {snapshot.isDiverged && !flaw && (
         <strong class="ot-alarm">
           {' '}
           ✕ Nothing is on its way any more, and the texts differ. They will not become the same.
@@ -151,7 +155,7 @@ function Told({ moment, flaw, broken, isQuiet }: ToldProps) {
   );
 }
 
-function Buttons({ play, isOver, choices }: { play: Play; isOver: boolean; choices: Choices }) {
+function PlaybackControls({ play, isOver, model }: { play: Playback; isOver: boolean; model: FigureModel }) {
   return (
     <Controls>
       <Button main disabled={isOver && !play.isPlaying} onPress={play.isPlaying ? play.pause : play.play}>
@@ -160,8 +164,8 @@ function Buttons({ play, isOver, choices }: { play: Play; isOver: boolean; choic
       <Button disabled={isOver} onPress={() => (play.pause(), play.step())}>
         Step
       </Button>
-      <Button onPress={() => (play.pause(), choices.choose(choices.situation.value))}>Start over</Button>
-      <span class="ot-speed">{SLOWER} times slower than life</span>
+      <Button onPress={() => (play.pause(), model.choose(model.situation.value))}>Start over</Button>
+      <span class="ot-speed">{SLOWDOWN} times slower than life</span>
     </Controls>
   );
 }

@@ -1,9 +1,9 @@
 import { ClusterFigure, type ClusterStart } from '../../src/figures/cluster/cluster-figure.tsx';
 import type { Faces } from '../../src/figures/cluster/picture.tsx';
 import type { Source } from '../../src/figures/live/source.ts';
-import { Copies } from './figure/copies.tsx';
-import { judge } from './figure/judge.ts';
-import { absent, situations } from './figure/situations.ts';
+import { Replicas } from './figure/replicas.tsx';
+import { findViolations } from './figure/invariants.ts';
+import { ownerPartitioned, situations } from './figure/situations.ts';
 import type { Input, Played } from './scene.ts';
 
 export type Start = Partial<ClusterStart> & { id?: string };
@@ -13,7 +13,7 @@ export const caption =
 
 const faces: Faces = {
   types: ['write', 'read', 'answer', 'compare', 'any other'],
-  below: (nodes) => <Copies nodes={nodes} />,
+  below: (nodes) => <Replicas nodes={nodes} />,
 };
 
 /** A leaderless store: which node holds which values and hints, and how replicas catch up after faults. */
@@ -22,10 +22,10 @@ export function Figure({ source, id = 'store', ...start }: Start & { source: Sou
     <ClusterFigure
       id={id}
       source={source}
-      start={{ ...absent, ...start }}
+      start={{ ...ownerPartitioned, ...start }}
       faces={faces}
       situations={situations}
-      judge={judge}
+      judge={findViolations}
     />
   );
 }

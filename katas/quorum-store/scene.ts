@@ -1,5 +1,5 @@
 import { nodeNames, startWorld, type Fault, type Trace } from 'lockstep/kit';
-import { requestOf, visits } from './figure/clients.ts';
+import { requestOf, workload } from './figure/clients.ts';
 import { clusterOf } from './figure/cluster.ts';
 import { HashRing } from './solution/hash-ring.ts';
 import { Replica } from './solution/replica.ts';
@@ -34,9 +34,9 @@ export const playWith = (Node: typeof Replica, { nodes, seed, until, faults }: I
   const options = { n: 3, r: 2, w: 2, handoffMs: 100, compareMs: 1_200 };
   const cluster = clusterOf((env) => new Node(env, { ...options, ring: ringOf(names) }));
   const world = startWorld(cluster, { seed, nodes: names, until, faults }, { trace: true });
-  for (const visit of visits.filter(({ at }) => at <= until)) {
-    world.advance(visit.at - 1);
-    world.request(requestOf(visit, world.run().operations));
+  for (const scheduled of workload.filter(({ at }) => at <= until)) {
+    world.advance(scheduled.at - 1);
+    world.request(requestOf(scheduled, world.run().operations));
   }
   world.advance(until);
   const { trace, failure } = world.run();

@@ -1,8 +1,8 @@
 import { ClusterFigure, type ClusterStart } from '../../src/figures/cluster/cluster-figure.tsx';
 import type { Faces } from '../../src/figures/cluster/picture.tsx';
 import type { Source } from '../../src/figures/live/source.ts';
-import { voteOf } from './figure/vote.ts';
-import { judge } from './figure/judge.ts';
+import { voteLabel } from './figure/vote-label.ts';
+import { findViolations } from './figure/invariants.ts';
 import { leaderCrashes, situations } from './figure/situations.ts';
 import type { Input, Played } from './scene.ts';
 
@@ -13,7 +13,7 @@ export const caption =
 
 const faces: Faces = {
   types: ['request-vote', 'vote', 'append', 'append-reply'],
-  note: voteOf,
+  note: voteLabel,
 };
 
 /** A Raft cluster: its leader, terms and votes, and how faults affect them. */
@@ -25,7 +25,7 @@ export function Figure({ source, id = 'raft', ...start }: Start & { source: Sour
       start={{ ...leaderCrashes, chosen: ['n1'], ...start }}
       faces={faces}
       situations={situations}
-      judge={judge}
+      judge={findViolations}
     />
   );
 }

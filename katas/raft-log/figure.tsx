@@ -1,9 +1,9 @@
 import { ClusterFigure, type ClusterStart } from '../../src/figures/cluster/cluster-figure.tsx';
 import type { Faces } from '../../src/figures/cluster/picture.tsx';
 import type { Source } from '../../src/figures/live/source.ts';
-import { judge } from './figure/judge.ts';
+import { findViolations } from './figure/invariants.ts';
 import { Logs } from './figure/logs.tsx';
-import { cutOff, situations } from './figure/situations.ts';
+import { leaderPartitioned, situations } from './figure/situations.ts';
 import type { Input, Played } from './scene.ts';
 
 export type Start = Partial<ClusterStart> & { id?: string };
@@ -22,10 +22,10 @@ export function Figure({ source, id = 'log', ...start }: Start & { source: Sourc
     <ClusterFigure
       id={id}
       source={source}
-      start={{ ...cutOff, ...start }}
+      start={{ ...leaderPartitioned, ...start }}
       faces={faces}
       situations={situations}
-      judge={judge}
+      judge={findViolations}
     />
   );
 }

@@ -33,7 +33,7 @@ const clusterOf = (Node: typeof RaftLog): Cluster<RaftLog> => ({
 });
 
 /** Requests are frequent at the start, when there is most to see. */
-const times = [
+const requestTimes = [
   ...Array.from({ length: 26 }, (_, i) => 220 + 50 * i),
   ...Array.from({ length: 23 }, (_, i) => 2_000 + 800 * i),
 ];
@@ -43,7 +43,7 @@ const times = [
  * to every node.
  */
 const requestsTo = (nodes: readonly string[], until: number): ClientRequest[] =>
-  times.flatMap((at, i) => {
+  requestTimes.flatMap((at, i) => {
     const serial = i + 1;
     const request =
       i % 4 === 3

@@ -1,3 +1,4 @@
+import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import type { Source } from '../../src/figures/live/source.ts';
 import { useScene } from '../../src/figures/live/use-scene.ts';
@@ -5,30 +6,54 @@ import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Controls } from '../../src/figures/parts/button.tsx';
 import { Select, Slider } from '../../src/figures/parts/fields.tsx';
 import { Readouts, Said } from '../../src/figures/parts/readouts.tsx';
-import { openChoices, type Choices, type Start } from './figure/model.ts';
-import { Picture } from './figure/picture.tsx';
-import { counterOf, firstWrong, fullest, mostIn } from './figure/rule.ts';
-import { faultOf, names, sentenceOf } from './figure/say.ts';
-import { length, streams } from './figure/streams.ts';
+import { Chart } from './figure/chart.tsx';
+import { fixedWindowDecisions, firstWrongDecision, peakPerSecond, maxPerSecond } from './figure/limits.ts';
+import { describeWrongDecision, algorithmNames, describeFrame } from './figure/descriptions.ts';
+import { DURATION_MS, trafficPatterns } from './figure/traffic-patterns.ts';
 import type { Input, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
-export type { Start };
+/** The initial state: the algorithm, and the start of the one-second frame in ms. */
+export interface Start {
+  kind?: Input['kind'];
+  from?: number;
+}
+
+interface FigureModel {
+  kind: Signal<Input['kind']>;
+  pattern: Signal<string>;
+  limit: Signal<number>;
+  burst: Signal<number>;
+  from: Signal<number>;
+  input: ReadonlySignal<Input>;
+}
+
+function createModel({ kind: firstKind = 'bucket', from = 500 }: Start): FigureModel {
+  const [kind, pattern, limit, burst] = [signal(firstKind), signal('turn'), signal(5), signal(2)];
+  const timesOf = (id: string) => trafficPatterns.find((one) => one.id === id)?.times ?? [];
+  const input = computed(() => ({
+    kind: kind.value,
+    limit: limit.value,
+    burst: burst.value,
+    times: timesOf(pattern.value),
+  }));
+  return { kind, pattern, limit, burst, from: signal(from), input };
+}
 
 export const caption =
   'A bar is a request that was let through, a stroke one that was refused. Move the frame: does any second have more than it may?';
 
 const kinds = [
-  { id: 'bucket', title: names.bucket },
-  { id: 'window', title: names.window },
+  { id: 'bucket', title: algorithmNames.bucket },
+  { id: 'window', title: algorithmNames.window },
 ];
 /** The step of the frame slider, in ms. */
-const step = 20;
+const FRAME_STEP_MS = 20;
 
 /** A limiter beside a fixed-window counter, with a movable frame for finding the peak second. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
-  const choices = useMemo(() => openChoices(start), []);
-  const { kind, stream, limit, burst, input } = choices;
+  const model = useMemo(() => createModel(start), []);
+  const { kind, pattern, limit, burst, input } = model;
   const scene = useScene(source, input.value);
   return (
     <div class="figure-body">
@@ -41,9 +66,9 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
         />
         <Select
           label="Requests"
-          options={streams}
-          value={stream.value}
-          onChange={(id) => void (stream.value = id)}
+          options={trafficPatterns}
+          value={pattern.value}
+          onChange={(id) => void (pattern.value = id)}
         />
         <Slider
           label="Limit a second"
@@ -62,43 +87,48 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
           />
         )}
       </Controls>
-      {scene.trace ? <Doors trace={scene.trace} choices={choices} /> : <Waiting scene={scene} />}
+      {scene.trace ? <Comparison trace={scene.trace} model={model} /> : <Waiting scene={scene} />}
     </div>
   );
 }
 
 /** What each limiter allowed, as a chart, a sentence and numbers. */
-function Doors({ trace, choices }: { trace: Trace; choices: Choices }) {
-  const [input, from] = [choices.input.value, choices.from.value];
-  const counter = counterOf(input);
-  const wrong = firstWrong(input, trace.allowed);
+function Comparison({ trace, model }: { trace: Trace; model: FigureModel }) {
+  const [input, from] = [model.input.value, model.from.value];
+  const counter = fixedWindowDecisions(input);
+  const wrongIndex = firstWrongDecision(input, trace.allowed);
   const rows = [
     { name: 'Counter, back to 0 each full second', allowed: counter },
-    { name: names[input.kind], allowed: trace.allowed, wrong },
+    { name: algorithmNames[input.kind], allowed: trace.allowed, wrongIndex },
   ];
   return (
     <>
-      <Picture times={input.times} rows={rows} from={from} most={mostIn(input)} />
+      <Chart times={input.times} rows={rows} from={from} max={maxPerSecond(input)} />
       <Controls>
         <Slider
           label="Frame from"
           min={0}
-          max={(length - 1_000) / step}
-          value={from / step}
+          max={(DURATION_MS - 1_000) / FRAME_STEP_MS}
+          value={from / FRAME_STEP_MS}
           text={`${(from / 1_000).toFixed(2)} s`}
-          onChange={(next) => void (choices.from.value = next * step)}
+          onChange={(next) => void (model.from.value = next * FRAME_STEP_MS)}
         />
       </Controls>
       <Said>
-        {sentenceOf(input, from, counter, trace.allowed)}
-        {wrong !== undefined && <strong> {faultOf(input, wrong, trace.allowed[wrong] === true)}</strong>}
+        {describeFrame(input, from, counter, trace.allowed)}
+        {wrongIndex !== undefined && (
+          <strong> {describeWrongDecision(input, wrongIndex, trace.allowed[wrongIndex] === true)}</strong>
+        )}
         {trace.broken !== undefined && <strong> Then the limiter threw: {trace.broken}</strong>}
       </Said>
       <Readouts
         values={[
-          ['Most in any second, counter', fullest(input.times, counter)],
-          [`Most in any second, ${names[input.kind].toLowerCase()}`, fullest(input.times, trace.allowed)],
-          ['Most that it may be', mostIn(input)],
+          ['Most in any second, counter', peakPerSecond(input.times, counter)],
+          [
+            `Most in any second, ${algorithmNames[input.kind].toLowerCase()}`,
+            peakPerSecond(input.times, trace.allowed),
+          ],
+          ['Most that it may be', maxPerSecond(input)],
         ]}
       />
     </>

@@ -8,11 +8,11 @@ import { usePlayer } from '../../src/figures/parts/player.ts';
 import { Said } from '../../src/figures/parts/readouts.tsx';
 import { BirthdayTable } from './figure/birthday-table.tsx';
 import { LinksTable } from './figure/links-table.tsx';
-import { Cast, Messages } from './figure/messages.tsx';
-import { mostMoves, openChoices, type Start } from './figure/model.ts';
-import { directionOf, faultsAfter, summaryOf } from './figure/say.ts';
+import { Participants, Messages } from './figure/messages.tsx';
+import { MAX_MOVES, createModel, type Start } from './figure/model.ts';
+import { directionOf, faultsAfter, summaryOf } from './figure/descriptions.ts';
 import type { Input, Instance, Move, Trace } from './figure/trace.ts';
-import { momentOf, messagesIn, type Moment } from './figure/view.ts';
+import { playbackAt, countMessages, type PlaybackState } from './figure/playback.ts';
 import './figure/figure.css';
 
 export type { Start };
@@ -22,24 +22,24 @@ export const caption =
 
 /** The path of requests through two instances of the app and their store. `first` is a precomputed initial trace. */
 export function Figure({ source, first, ...start }: Start & { source: Source<Input, Trace>; first?: Trace }) {
-  const choices = useMemo(() => openChoices(start), []);
-  const [moves, letters] = [choices.moves.value, choices.letters.value];
+  const model = useMemo(() => createModel(start), []);
+  const [moves, letters] = [model.moves.value, model.letters.value];
   const scene = useScene(source, { moves, letters }, first);
-  const total = messagesIn(scene.trace);
-  const position = Math.min(choices.position.value, total);
+  const total = countMessages(scene.trace);
+  const position = Math.min(model.position.value, total);
   const end = useRef(total);
   end.current = total;
-  const step = (): boolean => {
-    if (choices.position.value < end.current) choices.showUpTo(choices.position.value + 1);
-    return choices.position.value < end.current;
+  const advance = (): boolean => {
+    if (model.position.value < end.current) model.showUpTo(model.position.value + 1);
+    return model.position.value < end.current;
   };
-  const player = usePlayer(step, 600);
-  const show = (next: number) => (player.pause(), choices.showUpTo(next));
+  const player = usePlayer(advance, 600);
+  const show = (next: number) => (player.pause(), model.showUpTo(next));
   const isNew = useRef(false);
-  const act = (move: Move): void => {
+  const onMove = (move: Move): void => {
     player.pause();
     isNew.current = !matchMedia('(prefers-reduced-motion: reduce)').matches;
-    choices.add(move, isNew.current ? total : Infinity);
+    model.add(move, isNew.current ? total : Infinity);
   };
   // Start playback once the trace for a new move has arrived.
   useEffect(() => {
@@ -47,17 +47,17 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
     isNew.current = false;
     player.play();
   }, [total]);
-  const moment = scene.trace && momentOf(scene.trace, position);
+  const playback = scene.trace && playbackAt(scene.trace, position);
   return (
     <div class="figure-body">
-      <Moves
-        act={act}
-        link={choices.link.value}
-        links={moment?.links.length ?? 0}
-        left={mostMoves - moves.length}
+      <MoveButtons
+        onMove={onMove}
+        link={model.link.value}
+        links={playback?.links.length ?? 0}
+        movesLeft={MAX_MOVES - moves.length}
       />
-      {moment ? (
-        <Picture moment={moment} broken={scene.trace?.broken} quiet={player.playing.value} />
+      {playback ? (
+        <SequenceDiagram playback={playback} broken={scene.trace?.broken} quiet={player.playing.value} />
       ) : (
         <Waiting scene={scene} />
       )}
@@ -71,16 +71,22 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
         <Button disabled={position >= total} onPress={player.playing.value ? player.pause : player.play}>
           {player.playing.value ? 'Pause' : 'Play'}
         </Button>
-        <Button disabled={moves.length === 0} onPress={() => (player.pause(), choices.restart())}>
+        <Button disabled={moves.length === 0} onPress={() => (player.pause(), model.restart())}>
           Start over
         </Button>
         <Slider label="Message" min={0} max={total} value={position} onChange={show} />
       </Controls>
       <div class="url-tables">
-        <LinksTable links={moment?.links ?? []} picked={choices.link.value} onPick={choices.pick} />
+        <LinksTable links={playback?.links ?? []} picked={model.link.value} onPick={model.pick} />
         <div>
           <Controls>
-            <Slider label="Letters left to chance" min={1} max={3} value={letters} onChange={choices.spell} />
+            <Slider
+              label="Letters left to chance"
+              min={1}
+              max={3}
+              value={letters}
+              onChange={model.setLetters}
+            />
           </Controls>
           <BirthdayTable letters={letters} />
         </div>
@@ -89,52 +95,52 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
   );
 }
 
-function Moves({
-  act,
+function MoveButtons({
+  onMove,
   link,
   links,
-  left,
+  movesLeft,
 }: {
-  act: (move: Move) => void;
+  onMove: (move: Move) => void;
   link: number;
   links: number;
-  left: number;
+  movesLeft: number;
 }) {
-  const none = links === 0 || left <= 0;
+  const isDisabled = links === 0 || movesLeft <= 0;
   const at = (instance: Instance) => (
-    <Button disabled={none} onPress={() => act({ do: 'visit', at: instance, link })}>
+    <Button disabled={isDisabled} onPress={() => onMove({ do: 'visit', at: instance, link })}>
       Visit at {instance.toUpperCase()}
     </Button>
   );
   return (
     <>
       <Controls>
-        <Button disabled={left <= 0} onPress={() => act({ do: 'shorten' })}>
+        <Button disabled={movesLeft <= 0} onPress={() => onMove({ do: 'shorten' })}>
           Shorten
         </Button>
         {at('a')}
         {at('b')}
-        <Button disabled={none} onPress={() => act({ do: 'both-visit', link })}>
+        <Button disabled={isDisabled} onPress={() => onMove({ do: 'both-visit', link })}>
           Both at once
         </Button>
-        <Button disabled={none} onPress={() => act({ do: 'change', link })}>
+        <Button disabled={isDisabled} onPress={() => onMove({ do: 'change', link })}>
           Change
         </Button>
-        <Button disabled={none} onPress={() => act({ do: 'delete', link })}>
+        <Button disabled={isDisabled} onPress={() => onMove({ do: 'delete', link })}>
           Delete
         </Button>
-        <Button disabled={left <= 0} onPress={() => act({ do: 'wait' })}>
+        <Button disabled={movesLeft <= 0} onPress={() => onMove({ do: 'wait' })}>
           Wait 5 s
         </Button>
       </Controls>
       <Controls>
-        <Button disabled={left <= 0} onPress={() => act({ do: 'both-shorten' })}>
+        <Button disabled={movesLeft <= 0} onPress={() => onMove({ do: 'both-shorten' })}>
           Two draw the same code
         </Button>
-        <Button disabled={left <= 0} onPress={() => act({ do: 'both-alias' })}>
+        <Button disabled={movesLeft <= 0} onPress={() => onMove({ do: 'both-alias' })}>
           Two ask for one alias
         </Button>
-        <Button disabled={left <= 0} onPress={() => act({ do: 'until-taken' })}>
+        <Button disabled={movesLeft <= 0} onPress={() => onMove({ do: 'until-taken' })}>
           Shorten until a code is taken
         </Button>
       </Controls>
@@ -143,20 +149,28 @@ function Moves({
 }
 
 /** The messages of the current step, and a summary of its outcome. */
-function Picture({ moment, broken, quiet }: { moment: Moment; broken: string | undefined; quiet: boolean }) {
-  const { act, shown, isOver } = moment;
-  const last = act?.messages[shown - 1];
-  const isWrong = act && isOver && faultsAfter(act).length > 0;
+function SequenceDiagram({
+  playback,
+  broken,
+  quiet,
+}: {
+  playback: PlaybackState;
+  broken: string | undefined;
+  quiet: boolean;
+}) {
+  const { step, shown, isOver } = playback;
+  const last = step?.messages[shown - 1];
+  const isWrong = step && isOver && faultsAfter(step).length > 0;
   return (
     <>
       <div class="url-picture">
-        <Cast />
-        {act && <Messages act={act} shown={shown} />}
+        <Participants />
+        {step && <Messages step={step} shown={shown} />}
       </div>
       <Said quiet={quiet}>
-        {!act && 'No link has been made. Shorten a url to begin with.'}
-        {act && !isOver && last && `${directionOf(last)}${last.text}`}
-        {act && isOver && (isWrong ? <strong>{summaryOf(act)}</strong> : summaryOf(act))}
+        {!step && 'No link has been made. Shorten a url to begin with.'}
+        {step && !isOver && last && `${directionOf(last)}${last.text}`}
+        {step && isOver && (isWrong ? <strong>{summaryOf(step)}</strong> : summaryOf(step))}
         {broken !== undefined && <strong> The app threw: {broken}</strong>}
       </Said>
     </>

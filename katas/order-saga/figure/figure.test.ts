@@ -7,24 +7,30 @@ import { readPlayed } from '../../../src/figures/cluster/played.ts';
 import { random } from '../../../src/kit/random.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 import { play, playWith, type Code, type Input } from '../scene.ts';
-import { judge } from './judge.ts';
+import { findViolations } from './invariants.ts';
 import { situations } from './situations.ts';
 
-type By = Input['by'];
+type Protocol = Input['by'];
 
 /** A random sequence of the faults that a reader can inject. */
-const mischief = (by: By, seed: number): Input => {
-  const luck = random(seed);
-  const nodes = luck.int(3, 7);
-  const anyFaults = () => {
-    const chosen = luck.shuffle(nodeNames(nodes)).slice(0, luck.int(1, nodes - 1));
-    const faults = faultsOf(luck.pick(acts), chosen, nodes, luck.pick([20, 1_200, 1_800]) + luck.int(0, 150));
-    return faults.map((fault) => (luck.chance(0.1) ? fault : { ...fault, for: luck.int(1, 900) }));
+const randomInput = (by: Protocol, seed: number): Input => {
+  const rng = random(seed);
+  const nodes = rng.int(3, 7);
+  const randomFaults = () => {
+    const chosen = rng.shuffle(nodeNames(nodes)).slice(0, rng.int(1, nodes - 1));
+    const faults = faultsOf(rng.pick(acts), chosen, nodes, rng.pick([20, 1_200, 1_800]) + rng.int(0, 150));
+    return faults.map((fault) => (rng.chance(0.1) ? fault : { ...fault, for: rng.int(1, 900) }));
   };
-  return { by, nodes, seed, until: 5_000, faults: Array.from({ length: luck.int(1, 5) }, anyFaults).flat() };
+  return {
+    by,
+    nodes,
+    seed,
+    until: 5_000,
+    faults: Array.from({ length: rng.int(1, 5) }, randomFaults).flat(),
+  };
 };
 
-const prepared = (by: By, id: string, until = 5_000): Input => {
+const situationInput = (by: Protocol, id: string, until = 5_000): Input => {
   const situation = situations[by].find((one) => one.id === id);
   if (!situation) throw new Error(`there is no situation ${id}`);
   return { ...situation.start, by, until };
@@ -33,16 +39,16 @@ const prepared = (by: By, id: string, until = 5_000): Input => {
 it.each(['commit', 'saga'] as const)(
   'reports no violation for the solution under random faults (%s)',
   (by) => {
-    const runs = Array.from({ length: 60 }, (_, seed) => mischief(by, seed));
-    for (const input of [...runs, ...situations[by].map(({ id }) => prepared(by, id))]) {
+    const runs = Array.from({ length: 60 }, (_, seed) => randomInput(by, seed));
+    for (const input of [...runs, ...situations[by].map(({ id }) => situationInput(by, id))]) {
       const { trace, broken } = play(input);
-      expect([judge(trace), broken, input]).toEqual([[], undefined, input]);
+      expect([findViolations(trace), broken, input]).toEqual([[], undefined, input]);
     }
   },
 );
 
 it('shows how long a service has held its unit, including across its own crash', () => {
-  const input = prepared('commit', 'in-doubt', 800);
+  const input = situationInput('commit', 'in-doubt', 800);
   const run = play({ ...input, faults: [...input.faults, { kind: 'crash', node: 'n2', at: 200, for: 50 }] });
   expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
   expect(run.trace.events.findLast(({ kind, node }) => kind === 'state' && node === 'n2')).toMatchObject({
@@ -50,7 +56,7 @@ it('shows how long a service has held its unit, including across its own crash',
   });
 });
 
-it.each<[string, By, string, RegExp]>([
+it.each<[string, Protocol, string, RegExp]>([
   ['gives-up-waiting', 'commit', 'in-doubt', /shows 5 free, 0 held .* it has 4 free, 1 held/],
   ['told-then-logged', 'commit', 'half-told', /order-1 is refused, and has said that it is done/],
   ['restart-frees-what-is-held', 'commit', 'promise', /^n3 shows 5 free/],
@@ -59,9 +65,11 @@ it.each<[string, By, string, RegExp]>([
   ['late-step-after-its-undo', 'saga', 'overtaken', /^n4 shows 2 free, 0 held and 1 taken/],
   ['first-step-not-stored', 'saga', 'resumed', /order-1 is still half done/],
   ['refuses-before-it-has-undone', 'saga', 'full', /refuses order-4, and n2 has not given back/],
-])('reports the violation of %s (%s, situation %s)', async (impostor, by, id, says) => {
+])('reports the violation of %s (%s, situation %s)', async (impostor, by, id, expected) => {
   const { Shop } = await importImpostor<Code>('order-saga', impostor);
-  const besideIt = join(courseRoot, '.cache/impostors/order-saga', impostor, 'service.ts');
-  const { Service } = (await import(/* @vite-ignore */ besideIt)) as Code;
-  expect(judge(playWith({ Shop, Service }, prepared(by, id)).trace)[0]?.message).toMatch(says);
+  const servicePath = join(courseRoot, '.cache/impostors/order-saga', impostor, 'service.ts');
+  const { Service } = (await import(/* @vite-ignore */ servicePath)) as Code;
+  expect(findViolations(playWith({ Shop, Service }, situationInput(by, id)).trace)[0]?.message).toMatch(
+    expected,
+  );
 });

@@ -1,16 +1,16 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import type { Flight, Trace } from './trace.ts';
+import type { MessageRecord, Trace } from './trace.ts';
 
-const ROW = 40;
+const ROW_HEIGHT = 40;
 const TOP = 26;
 /** The x offset of the lane labels, in px. */
-const NAMES = -52;
+const LABEL_X = -52;
 /** The minimum and maximum time span displayed, in ms. */
-const [SHORTEST, LONGEST] = [400, 1_000];
+const [MIN_SPAN_MS, MAX_SPAN_MS] = [400, 1_000];
 
 /** The displayed time span, in ms. */
-interface Window {
+interface TimeWindow {
   readonly from: number;
   readonly to: number;
 }
@@ -19,21 +19,21 @@ interface Window {
  * Covers a short run entirely. For a longer one it surrounds the playback position and advances in half-
  * window steps.
  */
-export const windowAround = (time: number, end: number): Window => {
-  const length = Math.min(LONGEST, Math.max(SHORTEST, end * 1.05));
+export const windowAround = (time: number, end: number): TimeWindow => {
+  const length = Math.min(MAX_SPAN_MS, Math.max(MIN_SPAN_MS, end * 1.05));
   if (end <= length) return { from: 0, to: length };
   const from = Math.max(0, Math.floor((time - length / 4) / (length / 2)) * (length / 2));
   return { from, to: from + length };
 };
 
 const percentIn =
-  ({ from, to }: Window) =>
+  ({ from, to }: TimeWindow) =>
   (at: number): string =>
     `${(((at - from) / (to - from)) * 100).toFixed(2)}%`;
 
 /** The server is the second lane: between two users, or after the first of three. */
-const rowOf = (who: number): number => TOP + ROW * (who === 0 ? 0 : who + 1);
-const SERVER = TOP + ROW;
+const rowOf = (who: number): number => TOP + ROW_HEIGHT * (who === 0 ? 0 : who + 1);
+const SERVER_Y = TOP + ROW_HEIGHT;
 
 interface DiagramProps {
   trace: Trace;
@@ -46,9 +46,9 @@ interface DiagramProps {
 export function Diagram({ trace, people, time, onPick }: DiagramProps) {
   const end = trace.brokenAt ?? trace.moments.at(-1)?.at ?? 0;
   const { from, to } = windowAround(time.value, end);
-  const height = TOP + ROW * people.length + 22;
+  const height = TOP + ROW_HEIGHT * people.length + 22;
   const base = useMemo(
-    () => <Drawn trace={trace} people={people} shown={{ from, to }} height={height} />,
+    () => <StaticLayer trace={trace} people={people} span={{ from, to }} height={height} />,
     [trace, people, from, to],
   );
   const x = percentIn({ from, to })(Math.min(to, Math.max(from, time.value)));
@@ -66,49 +66,49 @@ export function Diagram({ trace, people, time, onPick }: DiagramProps) {
 }
 
 /** The first point at which something has gone permanently wrong. */
-const alarmIn = ({ moments, flaw, brokenAt }: Trace): { at: number; label: string } | undefined => {
+const firstFailure = ({ moments, flaw, brokenAt }: Trace): { at: number; label: string } | undefined => {
   if (flaw) return { at: moments[flaw.place]?.at ?? 0, label: flaw.label };
-  const apart = moments.find(({ isDiverged }) => isDiverged);
-  if (apart) return { at: apart.at, label: 'texts differ' };
+  const diverged = moments.find(({ isDiverged }) => isDiverged);
+  if (diverged) return { at: diverged.at, label: 'texts differ' };
   return brokenAt === undefined ? undefined : { at: brokenAt, label: 'the code threw' };
 };
 
 /** Puts a label to the right of its line, or to the left where there is no room. */
-const beside = (at: number, { from, to }: Window) =>
+const labelPlacement = (at: number, { from, to }: TimeWindow) =>
   at - from < (to - from) / 2 ? { dx: 4 } : { dx: -4, 'text-anchor': 'end' as const };
 
-interface DrawnProps {
+interface StaticLayerProps {
   trace: Trace;
   people: readonly string[];
-  shown: Window;
+  span: TimeWindow;
   height: number;
 }
 
-function Drawn({ trace, people, shown, height }: DrawnProps) {
-  const x = percentIn(shown);
-  const isIn = (at: number) => at >= shown.from && at <= shown.to;
-  const ticks = [0, 1, 2, 3, 4].map((i) => Math.round(shown.from + ((shown.to - shown.from) * i) / 5));
-  const alarm = alarmIn(trace);
+function StaticLayer({ trace, people, span, height }: StaticLayerProps) {
+  const x = percentIn(span);
+  const isVisible = (at: number) => at >= span.from && at <= span.to;
+  const ticks = [0, 1, 2, 3, 4].map((i) => Math.round(span.from + ((span.to - span.from) * i) / 5));
+  const alarm = firstFailure(trace);
   return (
     <g>
       {people.map((name, who) => (
         <Lane key={name} name={name} y={rowOf(who)} />
       ))}
-      <Lane name="Server" y={SERVER} />
+      <Lane name="Server" y={SERVER_Y} />
       {trace.flights
-        .filter(({ sentAt, arrivesAt }) => arrivesAt >= shown.from && sentAt <= shown.to)
-        .map((flight, i) => (
-          <Arrow key={i} flight={flight} shown={shown} />
+        .filter(({ sentAt, arrivesAt }) => arrivesAt >= span.from && sentAt <= span.to)
+        .map((message, i) => (
+          <Arrow key={i} message={message} span={span} />
         ))}
       {ticks.map((at) => (
         <text key={at} class="ot-tick" x={x(at)} y={height - 2}>
           {at} ms
         </text>
       ))}
-      {alarm && isIn(alarm.at) && (
+      {alarm && isVisible(alarm.at) && (
         <g class="ot-alarmed">
           <line x1={x(alarm.at)} x2={x(alarm.at)} y1={8} y2={height - 16} />
-          <text x={x(alarm.at)} y={9} {...beside(alarm.at, shown)}>
+          <text x={x(alarm.at)} y={9} {...labelPlacement(alarm.at, span)}>
             ✕ {alarm.label}
           </text>
         </g>
@@ -120,7 +120,7 @@ function Drawn({ trace, people, shown, height }: DrawnProps) {
 function Lane({ name, y }: { name: string; y: number }) {
   return (
     <g class="ot-lane">
-      <text x={NAMES} y={y + 4}>
+      <text x={LABEL_X} y={y + 4}>
         {name}
       </text>
       <line x1={0} x2="100%" y1={y} y2={y} />
@@ -129,15 +129,15 @@ function Lane({ name, y }: { name: string; y: number }) {
 }
 
 /** A dot marks the send, a ring the arrival, and a cross the loss of a message. */
-function Arrow({ flight, shown }: { flight: Flight; shown: Window }) {
-  const { who, isUp, sentAt, arrivesAt, lostAt, author } = flight;
-  const x = percentIn(shown);
-  const [start, end] = isUp ? [rowOf(who), SERVER] : [SERVER, rowOf(who)];
+function Arrow({ message, span }: { message: MessageRecord; span: TimeWindow }) {
+  const { who, isUp, sentAt, arrivesAt, lostAt, author } = message;
+  const x = percentIn(span);
+  const [start, end] = isUp ? [rowOf(who), SERVER_Y] : [SERVER_Y, rowOf(who)];
   const stop = lostAt ?? arrivesAt;
   const y = start + ((end - start) * (stop - sentAt)) / (arrivesAt - sentAt);
-  const inside = (at: number) => Math.min(shown.to, Math.max(shown.from, at));
+  const clamp = (at: number) => Math.min(span.to, Math.max(span.from, at));
   const yAt = (at: number) => start + ((y - start) * (at - sentAt)) / Math.max(1, stop - sentAt);
-  const [from, to] = [inside(sentAt), inside(stop)];
+  const [from, to] = [clamp(sentAt), clamp(stop)];
   return (
     <g class="ot-arrow" data-author={author}>
       <line x1={x(from)} y1={yAt(from)} x2={x(to)} y2={yAt(to)} />

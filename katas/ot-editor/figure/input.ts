@@ -19,4 +19,4 @@ export interface Input {
 }
 
 /** The default one-way message delay, in ms. */
-export const USUAL_DELAY = 80;
+export const DEFAULT_DELAY_MS = 80;

@@ -24,10 +24,10 @@ const connect = (at: number, who: number, isOnline: boolean): Action => ({
 const delay = (who: number, ms: number): Action => ({ does: 'delay', at: 0, who, ms });
 
 /** Types a word one character at a time. */
-const typed = (at: number, who: number, place: number, word: string, every = 20): Action[] =>
-  [...word].map((letter, i) => edit(at + i * every, who, place + i, 0, letter));
+const typed = (at: number, who: number, place: number, word: string, intervalMs = 20): Action[] =>
+  [...word].map((char, i) => edit(at + i * intervalMs, who, place + i, 0, char));
 
-const two = ['Ann', 'Bob'];
+const twoUsers = ['Ann', 'Bob'];
 const text = 'The cat sat.';
 
 export const situations: readonly Situation[] = [
@@ -35,7 +35,7 @@ export const situations: readonly Situation[] = [
     id: 'two-words',
     title: 'Two words, one sentence',
     text,
-    people: two,
+    people: twoUsers,
     actions: [edit(0, 0, 4, 0, 'black '), edit(20, 1, 11, 0, ' down')],
     at: 60,
   },
@@ -43,7 +43,7 @@ export const situations: readonly Situation[] = [
     id: 'same-place',
     title: 'Two words at one place',
     text,
-    people: two,
+    people: twoUsers,
     actions: [edit(0, 0, 4, 0, 'big '), edit(20, 1, 4, 0, 'old ')],
     at: 60,
   },
@@ -51,7 +51,7 @@ export const situations: readonly Situation[] = [
     id: 'inside',
     title: 'A word in what the other deletes',
     text: 'The small black cat sat.',
-    people: two,
+    people: twoUsers,
     actions: [edit(0, 0, 4, 12, ''), edit(20, 1, 10, 0, 'wild ')],
     at: 60,
   },
@@ -59,7 +59,7 @@ export const situations: readonly Situation[] = [
     id: 'both-delete',
     title: 'Both delete, one of them more',
     text: 'The big black cat sat.',
-    people: two,
+    people: twoUsers,
     actions: [edit(0, 0, 8, 6, ''), edit(20, 1, 4, 10, '')],
     at: 60,
   },
@@ -67,7 +67,7 @@ export const situations: readonly Situation[] = [
     id: 'both-correct',
     title: 'Both correct one word',
     text: 'Teh cat sat.',
-    people: two,
+    people: twoUsers,
     actions: [edit(0, 0, 0, 3, 'The'), edit(20, 1, 0, 3, 'The')],
     at: 60,
   },
@@ -75,7 +75,7 @@ export const situations: readonly Situation[] = [
     id: 'typing',
     title: 'Both go on typing',
     text,
-    people: two,
+    people: twoUsers,
     actions: [delay(1, 120), ...typed(0, 0, 4, 'black '), ...typed(10, 1, 11, ' down')],
     at: 60,
   },
@@ -83,7 +83,7 @@ export const situations: readonly Situation[] = [
     id: 'tunnel',
     title: 'Bob in the tunnel',
     text,
-    people: two,
+    people: twoUsers,
     actions: [
       edit(0, 1, 11, 0, ' down'),
       connect(100, 1, false),
@@ -109,7 +109,7 @@ export const situations: readonly Situation[] = [
   },
 ];
 
-export const situationOf = (id: string): Situation => {
+export const findSituation = (id: string): Situation => {
   const found = situations.find((situation) => situation.id === id) ?? situations[0];
   if (!found) throw new Error('there is no situation');
   return found;

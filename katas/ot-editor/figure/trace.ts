@@ -1,5 +1,5 @@
 /** One message between a client and the server. Times are in virtual ms. */
-export interface Flight {
+export interface MessageRecord {
   readonly who: number;
   readonly isUp: boolean;
   readonly sentAt: number;
@@ -12,7 +12,7 @@ export interface Flight {
 }
 
 /** The visible state of one client. */
-export interface Desk {
+export interface ClientState {
   readonly text: string;
   readonly revision: number;
   readonly isOnline: boolean;
@@ -24,7 +24,7 @@ export interface Desk {
 }
 
 /** The state after an event. `words` describes the event. */
-export interface Moment {
+export interface Snapshot {
   readonly at: number;
   readonly words: string;
   /** Describes what the code failed to do in this event. */
@@ -32,13 +32,13 @@ export interface Moment {
   /** The text inserted and deleted, if the event was an edit. */
   readonly edit?: { readonly wrote: string; readonly erased: string };
   readonly server: { readonly text: string; readonly revision: number };
-  readonly desks: readonly Desk[];
+  readonly desks: readonly ClientState[];
   /** Everyone is online and no message is in flight, yet the texts differ, so they will never converge. */
   readonly isDiverged: boolean;
 }
 
 /** The first invariant violation of a run. */
-export interface Flaw {
+export interface Violation {
   /** An index into `moments`. */
   readonly place: number;
   /** The user whose text is wrong; undefined for the server. */
@@ -50,9 +50,9 @@ export interface Flaw {
 
 /** A complete run. `broken` describes an exception thrown after the last snapshot, and `brokenAt` is its time. */
 export interface Trace {
-  readonly moments: readonly Moment[];
-  readonly flights: readonly Flight[];
-  readonly flaw?: Flaw;
+  readonly moments: readonly Snapshot[];
+  readonly flights: readonly MessageRecord[];
+  readonly flaw?: Violation;
   readonly broken?: string;
   readonly brokenAt?: number;
 }

@@ -1,5 +1,5 @@
 import type { ClientRequest, Operation } from 'lockstep/kit';
-import { fieldOf, isOk, textsOf } from './seen.ts';
+import { fieldOf, isOk, stringsOf } from './values.ts';
 
 export const KEY = 'cart';
 export const OWNERS = ['n1', 'n2', 'n3'];
@@ -10,14 +10,14 @@ export const roleOf = (node: string): string =>
 /** Each client always uses the same coordinator. */
 export const CLIENTS: Readonly<Record<string, string>> = { n1: 'Ada', n3: 'Bob' };
 
-interface Visit {
+interface ScheduledOperation {
   readonly at: number;
   readonly node: string;
   readonly op: 'get' | 'put' | 'delete';
   readonly value?: string;
 }
 
-const round: readonly Visit[] = [
+const round: readonly ScheduledOperation[] = [
   { at: 60, node: 'n1', op: 'put', value: 'pen' },
   { at: 160, node: 'n1', op: 'get' },
   { at: 170, node: 'n3', op: 'get' },
@@ -31,11 +31,11 @@ const round: readonly Visit[] = [
 ];
 
 /** The round repeats every two seconds, with unique values. */
-export const visits: readonly Visit[] = Array.from({ length: 10 }, (_, i) =>
-  round.map((visit) => ({
-    ...visit,
-    at: visit.at + 2_000 * i,
-    ...(visit.value && i > 0 && { value: `${visit.value} ${i + 1}` }),
+export const workload: readonly ScheduledOperation[] = Array.from({ length: 10 }, (_, i) =>
+  round.map((scheduled) => ({
+    ...scheduled,
+    at: scheduled.at + 2_000 * i,
+    ...(scheduled.value && i > 0 && { value: `${scheduled.value} ${i + 1}` }),
   })),
 ).flat();
 
@@ -43,10 +43,16 @@ export const visits: readonly Visit[] = Array.from({ length: 10 }, (_, i) =>
  * A write carries the context of its client's last read. `saw` lists that read's values, for the reader and
  * the invariant checks.
  */
-export function requestOf({ at, node, ...asked }: Visit, before: readonly Operation[]): ClientRequest {
+export function requestOf(
+  { at, node, ...fields }: ScheduledOperation,
+  before: readonly Operation[],
+): ClientRequest {
   const read = before.findLast(
-    (one) => one.node === node && fieldOf(one.request, 'op') === 'get' && isOk(one.result),
+    (earlier) => earlier.node === node && fieldOf(earlier.request, 'op') === 'get' && isOk(earlier.result),
   );
-  const basis = read && { saw: textsOf(read.result, 'values'), context: fieldOf(read.result, 'context') };
-  return { at, node, request: { ...asked, key: KEY, ...(asked.op !== 'get' && basis) } };
+  const readContext = read && {
+    saw: stringsOf(read.result, 'values'),
+    context: fieldOf(read.result, 'context'),
+  };
+  return { at, node, request: { ...fields, key: KEY, ...(fields.op !== 'get' && readContext) } };
 }

@@ -2,31 +2,31 @@ import type { Cluster, Env, SimNode } from 'lockstep/kit';
 import type { Replica } from '../solution/replica.ts';
 import type { Request } from '../solution/types.ts';
 import { KEY, roleOf } from './clients.ts';
-import { inWords, isOk, textsOf } from './seen.ts';
+import { formatValues, isOk, stringsOf } from './values.ts';
 
-interface Watched extends SimNode {
-  look(): unknown;
+interface ObservedNode extends SimNode {
+  observe(): unknown;
 }
 
 interface Exchange {
   readonly request: Request;
   readonly number: number;
-  answer?: unknown;
+  response?: unknown;
 }
 
-function tell({ request, answer }: Exchange): string {
-  const asked = request.op === 'put' ? `put ${request.value}` : request.op;
-  if (answer === undefined) return `${asked} …`;
-  if (!isOk(answer)) return `${asked} → failed`;
-  return `${asked} → ${request.op === 'get' ? inWords(textsOf(answer, 'values')) : 'ok'}`;
+function describeExchange({ request, response }: Exchange): string {
+  const label = request.op === 'put' ? `put ${request.value}` : request.op;
+  if (response === undefined) return `${label} …`;
+  if (!isOk(response)) return `${label} → failed`;
+  return `${label} → ${request.op === 'get' ? formatValues(stringsOf(response, 'values')) : 'ok'}`;
 }
 
 /** Wraps a node to expose its stored values, its hints and its client's last request. */
-function watched(env: Env, create: (env: Env) => Replica): Watched {
+function observed(env: Env, create: (env: Env) => Replica): ObservedNode {
   let last: Exchange | undefined;
-  const reply: Env['reply'] = (number, answer) => {
-    if (last?.number === number) last.answer ??= answer;
-    env.reply(number, answer);
+  const reply: Env['reply'] = (number, response) => {
+    if (last?.number === number) last.response ??= response;
+    env.reply(number, response);
   };
   const replica = create({ ...env, reply });
   return {
@@ -37,18 +37,18 @@ function watched(env: Env, create: (env: Env) => Replica): Watched {
       last = { request: request as Request, number };
       return replica.request(request as never, number);
     },
-    look: () => ({
+    observe: () => ({
       role: roleOf(env.id),
       stored: replica.stored(KEY),
       hinted: replica.hinted(KEY),
-      client: last ? tell(last) : '',
+      client: last ? describeExchange(last) : '',
     }),
   };
 }
 
-export const clusterOf = (create: (env: Env) => Replica): Cluster<Watched> => ({
-  create: (env) => watched(env, create),
-  observe: (node) => node.look(),
+export const clusterOf = (create: (env: Env) => Replica): Cluster<ObservedNode> => ({
+  create: (env) => observed(env, create),
+  observe: (node) => node.observe(),
   // Slow enough for a message to be visible in flight.
   network: { latency: { low: 6, high: 18 } },
   storage: 'buffered',

@@ -7,33 +7,36 @@ import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 import { schedules } from '../../../src/kit/sim/schedules.ts';
 import { play, playWith } from '../scene.ts';
 import type { Replica } from '../solution/replica.ts';
-import { judge } from './judge.ts';
-import { textsOf } from './seen.ts';
-import { absent, situations } from './situations.ts';
+import { findViolations } from './invariants.ts';
+import { stringsOf } from './values.ts';
+import { ownerPartitioned, situations } from './situations.ts';
 
-const startOf = (id: string): Shared => situations.find((situation) => situation.id === id)?.start ?? absent;
+const startOf = (id: string): Shared =>
+  situations.find((situation) => situation.id === id)?.start ?? ownerPartitioned;
 
 it('reports no violation for the solution under random faults', () => {
   const anySchedule = schedules({ clusters: [3, 4, 7].map(nodeNames), until: 4_000, pace: 200 });
   for (let seed = 0; seed < 60; seed++) {
     const { nodes, until, faults = [] } = anySchedule(seed);
     const { trace, broken } = play({ nodes: nodes.length, seed, until, faults });
-    expect([seed, broken, judge(trace)]).toEqual([seed, undefined, []]);
+    expect([seed, broken, findViolations(trace)]).toEqual([seed, undefined, []]);
   }
 });
 
-it.each<[impostor: string, situation: string, says: RegExp]>([
+it.each<[impostor: string, situation: string, expected: RegExp]>([
   ['last-writer-wins', 'absent', /^n1 confirms book, which no other node has stored/],
   ['keeps-what-was-seen', 'absent', /a confirmed write has replaced pen/],
   ['hints-count', 'failed', /^n3 confirms lamp, which no other node has stored/],
   ['never-syncs', 'power', /^n1 answers a get with nothing, though \w+ was confirmed/],
-])('reports the violation of %s in situation %s', async (impostor, situation, says) => {
-  const { Replica: Wrong } = await importImpostor<{ Replica: typeof Replica }>('quorum-store', impostor);
-  expect(judge(playWith(Wrong, { ...startOf(situation), until: 2_000 }).trace)[0]?.message).toMatch(says);
+])('reports the violation of %s in situation %s', async (impostor, situation, expected) => {
+  const { Replica: Impostor } = await importImpostor<{ Replica: typeof Replica }>('quorum-store', impostor);
+  expect(
+    findViolations(playWith(Impostor, { ...startOf(situation), until: 2_000 }).trace)[0]?.message,
+  ).toMatch(expected);
 });
 
 it.each<[situation: string, until: number, held: string[]]>([
-  ['absent', absent.at, ['book,lamp', 'pen', 'book,lamp', 'n2']],
+  ['absent', ownerPartitioned.at, ['book,lamp', 'pen', 'book,lamp', 'n2']],
   ['absent', 590, ['book,lamp', 'book,lamp', 'book,lamp', '']],
   ['failed', 590, ['book', 'book', 'book,lamp', '']],
   ['failed', 750, ['book,lamp', 'book,lamp', 'book,lamp', '']],
@@ -42,9 +45,9 @@ it.each<[situation: string, until: number, held: string[]]>([
 ])('situation %s at %i ms matches its description', (situation, until, held) => {
   const { trace } = play({ ...startOf(situation), until });
   const nodes = snapshot(trace, trace.events.length - 1);
-  expect(nodes.map(({ state }) => [...textsOf(state, 'stored'), ...textsOf(state, 'hinted')].join())).toEqual(
-    held,
-  );
+  expect(
+    nodes.map(({ state }) => [...stringsOf(state, 'stored'), ...stringsOf(state, 'hinted')].join()),
+  ).toEqual(held);
 });
 
 it('simulates seven nodes for the maximum duration of the figure', () => {

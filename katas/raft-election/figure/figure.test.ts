@@ -9,20 +9,20 @@ import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 import type { TraceEvent } from '../../../src/kit/sim/trace.ts';
 import type { RaftNode } from '../solution/raft-node.ts';
 import { play, playWith, type Input } from '../scene.ts';
-import { judge } from './judge.ts';
-import { oneLeader, winnersLead } from './leaders.ts';
+import { findViolations } from './invariants.ts';
+import { electionSafety, majorityElectsLeader } from './leaders.ts';
 import { leaderCrashes, situations } from './situations.ts';
-import { voteOf } from './vote.ts';
+import { voteLabel } from './vote-label.ts';
 
 const startOf = (id: string): Shared =>
   situations.find((situation) => situation.id === id)?.start ?? leaderCrashes;
 
-const wrongNode = async (impostor: string): Promise<typeof RaftNode> => {
+const importNode = async (impostor: string): Promise<typeof RaftNode> => {
   const module = await importImpostor<{ RaftNode: typeof RaftNode }>('raft-election', impostor);
   return module.RaftNode;
 };
 
-const nodeNow = (at: number, node: string, role: string, term: number): TraceEvent => ({
+const stateEvent = (at: number, node: string, role: string, term: number): TraceEvent => ({
   at,
   node,
   kind: 'state',
@@ -30,14 +30,14 @@ const nodeNow = (at: number, node: string, role: string, term: number): TraceEve
 });
 
 it('reports a second leader in a term, however long after the first', () => {
-  const rule = oneLeader();
+  const invariant = electionSafety();
   const events = [
-    nodeNow(10, 'n1', 'leader', 1),
-    nodeNow(20, 'n2', 'leader', 2),
-    nodeNow(30, 'n1', 'follower', 2),
-    nodeNow(40, 'n3', 'leader', 1),
+    stateEvent(10, 'n1', 'leader', 1),
+    stateEvent(20, 'n2', 'leader', 2),
+    stateEvent(30, 'n1', 'follower', 2),
+    stateEvent(40, 'n3', 'leader', 1),
   ];
-  expect(events.map((event) => rule(event))).toEqual([
+  expect(events.map((event) => invariant(event))).toEqual([
     undefined,
     undefined,
     undefined,
@@ -49,9 +49,9 @@ it('reports a second leader in a term, however long after the first', () => {
 });
 
 it('reports the cause of a second leader before the second leader itself', async () => {
-  const half = await wrongNode('half-is-enough');
+  const half = await importNode('half-is-enough');
   const { trace } = playWith(half, { ...startOf('half'), until: 2_500 });
-  expect(judge(trace).map(({ message }) => message)).toEqual([
+  expect(findViolations(trace).map(({ message }) => message)).toEqual([
     expect.stringContaining('with 2 of 4 votes'),
     expect.stringContaining('Two leaders in term 1'),
   ]);
@@ -61,13 +61,13 @@ it('reports a candidate that has a majority of votes and does not become leader'
   const schedule = { seed: 1, nodes: nodeNames(3), until: 99 };
   const message = { type: 'vote', term: 1, granted: true };
   const events: TraceEvent[] = [
-    nodeNow(10, 'n1', 'candidate', 1),
+    stateEvent(10, 'n1', 'candidate', 1),
     { at: 11, node: 'n2', kind: 'send', to: 'n1', message },
     { at: 12, node: 'n1', kind: 'deliver', cause: 1 },
     { at: 300, node: 'n1', kind: 'timer', name: 'election', cause: 0 },
   ];
-  const rule = winnersLead({ schedule, events });
-  expect(events.map((event) => rule(event)?.message)).toEqual([
+  const invariant = majorityElectsLeader({ schedule, events });
+  expect(events.map((event) => invariant(event)?.message)).toEqual([
     undefined,
     undefined,
     undefined,
@@ -76,25 +76,25 @@ it('reports a candidate that has a majority of votes and does not become leader'
 });
 
 /** A random sequence of the faults that a reader can inject. */
-const mischief = (seed: number): Input => {
-  const luck = random(seed);
-  const nodes = luck.int(3, 7);
-  const anyFaults = (): Fault[] => {
-    const chosen = luck.shuffle(nodeNames(nodes)).slice(0, luck.int(1, nodes - 1));
-    const faults = faultsOf(luck.pick(acts), chosen, nodes, luck.int(1, 2_000));
-    return faults.map((fault) => (luck.chance(0.7) ? { ...fault, for: luck.int(1, 800) } : fault));
+const randomInput = (seed: number): Input => {
+  const rng = random(seed);
+  const nodes = rng.int(3, 7);
+  const randomFaults = (): Fault[] => {
+    const chosen = rng.shuffle(nodeNames(nodes)).slice(0, rng.int(1, nodes - 1));
+    const faults = faultsOf(rng.pick(acts), chosen, nodes, rng.int(1, 2_000));
+    return faults.map((fault) => (rng.chance(0.7) ? { ...fault, for: rng.int(1, 800) } : fault));
   };
-  return { nodes, seed, until: 3_000, faults: Array.from({ length: luck.int(0, 6) }, anyFaults).flat() };
+  return { nodes, seed, until: 3_000, faults: Array.from({ length: rng.int(0, 6) }, randomFaults).flat() };
 };
 
 it('reports no violation for the solution under random faults', () => {
-  const runs = Array.from({ length: 60 }, (_, seed) => mischief(seed));
+  const runs = Array.from({ length: 60 }, (_, seed) => randomInput(seed));
   for (const { start } of situations)
     for (let seed = 0; seed < 8; seed++) runs.push({ ...start, seed, until: 3_000 });
-  for (const input of runs) expect([judge(play(input).trace), input]).toEqual([[], input]);
+  for (const input of runs) expect([findViolations(play(input).trace), input]).toEqual([[], input]);
 });
 
-const wrong: [impostor: string, situation: string, says: RegExp][] = [
+const impostors: [impostor: string, situation: string, expected: RegExp][] = [
   ['half-is-enough', 'half', /^n\d leads in term 1 with 2 of 4 votes/],
   ['own-vote-not-saved', 'power', /^n\d has forgotten that it voted for itself in term 1/],
   ['answers-then-saves', 'voting', /^n\d (has forgotten that it voted|votes twice)/],
@@ -112,9 +112,9 @@ const wrong: [impostor: string, situation: string, says: RegExp][] = [
   ['leads-on-after-a-crash', 'power', /^n\d comes back from its crash as a leader/],
   ['stands-only-once', 'candidates', /^n\d has heard of no leader for 300 ms/],
 ];
-it.each(wrong)('reports the violation of %s in situation %s', async (impostor, id, says) => {
-  const { trace } = playWith(await wrongNode(impostor), { ...startOf(id), until: 2_500 });
-  expect(judge(trace)[0]?.message).toMatch(says);
+it.each(impostors)('reports the violation of %s in situation %s', async (impostor, id, expected) => {
+  const { trace } = playWith(await importNode(impostor), { ...startOf(id), until: 2_500 });
+  expect(findViolations(trace)[0]?.message).toMatch(expected);
 });
 
 it('starts with a leader that has just crashed, and elects another', () => {
@@ -136,7 +136,7 @@ it('simulates seven nodes for the maximum duration of the figure', () => {
 
 it('labels a node with its vote, and ignores invalid votes', () => {
   const node = { id: 'n1', is: 'up', timers: [] } as const;
-  expect(voteOf({ ...node, state: { votedFor: 'n2' } })).toBe('voted n2');
+  expect(voteLabel({ ...node, state: { votedFor: 'n2' } })).toBe('voted n2');
   for (const votedFor of [null, 7, {}, 'a very long name'])
-    expect(voteOf({ ...node, state: { votedFor } })).toBe(undefined);
+    expect(voteLabel({ ...node, state: { votedFor } })).toBe(undefined);
 });

@@ -1,16 +1,16 @@
 import { roleOf, termOf } from '../../../src/figures/timeline/ballot.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
-import { grantedIn, sendingOf, termIn, type Rule } from './rule.ts';
+import { grantedVoteTerm, sendEventOf, messageTerm, type Invariant } from './events.ts';
 
 /** The term in which a state event shows its node as leader. */
-const ledIn = (event: TraceEvent): number | undefined =>
+const leaderTerm = (event: TraceEvent): number | undefined =>
   event.kind === 'state' && roleOf(event.state) === 'leader' ? termOf(event.state) : undefined;
 
 /** Election safety: at most one leader per term, over the whole run. */
-export const oneLeader = (): Rule => {
+export const electionSafety = (): Invariant => {
   const leaders = new Map<number, string>();
   return (event) => {
-    const term = ledIn(event);
+    const term = leaderTerm(event);
     if (event.node === undefined || term === undefined) return undefined;
     const first = leaders.get(term) ?? event.node;
     leaders.set(term, first);
@@ -21,11 +21,11 @@ export const oneLeader = (): Rule => {
 };
 
 /** A node restarts as a follower, whatever its previous role: the others may have moved on to a later term. */
-export const followersReturn = (): Rule => {
-  const back = new Set<string>();
+export const restartsAsFollower = (): Invariant => {
+  const restarted = new Set<string>();
   return (event) => {
-    if (event.kind === 'restart') back.add(event.node);
-    if (event.kind !== 'state' || !back.delete(event.node)) return undefined;
+    if (event.kind === 'restart') restarted.add(event.node);
+    if (event.kind !== 'state' || !restarted.delete(event.node)) return undefined;
     const role = roleOf(event.state);
     if (role === undefined || role === 'follower') return undefined;
     const message = `${event.node} comes back from its crash as a ${role}. The others may have elected another meanwhile.`;
@@ -43,47 +43,47 @@ const countVotes = (trace: Trace) => {
     return found;
   };
   return {
-    hear(event: TraceEvent): void {
-      const sending = sendingOf(trace, event);
-      const term = grantedIn(sending?.message);
-      if (event.node !== undefined && sending && term !== undefined)
-        votersFor(event.node, term).add(sending.node);
+    record(event: TraceEvent): void {
+      const sent = sendEventOf(trace, event);
+      const term = grantedVoteTerm(sent?.message);
+      if (event.node !== undefined && sent && term !== undefined) votersFor(event.node, term).add(sent.node);
     },
     of: (node: string, term: number): number => votersFor(node, term).size,
   };
 };
 
 /** A node that is leader, or sends `append`, has received votes from a majority. */
-export const leadersWon = (trace: Trace): Rule => {
-  const all = trace.schedule.nodes.length;
+export const leaderHasMajority = (trace: Trace): Invariant => {
+  const clusterSize = trace.schedule.nodes.length;
   const votes = countVotes(trace);
   return (event) => {
-    votes.hear(event);
-    const term = event.kind === 'send' ? termIn(event.message, 'append') : ledIn(event);
+    votes.record(event);
+    const term = event.kind === 'send' ? messageTerm(event.message, 'append') : leaderTerm(event);
     if (event.node === undefined || term === undefined) return undefined;
     const count = votes.of(event.node, term);
-    if (2 * count > all) return undefined;
-    const message = `${event.node} leads in term ${term} with ${count} of ${all} votes. That is no majority: another can win as many.`;
+    if (2 * count > clusterSize) return undefined;
+    const message = `${event.node} leads in term ${term} with ${count} of ${clusterSize} votes. That is no majority: another can win as many.`;
     return { message, nodes: [event.node] };
   };
 };
 
 /** A candidate is leader by the time it has handled the vote that completes its majority. */
-export const winnersLead = (trace: Trace): Rule => {
-  const all = trace.schedule.nodes.length;
+export const majorityElectsLeader = (trace: Trace): Invariant => {
+  const clusterSize = trace.schedule.nodes.length;
   const votes = countVotes(trace);
   const candidates = new Map<string, number>();
   return (event) => {
     if (event.node === undefined) return undefined;
     const { node } = event;
-    const standing = event.kind === 'state' && roleOf(event.state) === 'candidate' ? termOf(event.state) : 0;
-    if (standing) candidates.set(node, standing);
+    const candidateTerm =
+      event.kind === 'state' && roleOf(event.state) === 'candidate' ? termOf(event.state) : 0;
+    if (candidateTerm) candidates.set(node, candidateTerm);
     else if (event.kind === 'state' || event.kind === 'crash') candidates.delete(node);
     const term = event.kind === 'deliver' || event.kind === 'timer' ? candidates.get(node) : undefined;
     const count = term === undefined ? 0 : votes.of(node, term);
-    votes.hear(event);
-    if (2 * count <= all) return undefined;
-    const message = `${node} has ${count} of ${all} votes in term ${term} and does not lead. A majority is enough: some may never answer.`;
+    votes.record(event);
+    if (2 * count <= clusterSize) return undefined;
+    const message = `${node} has ${count} of ${clusterSize} votes in term ${term} and does not lead. A majority is enough: some may never answer.`;
     return { message, nodes: [node] };
   };
 };

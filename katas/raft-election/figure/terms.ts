@@ -1,9 +1,9 @@
 import { termOf } from '../../../src/figures/timeline/ballot.ts';
 import type { Trace } from '../../../src/kit/sim/trace.ts';
-import { sendingOf, type Rule } from './rule.ts';
+import { sendEventOf, type Invariant } from './events.ts';
 
 /** A node's term never decreases, even across crashes. */
-export const risingTerms = (): Rule => {
+export const termsNeverDecrease = (): Invariant => {
   const terms = new Map<string, number>();
   return (event) => {
     const term = event.kind === 'state' ? termOf(event.state) : undefined;
@@ -17,23 +17,23 @@ export const risingTerms = (): Rule => {
 };
 
 /** A node has adopted a higher term by the time it has handled the message that carries it. */
-export const joinedTerms = (trace: Trace): Rule => {
+export const adoptsHigherTerm = (trace: Trace): Invariant => {
   const terms = new Map<string, number>();
-  const heard = new Map<string, { term: number; from: string }>();
+  const received = new Map<string, { term: number; from: string }>();
   return (event) => {
     if (event.node === undefined) return undefined;
     const { node } = event;
     if (event.kind === 'state') terms.set(node, termOf(event.state) ?? 0);
-    if (event.kind === 'crash') heard.delete(node);
+    if (event.kind === 'crash') received.delete(node);
     if (event.kind !== 'deliver' && event.kind !== 'timer') return undefined;
-    const last = heard.get(node);
+    const last = received.get(node);
     const own = terms.get(node) ?? 0;
     if (last && last.term > own) {
       const message = `${node} has heard of term ${last.term} from ${last.from} and stays in term ${own}. The others have moved on.`;
       return { message, nodes: [node] };
     }
-    const sending = sendingOf(trace, event);
-    if (sending) heard.set(node, { term: termOf(sending.message) ?? 0, from: sending.node });
+    const sent = sendEventOf(trace, event);
+    if (sent) received.set(node, { term: termOf(sent.message) ?? 0, from: sent.node });
     return undefined;
   };
 };

@@ -8,38 +8,39 @@ import type { Fault } from '../../../src/kit/sim/fault.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 import { play, playWith, type Input } from '../scene.ts';
 import type { RaftLog } from '../solution/raft-log.ts';
-import { judge } from './judge.ts';
-import { cutOff, situations } from './situations.ts';
+import { findViolations } from './invariants.ts';
+import { leaderPartitioned, situations } from './situations.ts';
 
-const startOf = (id: string): Shared => situations.find((situation) => situation.id === id)?.start ?? cutOff;
+const startOf = (id: string): Shared =>
+  situations.find((situation) => situation.id === id)?.start ?? leaderPartitioned;
 
 /** A random sequence of the faults that a reader can inject. */
-const mischief = (seed: number): Input => {
-  const luck = random(seed);
-  const nodes = luck.int(3, 7);
-  const anyFaults = (): Fault[] => {
-    const chosen = luck.shuffle(nodeNames(nodes)).slice(0, luck.int(1, nodes - 1));
-    const faults = faultsOf(luck.pick(acts), chosen, nodes, luck.int(1, 2_000));
-    return faults.map((fault) => (luck.chance(0.7) ? { ...fault, for: luck.int(1, 800) } : fault));
+const randomInput = (seed: number): Input => {
+  const rng = random(seed);
+  const nodes = rng.int(3, 7);
+  const randomFaults = (): Fault[] => {
+    const chosen = rng.shuffle(nodeNames(nodes)).slice(0, rng.int(1, nodes - 1));
+    const faults = faultsOf(rng.pick(acts), chosen, nodes, rng.int(1, 2_000));
+    return faults.map((fault) => (rng.chance(0.7) ? { ...fault, for: rng.int(1, 800) } : fault));
   };
-  return { nodes, seed, until: 3_000, faults: Array.from({ length: luck.int(0, 6) }, anyFaults).flat() };
+  return { nodes, seed, until: 3_000, faults: Array.from({ length: rng.int(0, 6) }, randomFaults).flat() };
 };
 
 it('reports no violation for the solution under random faults', () => {
-  const runs = Array.from({ length: 40 }, (_, seed) => mischief(seed));
+  const runs = Array.from({ length: 40 }, (_, seed) => randomInput(seed));
   for (const { start } of situations)
     for (let seed = 28; seed < 32; seed++) runs.push({ ...start, seed, until: 3_000 });
-  for (const input of runs) expect([judge(play(input).trace), input]).toEqual([[], input]);
+  for (const input of runs) expect([findViolations(play(input).trace), input]).toEqual([[], input]);
 });
 
-it.each<[impostor: string, situation: string, says: RegExp]>([
+it.each<[impostor: string, situation: string, expected: RegExp]>([
   ['counts-what-was-sent', 'cut', /^n\d takes entry \d+ for committed, and 2 of 5 have confirmed it/],
   ['reads-from-memory', 'cut', /^n1 answers a read with \d+, though \d+ was written/],
   ['never-syncs', 'power', /has (no such entry|one of term \d in its place)/],
-])('reports the violation of %s in situation %s', async (impostor, situation, says) => {
-  const { RaftLog: Wrong } = await importImpostor<{ RaftLog: typeof RaftLog }>('raft-log', impostor);
-  const { trace } = playWith(Wrong, { ...startOf(situation), until: 3_000 });
-  expect(judge(trace).map(({ message }) => message)).toContainEqual(expect.stringMatching(says));
+])('reports the violation of %s in situation %s', async (impostor, situation, expected) => {
+  const { RaftLog: Impostor } = await importImpostor<{ RaftLog: typeof RaftLog }>('raft-log', impostor);
+  const { trace } = playWith(Impostor, { ...startOf(situation), until: 3_000 });
+  expect(findViolations(trace).map(({ message }) => message)).toContainEqual(expect.stringMatching(expected));
 });
 
 it('simulates seven nodes for the maximum duration of the figure', () => {
@@ -49,7 +50,7 @@ it('simulates seven nodes for the maximum duration of the figure', () => {
 });
 
 it('starts with uncommitted entries in the log of the partitioned leader', () => {
-  const { trace } = play({ ...cutOff, until: cutOff.at });
+  const { trace } = play({ ...leaderPartitioned, until: leaderPartitioned.at });
   const states = new Map(
     trace.events.flatMap((event) => (event.kind === 'state' ? [[event.node, event.state]] : [])),
   );

@@ -1,22 +1,25 @@
 import { hueOf } from '../../../src/figures/timeline/ballot.ts';
 import type { NodeNow } from '../../../src/figures/timeline/snapshot.ts';
-import { lastOf, seenLog, termAt, type SeenLog } from './seen.ts';
+import { lastIndexOf, parseLogState, termAt, type LogState } from './log-state.ts';
 import './logs.css';
 
 /** The number of entries that fit side by side on a phone. */
-const SHOWN = 10;
+const VISIBLE_ENTRIES = 10;
 
-const stateOf = (seen: SeenLog, index: number): 'committed' | 'open' | 'snapshot' | 'none' => {
-  if (index <= seen.snapshot) return 'snapshot';
-  if (index > lastOf(seen)) return 'none';
-  return index <= seen.commit ? 'committed' : 'open';
+const entryStatus = (logState: LogState, index: number): 'committed' | 'open' | 'snapshot' | 'none' => {
+  if (index <= logState.snapshot) return 'snapshot';
+  if (index > lastIndexOf(logState)) return 'none';
+  return index <= logState.commit ? 'committed' : 'open';
 };
 
 /** The tail of every log, one per row, aligned by index. */
 export function Logs({ nodes }: { nodes: readonly NodeNow[] }) {
-  const logs = nodes.map(({ id, state }) => ({ id, seen: seenLog(state) }));
-  const last = Math.max(SHOWN, ...logs.map(({ seen }) => (seen ? lastOf(seen) : 0)));
-  const columns = Array.from({ length: SHOWN }, (_, i) => last - SHOWN + 1 + i);
+  const logs = nodes.map(({ id, state }) => ({ id, logState: parseLogState(state) }));
+  const last = Math.max(
+    VISIBLE_ENTRIES,
+    ...logs.map(({ logState }) => (logState ? lastIndexOf(logState) : 0)),
+  );
+  const columns = Array.from({ length: VISIBLE_ENTRIES }, (_, i) => last - VISIBLE_ENTRIES + 1 + i);
   return (
     <div class="logs" role="group" aria-label="The end of each log">
       <p class="logs-row" aria-hidden="true">
@@ -27,16 +30,16 @@ export function Logs({ nodes }: { nodes: readonly NodeNow[] }) {
           </span>
         ))}
       </p>
-      {logs.map(({ id, seen }) => (
-        <p key={id} class="logs-row" role="img" aria-label={tell(id, seen)}>
+      {logs.map(({ id, logState }) => (
+        <p key={id} class="logs-row" role="img" aria-label={describeLog(id, logState)}>
           <span>{id}</span>
           {columns.map((index) => {
-            const term = seen && termAt(seen, index);
+            const term = logState && termAt(logState, index);
             return (
               <span
                 key={index}
                 class={`logs-entry ${hueOf(term)}`}
-                data-is={seen ? stateOf(seen, index) : 'none'}
+                data-is={logState ? entryStatus(logState, index) : 'none'}
               >
                 {term}
               </span>
@@ -48,5 +51,7 @@ export function Logs({ nodes }: { nodes: readonly NodeNow[] }) {
   );
 }
 
-const tell = (id: string, seen: SeenLog | undefined): string =>
-  seen ? `${id}: ${lastOf(seen)} entries, ${seen.commit} committed` : `${id}: nothing to be seen`;
+const describeLog = (id: string, logState: LogState | undefined): string =>
+  logState
+    ? `${id}: ${lastIndexOf(logState)} entries, ${logState.commit} committed`
+    : `${id}: nothing to be seen`;

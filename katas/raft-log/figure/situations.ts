@@ -4,7 +4,7 @@ import type { Fault } from '../../../src/kit/sim/fault.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 
 /** The first leader and one follower are partitioned from the rest, and neither knows it. */
-export const cutOff: Shared = {
+export const leaderPartitioned: Shared = {
   nodes: 5,
   seed: 30,
   at: 620,
@@ -18,7 +18,7 @@ export const situations: readonly Situation[] = [
     title: 'The leader is cut off',
     words:
       'The leader and one follower are cut off from the others, and the client goes on writing. What becomes of the entries that these two have?',
-    start: cutOff,
+    start: leaderPartitioned,
   },
   {
     id: 'crash',

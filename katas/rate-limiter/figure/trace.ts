@@ -15,16 +15,16 @@ export interface Trace {
 }
 
 /** The part of a limiter's API that the figure uses. */
-interface Taking {
+interface Limiter {
   take(key: string): { allowed: boolean };
 }
 
 /** Sends the requests to a new limiter, setting its clock to the time of each. */
-export function traceOf(make: (now: () => number) => Taking, times: readonly number[]): Trace {
+export function runLimiter(createLimiter: (now: () => number) => Limiter, times: readonly number[]): Trace {
   const allowed: boolean[] = [];
   let time = 0;
   try {
-    const limiter = make(() => time);
+    const limiter = createLimiter(() => time);
     for (const at of times) {
       time = at;
       allowed.push(Boolean(limiter.take('ann').allowed));

@@ -2,36 +2,36 @@ import { expect, test } from 'vitest';
 import { play } from '../scene.ts';
 import { createApp } from '../solution/app.ts';
 import type { App, Env, Store } from '../solution/env.ts';
-import { codesOf, evenChance } from './birthdays.ts';
-import { direct } from './director.ts';
-import { faultsAfter, summaryOf } from './say.ts';
-import type { Act, Move, Trace } from './trace.ts';
-import { messagesIn, momentOf } from './view.ts';
+import { codeCount, birthdayBound } from './birthday-table.tsx';
+import { runMoves } from './move-runner.ts';
+import { faultsAfter, summaryOf } from './descriptions.ts';
+import type { Step, Move, Trace } from './trace.ts';
+import { countMessages, playbackAt } from './playback.ts';
 
 const shorten: Move = { do: 'shorten' };
 const visitBoth: Move = { do: 'both-visit', link: 0 };
 const change: Move = { do: 'change', link: 0 };
 const visit = (at: 'a' | 'b'): Move => ({ do: 'visit', at, link: 0 });
 
-const last = ({ acts }: Trace): Act => acts.at(-1) as Act;
-const texts = ({ messages }: Act): string[] => messages.map(({ text }) => text);
+const last = ({ acts }: Trace): Step => acts.at(-1) as Step;
+const texts = ({ messages }: Step): string[] => messages.map(({ text }) => text);
 
 /** Runs the solution on a store with some methods overridden. */
 const onBrokenStore = (broken: (store: Store) => Partial<Store>, moves: Move[]): Promise<Trace> =>
-  direct((env: Env) => createApp({ ...env, store: { ...env.store, ...broken(env.store) } }), {
+  runMoves((env: Env) => createApp({ ...env, store: { ...env.store, ...broken(env.store) } }), {
     moves,
     letters: 1,
   });
 
 test('the solution counts two concurrent visits whose store calls interleave', async () => {
-  const act = last(await play({ moves: [shorten, visitBoth], letters: 2 }));
-  expect(act.messages.filter(({ to }) => to === 'store').map(({ from }) => from)).toEqual([
+  const step = last(await play({ moves: [shorten, visitBoth], letters: 2 }));
+  expect(step.messages.filter(({ to }) => to === 'store').map(({ from }) => from)).toEqual([
     'a',
     'b',
     'a',
     'b',
   ]);
-  expect(act.links).toMatchObject([{ visits: 2, clicks: 2, faults: [] }]);
+  expect(step.links).toMatchObject([{ visits: 2, clicks: 2, faults: [] }]);
 });
 
 test('reports the lost update of a read-modify-write counter', async () => {
@@ -42,12 +42,12 @@ test('reports the lost update of a read-modify-write counter', async () => {
       return sum;
     },
   });
-  const act = last(await onBrokenStore(readAndWrite, [shorten, visitBoth]));
-  expect(act.links).toMatchObject([{ visits: 2, clicks: 1, faults: ['1 visit lost'] }]);
-  expect(act.messages.filter(({ fault }) => fault !== undefined)).toMatchObject([
+  const step = last(await onBrokenStore(readAndWrite, [shorten, visitBoth]));
+  expect(step.links).toMatchObject([{ visits: 2, clicks: 1, faults: ['1 visit lost'] }]);
+  expect(step.messages.filter(({ fault }) => fault !== undefined)).toMatchObject([
     { from: 'b', text: expect.stringMatching(/^put /) as string },
   ]);
-  expect(summaryOf(act)).toMatch(/^Wrong: .* was visited 2 times, and counted once\.$/);
+  expect(summaryOf(step)).toMatch(/^Wrong: .* was visited 2 times, and counted once\.$/);
 });
 
 test('on a code collision the second instance retries, or without a check overwrites the first link', async () => {
@@ -55,10 +55,10 @@ test('on a code collision the second instance retries, or without a check overwr
   const right = last(await play({ moves: [both], letters: 2 }));
   expect(texts(right)).toContain('false');
   expect(right.links.map(({ faults }) => faults)).toEqual([[], []]);
-  const unseen = (store: Store): Partial<Store> => ({
+  const unchecked = (store: Store): Partial<Store> => ({
     putIfAbsent: (key, value) => store.put(key, value).then(() => true),
   });
-  const wrong = last(await onBrokenStore(unseen, [both]));
+  const wrong = last(await onBrokenStore(unchecked, [both]));
   expect(wrong.messages.filter(({ fault }) => fault !== undefined)).toMatchObject([
     { from: 'b', to: 'store' },
   ]);
@@ -67,33 +67,36 @@ test('on a code collision the second instance retries, or without a check overwr
 
 test('the cache of the other instance may be stale for five seconds and no longer', async () => {
   const moves: Move[] = [shorten, visitBoth, change, visit('b')];
-  const late = last(await play({ moves, letters: 2 }));
-  expect(texts(late)).toContain('has it in its cache');
-  expect(texts(late).at(-1)).toContain('late');
-  expect(faultsAfter(late)).toEqual([]);
+  const stale = last(await play({ moves, letters: 2 }));
+  expect(texts(stale)).toContain('has it in its cache');
+  expect(texts(stale).at(-1)).toContain('late');
+  expect(faultsAfter(stale)).toEqual([]);
   const fresh = last(await play({ moves: [...moves, { do: 'wait' }, visit('b')], letters: 2 }));
   expect(texts(fresh).at(-1)).toBe('302 to …?No=%231&v=2');
 });
 
 test('reports an instance that does not read its own write', async () => {
-  const remembering = (env: Env): App => {
+  const neverInvalidates = (env: Env): App => {
     const app = createApp(env);
-    const kept = new Map<string, Promise<Response>>();
+    const cache = new Map<string, Promise<Response>>();
     return {
       async fetch(request) {
         if (request.method !== 'GET' || request.url.includes('/api/')) return app.fetch(request);
-        const answer = kept.get(request.url) ?? app.fetch(request);
-        kept.set(request.url, answer);
-        return (await answer).clone();
+        const reply = cache.get(request.url) ?? app.fetch(request);
+        cache.set(request.url, reply);
+        return (await reply).clone();
       },
     };
   };
-  const trace = await direct(remembering, { moves: [shorten, visit('a'), change, visit('a')], letters: 2 });
+  const trace = await runMoves(neverInvalidates, {
+    moves: [shorten, visit('a'), change, visit('a')],
+    letters: 2,
+  });
   expect(last(trace).messages.at(-1)).toMatchObject({ fault: 'should lead to …?No=%231&v=2' });
 });
 
 /** The solution with its redirects transformed. */
-const answering =
+const withRedirect =
   (change: (response: Response, location: string) => Response) =>
   (env: Env): App => {
     const app = createApp(env);
@@ -107,23 +110,23 @@ const answering =
   };
 
 test('reports a permanent redirect, and a redirect to a normalised URL', async () => {
-  const permanent = answering((_, location) => new Response(null, { status: 301, headers: { location } }));
-  const tidy = answering((_, location) => Response.redirect(location, 302));
+  const permanent = withRedirect((_, location) => new Response(null, { status: 301, headers: { location } }));
+  const normalised = withRedirect((_, location) => Response.redirect(location, 302));
   const input = { moves: [shorten, visit('a')], letters: 2 };
-  expect(summaryOf(last(await direct(permanent, input)))).toContain('302 was expected');
-  expect(summaryOf(last(await direct(tidy, input)))).toContain(
+  expect(summaryOf(last(await runMoves(permanent, input)))).toContain('302 was expected');
+  expect(summaryOf(last(await runMoves(normalised, input)))).toContain(
     'should lead to …?No=%231 (302 to …/?No=%231)',
   );
 });
 
 test('reports a response that is sent before the visit is counted', async () => {
-  const inPassing = (env: Env): App => {
+  const fireAndForget = (env: Env): App => {
     const increment: Store['increment'] = (key) => (void env.store.increment(key), Promise.resolve(1));
     return createApp({ ...env, store: { ...env.store, increment } });
   };
-  const act = last(await direct(inPassing, { moves: [shorten, visitBoth], letters: 2 }));
-  expect(act.links).toMatchObject([{ visits: 2, clicks: 2, faults: [] }]);
-  expect(summaryOf(act)).toContain('answered before it is counted');
+  const step = last(await runMoves(fireAndForget, { moves: [shorten, visitBoth], letters: 2 }));
+  expect(step.links).toMatchObject([{ visits: 2, clicks: 2, faults: [] }]);
+  expect(summaryOf(step)).toContain('answered before it is counted');
 });
 
 test('only one of two requests for an alias succeeds, and it is reported if both do', async () => {
@@ -131,53 +134,53 @@ test('only one of two requests for an alias succeeds, and it is reported if both
   const right = last(await play({ moves: [both], letters: 2 }));
   expect(right.links).toMatchObject([{ code: 'guide', faults: [] }]);
   expect(faultsAfter(right)).toEqual([]);
-  const lookFirst = (store: Store): Partial<Store> => ({
+  const checkThenPut = (store: Store): Partial<Store> => ({
     putIfAbsent: async (key, value) =>
       (await store.get(key)) === undefined && (await store.put(key, value), true),
   });
-  const wrong = last(await onBrokenStore(lookFirst, [both]));
+  const wrong = last(await onBrokenStore(checkThenPut, [both]));
   expect(wrong.messages.at(-1)).toMatchObject({ fault: 'one of the two should get /guide' });
 });
 
 test('a small code space soon produces a collision', async () => {
-  const act = last(await play({ moves: [{ do: 'until-taken' }], letters: 1 }));
-  expect(act.made).toBeLessThan(62);
-  expect(act.links).toHaveLength(2);
-  expect(summaryOf(act)).toContain('a code came up that was taken');
+  const step = last(await play({ moves: [{ do: 'until-taken' }], letters: 1 }));
+  expect(step.made).toBeLessThan(62);
+  expect(step.links).toHaveLength(2);
+  expect(summaryOf(step)).toContain('a code came up that was taken');
 });
 
 test('reports an app that throws on a request or on creation', async () => {
   const throwing = (): App => ({ fetch: () => Promise.reject(new Error('no idea')) });
-  const { acts, broken } = await direct(throwing, { moves: [shorten, visitBoth], letters: 2 });
+  const { acts, broken } = await runMoves(throwing, { moves: [shorten, visitBoth], letters: 2 });
   expect(broken).toBe(undefined);
   expect(acts[0]?.messages.at(-1)).toMatchObject({ from: 'a', to: 'first', text: 'no answer' });
   expect(acts[1]?.messages).toEqual([]);
-  const unmade = await direct(
+  const failedToStart = await runMoves(
     () => {
       throw new Error('not yet');
     },
     { moves: [shorten], letters: 2 },
   );
-  expect(unmade).toEqual({ acts: [], broken: 'not yet' });
+  expect(failedToStart).toEqual({ acts: [], broken: 'not yet' });
 });
 
 test('a playback position shows the step of its last message, and the links as of the last completed step', async () => {
   const trace = await play({ moves: [shorten, visit('a'), { do: 'visit', at: 'a', link: 7 }], letters: 2 });
   const first = trace.acts[0]?.messages.length ?? 0;
-  expect(momentOf(trace, 0)).toMatchObject({ act: undefined, links: [] });
-  expect(momentOf(trace, first)).toMatchObject({
-    act: { move: shorten },
+  expect(playbackAt(trace, 0)).toMatchObject({ step: undefined, links: [] });
+  expect(playbackAt(trace, first)).toMatchObject({
+    step: { move: shorten },
     isOver: true,
     links: [{ visits: 0 }],
   });
-  expect(momentOf(trace, first + 1)).toMatchObject({ shown: 1, isOver: false, links: [{ visits: 0 }] });
-  expect(momentOf(trace, messagesIn(trace))).toMatchObject({
-    act: { move: visit('a') },
+  expect(playbackAt(trace, first + 1)).toMatchObject({ shown: 1, isOver: false, links: [{ visits: 0 }] });
+  expect(playbackAt(trace, countMessages(trace))).toMatchObject({
+    step: { move: visit('a') },
     links: [{ visits: 1 }],
   });
 });
 
 test('matches the birthday problem: a 50% chance of a collision among 23 people', () => {
-  expect(evenChance(365)).toBe(23);
-  expect(evenChance(codesOf(7))).toBe(2_209_524);
+  expect(birthdayBound(365)).toBe(23);
+  expect(birthdayBound(codeCount(7))).toBe(2_209_524);
 });

@@ -1,27 +1,27 @@
-import { directionOf } from './say.ts';
-import { places, type Act, type Message, type Place } from './trace.ts';
+import { directionOf } from './descriptions.ts';
+import { participants, type Step, type Message, type Participant } from './trace.ts';
 
 /** The centre of a participant's lane, in SVG units. */
-const middle = (place: Place): number => places.indexOf(place) * 40 + 20;
+const laneCentre = (participant: Participant): number => participants.indexOf(participant) * 40 + 20;
 
 /** The icons above the lanes: circles for visitors, squares for instances and a cylinder for the store. */
-export function Cast() {
+export function Participants() {
   return (
     <div class="url-row url-cast" aria-hidden="true">
       <svg class="url-lanes" viewBox="0 0 200 30">
-        {(['first', 'second'] as const).map((place, index) => (
-          <g key={place}>
-            <circle cx={middle(place)} cy="15" r="12" />
-            <text x={middle(place)} y="20">
+        {(['first', 'second'] as const).map((participant, index) => (
+          <g key={participant}>
+            <circle cx={laneCentre(participant)} cy="15" r="12" />
+            <text x={laneCentre(participant)} y="20">
               {index + 1}
             </text>
           </g>
         ))}
-        {(['a', 'b'] as const).map((place) => (
-          <g key={place}>
-            <rect x={middle(place) - 12} y="3" width="24" height="24" />
-            <text x={middle(place)} y="20">
-              {place.toUpperCase()}
+        {(['a', 'b'] as const).map((participant) => (
+          <g key={participant}>
+            <rect x={laneCentre(participant) - 12} y="3" width="24" height="24" />
+            <text x={laneCentre(participant)} y="20">
+              {participant.toUpperCase()}
             </text>
           </g>
         ))}
@@ -33,10 +33,10 @@ export function Cast() {
 }
 
 /** The messages of one step. The first `shown` have their arrows displayed. */
-export function Messages({ act, shown }: { act: Act; shown: number }) {
+export function Messages({ step, shown }: { step: Step; shown: number }) {
   return (
     <ol class="url-messages">
-      {act.messages.map((message, index) => (
+      {step.messages.map((message, index) => (
         <li key={index} class={rowClass(message, index, shown)}>
           <span class="url-track">
             <Arrow message={message} />
@@ -63,7 +63,7 @@ const rowClass = ({ fault }: Message, index: number, shown: number): string =>
     .join(' ');
 
 function Arrow({ message: { from, to } }: { message: Message }) {
-  const [x1, x2] = [middle(from), middle(to)];
+  const [x1, x2] = [laneCentre(from), laneCentre(to)];
   const tip = x1 < x2 ? -7 : 7;
   return (
     <svg class="url-lanes" viewBox="0 0 200 20" aria-hidden="true">

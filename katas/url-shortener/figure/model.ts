@@ -8,7 +8,7 @@ export interface Start {
 }
 
 /** The reader's settings. Any change replays all moves. */
-export interface Choices {
+export interface FigureModel {
   moves: ReadonlySignal<readonly Move[]>;
   letters: ReadonlySignal<number>;
   /** The number of messages displayed; Infinity for all. */
@@ -19,18 +19,18 @@ export interface Choices {
   add(move: Move, shown: number): void;
   showUpTo(position: number): void;
   pick(link: number): void;
-  spell(letters: number): void;
+  setLetters(letters: number): void;
   restart(): void;
 }
 
 /** Few enough to replay instantly and for the reader to follow. */
-export const mostMoves = 40;
+export const MAX_MOVES = 40;
 
 /** Two concurrent visits: the first problem that an app must handle. */
-const begun: readonly Move[] = [{ do: 'shorten' }, { do: 'both-visit', link: 0 }];
+const defaultMoves: readonly Move[] = [{ do: 'shorten' }, { do: 'both-visit', link: 0 }];
 
-export function openChoices({ moves: done = begun, letters: length = 2 }: Start): Choices {
-  const moves = signal<readonly Move[]>(done);
+export function createModel({ moves: initialMoves = defaultMoves, letters: length = 2 }: Start): FigureModel {
+  const moves = signal<readonly Move[]>(initialMoves);
   const letters = signal(length);
   const position = signal(Infinity);
   const link = signal(0);
@@ -46,7 +46,7 @@ export function openChoices({ moves: done = begun, letters: length = 2 }: Start)
       }),
     showUpTo: (next) => void (position.value = next),
     pick: (next) => void (link.value = next),
-    spell: (next) => batch(() => ((letters.value = next), (position.value = Infinity))),
+    setLetters: (next) => batch(() => ((letters.value = next), (position.value = Infinity))),
     restart: () => batch(() => ((moves.value = []), (position.value = Infinity), (link.value = 0))),
   };
 }

@@ -1,6 +1,6 @@
 /** Two visitors, each in front of an instance of the app, and the store between the instances. */
-export const places = ['first', 'a', 'store', 'b', 'second'] as const;
-export type Place = (typeof places)[number];
+export const participants = ['first', 'a', 'store', 'b', 'second'] as const;
+export type Participant = (typeof participants)[number];
 export type Instance = 'a' | 'b';
 
 /** An action by the reader. `link` is the index of a link, in creation order. */
@@ -22,8 +22,8 @@ export interface Input {
 
 /** A message, or a local event if `from` equals `to`. */
 export interface Message {
-  from: Place;
-  to: Place;
+  from: Participant;
+  to: Participant;
   text: string;
   /** What is wrong with the message, if anything. */
   fault?: string;
@@ -43,7 +43,7 @@ export interface LinkState {
 }
 
 /** One move, with its messages and the state of the links after it. */
-export interface Act {
+export interface Step {
   move: Move;
   messages: Message[];
   links: LinkState[];
@@ -52,7 +52,7 @@ export interface Act {
 }
 
 export interface Trace {
-  acts: Act[];
+  acts: Step[];
   /** The error that ended the run early, if any. */
   broken?: string;
 }

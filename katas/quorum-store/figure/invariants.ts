@@ -1,0 +1,69 @@
+import type { Alarm } from '../../../src/figures/cluster/played.ts';
+import type { Trace } from '../../../src/kit/sim/trace.ts';
+import { fieldOf, formatValues, isOk, stringsOf } from './values.ts';
+
+/** The history so far. Both lists hold requests. */
+interface History {
+  readonly started: unknown[];
+  readonly acknowledged: unknown[];
+  /** Every value that each node has ever stored. */
+  readonly stored: Map<string, Set<string>>;
+}
+
+const valuesWritten = (writes: readonly unknown[]): string[] =>
+  writes.map((write) => fieldOf(write, 'value')).filter((value) => typeof value === 'string');
+const valuesReplaced = (writes: readonly unknown[]): string[] =>
+  writes.flatMap((write) => stringsOf(write, 'saw'));
+
+function recordStored({ stored }: History, node: string, values: readonly string[]): void {
+  stored.set(node, new Set([...(stored.get(node) ?? []), ...values]));
+}
+
+function checkWrite(coordinator: string, request: unknown, { started, stored }: History): string | undefined {
+  const [value] = valuesWritten([request]);
+  if (value === undefined || valuesReplaced(started).includes(value)) return undefined;
+  const holders = [...stored].filter(([node, values]) => node !== coordinator && values.has(value));
+  return holders.length > 0 ? undefined : `confirms ${value}, which no other node has stored.`;
+}
+
+function checkRead(
+  values: string[],
+  acknowledged: readonly unknown[],
+  { started }: History,
+): string | undefined {
+  const prefix = `answers a get with ${formatValues(values)}`;
+  const stale = valuesReplaced(acknowledged).find((value) => values.includes(value));
+  if (stale) return `${prefix}, though a confirmed write has replaced ${stale}.`;
+  const lost = valuesWritten(acknowledged).find(
+    (value) => ![...values, ...valuesReplaced(started)].includes(value),
+  );
+  return lost && `${prefix}, though ${lost} was confirmed and no write has replaced it.`;
+}
+
+/**
+ * Finds the first response that no correct store with N = 3 and R = W = 2 gives. Later ones may only be
+ * consequences of it.
+ */
+export function findViolations({ events }: Trace): readonly Alarm[] {
+  const history: History = { started: [], acknowledged: [], stored: new Map() };
+  const pending = new Map<number, { request: unknown; acknowledged: unknown[] }>();
+  for (const event of events) {
+    if (event.kind === 'state') recordStored(history, event.node, stringsOf(event.state, 'stored'));
+    // A node that crashes inside a handler reports no state for it, so it may have stored anything.
+    if (event.kind === 'crash' && event.after)
+      recordStored(history, event.node, valuesWritten(history.started));
+    if (event.kind === 'request') {
+      history.started.push(event.request);
+      pending.set(event.number, { request: event.request, acknowledged: [...history.acknowledged] });
+    }
+    if (event.kind !== 'reply' || !isOk(event.result)) continue;
+    const { request, acknowledged = [] } = pending.get(event.number) ?? {};
+    const problem =
+      fieldOf(request, 'op') === 'get'
+        ? checkRead(stringsOf(event.result, 'values'), acknowledged, history)
+        : checkWrite(event.node, request, history);
+    if (problem) return [{ at: event.at, nodes: [event.node], message: `${event.node} ${problem}` }];
+    history.acknowledged.push(request);
+  }
+  return [];
+}

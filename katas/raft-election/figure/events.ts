@@ -1,0 +1,34 @@
+import { termOf } from '../../../src/figures/timeline/ballot.ts';
+import { isRecord } from '../../../src/figures/timeline/checks.ts';
+import type { PlainData } from '../../../src/kit/sim/plain.ts';
+import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+
+/** A description of a violated invariant, and the nodes involved. */
+export interface Violation {
+  readonly message: string;
+  readonly nodes: readonly string[];
+  /** When the violation occurred, in ms, if that was before the event that revealed it. */
+  readonly at?: number;
+}
+
+/**
+ * A stateful check. It is called with every event of a run in order, and returns the violation that the event
+ * reveals.
+ */
+export type Invariant = (event: TraceEvent) => Violation | undefined;
+
+type MessageType = 'request-vote' | 'vote' | 'append' | 'append-reply';
+
+/** The term of a message of the given type; undefined for any other value. */
+export const messageTerm = (message: PlainData | undefined, kind: MessageType): number | undefined =>
+  isRecord(message) && message['type'] === kind ? termOf(message) : undefined;
+
+/** The term of a granted vote. */
+export const grantedVoteTerm = (message: PlainData | undefined): number | undefined =>
+  isRecord(message) && message['granted'] === true ? messageTerm(message, 'vote') : undefined;
+
+/** For a `deliver` event, the matching `send` event. */
+export const sendEventOf = ({ events }: Trace, event: TraceEvent) => {
+  const sent = event.kind === 'deliver' ? events[event.cause] : undefined;
+  return sent?.kind === 'send' ? sent : undefined;
+};

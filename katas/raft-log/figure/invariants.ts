@@ -1,0 +1,126 @@
+import { isRecord } from '../../../src/figures/timeline/checks.ts';
+import type { Alarm } from '../../../src/figures/cluster/played.ts';
+import type { PlainData } from '../../../src/kit/sim/plain.ts';
+import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import { lastIndexOf, parseLogState, termAt, type LogState } from './log-state.ts';
+
+/**
+ * A stateful check. It is called with every event of a run in order, and returns the violation that the event
+ * reveals.
+ */
+type Invariant = (event: TraceEvent) => Omit<Alarm, 'at'> | undefined;
+
+/** The node and log of a state event. */
+const logChange = (event: TraceEvent): [node: string, logState: LogState] | undefined => {
+  const logState = event.kind === 'state' ? parseLogState(event.state) : undefined;
+  return logState && event.node !== undefined ? [event.node, logState] : undefined;
+};
+
+/** A committed entry never changes on any node, and every later leader has it (leader completeness). */
+const committedEntriesPersist = (): Invariant => {
+  const committed = new Map<
+    number,
+    { readonly term: number; readonly committedInTerm: number; readonly by: string }
+  >();
+  return (event) => {
+    const [node, logState] = logChange(event) ?? [];
+    if (node === undefined || !logState) return undefined;
+    for (const [index, { term, committedInTerm, by }] of committed) {
+      const own = termAt(logState, index);
+      if (own === term || index <= logState.snapshot) continue;
+      const has = own === undefined ? 'no such entry' : `one of term ${own} in its place`;
+      const isLaterLeader = logState.role === 'leader' && logState.term > committedInTerm;
+      if (!isLaterLeader && index > logState.commit) continue;
+      const message = `${by} has committed entry ${index} of term ${term}, and ${node}${isLaterLeader ? ', which leads now,' : ''} has ${has}. A client was told that it holds.`;
+      return { message, nodes: [by, node] };
+    }
+    for (let index = logState.snapshot + 1; index <= logState.commit; index++) {
+      const term = termAt(logState, index);
+      if (term !== undefined && !committed.has(index))
+        committed.set(index, { term, committedInTerm: logState.term, by: node });
+    }
+    return undefined;
+  };
+};
+
+const appendReplyIn = (event: TraceEvent): Readonly<Record<string, PlainData>> | undefined =>
+  event.kind === 'send' && isRecord(event.message) && event.message['type'] === 'append-reply'
+    ? (event.message as Readonly<Record<string, PlainData>>)
+    : undefined;
+
+/** A leader commits only an entry of its own term that a majority has acknowledged in that term. */
+const commitNeedsMajority = ({ schedule: { nodes } }: Trace): Invariant => {
+  const matchIndex = new Map<string, number>();
+  const before = new Map<string, LogState>();
+  return (event) => {
+    const reply = appendReplyIn(event);
+    if (reply?.['success'] === true && event.kind === 'send') {
+      const key = `${event.node} to ${event.to} in ${String(reply['term'])}`;
+      matchIndex.set(key, Math.max(matchIndex.get(key) ?? 0, Number(reply['index'])));
+    }
+    const [node, logState] = logChange(event) ?? [];
+    if (node === undefined || !logState) return undefined;
+    const last = before.get(node);
+    before.set(node, logState);
+    const { role, term, commit } = logState;
+    if (role !== 'leader' || last?.role !== 'leader' || last.term !== term || commit <= last.commit)
+      return undefined;
+    const replicas = nodes.filter(
+      (other) => other === node || (matchIndex.get(`${other} to ${node} in ${term}`) ?? 0) >= commit,
+    );
+    if (2 * replicas.length <= nodes.length) {
+      const message = `${node} takes entry ${commit} for committed, and ${replicas.length} of ${nodes.length} have confirmed it. The others can elect a leader that lacks it.`;
+      return { message, nodes: [node] };
+    }
+    const own = termAt(logState, commit) ?? term;
+    if (own === term) return undefined;
+    const message = `${node} commits entry ${commit} of term ${own} by itself, though it leads in term ${term}. A leader of a term between can still replace it.`;
+    return { message, nodes: [node] };
+  };
+};
+
+/** The client writes 1, 2, 3 … Once a write is acknowledged, no later read returns a lower value. */
+const noStaleReads = (): Invariant => {
+  const requests = new Map<
+    number,
+    { readonly request: Readonly<Record<string, unknown>>; readonly minValue: number }
+  >();
+  let written = 0;
+  return (event) => {
+    if (event.kind === 'request' && isRecord(event.request))
+      requests.set(event.number, { request: event.request, minValue: written });
+    if (event.kind !== 'reply' || !isRecord(event.result) || event.result['ok'] !== true) return undefined;
+    const { request, minValue } = requests.get(event.number) ?? { request: {}, minValue: 0 };
+    const value = Number(event.result['value']);
+    if (request['op'] === 'write') written = Math.max(written, Number(request['value']));
+    if (request['op'] !== 'read' || value >= minValue) return undefined;
+    const message = `${event.node} answers a read with ${value}, though ${minValue} was written before it was asked. It does not know that it is behind.`;
+    return { message, nodes: [event.node] };
+  };
+};
+
+/** The commit index never exceeds the last index of the log. */
+const commitIndexWithinLog = (): Invariant => (event) => {
+  const [node, logState] = logChange(event) ?? [];
+  if (node === undefined || !logState || logState.commit <= lastIndexOf(logState)) return undefined;
+  const message = `${node} takes entry ${logState.commit} for committed, and its log ends with ${lastIndexOf(logState)}.`;
+  return { message, nodes: [node] };
+};
+
+/** The first violation of each invariant, in time order. */
+export const findViolations = (trace: Trace): readonly Alarm[] => {
+  const invariants = [
+    commitIndexWithinLog(),
+    commitNeedsMajority(trace),
+    committedEntriesPersist(),
+    noStaleReads(),
+  ];
+  const alarms = invariants.flatMap((invariant): Alarm[] => {
+    for (const event of trace.events) {
+      const violation = invariant(event);
+      if (violation) return [{ at: event.at, ...violation }];
+    }
+    return [];
+  });
+  return alarms.sort((a, b) => a.at - b.at);
+};

@@ -1,0 +1,31 @@
+import type { Step, LinkState, Trace } from './trace.ts';
+
+/** What is displayed at a playback position. */
+export interface PlaybackState {
+  /** The step that contains the last displayed message; undefined before the first. */
+  step: Step | undefined;
+  /** How many of its messages are displayed. */
+  shown: number;
+  isOver: boolean;
+  /** The links as of the last completed step. */
+  links: readonly LinkState[];
+}
+
+export const countMessages = (trace: Trace | undefined): number =>
+  trace?.acts.reduce((sum, { messages }) => sum + messages.length, 0) ?? 0;
+
+/** The state after `position` messages. A step without messages, whose link did not exist, is skipped. */
+export function playbackAt({ acts }: Trace, position: number): PlaybackState {
+  let [remaining, links]: [number, readonly LinkState[]] = [position, []];
+  let playback: PlaybackState = { step: undefined, shown: 0, isOver: true, links };
+  for (const step of acts) {
+    if (step.messages.length === 0) continue;
+    if (remaining <= 0) break;
+    const shown = Math.min(remaining, step.messages.length);
+    const isOver = shown === step.messages.length;
+    if (isOver) ({ links } = step);
+    playback = { step, shown, isOver, links };
+    remaining -= shown;
+  }
+  return playback;
+}
