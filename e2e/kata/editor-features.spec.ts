@@ -4,6 +4,7 @@ import { editorKeys, fillEditor, openKata } from '../support/kata-page.ts';
 
 const { modifier, startKey, endKey } = editorKeys;
 const typeChecker = /\/(ts\.worker|editor-types)[.-]/;
+const prefetches = /grading-engine|-suites\.|\/offline\.js/;
 
 test('the type checker is requested after the editor, which works without it', async ({ page, context }) => {
   const requested: string[] = [];
@@ -14,10 +15,11 @@ test('the type checker is requested after the editor, which works without it', a
   await page.goto('/katas/lru-cache/');
   await page.locator('#editor .printed').waitFor();
   await expect.poll(() => requested.join()).toContain('/tsMode.');
-  expect(requested.filter((url) => typeChecker.test(url))).toEqual([]);
+  expect(requested.filter((url) => typeChecker.test(url) || prefetches.test(url))).toEqual([]);
 
   editor.resolve(undefined);
   await fillEditor(page, "import { it } from 'vitest';\nexport const mine: number = it.name;\n");
+  await expect.poll(() => requested.join()).toContain('grading-engine');
   checker.resolve(undefined);
   // The only error is the string that is assigned to a number, so the declarations of Vitest have arrived.
   await expect(page.locator('#editor .squiggly-error')).toHaveCount(1);

@@ -5,7 +5,7 @@ import { fillEditor, openKata } from '../support/kata-page.ts';
 async function holdEditor(page: Page): Promise<() => void> {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
-  await page.context().route('**/editor-types.*.json', async (route) => {
+  await page.context().route('**/set-up.*.js', async (route) => {
     await released;
     await route.continue();
   });

@@ -32,12 +32,11 @@ const pageBoot = (): WebContainerBoot => {
 };
 
 /**
- * Prepares the runtimes in the background: the Worker immediately, and a WebContainer after `begin` if
- * `shouldBoot` allows it. `choose` never waits; it returns a runtime that is ready now.
+ * Boots a WebContainer in the background after `begin`, if `shouldBoot` allows it. `choose` never waits for it. The
+ * Worker's engine loads on first use, unless the caller has warmed it.
  */
 export function prepareRuntimes(preference: RuntimePreference) {
   const worker = workerRuntime();
-  worker.warm();
   const container = pageBoot();
   return {
     /** Call it when the learner starts working. Merely reading a page must not contact a third party. */
