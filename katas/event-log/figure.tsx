@@ -4,10 +4,10 @@ import { useScene } from '../../src/figures/live/use-scene.ts';
 import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Said } from '../../src/figures/parts/readouts.tsx';
-import { judge } from './figure/judge.ts';
-import { openChoices, type Choices, type Start } from './figure/model.ts';
+import { checkSteps } from './figure/check.ts';
+import { createModel, type FigureModel, type Start } from './figure/model.ts';
 import { Partitions } from './figure/partitions.tsx';
-import { sentenceOf } from './figure/say.ts';
+import { describeStep } from './figure/describe.ts';
 import type { Input, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
@@ -18,43 +18,43 @@ export const caption =
 
 /** A log to append to, to read, to tidy up, and to unplug: what is left, and where? */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
-  const choices = useMemo(() => openChoices(start), []);
-  const scene = useScene(source, choices.input.value);
+  const model = useMemo(() => createModel(start), []);
+  const scene = useScene(source, model.input.value);
   return (
     <div class="figure-body">
-      {scene.trace ? <Moment trace={scene.trace} choices={choices} /> : <Waiting scene={scene} />}
+      {scene.trace ? <LogView trace={scene.trace} model={model} /> : <Waiting scene={scene} />}
       <Controls>
         {['a', 'b', 'c'].map((key) => (
-          <Button key={key} onPress={() => choices.add({ act: 'append', key })}>
+          <Button key={key} onPress={() => model.add({ act: 'append', key })}>
             Append {key}
           </Button>
         ))}
-        <Button onPress={() => choices.add({ act: 'read' })}>Read on</Button>
+        <Button onPress={() => model.add({ act: 'read' })}>Read on</Button>
       </Controls>
       <Controls>
-        <Button main onPress={() => choices.add({ act: 'compact' })}>
+        <Button main onPress={() => model.add({ act: 'compact' })}>
           Compact
         </Button>
-        <Button onPress={() => choices.add({ act: 'retain' })}>Retire the oldest</Button>
-        <Button onPress={() => choices.add({ act: 'power', key: 'a' })}>Cut the power</Button>
-        <Button disabled={!choices.canUndo.value} onPress={choices.undo}>
+        <Button onPress={() => model.add({ act: 'retain' })}>Retire the oldest</Button>
+        <Button onPress={() => model.add({ act: 'power', key: 'a' })}>Cut the power</Button>
+        <Button disabled={!model.canUndo.value} onPress={model.undo}>
           Undo
         </Button>
-        <Button onPress={choices.restart}>Start over</Button>
+        <Button onPress={model.restart}>Start over</Button>
       </Controls>
     </div>
   );
 }
 
-function Moment({ trace: { steps, broken }, choices }: { trace: Trace; choices: Choices }) {
-  const judged = judge(steps);
+function LogView({ trace: { steps, broken }, model }: { trace: Trace; model: FigureModel }) {
+  const result = checkSteps(steps);
   const last = steps.at(-1);
-  const { fault } = judged;
+  const { fault } = result;
   return (
     <>
-      <Partitions rows={judged.partitions} seen={last?.partitions ?? []} />
+      <Partitions rows={result.partitions} views={last?.partitions ?? []} />
       <Said>
-        {sentenceOf(last, judged)}
+        {describeStep(last, result)}
         {broken !== undefined && ` Then the log threw: ${broken}`}
         {fault && (
           <span class="event-fault">
@@ -62,7 +62,7 @@ function Moment({ trace: { steps, broken }, choices }: { trace: Trace; choices: 
               After step {fault.number}, {fault.text}.
             </strong>
             {fault.number < steps.length && (
-              <Button onPress={() => choices.goTo(fault.number)}>Go back to step {fault.number}</Button>
+              <Button onPress={() => model.goTo(fault.number)}>Go back to step {fault.number}</Button>
             )}
           </span>
         )}

@@ -1,5 +1,5 @@
-import { traceOf, type Input, type Trace } from './figure/trace.ts';
+import { recordTrace, type Input, type Trace } from './figure/trace.ts';
 import { openLog } from './solution/event-log.ts';
 
 /** Takes a new log with two partitions through all acts. */
-export const play = (input: Input): Trace => traceOf(openLog, input);
+export const play = (input: Input): Trace => recordTrace(openLog, input);

@@ -4,10 +4,10 @@ import { useScene } from '../../src/figures/live/use-scene.ts';
 import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Said } from '../../src/figures/parts/readouts.tsx';
-import { IdPicture } from './figure/id-picture.tsx';
-import { sentenceOf } from './figure/say.ts';
+import { IdLayout } from './figure/id-picture.tsx';
+import { describeStep } from './figure/describe.ts';
 import { StepTable } from './figure/step-table.tsx';
-import type { Input, Move, Trace } from './figure/trace.ts';
+import type { Input, Action, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
 /** Where the figure starts. */
@@ -18,10 +18,10 @@ export interface Start {
 export const caption =
   'An id is a time, a machine and a count. The clock has just been set back: the ids of these milliseconds have been made already.';
 
-const first: readonly Move[] = ['id', 'id', 'later', 'later', 'id', 'back', 'id'];
-const mostMoves = 60;
+const initialMoves: readonly Action[] = ['id', 'id', 'later', 'later', 'id', 'back', 'id'];
+const maxMoves = 60;
 
-const buttons: readonly { move: Move; name: string }[] = [
+const buttons: readonly { move: Action; name: string }[] = [
   { move: 'id', name: 'Next id' },
   { move: 'fill', name: 'Fill the millisecond' },
   { move: 'later', name: '1 ms later' },
@@ -30,7 +30,7 @@ const buttons: readonly { move: Move; name: string }[] = [
 
 /** A generator at work: the reader asks for ids and moves its clock, and each answer is taken apart. */
 export function Figure({ source, machine = 7 }: Start & { source: Source<Input, Trace> }) {
-  const moves = useSignal(first);
+  const moves = useSignal(initialMoves);
   const scene = useScene(source, { machine, moves: moves.value });
   return (
     <div class="figure-body">
@@ -39,7 +39,7 @@ export function Figure({ source, machine = 7 }: Start & { source: Source<Input, 
           <Button
             key={move}
             main={move === 'id'}
-            disabled={moves.value.length >= mostMoves}
+            disabled={moves.value.length >= maxMoves}
             onPress={() => void (moves.value = [...moves.value, move])}
           >
             {name}
@@ -49,23 +49,23 @@ export function Figure({ source, machine = 7 }: Start & { source: Source<Input, 
           Start over
         </Button>
       </Controls>
-      {scene.trace ? <Answers trace={scene.trace} /> : <Waiting scene={scene} />}
+      {scene.trace ? <Results trace={scene.trace} /> : <Waiting scene={scene} />}
     </div>
   );
 }
 
-function Answers({ trace: { steps, broken } }: { trace: Trace }) {
+function Results({ trace: { steps, broken } }: { trace: Trace }) {
   const last = steps.at(-1);
-  const wrong = steps.find(({ fault }) => fault !== undefined);
+  const faultyStep = steps.find(({ fault }) => fault !== undefined);
   return (
     <>
-      <IdPicture step={steps.findLast(({ id }) => id !== undefined)} />
+      <IdLayout step={steps.findLast(({ id }) => id !== undefined)} />
       <Said>
-        {last ? sentenceOf(last) : 'No id has been made. The clock shows 100 ms.'}
-        {wrong && (
+        {last ? describeStep(last) : 'No id has been made. The clock shows 100 ms.'}
+        {faultyStep && (
           <strong>
             {' '}
-            At {wrong.clock} ms something went wrong: {wrong.fault}
+            At {faultyStep.clock} ms something went wrong: {faultyStep.fault}
           </strong>
         )}
         {broken !== undefined && <strong> Then the generator threw: {broken}</strong>}

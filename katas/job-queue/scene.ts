@@ -28,15 +28,15 @@ export interface Played {
 }
 
 /** Plays a shop with such a queue and such guards. */
-export function playWith(Queue: QueueClass, Guarded: typeof Guard, input: Input): Played {
+export function playWith(Queue: QueueClass, GuardClass: typeof Guard, input: Input): Played {
   const { nodes, seed, until, faults } = input;
-  const create = (env: Env): SimNode & { seen: unknown } => {
+  const create = (env: Env): SimNode & { observed: unknown } => {
     if (env.id === 'n1') return new QueueNode(env, Queue);
-    return env.id === 'n2' ? new Printer(env, Guarded) : new Worker(env);
+    return env.id === 'n2' ? new Printer(env, GuardClass) : new Worker(env);
   };
   const cluster: Cluster<ReturnType<typeof create>> = {
     create,
-    observe: ({ seen }) => seen,
+    observe: ({ observed }) => observed,
     network: { latency: { low: 4, high: 16 } },
     storage: 'buffered',
     budget: 60_000,

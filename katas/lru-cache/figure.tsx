@@ -6,14 +6,14 @@ import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Entry, Select, Slider } from '../../src/figures/parts/fields.tsx';
 import { usePlayer } from '../../src/figures/parts/player.ts';
 import { Readouts, Said, ShareTable } from '../../src/figures/parts/readouts.tsx';
-import { firstFault, lruAfter, type Fault } from './figure/judge.ts';
-import { openChoices, type Choices, type Start } from './figure/model.ts';
+import { firstFault, expectedKeys, type CacheFault } from './figure/check.ts';
+import { createModel, type FigureModel, type Start } from './figure/model.ts';
 import { RecencyList } from './figure/recency-list.tsx';
 import { RequestStrip } from './figure/request-strip.tsx';
-import { rivals } from './figure/rivals.ts';
-import { sentenceOf } from './figure/say.ts';
+import { comparePolicies } from './figure/rivals.ts';
+import { describeStep } from './figure/describe.ts';
 import { streams } from './figure/streams.ts';
-import { hitRatio, hitsIn, type Step, type Trace } from './figure/trace.ts';
+import { hitRatio, countHits, type Step, type Trace } from './figure/trace.ts';
 import type { Input } from './scene.ts';
 import './figure/figure.css';
 
@@ -24,11 +24,11 @@ export const caption =
 
 /** The recency list at work: requests come in, the list reorders, and other policies are compared on the same requests. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
-  const choices = useMemo(() => openChoices(start), []);
-  const [capacity, keys, position] = [choices.capacity.value, choices.keys.value, choices.position.value];
+  const model = useMemo(() => createModel(start), []);
+  const [capacity, keys, position] = [model.capacity.value, model.keys.value, model.position.value];
   const scene = useScene(source, { capacity, keys });
-  const player = usePlayer(choices.step, 650);
-  const paused = (action: () => void) => () => (player.pause(), action());
+  const player = usePlayer(model.step, 650);
+  const afterPausing = (action: () => void) => () => (player.pause(), action());
   const done = position >= keys.length;
   return (
     <div class="figure-body">
@@ -36,78 +36,78 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
         <Select
           label="Requests"
           options={streams}
-          value={choices.stream.value}
-          onChange={(id) => paused(() => choices.choose(id))()}
+          value={model.stream.value}
+          onChange={(id) => afterPausing(() => model.selectStream(id))()}
         />
-        <Slider label="Slots" min={1} max={8} value={capacity} onChange={choices.resize} />
+        <Slider label="Slots" min={1} max={8} value={capacity} onChange={model.resize} />
       </Controls>
       {scene.trace ? (
-        <Moment
+        <CacheView
           trace={scene.trace}
-          choices={choices}
+          model={model}
           quiet={player.playing.value}
-          onShow={(request) => paused(() => choices.goTo(request))()}
+          onShow={(request) => afterPausing(() => model.goTo(request))()}
         />
       ) : (
         <Waiting scene={scene} />
       )}
       <Controls>
-        <Button main disabled={done} onPress={paused(choices.step)}>
+        <Button main disabled={done} onPress={afterPausing(model.step)}>
           Step
         </Button>
         <Button disabled={done} onPress={player.playing.value ? player.pause : player.play}>
           {player.playing.value ? 'Pause' : 'Play'}
         </Button>
-        <Button onPress={paused(choices.restart)}>Start over</Button>
+        <Button onPress={afterPausing(model.restart)}>Start over</Button>
         <Entry
           label="Ask for"
           action="Ask"
           maxLength={2}
-          onEnter={(key) => paused(() => choices.ask(key))()}
+          onEnter={(key) => afterPausing(() => model.request(key))()}
         />
       </Controls>
-      <Numbers all={scene.trace?.steps ?? []} choices={choices} />
+      <Statistics allSteps={scene.trace?.steps ?? []} model={model} />
     </div>
   );
 }
 
-interface MomentProps {
+interface CacheViewProps {
   trace: Trace;
-  choices: Choices;
+  model: FigureModel;
   quiet: boolean;
   /** The reader wants to see the cache right after this request. */
   onShow: (request: number) => void;
 }
 
 /** The list as the last request left it, and what happened in words. */
-function Moment({ trace, choices, quiet, onShow }: MomentProps) {
-  const steps = trace.steps.slice(0, choices.position.value);
+function CacheView({ trace, model, quiet, onShow }: CacheViewProps) {
+  const steps = trace.steps.slice(0, model.position.value);
   const last = steps.at(-1);
-  const isBroken = trace.broken !== undefined && choices.position.value > trace.steps.length;
-  const capacity = choices.capacity.value;
+  const isBroken = trace.broken !== undefined && model.position.value > trace.steps.length;
+  const capacity = model.capacity.value;
   const fault = firstFault(trace.steps, capacity);
   return (
     <>
-      <RequestStrip keys={choices.keys.value} steps={steps} wrong={fault?.number} />
-      <RecencyList last={last} capacity={capacity} right={lruAfter(steps, capacity)} />
+      <RequestStrip keys={model.keys.value} steps={steps} faultNumber={fault?.number} />
+      <RecencyList last={last} capacity={capacity} expected={expectedKeys(steps, capacity)} />
       <Said quiet={quiet}>
-        {last ? sentenceOf(last, steps.length) : 'The cache is empty.'}
+        {last ? describeStep(last, steps.length) : 'The cache is empty.'}
         {isBroken && ` Then the cache threw: ${trace.broken}`}
-        {fault && <Wrong fault={fault} isShown={steps.length === fault.number} onShow={onShow} />}
+        {fault && <FaultNotice fault={fault} isShown={steps.length === fault.number} onShow={onShow} />}
       </Said>
     </>
   );
 }
 
 /** What went wrong first, wherever the reader stands, and the way there. */
-function Wrong({
+function FaultNotice({
   fault,
   isShown,
   onShow,
 }: {
-  fault: Fault;
+  fault: CacheFault;
   isShown: boolean;
-  onShow: MomentProps['onShow'];
+  onShow: CacheViewProps['onShow'];
 }) {
   return (
     <span class="lru-fault">
@@ -117,10 +117,10 @@ function Wrong({
   );
 }
 
-function Numbers({ all, choices }: { all: readonly Step[]; choices: Choices }) {
-  const steps = all.slice(0, choices.position.value);
-  const hits = hitsIn(steps);
-  const isLru = firstFault(all, choices.capacity.value) === undefined;
+function Statistics({ allSteps, model }: { allSteps: readonly Step[]; model: FigureModel }) {
+  const steps = allSteps.slice(0, model.position.value);
+  const hits = countHits(steps);
+  const isLru = firstFault(allSteps, model.capacity.value) === undefined;
   const own = { name: isLru ? 'LRU' : 'your code', share: hitRatio(steps), own: true };
   return (
     <div class="lru-numbers">
@@ -135,7 +135,7 @@ function Numbers({ all, choices }: { all: readonly Step[]; choices: Choices }) {
       <ShareTable
         caption="Hit ratio on the same requests"
         measure="Hit ratio"
-        shares={[own, ...rivals(choices.asked.value, choices.capacity.value)]}
+        shares={[own, ...comparePolicies(model.requested.value, model.capacity.value)]}
       />
     </div>
   );

@@ -1,4 +1,4 @@
-import { traceOf, type Trace } from './figure/trace.ts';
+import { recordTrace, type Trace } from './figure/trace.ts';
 import { LruCache } from './solution/lru-cache.ts';
 
 /** A cache of `capacity` entries, and the keys that it is asked for. */
@@ -9,4 +9,4 @@ export interface Input {
 
 /** Asks a new `LruCache` for each key in turn. */
 export const play = ({ capacity, keys }: Input): Trace =>
-  traceOf(() => new LruCache<string, string>({ capacity }), keys);
+  recordTrace(() => new LruCache<string, string>({ capacity }), keys);

@@ -7,11 +7,11 @@ import { Select } from '../../src/figures/parts/fields.tsx';
 import { usePlayer, type Player } from '../../src/figures/parts/player.ts';
 import { Said } from '../../src/figures/parts/readouts.tsx';
 import { Scrubber } from '../../src/figures/parts/scrubber.tsx';
-import { openChoices, type Choices, type Start } from './figure/choices.ts';
+import { createModel, type FigureModel, type Start } from './figure/model.ts';
 import type { Input } from './figure/input.ts';
 import { Phones } from './figure/phones.tsx';
 import { situations } from './figure/situations.ts';
-import type { Moment, Trace } from './figure/trace.ts';
+import type { Snapshot, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
 export type { Start };
@@ -21,79 +21,81 @@ export const caption =
 
 /** Phones with the same notes on them, which are edited, cut off from each other, and merged. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
-  const choices = useMemo(() => openChoices(start), []);
-  const scene = useScene(source, choices.input.value);
-  const player = usePlayer(choices.step, 1_100);
+  const model = useMemo(() => createModel(start), []);
+  const scene = useScene(source, model.input.value);
+  const player = usePlayer(model.step, 1_100);
   return (
     <div class="figure-body">
       <Controls>
         <Select
           label="Notes"
           options={situations}
-          value={choices.situation.value}
-          onChange={(id) => (player.pause(), choices.choose(id))}
+          value={model.situation.value}
+          onChange={(id) => (player.pause(), model.selectSituation(id))}
         />
       </Controls>
       {scene.trace?.moments[0] ? (
-        <Played trace={scene.trace} choices={choices} player={player} isAhead={scene.busy} />
+        <Playback trace={scene.trace} model={model} player={player} isAhead={scene.busy} />
       ) : (
-        <Nothing scene={scene} />
+        <Placeholder scene={scene} />
       )}
     </div>
   );
 }
 
 /** Where the code throws before anything has happened, there is no picture. */
-function Nothing({ scene }: { scene: ReturnType<typeof useScene<Input, Trace>> }) {
+function Placeholder({ scene }: { scene: ReturnType<typeof useScene<Input, Trace>> }) {
   const { broken } = scene.trace ?? {};
   return broken === undefined ? <Waiting scene={scene} /> : <Said>✕ {broken}</Said>;
 }
 
-interface PlayedProps {
+interface PlaybackProps {
   trace: Trace;
-  choices: Choices;
+  model: FigureModel;
   player: Player;
   isAhead: boolean;
 }
 
-function Played({ trace, choices, player, isAhead }: PlayedProps) {
+function Playback({ trace, model, player, isAhead }: PlaybackProps) {
   const last = trace.moments.length - 1;
-  const position = Math.min(last, choices.position.value);
-  const moment = trace.moments[position] as Moment;
-  const goTo = (to: number) => (player.pause(), choices.goTo(to));
-  const isOver = position >= last;
+  const position = Math.min(last, model.position.value);
+  const snapshot = trace.moments[position] as Snapshot;
+  const goTo = (to: number) => (player.pause(), model.goTo(to));
+  const isAtEnd = position >= last;
   return (
     <>
       <Phones
-        moment={moment}
-        input={choices.input.value}
+        snapshot={snapshot}
+        input={model.input.value}
         isAhead={isAhead}
         flaw={trace.flaw && trace.flaw.place <= position ? trace.flaw : undefined}
-        act={(action) => (player.pause(), choices.act(action))}
+        act={(action) => (player.pause(), model.act(action))}
       />
-      <Told trace={trace} position={position} isQuiet={player.playing.value} onShow={goTo} />
-      <Scrubber label="Step" last={last} position={position} words={moment.words} onMove={goTo} />
+      <StepSummary trace={trace} position={position} isQuiet={player.playing.value} onShow={goTo} />
+      <Scrubber label="Step" last={last} position={position} words={snapshot.words} onMove={goTo} />
       <Controls>
-        <Button main disabled={isOver} onPress={() => (player.pause(), choices.step())}>
+        <Button main disabled={isAtEnd} onPress={() => (player.pause(), model.step())}>
           Step
         </Button>
-        <Button disabled={isOver} onPress={player.playing.value ? player.pause : player.play}>
+        <Button disabled={isAtEnd} onPress={player.playing.value ? player.pause : player.play}>
           {player.playing.value ? 'Pause' : 'Play'}
         </Button>
-        <Button onPress={() => (player.pause(), choices.choose(choices.situation.value))}>Start over</Button>
+        <Button onPress={() => (player.pause(), model.selectSituation(model.situation.value))}>
+          Start over
+        </Button>
       </Controls>
     </>
   );
 }
 
-interface ToldProps {
+interface StepSummaryProps {
   trace: Trace;
   position: number;
   isQuiet: boolean;
   onShow: (position: number) => void;
 }
 
-function Told({ trace: { moments, flaw, broken }, position, isQuiet, onShow }: ToldProps) {
+function StepSummary({ trace: { moments, flaw, broken }, position, isQuiet, onShow }: StepSummaryProps) {
   const isReached = flaw !== undefined && flaw.place <= position;
   return (
     <Said quiet={isQuiet}>

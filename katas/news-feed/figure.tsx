@@ -5,14 +5,14 @@ import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Select } from '../../src/figures/parts/fields.tsx';
 import { Said } from '../../src/figures/parts/readouts.tsx';
-import { Picture } from './figure/picture.tsx';
-import { usual, type Action, type Input, type Trace } from './figure/trace.ts';
+import { FeedPicture } from './figure/picture.tsx';
+import { defaultInput, type Action, type Input, type Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
 /** What the figure starts with; the rest is as in `usual`. */
 export type Start = Partial<Input> & { first?: Trace };
 
-const lines = [
+const thresholds = [
   { id: '100', title: '100 followers: Zoe' },
   { id: '1000', title: '1,000 followers: nobody' },
 ];
@@ -22,19 +22,19 @@ export const caption =
 
 /** Two authors and a reader: what each step costs, and what the reader sees. */
 export function Figure({ source, first, ...start }: Start & { source: Source<Input, Trace> }) {
-  const chosen = useSignal<Input>({ ...usual, ...start });
-  const scene = useScene(source, chosen.value, first);
+  const input = useSignal<Input>({ ...defaultInput, ...start });
+  const scene = useScene(source, input.value, first);
   const { trace } = scene;
-  const change = (part: Partial<Input>) => void (chosen.value = { ...chosen.value, ...part });
-  const add = (action: Action) => () => change({ actions: [...chosen.value.actions, action] });
+  const change = (part: Partial<Input>) => void (input.value = { ...input.value, ...part });
+  const add = (action: Action) => () => change({ actions: [...input.value.actions, action] });
   const followsBob = trace?.followsBob ?? true;
   return (
     <div class="figure-body feed-figure">
       <Controls>
         <Select
           label="Famous from"
-          options={lines}
-          value={String(chosen.value.famous)}
+          options={thresholds}
+          value={String(input.value.famous)}
           onChange={(id) => change({ famous: Number(id) })}
         />
         <Button onPress={add('bob')}>Bob posts</Button>
@@ -53,8 +53,8 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
       </Controls>
       {trace ? (
         <>
-          <Picture trace={trace} />
-          <Told trace={trace} />
+          <FeedPicture trace={trace} />
+          <CostSummary trace={trace} />
         </>
       ) : (
         <Waiting scene={scene} />
@@ -63,7 +63,7 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
   );
 }
 
-function Told({ trace: { steps, flaw, broken } }: { trace: Trace }) {
+function CostSummary({ trace: { steps, flaw, broken } }: { trace: Trace }) {
   const last = steps.at(-1);
   const total = steps.reduce((sum, { read, written }) => sum + read + written, 0);
   return (

@@ -6,14 +6,14 @@ import { Controls } from '../../src/figures/parts/button.tsx';
 import { Entry, Select } from '../../src/figures/parts/fields.tsx';
 import { counted } from '../../src/figures/parts/quantity.ts';
 import { Said } from '../../src/figures/parts/readouts.tsx';
-import { Machines } from './figure/machines.tsx';
+import { Shards } from './figure/shards.tsx';
 import type { Input, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
 /** What the figure starts with; the rest is as in `usual`. */
 export type Start = Partial<Input> & { first?: Trace };
 
-const usual: Input = { query: 'gift card', isDivided: false, slow: [] };
+const defaultInput: Input = { query: 'gift card', isDivided: false, slow: [] };
 
 const queries = ['gift card', '"gift card"', 'card OR refund', 'refund order', 'order -late'];
 
@@ -22,10 +22,10 @@ export const caption =
 
 /** A search box over a dozen pages, each with its place in the answer. */
 export function Figure({ source, first, ...start }: Start & { source: Source<Input, Trace> }) {
-  const chosen = useSignal<Input>({ ...usual, ...start });
-  const input = chosen.value;
+  const inputSignal = useSignal<Input>({ ...defaultInput, ...start });
+  const input = inputSignal.value;
   const scene = useScene(source, input, first);
-  const change = (part: Partial<Input>) => void (chosen.value = { ...input, ...part });
+  const change = (part: Partial<Input>) => void (inputSignal.value = { ...input, ...part });
   const options = [...new Set([...queries, input.query])].map((query) => ({ id: query, title: query }));
   return (
     <div class="figure-body search-figure">
@@ -44,8 +44,8 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
       </Controls>
       {scene.trace ? (
         <>
-          <Machines trace={scene.trace} input={input} onSlow={(slow) => change({ slow })} />
-          <Told trace={scene.trace} query={input.query} />
+          <Shards trace={scene.trace} input={input} onSlow={(slow) => change({ slow })} />
+          <ResultSummary trace={scene.trace} query={input.query} />
         </>
       ) : (
         <Waiting scene={scene} />
@@ -54,7 +54,7 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
   );
 }
 
-function Told({ trace: { hits, isPartial, flaw, broken }, query }: { trace: Trace; query: string }) {
+function ResultSummary({ trace: { hits, isPartial, flaw, broken }, query }: { trace: Trace; query: string }) {
   const best = hits[0] ? `, page ${hits[0].id} before all others` : '';
   return (
     <Said>

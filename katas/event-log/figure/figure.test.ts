@@ -2,25 +2,27 @@ import { expect, test } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { play } from '../scene.ts';
 import type { openLog } from '../solution/event-log.ts';
-import { judge } from './judge.ts';
-import { actsOf, openChoices } from './model.ts';
-import { sentenceOf } from './say.ts';
-import { traceOf } from './trace.ts';
+import { checkSteps } from './check.ts';
+import { parseActions, createModel } from './model.ts';
+import { describeStep } from './describe.ts';
+import { recordTrace } from './trace.ts';
 
-const after = (text: string) => play({ acts: actsOf(text) });
-const states = (text: string) =>
-  judge(after(text).steps).partitions.map((cells) => cells.map(({ text, state }) => `${text} ${state}`));
+const playScript = (text: string) => play({ acts: parseActions(text) });
+const cellStates = (text: string) =>
+  checkSteps(playScript(text).steps).partitions.map((cells) =>
+    cells.map(({ text, state }) => `${text} ${state}`),
+  );
 
 test('with the solution nothing is wrong, whatever is done to the log', () => {
   for (const text of ['', 'abacbab>bca*!a/>*!!b>', 'aaa*a*/!a!a!a>>*', '>*/!>', 'abcabcabc/////>a*!']) {
-    const { steps, broken } = after(text);
-    expect([broken, judge(steps).fault]).toEqual([undefined, undefined]);
+    const { steps, broken } = playScript(text);
+    expect([broken, checkSteps(steps).fault]).toEqual([undefined, undefined]);
   }
 });
 
 test('records are compacted and retired, and each keeps its place', () => {
-  expect(states('aba*')).toEqual([['a1 compacted', 'a3 there'], ['b2 there']]);
-  expect(states('acccccccc/')[0]?.slice(0, 5)).toEqual([
+  expect(cellStates('aba*')).toEqual([['a1 compacted', 'a3 there'], ['b2 there']]);
+  expect(cellStates('acccccccc/')[0]?.slice(0, 5)).toEqual([
     'a1 retired',
     'c2 retired',
     'c3 retired',
@@ -30,8 +32,8 @@ test('records are compacted and retired, and each keeps its place', () => {
 });
 
 test('a group that was away for too long is told', () => {
-  const { steps } = after('a>aaaaaaaa/>');
-  expect(sentenceOf(steps.at(-1), judge(steps))).toBe(
+  const { steps } = playScript('a>aaaaaaaa/>');
+  expect(describeStep(steps.at(-1), checkSteps(steps))).toBe(
     'The group has read on and committed. It goes on at offset 5 in partition 0 and offset 0 in partition 1. It was told that it had missed records.',
   );
 });
@@ -54,27 +56,27 @@ test.each([
   ['one-count-for-all', 'ab', 'After 2: b2 was confirmed at offset 1, and 0 was the next'],
 ])('what `%s` does wrong is marked', async (name, text, fault) => {
   const module = await importImpostor<{ openLog: typeof openLog }>('event-log', name);
-  const found = judge(traceOf(module.openLog, { acts: actsOf(text) }).steps).fault;
-  expect(found && `After ${found.number}: ${found.text}`).toBe(fault);
+  const actual = checkSteps(recordTrace(module.openLog, { acts: parseActions(text) }).steps).fault;
+  expect(actual && `After ${actual.number}: ${actual.text}`).toBe(fault);
 });
 
 test('what the code throws ends the history, and what came before is shown', () => {
-  const trace = traceOf(
+  const trace = recordTrace(
     () => {
       throw new Error('not yet');
     },
-    { acts: actsOf('a') },
+    { acts: parseActions('a') },
   );
   expect(trace).toEqual({ steps: [], broken: 'not yet' });
 });
 
 test('acts are added, undone, and begun again', () => {
-  const choices = openChoices({ acts: 'ab' });
-  choices.add({ act: 'compact' });
-  expect(choices.input.value.acts).toHaveLength(3);
-  choices.goTo(1);
-  choices.undo();
-  expect(choices.canUndo.value).toBe(false);
-  choices.restart();
-  expect(choices.input.value.acts).toEqual(actsOf('ab'));
+  const model = createModel({ acts: 'ab' });
+  model.add({ act: 'compact' });
+  expect(model.input.value.acts).toHaveLength(3);
+  model.goTo(1);
+  model.undo();
+  expect(model.canUndo.value).toBe(false);
+  model.restart();
+  expect(model.input.value.acts).toEqual(parseActions('ab'));
 });

@@ -1,22 +1,22 @@
 import { computed, signal, type ReadonlySignal } from '@preact/signals';
-import type { Act, Input } from './trace.ts';
+import type { Action, Input } from './trace.ts';
 
 /** What has been done to the log when the figure opens, a letter for each act, as `actsOf` reads it. */
 export interface Start {
   acts?: string;
 }
 
-export interface Choices {
+export interface FigureModel {
   input: ReadonlySignal<Input>;
   canUndo: ReadonlySignal<boolean>;
-  add: (act: Act) => void;
+  add: (act: Action) => void;
   undo: () => void;
   restart: () => void;
   /** Goes back to right after this act, counted from 1. */
-  goTo: (act: number) => void;
+  goTo: (step: number) => void;
 }
 
-const signs: Record<string, Act> = {
+const actionsBySymbol: Record<string, Action> = {
   '>': { act: 'read' },
   '*': { act: 'compact' },
   '/': { act: 'retain' },
@@ -24,20 +24,20 @@ const signs: Record<string, Act> = {
 };
 
 /** `a` appends a record with the key a; `>` reads on, `*` compacts, `/` retires what is old, and `!` is a loss of power. */
-export const actsOf = (text: string): Act[] =>
-  [...text].map((letter) => signs[letter] ?? { act: 'append', key: letter });
+export const parseActions = (script: string): Action[] =>
+  [...script].map((symbol) => actionsBySymbol[symbol] ?? { act: 'append', key: symbol });
 
 /** As many acts as fit on a screen. */
-const most = 40;
+const maxActions = 40;
 
-export function openChoices({ acts: text = 'abacbabca>' }: Start): Choices {
-  const acts = signal<readonly Act[]>(actsOf(text));
+export function createModel({ acts: script = 'abacbabca>' }: Start): FigureModel {
+  const acts = signal<readonly Action[]>(parseActions(script));
   return {
     input: computed(() => ({ acts: acts.value })),
     canUndo: computed(() => acts.value.length > 0),
-    add: (act) => void (acts.value = [...acts.value, act].slice(0, most)),
+    add: (act) => void (acts.value = [...acts.value, act].slice(0, maxActions)),
     undo: () => void (acts.value = acts.value.slice(0, -1)),
-    restart: () => void (acts.value = actsOf(text)),
-    goTo: (act) => void (acts.value = acts.value.slice(0, act)),
+    restart: () => void (acts.value = parseActions(script)),
+    goTo: (step) => void (acts.value = acts.value.slice(0, step)),
   };
 }

@@ -1,7 +1,7 @@
-import type { Cell } from './judge.ts';
-import type { Seen } from './trace.ts';
+import type { Cell } from './check.ts';
+import type { PartitionView } from './trace.ts';
 
-const told: Record<Cell['state'], string> = {
+const stateLabels: Record<Cell['state'], string> = {
   there: '',
   compacted: ', compacted',
   retired: ', retired',
@@ -10,7 +10,7 @@ const told: Record<Cell['state'], string> = {
 };
 
 /** Every partition with a box for each offset that was ever given out, and a mark where the group goes on. */
-export function Partitions({ rows, seen }: { rows: readonly Cell[][]; seen: readonly Seen[] }) {
+export function Partitions({ rows, views }: { rows: readonly Cell[][]; views: readonly PartitionView[] }) {
   return (
     <ol class="event-partitions">
       {rows.map((cells, partition) => (
@@ -20,14 +20,14 @@ export function Partitions({ rows, seen }: { rows: readonly Cell[][]; seen: read
             {cells.map((cell, offset) => (
               <li
                 key={offset}
-                class={`is-${cell.state} ${seen[partition]?.reader === offset ? 'is-next' : ''}`}
+                class={`is-${cell.state} ${views[partition]?.reader === offset ? 'is-next' : ''}`}
               >
                 <b>{cell.text}</b>
-                <span class="visually-hidden">{told[cell.state]}, offset </span>
+                <span class="visually-hidden">{stateLabels[cell.state]}, offset </span>
                 <i>{offset}</i>
               </li>
             ))}
-            <li class={`event-end ${seen[partition]?.reader === cells.length ? 'is-next' : ''}`}>
+            <li class={`event-end ${views[partition]?.reader === cells.length ? 'is-next' : ''}`}>
               <b aria-hidden="true" />
               <span class="visually-hidden">next offset: </span>
               <i>{cells.length}</i>

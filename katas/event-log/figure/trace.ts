@@ -2,15 +2,15 @@ import { tears, virtualDisk, type VirtualDisk } from 'lockstep/kit';
 import type { EventLog, LogOptions, Place } from '../solution/api.ts';
 
 /** What can be done to the log: `power` fails while a record with this key is being written. */
-export type Act =
+export type Action =
   { act: 'append' | 'power'; key: string } | { act: 'read' } | { act: 'compact' } | { act: 'retain' };
 
 export interface Input {
-  acts: readonly Act[];
+  acts: readonly Action[];
 }
 
 /** What a partition looks like from outside. */
-export interface Seen {
+export interface PartitionView {
   /** Values by offset; `a3` is the value 3 of the key a. */
   records: { offset: number; text: string }[];
   /** Where a group goes on that reads two records of each partition at a time, if the log knows groups. */
@@ -18,13 +18,13 @@ export interface Seen {
 }
 
 export interface Step {
-  act: Act;
+  act: Action;
   /** The record that was sent, and where it is, if that was confirmed. */
   text?: string;
   place?: Place;
   /** Partitions in which the group was told that it had missed something. */
   missed: number[];
-  partitions: Seen[];
+  partitions: PartitionView[];
 }
 
 /** All that happened; `broken` says what the code threw in the act after the last step, if it did. */
@@ -34,33 +34,37 @@ export interface Trace {
 }
 
 /** Each act takes a second, and what is older than `keptMs` may be retired. */
-export const actMs = 1_000;
-export const keptMs = 6_000;
+export const stepMs = 1_000;
+export const retentionMs = 6_000;
 export const partitionCount = 2;
 
-type Open = (options: LogOptions) => EventLog;
+type OpenLog = (options: LogOptions) => EventLog;
 
 /** A loss of power leaves something else each time. */
-const losses = [tears['the first half'], tears['all, one of them changed'], tears['zeros, as many']] as const;
+const tornWrites = [
+  tears['the first half'],
+  tears['all, one of them changed'],
+  tears['zeros, as many'],
+] as const;
 
 /** A machine with a log that is opened again whenever the power was lost. */
-class Machine {
+class Broker {
   now = 0;
-  #losses = 0;
+  #powerFailures = 0;
   #disk: VirtualDisk = virtualDisk();
-  readonly #open: Open;
+  readonly #open: OpenLog;
   log: EventLog;
 
-  constructor(open: Open) {
+  constructor(open: OpenLog) {
     this.#open = open;
     this.log = this.#start();
   }
 
   /** Loses power right after the first thing that the log writes in `call`, and opens the log again. */
-  losePower(call: () => unknown): void {
+  losePower(write: () => unknown): void {
     const before = this.#disk.steps;
-    call();
-    const tear = losses[this.#losses++ % losses.length] ?? losses[0];
+    write();
+    const tear = tornWrites[this.#powerFailures++ % tornWrites.length] ?? tornWrites[0];
     this.#disk = this.#disk.lostPower(tear, Math.min(before + 1, this.#disk.steps));
     this.log = this.#start();
   }
@@ -73,13 +77,13 @@ class Machine {
 }
 
 /** Opens a log and takes it through the acts. */
-export function traceOf(open: Open, { acts }: Input): Trace {
+export function recordTrace(open: OpenLog, { acts }: Input): Trace {
   const steps: Step[] = [];
   try {
-    const machine = new Machine(open);
+    const broker = new Broker(open);
     for (const [i, act] of acts.entries()) {
-      machine.now += actMs;
-      steps.push({ act, ...perform(machine, act, `${i + 1}`), partitions: look(machine.log) });
+      broker.now += stepMs;
+      steps.push({ act, ...perform(broker, act, `${i + 1}`), partitions: inspectPartitions(broker.log) });
     }
     return { steps };
   } catch (error) {
@@ -87,31 +91,31 @@ export function traceOf(open: Open, { acts }: Input): Trace {
   }
 }
 
-function perform(machine: Machine, act: Act, value: string): Pick<Step, 'text' | 'place' | 'missed'> {
-  const { log } = machine;
-  if (act.act === 'read') return { missed: readOn(log) };
+function perform(broker: Broker, act: Action, value: string): Pick<Step, 'text' | 'place' | 'missed'> {
+  const { log } = broker;
+  if (act.act === 'read') return { missed: consume(log) };
   if (act.act === 'compact') log.compact();
-  if (act.act === 'retain') log.retain(machine.now - keptMs);
+  if (act.act === 'retain') log.retain(broker.now - retentionMs);
   if (act.act !== 'append' && act.act !== 'power') return { missed: [] };
   const record = { key: act.key, value };
   const sent = { text: act.key + value, missed: [] };
-  if (act.act === 'power') return (machine.losePower(() => log.append(record)), sent);
+  if (act.act === 'power') return (broker.losePower(() => log.append(record)), sent);
   const { partition, offset } = log.append(record);
   return { ...sent, place: { partition: Number(partition), offset: Number(offset) } };
 }
 
 /** The group reads two records of each partition and commits; where it has missed some, it goes on at the first one left. */
-function readOn(log: EventLog): number[] {
+function consume(log: EventLog): number[] {
   const { generation = 0, offsets = new Map<number, number>() } = log.owned('g', 'm') ?? {};
   return [...offsets].flatMap(([partition, offset]) => {
-    const begin = beginOf(log, partition, offset);
-    log.commit('g', generation, partition, log.read(partition, begin, 2).next);
-    return begin === offset ? [] : [partition];
+    const start = firstReadableOffset(log, partition, offset);
+    log.commit('g', generation, partition, log.read(partition, start, 2).next);
+    return start === offset ? [] : [partition];
   });
 }
 
 /** `offset`, or where the partition begins if that is later. */
-function beginOf(log: EventLog, partition: number, offset: number): number {
+function firstReadableOffset(log: EventLog, partition: number, offset: number): number {
   try {
     log.read(partition, offset, 1);
     return offset;
@@ -123,10 +127,10 @@ function beginOf(log: EventLog, partition: number, offset: number): number {
 }
 
 /** A learner's first `read` may answer anything; what is drawn is numbers and texts. */
-function look(log: EventLog): Seen[] {
+function inspectPartitions(log: EventLog): PartitionView[] {
   const offsets = log.owned('g', 'm')?.offsets;
   return Array.from({ length: partitionCount }, (_, partition) => {
-    const { records } = log.read(partition, beginOf(log, partition, 0), 1_000);
+    const { records } = log.read(partition, firstReadableOffset(log, partition, 0), 1_000);
     const reader = offsets?.get(partition);
     return {
       records: records.map(({ offset, key, value }) => ({

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { play } from '../scene.ts';
 import { hash32 } from '../solution/hash.ts';
 import { HashRing } from '../solution/hash-ring.ts';
-import { layPoints, ownerOf, PLACES, stretchesOf } from './circle.ts';
-import { openChoices } from './model.ts';
-import { count, fatesOf, loadsOf, movedByModulo, peakOf, wrongOf } from './moves.ts';
-import { faultsOf, sentenceOf } from './say.ts';
-import { traceOf, type Change, type KeyRing } from './trace.ts';
+import { buildPoints, ownerOf, RING_SIZE, ownedArcs } from './circle.ts';
+import { createModel } from './model.ts';
+import { count, classifyMoves, loadsOf, movedByModulo, peakToMean, misplacedKeys } from './moves.ts';
+import { describeFaults, describeChange } from './describe.ts';
+import { recordTrace, type Change, type KeyRing } from './trace.ts';
 
 const add = (node: string, weight = 1): Change => ({ act: 'add', node, weight });
 const remove = (node: string): Change => ({ act: 'remove', node });
@@ -14,7 +14,7 @@ const abcd = [...'ABCD'].map((node) => add(node));
 const input = (changes: Change[], vnodes = 8) => ({ vnodes, keys: 300, changes });
 
 /** The obvious rule: the hash modulo the number of nodes. */
-const remainder = (hash: (text: string) => number): KeyRing => {
+const moduloRing = (hash: (text: string) => number): KeyRing => {
   const nodes: string[] = [];
   return {
     add: (node) => nodes.push(node),
@@ -26,20 +26,20 @@ const remainder = (hash: (text: string) => number): KeyRing => {
 test('with the solution, keys move to the node that joins and from the one that leaves, and every owner is right', () => {
   for (const change of [add('E'), remove('B'), add('C', 4), add('C', 0.5)]) {
     const trace = play(input([...abcd, change]));
-    const fates = fatesOf(trace, change);
-    expect(count(fates, (fate) => fate === 'moved')).toBeGreaterThan(0);
-    expect(fates).not.toContain('stray');
-    expect(wrongOf(trace)).toEqual([]);
-    expect(faultsOf(trace, change)).toEqual([]);
+    const moves = classifyMoves(trace, change);
+    expect(count(moves, (move) => move === 'moved')).toBeGreaterThan(0);
+    expect(moves).not.toContain('stray');
+    expect(misplacedKeys(trace)).toEqual([]);
+    expect(describeFaults(trace, change)).toEqual([]);
   }
 });
 
 test('under hash % n most keys are strays, and that is said', () => {
-  const trace = traceOf(remainder, hash32, input([...abcd, add('E')]));
-  const fates = fatesOf(trace, add('E'));
-  expect(count(fates, (fate) => fate === 'stray')).toBeGreaterThan(150);
-  expect(count(fates, (fate) => fate !== 'stayed')).toBe(movedByModulo(trace));
-  expect(faultsOf(trace, add('E'))[0]).toMatch(
+  const trace = recordTrace(moduloRing, hash32, input([...abcd, add('E')]));
+  const moves = classifyMoves(trace, add('E'));
+  expect(count(moves, (move) => move === 'stray')).toBeGreaterThan(150);
+  expect(count(moves, (move) => move !== 'stayed')).toBe(movedByModulo(trace));
+  expect(describeFaults(trace, add('E'))[0]).toMatch(
     /^\d+ keys \(crossed\) moved between nodes that the change was not about\.$/,
   );
 });
@@ -54,8 +54,8 @@ test('a ring without a way round loses the keys after its last point', () => {
       get: (key: string) => (hash(key) > highest ? undefined : ring.get(key)),
     };
   };
-  const trace = traceOf(makeRing, hash32, input(abcd, 1));
-  expect(faultsOf(trace, add('D'))).toEqual([
+  const trace = recordTrace(makeRing, hash32, input(abcd, 1));
+  expect(describeFaults(trace, add('D'))).toEqual([
     expect.stringMatching(/^\d+ keys are not where they belong: “key \d+” has no node, and the next point/),
   ]);
 });
@@ -65,8 +65,8 @@ test('keys that stay with a node that has left are told from keys at a wrong pla
     const ring = new HashRing({ vnodes: 8, hash });
     return { add: (node) => ring.add(node), remove: () => undefined, get: (key) => ring.get(key) };
   };
-  const trace = traceOf(makeRing, hash32, input([...abcd, remove('B')]));
-  expect(faultsOf(trace, trace.change)).toEqual([
+  const trace = recordTrace(makeRing, hash32, input([...abcd, remove('B')]));
+  expect(describeFaults(trace, trace.change)).toEqual([
     expect.stringMatching(/^\d+ keys are not where they belong: “key \d+” is still with B, which has left,/),
   ]);
 });
@@ -77,7 +77,7 @@ test('a key right on a point shows who looks for the next one', () => {
     const onPoint = (key: string) => (key === 'B#0' ? 'A' : ring.get(key));
     return { add: (node) => ring.add(node), remove: (node) => ring.remove(node), get: onPoint };
   };
-  expect(faultsOf(traceOf(makeRing, hash32, input(abcd)), add('D'))).toEqual([
+  expect(describeFaults(recordTrace(makeRing, hash32, input(abcd)), add('D'))).toEqual([
     'The key “B#0” lies right on a point of B, and yet is not with B.',
   ]);
 });
@@ -85,7 +85,7 @@ test('a key right on a point shows who looks for the next one', () => {
 test('a hash that adds up characters is seen to crowd all keys together', () => {
   const sum = (text: string) => [...text].reduce((total, letter) => total + letter.charCodeAt(0), 0);
   const makeRing = (hash: (text: string) => number) => new HashRing({ vnodes: 8, hash });
-  expect(faultsOf(traceOf(makeRing, sum, input(abcd)), add('D')).join()).toMatch(
+  expect(describeFaults(recordTrace(makeRing, sum, input(abcd)), add('D')).join()).toMatch(
     /^hash32 lays no key at all/,
   );
 });
@@ -94,11 +94,11 @@ test('with bounded loads, the solution places every key where the model does, th
   const changes = [...abcd, add('E'), remove('B'), add('C', 4), add('C', 0.5), remove('A'), add('A', 0.5)];
   for (let n = 1; n <= changes.length; n++) {
     const trace = play({ ...input(changes.slice(0, n), 2), placedAfter: 3 });
-    expect(faultsOf(trace, trace.change)).toEqual([]);
+    expect(describeFaults(trace, trace.change)).toEqual([]);
     expect(loadsOf(trace).every((load, i) => load <= (trace.bounds?.[i] ?? 0))).toBe(true);
   }
-  const renewed = [add('A'), add('B'), remove('A'), remove('B'), add('C'), add('D')];
-  expect(wrongOf(play({ ...input(renewed), placedAfter: 1 }))).toEqual([]);
+  const allReplaced = [add('A'), add('B'), remove('A'), remove('B'), add('C'), add('D')];
+  expect(misplacedKeys(play({ ...input(allReplaced), placedAfter: 1 }))).toEqual([]);
 });
 
 test('keys that are placed without a bound are not where they belong', () => {
@@ -107,8 +107,8 @@ test('keys that are placed without a bound are not where they belong', () => {
     ring.place = (key) => ring.get(key);
     return ring;
   };
-  const trace = traceOf(makeRing, hash32, { ...input([...abcd, add('E')], 1), placedAfter: 3 });
-  expect(faultsOf(trace, add('E')).join()).toMatch(
+  const trace = recordTrace(makeRing, hash32, { ...input([...abcd, add('E')], 1), placedAfter: 3 });
+  expect(describeFaults(trace, add('E')).join()).toMatch(
     /is with [A-E], and should be placed at [A-E] \(arrow\)\.$/,
   );
 });
@@ -124,30 +124,30 @@ test('what the code throws ends the history, and what came before is shown', () 
       },
     };
   };
-  const trace = traceOf(makeRing, hash32, input([...abcd, remove('B')]));
+  const trace = recordTrace(makeRing, hash32, input([...abcd, remove('B')]));
   expect(trace.broken).toBe("remove('B') threw “not yet”");
   expect(trace.members).toHaveLength(4);
   expect(trace.after).toEqual(trace.right);
-  expect(faultsOf(trace, trace.change)).toEqual([
+  expect(describeFaults(trace, trace.change)).toEqual([
     "The code broke: remove('B') threw “not yet”. This is how it was before.",
   ]);
 });
 
 test('answers that are no names of nodes count as no node', () => {
   const makeRing = () => ({ add: () => 0, remove: () => 0, get: () => ({}) });
-  expect(new Set(traceOf(makeRing, hash32, input(abcd)).after)).toEqual(new Set([-1]));
+  expect(new Set(recordTrace(makeRing, hash32, input(abcd)).after)).toEqual(new Set([-1]));
 });
 
 test('the band is as long as the circle, and each stretch has the colour of its owner', () => {
-  const points = layPoints(
+  const points = buildPoints(
     [...'ABC'].map((node) => ({ node, weight: 1 })),
     20,
     hash32,
   );
-  const stretches = stretchesOf(points);
-  expect(stretches.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(PLACES);
-  for (const { node, from, to } of stretches) {
-    const middle = (Math.round((from + to) / 2) + PLACES) % PLACES;
+  const arcs = ownedArcs(points);
+  expect(arcs.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(RING_SIZE);
+  for (const { node, from, to } of arcs) {
+    const middle = (Math.round((from + to) / 2) + RING_SIZE) % RING_SIZE;
     expect(ownerOf(points, middle)).toBe(node);
   }
 });
@@ -158,24 +158,24 @@ test.each([
   [add('A', 4), /^A now weighs 4 and takes \d+ keys of 300 \(from B \d+, C \d+, D \d+\)\.$/],
   [add('A', 0.5), /^A now weighs 0.5 and gives away \d+ keys of 300 \(to B \d+/],
 ])('a change is told in a sentence: %o', (change, sentence) => {
-  expect(sentenceOf(play(input([...abcd, change], 32)), change)).toMatch(sentence);
+  expect(describeChange(play(input([...abcd, change], 32)), change)).toMatch(sentence);
 });
 
 test('loads add up to all keys, and the peak is 1 where all are equal', () => {
   const loads = loadsOf(play(input(abcd)));
   expect(loads.reduce((sum, load) => sum + load, 0)).toBe(300);
-  expect(peakOf([75, 75, 75, 75], 300)).toBe(1);
-  expect(peakOf([], 300)).toBe(0);
+  expect(peakToMean([75, 75, 75, 75], 300)).toBe(1);
+  expect(peakToMean([], 300)).toBe(0);
 });
 
 test('a name that is free again is the next to join, and undo goes back to the beginning and no further', () => {
-  const choices = openChoices({ nodes: 'ABC' });
-  choices.leave('B');
-  expect(choices.next.value).toBe('B');
-  choices.join();
-  choices.undo();
-  choices.undo();
-  choices.undo();
-  expect(choices.input.value.changes.map(({ node }) => node).join('')).toBe('ABC');
-  expect(choices.canUndo.value).toBe(false);
+  const model = createModel({ nodes: 'ABC' });
+  model.leave('B');
+  expect(model.nextNode.value).toBe('B');
+  model.join();
+  model.undo();
+  model.undo();
+  model.undo();
+  expect(model.input.value.changes.map(({ node }) => node).join('')).toBe('ABC');
+  expect(model.canUndo.value).toBe(false);
 });

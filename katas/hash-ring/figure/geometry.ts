@@ -1,4 +1,4 @@
-import { PLACES, type Stretch } from './circle.ts';
+import { RING_SIZE, type Arc } from './circle.ts';
 
 /** The picture is a square of this side, with the circle in its middle. */
 export const SIDE = 400;
@@ -9,34 +9,34 @@ export const INSIDE = { from: 98, to: 130 };
 export const OUTSIDE = { from: 156, to: 188 };
 
 /** The direction of a place, in radians from the top, clockwise. */
-const angleOf = (place: number): number => (place / PLACES) * 2 * Math.PI;
+const angleOf = (position: number): number => (position / RING_SIZE) * 2 * Math.PI;
 
 /** The way from the middle to the rim at a place, as [x, y] of length 1. */
-export const wayTo = (place: number): [number, number] => {
-  const angle = angleOf(place);
+export const directionOf = (position: number): [number, number] => {
+  const angle = angleOf(position);
   return [Math.sin(angle), -Math.cos(angle)];
 };
 
 /** A place at a distance from the middle, in the picture's units. */
-export const pointAt = (place: number, radius: number): [number, number] => {
-  const [x, y] = wayTo(place);
+export const pointAt = (position: number, radius: number): [number, number] => {
+  const [x, y] = directionOf(position);
   return [SIDE / 2 + x * radius, SIDE / 2 + y * radius];
 };
 
-const short = (n: number): string => n.toFixed(1);
+const formatCoordinate = (n: number): string => n.toFixed(1);
 
 /** The stretches of one node as one SVG path along the middle of the band. */
-export function pathOf(stretches: readonly Stretch[], radius: number): string {
-  return stretches.map((stretch) => arcOf(stretch, radius)).join('');
+export function arcsPath(arcs: readonly Arc[], radius: number): string {
+  return arcs.map((arc) => arcPath(arc, radius)).join('');
 }
 
 /** A whole circle is two arcs: one that ends where it begins is not drawn. */
-function arcOf({ from, to }: Stretch, radius: number): string {
-  const [half, isWhole] = [(from + to) / 2, to - from >= PLACES];
+function arcPath({ from, to }: Arc, radius: number): string {
+  const [half, isWhole] = [(from + to) / 2, to - from >= RING_SIZE];
   const ends = isWhole ? [half, to] : [to];
-  const large = !isWhole && to - from > PLACES / 2 ? 1 : 0;
-  const arcs = ends.map(
-    (end) => `A${radius} ${radius} 0 ${large} 1 ${pointAt(end, radius).map(short).join(' ')}`,
+  const large = !isWhole && to - from > RING_SIZE / 2 ? 1 : 0;
+  const segments = ends.map(
+    (end) => `A${radius} ${radius} 0 ${large} 1 ${pointAt(end, radius).map(formatCoordinate).join(' ')}`,
   );
-  return `M${pointAt(from, radius).map(short).join(' ')}${arcs.join('')}`;
+  return `M${pointAt(from, radius).map(formatCoordinate).join(' ')}${segments.join('')}`;
 }

@@ -1,55 +1,55 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { fatesOf } from './moves.ts';
-import { cloudOf, paint } from './paint.ts';
+import { classifyMoves } from './moves.ts';
+import { buildCloud, drawKeys } from './draw-keys.ts';
 import type { Change, Trace } from './trace.ts';
 
-const TRAVEL_MS = 700;
+const ANIMATION_MS = 700;
 
 /** All keys on a canvas over the circle; those that the last change moved travel outwards. */
 export function KeyCloud({ trace, change }: { trace: Trace; change: Change | undefined }) {
-  const host = useRef<HTMLCanvasElement>(null);
-  const told = JSON.stringify(change);
-  const seen = useRef(told);
-  const cloud = useMemo(() => cloudOf(trace, fatesOf(trace, change)), [trace, told]);
+  const canvasRef = useRef<HTMLCanvasElement>(null);
+  const changeKey = JSON.stringify(change);
+  const lastChangeKey = useRef(changeKey);
+  const cloud = useMemo(() => buildCloud(trace, classifyMoves(trace, change)), [trace, changeKey]);
   useEffect(() => {
-    const canvas = host.current;
+    const canvas = canvasRef.current;
     if (!canvas) return;
-    const isNew = seen.current !== told;
-    seen.current = told;
-    const still = !isNew || matchMedia('(prefers-reduced-motion: reduce)').matches;
-    let way = still ? 1 : 0;
-    const fit = () => {
+    const isNew = lastChangeKey.current !== changeKey;
+    lastChangeKey.current = changeKey;
+    const skipAnimation = !isNew || matchMedia('(prefers-reduced-motion: reduce)').matches;
+    let progress = skipAnimation ? 1 : 0;
+    const resize = () => {
       canvas.width = canvas.height = Math.round(canvas.clientWidth * devicePixelRatio);
-      paint(canvas, cloud, way);
+      drawKeys(canvas, cloud, progress);
     };
-    const began = performance.now();
-    const travel = (now: number) => {
-      const part = Math.max(0, Math.min(1, (now - began) / TRAVEL_MS));
-      way = 1 - (1 - part) ** 3;
-      paint(canvas, cloud, way);
-      if (part < 1) frame = requestAnimationFrame(travel);
+    const startTime = performance.now();
+    const animate = (now: number) => {
+      const elapsedShare = Math.max(0, Math.min(1, (now - startTime) / ANIMATION_MS));
+      progress = 1 - (1 - elapsedShare) ** 3;
+      drawKeys(canvas, cloud, progress);
+      if (elapsedShare < 1) frame = requestAnimationFrame(animate);
     };
-    let frame = still ? 0 : requestAnimationFrame(travel);
-    const resized = new ResizeObserver(fit);
-    resized.observe(canvas);
-    const unwatch = watchLook(() => paint(canvas, cloud, way));
+    let frame = skipAnimation ? 0 : requestAnimationFrame(animate);
+    const resizeObserver = new ResizeObserver(resize);
+    resizeObserver.observe(canvas);
+    const unwatch = watchTheme(() => drawKeys(canvas, cloud, progress));
     return () => {
       cancelAnimationFrame(frame);
-      resized.disconnect();
+      resizeObserver.disconnect();
       unwatch();
     };
   }, [cloud]);
-  return <canvas class="ring-keys" ref={host} aria-hidden="true" />;
+  return <canvas class="ring-keys" ref={canvasRef} aria-hidden="true" />;
 }
 
 /** Calls back when the page turns light or dark: a canvas does not follow by itself. */
-function watchLook(onChange: () => void): () => void {
-  const root = new MutationObserver(onChange);
-  root.observe(document.documentElement, { attributeFilter: ['data-theme'] });
-  const system = matchMedia('(prefers-color-scheme: dark)');
-  system.addEventListener('change', onChange);
+function watchTheme(onChange: () => void): () => void {
+  const themeObserver = new MutationObserver(onChange);
+  themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+  const systemTheme = matchMedia('(prefers-color-scheme: dark)');
+  systemTheme.addEventListener('change', onChange);
   return () => {
-    root.disconnect();
-    system.removeEventListener('change', onChange);
+    themeObserver.disconnect();
+    systemTheme.removeEventListener('change', onChange);
   };
 }

@@ -8,17 +8,17 @@ export interface Start {
   keys?: number;
 }
 
-export const NAMES = [...'ABCDEFGH'];
+const NODE_NAMES = [...'ABCDEFGH'];
 
 /** What the reader has chosen. Any change plays everything again. */
-export interface Choices {
+export interface FigureModel {
   input: ReadonlySignal<Input>;
   /** The name that the next node to join has; undefined when there are enough. */
-  next: ReadonlySignal<string | undefined>;
+  nextNode: ReadonlySignal<string | undefined>;
   canUndo: ReadonlySignal<boolean>;
   join(): void;
   leave(node: string): void;
-  weigh(node: string, weight: number): void;
+  setWeight(node: string, weight: number): void;
   undo(): void;
   restart(): void;
   setVnodes(vnodes: number): void;
@@ -26,42 +26,45 @@ export interface Choices {
   setBounded(bounded: boolean): void;
 }
 
-const join = (node: string, weight = 1): Change => ({ act: 'add', node, weight });
+const addNode = (node: string, weight = 1): Change => ({ act: 'add', node, weight });
 
-export function openChoices({ nodes = 'ABCD', vnodes = 1, keys = 1000 }: Start): Choices {
-  const first = [...nodes].map((node) => join(node));
-  const changes = signal<readonly Change[]>(first);
-  const points = signal(vnodes);
-  const amount = signal(keys);
+export function createModel({ nodes = 'ABCD', vnodes = 1, keys = 1000 }: Start): FigureModel {
+  const initialChanges = [...nodes].map((node) => addNode(node));
+  const changes = signal<readonly Change[]>(initialChanges);
+  const vnodeCount = signal(vnodes);
+  const keyCount = signal(keys);
   const bounded = signal(false);
-  const add = (change: Change) => void (changes.value = [...changes.value, change]);
-  const next = computed(() => {
+  const pushChange = (change: Change) => void (changes.value = [...changes.value, change]);
+  const nextNode = computed(() => {
     const members = membersAfter(changes.value).map(({ node }) => node);
-    return NAMES.find((name) => !members.includes(name));
+    return NODE_NAMES.find((name) => !members.includes(name));
   });
   return {
     input: computed(() => ({
-      vnodes: points.value,
-      keys: amount.value,
+      vnodes: vnodeCount.value,
+      keys: keyCount.value,
       changes: changes.value,
-      ...(bounded.value && { placedAfter: first.length - 1 }),
+      ...(bounded.value && { placedAfter: initialChanges.length - 1 }),
     })),
-    next,
-    canUndo: computed(() => changes.value.length > first.length),
-    join: () => next.value !== undefined && add(join(next.value)),
-    leave: (node) => add({ act: 'remove', node }),
-    weigh: (node, weight) => add(join(node, weight)),
+    nextNode,
+    canUndo: computed(() => changes.value.length > initialChanges.length),
+    join: () => nextNode.value !== undefined && pushChange(addNode(nextNode.value)),
+    leave: (node) => pushChange({ act: 'remove', node }),
+    setWeight: (node, weight) => pushChange(addNode(node, weight)),
     undo: () =>
-      void (changes.value = changes.value.slice(0, Math.max(first.length, changes.value.length - 1))),
+      void (changes.value = changes.value.slice(
+        0,
+        Math.max(initialChanges.length, changes.value.length - 1),
+      )),
     restart: () =>
       batch(() => {
-        changes.value = first;
-        points.value = vnodes;
-        amount.value = keys;
+        changes.value = initialChanges;
+        vnodeCount.value = vnodes;
+        keyCount.value = keys;
         bounded.value = false;
       }),
-    setVnodes: (value) => void (points.value = value),
-    setKeys: (value) => void (amount.value = value),
+    setVnodes: (value) => void (vnodeCount.value = value),
+    setKeys: (value) => void (keyCount.value = value),
     setBounded: (value) => void (bounded.value = value),
   };
 }

@@ -1,30 +1,36 @@
 import type { Change, Trace } from './trace.ts';
 
 /** What the last change did to a key. */
-export type Fate = 'stayed' | 'moved' | 'stray';
+export type KeyMove = 'stayed' | 'moved' | 'stray';
 
 /** The fate of every key: a `stray` moved between two nodes that the change was not about. */
-export function fatesOf({ names, before, after, bounds }: Trace, change: Change | undefined): Fate[] {
-  const concerned = change ? names.indexOf(change.node) : -1;
+export function classifyMoves(
+  { names, before, after, bounds }: Trace,
+  change: Change | undefined,
+): KeyMove[] {
+  const changedNode = change ? names.indexOf(change.node) : -1;
   return after.map((owner, i) => {
     const old = before[i] ?? -1;
     if (old < 0 || owner < 0 || old === owner) return 'stayed';
     // A full node sends its keys on to any other.
-    return bounds || owner === concerned || old === concerned ? 'moved' : 'stray';
+    return bounds || owner === changedNode || old === changedNode ? 'moved' : 'stray';
   });
 }
 
-export const count = <T>(items: readonly T[], isOne: (item: T, index: number) => boolean): number =>
-  items.reduce((sum, item, index) => sum + Number(isOne(item, index)), 0);
+export const count = <T>(items: readonly T[], predicate: (item: T, index: number) => boolean): number =>
+  items.reduce((sum, item, index) => sum + Number(predicate(item, index)), 0);
 
 /** The keys that are not where every correct ring has them. */
-export const wrongOf = ({ after, right }: Trace): number[] =>
-  [...after.keys()].filter((key) => after[key] !== right[key]);
+export const misplacedKeys = ({ after, right: expected }: Trace): number[] =>
+  [...after.keys()].filter((key) => after[key] !== expected[key]);
 
 /** How many keys the same change moves if the owner is the hash modulo the number of nodes, in order of names. */
-export function movedByModulo({ places, members, old }: Trace): number {
+export function movedByModulo({ places: positions, members, old }: Trace): number {
   if (old.length === 0 || members.length === 0) return 0;
-  return count(places, (place) => old[place % old.length] !== members[place % members.length]?.node);
+  return count(
+    positions,
+    (position) => old[position % old.length] !== members[position % members.length]?.node,
+  );
 }
 
 /** The load of each member, in keys. */
@@ -35,6 +41,6 @@ export const loadsOf = ({ names, members, after }: Trace): number[] =>
   });
 
 /** The largest load as a multiple of the mean over all members; 0 if there are none, or no keys. */
-export function peakOf(loads: readonly number[], keys: number): number {
+export function peakToMean(loads: readonly number[], keys: number): number {
   return loads.length === 0 || keys === 0 ? 0 : Math.max(...loads) / (keys / loads.length);
 }

@@ -1,20 +1,20 @@
 import { useRef } from 'preact/hooks';
 import { Button } from '../../../src/figures/parts/button.tsx';
-import { paintOf } from './colours.ts';
-import type { Choices } from './model.ts';
+import { cssColour } from './colours.ts';
+import type { FigureModel } from './model.ts';
 import type { Trace } from './trace.ts';
 
 const weights = [0.5, 1, 2, 4];
 
 /** Every node with its load: a bar, the number, the multiple of the mean; and what can be done to it. */
-export function NodeTable({ trace, loads, choices }: { trace: Trace; loads: number[]; choices: Choices }) {
-  const host = useRef<HTMLTableElement>(null);
+export function NodeTable({ trace, loads, model }: { trace: Trace; loads: number[]; model: FigureModel }) {
+  const tableRef = useRef<HTMLTableElement>(null);
   // The button that was pressed goes with its row: what has the focus must not vanish under the reader.
-  const leave = (node: string) => (choices.leave(node), host.current?.focus());
+  const leave = (node: string) => (model.leave(node), tableRef.current?.focus());
   const mean = trace.after.length / Math.max(1, loads.length);
-  const full = Math.max(2 * mean, ...loads);
+  const fullScale = Math.max(2 * mean, ...loads);
   return (
-    <table class="ring-nodes" ref={host} tabIndex={-1}>
+    <table class="ring-nodes" ref={tableRef} tabIndex={-1}>
       <caption class="visually-hidden">Keys that each node holds</caption>
       <thead class="visually-hidden">
         <tr>
@@ -25,16 +25,18 @@ export function NodeTable({ trace, loads, choices }: { trace: Trace; loads: numb
           ))}
         </tr>
       </thead>
-      <tbody style={{ '--mean': mean / full }}>
+      <tbody style={{ '--mean': mean / fullScale }}>
         {trace.members.map(({ node, weight }, i) => (
           <tr key={node}>
             <th scope="row">
-              <span class="ring-swatch" style={{ borderColor: paintOf(node) }}>
+              <span class="ring-swatch" style={{ borderColor: cssColour(node) }}>
                 {node}
               </span>
             </th>
             <td class="ring-load" aria-hidden="true">
-              <span style={{ width: `${(100 * (loads[i] ?? 0)) / full}%`, background: paintOf(node) }} />
+              <span
+                style={{ width: `${(100 * (loads[i] ?? 0)) / fullScale}%`, background: cssColour(node) }}
+              />
             </td>
             <td>
               {loads[i]?.toLocaleString('en')}
@@ -45,7 +47,7 @@ export function NodeTable({ trace, loads, choices }: { trace: Trace; loads: numb
               <select
                 aria-label={`Weight of ${node}`}
                 value={weight}
-                onChange={({ currentTarget }) => choices.weigh(node, Number(currentTarget.value))}
+                onChange={({ currentTarget }) => model.setWeight(node, Number(currentTarget.value))}
               >
                 {weights.map((value) => (
                   <option key={value} value={value} selected={value === weight}>

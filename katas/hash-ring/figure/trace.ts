@@ -1,5 +1,5 @@
-import { layPoints, ownerOf, type Member, type Point } from './circle.ts';
-import { boundOf, Homes } from './homes.ts';
+import { buildPoints, ownerOf, type Member, type Point } from './circle.ts';
+import { loadBound, BoundedLoadModel } from './bounded-loads.ts';
 
 /** A node joins, or is given another weight; or it leaves. */
 export type Change = { act: 'add'; node: string; weight: number } | { act: 'remove'; node: string };
@@ -52,14 +52,14 @@ export interface Trace {
   broken?: string;
 }
 
-const memberOf = (members: readonly Member[], change: Change): Member[] => {
+const applyChange = (members: readonly Member[], change: Change): Member[] => {
   const others = members.filter(({ node }) => node !== change.node);
   return change.act === 'add' ? [...others, { node: change.node, weight: change.weight }] : others;
 };
 
 /** The nodes after all changes, in the order of their names. */
 export const membersAfter = (changes: readonly Change[]): Member[] =>
-  changes.reduce<Member[]>(memberOf, []).sort((a, b) => (a.node < b.node ? -1 : 1));
+  changes.reduce<Member[]>(applyChange, []).sort((a, b) => (a.node < b.node ? -1 : 1));
 
 type MakeRing = (hash: (text: string) => number) => KeyRing;
 
@@ -67,87 +67,93 @@ type MakeRing = (hash: (text: string) => number) => KeyRing;
  * Makes a ring, lets it live through the changes, and asks for all keys before the last change and after it. If the
  * code breaks, the trace is that of the changes before, with what was thrown.
  */
-export function traceOf(makeRing: MakeRing, hash: (text: string) => number, input: Input): Trace {
-  const trace = tell(makeRing, hash, input);
+export function recordTrace(makeRing: MakeRing, hash: (text: string) => number, input: Input): Trace {
+  const trace = runScenario(makeRing, hash, input);
   if (trace.broken === undefined || input.changes.length === 0) return trace;
   const { broken } = trace;
-  return { ...traceOf(makeRing, hash, { ...input, changes: input.changes.slice(0, -1) }), broken };
+  return { ...recordTrace(makeRing, hash, { ...input, changes: input.changes.slice(0, -1) }), broken };
 }
 
-function tell(makeRing: MakeRing, hash: (text: string) => number, input: Input): Trace {
+function runScenario(makeRing: MakeRing, hash: (text: string) => number, input: Input): Trace {
   const { vnodes, keys, changes, placedAfter } = input;
   const bounded = placedAfter !== undefined;
-  const placeOf = (text: string) => Number(hash(text)) >>> 0;
-  const texts = Array.from({ length: keys }, (_, i) => keyAt(i));
+  const positionOf = (text: string) => Number(hash(text)) >>> 0;
+  const keyTexts = Array.from({ length: keys }, (_, i) => keyAt(i));
   const members = membersAfter(changes);
   const old = membersAfter(changes.slice(0, -1)).map(({ node }) => node);
   const names = [...new Set([...old, ...members.map(({ node }) => node)])].sort();
-  const points = layPoints(members, vnodes, placeOf);
-  const places = texts.map(placeOf);
-  const owners = bounded ? homesOf(places, input, placeOf) : places.map((place) => ownerOf(points, place));
-  const right = owners.map((owner) => names.indexOf(owner ?? ''));
-  const answers = { before: texts.map(() => -1), after: texts.map(() => -1) };
+  const points = buildPoints(members, vnodes, positionOf);
+  const positions = keyTexts.map(positionOf);
+  const owners = bounded
+    ? boundedOwners(positions, input, positionOf)
+    : positions.map((position) => ownerOf(points, position));
+  const expected = owners.map((owner) => names.indexOf(owner ?? ''));
+  const actual = { before: keyTexts.map(() => -1), after: keyTexts.map(() => -1) };
   const index = new Map<unknown, number>(names.map((name, i) => [name, i]));
   let edge: Trace['edge'];
-  const broken = live(makeRing, placeOf, input, (ring, when) => {
-    const ask = (text: string) => (bounded ? ring.place?.(text) : ring.get(text));
-    texts.forEach((text, i) => (answers[when][i] = index.get(ask(text)) ?? -1));
-    edge = edgeOf(ring, members, (text) => ownerOf(points, placeOf(text)));
+  const broken = driveRing(makeRing, positionOf, input, (ring, when) => {
+    const lookUp = (text: string) => (bounded ? ring.place?.(text) : ring.get(text));
+    keyTexts.forEach((text, i) => (actual[when][i] = index.get(lookUp(text)) ?? -1));
+    edge = findBoundaryFault(ring, members, (text) => ownerOf(points, positionOf(text)));
   });
   const change = changes.at(-1);
   return {
     ...(change && { change }),
-    ...{ names, members, old, points, places, right, ...answers },
-    ...(bounded && { bounds: members.map(({ node }) => boundOf(members, node, keys)) }),
+    ...{ names, members, old, points, places: positions, right: expected, ...actual },
+    ...(bounded && { bounds: members.map(({ node }) => loadBound(members, node, keys)) }),
     ...(edge && { edge }),
     ...(broken !== undefined && { broken }),
   };
 }
 
 /** The first key on a node's first point that the ring gives to another node; no key of the picture lies on a point. */
-function edgeOf(ring: KeyRing, members: readonly Member[], rightOwner: (key: string) => string | undefined) {
+function findBoundaryFault(
+  ring: KeyRing,
+  members: readonly Member[],
+  expectedOwner: (key: string) => string | undefined,
+) {
   const keys = members.map(({ node }) => ({ key: `${node}#0`, node }));
-  return keys.find(({ key, node }) => rightOwner(key) === node && ring.get(key) !== node);
+  return keys.find(({ key, node }) => expectedOwner(key) === node && ring.get(key) !== node);
 }
 
 /** The change before which the ring is asked for the first time: with `get` the last, with `place` an earlier one. */
-const firstAsked = ({ changes, placedAfter = Infinity }: Input): number =>
+const firstLookupIndex = ({ changes, placedAfter = Infinity }: Input): number =>
   Math.max(0, Math.min(placedAfter, changes.length - 1));
 
 /** Where the keys have to lie that are placed. */
-function homesOf(places: readonly number[], input: Input, placeOf: (text: string) => number) {
-  const homes = new Homes(places);
-  for (let i = firstAsked(input); i <= input.changes.length; i++) {
+function boundedOwners(positions: readonly number[], input: Input, positionOf: (text: string) => number) {
+  const reference = new BoundedLoadModel(positions);
+  for (let i = firstLookupIndex(input); i <= input.changes.length; i++) {
     const members = membersAfter(input.changes.slice(0, i));
-    homes.follow({ members, points: layPoints(members, input.vnodes, placeOf) });
+    reference.rebalance({ members, points: buildPoints(members, input.vnodes, positionOf) });
   }
-  return homes.of;
+  return reference.owners;
 }
 
 /** Takes a ring through the changes; what it throws ends that, and is returned as a sentence. */
-function live(
+function driveRing(
   makeRing: MakeRing,
   hash: (text: string) => number,
   input: Input,
-  ask: (ring: KeyRing, when: 'before' | 'after') => void,
+  lookUp: (ring: KeyRing, when: 'before' | 'after') => void,
 ): string | undefined {
-  const asking = input.placedAfter === undefined ? 'get' : 'place';
-  let doing = 'new HashRing';
+  const lookupMethod = input.placedAfter === undefined ? 'get' : 'place';
+  let currentCall = 'new HashRing';
   try {
     const ring = makeRing(hash);
     input.changes.forEach((change, i) => {
-      if (i >= firstAsked(input)) {
-        doing = asking;
-        ask(ring, 'before');
+      if (i >= firstLookupIndex(input)) {
+        currentCall = lookupMethod;
+        lookUp(ring, 'before');
       }
-      doing = `${change.act}('${change.node}')`;
+      currentCall = `${change.act}('${change.node}')`;
       if (change.act === 'add') ring.add(change.node, change.weight);
       else ring.remove(change.node);
     });
-    doing = asking;
-    ask(ring, 'after');
+    currentCall = lookupMethod;
+    lookUp(ring, 'after');
     return undefined;
   } catch (error) {
-    return `${doing} threw “${error instanceof Error ? error.message : String(error)}”`;
+    return `${currentCall} threw “${error instanceof Error ? error.message : String(error)}”`;
   }
 }

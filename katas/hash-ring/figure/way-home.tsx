@@ -1,28 +1,28 @@
-import { PLACES } from './circle.ts';
-import { BAND, INSIDE, pathOf, pointAt } from './geometry.ts';
-import { wrongOf } from './moves.ts';
+import { RING_SIZE } from './circle.ts';
+import { BAND, INSIDE, arcsPath, pointAt } from './geometry.ts';
+import { misplacedKeys } from './moves.ts';
 import type { Trace } from './trace.ts';
 
-const TRACK = INSIDE.from - 6;
+const ARROW_RADIUS = INSIDE.from - 6;
 
 /** An arrow from the first key that is at a wrong node, clockwise to the point where it belongs. */
-export function WayHome({ trace }: { trace: Trace }) {
-  const { places, points, names, right } = trace;
-  const [key = -1] = wrongOf(trace);
-  const [from, node] = [places[key] ?? 0, names[right[key] ?? -1]];
-  const own = points.filter((point) => point.node === node);
-  const [first] = own;
+export function OwnerArrow({ trace }: { trace: Trace }) {
+  const { places: positions, points, names, right: expected } = trace;
+  const [key = -1] = misplacedKeys(trace);
+  const [from, node] = [positions[key] ?? 0, names[expected[key] ?? -1]];
+  const ownerPoints = points.filter((point) => point.node === node);
+  const [first] = ownerPoints;
   if (!first) return null;
-  const to = own.find(({ at }) => at >= from)?.at ?? first.at + PLACES;
+  const to = ownerPoints.find(({ at }) => at >= from)?.at ?? first.at + RING_SIZE;
   const [start, ...end] = [
     pointAt(from, INSIDE.to),
-    pointAt(to, TRACK),
+    pointAt(to, ARROW_RADIUS),
     pointAt(to, BAND.radius - BAND.width),
   ];
   return (
     <g class="ring-way">
-      <path d={`M${start.join(' ')}L${pointAt(from, TRACK).join(' ')}`} />
-      <path d={pathOf([{ node: '', from, to }], TRACK)} />
+      <path d={`M${start.join(' ')}L${pointAt(from, ARROW_RADIUS).join(' ')}`} />
+      <path d={arcsPath([{ node: '', from, to }], ARROW_RADIUS)} />
       <path d={`M${end.map((point) => point.join(' ')).join('L')}`} marker-end="url(#ring-arrow)" />
       <marker
         id="ring-arrow"

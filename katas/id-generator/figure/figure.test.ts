@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { play } from '../scene.ts';
-import { traceOf } from './record.ts';
-import { sentenceOf } from './say.ts';
-import type { Move } from './trace.ts';
+import { recordTrace } from './recorder.ts';
+import { describeStep } from './describe.ts';
+import type { Action } from './trace.ts';
 
-const moves: Move[] = [
+const moves: Action[] = [
   'id',
   'later',
   'id',
@@ -24,7 +24,7 @@ test('the solution is never wrong, and waits when it must', () => {
   expect(steps.filter(({ fault }) => fault)).toEqual([]);
   expect(steps[5]).toMatchObject({ clock: 98, made: 0, waitMs: 3 });
   expect(steps[10]).toMatchObject({ clock: 101, made: 4_094, waitMs: 1 });
-  expect(steps.slice(3, 6).map(sentenceOf)).toEqual([
+  expect(steps.slice(3, 6).map(describeStep)).toEqual([
     'One id at 101 ms.',
     'The clock is set back by 3 ms, to 98 ms.',
     'No id can be made at 98 ms: wait 3 ms.',
@@ -32,12 +32,12 @@ test('the solution is never wrong, and waits when it must', () => {
 });
 
 test('a generator that trusts its clock is found to make ids again', () => {
-  const trusting = (now: () => number) => ({
+  const naiveGenerator = (now: () => number) => ({
     next: () => (BigInt(now() - Date.UTC(2020, 0, 1)) << 22n) | (7n << 12n),
     toText: String,
   });
-  const faults = (list: Move[]) =>
-    traceOf(trusting, { machine: 7, moves: list }).steps.map(({ fault }) => fault);
+  const faults = (list: Action[]) =>
+    recordTrace(naiveGenerator, { machine: 7, moves: list }).steps.map(({ fault }) => fault);
   expect(faults(['id', 'id'])).toEqual([undefined, 'This id was made before.']);
   expect(faults(['id', 'back', 'id']).at(-1)).toBe('This id is smaller than one made before.');
 });
@@ -46,7 +46,7 @@ test('a generator whose count starts again in a full millisecond is found to mak
   let sequence = 0;
   const next = () =>
     (BigInt(Date.UTC(2026, 11, 1, 12) - Date.UTC(2020, 0, 1) + 100) << 22n) | BigInt(sequence++ % 4_096);
-  const { steps } = traceOf(() => ({ next, toText: String }), { machine: 0, moves: ['fill'] });
+  const { steps } = recordTrace(() => ({ next, toText: String }), { machine: 0, moves: ['fill'] });
   expect(steps).toMatchObject([{ made: 4_097, fault: 'This id was made before.' }]);
 });
 
@@ -54,8 +54,10 @@ test('a generator that throws leaves the steps before it, and its message', () =
   const next = () => {
     throw new Error('no clock');
   };
-  expect(traceOf(() => ({ next, toText: String }), { machine: 7, moves: ['later', 'id'] })).toMatchObject({
-    steps: [{ move: 'later' }],
-    broken: 'no clock',
-  });
+  expect(recordTrace(() => ({ next, toText: String }), { machine: 7, moves: ['later', 'id'] })).toMatchObject(
+    {
+      steps: [{ move: 'later' }],
+      broken: 'no clock',
+    },
+  );
 });

@@ -7,7 +7,7 @@ const fields = [
 ] as const;
 
 /** The last id, taken apart: three fields as wide as they have bits. */
-export function IdPicture({ step }: { step: Step | undefined }) {
+export function IdLayout({ step }: { step: Step | undefined }) {
   const id = step?.id;
   return (
     <dl class="id-picture">

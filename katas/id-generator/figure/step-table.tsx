@@ -1,12 +1,12 @@
-import { waitOf } from './say.ts';
+import { describeWait } from './describe.ts';
 import type { Step } from './trace.ts';
 
 /** How many of the last steps are shown. */
-const most = 8;
+const maxRows = 8;
 
 /** What was answered, the latest last: the clock at that moment, and the id or the wait. */
 export function StepTable({ steps }: { steps: readonly Step[] }) {
-  const asked = steps.filter(({ move }) => move === 'id' || move === 'fill').slice(-most);
+  const requests = steps.filter(({ move }) => move === 'id' || move === 'fill').slice(-maxRows);
   return (
     <table class="id-steps">
       <thead>
@@ -17,8 +17,8 @@ export function StepTable({ steps }: { steps: readonly Step[] }) {
         </tr>
       </thead>
       <tbody>
-        {asked.map(({ clock, id, text, waitMs, made, fault }, place) => (
-          <tr key={place} class={fault ? 'is-wrong' : undefined}>
+        {requests.map(({ clock, id, text, waitMs, made, fault }, index) => (
+          <tr key={index} class={fault ? 'is-wrong' : undefined}>
             <td>{clock} ms</td>
             <td>
               {made > 1 && `${made.toLocaleString('en')} ids, the last `}
@@ -26,7 +26,7 @@ export function StepTable({ steps }: { steps: readonly Step[] }) {
               {waitMs !== undefined && (
                 <em>
                   {made > 0 && ', then '}
-                  {waitOf(waitMs)}
+                  {describeWait(waitMs)}
                 </em>
               )}
               {fault && <strong> × {fault}</strong>}

@@ -1,13 +1,13 @@
 /** What the reader does: asks for an id, or for as many as a millisecond holds, or moves the clock. */
-export type Move = 'id' | 'fill' | 'later' | 'back';
+export type Action = 'id' | 'fill' | 'later' | 'back';
 
 export interface Input {
   machine: number;
-  moves: readonly Move[];
+  moves: readonly Action[];
 }
 
 /** What an id is made of; its time in ms since the figure began. */
-export interface Parts {
+export interface IdFields {
   time: number;
   machine: number;
   sequence: number;
@@ -15,13 +15,13 @@ export interface Parts {
 
 /** What came of one move. */
 export interface Step {
-  move: Move;
+  move: Action;
   /** What the clock shows, in ms since the figure began. */
   clock: number;
   /** How many ids were made. */
   made: number;
   /** The last of them, and as a text. */
-  id?: Parts;
+  id?: IdFields;
   text?: string;
   /** The generator made no id, and said how long to wait; null stands for ever. */
   waitMs?: number | null;
@@ -36,6 +36,6 @@ export interface Trace {
 }
 
 /** How far the clock moves at a time, in ms. */
-export const stepsOf = { later: 1, back: -3 } as const;
+export const clockStepMs = { later: 1, back: -3 } as const;
 /** One more than a millisecond holds. */
-export const many = 4_097;
+export const fillCount = 4_097;

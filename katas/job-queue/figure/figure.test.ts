@@ -7,42 +7,42 @@ import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 import { Guard } from '../solution/guard.ts';
 import { JobQueue } from '../solution/job-queue.ts';
 import { play, playWith, type Input } from '../scene.ts';
-import { judge } from './judge.ts';
+import { findViolations } from './check.ts';
 import type { QueueClass } from './queue-node.ts';
-import { fallsAsleep, situations } from './situations.ts';
+import { pausedWorker, situations } from './situations.ts';
 
 /** What a reader may do, at random. */
-const mischief = (seed: number): Input => {
-  const luck = random(seed);
-  const nodes = luck.int(3, 7);
-  const anyFaults = () => {
-    const chosen = luck.shuffle(nodeNames(nodes)).slice(0, luck.int(1, nodes - 1));
-    const faults = faultsOf(luck.pick(acts), chosen, nodes, luck.int(1, 2_000));
-    return faults.map((fault) => ({ ...fault, for: luck.int(1, 800) }));
+const randomInput = (seed: number): Input => {
+  const rng = random(seed);
+  const nodes = rng.int(3, 7);
+  const randomFaults = () => {
+    const chosen = rng.shuffle(nodeNames(nodes)).slice(0, rng.int(1, nodes - 1));
+    const faults = faultsOf(rng.pick(acts), chosen, nodes, rng.int(1, 2_000));
+    return faults.map((fault) => ({ ...fault, for: rng.int(1, 800) }));
   };
-  return { nodes, seed, until: 3_000, faults: Array.from({ length: luck.int(0, 5) }, anyFaults).flat() };
+  return { nodes, seed, until: 3_000, faults: Array.from({ length: rng.int(0, 5) }, randomFaults).flat() };
 };
 
 test('nothing is said against the solution, whatever is done to it', () => {
-  const runs = Array.from({ length: 40 }, (_, seed) => mischief(seed));
+  const runs = Array.from({ length: 40 }, (_, seed) => randomInput(seed));
   for (const { start } of situations) runs.push({ ...start, until: 3_000 });
   for (const input of runs) {
     const { trace, broken } = play(input);
-    expect([judge(trace), broken, input]).toEqual([[], undefined, input]);
+    expect([findViolations(trace), broken, input]).toEqual([[], undefined, input]);
   }
 });
 
 test('it begins with a worker that has an invoice and stands still, and is turned away when it wakes up', () => {
-  const run = play({ ...fallsAsleep, until: 1_000 });
+  const run = play({ ...pausedWorker, until: 1_000 });
   expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
-  const refused = run.trace.events.find(
+  const rejection = run.trace.events.find(
     (event) =>
       event.kind === 'send' && event.node === 'n2' && (event.message as { ok?: boolean }).ok === false,
   );
-  expect(refused).toMatchObject({ to: 'n3' });
+  expect(rejection).toMatchObject({ to: 'n3' });
 });
 
-interface Module {
+interface ImpostorModule {
   JobQueue?: typeof JobQueue;
   Guard?: typeof Guard;
 }
@@ -52,26 +52,29 @@ it.each([
   ['tokens-from-1-again', 'queue', /^n1 gives out token 1, and had given out \d/],
   ['writes-nothing-down', 'queue', /^n1 gives invoice \d to n\d, and was told that it is done/],
   ['leases-end-with-the-queue', 'queue', /^n1 gives invoice \d to n\d at/],
-])('says of %s what is wrong, in the situation %s', async (impostor, id, says) => {
-  const { JobQueue: Wrong = JobQueue } = await importImpostor<Module>('job-queue', impostor);
-  const start = situations.find((situation) => situation.id === id)?.start ?? fallsAsleep;
-  const { trace } = playWith(Wrong as unknown as QueueClass, Guard, { ...start, until: 3_000 });
-  expect(judge(trace)[0]?.message).toMatch(says);
+])('says of %s what is wrong, in the situation %s', async (impostor, id, message) => {
+  const { JobQueue: FaultyQueue = JobQueue } = await importImpostor<ImpostorModule>('job-queue', impostor);
+  const start = situations.find((situation) => situation.id === id)?.start ?? pausedWorker;
+  const { trace } = playWith(FaultyQueue as unknown as QueueClass, Guard, { ...start, until: 3_000 });
+  expect(findViolations(trace)[0]?.message).toMatch(message);
 });
 
 test('says when the guard lets in who was asleep', () => {
-  class Open extends Guard {
+  class PermissiveGuard extends Guard {
     override write(_: number, value: unknown): boolean {
       this.value = value;
       return true;
     }
   }
-  const { trace } = playWith(JobQueue as unknown as QueueClass, Open, { ...fallsAsleep, until: 3_000 });
-  expect(judge(trace)[0]?.message).toMatch(/^n3 was asleep, and prints over invoice \d/);
+  const { trace } = playWith(JobQueue as unknown as QueueClass, PermissiveGuard, {
+    ...pausedWorker,
+    until: 3_000,
+  });
+  expect(findViolations(trace)[0]?.message).toMatch(/^n3 was asleep, and prints over invoice \d/);
 });
 
 test('says when a queue has work and gives none', () => {
-  class Silent {
+  class EmptyQueue {
     readonly #env: ConstructorParameters<QueueClass>[0];
     constructor(env: ConstructorParameters<QueueClass>[0]) {
       this.#env = env;
@@ -80,6 +83,8 @@ test('says when a queue has work and gives none', () => {
       this.#env.reply(number, null);
     }
   }
-  const { trace } = playWith(Silent, Guard, { ...fallsAsleep, until: 1_000 });
-  expect(judge(trace)[0]?.message).toMatch(/^n\d asks for work, and n1 gives it none\. 1 of the invoices/);
+  const { trace } = playWith(EmptyQueue, Guard, { ...pausedWorker, until: 1_000 });
+  expect(findViolations(trace)[0]?.message).toMatch(
+    /^n\d asks for work, and n1 gives it none\. 1 of the invoices/,
+  );
 });

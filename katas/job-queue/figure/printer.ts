@@ -4,24 +4,24 @@ import type { Message } from './messages.ts';
 
 /** Prints what workers send, if the guard of that invoice lets them. */
 export class Printer implements SimNode {
-  seen = { role: 'printer', prints: 0 };
+  observed = { role: 'printer', prints: 0 };
   readonly #env: Env;
-  readonly #Guarded: typeof Guard;
+  readonly #GuardClass: typeof Guard;
   readonly #guards = new Map<number, Guard>();
 
-  constructor(env: Env, Guarded: typeof Guard) {
+  constructor(env: Env, GuardClass: typeof Guard) {
     this.#env = env;
-    this.#Guarded = Guarded;
+    this.#GuardClass = GuardClass;
   }
 
   receive(from: string, message: unknown): void {
-    const asked = message as Message;
-    if (asked.type !== 'print') return;
-    const { id, token } = asked;
-    const guard = this.#guards.get(id) ?? new this.#Guarded();
+    const request = message as Message;
+    if (request.type !== 'print') return;
+    const { id, token } = request;
+    const guard = this.#guards.get(id) ?? new this.#GuardClass();
     this.#guards.set(id, guard);
     const ok = guard.write(token, from);
-    if (ok) this.seen = { ...this.seen, prints: this.seen.prints + 1 };
+    if (ok) this.observed = { ...this.observed, prints: this.observed.prints + 1 };
     this.#env.send(from, { type: 'printed', id, token, ok });
   }
 }

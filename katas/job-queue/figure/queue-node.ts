@@ -10,43 +10,43 @@ export type QueueClass = new (
 
 export const leaseMs = 300;
 /** So often something is sold, in ms. */
-const saleMs = 150;
-export const sale = 'a sale';
+const saleIntervalMs = 150;
+export const saleTimer = 'a sale';
 
 /** The queue on its machine: requests come as messages, and every sale puts an invoice. */
 export class QueueNode implements SimNode {
-  readonly seen = { role: 'queue' };
+  readonly observed = { role: 'queue' };
   readonly #env: Env;
   readonly #queue: InstanceType<QueueClass>;
-  #answer: unknown = undefined;
+  #response: unknown = undefined;
 
   constructor(env: Env, Queue: QueueClass) {
     this.#env = env;
-    const reply = (_: number, answer: unknown) => void (this.#answer = answer);
+    const reply = (_: number, response: unknown) => void (this.#response = response);
     this.#queue = new Queue({ ...env, reply }, { leaseMs, tries: 99, zone: () => 0 });
   }
 
   start(): void {
     this.#queue.start?.();
-    this.#env.setTimer(sale, saleMs);
+    this.#env.setTimer(saleTimer, saleIntervalMs);
   }
 
   restart(): void {
     if (this.#queue.restart) this.#queue.restart();
     else this.#queue.start?.();
-    this.#env.setTimer(sale, saleMs);
+    this.#env.setTimer(saleTimer, saleIntervalMs);
   }
 
   timer(name: string): void {
-    if (name !== sale) return this.#queue.timer?.(name);
-    this.#ask({ op: 'put', job: 'an invoice' });
-    this.#env.setTimer(sale, saleMs);
+    if (name !== saleTimer) return this.#queue.timer?.(name);
+    this.#call({ op: 'put', job: 'an invoice' });
+    this.#env.setTimer(saleTimer, saleIntervalMs);
   }
 
   receive(from: string, message: unknown): void {
-    const asked = message as Message;
-    if (asked.type === 'take') {
-      const task = this.#ask({ op: 'take', worker: from }) as {
+    const incoming = message as Message;
+    if (incoming.type === 'take') {
+      const task = this.#call({ op: 'take', worker: from }) as {
         id: unknown;
         token: unknown;
         until: unknown;
@@ -55,12 +55,12 @@ export class QueueNode implements SimNode {
       const { id, token, until } = task;
       this.#env.send(from, { type: 'task', id: Number(id), token: Number(token), until: Number(until) });
     }
-    if (asked.type === 'finish') this.#ask({ op: 'finish', id: asked.id, token: asked.token });
+    if (incoming.type === 'finish') this.#call({ op: 'finish', id: incoming.id, token: incoming.token });
   }
 
-  #ask(request: Request): unknown {
-    this.#answer = undefined;
+  #call(request: Request): unknown {
+    this.#response = undefined;
     this.#queue.request(request, 0);
-    return this.#answer;
+    return this.#response;
   }
 }

@@ -2,7 +2,7 @@ import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
 import type { Situation } from '../../../src/figures/cluster/situations.tsx';
 
 /** A worker stands still in the middle of its work, for longer than its lease. */
-export const fallsAsleep: Shared = {
+export const pausedWorker: Shared = {
   nodes: 4,
   seed: 1,
   at: 300,
@@ -16,7 +16,7 @@ export const situations: readonly Situation[] = [
     title: 'A worker falls asleep',
     words:
       'n3 stands still with an invoice in its hands, for longer than its lease. What happens when it wakes up?',
-    start: fallsAsleep,
+    start: pausedWorker,
   },
   {
     id: 'dead',

@@ -2,11 +2,11 @@ import type { Env, SimNode } from 'lockstep/kit';
 import type { Message } from './messages.ts';
 
 /** How long an invoice takes, and how long a worker waits for an answer, in ms. */
-const [workMs, askMs] = [120, 60];
+const [workMs, timeoutMs] = [120, 60];
 
 /** Takes an invoice, works on it, prints it, and says that it is done. It never looks at a clock: that would not help. */
 export class Worker implements SimNode {
-  seen: { role: string; id?: number } = { role: 'idle' };
+  observed: { role: string; id?: number } = { role: 'idle' };
   readonly #env: Env;
   #token = 0;
 
@@ -15,33 +15,33 @@ export class Worker implements SimNode {
   }
 
   start(): void {
-    this.#ask();
+    this.#requestJob();
   }
 
   timer(name: string): void {
-    const { id } = this.seen;
-    if (name === 'ask' || id === undefined) return this.#ask();
+    const { id } = this.observed;
+    if (name === 'ask' || id === undefined) return this.#requestJob();
     this.#env.send('n2', { type: 'print', id, token: this.#token });
-    this.#env.setTimer('ask', askMs);
+    this.#env.setTimer('ask', timeoutMs);
   }
 
   receive(_: string, message: unknown): void {
-    const heard = message as Message;
-    if (heard.type === 'task' && this.seen.id === undefined) {
-      this.#token = heard.token;
-      this.seen = { role: 'at work', id: heard.id };
+    const incoming = message as Message;
+    if (incoming.type === 'task' && this.observed.id === undefined) {
+      this.#token = incoming.token;
+      this.observed = { role: 'at work', id: incoming.id };
       this.#env.clearTimer('ask');
       this.#env.setTimer('work', workMs);
     }
-    if (heard.type === 'printed' && heard.id === this.seen.id) {
-      if (heard.ok) this.#env.send('n1', { type: 'finish', id: heard.id, token: heard.token });
-      this.#ask();
+    if (incoming.type === 'printed' && incoming.id === this.observed.id) {
+      if (incoming.ok) this.#env.send('n1', { type: 'finish', id: incoming.id, token: incoming.token });
+      this.#requestJob();
     }
   }
 
-  #ask(): void {
-    this.seen = { role: 'idle' };
+  #requestJob(): void {
+    this.observed = { role: 'idle' };
     this.#env.send('n1', { type: 'take' });
-    this.#env.setTimer('ask', askMs);
+    this.#env.setTimer('ask', timeoutMs);
   }
 }

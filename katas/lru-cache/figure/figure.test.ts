@@ -4,13 +4,13 @@ import { play } from '../scene.ts';
 import { optimalHits } from './optimum.ts';
 import { makeFifo, makeRandom } from './policies.ts';
 import { loopKeys, withScan, zipfKeys } from './streams.ts';
-import { hitsIn, traceOf } from './trace.ts';
+import { countHits, recordTrace } from './trace.ts';
 
 /** The kata's solution, and the policies it is compared with. */
 const lru = (capacity: number, keys: string[]) => play({ capacity, keys });
-const fifo = (capacity: number, keys: string[]) => traceOf(() => makeFifo(capacity), keys);
-const chance = (capacity: number, keys: string[], seed: number) =>
-  traceOf(() => makeRandom(capacity, seededRandom(seed)), keys);
+const fifo = (capacity: number, keys: string[]) => recordTrace(() => makeFifo(capacity), keys);
+const randomPolicy = (capacity: number, keys: string[], seed: number) =>
+  recordTrace(() => makeRandom(capacity, seededRandom(seed)), keys);
 
 test('LRU evicts the key whose last use lies furthest back', () => {
   const { steps } = lru(2, [...'ABAC']);
@@ -29,10 +29,10 @@ test('FIFO evicts the key that came first, although it was used since', () => {
 
 test('a loop one key longer than the cache never hits under LRU and FIFO, and under chance it does', () => {
   const loop = loopKeys(6, 36);
-  expect(hitsIn(lru(5, loop).steps)).toBe(0);
-  expect(hitsIn(fifo(5, loop).steps)).toBe(0);
-  expect(hitsIn(chance(5, loop, 1).steps)).toBeGreaterThan(0);
-  expect(hitsIn(lru(6, loop).steps)).toBe(30);
+  expect(countHits(lru(5, loop).steps)).toBe(0);
+  expect(countHits(fifo(5, loop).steps)).toBe(0);
+  expect(countHits(randomPolicy(5, loop, 1).steps)).toBeGreaterThan(0);
+  expect(countHits(lru(6, loop).steps)).toBe(30);
 });
 
 test('the optimum on Belady’s own kind of example is known by hand', () => {
@@ -45,15 +45,15 @@ test('no policy beats the optimum, whatever the stream and the capacity', () => 
     const keys = zipfKeys(9, 80, seededRandom(seed));
     const capacity = 1 + (seed % 8);
     const best = optimalHits(keys, capacity);
-    for (const { steps } of [lru(capacity, keys), fifo(capacity, keys), chance(capacity, keys, seed)]) {
-      expect(hitsIn(steps)).toBeLessThanOrEqual(best);
+    for (const { steps } of [lru(capacity, keys), fifo(capacity, keys), randomPolicy(capacity, keys, seed)]) {
+      expect(countHits(steps)).toBeLessThanOrEqual(best);
     }
   }
 });
 
 test('every policy holds at most its capacity', () => {
   const keys = zipfKeys(12, 200, seededRandom(2));
-  for (const { steps } of [lru(4, keys), fifo(4, keys), chance(4, keys, 5)]) {
+  for (const { steps } of [lru(4, keys), fifo(4, keys), randomPolicy(4, keys, 5)]) {
     for (const { after } of steps) expect(after.length).toBeLessThanOrEqual(4);
   }
 });
@@ -71,14 +71,14 @@ test('a scan asks for each of its keys once', () => {
 });
 
 test('a cache that throws leaves the steps before it, and its message', () => {
-  const breaks = () => ({
+  const throwingCache = () => ({
     get: () => undefined,
     set: (key: string) => {
       if (key === 'C') throw new Error('no room');
     },
     keys: () => [],
   });
-  const trace = traceOf(breaks, [...'ABC']);
+  const trace = recordTrace(throwingCache, [...'ABC']);
   expect(trace.steps).toHaveLength(2);
   expect(trace.broken).toBe('no room');
 });

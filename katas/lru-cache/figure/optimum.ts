@@ -3,23 +3,23 @@
  * evicts the key whose next request lies furthest ahead (L. A. Belady, 1966).
  */
 export function optimalHits(requests: readonly string[], capacity: number): number {
-  const held = new Set<string>();
+  const cached = new Set<string>();
   let hits = 0;
   requests.forEach((key, now) => {
-    if (held.has(key)) {
+    if (cached.has(key)) {
       hits += 1;
       return;
     }
-    if (held.size === capacity) held.delete(furthest(held, requests, now));
-    held.add(key);
+    if (cached.size === capacity) cached.delete(furthestNextUse(cached, requests, now));
+    cached.add(key);
   });
   return hits;
 }
 
-function furthest(held: ReadonlySet<string>, requests: readonly string[], now: number): string {
+function furthestNextUse(cached: ReadonlySet<string>, requests: readonly string[], now: number): string {
   const nextUse = (key: string) => {
     const next = requests.indexOf(key, now + 1);
     return next === -1 ? Infinity : next;
   };
-  return [...held].reduce((worst, key) => (nextUse(key) > nextUse(worst) ? key : worst));
+  return [...cached].reduce((worst, key) => (nextUse(key) > nextUse(worst) ? key : worst));
 }

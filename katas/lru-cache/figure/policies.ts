@@ -7,26 +7,26 @@ export interface KeyCache {
 }
 
 /** Makes a cache of `capacity` entries that evicts the key that came in first, however often it was asked for since. */
-export const makeFifo = (capacity: number): KeyCache => evicting(capacity, () => 0);
+export const makeFifo = (capacity: number): KeyCache => makeCache(capacity, () => 0);
 
 /** Makes a cache of `capacity` entries that evicts any key, by the throw of `random`. */
 export const makeRandom = (capacity: number, random: () => number): KeyCache =>
-  evicting(capacity, (size) => Math.floor(random() * size));
+  makeCache(capacity, (size) => Math.floor(random() * size));
 
 /** A cache that gives up the entry at the place that `choose` names, counted from the oldest. */
-function evicting(capacity: number, choose: (size: number) => number): KeyCache {
+function makeCache(capacity: number, chooseVictim: (size: number) => number): KeyCache {
   const entries = new Map<string, string>();
   return {
     get: (key) => entries.get(key),
     set(key, value) {
-      if (!entries.has(key) && entries.size === capacity) drop(entries, choose(entries.size));
+      if (!entries.has(key) && entries.size === capacity) deleteAt(entries, chooseVictim(entries.size));
       entries.set(key, value);
     },
     keys: () => [...entries.keys()].reverse(),
   };
 }
 
-function drop(entries: Map<string, string>, place: number): void {
-  const key = [...entries.keys()][place];
+function deleteAt(entries: Map<string, string>, index: number): void {
+  const key = [...entries.keys()][index];
   if (key !== undefined) entries.delete(key);
 }

@@ -5,22 +5,22 @@ interface Props {
   last: Step | undefined;
   capacity: number;
   /** What the list should be. */
-  right: readonly string[];
+  expected: readonly string[];
 }
 
 /**
  * The keys held, the most recent at the left; free slots are dashed; what the last request evicted stands apart.
  * Where the list is not as it should be, its letters are underlined, and the right one is below it.
  */
-export function RecencyList({ last, capacity, right }: Props) {
-  const host = useGlide<HTMLDivElement>();
-  const held = last?.after ?? [];
-  const free = Array.from({ length: Math.max(0, capacity - held.length) }, (_, index) => index);
+export function RecencyList({ last, capacity, expected }: Props) {
+  const listRef = useGlide<HTMLDivElement>();
+  const cached = last?.after ?? [];
+  const free = Array.from({ length: Math.max(0, capacity - cached.length) }, (_, index) => index);
   return (
-    <div class="lru-cache" ref={host}>
+    <div class="lru-cache" ref={listRef}>
       <ol class="lru-list" aria-label="Entries, the most recent first">
-        {held.map((key, place) => (
-          <li key={key} data-key={key} class={looksOf(key, last, key !== right[place])}>
+        {cached.map((key, position) => (
+          <li key={key} data-key={key} class={entryClass(key, last, key !== expected[position])}>
             {key}
           </li>
         ))}
@@ -42,23 +42,23 @@ export function RecencyList({ last, capacity, right }: Props) {
       <p class="lru-ends" aria-hidden="true">
         {last && last.evicted.length > 0 && 'evicted'}
       </p>
-      {held.join(' ') !== right.join(' ') && <Right right={right} />}
+      {cached.join(' ') !== expected.join(' ') && <ExpectedList expected={expected} />}
     </div>
   );
 }
 
 /** What a request did to the entry that it was about, and whether another key belongs in this place. */
-function looksOf(key: string, last: Step | undefined, isWrong: boolean): string {
-  const use = key !== last?.key ? '' : last.hit ? 'is-hit' : 'is-new';
-  return isWrong ? `${use} is-wrong` : use;
+function entryClass(key: string, last: Step | undefined, isWrong: boolean): string {
+  const outcome = key !== last?.key ? '' : last.hit ? 'is-hit' : 'is-new';
+  return isWrong ? `${outcome} is-wrong` : outcome;
 }
 
-function Right({ right }: { right: readonly string[] }) {
+function ExpectedList({ expected }: { expected: readonly string[] }) {
   return (
     <div class="lru-right">
       <p>LRU holds</p>
       <ol class="lru-list" aria-label="Entries that LRU holds, the most recent first">
-        {right.map((key) => (
+        {expected.map((key) => (
           <li key={key}>{key}</li>
         ))}
       </ol>

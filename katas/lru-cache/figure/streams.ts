@@ -14,18 +14,18 @@ const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
  * 1/k, so that A comes twice as often as B, and three times as often as C.
  */
 export function zipfKeys(count: number, length: number, random: () => number): string[] {
-  const weights = Array.from({ length: count }, (_, place) => 1 / (place + 1));
+  const weights = Array.from({ length: count }, (_, index) => 1 / (index + 1));
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   return Array.from({ length }, () => {
     let rest = random() * total;
-    const place = weights.findIndex((weight) => (rest -= weight) < 0);
-    return letters.charAt(place === -1 ? count - 1 : place);
+    const index = weights.findIndex((weight) => (rest -= weight) < 0);
+    return letters.charAt(index === -1 ? count - 1 : index);
   });
 }
 
 /** The first `count` letters in turn, over and over, `length` requests in all. */
 export function loopKeys(count: number, length: number): string[] {
-  return Array.from({ length }, (_, turn) => letters.charAt(turn % count));
+  return Array.from({ length }, (_, index) => letters.charAt(index % count));
 }
 
 /** `keys` with a scan in the middle: `count` letters that are asked for once and never again. */
@@ -35,8 +35,8 @@ export function withScan(keys: readonly string[], count: number): string[] {
 }
 
 /** `keys`, every tenth of which is set instead of asked for. */
-export const withSets = (keys: readonly string[]): string[] =>
-  keys.map((key, place) => (place % 10 === 9 ? `${key}=` : key));
+const withSets = (keys: readonly string[]): string[] =>
+  keys.map((key, index) => (index % 10 === 9 ? `${key}=` : key));
 
 const shoppers = zipfKeys(10, 60, seededRandom(9));
 

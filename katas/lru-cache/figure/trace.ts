@@ -24,12 +24,12 @@ export interface Trace {
 export const keyOf = (request: string): string => request.replace(/(?<=.)=$/, '');
 
 /** Makes a cache and takes `requests` to it in turn. What is asked for and not there is set. */
-export function traceOf(makeCache: () => KeyCache, requests: readonly string[]): Trace {
+export function recordTrace(makeCache: () => KeyCache, requests: readonly string[]): Trace {
   const steps: Step[] = [];
   const values = new Map<string, string>();
   try {
     const cache = makeCache();
-    for (const request of requests) steps.push(take(cache, request, values, `value ${steps.length}`));
+    for (const request of requests) steps.push(runRequest(cache, request, values, `value ${steps.length}`));
     return { steps };
   } catch (error) {
     return { steps, broken: error instanceof Error ? error.message : String(error) };
@@ -38,26 +38,34 @@ export function traceOf(makeCache: () => KeyCache, requests: readonly string[]):
 
 /** The share of requests that were answered from the cache, 0 to 1; 0 of none. */
 export function hitRatio(steps: readonly Step[]): number {
-  return steps.length === 0 ? 0 : hitsIn(steps) / steps.length;
+  return steps.length === 0 ? 0 : countHits(steps) / steps.length;
 }
 
-export const hitsIn = (steps: readonly Step[]): number => steps.filter(({ hit }) => hit).length;
+export const countHits = (steps: readonly Step[]): number => steps.filter(({ hit }) => hit).length;
 
 /** One request, with a value of its own in case there is something to set; `values` are those set last. */
-function take(cache: KeyCache, request: string, values: Map<string, string>, value: string): Step {
+function runRequest(cache: KeyCache, request: string, values: Map<string, string>, value: string): Step {
   const key = keyOf(request);
   const isSet = key !== request;
-  const before = keysOf(cache);
+  const before = listKeys(cache);
   const found = isSet ? undefined : cache.get(key);
   const isStale = found !== undefined && found !== values.get(key);
   if (found === undefined) {
     values.set(key, value);
     cache.set(key, value);
   }
-  const after = keysOf(cache);
+  const after = listKeys(cache);
   const hit = isSet ? before.includes(key) : found !== undefined;
-  return { key, hit, isSet, isStale, before, after, evicted: before.filter((held) => !after.includes(held)) };
+  return {
+    key,
+    hit,
+    isSet,
+    isStale,
+    before,
+    after,
+    evicted: before.filter((other) => !after.includes(other)),
+  };
 }
 
 /** A learner's first `keys()` may give anything; what is drawn is text, and each key once. */
-const keysOf = (cache: KeyCache): string[] => [...new Set([...cache.keys()].map(String))];
+const listKeys = (cache: KeyCache): string[] => [...new Set([...cache.keys()].map(String))];

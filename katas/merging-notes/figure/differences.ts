@@ -1,9 +1,13 @@
 import { replacementBetween } from '../../../src/figures/parts/change.ts';
-import type { Kind } from './input.ts';
-import type { Phone, Shown } from './trace.ts';
+import type { CrdtKind } from './input.ts';
+import type { Phone, DisplayedValues } from './trace.ts';
 
 /** What one phone shows and not all of the others do: of a text the stretch that the first other one lacks. */
-export const onlyHere = (kind: Kind, { shown }: Phone, others: readonly Phone[]): Shown => {
+export const divergentValues = (
+  kind: CrdtKind,
+  { shown }: Phone,
+  others: readonly Phone[],
+): DisplayedValues => {
   if (kind !== 'text') return shown.filter((value) => others.some((other) => !other.shown.includes(value)));
   const [text = ''] = shown;
   const other = others.find((phone) => phone.shown[0] !== text);

@@ -2,23 +2,23 @@ import { expect, test } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { play } from '../scene.ts';
 import * as solution from '../solution/merging-notes.ts';
-import { openChoices } from './choices.ts';
-import { onlyHere } from './differences.ts';
+import { createModel } from './model.ts';
+import { divergentValues } from './differences.ts';
 import type { Action, Input } from './input.ts';
-import { judged } from './judge.ts';
-import { situationOf, situations } from './situations.ts';
+import { recordTrace } from './check.ts';
+import { findSituation, situations } from './situations.ts';
 
-type Module = typeof solution;
-const judgedAs = (input: Input, { Counter, SharedSet, SharedMap, SharedText }: Module) =>
-  judged(input, { counter: Counter, set: SharedSet, map: SharedMap, text: SharedText });
+type SolutionModule = typeof solution;
+const recordWith = (input: Input, { Counter, SharedSet, SharedMap, SharedText }: SolutionModule) =>
+  recordTrace(input, { counter: Counter, set: SharedSet, map: SharedMap, text: SharedText });
 
 test.each(situations)(
   'in “$title” the phones differ where the figure opens, and are the same in the end',
   (situation) => {
     const { moments, flaw, broken } = play(situation);
     expect([flaw, broken]).toEqual([undefined, undefined]);
-    const differ = (place: number) =>
-      new Set(moments.at(place)?.phones.map(({ shown }) => shown.join())).size > 1;
+    const differ = (index: number) =>
+      new Set(moments.at(index)?.phones.map(({ shown }) => shown.join())).size > 1;
     expect([differ(situation.at), differ(-1)]).toEqual([true, false]);
   },
 );
@@ -47,34 +47,36 @@ test.each([
     'In Ann’s text two words are mixed that were written at one place.',
   ],
   ['page', 'own-letters-first', 'Ann and Bob have seen the same edits'],
-])('“%s” shows where `%s` goes wrong', async (id, name, words) => {
-  const module = await importImpostor<Module>('merging-notes', name);
-  expect(judgedAs(situationOf(id), module).flaw?.words).toContain(words);
+])('“%s” shows where `%s` goes wrong', async (id, name, message) => {
+  const module = await importImpostor<SolutionModule>('merging-notes', name);
+  expect(recordWith(findSituation(id), module).flaw?.words).toContain(message);
 });
 
 test('what the code throws ends the history, and says when', () => {
-  class Thrower extends solution.SharedSet {
+  class ThrowingSet extends solution.SharedSet {
     override merge(): void {
       throw new Error('mine');
     }
   }
-  const { moments, broken } = judgedAs(situationOf('packing'), { ...solution, SharedSet: Thrower });
+  const { moments, broken } = recordWith(findSituation('packing'), { ...solution, SharedSet: ThrowingSet });
   expect(moments).toHaveLength(1);
   expect(broken).toBe('The code threw after this: Ann adds ‘axe’. Error: mine');
 });
 
 test('what the reader does takes the place of what the script had in store for later', () => {
-  const choices = openChoices({ situation: 'water' });
+  const model = createModel({ situation: 'water' });
   const action: Action = { who: 1, does: 'edit', edit: { does: 'count', n: 1 } };
-  choices.act(action);
-  expect(choices.input.value.actions).toEqual([...situationOf('water').actions.slice(0, 7), action]);
-  expect(choices.position.value).toBe(8);
+  model.act(action);
+  expect(model.input.value.actions).toEqual([...findSituation('water').actions.slice(0, 7), action]);
+  expect(model.position.value).toBe(8);
 });
 
 test('what not all phones show is marked; of a text, the stretch that another lacks', () => {
   const phone = (...shown: string[]) => ({ shown, isConnected: true });
-  expect(onlyHere('set', phone('map', 'tent'), [phone('map'), phone('map', 'tent')])).toEqual(['tent']);
-  expect(onlyHere('counter', phone('7'), [phone('7')])).toEqual([]);
-  expect(onlyHere('text', phone('Up late.'), [phone('Up.')])).toEqual([' late']);
-  expect(onlyHere('text', phone('Up.'), [phone('Up late.'), phone('Up.')])).toEqual([]);
+  expect(divergentValues('set', phone('map', 'tent'), [phone('map'), phone('map', 'tent')])).toEqual([
+    'tent',
+  ]);
+  expect(divergentValues('counter', phone('7'), [phone('7')])).toEqual([]);
+  expect(divergentValues('text', phone('Up late.'), [phone('Up.')])).toEqual([' late']);
+  expect(divergentValues('text', phone('Up.'), [phone('Up late.'), phone('Up.')])).toEqual([]);
 });

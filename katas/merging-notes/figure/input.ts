@@ -19,11 +19,11 @@ export type Action = { readonly who: number } & (
   { readonly does: 'edit'; readonly edit: Edit } | { readonly does: 'connect'; readonly isConnected: boolean }
 );
 
-export type Kind = 'counter' | 'set' | 'map' | 'text';
+export type CrdtKind = 'counter' | 'set' | 'map' | 'text';
 
 /** All that a history depends on, beside the code. `who` is a place in `people`. */
 export interface Input {
-  readonly kind: Kind;
+  readonly kind: CrdtKind;
   readonly people: readonly string[];
   readonly actions: readonly Action[];
 }

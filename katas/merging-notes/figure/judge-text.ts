@@ -1,38 +1,44 @@
-import type { Finding, Seen } from './judge.ts';
-import type { Shown } from './trace.ts';
-import type { Done } from './world.ts';
+import type { Finding, SeenEdits } from './check.ts';
+import type { DisplayedValues } from './trace.ts';
+import type { EditRecord } from './simulate.ts';
 
-const erasedBy = ({ edit, before }: Done): string[] =>
+const erasedBy = ({ edit, before }: EditRecord): string[] =>
   edit.does === 'write' ? [...(before[0] ?? '')].slice(edit.at, edit.at + edit.erase) : [];
 
-const wroteBy = ({ edit }: Done): string[] => (edit.does === 'write' ? [...edit.text] : []);
+const writtenBy = ({ edit }: EditRecord): string[] => (edit.does === 'write' ? [...edit.text] : []);
 
 /** What is wrong with a text in which no character is written twice. */
-export const judgeText = (name: string, [text = '']: Shown, seen: Seen): Finding | undefined => {
-  const author = new Map([...seen].flatMap((done) => wroteBy(done).map((char) => [char, done] as const)));
+export const checkText = (
+  name: string,
+  [text = '']: DisplayedValues,
+  seen: SeenEdits,
+): Finding | undefined => {
+  const editByChar = new Map(
+    [...seen].flatMap((record) => writtenBy(record).map((char) => [char, record] as const)),
+  );
   const erased = new Set([...seen].flatMap(erasedBy));
-  const there = [...text];
-  const whose = `${name}’s text`;
-  if (there.some((char) => !author.has(char)))
-    return { label: 'broken characters', words: `In ${whose} are characters that nobody wrote.` };
-  if (new Set(there).size < there.length)
-    return { label: 'letters doubled', words: `In ${whose} are letters twice that were written once.` };
-  if (there.some((char) => erased.has(char)))
-    return { label: 'letters are back', words: `In ${whose} is something that was deleted.` };
-  if (there.length < author.size - erased.size)
-    return { label: 'letters lost', words: `In ${whose} something is missing that nobody has deleted.` };
-  return isMixed(there, author)
-    ? { label: 'words mixed', words: `In ${whose} two words are mixed that were written at one place.` }
+  const chars = [...text];
+  const subject = `${name}’s text`;
+  if (chars.some((char) => !editByChar.has(char)))
+    return { label: 'broken characters', words: `In ${subject} are characters that nobody wrote.` };
+  if (new Set(chars).size < chars.length)
+    return { label: 'letters doubled', words: `In ${subject} are letters twice that were written once.` };
+  if (chars.some((char) => erased.has(char)))
+    return { label: 'letters are back', words: `In ${subject} is something that was deleted.` };
+  if (chars.length < editByChar.size - erased.size)
+    return { label: 'letters lost', words: `In ${subject} something is missing that nobody has deleted.` };
+  return isInterleaved(chars, editByChar)
+    ? { label: 'words mixed', words: `In ${subject} two words are mixed that were written at one place.` }
     : undefined;
 };
 
 /** Whether between two letters of a piece there is one by somebody who had not seen the piece. */
-const isMixed = (there: readonly string[], author: ReadonlyMap<string, Done>): boolean =>
-  [...new Set(author.values())].some((piece) => {
-    const places = there.flatMap((char, place) => (author.get(char) === piece ? [place] : []));
-    const inside = there.slice(places[0], (places.at(-1) ?? -1) + 1);
+const isInterleaved = (chars: readonly string[], editByChar: ReadonlyMap<string, EditRecord>): boolean =>
+  [...new Set(editByChar.values())].some((insertion) => {
+    const indices = chars.flatMap((char, index) => (editByChar.get(char) === insertion ? [index] : []));
+    const inside = chars.slice(indices[0], (indices.at(-1) ?? -1) + 1);
     return inside.some((char) => {
-      const other = author.get(char);
-      return other !== undefined && other !== piece && !other.seen.has(piece);
+      const other = editByChar.get(char);
+      return other !== undefined && other !== insertion && !other.seen.has(insertion);
     });
   });

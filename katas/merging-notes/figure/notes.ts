@@ -1,8 +1,8 @@
-import type { Edit, Kind } from './input.ts';
-import type { Shown } from './trace.ts';
+import type { Edit, CrdtKind } from './input.ts';
+import type { DisplayedValues } from './trace.ts';
 
 /** The classes under observation, which are not trusted: only what they do counts, not what their types say. */
-export interface Code {
+export interface CrdtClasses {
   readonly counter: new (replica: string) => Replica & { add(n: number): void; readonly value: unknown };
   readonly set: new (replica: string) => Replica & {
     add(value: string): void;
@@ -29,62 +29,62 @@ interface Replica {
 /** One person's notes, whatever they are. */
 export interface Notes {
   edit(edit: Edit): void;
-  show(): Shown;
+  display(): DisplayedValues;
   readonly replica: Replica;
 }
 
 /** The key that the map of the figure has. */
-const KEY = 'driver';
+const MAP_KEY = 'driver';
 
-const textOf = (value: unknown): string =>
+const toText = (value: unknown): string =>
   typeof value === 'string' ? value : `(no text: ${String(value)})`;
 
-const open: { readonly [K in Kind]: (code: Code, name: string) => Notes } = {
-  counter: (code, name) => {
-    const replica = new code.counter(name);
+const factories: { readonly [K in CrdtKind]: (classes: CrdtClasses, name: string) => Notes } = {
+  counter: (classes, name) => {
+    const replica = new classes.counter(name);
     return {
       replica,
       edit: (edit) => edit.does === 'count' && replica.add(edit.n),
-      show: () => [String(replica.value)],
+      display: () => [String(replica.value)],
     };
   },
-  set: (code, name) => {
-    const replica = new code.set(name);
+  set: (classes, name) => {
+    const replica = new classes.set(name);
     return {
       replica,
       edit: (edit) => (edit.does === 'add' || edit.does === 'remove') && replica[edit.does](edit.value),
-      show: () => {
+      display: () => {
         const values = replica.values();
-        return Array.isArray(values) ? values.map(textOf) : [textOf(values)];
+        return Array.isArray(values) ? values.map(toText) : [toText(values)];
       },
     };
   },
-  map: (code, name) => {
-    const replica = new code.map(name);
+  map: (classes, name) => {
+    const replica = new classes.map(name);
     return {
       replica,
       edit: (edit) => {
-        if (edit.does === 'set') replica.set(KEY, edit.text);
-        if (edit.does === 'delete') replica.delete(KEY);
+        if (edit.does === 'set') replica.set(MAP_KEY, edit.text);
+        if (edit.does === 'delete') replica.delete(MAP_KEY);
       },
-      show: () => {
-        const text = replica.get(KEY);
-        return text === undefined ? [] : [textOf(text)];
+      display: () => {
+        const text = replica.get(MAP_KEY);
+        return text === undefined ? [] : [toText(text)];
       },
     };
   },
-  text: (code, name) => {
-    const replica = new code.text(name);
+  text: (classes, name) => {
+    const replica = new classes.text(name);
     return {
       replica,
-      edit: (edit) => edit.does === 'write' && type(replica, edit),
-      show: () => [textOf(replica.toString())],
+      edit: (edit) => edit.does === 'write' && applyTextEdit(replica, edit),
+      display: () => [toText(replica.toString())],
     };
   },
 };
 
-const type = (
-  replica: InstanceType<Code['text']>,
+const applyTextEdit = (
+  replica: InstanceType<CrdtClasses['text']>,
   { at, erase, text, isBackwards }: Extract<Edit, { does: 'write' }>,
 ): void => {
   if (erase > 0) replica.delete(at, erase);
@@ -92,4 +92,5 @@ const type = (
   else if (text !== '') replica.insert(at, text);
 };
 
-export const notesOf = (kind: Kind, code: Code, name: string): Notes => open[kind](code, name);
+export const createNotes = (kind: CrdtKind, classes: CrdtClasses, name: string): Notes =>
+  factories[kind](classes, name);

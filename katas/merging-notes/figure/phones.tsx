@@ -1,47 +1,47 @@
 import type { ComponentChildren } from 'preact';
-import { onlyHere } from './differences.ts';
+import { divergentValues } from './differences.ts';
 import type { Action, Input } from './input.ts';
-import { screens } from './notes-on-screen.tsx';
-import type { Flaw, Moment, Phone } from './trace.ts';
+import { screens } from './screens.tsx';
+import type { Violation, Snapshot, Phone } from './trace.ts';
 
 interface PhonesProps {
-  moment: Moment;
+  snapshot: Snapshot;
   input: Input;
   isAhead: boolean;
   /** What has gone wrong by now, if anything. */
-  flaw: Flaw | undefined;
+  flaw: Violation | undefined;
   act: (action: Action) => void;
 }
 
 /** Everybody's phone, side by side where there is room. */
-export function Phones({ moment: { phones }, input, isAhead, flaw, act }: PhonesProps) {
+export function Phones({ snapshot: { phones }, input, isAhead, flaw, act }: PhonesProps) {
   const { kind, people } = input;
   const Screen = screens[kind];
   return (
     <div class="notes-room">
       <div class="notes-phones" data-people={people.length}>
-        {phones.map((phone, who) => {
-          const name = people[who] ?? '';
+        {phones.map((phone, index) => {
+          const name = people[index] ?? '';
           return (
-            <Frame
+            <PhoneFrame
               key={`${kind} ${name}`}
               name={name}
               phone={phone}
-              alarm={flaw?.who === who ? flaw.label : undefined}
-              onConnect={(isConnected) => act({ who, does: 'connect', isConnected })}
+              faultLabel={flaw?.who === index ? flaw.label : undefined}
+              onConnect={(isConnected) => act({ who: index, does: 'connect', isConnected })}
             >
               <Screen
                 name={name}
                 shown={phone.shown}
-                alone={onlyHere(
+                divergent={divergentValues(
                   kind,
                   phone,
                   phones.filter((other) => other !== phone),
                 )}
                 isAhead={isAhead}
-                edit={(edit) => act({ who, does: 'edit', edit })}
+                edit={(edit) => act({ who: index, does: 'edit', edit })}
               />
-            </Frame>
+            </PhoneFrame>
           );
         })}
       </div>
@@ -52,19 +52,19 @@ export function Phones({ moment: { phones }, input, isAhead, flaw, act }: Phones
   );
 }
 
-interface FrameProps {
+interface PhoneFrameProps {
   name: string;
   phone: Phone;
-  alarm: string | undefined;
+  faultLabel: string | undefined;
   onConnect: (isConnected: boolean) => void;
   children: ComponentChildren;
 }
 
 /** A phone without what is on its screen: whose it is, what is wrong with it, and whether it reaches the others. */
-function Frame({ name, phone: { isConnected }, alarm, onConnect, children }: FrameProps) {
-  const looks = ['notes-phone', !isConnected && 'is-away', alarm !== undefined && 'is-wrong'];
+function PhoneFrame({ name, phone: { isConnected }, faultLabel, onConnect, children }: PhoneFrameProps) {
+  const classNames = ['notes-phone', !isConnected && 'is-away', faultLabel !== undefined && 'is-wrong'];
   return (
-    <div role="group" aria-label={name} class={looks.filter(Boolean).join(' ')}>
+    <div role="group" aria-label={name} class={classNames.filter(Boolean).join(' ')}>
       <p class="notes-head">
         <strong>{name}</strong>
         <label>
@@ -77,7 +77,7 @@ function Frame({ name, phone: { isConnected }, alarm, onConnect, children }: Fra
           <span>Out of reach</span>
         </label>
       </p>
-      {alarm !== undefined && <em class="notes-alarm">✕ {alarm}</em>}
+      {faultLabel !== undefined && <em class="notes-alarm">✕ {faultLabel}</em>}
       {children}
     </div>
   );

@@ -8,10 +8,10 @@ export interface Situation extends Input {
 }
 
 const [ANN, BOB, CEM] = [0, 1, 2];
-const does = (who: number, ...edits: readonly Edit[]): Action[] =>
+const editsBy = (who: number, ...edits: readonly Edit[]): Action[] =>
   edits.map((edit) => ({ who, does: 'edit', edit }));
-const leaves = (who: number): Action => ({ who, does: 'connect', isConnected: false });
-const returns = (who: number): Action => ({ who, does: 'connect', isConnected: true });
+const disconnect = (who: number): Action => ({ who, does: 'connect', isConnected: false });
+const reconnect = (who: number): Action => ({ who, does: 'connect', isConnected: true });
 const add = (value: string): Edit => ({ does: 'add', value });
 const remove = (value: string): Edit => ({ does: 'remove', value });
 const count = (n: number): Edit => ({ does: 'count', n });
@@ -24,21 +24,21 @@ const write = (at: number, text: string, isBackwards = false): Edit => ({
   ...(isBackwards && { isBackwards }),
 });
 
-const two = ['Ann', 'Bob'];
-const three = [...two, 'Cem'];
+const twoPeople = ['Ann', 'Bob'];
+const threePeople = [...twoPeople, 'Cem'];
 
 export const situations: readonly Situation[] = [
   {
     id: 'packing',
     title: 'Packing list: in or out?',
     kind: 'set',
-    people: two,
+    people: twoPeople,
     actions: [
-      ...does(ANN, add('axe'), add('map'), add('tent')),
-      leaves(BOB),
-      ...does(ANN, remove('axe'), remove('tent')),
-      ...does(BOB, add('tent'), add('stove')),
-      returns(BOB),
+      ...editsBy(ANN, add('axe'), add('map'), add('tent')),
+      disconnect(BOB),
+      ...editsBy(ANN, remove('axe'), remove('tent')),
+      ...editsBy(BOB, add('tent'), add('stove')),
+      reconnect(BOB),
     ],
     at: 8,
   },
@@ -46,14 +46,14 @@ export const situations: readonly Situation[] = [
     id: 'year',
     title: 'Packing list: back after a year',
     kind: 'set',
-    people: three,
+    people: threePeople,
     actions: [
-      ...does(ANN, add('map'), add('tent')),
-      leaves(CEM),
-      ...does(CEM, add('axe')),
-      ...does(ANN, remove('tent')),
-      ...does(BOB, remove('map'), add('stove')),
-      returns(CEM),
+      ...editsBy(ANN, add('map'), add('tent')),
+      disconnect(CEM),
+      ...editsBy(CEM, add('axe')),
+      ...editsBy(ANN, remove('tent')),
+      ...editsBy(BOB, remove('map'), add('stove')),
+      reconnect(CEM),
     ],
     at: 7,
   },
@@ -61,16 +61,16 @@ export const situations: readonly Situation[] = [
     id: 'water',
     title: 'Water: who drank how much?',
     kind: 'counter',
-    people: three,
+    people: threePeople,
     actions: [
-      ...does(ANN, count(12)),
-      leaves(BOB),
-      leaves(CEM),
-      ...does(ANN, count(-1)),
-      ...does(BOB, count(-3)),
-      ...does(CEM, count(-3), count(2)),
-      returns(BOB),
-      returns(CEM),
+      ...editsBy(ANN, count(12)),
+      disconnect(BOB),
+      disconnect(CEM),
+      ...editsBy(ANN, count(-1)),
+      ...editsBy(BOB, count(-3)),
+      ...editsBy(CEM, count(-3), count(2)),
+      reconnect(BOB),
+      reconnect(CEM),
     ],
     at: 7,
   },
@@ -78,14 +78,14 @@ export const situations: readonly Situation[] = [
     id: 'driver',
     title: 'Driver: two answers',
     kind: 'map',
-    people: two,
+    people: twoPeople,
     actions: [
-      ...does(ANN, set('Zoe')),
-      leaves(BOB),
-      ...does(ANN, set('Ann')),
-      ...does(BOB, set('Bob')),
-      returns(BOB),
-      ...does(ANN, set('Cem')),
+      ...editsBy(ANN, set('Zoe')),
+      disconnect(BOB),
+      ...editsBy(ANN, set('Ann')),
+      ...editsBy(BOB, set('Bob')),
+      reconnect(BOB),
+      ...editsBy(ANN, set('Cem')),
     ],
     at: 4,
   },
@@ -93,13 +93,13 @@ export const situations: readonly Situation[] = [
     id: 'page',
     title: 'Page: two words, one place',
     kind: 'text',
-    people: two,
+    people: twoPeople,
     actions: [
-      ...does(ANN, write(0, 'Up early.')),
-      leaves(BOB),
-      ...does(ANN, write(8, ' on Monday')),
-      ...does(BOB, write(8, ' with Zoe')),
-      returns(BOB),
+      ...editsBy(ANN, write(0, 'Up early.')),
+      disconnect(BOB),
+      ...editsBy(ANN, write(8, ' on Monday')),
+      ...editsBy(BOB, write(8, ' with Zoe')),
+      reconnect(BOB),
     ],
     at: 4,
   },
@@ -107,19 +107,19 @@ export const situations: readonly Situation[] = [
     id: 'backwards',
     title: 'Page: both type backwards',
     kind: 'text',
-    people: two,
+    people: twoPeople,
     actions: [
-      ...does(ANN, write(0, 'Take a .')),
-      leaves(BOB),
-      ...does(ANN, write(7, 'map', true)),
-      ...does(BOB, write(7, 'rope', true)),
-      returns(BOB),
+      ...editsBy(ANN, write(0, 'Take a .')),
+      disconnect(BOB),
+      ...editsBy(ANN, write(7, 'map', true)),
+      ...editsBy(BOB, write(7, 'rope', true)),
+      reconnect(BOB),
     ],
     at: 4,
   },
 ];
 
-export const situationOf = (id: string): Situation => {
+export const findSituation = (id: string): Situation => {
   const found = situations.find((situation) => situation.id === id) ?? situations[0];
   if (!found) throw new Error('there is no situation');
   return found;

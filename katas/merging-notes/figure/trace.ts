@@ -1,19 +1,19 @@
 /** What a phone shows: the values of a set in their order; of the others, the one that there is, if any. */
-export type Shown = readonly string[];
+export type DisplayedValues = readonly string[];
 
 export interface Phone {
-  readonly shown: Shown;
+  readonly shown: DisplayedValues;
   readonly isConnected: boolean;
 }
 
 /** How things stand after something has happened, and what that was. */
-export interface Moment {
+export interface Snapshot {
   readonly words: string;
   readonly phones: readonly Phone[];
 }
 
 /** The first thing in a history that no right solution does. */
-export interface Flaw {
+export interface Violation {
   /** Which moment it is, from 0, and on whose phone. */
   readonly place: number;
   readonly who: number;
@@ -24,7 +24,7 @@ export interface Flaw {
 
 /** A whole history; `broken` says what the code threw after the last moment, if it did. */
 export interface Trace {
-  readonly moments: readonly Moment[];
-  readonly flaw?: Flaw;
+  readonly moments: readonly Snapshot[];
+  readonly flaw?: Violation;
   readonly broken?: string;
 }

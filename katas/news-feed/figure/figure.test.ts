@@ -5,29 +5,32 @@ import { random } from '../../../src/kit/random.ts';
 import { play } from '../scene.ts';
 import { createFeed } from '../solution/news-feed.ts';
 import type { Feed } from '../solution/types.ts';
-import { run, type Code } from './run.ts';
-import { usual, type Action } from './trace.ts';
+import { recordTrace, type FeedModule } from './run.ts';
+import { defaultInput, type Action } from './trace.ts';
 
 const runWith = (methods: Partial<Feed>) =>
-  run({ createFeed: (options) => ({ ...createFeed(options), ...methods }) }, usual);
+  recordTrace({ createFeed: (options) => ({ ...createFeed(options), ...methods }) }, defaultInput);
 
 test.each([100, 1_000])('the solution has no flaw whatever is pressed, with fame from %i', async (famous) => {
-  const luck = random(famous);
-  const all: Action[] = ['bob', 'zoe', 'work', 'open', 'more', 'more', 'follow', 'unfollow'];
+  const rng = random(famous);
+  const allActions: Action[] = ['bob', 'zoe', 'work', 'open', 'more', 'more', 'follow', 'unfollow'];
   const { flaw, broken, steps } = await play({
     famous,
-    actions: Array.from({ length: 150 }, () => luck.pick(all)),
+    actions: Array.from({ length: 150 }, () => rng.pick(allActions)),
   });
   expect([flaw, broken]).toEqual([undefined, undefined]);
   expect(steps.length).toBeGreaterThan(100);
 });
 
 test('fame saves the copies of Zoe’s post, makes a page dearer, and changes nothing on the screen', async () => {
-  const [fetched, copied] = [await play(usual), await play({ ...usual, famous: 1_000 })];
-  expect(copied.steps[4]?.written).toBeGreaterThanOrEqual(300);
-  expect(fetched.steps[4]?.written).toBe(0);
-  expect(fetched.steps[0]?.read).toBeGreaterThan(copied.steps[0]?.read ?? Infinity);
-  expect(fetched.pages).toEqual(copied.pages);
+  const [fanOutOnRead, fanOutOnWrite] = [
+    await play(defaultInput),
+    await play({ ...defaultInput, famous: 1_000 }),
+  ];
+  expect(fanOutOnWrite.steps[4]?.written).toBeGreaterThanOrEqual(300);
+  expect(fanOutOnRead.steps[4]?.written).toBe(0);
+  expect(fanOutOnRead.steps[0]?.read).toBeGreaterThan(fanOutOnWrite.steps[0]?.read ?? Infinity);
+  expect(fanOutOnRead.pages).toEqual(fanOutOnWrite.pages);
 });
 
 test.each([
@@ -37,11 +40,12 @@ test.each([
   ['copies-for-the-famous-too', 'and may cost 100.'],
   ['a-full-page-has-more', 'The last page has a cursor.'],
   ['leaves-unfollow-to-the-job', '“Post 7” is not in her feed.'],
-])('`%s` is seen to go wrong', async (name, words) => {
-  const code = await importImpostor<Code>('news-feed', name);
-  expect((await run(code, { ...usual, actions: [...usual.actions, 'unfollow', 'open'] })).flaw).toContain(
-    words,
-  );
+])('`%s` is seen to go wrong', async (name, message) => {
+  const code = await importImpostor<FeedModule>('news-feed', name);
+  expect(
+    (await recordTrace(code, { ...defaultInput, actions: [...defaultInput.actions, 'unfollow', 'open'] }))
+      .flaw,
+  ).toContain(message);
 });
 
 test('an empty page shows the posts that it lacks', async () => {
@@ -55,7 +59,7 @@ test('what the code throws is said, and so is work without an end', async () => 
 });
 
 test('the figure and the samples count with the same store as the hidden suites', async () => {
-  const code = async (path: string) =>
+  const readBody = async (path: string) =>
     (await readFile(new URL(path, import.meta.url), 'utf8')).split('\n').slice(1);
-  expect(await code('../starter/memory-store.ts')).toEqual(await code('../hidden/counting-store.ts'));
+  expect(await readBody('../starter/memory-store.ts')).toEqual(await readBody('../hidden/counting-store.ts'));
 });

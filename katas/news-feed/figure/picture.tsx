@@ -1,13 +1,13 @@
-import type { Row, Step, Trace } from './trace.ts';
+import type { FeedRow, Step, Trace } from './trace.ts';
 
-const SHOWN_STEPS = 8;
+const MAX_VISIBLE_STEPS = 8;
 /** Bars have at least this scale, so that they can be compared from one setting to the other. */
-const SCALE = 650;
+const MIN_SCALE = 650;
 
 /** What the last steps have cost, beside what Ann has read. */
-export function Picture({ trace: { steps, pages, hasCursor } }: { trace: Trace }) {
-  const shown = steps.slice(-SHOWN_STEPS);
-  const scale = Math.max(SCALE, ...shown.map(({ read, written }) => read + written));
+export function FeedPicture({ trace: { steps, pages, hasCursor } }: { trace: Trace }) {
+  const visibleSteps = steps.slice(-MAX_VISIBLE_STEPS);
+  const scale = Math.max(MIN_SCALE, ...visibleSteps.map(({ read, written }) => read + written));
   return (
     <div class="feed-room">
       <div class="feed-sides">
@@ -19,8 +19,8 @@ export function Picture({ trace: { steps, pages, hasCursor } }: { trace: Trace }
             </span>
           </p>
           <ol class="feed-steps">
-            {shown.map((step, i) => (
-              <Cost key={i} step={step} scale={scale} />
+            {visibleSteps.map((step, i) => (
+              <StepCost key={i} step={step} scale={scale} />
             ))}
           </ol>
         </div>
@@ -31,8 +31,8 @@ export function Picture({ trace: { steps, pages, hasCursor } }: { trace: Trace }
           </p>
           {pages.map((rows, i) => (
             <ol key={i} class="feed-page" aria-label={`Page ${i + 1}`}>
-              {rows.map((row, place) => (
-                <Line key={place} row={row} />
+              {rows.map((row, index) => (
+                <PostRow key={index} row={row} />
               ))}
             </ol>
           ))}
@@ -42,7 +42,7 @@ export function Picture({ trace: { steps, pages, hasCursor } }: { trace: Trace }
   );
 }
 
-function Cost({ step: { title, read, written, over }, scale }: { step: Step; scale: number }) {
+function StepCost({ step: { title, read, written, over }, scale }: { step: Step; scale: number }) {
   return (
     <li>
       <span>{title}</span>
@@ -60,7 +60,7 @@ function Cost({ step: { title, read, written, over }, scale }: { step: Step; sca
   );
 }
 
-function Line({ row: { author, text, flaw } }: { row: Row }) {
+function PostRow({ row: { author, text, flaw } }: { row: FeedRow }) {
   return (
     <li>
       <span class={flaw === 'missing' ? 'feed-missing' : undefined}>

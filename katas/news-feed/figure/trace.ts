@@ -2,7 +2,7 @@
 export type Action = 'bob' | 'zoe' | 'work' | 'open' | 'more' | 'follow' | 'unfollow';
 
 export const followers = { bob: 5, zoe: 300 };
-export const PAGE = 3;
+export const PAGE_SIZE = 3;
 
 /** All that a trace depends on, beside the code. */
 export interface Input {
@@ -21,7 +21,7 @@ export interface Step {
 }
 
 /** A line on Ann's screen. A post that is missing has one too. */
-export interface Row {
+export interface FeedRow {
   readonly author: string;
   readonly text: string;
   readonly flaw?: 'shown twice' | 'missing' | 'out of order' | 'not in her feed';
@@ -30,7 +30,7 @@ export interface Row {
 export interface Trace {
   readonly steps: readonly Step[];
   /** What Ann has read since she last opened her feed. */
-  readonly pages: readonly (readonly Row[])[];
+  readonly pages: readonly (readonly FeedRow[])[];
   readonly hasCursor: boolean;
   readonly followsBob: boolean;
   /** The first thing that no right solution does. */
@@ -40,4 +40,4 @@ export interface Trace {
 }
 
 /** What the figure begins with: both authors post while Ann is between two pages. */
-export const usual: Input = { famous: 100, actions: ['open', 'bob', 'work', 'zoe', 'work', 'more'] };
+export const defaultInput: Input = { famous: 100, actions: ['open', 'bob', 'work', 'zoe', 'work', 'more'] };

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { play } from '../scene.ts';
-import { ask, type Code } from './ask.ts';
-import { findFlaw, rightHits } from './judge.ts';
-import { machines } from './pages.ts';
+import { runQuery, type SearchModule } from './run-query.ts';
+import { findViolation, expectedHits } from './check.ts';
+import { pagesByShard } from './pages.ts';
 
-const pages = machines.flat();
+const pages = pagesByShard.flat();
 const queries = [
   'gift card',
   '"gift card"',
@@ -23,26 +23,26 @@ test.each(queries)(
       const trace = await play({ query, isDivided: true, slow });
       expect([trace.flaw, trace.broken, trace.isPartial]).toEqual([undefined, undefined, slow.length > 0]);
     }
-    const one = await play({ query, isDivided: false, slow: [] });
-    expect(one.flaw).toBe(undefined);
-    expect(await play({ query, isDivided: true, slow: [] })).toEqual(one);
+    const unsharded = await play({ query, isDivided: false, slow: [] });
+    expect(unsharded.flaw).toBe(undefined);
+    expect(await play({ query, isDivided: true, slow: [] })).toEqual(unsharded);
   },
 );
 
 test('the judge names the first difference from the right answer', () => {
-  const right = rightHits(pages, 'late');
-  const judge = (hits: typeof right, isPartial = false) =>
-    findFlaw({ hits, isPartial }, pages, 'late', false);
-  expect(right.map(({ id }) => id)).toEqual(['I', 'L']);
-  expect(judge(right)).toBe(undefined);
-  expect(judge(right.slice(1))).toBe('Page I should be found, and is not.');
-  expect(judge([...right, { id: 'A', score: 0 }])).toBe('Page A should not be found.');
-  expect(judge([...right, ...right])).toBe('Page I is there twice.');
-  expect(judge([...right].reverse())).toBe('Page I should have place 1, and has 2.');
-  expect(judge(right.map(({ id }) => ({ id, score: 1 })))).toContain(
+  const expected = expectedHits(pages, 'late');
+  const check = (hits: typeof expected, isPartial = false) =>
+    findViolation({ hits, isPartial }, pages, 'late', false);
+  expect(expected.map(({ id }) => id)).toEqual(['I', 'L']);
+  expect(check(expected)).toBe(undefined);
+  expect(check(expected.slice(1))).toBe('Page I should be found, and is not.');
+  expect(check([...expected, { id: 'A', score: 0 }])).toBe('Page A should not be found.');
+  expect(check([...expected, ...expected])).toBe('Page I is there twice.');
+  expect(check([...expected].reverse())).toBe('Page I should have place 1, and has 2.');
+  expect(check(expected.map(({ id }) => ({ id, score: 1 })))).toContain(
     'The order is right, but page I should have the score',
   );
-  expect(judge(right, true)).toContain('says that one is missing');
+  expect(check(expected, true)).toContain('says that one is missing');
 });
 
 test.each([
@@ -50,14 +50,14 @@ test.each([
   ['a-phrase-is-its-words', '"gift card"', 'Page F should not be found.'],
   ['excludes-each-word-of-a-phrase', 'card -"gift card"', 'Page G should be found, and is not.'],
   ['counts-mentions', 'card', 'should have'],
-])('`%s` is seen to go wrong when asked for %s', async (name, query, words) => {
-  const code = await importImpostor<Code>('search-index', name);
-  expect((await ask(code, { query, isDivided: true, slow: [] })).flaw).toContain(words);
+])('`%s` is seen to go wrong when asked for %s', async (name, query, message) => {
+  const code = await importImpostor<SearchModule>('search-index', name);
+  expect((await runQuery(code, { query, isDivided: true, slow: [] })).flaw).toContain(message);
 });
 
 test('what the code throws is said', async () => {
-  const { Index } = await importImpostor<Code>('search-index', 'counts-mentions');
+  const { Index } = await importImpostor<SearchModule>('search-index', 'counts-mentions');
   const searchAll = () => Promise.reject(new Error('mine'));
-  const trace = await ask({ Index, searchAll }, { query: 'card', isDivided: true, slow: [] });
+  const trace = await runQuery({ Index, searchAll }, { query: 'card', isDivided: true, slow: [] });
   expect(trace).toEqual({ hits: [], isPartial: false, broken: 'Error: mine' });
 });

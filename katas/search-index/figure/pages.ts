@@ -5,7 +5,7 @@ export interface Page {
 }
 
 /** What lies on each of three machines: the pages are divided by subject, not by chance. */
-export const machines: readonly (readonly Page[])[] = [
+export const pagesByShard: readonly (readonly Page[])[] = [
   [
     { id: 'A', text: 'Refund for an order' },
     { id: 'B', text: 'When does a refund arrive?' },

@@ -1,60 +1,70 @@
-import { colourOf } from './colours.ts';
-import { INSIDE, OUTSIDE, SIDE, wayTo } from './geometry.ts';
-import type { Fate } from './moves.ts';
+import { colourProperty } from './colours.ts';
+import { INSIDE, OUTSIDE, SIDE, directionOf } from './geometry.ts';
+import type { KeyMove } from './moves.ts';
 import type { Trace } from './trace.ts';
 
 /** Every key as it is drawn: numbers only, so that 10,000 are no work. */
 export interface Cloud {
   /** Directions from the middle: x and y in turn. */
-  ways: Float32Array;
+  directions: Float32Array;
   /** Keys by owner, so that a colour is set once. */
   groups: { node: string; keys: number[] }[];
-  fates: readonly Fate[];
+  moves: readonly KeyMove[];
 }
 
-export function cloudOf(trace: Trace, fates: readonly Fate[]): Cloud {
-  const ways = new Float32Array(2 * trace.places.length);
-  trace.places.forEach((place, i) => ways.set(wayTo(place), 2 * i));
+export function buildCloud(trace: Trace, moves: readonly KeyMove[]): Cloud {
+  const directions = new Float32Array(2 * trace.places.length);
+  trace.places.forEach((position, i) => directions.set(directionOf(position), 2 * i));
   const groups = ['', ...trace.names].map((node, i) => ({
     node,
     keys: [...trace.after.keys()].filter((key) => trace.after[key] === i - 1),
   }));
-  return { ways, groups, fates };
+  return { directions, groups, moves };
 }
 
 /** A fraction that spreads neighbours apart: multiples of the golden ratio. */
 const scatter = (i: number): number => (i * 0.618034) % 1;
 
 /** How far from the middle a key lies when `way` (0 to 1) of its way out is behind it. */
-function radiusOf(i: number, fate: Fate | undefined, way: number): number {
+function radiusOf(i: number, move: KeyMove | undefined, progress: number): number {
   const inside = INSIDE.from + (INSIDE.to - INSIDE.from) * scatter(i);
-  if (fate !== 'moved' && fate !== 'stray') return inside;
+  if (move !== 'moved' && move !== 'stray') return inside;
   const outside = OUTSIDE.from + (OUTSIDE.to - OUTSIDE.from) * scatter(i);
-  return inside + (outside - inside) * way;
+  return inside + (outside - inside) * progress;
 }
 
 /** Draws all keys into a canvas of `size` pixels a side: squares, and crosses for strays. */
-export function paint(canvas: HTMLCanvasElement, { ways, groups, fates }: Cloud, way: number): void {
+export function drawKeys(
+  canvas: HTMLCanvasElement,
+  { directions, groups, moves }: Cloud,
+  progress: number,
+): void {
   const context = canvas.getContext('2d');
   if (!context) return;
   const style = getComputedStyle(canvas);
   const scale = canvas.width / SIDE;
-  const dot = scale * Math.max(1.4, Math.min(4, 75 / Math.sqrt(fates.length)));
+  const dotSize = scale * Math.max(1.4, Math.min(4, 75 / Math.sqrt(moves.length)));
   context.clearRect(0, 0, canvas.width, canvas.height);
   for (const { node, keys } of groups) {
-    const property = colourOf(node);
+    const property = colourProperty(node);
     context.fillStyle = property ? style.getPropertyValue(property) : style.color;
     for (const i of keys) {
-      const radius = radiusOf(i, fates[i], way);
-      const x = scale * (SIDE / 2 + (ways[2 * i] ?? 0) * radius);
-      const y = scale * (SIDE / 2 + (ways[2 * i + 1] ?? 0) * radius);
-      context.fillRect(x - dot / 2, y - dot / 2, dot, dot);
-      if (fates[i] === 'stray') cross(context, x, y, 2.2 * scale, style.color);
+      const radius = radiusOf(i, moves[i], progress);
+      const x = scale * (SIDE / 2 + (directions[2 * i] ?? 0) * radius);
+      const y = scale * (SIDE / 2 + (directions[2 * i + 1] ?? 0) * radius);
+      context.fillRect(x - dotSize / 2, y - dotSize / 2, dotSize, dotSize);
+      if (moves[i] === 'stray') drawCross(context, x, y, 2.2 * scale, style.color);
     }
   }
 }
 
-function cross(context: CanvasRenderingContext2D, x: number, y: number, arm: number, colour: string): void {
+function drawCross(
+  context: CanvasRenderingContext2D,
+  x: number,
+  y: number,
+  arm: number,
+  colour: string,
+): void {
   context.strokeStyle = colour;
   context.beginPath();
   context.moveTo(x - arm, y - arm);

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { LruCache } from '../solution/lru-cache.ts';
-import { firstFault, lruAfter } from './judge.ts';
+import { firstFault, expectedKeys } from './check.ts';
 import type { KeyCache } from './policies.ts';
 import { streams } from './streams.ts';
-import { traceOf } from './trace.ts';
+import { recordTrace } from './trace.ts';
 
 test('the solution has no fault, whatever the requests and the capacity', () => {
   for (const { keys } of streams) {
     for (let capacity = 1; capacity <= 8; capacity += 1) {
-      const { steps } = traceOf(() => new LruCache({ capacity }), keys);
+      const { steps } = recordTrace(() => new LruCache({ capacity }), keys);
       expect(firstFault(steps, capacity)).toBe(undefined);
-      expect(lruAfter(steps, capacity)).toEqual(steps.at(-1)?.after ?? []);
+      expect(expectedKeys(steps, capacity)).toEqual(steps.at(-1)?.after ?? []);
     }
   }
 });
 
-interface Module {
+interface ImpostorModule {
   LruCache: new (options: { capacity: number }) => KeyCache;
 }
 
@@ -32,9 +32,9 @@ test.each([
   ],
   ['update-without-promotion', 'After request 10, D should be first: it was just set.'],
 ])('the requests that the figure opens with show where `%s` goes wrong', async (name, text) => {
-  const { LruCache: Cache } = await importImpostor<Module>('lru-cache', name);
+  const { LruCache: Cache } = await importImpostor<ImpostorModule>('lru-cache', name);
   const requests = streams.find(({ id }) => id === 'sets')?.keys ?? [];
-  expect(firstFault(traceOf(() => new Cache({ capacity: 5 }), requests).steps, 5)?.text).toBe(text);
+  expect(firstFault(recordTrace(() => new Cache({ capacity: 5 }), requests).steps, 5)?.text).toBe(text);
 });
 
 test('a value that is not the last one set is a fault, though the list is right', () => {
@@ -43,7 +43,7 @@ test('a value that is not the last one set is a fault, though the list is right'
       super.set(key, this.peek(key) ?? value);
     }
   }
-  const { steps } = traceOf(() => new KeepsTheFirstValue({ capacity: 5 }), ['A', 'A=', 'A']);
+  const { steps } = recordTrace(() => new KeepsTheFirstValue({ capacity: 5 }), ['A', 'A=', 'A']);
   expect(firstFault(steps, 5)?.text).toBe(
     'After request 3, the value of A is not the one that was set last.',
   );

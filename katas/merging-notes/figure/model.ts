@@ -1,6 +1,6 @@
 import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import type { Action, Input } from './input.ts';
-import { situationOf } from './situations.ts';
+import { findSituation } from './situations.ts';
 
 /** Where the figure starts: a situation of `situations.ts`, and after how many of its actions. */
 export interface Start {
@@ -9,12 +9,12 @@ export interface Start {
 }
 
 /** What the reader has chosen. Any change plays everything again, from the start. */
-export interface Choices {
+export interface FigureModel {
   situation: ReadonlySignal<string>;
   input: ReadonlySignal<Input>;
   /** After how many actions the notes are looked at. */
   position: ReadonlySignal<number>;
-  choose(situation: string): void;
+  selectSituation(situation: string): void;
   /** Does something at the position that is looked at, in place of what the script had in store after it. */
   act(action: Action): void;
   goTo(position: number): void;
@@ -22,13 +22,13 @@ export interface Choices {
   step(): boolean;
 }
 
-export function openChoices({ situation: id = 'packing', at }: Start): Choices {
-  const first = situationOf(id);
-  const situation = signal(first.id);
-  const actions = signal(first.actions);
-  const position = signal(at ?? first.at);
+export function createModel({ situation: id = 'packing', at }: Start): FigureModel {
+  const initial = findSituation(id);
+  const situation = signal(initial.id);
+  const actions = signal(initial.actions);
+  const position = signal(at ?? initial.at);
   const input = computed((): Input => {
-    const { kind, people } = situationOf(situation.value);
+    const { kind, people } = findSituation(situation.value);
     return { kind, people, actions: actions.value };
   });
   const goTo = (to: number) => {
@@ -38,9 +38,9 @@ export function openChoices({ situation: id = 'packing', at }: Start): Choices {
     situation,
     input,
     position,
-    choose: (chosen) =>
+    selectSituation: (chosen) =>
       batch(() => {
-        const next = situationOf(chosen);
+        const next = findSituation(chosen);
         situation.value = next.id;
         actions.value = next.actions;
         position.value = next.at;

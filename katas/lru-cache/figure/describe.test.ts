@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { play } from '../scene.ts';
 import { makeFifo } from './policies.ts';
-import { sentenceOf } from './say.ts';
-import { traceOf, type Trace } from './trace.ts';
+import { describeStep } from './describe.ts';
+import { recordTrace, type Trace } from './trace.ts';
 
-const lastOf = ({ steps }: Trace): string =>
-  steps.map((step, index) => sentenceOf(step, index + 1)).at(-1) ?? '';
+const describeLast = ({ steps }: Trace): string =>
+  steps.map((step, index) => describeStep(step, index + 1)).at(-1) ?? '';
 
-const lru = (keys: string): string => lastOf(play({ capacity: 3, keys: [...keys] }));
-const fifo = (keys: string): string => lastOf(traceOf(() => makeFifo(3), [...keys]));
+const lru = (keys: string): string => describeLast(play({ capacity: 3, keys: [...keys] }));
+const fifo = (keys: string): string => describeLast(recordTrace(() => makeFifo(3), [...keys]));
 
 test.each([
   ['A', 'Request 1, A: miss. A enters at place 1.'],
@@ -24,8 +24,10 @@ test('a hit that does not renew is told as such', () => {
 });
 
 test('a set is told as one, whether its key was there or not', () => {
-  expect(lastOf(play({ capacity: 3, keys: ['A', 'B', 'A='] }))).toBe(
+  expect(describeLast(play({ capacity: 3, keys: ['A', 'B', 'A='] }))).toBe(
     'Request 3, A is set: hit. A moves from place 2 to place 1.',
   );
-  expect(lastOf(play({ capacity: 3, keys: ['A='] }))).toBe('Request 1, A is set: miss. A enters at place 1.');
+  expect(describeLast(play({ capacity: 3, keys: ['A='] }))).toBe(
+    'Request 1, A is set: miss. A enters at place 1.',
+  );
 });

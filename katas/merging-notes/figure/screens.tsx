@@ -2,28 +2,28 @@ import type { JSX } from 'preact';
 import { Button } from '../../../src/figures/parts/button.tsx';
 import { Entry } from '../../../src/figures/parts/fields.tsx';
 import { TextBox } from '../../../src/figures/parts/text-box.tsx';
-import type { Edit, Kind } from './input.ts';
-import type { Shown } from './trace.ts';
+import type { Edit, CrdtKind } from './input.ts';
+import type { DisplayedValues } from './trace.ts';
 
-export interface NotesProps {
+interface ScreenProps {
   /** Whose they are. */
   name: string;
-  shown: Shown;
+  shown: DisplayedValues;
   /** What not all phones show. */
-  alone: Shown;
+  divergent: DisplayedValues;
   /** What is shown is not the answer to the last edit yet. */
   isAhead: boolean;
   edit: (edit: Edit) => void;
 }
 
-const looks = (value: string, alone: Shown): string | undefined =>
-  alone.includes(value) ? 'is-alone' : undefined;
+const valueClass = (value: string, divergent: DisplayedValues): string | undefined =>
+  divergent.includes(value) ? 'is-alone' : undefined;
 
-function Litres({ name, shown: [value = ''], alone, edit }: NotesProps) {
+function CounterScreen({ name, shown: [value = ''], divergent, edit }: ScreenProps) {
   return (
     <>
       <p class="notes-value">
-        <span class={looks(value, alone)}>{value}</span> litres
+        <span class={valueClass(value, divergent)}>{value}</span> litres
       </p>
       <div class="notes-edit needs-script">
         <Button label={`${name} takes 1 litre`} onPress={() => edit({ does: 'count', n: -1 })}>
@@ -37,13 +37,13 @@ function Litres({ name, shown: [value = ''], alone, edit }: NotesProps) {
   );
 }
 
-function PackingList({ name, shown, alone, edit }: NotesProps) {
+function SetScreen({ name, shown, divergent, edit }: ScreenProps) {
   return (
     <>
       <ul class="notes-list" aria-label={`${name}’s packing list`}>
         {shown.map((value) => (
           <li key={value}>
-            <span class={looks(value, alone)}>{value}</span>
+            <span class={valueClass(value, divergent)}>{value}</span>
             <button
               type="button"
               class="needs-script"
@@ -63,11 +63,11 @@ function PackingList({ name, shown, alone, edit }: NotesProps) {
   );
 }
 
-function Driver({ name, shown: [driver], alone, edit }: NotesProps) {
+function MapScreen({ name, shown: [driver], divergent, edit }: ScreenProps) {
   return (
     <>
       <p class="notes-value">
-        {driver === undefined ? 'nobody' : <span class={looks(driver, alone)}>{driver}</span>} drives
+        {driver === undefined ? 'nobody' : <span class={valueClass(driver, divergent)}>{driver}</span>} drives
       </p>
       <div class="notes-edit needs-script">
         <Entry label="Driver" action="Write" maxLength={8} onEnter={(text) => edit({ does: 'set', text })} />
@@ -79,7 +79,7 @@ function Driver({ name, shown: [driver], alone, edit }: NotesProps) {
   );
 }
 
-function Page({ name, shown: [text = ''], alone: [stretch], isAhead, edit }: NotesProps) {
+function TextScreen({ name, shown: [text = ''], divergent: [divergentText], isAhead, edit }: ScreenProps) {
   return (
     <>
       <TextBox
@@ -90,16 +90,16 @@ function Page({ name, shown: [text = ''], alone: [stretch], isAhead, edit }: Not
         onEdit={({ place, erase, write }) => edit({ does: 'write', at: place, erase, text: write })}
       />
       <p class="notes-stretch">
-        {stretch === undefined ? '' : 'Only here: '}
-        {stretch !== undefined && <span class="is-alone">{stretch}</span>}
+        {divergentText === undefined ? '' : 'Only here: '}
+        {divergentText !== undefined && <span class="is-alone">{divergentText}</span>}
       </p>
     </>
   );
 }
 
-export const screens: { readonly [K in Kind]: (props: NotesProps) => JSX.Element } = {
-  counter: Litres,
-  set: PackingList,
-  map: Driver,
-  text: Page,
+export const screens: { readonly [K in CrdtKind]: (props: ScreenProps) => JSX.Element } = {
+  counter: CounterScreen,
+  set: SetScreen,
+  map: MapScreen,
+  text: TextScreen,
 };

@@ -1,7 +1,7 @@
-import { machines, type Page } from './pages.ts';
+import { pagesByShard, type Page } from './pages.ts';
 import type { Input, Trace } from './trace.ts';
 
-interface MachinesProps {
+interface ShardsProps {
   trace: Trace;
   input: Input;
   /** Which machines shall be too slow from now on. */
@@ -9,23 +9,23 @@ interface MachinesProps {
 }
 
 /** The pages where they lie; what was found has its place in front, and a bar for its score. */
-export function Machines({ trace, input: { isDivided, slow }, onSlow }: MachinesProps) {
-  const toggle = (machine: number) =>
-    onSlow(slow.includes(machine) ? slow.filter((other) => other !== machine) : [...slow, machine]);
+export function Shards({ trace, input: { isDivided, slow }, onSlow }: ShardsProps) {
+  const toggle = (shard: number) =>
+    onSlow(slow.includes(shard) ? slow.filter((other) => other !== shard) : [...slow, shard]);
   return (
     <div class="search-room">
       <div class="search-machines">
-        {machines.map((pages, machine) => (
-          <div key={machine}>
+        {pagesByShard.map((pages, shard) => (
+          <div key={shard}>
             {isDivided && (
               <p class="search-head">
-                <strong>Machine {machine + 1}</strong>
+                <strong>Machine {shard + 1}</strong>
                 <label class="needs-script">
                   <input
                     type="checkbox"
                     role="switch"
-                    checked={slow.includes(machine)}
-                    onChange={() => toggle(machine)}
+                    checked={slow.includes(shard)}
+                    onChange={() => toggle(shard)}
                   />
                   <span>Too slow</span>
                 </label>
@@ -33,7 +33,7 @@ export function Machines({ trace, input: { isDivided, slow }, onSlow }: Machines
             )}
             <ul>
               {pages.map((page) => (
-                <Found key={page.id} page={page} trace={trace} />
+                <PageRow key={page.id} page={page} trace={trace} />
               ))}
             </ul>
           </div>
@@ -43,18 +43,18 @@ export function Machines({ trace, input: { isDivided, slow }, onSlow }: Machines
   );
 }
 
-function Found({ page: { id, text }, trace: { hits } }: { page: Page; trace: Trace }) {
-  const place = hits.findIndex((hit) => hit.id === id);
-  const hit = hits[place];
-  const most = Math.max(...hits.map(({ score }) => score));
+function PageRow({ page: { id, text }, trace: { hits } }: { page: Page; trace: Trace }) {
+  const rank = hits.findIndex((hit) => hit.id === id);
+  const hit = hits[rank];
+  const maxScore = Math.max(...hits.map(({ score }) => score));
   return (
     <li class={hit ? 'is-found' : undefined}>
-      <b>{hit && `${place + 1}.`}</b>
+      <b>{hit && `${rank + 1}.`}</b>
       <span>
         <small>{id}</small> {text}
         {hit && (
           <span class="search-score">
-            <i style={{ '--share': most > 0 ? Math.max(0, hit.score / most) : 0 }} />
+            <i style={{ '--share': maxScore > 0 ? Math.max(0, hit.score / maxScore) : 0 }} />
             {hit.score.toFixed(2)}
           </span>
         )}

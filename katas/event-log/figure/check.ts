@@ -1,0 +1,115 @@
+import { stepMs, retentionMs, partitionCount, type PartitionView, type Step } from './trace.ts';
+
+/** A place of a partition. What is `lost` should be there, and what is `strange` should not. */
+export interface Cell {
+  text: string;
+  state: 'there' | 'compacted' | 'retired' | 'lost' | 'strange';
+}
+
+export interface CheckResult {
+  partitions: Cell[][];
+  /** What goes wrong first, and in which step, counted from 1. */
+  fault?: { number: number; text: string };
+}
+
+interface Entry {
+  text: string;
+  at: number;
+  removedBy?: 'compacted' | 'retired';
+}
+
+const keyOf = ({ text }: Entry): string => text.charAt(0);
+
+/** The naive log: what each partition must hold, worked out from what was confirmed. */
+class ReferenceLog {
+  readonly rows: Entry[][] = Array.from({ length: partitionCount }, () => []);
+
+  /** Takes a step, and says what is wrong with its answer, if that cannot be. */
+  apply({ act, text = '', place, partitions }: Step, at: number): string | undefined {
+    if (act.act === 'compact') for (const row of this.rows) compact(row);
+    if (act.act === 'retain') for (const row of this.rows) retain(row, at - retentionMs);
+    if (act.act === 'power') this.#acceptUnacknowledged(text, partitions, at);
+    if (!place) return undefined;
+    const row = this.rows[place.partition];
+    if (!row) return `${text} was confirmed in partition ${place.partition}, which there is not`;
+    if (place.offset !== row.length)
+      return `${text} was confirmed at offset ${place.offset}, and ${row.length} was the next`;
+    row.push({ text, at });
+    return undefined;
+  }
+
+  /** A record that was being written when the power failed may be there: then it has its place like any other. */
+  #acceptUnacknowledged(text: string, partitions: readonly PartitionView[], at: number): void {
+    for (const [partition, row] of this.rows.entries()) {
+      const isWritten = (record: PartitionView['records'][number]) =>
+        record.text === text && record.offset === row.length;
+      if (partitions[partition]?.records.some(isWritten)) row.push({ text, at });
+    }
+  }
+}
+
+function compact(row: readonly Entry[]): void {
+  for (const [offset, entry] of row.entries())
+    if (!entry.removedBy && row.slice(offset + 1).some((later) => keyOf(later) === keyOf(entry)))
+      entry.removedBy = 'compacted';
+}
+
+function retain(row: readonly Entry[], fromMs: number): void {
+  const firstRetained = row.findIndex(({ removedBy, at }) => !removedBy && at >= fromMs);
+  for (const entry of firstRetained < 0 ? row : row.slice(0, firstRetained)) entry.removedBy = 'retired';
+}
+
+/** What each partition holds after these steps, beside what it should hold. */
+export function checkSteps(steps: readonly Step[]): CheckResult {
+  const reference = new ReferenceLog();
+  let fault: CheckResult['fault'];
+  let hasRead = false;
+  for (const [i, step] of steps.entries()) {
+    hasRead ||= step.act.act === 'read';
+    const offsetFault =
+      hasRead && step.act.act !== 'read' ? checkCommittedOffsets(steps[i - 1], step) : undefined;
+    const stepFault = reference.apply(step, (i + 1) * stepMs) ?? offsetFault;
+    const text =
+      stepFault ??
+      describeFirstBadCell(reference.rows.map((row, partition) => toCells(row, step.partitions[partition])));
+    if (text !== undefined) fault ??= { number: i + 1, text };
+  }
+  const last = steps.at(-1)?.partitions;
+  return {
+    partitions: reference.rows.map((row, partition) => toCells(row, last?.[partition])),
+    ...(fault && { fault }),
+  };
+}
+
+/** Once a group has committed, only reading on moves it. */
+function checkCommittedOffsets(before: Step | undefined, after: Step): string | undefined {
+  for (const [partition, { reader }] of (before?.partitions ?? []).entries()) {
+    const current = after.partitions[partition]?.reader;
+    if (current !== reader)
+      return `the group goes on at offset ${current ?? '?'} of partition ${partition}, and had committed ${reader ?? '?'}`;
+  }
+  return undefined;
+}
+
+function toCells(row: readonly Entry[], view: PartitionView | undefined): Cell[] {
+  const actualByOffset = new Map(view?.records.map(({ offset, text }) => [offset, text]));
+  const cells = row.map(({ text, removedBy }, offset): Cell => {
+    const actual = actualByOffset.get(offset);
+    actualByOffset.delete(offset);
+    if (actual === undefined) return { text, state: removedBy ?? 'lost' };
+    return actual === text && !removedBy ? { text, state: 'there' } : { text: actual, state: 'strange' };
+  });
+  return [...cells, ...[...actualByOffset.values()].map((text): Cell => ({ text, state: 'strange' }))];
+}
+
+function describeFirstBadCell(partitions: readonly (readonly Cell[])[]): string | undefined {
+  for (const [partition, cells] of partitions.entries()) {
+    const offset = cells.findIndex(({ state }) => state === 'lost' || state === 'strange');
+    const cell = cells[offset];
+    const position = `offset ${offset} of partition ${partition}`;
+    if (cell?.state === 'lost')
+      return `${cell.text} cannot be read at ${position}, although it was confirmed`;
+    if (cell) return `${cell.text} is at ${position}, and should not be there`;
+  }
+  return undefined;
+}

@@ -1,0 +1,106 @@
+import { RING_SIZE } from './circle.ts';
+import { count, classifyMoves, misplacedKeys } from './moves.ts';
+import { keyAt, type Change, type Trace } from './trace.ts';
+
+const formatCount = (n: number): string => n.toLocaleString('en');
+const formatKeys = (n: number): string => (n === 1 ? '1 key' : `${formatCount(n)} keys`);
+
+/** The last change and what it moved, from what was seen to happen: it holds for any ring, a faulty one too. */
+export function describeChange(trace: Trace, change: Change | undefined): string {
+  if (!change) return 'The ring is empty.';
+  const moves = classifyMoves(trace, change);
+  const moved = count(moves, (move) => move === 'moved');
+  const [event, verb, direction] = changePhrases(trace, change);
+  const total = formatCount(trace.after.length);
+  if (trace.bounds)
+    return `${event}, and ${formatKeys(moved)} of ${total} ${moved === 1 ? 'moves' : 'move'}.`;
+  const transfers = transfersByNode(trace, change, direction).map(([node, n]) => `${node} ${formatCount(n)}`);
+  const list = transfers.length > 0 ? ` (${direction} ${transfers.join(', ')})` : '';
+  return `${event} and ${verb} ${formatKeys(moved)} of ${total}${list}.`;
+}
+
+type Direction = 'from' | 'to';
+
+function changePhrases(
+  { old, members, names, before, after }: Trace,
+  { act, node }: Change,
+): [string, string, Direction] {
+  if (act === 'remove') return [`${node} leaves`, 'gives away', 'to'];
+  if (!old.includes(node)) return [`${node} joins`, 'takes', 'from'];
+  const weight = members.find((member) => member.node === node)?.weight ?? 1;
+  const loadIn = (owners: number[]) => count(owners, (owner) => owner === names.indexOf(node));
+  if (loadIn(after) < loadIn(before)) return [`${node} now weighs ${weight}`, 'gives away', 'to'];
+  return [`${node} now weighs ${weight}`, 'takes', 'from'];
+}
+
+/** The other nodes whose keys moved, each with how many. */
+function transfersByNode(
+  { names, before, after }: Trace,
+  { node }: Change,
+  direction: Direction,
+): [string, number][] {
+  const changedNode = names.indexOf(node);
+  const [onChangedNode, onOtherNode] = direction === 'from' ? [after, before] : [before, after];
+  return names
+    .map((name, i): [string, number] => [
+      name,
+      i === changedNode
+        ? 0
+        : count(onChangedNode, (owner, key) => owner === changedNode && onOtherNode[key] === i),
+    ])
+    .filter(([, n]) => n > 0);
+}
+
+/** What is wrong with what was seen, in sentences; nothing for a ring that is right. */
+export function describeFaults(trace: Trace, change: Change | undefined): string[] {
+  const strays = count(classifyMoves(trace, change), (move) => move === 'stray');
+  return [
+    ...(trace.broken === undefined ? [] : [`The code broke: ${trace.broken}. This is how it was before.`]),
+    ...(isClustered(trace)
+      ? ['hash32 lays no key at all in an eighth of the circle: it does not spread them.']
+      : []),
+    ...(strays > 0
+      ? [`${formatKeys(strays)} (crossed) moved between nodes that the change was not about.`]
+      : []),
+    ...describeMisplaced(trace),
+  ];
+}
+
+/** A hash that spreads texts leaves no eighth of the circle empty: with 100 keys, once in 100,000 times. */
+const isClustered = ({ places: positions }: Trace): boolean =>
+  positions.length > 0 &&
+  new Set(positions.map((position) => Math.floor((position / RING_SIZE) * 8))).size < 8;
+
+/** The first key that is not where it should be, told in full, and how many there are. */
+function describeMisplaced(trace: Trace): string[] {
+  const misplaced = misplacedKeys(trace);
+  const [first] = misplaced;
+  if (first === undefined) {
+    if (!trace.edge || trace.bounds) return [];
+    const { key, node } = trace.edge;
+    return [`The key “${key}” lies right on a point of ${node}, and yet is not with ${node}.`];
+  }
+  const summary =
+    misplaced.length === 1
+      ? '1 key is not where it belongs'
+      : `${formatKeys(misplaced.length)} are not where they belong`;
+  return [
+    `${summary}: “${keyAt(first)}” ${describeOwner(trace, first)}${describeExpectedOwner(trace, first)}.`,
+  ];
+}
+
+function describeOwner({ after, names, members }: Trace, key: number): string {
+  const node = names[after[key] ?? -1];
+  if (node === undefined) return 'has no node';
+  return members.some((member) => member.node === node)
+    ? `is with ${node}`
+    : `is still with ${node}, which has left`;
+}
+
+function describeExpectedOwner({ right: expected, names, bounds }: Trace, key: number): string {
+  const node = names[expected[key] ?? -1];
+  if (node === undefined) return '';
+  return bounds
+    ? `, and should be placed at ${node} (arrow)`
+    : `, and the next point clockwise (arrow) is ${node}’s`;
+}

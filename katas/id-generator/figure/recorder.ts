@@ -1,0 +1,88 @@
+import {
+  fillCount,
+  clockStepMs,
+  type Input,
+  type Action,
+  type IdFields,
+  type Step,
+  type Trace,
+} from './trace.ts';
+
+interface IdGenerator {
+  next: () => unknown;
+  toText: (id: bigint) => unknown;
+}
+
+const epoch = Date.UTC(2020, 0, 1);
+/** The figure's time 0, on a day in 2026. Its clock shows 100 ms to begin with. */
+const startTime = Date.UTC(2026, 11, 1, 12);
+
+const decodeId = (id: bigint): IdFields => ({
+  time: Number(id >> 22n) + epoch - startTime,
+  machine: Number((id >> 12n) & 1_023n),
+  sequence: Number(id & 4_095n),
+});
+
+/** Asks a generator for ids while its clock moves, and writes down what it answers and what is wrong with that. */
+class Recorder {
+  clock = 100;
+  readonly #generator: IdGenerator;
+  readonly #machine: number;
+  readonly #issued = new Set<bigint>();
+  #highest = -1n;
+
+  constructor(createGenerator: (now: () => number) => IdGenerator, machine: number) {
+    this.#generator = createGenerator(() => startTime + this.clock);
+    this.#machine = machine;
+  }
+
+  play(move: Action): Step {
+    if (move === 'later' || move === 'back') {
+      this.clock += clockStepMs[move];
+      return { move, clock: this.clock, made: 0 };
+    }
+    const step: Step = { move, clock: this.clock, made: 0 };
+    for (let i = 0; i < (move === 'fill' ? fillCount : 1) && !step.fault && !('waitMs' in step); i++)
+      this.#requestId(step);
+    return step;
+  }
+
+  #requestId(step: Step): void {
+    const result = this.#generator.next();
+    if (typeof result !== 'bigint') {
+      const wait = Number((result as { waitMs?: unknown } | undefined)?.waitMs);
+      step.waitMs = Number.isFinite(wait) ? wait : null;
+      return;
+    }
+    const fault = this.#checkId(result);
+    if (fault) step.fault = fault;
+    step.made++;
+    step.id = decodeId(result);
+    step.text = String(this.#generator.toText(result));
+    this.#issued.add(result);
+    if (result > this.#highest) this.#highest = result;
+  }
+
+  #checkId(id: bigint): string | undefined {
+    const { time, machine } = decodeId(id);
+    if (this.#issued.has(id)) return 'This id was made before.';
+    if (machine !== this.#machine) return `This is an id of machine ${machine}.`;
+    if (time !== this.clock) return `This id carries a time that the clock does not show.`;
+    return id < this.#highest ? 'This id is smaller than one made before.' : undefined;
+  }
+}
+
+/** Plays all moves with a new generator. */
+export function recordTrace(
+  createGenerator: (now: () => number) => IdGenerator,
+  { machine, moves }: Input,
+): Trace {
+  const steps: Step[] = [];
+  try {
+    const recorder = new Recorder(createGenerator, machine);
+    for (const move of moves) steps.push(recorder.play(move));
+    return { steps };
+  } catch (error) {
+    return { steps, broken: error instanceof Error ? error.message : String(error) };
+  }
+}

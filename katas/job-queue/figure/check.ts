@@ -1,0 +1,128 @@
+import type { Alarm } from '../../../src/figures/cluster/played.ts';
+import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import type { Message } from './messages.ts';
+import { leaseMs, saleTimer } from './queue-node.ts';
+
+type Violation = Omit<Alarm, 'at'>;
+type Task = Extract<Message, { type: 'task' }>;
+type Finish = Extract<Message, { type: 'finish' }>;
+type Printed = Extract<Message, { type: 'printed' }>;
+
+/** What the queue has promised to workers, as far as the others have heard. */
+class LeaseChecker {
+  readonly #leases = new Map<number, { worker: string; token: number; until: number }>();
+  readonly #done = new Set<number>();
+  #highestToken = 0;
+
+  /** A job is given to somebody: it must be free, and the token new. */
+  grant(at: number, worker: string, { id, token, until }: Task): Violation | undefined {
+    const previous = this.#leases.get(id);
+    this.#leases.set(id, { worker, token, until });
+    const nodes = ['n1', worker];
+    if (this.#done.has(id))
+      return { message: `n1 gives invoice ${id} to ${worker}, and was told that it is done.`, nodes };
+    if (previous && at < previous.until)
+      return {
+        message: `n1 gives invoice ${id} to ${worker} at ${at} ms. ${previous.worker} was to have it until ${previous.until} ms.`,
+        nodes: [...nodes, previous.worker],
+      };
+    if (until !== at + leaseMs)
+      return {
+        message: `n1 gives invoice ${id} to ${worker} for ${until - at} ms. A lease lasts ${leaseMs} ms, from when it is given.`,
+        nodes,
+      };
+    if (token <= this.#highestToken)
+      return {
+        message: `n1 gives out token ${token}, and had given out ${this.#highestToken} before.`,
+        nodes,
+      };
+    this.#highestToken = token;
+    return undefined;
+  }
+
+  /** The queue hears that a job is done, from who has it. */
+  finish(at: number, { id, token }: Finish): void {
+    const lease = this.#leases.get(id);
+    if (lease?.token === token && at < lease.until) this.#done.add(id);
+  }
+}
+
+/** Whoever asks while there are invoices that nobody had yet gets one, before the queue turns to anything else. */
+class LivenessChecker {
+  #sold = 0;
+  readonly #granted = new Set<number>();
+  #pendingRequest: { at: number; worker: string } | undefined;
+
+  /** The queue turns to something; what it owed until then, it has not given. */
+  nextEvent(event: TraceEvent, message: Message | undefined, from: string | undefined): Alarm | undefined {
+    const unserved = this.#pendingRequest;
+    this.#pendingRequest = undefined;
+    if (event.kind === 'timer' && event.name === saleTimer) this.#sold += 1;
+    if (message?.type === 'take' && from !== undefined && this.#sold > this.#granted.size)
+      this.#pendingRequest = { at: event.at, worker: from };
+    if (!unserved) return undefined;
+    const remaining = this.#sold - this.#granted.size;
+    const text = `${unserved.worker} asks for work, and n1 gives it none. ${remaining} of the invoices were never in anybody's hands.`;
+    return { at: unserved.at, message: text, nodes: ['n1', unserved.worker] };
+  }
+
+  recordGrant(id: number): void {
+    this.#granted.add(id);
+    this.#pendingRequest = undefined;
+  }
+}
+
+/** What the printer has seen since it was switched on. */
+class FencingChecker {
+  #highestToken = new Map<number, number>();
+
+  restart(): void {
+    this.#highestToken = new Map();
+  }
+
+  print(worker: string, { id, token, ok }: Printed): Violation | undefined {
+    const highest = this.#highestToken.get(id) ?? 0;
+    this.#highestToken.set(id, Math.max(highest, token));
+    const nodes = ['n2', worker];
+    if (ok && token < highest)
+      return {
+        message: `${worker} was asleep, and prints over invoice ${id}: the guard lets it in with token ${token}, and has seen ${highest}.`,
+        nodes,
+      };
+    if (!ok && token >= highest)
+      return {
+        message: `The guard turns ${worker} away, which has invoice ${id}, with the highest token.`,
+        nodes,
+      };
+    return undefined;
+  }
+}
+
+/** The first thing in a run that no correct queue or guard does. */
+export function findViolations({ events }: Trace): readonly Alarm[] {
+  const [leases, fencing, liveness] = [new LeaseChecker(), new FencingChecker(), new LivenessChecker()];
+  const checkInput = (event: TraceEvent): Alarm | undefined => {
+    const sendEvent = event.kind === 'deliver' ? events[event.cause] : undefined;
+    const [message, from] =
+      sendEvent?.kind === 'send'
+        ? [sendEvent.message as unknown as Message, sendEvent.node]
+        : [undefined, undefined];
+    if (message?.type === 'finish') leases.finish(event.at, message);
+    return event.node === 'n1' ? liveness.nextEvent(event, message, from) : undefined;
+  };
+  const checkEvent = (event: TraceEvent): Violation | Alarm | undefined => {
+    if (event.kind === 'crash' && event.node === 'n2') fencing.restart();
+    if (event.kind === 'deliver' || event.kind === 'timer') return checkInput(event);
+    if (event.kind !== 'send') return undefined;
+    const message = event.message as unknown as Message;
+    if (message.type === 'printed') return fencing.print(event.to, message);
+    if (message.type !== 'task') return undefined;
+    liveness.recordGrant(message.id);
+    return leases.grant(event.at, event.to, message);
+  };
+  for (const event of events) {
+    const violation = checkEvent(event);
+    if (violation) return [{ at: event.at, ...violation }];
+  }
+  return [];
+}
