@@ -16,7 +16,7 @@ export type { Start };
 export const caption =
   'Each record keeps its offset, whatever is done to the log. The blue bar is where a group goes on that reads two records of each partition at a time.';
 
-/** A log to append to, to read, to tidy up, and to unplug: what is left, and where? */
+/** Lets the reader append, consume, compact and cut the power, and shows which records remain at which offsets. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
   const model = useMemo(() => createModel(start), []);
   const scene = useScene(source, model.input.value);

@@ -1,5 +1,5 @@
 import { recordTrace, type Input, type Trace } from './figure/trace.ts';
 import { openLog } from './solution/event-log.ts';
 
-/** Takes a new log with two partitions through all acts. */
+/** Runs the actions on a new log with two partitions. */
 export const play = (input: Input): Trace => recordTrace(openLog, input);

@@ -25,7 +25,7 @@ const placementModes = [
   { id: 'place', title: 'bounded' },
 ];
 
-/** The ring at work: nodes join, leave and are weighed, and the keys that move are seen to move. */
+/** Lets the reader add, remove and reweight nodes, and shows which keys move. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
   const model = useMemo(() => createModel(start), []);
   const { vnodes, keys, placedAfter } = model.input.value;
@@ -67,7 +67,7 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
   );
 }
 
-/** What the last change did, in words and in numbers, with the circle beside the loads. */
+/** Shows the effect of the last change: a summary, the ring and the loads. */
 function RingView({ trace, model }: { trace: Trace; model: FigureModel }) {
   const change = trace.change;
   const loads = loadsOf(trace);

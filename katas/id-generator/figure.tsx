@@ -10,7 +10,7 @@ import { StepTable } from './figure/step-table.tsx';
 import type { Input, Action, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
-/** Where the figure starts. */
+/** The initial state. */
 export interface Start {
   machine?: number;
 }
@@ -28,7 +28,7 @@ const buttons: readonly { move: Action; name: string }[] = [
   { move: 'back', name: 'Set the clock back' },
 ];
 
-/** A generator at work: the reader asks for ids and moves its clock, and each answer is taken apart. */
+/** Lets the reader request IDs and move the generator's clock, and decodes each ID. */
 export function Figure({ source, machine = 7 }: Start & { source: Source<Input, Trace> }) {
   const moves = useSignal(initialMoves);
   const scene = useScene(source, { machine, moves: moves.value });

@@ -11,7 +11,7 @@ export type Start = Partial<ClusterStart> & { id?: string };
 export const caption =
   'n1 is your queue, n2 a printer behind your guard, and the others are workers. What no correct queue or guard does is marked and told, and the play stops there.';
 
-/** The invoice that a worker has in its hands. */
+/** Names the invoice that a worker is processing. */
 const invoiceLabel = ({ state }: NodeNow): string | undefined => {
   const id = (state as { id?: unknown } | undefined)?.id;
   return typeof id === 'number' ? `invoice ${id}` : undefined;
@@ -19,7 +19,7 @@ const invoiceLabel = ({ state }: NodeNow): string | undefined => {
 
 const faces: Faces = { types: ['take', 'task', 'print', 'printed', 'finish'], note: invoiceLabel };
 
-/** A queue, a printer and some workers, and what becomes of the invoices when machines stand still or die. */
+/** Shows what happens to invoices when the queue, the printer or a worker pauses or crashes. */
 export function Figure({ source, id = 'jobs', ...start }: Start & { source: Source<Input, Played> }) {
   return (
     <ClusterFigure

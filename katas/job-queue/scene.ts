@@ -21,13 +21,13 @@ export interface Input {
   faults: readonly Fault[];
 }
 
-/** Everything that happened, and what ended it before its time. */
+/** The trace of a run, and the error if it ended early. */
 export interface Played {
   trace: Trace;
   broken?: string;
 }
 
-/** Plays a shop with such a queue and such guards. */
+/** Simulates the cluster with the given queue and guard classes. */
 export function playWith(Queue: QueueClass, GuardClass: typeof Guard, input: Input): Played {
   const { nodes, seed, until, faults } = input;
   const create = (env: Env): SimNode & { observed: unknown } => {
@@ -46,5 +46,5 @@ export function playWith(Queue: QueueClass, GuardClass: typeof Guard, input: Inp
   return { trace: trace as Trace, ...(failure && { broken: failure.message }) };
 }
 
-/** The same with the learner's own. */
+/** Simulates the cluster with the learner's queue and guard. */
 export const play = (input: Input): Played => playWith(JobQueue as unknown as QueueClass, Guard, input);

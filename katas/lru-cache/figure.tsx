@@ -22,7 +22,7 @@ export type { Start };
 export const caption =
   'What is asked for or set moves to the front, and what stands last is evicted. The shares below compare policies on the same requests.';
 
-/** The recency list at work: requests come in, the list reorders, and other policies are compared on the same requests. */
+/** Shows how requests reorder the recency list, and compares other policies on the same requests. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
   const model = useMemo(() => createModel(start), []);
   const [capacity, keys, position] = [model.capacity.value, model.keys.value, model.position.value];
@@ -75,11 +75,11 @@ interface CacheViewProps {
   trace: Trace;
   model: FigureModel;
   quiet: boolean;
-  /** The reader wants to see the cache right after this request. */
+  /** Jumps to the state right after this request. */
   onShow: (request: number) => void;
 }
 
-/** The list as the last request left it, and what happened in words. */
+/** The recency list after the last request, and a description of that request. */
 function CacheView({ trace, model, quiet, onShow }: CacheViewProps) {
   const steps = trace.steps.slice(0, model.position.value);
   const last = steps.at(-1);
@@ -99,7 +99,7 @@ function CacheView({ trace, model, quiet, onShow }: CacheViewProps) {
   );
 }
 
-/** What went wrong first, wherever the reader stands, and the way there. */
+/** Reports the first fault at every position, with a button that jumps to it. */
 function FaultNotice({
   fault,
   isShown,

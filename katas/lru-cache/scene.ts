@@ -1,12 +1,12 @@
 import { recordTrace, type Trace } from './figure/trace.ts';
 import { LruCache } from './solution/lru-cache.ts';
 
-/** A cache of `capacity` entries, and the keys that it is asked for. */
+/** The capacity of the cache and the requests to run. */
 export interface Input {
   capacity: number;
   keys: readonly string[];
 }
 
-/** Asks a new `LruCache` for each key in turn. */
+/** Runs the requests on a new `LruCache`. */
 export const play = ({ capacity, keys }: Input): Trace =>
   recordTrace(() => new LruCache<string, string>({ capacity }), keys);

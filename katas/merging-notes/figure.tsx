@@ -19,7 +19,7 @@ export type { Start };
 export const caption =
   'Phones that are connected merge their notes after every edit. Take one out of reach, edit on both sides, and let them meet: what not all of them show is marked.';
 
-/** Phones with the same notes on them, which are edited, cut off from each other, and merged. */
+/** Shows replicas of the same notes on several phones as they are edited, partitioned and merged. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
   const model = useMemo(() => createModel(start), []);
   const scene = useScene(source, model.input.value);
@@ -43,7 +43,7 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
   );
 }
 
-/** Where the code throws before anything has happened, there is no picture. */
+/** Shown while loading, or if the code throws before the first snapshot. */
 function Placeholder({ scene }: { scene: ReturnType<typeof useScene<Input, Trace>> }) {
   const { broken } = scene.trace ?? {};
   return broken === undefined ? <Waiting scene={scene} /> : <Said>✕ {broken}</Said>;

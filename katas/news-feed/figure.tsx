@@ -9,7 +9,7 @@ import { FeedPicture } from './figure/picture.tsx';
 import { defaultInput, type Action, type Input, type Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
-/** What the figure starts with; the rest is as in `usual`. */
+/** Overrides for `defaultInput`. `first` is the precomputed trace of the initial input. */
 export type Start = Partial<Input> & { first?: Trace };
 
 const thresholds = [
@@ -20,7 +20,7 @@ const thresholds = [
 export const caption =
   'What your code reads and writes. Ann follows Bob, who has 5 followers, and Zoe, who has 300. Let them post while she scrolls, or move the line of fame.';
 
-/** Two authors and a reader: what each step costs, and what the reader sees. */
+/** Shows what each step costs and what Ann sees in her feed. */
 export function Figure({ source, first, ...start }: Start & { source: Source<Input, Trace> }) {
   const input = useSignal<Input>({ ...defaultInput, ...start });
   const scene = useScene(source, input.value, first);

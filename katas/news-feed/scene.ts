@@ -4,5 +4,5 @@ import { createFeed } from './solution/news-feed.ts';
 
 export type { Input };
 
-/** Lets two authors post and one user read, and counts what the store does. */
+/** Runs two authors and one reader against the feed, and counts the store's reads and writes. */
 export const play = (input: Input): Promise<Trace> => recordTrace({ createFeed }, input);

@@ -10,7 +10,7 @@ import { Shards } from './figure/shards.tsx';
 import type { Input, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
-/** What the figure starts with; the rest is as in `usual`. */
+/** Overrides for `defaultInput`. `first` is the precomputed trace of the initial input. */
 export type Start = Partial<Input> & { first?: Trace };
 
 const defaultInput: Input = { query: 'gift card', isDivided: false, slow: [] };
@@ -20,7 +20,7 @@ const queries = ['gift card', '"gift card"', 'card OR refund', 'refund order', '
 export const caption =
   'What your code finds among the help pages of a shop, the best first. Ask something yourself, or divide the pages among three machines.';
 
-/** A search box over a dozen pages, each with its place in the answer. */
+/** A search box over twelve pages that shows the rank of each hit. */
 export function Figure({ source, first, ...start }: Start & { source: Source<Input, Trace> }) {
   const inputSignal = useSignal<Input>({ ...defaultInput, ...start });
   const input = inputSignal.value;

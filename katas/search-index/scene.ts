@@ -4,5 +4,5 @@ import { Index, searchAll } from './solution/search-index.ts';
 
 export type { Input };
 
-/** Asks the code a query, on one machine or on three. */
+/** Runs a query on one index or on three shards. */
 export const play = (input: Input): Promise<Trace> => runQuery({ Index, searchAll }, input);

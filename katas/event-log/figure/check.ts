@@ -1,6 +1,6 @@
 import { stepMs, retentionMs, partitionCount, type PartitionView, type Step } from './trace.ts';
 
-/** A place of a partition. What is `lost` should be there, and what is `strange` should not. */
+/** One offset of a partition. A `lost` record is missing; a `strange` one is present but should not be. */
 export interface Cell {
   text: string;
   state: 'there' | 'compacted' | 'retired' | 'lost' | 'strange';
@@ -8,7 +8,7 @@ export interface Cell {
 
 export interface CheckResult {
   partitions: Cell[][];
-  /** What goes wrong first, and in which step, counted from 1. */
+  /** The first fault and the number of its step, counted from 1. */
   fault?: { number: number; text: string };
 }
 
@@ -20,11 +20,11 @@ interface Entry {
 
 const keyOf = ({ text }: Entry): string => text.charAt(0);
 
-/** The naive log: what each partition must hold, worked out from what was confirmed. */
+/** A reference model: what each partition must contain, derived from the acknowledged appends. */
 class ReferenceLog {
   readonly rows: Entry[][] = Array.from({ length: partitionCount }, () => []);
 
-  /** Takes a step, and says what is wrong with its answer, if that cannot be. */
+  /** Applies a step. Returns a message if the log acknowledged an impossible partition or offset. */
   apply({ act, text = '', place, partitions }: Step, at: number): string | undefined {
     if (act.act === 'compact') for (const row of this.rows) compact(row);
     if (act.act === 'retain') for (const row of this.rows) retain(row, at - retentionMs);
@@ -38,7 +38,7 @@ class ReferenceLog {
     return undefined;
   }
 
-  /** A record that was being written when the power failed may be there: then it has its place like any other. */
+  /** A record that was being written at a power failure may survive. If so, it keeps its offset like any other. */
   #acceptUnacknowledged(text: string, partitions: readonly PartitionView[], at: number): void {
     for (const [partition, row] of this.rows.entries()) {
       const isWritten = (record: PartitionView['records'][number]) =>
@@ -59,7 +59,7 @@ function retain(row: readonly Entry[], fromMs: number): void {
   for (const entry of firstRetained < 0 ? row : row.slice(0, firstRetained)) entry.removedBy = 'retired';
 }
 
-/** What each partition holds after these steps, beside what it should hold. */
+/** Compares the contents of each partition with the reference model after every step. */
 export function checkSteps(steps: readonly Step[]): CheckResult {
   const reference = new ReferenceLog();
   let fault: CheckResult['fault'];
@@ -81,7 +81,7 @@ export function checkSteps(steps: readonly Step[]): CheckResult {
   };
 }
 
-/** Once a group has committed, only reading on moves it. */
+/** Once a group has committed, only a read may change its offsets. */
 function checkCommittedOffsets(before: Step | undefined, after: Step): string | undefined {
   for (const [partition, { reader }] of (before?.partitions ?? []).entries()) {
     const current = after.partitions[partition]?.reader;

@@ -2,7 +2,7 @@ import { counted } from '../../../src/figures/parts/quantity.ts';
 import type { CheckResult } from './check.ts';
 import type { Step } from './trace.ts';
 
-/** The last step in a sentence, from what was seen to happen. */
+/** Describes the last step from the observed behaviour. */
 export function describeStep(step: Step | undefined, { partitions }: CheckResult): string {
   if (!step) return 'The log is empty.';
   const remaining = partitions.flat().filter(({ state }) => state === 'there').length;

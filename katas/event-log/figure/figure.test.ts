@@ -13,14 +13,14 @@ const cellStates = (text: string) =>
     cells.map(({ text, state }) => `${text} ${state}`),
   );
 
-test('with the solution nothing is wrong, whatever is done to the log', () => {
+test('the solution has no fault for any of these action sequences', () => {
   for (const text of ['', 'abacbab>bca*!a/>*!!b>', 'aaa*a*/!a!a!a>>*', '>*/!>', 'abcabcabc/////>a*!']) {
     const { steps, broken } = playScript(text);
     expect([broken, checkSteps(steps).fault]).toEqual([undefined, undefined]);
   }
 });
 
-test('records are compacted and retired, and each keeps its place', () => {
+test('compaction and retention remove records without changing offsets', () => {
   expect(cellStates('aba*')).toEqual([['a1 compacted', 'a3 there'], ['b2 there']]);
   expect(cellStates('acccccccc/')[0]?.slice(0, 5)).toEqual([
     'a1 retired',
@@ -31,7 +31,7 @@ test('records are compacted and retired, and each keeps its place', () => {
   ]);
 });
 
-test('a group that was away for too long is told', () => {
+test('a consumer group that falls behind retention is notified', () => {
   const { steps } = playScript('a>aaaaaaaa/>');
   expect(describeStep(steps.at(-1), checkSteps(steps))).toBe(
     'The group has read on and committed. It goes on at offset 5 in partition 0 and offset 0 in partition 1. It was told that it had missed records.',
@@ -54,13 +54,13 @@ test.each([
     'After 5: the group goes on at offset 0 of partition 0, and had committed 2',
   ],
   ['one-count-for-all', 'ab', 'After 2: b2 was confirmed at offset 1, and 0 was the next'],
-])('what `%s` does wrong is marked', async (name, text, fault) => {
+])('reports the first fault of `%s`, if the figure can show it', async (name, text, fault) => {
   const module = await importImpostor<{ openLog: typeof openLog }>('event-log', name);
   const actual = checkSteps(recordTrace(module.openLog, { acts: parseActions(text) }).steps).fault;
   expect(actual && `After ${actual.number}: ${actual.text}`).toBe(fault);
 });
 
-test('what the code throws ends the history, and what came before is shown', () => {
+test('an exception ends the trace and is recorded in it', () => {
   const trace = recordTrace(
     () => {
       throw new Error('not yet');
@@ -70,7 +70,7 @@ test('what the code throws ends the history, and what came before is shown', () 
   expect(trace).toEqual({ steps: [], broken: 'not yet' });
 });
 
-test('acts are added, undone, and begun again', () => {
+test('the model adds, undoes and resets actions', () => {
   const model = createModel({ acts: 'ab' });
   model.add({ act: 'compact' });
   expect(model.input.value.acts).toHaveLength(3);

@@ -1,7 +1,7 @@
 import { computed, signal, type ReadonlySignal } from '@preact/signals';
 import type { Action, Input } from './trace.ts';
 
-/** What has been done to the log when the figure opens, a letter for each act, as `actsOf` reads it. */
+/** The initial actions, one character each; see `parseActions`. */
 export interface Start {
   acts?: string;
 }
@@ -12,7 +12,7 @@ export interface FigureModel {
   add: (act: Action) => void;
   undo: () => void;
   restart: () => void;
-  /** Goes back to right after this act, counted from 1. */
+  /** Drops all actions after this step, counted from 1. */
   goTo: (step: number) => void;
 }
 
@@ -23,11 +23,11 @@ const actionsBySymbol: Record<string, Action> = {
   '!': { act: 'power', key: 'a' },
 };
 
-/** `a` appends a record with the key a; `>` reads on, `*` compacts, `/` retires what is old, and `!` is a loss of power. */
+/** `a` appends a record with key a, `>` reads, `*` compacts, `/` applies retention and `!` cuts the power. */
 export const parseActions = (script: string): Action[] =>
   [...script].map((symbol) => actionsBySymbol[symbol] ?? { act: 'append', key: symbol });
 
-/** As many acts as fit on a screen. */
+/** More actions would not fit on the screen. */
 const maxActions = 40;
 
 export function createModel({ acts: script = 'abacbabca>' }: Start): FigureModel {

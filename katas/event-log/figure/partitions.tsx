@@ -9,7 +9,7 @@ const stateLabels: Record<Cell['state'], string> = {
   strange: ', should not be there',
 };
 
-/** Every partition with a box for each offset that was ever given out, and a mark where the group goes on. */
+/** Draws a box for each assigned offset of each partition, and marks the consumer group's position. */
 export function Partitions({ rows, views }: { rows: readonly Cell[][]; views: readonly PartitionView[] }) {
   return (
     <ol class="event-partitions">

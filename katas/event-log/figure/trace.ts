@@ -1,7 +1,7 @@
 import { tears, virtualDisk, type VirtualDisk } from 'lockstep/kit';
 import type { EventLog, LogOptions, Place } from '../solution/api.ts';
 
-/** What can be done to the log: `power` fails while a record with this key is being written. */
+/** An operation on the log. `power` cuts the power while a record with this key is being written. */
 export type Action =
   { act: 'append' | 'power'; key: string } | { act: 'read' } | { act: 'compact' } | { act: 'retain' };
 
@@ -9,45 +9,45 @@ export interface Input {
   acts: readonly Action[];
 }
 
-/** What a partition looks like from outside. */
+/** A partition as seen through the log's API. */
 export interface PartitionView {
   /** Values by offset; `a3` is the value 3 of the key a. */
   records: { offset: number; text: string }[];
-  /** Where a group goes on that reads two records of each partition at a time, if the log knows groups. */
+  /** The next offset of the consumer group, if the log supports groups. */
   reader?: number;
 }
 
 export interface Step {
   act: Action;
-  /** The record that was sent, and where it is, if that was confirmed. */
+  /** The appended record, and its position if the append was acknowledged. */
   text?: string;
   place?: Place;
-  /** Partitions in which the group was told that it had missed something. */
+  /** The partitions in which the group's offset had fallen behind retention. */
   missed: number[];
   partitions: PartitionView[];
 }
 
-/** All that happened; `broken` says what the code threw in the act after the last step, if it did. */
+/** `broken` is the message of the error, if any, that the action after the last step threw. */
 export interface Trace {
   steps: Step[];
   broken?: string;
 }
 
-/** Each act takes a second, and what is older than `keptMs` may be retired. */
+/** Each action takes a second. Retention may delete records older than `retentionMs`. */
 export const stepMs = 1_000;
 export const retentionMs = 6_000;
 export const partitionCount = 2;
 
 type OpenLog = (options: LogOptions) => EventLog;
 
-/** A loss of power leaves something else each time. */
+/** Successive power failures tear the write in different ways. */
 const tornWrites = [
   tears['the first half'],
   tears['all, one of them changed'],
   tears['zeros, as many'],
 ] as const;
 
-/** A machine with a log that is opened again whenever the power was lost. */
+/** Owns the disk, and reopens the log after each power failure. */
 class Broker {
   now = 0;
   #powerFailures = 0;
@@ -60,7 +60,7 @@ class Broker {
     this.log = this.#start();
   }
 
-  /** Loses power right after the first thing that the log writes in `call`, and opens the log again. */
+  /** Cuts the power right after the first disk operation in `write`, then reopens the log. */
   losePower(write: () => unknown): void {
     const before = this.#disk.steps;
     write();
@@ -76,7 +76,7 @@ class Broker {
   }
 }
 
-/** Opens a log and takes it through the acts. */
+/** Opens a log and records the result of each action. */
 export function recordTrace(open: OpenLog, { acts }: Input): Trace {
   const steps: Step[] = [];
   try {
@@ -104,7 +104,10 @@ function perform(broker: Broker, act: Action, value: string): Pick<Step, 'text' 
   return { ...sent, place: { partition: Number(partition), offset: Number(offset) } };
 }
 
-/** The group reads two records of each partition and commits; where it has missed some, it goes on at the first one left. */
+/**
+ * Reads two records from each partition and commits. Returns the partitions in which the group had to skip to
+ * the earliest retained record.
+ */
 function consume(log: EventLog): number[] {
   const { generation = 0, offsets = new Map<number, number>() } = log.owned('g', 'm') ?? {};
   return [...offsets].flatMap(([partition, offset]) => {
@@ -114,7 +117,7 @@ function consume(log: EventLog): number[] {
   });
 }
 
-/** `offset`, or where the partition begins if that is later. */
+/** `offset`, or the partition's first retained offset if that is later. */
 function firstReadableOffset(log: EventLog, partition: number, offset: number): number {
   try {
     log.read(partition, offset, 1);
@@ -126,7 +129,7 @@ function firstReadableOffset(log: EventLog, partition: number, offset: number): 
   }
 }
 
-/** A learner's first `read` may answer anything; what is drawn is numbers and texts. */
+/** An unfinished `read` may return anything, so its results are coerced to numbers and strings. */
 function inspectPartitions(log: EventLog): PartitionView[] {
   const offsets = log.owned('g', 'm')?.offsets;
   return Array.from({ length: partitionCount }, (_, partition) => {

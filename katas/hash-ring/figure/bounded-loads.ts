@@ -1,22 +1,22 @@
 import { ownersFrom, type Member, type Point } from './circle.ts';
 
-/** The nodes at one time, and their points clockwise. */
+/** The members at one point in time, and their points in clockwise order. */
 export interface RingState {
   members: readonly Member[];
   points: readonly Point[];
 }
 
-/** The ring's own, if it is told none. */
+/** The default load factor of `HashRing`. */
 const LOAD_FACTOR = 1.25;
 
-/** How many of `keys` placed keys a node may hold; none if it has left. */
+/** The maximum load of a node when `keys` keys are placed; 0 for a removed node. */
 export function loadBound(members: readonly Member[], node: string, keys: number): number {
   const total = members.reduce((sum, { weight }) => sum + weight, 0);
   const weight = members.find((member) => member.node === node)?.weight ?? 0;
   return total === 0 ? 0 : Math.ceil((LOAD_FACTOR * keys * weight) / total);
 }
 
-/** Where placed keys lie, with bounded loads: nothing is kept but who holds which key, and loads are counted anew. */
+/** A reference model of bounded loads. It stores only each key's owner, and recounts the loads on every change. */
 export class BoundedLoadModel {
   readonly owners: (string | undefined)[];
   readonly #positions: readonly number[];
@@ -26,7 +26,7 @@ export class BoundedLoadModel {
     this.owners = positions.map(() => undefined);
   }
 
-  /** The ring has become this one: moves the keys that cannot stay, and places those that are not placed yet. */
+  /** Moves keys off nodes that exceed their bound in the new ring, then places the keys that have no owner. */
   rebalance(ring: RingState): void {
     const loads = new Map<string, number>();
     for (const node of this.owners) if (node !== undefined) loads.set(node, (loads.get(node) ?? 0) + 1);

@@ -1,23 +1,22 @@
-/** The circle has this many places; 0 is at the top, and clockwise is upwards. */
+/** The number of positions on the ring. 0 is at the top, and positions increase clockwise. */
 export const RING_SIZE = 2 ** 32;
 
-/** A point of a node. */
+/** A virtual node. */
 export interface Point {
   at: number;
   node: string;
 }
 
-/** A node as it was added last. */
+/** A node with its latest weight. */
 export interface Member {
   node: string;
   weight: number;
 }
 
-/** How many points a node has. */
 export const pointCount = (vnodes: number, weight: number): number =>
   Math.max(1, Math.round(vnodes * weight));
 
-/** Where the points of all members have to lie, clockwise; of two in one place the lesser name comes first. */
+/** The expected points of all members, clockwise. Ties are ordered by node name. */
 export function buildPoints(
   members: readonly Member[],
   vnodes: number,
@@ -29,7 +28,7 @@ export function buildPoints(
   return points.sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
 }
 
-/** The node of every point, once round the circle, beginning with the first at or after `place`. */
+/** Yields the node of every point, once around the ring, starting at the first point at or after `position`. */
 export function* ownersFrom(points: readonly Point[], position: number): Generator<string> {
   let [low, high] = [0, points.length];
   while (low < high) {
@@ -40,18 +39,17 @@ export function* ownersFrom(points: readonly Point[], position: number): Generat
   for (let i = 0; i < points.length; i++) yield (points[(low + i) % points.length] as Point).node;
 }
 
-/** The node that a place belongs to. */
 export const ownerOf = (points: readonly Point[], position: number): string | undefined =>
   ownersFrom(points, position).next().value as string | undefined;
 
-/** A stretch of the circle that belongs to one node; `to` may lie beyond `PLACES`, where it goes on at 0. */
+/** A range of the ring that one node owns. Its ends may lie outside 0 to `RING_SIZE`, and then wrap around. */
 export interface Arc {
   node: string;
   from: number;
   to: number;
 }
 
-/** Who owns what of the circle: each point the places since the point before it, neighbours of one node joined. */
+/** Each point owns the range since the previous point. Adjacent ranges of the same node are merged. */
 export function ownedArcs(points: readonly Point[]): Arc[] {
   const last = points.at(-1);
   if (!last) return [];

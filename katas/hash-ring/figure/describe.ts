@@ -5,7 +5,7 @@ import { keyAt, type Change, type Trace } from './trace.ts';
 const formatCount = (n: number): string => n.toLocaleString('en');
 const formatKeys = (n: number): string => (n === 1 ? '1 key' : `${formatCount(n)} keys`);
 
-/** The last change and what it moved, from what was seen to happen: it holds for any ring, a faulty one too. */
+/** Describes the last change from the observed behaviour, so that the text is true for a faulty ring too. */
 export function describeChange(trace: Trace, change: Change | undefined): string {
   if (!change) return 'The ring is empty.';
   const moves = classifyMoves(trace, change);
@@ -33,7 +33,7 @@ function changePhrases(
   return [`${node} now weighs ${weight}`, 'takes', 'from'];
 }
 
-/** The other nodes whose keys moved, each with how many. */
+/** The nodes that exchanged keys with the changed node, each with the number of keys. */
 function transfersByNode(
   { names, before, after }: Trace,
   { node }: Change,
@@ -51,7 +51,7 @@ function transfersByNode(
     .filter(([, n]) => n > 0);
 }
 
-/** What is wrong with what was seen, in sentences; nothing for a ring that is right. */
+/** One sentence per fault; empty for a correct ring. */
 export function describeFaults(trace: Trace, change: Change | undefined): string[] {
   const strays = count(classifyMoves(trace, change), (move) => move === 'stray');
   return [
@@ -66,12 +66,12 @@ export function describeFaults(trace: Trace, change: Change | undefined): string
   ];
 }
 
-/** A hash that spreads texts leaves no eighth of the circle empty: with 100 keys, once in 100,000 times. */
+/** Whether an eighth of the ring is empty. With a uniform hash and 100 keys, the chance is about 1 in 100,000. */
 const isClustered = ({ places: positions }: Trace): boolean =>
   positions.length > 0 &&
   new Set(positions.map((position) => Math.floor((position / RING_SIZE) * 8))).size < 8;
 
-/** The first key that is not where it should be, told in full, and how many there are. */
+/** Gives the number of misplaced keys and the details of the first. */
 function describeMisplaced(trace: Trace): string[] {
   const misplaced = misplacedKeys(trace);
   const [first] = misplaced;

@@ -3,11 +3,11 @@ import { INSIDE, OUTSIDE, SIDE, directionOf } from './geometry.ts';
 import type { KeyMove } from './moves.ts';
 import type { Trace } from './trace.ts';
 
-/** Every key as it is drawn: numbers only, so that 10,000 are no work. */
+/** Drawing data for all keys, precomputed so that 10,000 keys are cheap to draw. */
 export interface Cloud {
-  /** Directions from the middle: x and y in turn. */
+  /** Unit vectors from the centre, with x and y interleaved. */
   directions: Float32Array;
-  /** Keys by owner, so that a colour is set once. */
+  /** Keys grouped by owner, so that each colour is set only once. */
   groups: { node: string; keys: number[] }[];
   moves: readonly KeyMove[];
 }
@@ -22,10 +22,10 @@ export function buildCloud(trace: Trace, moves: readonly KeyMove[]): Cloud {
   return { directions, groups, moves };
 }
 
-/** A fraction that spreads neighbours apart: multiples of the golden ratio. */
+/** A fraction that spreads consecutive indices apart, using multiples of the golden ratio. */
 const scatter = (i: number): number => (i * 0.618034) % 1;
 
-/** How far from the middle a key lies when `way` (0 to 1) of its way out is behind it. */
+/** A key's distance from the centre when the animation is at `progress` (0 to 1). */
 function radiusOf(i: number, move: KeyMove | undefined, progress: number): number {
   const inside = INSIDE.from + (INSIDE.to - INSIDE.from) * scatter(i);
   if (move !== 'moved' && move !== 'stray') return inside;
@@ -33,7 +33,7 @@ function radiusOf(i: number, move: KeyMove | undefined, progress: number): numbe
   return inside + (outside - inside) * progress;
 }
 
-/** Draws all keys into a canvas of `size` pixels a side: squares, and crosses for strays. */
+/** Draws each key as a square, and adds a cross to each stray. */
 export function drawKeys(
   canvas: HTMLCanvasElement,
   { directions, groups, moves }: Cloud,

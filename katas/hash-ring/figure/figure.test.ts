@@ -13,7 +13,7 @@ const remove = (node: string): Change => ({ act: 'remove', node });
 const abcd = [...'ABCD'].map((node) => add(node));
 const input = (changes: Change[], vnodes = 8) => ({ vnodes, keys: 300, changes });
 
-/** The obvious rule: the hash modulo the number of nodes. */
+/** Naive partitioning: the hash modulo the number of nodes. */
 const moduloRing = (hash: (text: string) => number): KeyRing => {
   const nodes: string[] = [];
   return {
@@ -23,7 +23,7 @@ const moduloRing = (hash: (text: string) => number): KeyRing => {
   };
 };
 
-test('with the solution, keys move to the node that joins and from the one that leaves, and every owner is right', () => {
+test('with the solution, keys move only to or from the changed node, and every owner is correct', () => {
   for (const change of [add('E'), remove('B'), add('C', 4), add('C', 0.5)]) {
     const trace = play(input([...abcd, change]));
     const moves = classifyMoves(trace, change);
@@ -34,7 +34,7 @@ test('with the solution, keys move to the node that joins and from the one that 
   }
 });
 
-test('under hash % n most keys are strays, and that is said', () => {
+test('reports that hash % n moves most keys between unaffected nodes', () => {
   const trace = recordTrace(moduloRing, hash32, input([...abcd, add('E')]));
   const moves = classifyMoves(trace, add('E'));
   expect(count(moves, (move) => move === 'stray')).toBeGreaterThan(150);
@@ -44,7 +44,7 @@ test('under hash % n most keys are strays, and that is said', () => {
   );
 });
 
-test('a ring without a way round loses the keys after its last point', () => {
+test('a ring that does not wrap around loses the keys after its last point', () => {
   const makeRing = (hash: (text: string) => number) => {
     const ring = new HashRing({ vnodes: 1, hash });
     const highest = Math.max(...[...'ABCD'].map((node) => hash(`${node}#0`)));
@@ -60,7 +60,7 @@ test('a ring without a way round loses the keys after its last point', () => {
   ]);
 });
 
-test('keys that stay with a node that has left are told from keys at a wrong place', () => {
+test('keys that stay on a removed node get their own message', () => {
   const makeRing = (hash: (text: string) => number): KeyRing => {
     const ring = new HashRing({ vnodes: 8, hash });
     return { add: (node) => ring.add(node), remove: () => undefined, get: (key) => ring.get(key) };
@@ -71,7 +71,7 @@ test('keys that stay with a node that has left are told from keys at a wrong pla
   ]);
 });
 
-test('a key right on a point shows who looks for the next one', () => {
+test('reports a ring that skips the point that a key lands on exactly', () => {
   const makeRing = (hash: (text: string) => number): KeyRing => {
     const ring = new HashRing({ vnodes: 8, hash });
     const onPoint = (key: string) => (key === 'B#0' ? 'A' : ring.get(key));
@@ -82,7 +82,7 @@ test('a key right on a point shows who looks for the next one', () => {
   ]);
 });
 
-test('a hash that adds up characters is seen to crowd all keys together', () => {
+test('reports that a hash that sums character codes clusters the keys', () => {
   const sum = (text: string) => [...text].reduce((total, letter) => total + letter.charCodeAt(0), 0);
   const makeRing = (hash: (text: string) => number) => new HashRing({ vnodes: 8, hash });
   expect(describeFaults(recordTrace(makeRing, sum, input(abcd)), add('D')).join()).toMatch(
@@ -101,7 +101,7 @@ test('with bounded loads, the solution places every key where the model does, th
   expect(misplacedKeys(play({ ...input(allReplaced), placedAfter: 1 }))).toEqual([]);
 });
 
-test('keys that are placed without a bound are not where they belong', () => {
+test('reports keys that are placed without regard to the load bound', () => {
   const makeRing = (hash: (text: string) => number) => {
     const ring = new HashRing({ vnodes: 1, hash });
     ring.place = (key) => ring.get(key);
@@ -113,7 +113,7 @@ test('keys that are placed without a bound are not where they belong', () => {
   );
 });
 
-test('what the code throws ends the history, and what came before is shown', () => {
+test('after an exception, the trace shows the state before the failing change', () => {
   const makeRing = (hash: (text: string) => number) => {
     const ring = new HashRing({ vnodes: 8, hash });
     return {
@@ -133,12 +133,12 @@ test('what the code throws ends the history, and what came before is shown', () 
   ]);
 });
 
-test('answers that are no names of nodes count as no node', () => {
+test('a result that is not a node name counts as no owner', () => {
   const makeRing = () => ({ add: () => 0, remove: () => 0, get: () => ({}) });
   expect(new Set(recordTrace(makeRing, hash32, input(abcd)).after)).toEqual(new Set([-1]));
 });
 
-test('the band is as long as the circle, and each stretch has the colour of its owner', () => {
+test('the arcs cover the whole ring, and each has the correct owner', () => {
   const points = buildPoints(
     [...'ABC'].map((node) => ({ node, weight: 1 })),
     20,
@@ -157,18 +157,18 @@ test.each([
   [remove('B'), /^B leaves and gives away \d+ keys of 300 \(to A \d+, C \d+, D \d+\)\.$/],
   [add('A', 4), /^A now weighs 4 and takes \d+ keys of 300 \(from B \d+, C \d+, D \d+\)\.$/],
   [add('A', 0.5), /^A now weighs 0.5 and gives away \d+ keys of 300 \(to B \d+/],
-])('a change is told in a sentence: %o', (change, sentence) => {
+])('describes a change: %o', (change, sentence) => {
   expect(describeChange(play(input([...abcd, change], 32)), change)).toMatch(sentence);
 });
 
-test('loads add up to all keys, and the peak is 1 where all are equal', () => {
+test('loads add up to all keys, and the peak-to-mean ratio of equal loads is 1', () => {
   const loads = loadsOf(play(input(abcd)));
   expect(loads.reduce((sum, load) => sum + load, 0)).toBe(300);
   expect(peakToMean([75, 75, 75, 75], 300)).toBe(1);
   expect(peakToMean([], 300)).toBe(0);
 });
 
-test('a name that is free again is the next to join, and undo goes back to the beginning and no further', () => {
+test('a removed node’s name is reused, and undo stops at the initial state', () => {
   const model = createModel({ nodes: 'ABC' });
   model.leave('B');
   expect(model.nextNode.value).toBe('B');

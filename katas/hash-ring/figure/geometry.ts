@@ -1,23 +1,23 @@
 import { RING_SIZE, type Arc } from './circle.ts';
 
-/** The picture is a square of this side, with the circle in its middle. */
+/** The side length of the square picture, which has the ring at its centre. */
 export const SIDE = 400;
-/** The middle of the band that shows who owns what, and its width. */
+/** The centre line and width of the band that shows ownership. */
 export const BAND = { radius: 142, width: 12 };
-/** Keys lie inside the band; those that moved lie outside. */
+/** Keys are drawn inside the band, and moved keys outside it. */
 export const INSIDE = { from: 98, to: 130 };
 export const OUTSIDE = { from: 156, to: 188 };
 
-/** The direction of a place, in radians from the top, clockwise. */
+/** In radians, clockwise from the top. */
 const angleOf = (position: number): number => (position / RING_SIZE) * 2 * Math.PI;
 
-/** The way from the middle to the rim at a place, as [x, y] of length 1. */
+/** The unit vector from the centre towards a ring position. */
 export const directionOf = (position: number): [number, number] => {
   const angle = angleOf(position);
   return [Math.sin(angle), -Math.cos(angle)];
 };
 
-/** A place at a distance from the middle, in the picture's units. */
+/** The picture coordinates of a ring position at the given radius. */
 export const pointAt = (position: number, radius: number): [number, number] => {
   const [x, y] = directionOf(position);
   return [SIDE / 2 + x * radius, SIDE / 2 + y * radius];
@@ -25,12 +25,12 @@ export const pointAt = (position: number, radius: number): [number, number] => {
 
 const formatCoordinate = (n: number): string => n.toFixed(1);
 
-/** The stretches of one node as one SVG path along the middle of the band. */
+/** Joins the arcs into one SVG path. */
 export function arcsPath(arcs: readonly Arc[], radius: number): string {
   return arcs.map((arc) => arcPath(arc, radius)).join('');
 }
 
-/** A whole circle is two arcs: one that ends where it begins is not drawn. */
+/** A full circle needs two segments, because SVG does not draw an arc that ends where it starts. */
 function arcPath({ from, to }: Arc, radius: number): string {
   const [half, isWhole] = [(from + to) / 2, to - from >= RING_SIZE];
   const ends = isWhole ? [half, to] : [to];

@@ -5,7 +5,7 @@ import type { Change, Trace } from './trace.ts';
 
 const ANIMATION_MS = 700;
 
-/** All keys on a canvas over the circle; those that the last change moved travel outwards. */
+/** Draws all keys on a canvas over the ring. The keys that the last change moved slide outwards. */
 export function KeyCloud({ trace, change }: { trace: Trace; change: Change | undefined }) {
   const canvasRef = useRef<HTMLCanvasElement>(null);
   const changeKey = JSON.stringify(change);
@@ -42,7 +42,7 @@ export function KeyCloud({ trace, change }: { trace: Trace; change: Change | und
   return <canvas class="ring-keys" ref={canvasRef} aria-hidden="true" />;
 }
 
-/** Calls back when the page turns light or dark: a canvas does not follow by itself. */
+/** Calls `onChange` when the theme changes, because a canvas does not repaint itself. */
 function watchTheme(onChange: () => void): () => void {
   const themeObserver = new MutationObserver(onChange);
   themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });

@@ -1,7 +1,7 @@
 import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import { membersAfter, type Change, type Input } from './trace.ts';
 
-/** Where the figure starts: the names of its nodes, one letter each, points a node, and how many keys. */
+/** The initial state: node names (one letter each), virtual nodes per node, and the number of keys. */
 export interface Start {
   nodes?: string;
   vnodes?: number;
@@ -10,10 +10,10 @@ export interface Start {
 
 const NODE_NAMES = [...'ABCDEFGH'];
 
-/** What the reader has chosen. Any change plays everything again. */
+/** The state of the controls. Any change replays the scene from the start. */
 export interface FigureModel {
   input: ReadonlySignal<Input>;
-  /** The name that the next node to join has; undefined when there are enough. */
+  /** The name of the next node to join; undefined when all names are in use. */
   nextNode: ReadonlySignal<string | undefined>;
   canUndo: ReadonlySignal<boolean>;
   join(): void;

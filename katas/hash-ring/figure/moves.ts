@@ -3,7 +3,7 @@ import type { Change, Trace } from './trace.ts';
 /** What the last change did to a key. */
 export type KeyMove = 'stayed' | 'moved' | 'stray';
 
-/** The fate of every key: a `stray` moved between two nodes that the change was not about. */
+/** Classifies every key. A `stray` moved between two nodes that the change did not involve. */
 export function classifyMoves(
   { names, before, after, bounds }: Trace,
   change: Change | undefined,
@@ -12,7 +12,7 @@ export function classifyMoves(
   return after.map((owner, i) => {
     const old = before[i] ?? -1;
     if (old < 0 || owner < 0 || old === owner) return 'stayed';
-    // A full node sends its keys on to any other.
+    // With bounded loads, a full node may pass its keys to any other node.
     return bounds || owner === changedNode || old === changedNode ? 'moved' : 'stray';
   });
 }
@@ -20,11 +20,11 @@ export function classifyMoves(
 export const count = <T>(items: readonly T[], predicate: (item: T, index: number) => boolean): number =>
   items.reduce((sum, item, index) => sum + Number(predicate(item, index)), 0);
 
-/** The keys that are not where every correct ring has them. */
+/** The indices of the keys whose owner is not the expected one. */
 export const misplacedKeys = ({ after, right: expected }: Trace): number[] =>
   [...after.keys()].filter((key) => after[key] !== expected[key]);
 
-/** How many keys the same change moves if the owner is the hash modulo the number of nodes, in order of names. */
+/** How many keys the same change would move under hash % n, with the nodes sorted by name. */
 export function movedByModulo({ places: positions, members, old }: Trace): number {
   if (old.length === 0 || members.length === 0) return 0;
   return count(

@@ -6,10 +6,10 @@ import type { Trace } from './trace.ts';
 
 const weights = [0.5, 1, 2, 4];
 
-/** Every node with its load: a bar, the number, the multiple of the mean; and what can be done to it. */
+/** Lists each node with its load (as a bar, a count and a multiple of the mean) and its controls. */
 export function NodeTable({ trace, loads, model }: { trace: Trace; loads: number[]; model: FigureModel }) {
   const tableRef = useRef<HTMLTableElement>(null);
-  // The button that was pressed goes with its row: what has the focus must not vanish under the reader.
+  // The pressed button is removed with its row, so the focus moves to the table.
   const leave = (node: string) => (model.leave(node), tableRef.current?.focus());
   const mean = trace.after.length / Math.max(1, loads.length);
   const fullScale = Math.max(2 * mean, ...loads);

@@ -5,10 +5,10 @@ import { KeyCloud } from './key-cloud.tsx';
 import type { Change, Trace } from './trace.ts';
 import { OwnerArrow } from './way-home.tsx';
 
-/** More points than this are ticks without letters. */
+/** With more points than this, none is labelled. */
 const MAX_LABELLED_POINTS = 24;
 
-/** The circle: a band in the colours of its owners, the points on it, the keys about it, and what moved in the middle. */
+/** Draws the ring coloured by owner, its virtual nodes and keys, and the share of moved keys in the centre. */
 export function RingPicture({
   trace,
   change,

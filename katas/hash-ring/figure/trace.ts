@@ -1,19 +1,19 @@
 import { buildPoints, ownerOf, type Member, type Point } from './circle.ts';
 import { loadBound, BoundedLoadModel } from './bounded-loads.ts';
 
-/** A node joins, or is given another weight; or it leaves. */
+/** `add` adds a node or changes its weight. */
 export type Change = { act: 'add'; node: string; weight: number } | { act: 'remove'; node: string };
 
-/** A ring with `vnodes` points a node, told of `changes` in turn, and asked for so many keys. */
+/** A ring with `vnodes` virtual nodes per node, the changes to apply in order, and the number of keys to look up. */
 export interface Input {
   vnodes: number;
   keys: number;
   changes: readonly Change[];
-  /** Bounds the loads: after so many changes all keys are placed, and `place` is asked in place of `get`. */
+  /** Enables bounded loads: all keys are placed after this many changes, and `place` is called instead of `get`. */
   placedAfter?: number;
 }
 
-/** What the figure asks of a ring; a `HashRing` has it, and more. */
+/** The part of `HashRing` that the figure uses. */
 export interface KeyRing {
   add(node: string, weight?: number): unknown;
   remove(node: string): unknown;
@@ -21,34 +21,33 @@ export interface KeyRing {
   place?(key: string): unknown;
 }
 
-/** The text of a key that the figure asks for. */
 export const keyAt = (index: number): string => `key ${index}`;
 
 /**
- * What came of it. A key is told by its index; its owner is an index into `names`, or -1 if the ring named no
- * node that there is.
+ * The result of a run. Keys are identified by index. An owner is an index into `names`, or -1 if the ring
+ * returned no known node.
  */
 export interface Trace {
   /** The last change. */
   change?: Change;
-  /** All that follow, each once. */
+  /** The distinct names in `members` and `old`. */
   names: string[];
-  /** The nodes that there are, and the names of those that there were before the last change. */
+  /** The current members, and the names of the members before the last change. */
   members: Member[];
   old: string[];
   points: Point[];
-  /** Where each key lies. */
+  /** The ring position of each key. */
   places: number[];
-  /** Whom the ring named for each key, before the last change and after it. */
+  /** The owner that the ring returned for each key, before and after the last change. */
   before: number[];
   after: number[];
-  /** Whom it should have named after the last change. */
+  /** The expected owners after the last change. */
   right: number[];
   /** How many keys each member may hold, if loads are bounded. */
   bounds?: number[];
-  /** A key that lies right on a node's point, where the ring named another node. */
+  /** A key that lands exactly on a node's point, but for which the ring returned another node. */
   edge?: { key: string; node: string };
-  /** What the code threw, and when. */
+  /** Which call threw, and its message. */
   broken?: string;
 }
 
@@ -57,15 +56,15 @@ const applyChange = (members: readonly Member[], change: Change): Member[] => {
   return change.act === 'add' ? [...others, { node: change.node, weight: change.weight }] : others;
 };
 
-/** The nodes after all changes, in the order of their names. */
+/** The members after all changes, sorted by name. */
 export const membersAfter = (changes: readonly Change[]): Member[] =>
   changes.reduce<Member[]>(applyChange, []).sort((a, b) => (a.node < b.node ? -1 : 1));
 
 type MakeRing = (hash: (text: string) => number) => KeyRing;
 
 /**
- * Makes a ring, lets it live through the changes, and asks for all keys before the last change and after it. If the
- * code breaks, the trace is that of the changes before, with what was thrown.
+ * Applies the changes to a new ring, and looks up all keys before and after the last one. If the code throws,
+ * returns the trace of the preceding changes together with the error.
  */
 export function recordTrace(makeRing: MakeRing, hash: (text: string) => number, input: Input): Trace {
   const trace = runScenario(makeRing, hash, input);
@@ -106,7 +105,7 @@ function runScenario(makeRing: MakeRing, hash: (text: string) => number, input: 
   };
 }
 
-/** The first key on a node's first point that the ring gives to another node; no key of the picture lies on a point. */
+/** Looks up each node's first point as a key, because none of the figure's own keys lands exactly on a point. */
 function findBoundaryFault(
   ring: KeyRing,
   members: readonly Member[],
@@ -116,11 +115,11 @@ function findBoundaryFault(
   return keys.find(({ key, node }) => expectedOwner(key) === node && ring.get(key) !== node);
 }
 
-/** The change before which the ring is asked for the first time: with `get` the last, with `place` an earlier one. */
+/** The index of the change before which lookups start: the last one with `get`, an earlier one with `place`. */
 const firstLookupIndex = ({ changes, placedAfter = Infinity }: Input): number =>
   Math.max(0, Math.min(placedAfter, changes.length - 1));
 
-/** Where the keys have to lie that are placed. */
+/** The expected owner of each key with bounded loads. */
 function boundedOwners(positions: readonly number[], input: Input, positionOf: (text: string) => number) {
   const reference = new BoundedLoadModel(positions);
   for (let i = firstLookupIndex(input); i <= input.changes.length; i++) {
@@ -130,7 +129,7 @@ function boundedOwners(positions: readonly number[], input: Input, positionOf: (
   return reference.owners;
 }
 
-/** Takes a ring through the changes; what it throws ends that, and is returned as a sentence. */
+/** Applies the changes to a new ring. Stops at the first exception and returns its description. */
 function driveRing(
   makeRing: MakeRing,
   hash: (text: string) => number,

@@ -5,7 +5,7 @@ import type { Trace } from './trace.ts';
 
 const ARROW_RADIUS = INSIDE.from - 6;
 
-/** An arrow from the first key that is at a wrong node, clockwise to the point where it belongs. */
+/** An arrow from the first misplaced key, clockwise to the point of its correct owner. */
 export function OwnerArrow({ trace }: { trace: Trace }) {
   const { places: positions, points, names, right: expected } = trace;
   const [key = -1] = misplacedKeys(trace);

@@ -2,7 +2,6 @@ import { clockStepMs, type Step } from './trace.ts';
 
 const formatCount = (n: number): string => n.toLocaleString('en');
 
-/** One step in a sentence. */
 export function describeStep({ move, clock, made, waitMs }: Step): string {
   if (move === 'later') return `The clock moves on to ${clock} ms.`;
   if (move === 'back') return `The clock is set back by ${-clockStepMs.back} ms, to ${clock} ms.`;

@@ -19,7 +19,7 @@ const moves: Action[] = [
   'id',
 ];
 
-test('the solution is never wrong, and waits when it must', () => {
+test('the solution has no fault, and waits after a clock rollback or a full millisecond', () => {
   const { steps } = play({ machine: 7, moves });
   expect(steps.filter(({ fault }) => fault)).toEqual([]);
   expect(steps[5]).toMatchObject({ clock: 98, made: 0, waitMs: 3 });
@@ -31,7 +31,7 @@ test('the solution is never wrong, and waits when it must', () => {
   ]);
 });
 
-test('a generator that trusts its clock is found to make ids again', () => {
+test('reports duplicate and decreasing IDs from a generator that trusts its clock', () => {
   const naiveGenerator = (now: () => number) => ({
     next: () => (BigInt(now() - Date.UTC(2020, 0, 1)) << 22n) | (7n << 12n),
     toText: String,
@@ -42,7 +42,7 @@ test('a generator that trusts its clock is found to make ids again', () => {
   expect(faults(['id', 'back', 'id']).at(-1)).toBe('This id is smaller than one made before.');
 });
 
-test('a generator whose count starts again in a full millisecond is found to make an id again', () => {
+test('reports a duplicate ID when the sequence wraps around within a millisecond', () => {
   let sequence = 0;
   const next = () =>
     (BigInt(Date.UTC(2026, 11, 1, 12) - Date.UTC(2020, 0, 1) + 100) << 22n) | BigInt(sequence++ % 4_096);
@@ -50,7 +50,7 @@ test('a generator whose count starts again in a full millisecond is found to mak
   expect(steps).toMatchObject([{ made: 4_097, fault: 'This id was made before.' }]);
 });
 
-test('a generator that throws leaves the steps before it, and its message', () => {
+test('an exception ends the trace, which keeps the earlier steps and the message', () => {
   const next = () => {
     throw new Error('no clock');
   };

@@ -6,7 +6,7 @@ const fields = [
   { name: 'sequence', bits: 12 },
 ] as const;
 
-/** The last id, taken apart: three fields as wide as they have bits. */
+/** The three fields of the last ID, each as wide as its number of bits. */
 export function IdLayout({ step }: { step: Step | undefined }) {
   const id = step?.id;
   return (

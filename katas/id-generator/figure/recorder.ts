@@ -14,7 +14,7 @@ interface IdGenerator {
 }
 
 const epoch = Date.UTC(2020, 0, 1);
-/** The figure's time 0, on a day in 2026. Its clock shows 100 ms to begin with. */
+/** The figure's time 0, a day in 2026. The clock starts 100 ms later. */
 const startTime = Date.UTC(2026, 11, 1, 12);
 
 const decodeId = (id: bigint): IdFields => ({
@@ -23,7 +23,7 @@ const decodeId = (id: bigint): IdFields => ({
   sequence: Number(id & 4_095n),
 });
 
-/** Asks a generator for ids while its clock moves, and writes down what it answers and what is wrong with that. */
+/** Requests IDs from a generator while moving its clock, and records each result and any fault in it. */
 class Recorder {
   clock = 100;
   readonly #generator: IdGenerator;
@@ -72,7 +72,7 @@ class Recorder {
   }
 }
 
-/** Plays all moves with a new generator. */
+/** Runs all actions on a new generator. */
 export function recordTrace(
   createGenerator: (now: () => number) => IdGenerator,
   { machine, moves }: Input,

@@ -1,10 +1,9 @@
 import { describeWait } from './describe.ts';
 import type { Step } from './trace.ts';
 
-/** How many of the last steps are shown. */
 const maxRows = 8;
 
-/** What was answered, the latest last: the clock at that moment, and the id or the wait. */
+/** The most recent requests, oldest first, each with the clock and the ID or the wait. */
 export function StepTable({ steps }: { steps: readonly Step[] }) {
   const requests = steps.filter(({ move }) => move === 'id' || move === 'fill').slice(-maxRows);
   return (

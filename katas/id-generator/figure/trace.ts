@@ -1,4 +1,4 @@
-/** What the reader does: asks for an id, or for as many as a millisecond holds, or moves the clock. */
+/** The reader requests one ID, requests enough to exhaust a millisecond, or moves the clock. */
 export type Action = 'id' | 'fill' | 'later' | 'back';
 
 export interface Input {
@@ -6,36 +6,34 @@ export interface Input {
   moves: readonly Action[];
 }
 
-/** What an id is made of; its time in ms since the figure began. */
+/** A decoded ID. `time` is in ms since the figure's time 0. */
 export interface IdFields {
   time: number;
   machine: number;
   sequence: number;
 }
 
-/** What came of one move. */
+/** The result of one action. */
 export interface Step {
   move: Action;
-  /** What the clock shows, in ms since the figure began. */
+  /** The clock, in ms since the figure's time 0. */
   clock: number;
-  /** How many ids were made. */
+  /** The number of IDs generated. */
   made: number;
-  /** The last of them, and as a text. */
+  /** The last generated ID, decoded and as text. */
   id?: IdFields;
   text?: string;
-  /** The generator made no id, and said how long to wait; null stands for ever. */
+  /** The wait that the generator returned instead of an ID; null means forever. */
   waitMs?: number | null;
-  /** What is wrong about it, if anything is. */
   fault?: string;
 }
 
-/** All that was done; `broken` says what the generator threw at the move after the last step, if it did. */
+/** `broken` is the message of the error, if any, that the action after the last step threw. */
 export interface Trace {
   steps: Step[];
   broken?: string;
 }
 
-/** How far the clock moves at a time, in ms. */
 export const clockStepMs = { later: 1, back: -3 } as const;
-/** One more than a millisecond holds. */
+/** One more than the number of IDs per millisecond. */
 export const fillCount = 4_097;

@@ -8,13 +8,13 @@ type Task = Extract<Message, { type: 'task' }>;
 type Finish = Extract<Message, { type: 'finish' }>;
 type Printed = Extract<Message, { type: 'printed' }>;
 
-/** What the queue has promised to workers, as far as the others have heard. */
+/** Tracks the leases that the queue has granted, based only on its messages. */
 class LeaseChecker {
   readonly #leases = new Map<number, { worker: string; token: number; until: number }>();
   readonly #done = new Set<number>();
   #highestToken = 0;
 
-  /** A job is given to somebody: it must be free, and the token new. */
+  /** Checks a new lease: the job must be available, and the token higher than all earlier ones. */
   grant(at: number, worker: string, { id, token, until }: Task): Violation | undefined {
     const previous = this.#leases.get(id);
     this.#leases.set(id, { worker, token, until });
@@ -40,20 +40,20 @@ class LeaseChecker {
     return undefined;
   }
 
-  /** The queue hears that a job is done, from who has it. */
+  /** Marks a job as done if the message comes from the current lease holder. */
   finish(at: number, { id, token }: Finish): void {
     const lease = this.#leases.get(id);
     if (lease?.token === token && at < lease.until) this.#done.add(id);
   }
 }
 
-/** Whoever asks while there are invoices that nobody had yet gets one, before the queue turns to anything else. */
+/** While some job has never been leased, the queue must serve a `take` before it handles its next event. */
 class LivenessChecker {
   #sold = 0;
   readonly #granted = new Set<number>();
   #pendingRequest: { at: number; worker: string } | undefined;
 
-  /** The queue turns to something; what it owed until then, it has not given. */
+  /** Called for each event that the queue handles. A request that is still pending then was not served. */
   nextEvent(event: TraceEvent, message: Message | undefined, from: string | undefined): Alarm | undefined {
     const unserved = this.#pendingRequest;
     this.#pendingRequest = undefined;
@@ -72,7 +72,7 @@ class LivenessChecker {
   }
 }
 
-/** What the printer has seen since it was switched on. */
+/** Tracks the highest fencing token per invoice since the printer last started. */
 class FencingChecker {
   #highestToken = new Map<number, number>();
 
@@ -98,7 +98,7 @@ class FencingChecker {
   }
 }
 
-/** The first thing in a run that no correct queue or guard does. */
+/** Returns the first violation by the queue or the guard, if there is one. */
 export function findViolations({ events }: Trace): readonly Alarm[] {
   const [leases, fencing, liveness] = [new LeaseChecker(), new FencingChecker(), new LivenessChecker()];
   const checkInput = (event: TraceEvent): Alarm | undefined => {

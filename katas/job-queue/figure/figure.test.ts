@@ -11,7 +11,7 @@ import { findViolations } from './check.ts';
 import type { QueueClass } from './queue-node.ts';
 import { pausedWorker, situations } from './situations.ts';
 
-/** What a reader may do, at random. */
+/** A random selection of the faults that a reader can inject. */
 const randomInput = (seed: number): Input => {
   const rng = random(seed);
   const nodes = rng.int(3, 7);
@@ -23,7 +23,7 @@ const randomInput = (seed: number): Input => {
   return { nodes, seed, until: 3_000, faults: Array.from({ length: rng.int(0, 5) }, randomFaults).flat() };
 };
 
-test('nothing is said against the solution, whatever is done to it', () => {
+test('the solution has no violation under random faults or in any preset', () => {
   const runs = Array.from({ length: 40 }, (_, seed) => randomInput(seed));
   for (const { start } of situations) runs.push({ ...start, until: 3_000 });
   for (const input of runs) {
@@ -32,7 +32,7 @@ test('nothing is said against the solution, whatever is done to it', () => {
   }
 });
 
-test('it begins with a worker that has an invoice and stands still, and is turned away when it wakes up', () => {
+test('in the initial preset, a worker pauses with a lease and is fenced off when it resumes', () => {
   const run = play({ ...pausedWorker, until: 1_000 });
   expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
   const rejection = run.trace.events.find(
@@ -52,14 +52,14 @@ it.each([
   ['tokens-from-1-again', 'queue', /^n1 gives out token 1, and had given out \d/],
   ['writes-nothing-down', 'queue', /^n1 gives invoice \d to n\d, and was told that it is done/],
   ['leases-end-with-the-queue', 'queue', /^n1 gives invoice \d to n\d at/],
-])('says of %s what is wrong, in the situation %s', async (impostor, id, message) => {
+])('reports the violation of %s in the preset %s', async (impostor, id, message) => {
   const { JobQueue: FaultyQueue = JobQueue } = await importImpostor<ImpostorModule>('job-queue', impostor);
   const start = situations.find((situation) => situation.id === id)?.start ?? pausedWorker;
   const { trace } = playWith(FaultyQueue as unknown as QueueClass, Guard, { ...start, until: 3_000 });
   expect(findViolations(trace)[0]?.message).toMatch(message);
 });
 
-test('says when the guard lets in who was asleep', () => {
+test('reports a guard that accepts a stale fencing token', () => {
   class PermissiveGuard extends Guard {
     override write(_: number, value: unknown): boolean {
       this.value = value;
@@ -73,7 +73,7 @@ test('says when the guard lets in who was asleep', () => {
   expect(findViolations(trace)[0]?.message).toMatch(/^n3 was asleep, and prints over invoice \d/);
 });
 
-test('says when a queue has work and gives none', () => {
+test('reports a queue that has jobs but hands out none', () => {
   class EmptyQueue {
     readonly #env: ConstructorParameters<QueueClass>[0];
     constructor(env: ConstructorParameters<QueueClass>[0]) {

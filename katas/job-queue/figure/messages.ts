@@ -1,12 +1,12 @@
-/** What the machines of the figure say to each other. */
+/** The messages between the figure's nodes. */
 export type Message =
-  /** A worker to the queue: anything to do? */
+  /** Worker to queue: requests a job. */
   | { readonly type: 'take' }
-  /** The queue to a worker: this, until then. */
+  /** Queue to worker: grants a lease on a job. */
   | { readonly type: 'task'; readonly id: number; readonly token: number; readonly until: number }
-  /** A worker to the printer: put this on paper. */
+  /** Worker to printer: prints an invoice. */
   | { readonly type: 'print'; readonly id: number; readonly token: number }
-  /** The printer to a worker: whether the guard let it. */
+  /** Printer to worker: whether the guard accepted the token. */
   | { readonly type: 'printed'; readonly id: number; readonly token: number; readonly ok: boolean }
-  /** A worker to the queue: it is done. */
+  /** Worker to queue: acknowledges the job. */
   | { readonly type: 'finish'; readonly id: number; readonly token: number };

@@ -2,7 +2,7 @@ import type { Env, SimNode } from 'lockstep/kit';
 import type { Guard } from '../solution/guard.ts';
 import type { Message } from './messages.ts';
 
-/** Prints what workers send, if the guard of that invoice lets them. */
+/** Prints an invoice if its guard accepts the worker's fencing token. */
 export class Printer implements SimNode {
   observed = { role: 'printer', prints: 0 };
   readonly #env: Env;

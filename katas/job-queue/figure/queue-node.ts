@@ -9,11 +9,10 @@ export type QueueClass = new (
 ) => Partial<SimNode> & Pick<Required<SimNode>, 'request'>;
 
 export const leaseMs = 300;
-/** So often something is sold, in ms. */
 const saleIntervalMs = 150;
 export const saleTimer = 'a sale';
 
-/** The queue on its machine: requests come as messages, and every sale puts an invoice. */
+/** Hosts the queue on a node: turns messages into requests, and enqueues an invoice for every sale. */
 export class QueueNode implements SimNode {
   readonly observed = { role: 'queue' };
   readonly #env: Env;

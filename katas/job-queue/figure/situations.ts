@@ -1,7 +1,7 @@
 import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
 import type { Situation } from '../../../src/figures/cluster/situations.tsx';
 
-/** A worker stands still in the middle of its work, for longer than its lease. */
+/** A worker pauses in the middle of a job for longer than its lease. */
 export const pausedWorker: Shared = {
   nodes: 4,
   seed: 1,
@@ -9,7 +9,7 @@ export const pausedWorker: Shared = {
   faults: [{ kind: 'pause', node: 'n3', at: 260, for: 600 }],
 };
 
-/** Each a night on which a known mistake shows. The first is the one to begin with. */
+/** Presets that each expose a known bug. The first is the default. */
 export const situations: readonly Situation[] = [
   {
     id: 'asleep',

@@ -1,10 +1,13 @@
 import type { Env, SimNode } from 'lockstep/kit';
 import type { Message } from './messages.ts';
 
-/** How long an invoice takes, and how long a worker waits for an answer, in ms. */
+/** The processing time of an invoice, and the timeout for a response. */
 const [workMs, timeoutMs] = [120, 60];
 
-/** Takes an invoice, works on it, prints it, and says that it is done. It never looks at a clock: that would not help. */
+/**
+ * Leases, processes, prints and acknowledges invoices. It never checks the clock, because it could pause right
+ * after the check.
+ */
 export class Worker implements SimNode {
   observed: { role: string; id?: number } = { role: 'idle' };
   readonly #env: Env;

@@ -31,13 +31,13 @@ test.each([
     'After request 10, F should still be there: D had its place already, and needed no other.',
   ],
   ['update-without-promotion', 'After request 10, D should be first: it was just set.'],
-])('the requests that the figure opens with show where `%s` goes wrong', async (name, text) => {
+])('the default stream exposes the fault of `%s`', async (name, text) => {
   const { LruCache: Cache } = await importImpostor<ImpostorModule>('lru-cache', name);
   const requests = streams.find(({ id }) => id === 'sets')?.keys ?? [];
   expect(firstFault(recordTrace(() => new Cache({ capacity: 5 }), requests).steps, 5)?.text).toBe(text);
 });
 
-test('a value that is not the last one set is a fault, though the list is right', () => {
+test('a stale value is a fault even if the recency list is correct', () => {
   class KeepsTheFirstValue extends LruCache<string, string> {
     override set(key: string, value: string) {
       super.set(key, this.peek(key) ?? value);

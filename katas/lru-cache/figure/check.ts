@@ -1,21 +1,20 @@
 import type { Step } from './trace.ts';
 
-/** Where a cache first is not what an LRU cache would be. */
+/** The first deviation from LRU behaviour. */
 export interface CacheFault {
-  /** The request after which it shows, counted from 1. */
+  /** The number of the request that exposes it, counted from 1. */
   number: number;
   text: string;
 }
 
-/** What a list becomes by the use of `key`: that goes to the front, and what has no room falls off at the end. */
+/** Moves `key` to the front of a recency list, and drops the keys beyond the capacity. */
 const touch = (cached: readonly string[], key: string, capacity: number): string[] =>
   [key, ...cached.filter((other) => other !== key)].slice(0, capacity);
 
-/** The keys that an LRU cache holds after `steps`, the most recent first, whatever the cache that took them holds. */
+/** The keys that a correct LRU cache holds after these requests, most recent first. */
 export const expectedKeys = (steps: readonly Step[], capacity: number): string[] =>
   steps.reduce<string[]>((cached, { key }) => touch(cached, key, capacity), []);
 
-/** The first request that went otherwise than it must, and what is wrong about it. */
 export function firstFault(steps: readonly Step[], capacity: number): CacheFault | undefined {
   let cached: string[] = [];
   for (const [index, step] of steps.entries()) {

@@ -15,15 +15,15 @@ test.each([
   ['ABCA', 'Request 4, A: hit. A moves from place 3 to place 1.'],
   ['AA', 'Request 2, A: hit. A stays at place 1.'],
   ['ABCD', 'Request 4, D: miss. D enters at place 1; A, at place 3, is evicted.'],
-])('the last of the requests %s is told as it happened', (keys, sentence) => {
+])('describes the last of the requests %s', (keys, sentence) => {
   expect(lru(keys)).toBe(sentence);
 });
 
-test('a hit that does not renew is told as such', () => {
+test('describes a hit that does not promote its key', () => {
   expect(fifo('ABCA')).toBe('Request 4, A: hit. A stays at place 3.');
 });
 
-test('a set is told as one, whether its key was there or not', () => {
+test('describes a set of a cached key and of a new key', () => {
   expect(describeLast(play({ capacity: 3, keys: ['A', 'B', 'A='] }))).toBe(
     'Request 3, A is set: hit. A moves from place 2 to place 1.',
   );

@@ -1,6 +1,6 @@
 import type { Step } from './trace.ts';
 
-/** One step in a sentence, from what was seen to happen: it holds for any cache, a faulty one too. */
+/** Describes a step from the observed behaviour, so that the text is true for a faulty cache too. */
 export function describeStep({ key, hit, isSet, before, after, evicted }: Step, number: number): string {
   const from = before.indexOf(key) + 1;
   const to = after.indexOf(key) + 1;

@@ -12,7 +12,7 @@ const fifo = (capacity: number, keys: string[]) => recordTrace(() => makeFifo(ca
 const randomPolicy = (capacity: number, keys: string[], seed: number) =>
   recordTrace(() => makeRandom(capacity, seededRandom(seed)), keys);
 
-test('LRU evicts the key whose last use lies furthest back', () => {
+test('LRU evicts the least recently used key', () => {
   const { steps } = lru(2, [...'ABAC']);
   expect(steps.at(-1)).toMatchObject({
     key: 'C',
@@ -23,11 +23,11 @@ test('LRU evicts the key whose last use lies furthest back', () => {
   });
 });
 
-test('FIFO evicts the key that came first, although it was used since', () => {
+test('FIFO evicts the oldest key, even if it was used recently', () => {
   expect(fifo(2, [...'ABAC']).steps.at(-1)).toMatchObject({ after: ['C', 'B'], evicted: ['A'] });
 });
 
-test('a loop one key longer than the cache never hits under LRU and FIFO, and under chance it does', () => {
+test('a loop one key longer than the cache never hits under LRU and FIFO, but does under random eviction', () => {
   const loop = loopKeys(6, 36);
   expect(countHits(lru(5, loop).steps)).toBe(0);
   expect(countHits(fifo(5, loop).steps)).toBe(0);
@@ -35,7 +35,7 @@ test('a loop one key longer than the cache never hits under LRU and FIFO, and un
   expect(countHits(lru(6, loop).steps)).toBe(30);
 });
 
-test('the optimum on Belady’s own kind of example is known by hand', () => {
+test('Belady’s algorithm gives the known result for the textbook example', () => {
   // Misses: 7 0 1 2 3 4 0 1 7, in the textbook stream of twenty requests to three frames.
   expect(optimalHits([...'70120304230321201701'], 3)).toBe(11);
 });
@@ -58,7 +58,7 @@ test('every policy holds at most its capacity', () => {
   }
 });
 
-test('a Zipf stream asks for A about twice as often as for B, and is the same for the same seed', () => {
+test('a Zipf stream requests A about twice as often as B, and is the same for the same seed', () => {
   const keys = zipfKeys(12, 20_000, seededRandom(1));
   const count = (letter: string) => keys.filter((key) => key === letter).length;
   expect(count('A') / count('B')).toBeCloseTo(2, 0);
@@ -66,11 +66,11 @@ test('a Zipf stream asks for A about twice as often as for B, and is the same fo
   expect(zipfKeys(12, 50, seededRandom(1))).toEqual(keys.slice(0, 50));
 });
 
-test('a scan asks for each of its keys once', () => {
+test('a scan requests each of its keys once', () => {
   expect(withScan([...'ABAB'], 3)).toEqual([...'AB', ...'XYZ', ...'AB']);
 });
 
-test('a cache that throws leaves the steps before it, and its message', () => {
+test('an exception ends the trace, which keeps the earlier steps and the message', () => {
   const throwingCache = () => ({
     get: () => undefined,
     set: (key: string) => {

@@ -1,28 +1,28 @@
 import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import { streams } from './streams.ts';
 
-/** Where the figure starts: a stream of `streams.ts`, how many of its requests are done, how many slots there are. */
+/** The initial state: the ID of a stream in `streams.ts`, the number of completed requests, and the capacity. */
 export interface Start {
   stream?: string;
   at?: number;
   capacity?: number;
 }
 
-/** What the reader has chosen. Any change plays all requests again. */
+/** The state of the controls. Any change replays all requests. */
 export interface FigureModel {
   stream: ReadonlySignal<string>;
   keys: ReadonlySignal<readonly string[]>;
-  /** How many of `keys` have been asked for. */
+  /** The number of completed requests. */
   position: ReadonlySignal<number>;
   capacity: ReadonlySignal<number>;
-  /** Those requests. */
+  /** The completed requests. */
   requested: ReadonlySignal<readonly string[]>;
-  /** Asks for the next key; false when there is none. */
+  /** Runs the next request. Returns whether any remain. */
   step(): boolean;
-  /** Asks for `key` now, ahead of what the stream brings next. */
+  /** Inserts a request for `key` at the current position and runs it. */
   request(key: string): void;
   restart(): void;
-  /** Shows the cache as it is after so many requests. */
+  /** Shows the cache after this many requests. */
   goTo(position: number): void;
   selectStream(stream: string): void;
   resize(capacity: number): void;

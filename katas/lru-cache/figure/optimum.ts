@@ -1,6 +1,6 @@
 /**
- * How many of `requests` the best possible policy answers from `capacity` entries: it knows the future, and
- * evicts the key whose next request lies furthest ahead (L. A. Belady, 1966).
+ * The number of hits under the optimal policy, which evicts the key whose next request is furthest in the future
+ * (L. A. Belady, 1966).
  */
 export function optimalHits(requests: readonly string[], capacity: number): number {
   const cached = new Set<string>();

@@ -1,19 +1,19 @@
-/** What the figure asks of a cache; an `LruCache` has it, and more. */
+/** The part of `LruCache` that the figure uses. */
 export interface KeyCache {
   get(key: string): string | undefined;
   set(key: string, value: string): unknown;
-  /** The keys it holds, the most recent first where it keeps such an order. */
+  /** The cached keys, most recent first if the cache tracks recency. */
   keys(): Iterable<string>;
 }
 
-/** Makes a cache of `capacity` entries that evicts the key that came in first, however often it was asked for since. */
+/** Evicts the oldest key, regardless of use. */
 export const makeFifo = (capacity: number): KeyCache => makeCache(capacity, () => 0);
 
-/** Makes a cache of `capacity` entries that evicts any key, by the throw of `random`. */
+/** Evicts a random key. */
 export const makeRandom = (capacity: number, random: () => number): KeyCache =>
   makeCache(capacity, (size) => Math.floor(random() * size));
 
-/** A cache that gives up the entry at the place that `choose` names, counted from the oldest. */
+/** `chooseVictim` returns the index of the entry to evict, counted from the oldest. */
 function makeCache(capacity: number, chooseVictim: (size: number) => number): KeyCache {
   const entries = new Map<string, string>();
   return {

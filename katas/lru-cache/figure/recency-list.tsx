@@ -4,13 +4,13 @@ import type { Step } from './trace.ts';
 interface Props {
   last: Step | undefined;
   capacity: number;
-  /** What the list should be. */
+  /** The keys that a correct LRU cache would hold. */
   expected: readonly string[];
 }
 
 /**
- * The keys held, the most recent at the left; free slots are dashed; what the last request evicted stands apart.
- * Where the list is not as it should be, its letters are underlined, and the right one is below it.
+ * The cached keys, most recent on the left, with free slots dashed and the last evictions set apart. If the list
+ * is wrong, the wrong keys are underlined and the expected list is shown below.
  */
 export function RecencyList({ last, capacity, expected }: Props) {
   const listRef = useGlide<HTMLDivElement>();
@@ -47,7 +47,7 @@ export function RecencyList({ last, capacity, expected }: Props) {
   );
 }
 
-/** What a request did to the entry that it was about, and whether another key belongs in this place. */
+/** Marks the requested entry as a hit or as new, and any entry that is in the wrong position. */
 function entryClass(key: string, last: Step | undefined, isWrong: boolean): string {
   const outcome = key !== last?.key ? '' : last.hit ? 'is-hit' : 'is-new';
   return isWrong ? `${outcome} is-wrong` : outcome;

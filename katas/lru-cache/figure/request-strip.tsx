@@ -3,13 +3,13 @@ import type { Step } from './trace.ts';
 interface RequestStripProps {
   keys: readonly string[];
   steps: readonly Step[];
-  /** The first request that goes wrong, counted from 1. */
+  /** The number of the first faulty request, counted from 1. */
   faultNumber: number | undefined;
 }
 
 /**
- * All requests in a row: a full disc under a hit, a ring under a miss, nothing under what is still to come, and a
- * cross under the one that goes wrong first. Hidden from screen readers, who are told each step in words.
+ * All requests in a row, marked with a disc for a hit, a ring for a miss and a cross for the first fault. Hidden
+ * from screen readers, which get a description of each step instead.
  */
 export function RequestStrip({ keys, steps, faultNumber }: RequestStripProps) {
   return (

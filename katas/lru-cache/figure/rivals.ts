@@ -4,7 +4,7 @@ import { optimalHits } from './optimum.ts';
 import { makeFifo, makeRandom, type KeyCache } from './policies.ts';
 import { hitRatio, keyOf, recordTrace } from './trace.ts';
 
-/** What other policies make of the same requests. Chance always throws the same dice. */
+/** The hit ratios of other policies on the same requests. Random eviction uses a fixed seed. */
 export function comparePolicies(requested: readonly string[], capacity: number): Share[] {
   const hitRatioOf = (makeCache: () => KeyCache) => hitRatio(recordTrace(makeCache, requested).steps);
   const best = requested.length === 0 ? 0 : optimalHits(requested.map(keyOf), capacity) / requested.length;

@@ -1,6 +1,6 @@
 import { seededRandom } from '../../../src/figures/parts/random.ts';
 
-/** A list of requests to play: `A` asks for A, and `A=` sets it. */
+/** A sequence of requests: `A` gets A, and `A=` sets it. */
 export interface Stream {
   id: string;
   title: string;
@@ -10,8 +10,8 @@ export interface Stream {
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 /**
- * `length` draws from the first `count` letters by Zipf's law: the letter at place k is drawn in proportion to
- * 1/k, so that A comes twice as often as B, and three times as often as C.
+ * Draws `length` keys from the first `count` letters by Zipf's law: the letter of rank k has weight 1/k, so A is
+ * twice as frequent as B and three times as frequent as C.
  */
 export function zipfKeys(count: number, length: number, random: () => number): string[] {
   const weights = Array.from({ length: count }, (_, index) => 1 / (index + 1));
@@ -23,24 +23,24 @@ export function zipfKeys(count: number, length: number, random: () => number): s
   });
 }
 
-/** The first `count` letters in turn, over and over, `length` requests in all. */
+/** `length` requests that cycle through the first `count` letters. */
 export function loopKeys(count: number, length: number): string[] {
   return Array.from({ length }, (_, index) => letters.charAt(index % count));
 }
 
-/** `keys` with a scan in the middle: `count` letters that are asked for once and never again. */
+/** Inserts a scan in the middle of `keys`: `count` letters that are each requested only once. */
 export function withScan(keys: readonly string[], count: number): string[] {
   const middle = keys.length >> 1;
   return [...keys.slice(0, middle), ...letters.slice(-count), ...keys.slice(middle)];
 }
 
-/** `keys`, every tenth of which is set instead of asked for. */
+/** Turns every tenth request into a set. */
 const withSets = (keys: readonly string[]): string[] =>
   keys.map((key, index) => (index % 10 === 9 ? `${key}=` : key));
 
 const shoppers = zipfKeys(10, 60, seededRandom(9));
 
-/** What the figure offers to play. The last one is the reader's own, and starts empty. */
+/** The selectable streams. The last one starts empty, for the reader's own requests. */
 export const streams: readonly Stream[] = [
   { id: 'zipf', title: 'Shoppers: a few letters are popular (Zipf)', keys: shoppers },
   { id: 'sets', title: 'Shoppers; D= sets a new price', keys: withSets(shoppers) },

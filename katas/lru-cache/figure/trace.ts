@@ -1,29 +1,29 @@
 import type { KeyCache } from './policies.ts';
 
-/** What one request did: `before` and `after` are the keys held, the most recent first. */
+/** The result of one request. `before` and `after` are the cached keys, most recent first. */
 export interface Step {
   key: string;
-  /** Whether `key` was there: for a `get`, that is what the cache said. */
+  /** Whether `key` was cached. For a `get`, this is what the cache reported. */
   hit: boolean;
-  /** The request did not ask for the value but set a new one. */
+  /** Whether the request was a `set` rather than a `get`. */
   isSet: boolean;
-  /** The cache answered with another value than the last one that was set. */
+  /** Whether the cache returned a value other than the last one set. */
   isStale: boolean;
   before: string[];
   after: string[];
   evicted: string[];
 }
 
-/** A cache's whole history; `broken` says what it threw at the request after the last step, if it did. */
+/** `broken` is the message of the error, if any, that the request after the last step threw. */
 export interface Trace {
   steps: Step[];
   broken?: string;
 }
 
-/** The key that a request is about: `A` asks for A, and `A=` sets it. */
+/** The key of a request: A for both `A` and `A=`. */
 export const keyOf = (request: string): string => request.replace(/(?<=.)=$/, '');
 
-/** Makes a cache and takes `requests` to it in turn. What is asked for and not there is set. */
+/** Runs `requests` on a new cache, and sets the key after each miss. */
 export function recordTrace(makeCache: () => KeyCache, requests: readonly string[]): Trace {
   const steps: Step[] = [];
   const values = new Map<string, string>();
@@ -36,14 +36,14 @@ export function recordTrace(makeCache: () => KeyCache, requests: readonly string
   }
 }
 
-/** The share of requests that were answered from the cache, 0 to 1; 0 of none. */
+/** From 0 to 1; 0 if there are no requests. */
 export function hitRatio(steps: readonly Step[]): number {
   return steps.length === 0 ? 0 : countHits(steps) / steps.length;
 }
 
 export const countHits = (steps: readonly Step[]): number => steps.filter(({ hit }) => hit).length;
 
-/** One request, with a value of its own in case there is something to set; `values` are those set last. */
+/** Runs one request. `value` is stored on a set or a miss; `values` holds the last value set for each key. */
 function runRequest(cache: KeyCache, request: string, values: Map<string, string>, value: string): Step {
   const key = keyOf(request);
   const isSet = key !== request;
@@ -67,5 +67,5 @@ function runRequest(cache: KeyCache, request: string, values: Map<string, string
   };
 }
 
-/** A learner's first `keys()` may give anything; what is drawn is text, and each key once. */
+/** An unfinished `keys()` may yield anything, so its results are coerced to strings and deduplicated. */
 const listKeys = (cache: KeyCache): string[] => [...new Set([...cache.keys()].map(String))];

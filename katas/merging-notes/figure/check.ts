@@ -1,4 +1,4 @@
-/** What holds of every right solution: known from who had seen what, and without merging anything. */
+/** Checks replicas against the causal history of the edits, without implementing a merge. */
 import type { Edit, Input, CrdtKind } from './input.ts';
 import { withUniqueCharacters } from './marked.ts';
 import type { CrdtClasses } from './notes.ts';
@@ -16,13 +16,13 @@ const isEdit =
   (record: EditRecord): record is EditRecord & { edit: Extract<Edit, { does: D }> } =>
     (types as readonly string[]).includes(record.edit.does);
 
-/** Those edits that no other of these had seen. */
+/** The edits that none of their `others` had seen. */
 const notSuperseded = <D extends EditRecord>(
   edits: readonly D[],
   others: (edit: D) => readonly EditRecord[],
 ): D[] => edits.filter((edit) => !others(edit).some(({ seen }) => seen.has(edit)));
 
-/** What a phone may show that has seen these edits: one of several, where that is left open. */
+/** The values that a replica may show after these edits; several if the specification allows a choice. */
 const allowedValues: { readonly [K in Exclude<CrdtKind, 'text'>]: (seen: SeenEdits) => DisplayedValues[] } = {
   counter: (seen) => [[String([...seen].filter(isEdit('count')).reduce((sum, { edit }) => sum + edit.n, 0))]],
   set: (seen) => {
@@ -84,7 +84,10 @@ const findViolation = (
   return undefined;
 };
 
-/** Plays a script, and a text once more with marked letters: what is wrong with them is wrong with the others. */
+/**
+ * Runs a script and checks it. A text script is checked on a second run with unique characters, which exposes
+ * the same faults.
+ */
 export const recordTrace = (input: Input, classes: CrdtClasses): Trace => {
   const { moments, broken } = simulate(input, classes);
   const checkedSnapshots =

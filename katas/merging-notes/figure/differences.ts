@@ -2,7 +2,10 @@ import { replacementBetween } from '../../../src/figures/parts/change.ts';
 import type { CrdtKind } from './input.ts';
 import type { Phone, DisplayedValues } from './trace.ts';
 
-/** What one phone shows and not all of the others do: of a text the stretch that the first other one lacks. */
+/**
+ * The values on this phone that some other phone lacks. For text, the span missing from the first phone that
+ * differs.
+ */
 export const divergentValues = (
   kind: CrdtKind,
   { shown }: Phone,

@@ -13,7 +13,7 @@ const recordWith = (input: Input, { Counter, SharedSet, SharedMap, SharedText }:
   recordTrace(input, { counter: Counter, set: SharedSet, map: SharedMap, text: SharedText });
 
 test.each(situations)(
-  'in “$title” the phones differ where the figure opens, and are the same in the end',
+  'in “$title” the replicas differ at the initial position and converge in the end',
   (situation) => {
     const { moments, flaw, broken } = play(situation);
     expect([flaw, broken]).toEqual([undefined, undefined]);
@@ -23,7 +23,7 @@ test.each(situations)(
   },
 );
 
-test('a history is plain JSON, and the same each time', () => {
+test('a trace is plain JSON and deterministic', () => {
   for (const situation of situations) {
     const trace = play(situation);
     expect(JSON.parse(JSON.stringify(trace))).toEqual(trace);
@@ -47,12 +47,12 @@ test.each([
     'In Ann’s text two words are mixed that were written at one place.',
   ],
   ['page', 'own-letters-first', 'Ann and Bob have seen the same edits'],
-])('“%s” shows where `%s` goes wrong', async (id, name, message) => {
+])('the preset “%s” exposes the fault of `%s`', async (id, name, message) => {
   const module = await importImpostor<SolutionModule>('merging-notes', name);
   expect(recordWith(findSituation(id), module).flaw?.words).toContain(message);
 });
 
-test('what the code throws ends the history, and says when', () => {
+test('an exception ends the trace, which names the action that caused it', () => {
   class ThrowingSet extends solution.SharedSet {
     override merge(): void {
       throw new Error('mine');
@@ -63,7 +63,7 @@ test('what the code throws ends the history, and says when', () => {
   expect(broken).toBe('The code threw after this: Ann adds ‘axe’. Error: mine');
 });
 
-test('what the reader does takes the place of what the script had in store for later', () => {
+test('an action by the reader replaces the rest of the script', () => {
   const model = createModel({ situation: 'water' });
   const action: Action = { who: 1, does: 'edit', edit: { does: 'count', n: 1 } };
   model.act(action);
@@ -71,7 +71,7 @@ test('what the reader does takes the place of what the script had in store for l
   expect(model.position.value).toBe(8);
 });
 
-test('what not all phones show is marked; of a text, the stretch that another lacks', () => {
+test('finds the values, or the span of text, that another phone lacks', () => {
   const phone = (...shown: string[]) => ({ shown, isConnected: true });
   expect(divergentValues('set', phone('map', 'tent'), [phone('map'), phone('map', 'tent')])).toEqual([
     'tent',

@@ -1,4 +1,4 @@
-/** What somebody does to their own notes. Places and counts are in characters. */
+/** A local edit. Positions and lengths are in characters. */
 export type Edit =
   | { readonly does: 'count'; readonly n: number }
   | { readonly does: 'add'; readonly value: string }
@@ -10,18 +10,18 @@ export type Edit =
       readonly at: number;
       readonly erase: number;
       readonly text: string;
-      /** Each letter is typed in front of the one before. */
+      /** Each character is inserted before the previous one. */
       readonly isBackwards?: boolean;
     };
 
-/** An edit by somebody, or a phone that goes out of reach of the others or comes back. */
+/** An edit, or a phone disconnecting or reconnecting. */
 export type Action = { readonly who: number } & (
   { readonly does: 'edit'; readonly edit: Edit } | { readonly does: 'connect'; readonly isConnected: boolean }
 );
 
 export type CrdtKind = 'counter' | 'set' | 'map' | 'text';
 
-/** All that a history depends on, beside the code. `who` is a place in `people`. */
+/** Everything that determines a trace, apart from the code. An action's `who` is an index into `people`. */
 export interface Input {
   readonly kind: CrdtKind;
   readonly people: readonly string[];

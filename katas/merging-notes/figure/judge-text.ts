@@ -7,7 +7,7 @@ const erasedBy = ({ edit, before }: EditRecord): string[] =>
 
 const writtenBy = ({ edit }: EditRecord): string[] => (edit.does === 'write' ? [...edit.text] : []);
 
-/** What is wrong with a text in which no character is written twice. */
+/** Checks a text in which every written character is unique. */
 export const checkText = (
   name: string,
   [text = '']: DisplayedValues,
@@ -32,7 +32,7 @@ export const checkText = (
     : undefined;
 };
 
-/** Whether between two letters of a piece there is one by somebody who had not seen the piece. */
+/** Whether an insertion is split by a character from an edit that had not seen that insertion. */
 const isInterleaved = (chars: readonly string[], editByChar: ReadonlyMap<string, EditRecord>): boolean =>
   [...new Set(editByChar.values())].some((insertion) => {
     const indices = chars.flatMap((char, index) => (editByChar.get(char) === insertion ? [index] : []));

@@ -1,11 +1,11 @@
 import type { Action, Input } from './input.ts';
 
-/** The first characters of Unicode’s private areas: of one UTF-16 unit, and of two. */
+/** The starts of two Unicode private use areas, with one and two UTF-16 code units per character. */
 const [BMP_PRIVATE_USE, ASTRAL_PRIVATE_USE] = [0xe000, 0xf0000];
 
 /**
- * The same edits of a text in which no character is written twice, so that each can be followed wherever the code takes it. A character of
- * two UTF-16 units stays one: who counts units goes wrong in the same places.
+ * Makes every written character unique, so that it can be tracked through merges. Each keeps its UTF-16 length,
+ * so that code that counts code units fails in the same places.
  */
 export const withUniqueCharacters = (input: Input): Input => {
   let count = 0;

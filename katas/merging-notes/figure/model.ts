@@ -2,23 +2,23 @@ import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import type { Action, Input } from './input.ts';
 import { findSituation } from './situations.ts';
 
-/** Where the figure starts: a situation of `situations.ts`, and after how many of its actions. */
+/** The initial state: the ID of a preset in `situations.ts`, and the number of completed actions. */
 export interface Start {
   situation?: string;
   at?: number;
 }
 
-/** What the reader has chosen. Any change plays everything again, from the start. */
+/** The state of the controls. Any change replays the scene from the start. */
 export interface FigureModel {
   situation: ReadonlySignal<string>;
   input: ReadonlySignal<Input>;
-  /** After how many actions the notes are looked at. */
+  /** The number of completed actions. */
   position: ReadonlySignal<number>;
   selectSituation(situation: string): void;
-  /** Does something at the position that is looked at, in place of what the script had in store after it. */
+  /** Runs an action at the current position, replacing the rest of the script. */
   act(action: Action): void;
   goTo(position: number): void;
-  /** Goes on to the next action; false if there is none after it. */
+  /** Runs the next action. Returns whether any remain. */
   step(): boolean;
 }
 

@@ -1,7 +1,7 @@
 import type { Edit, CrdtKind } from './input.ts';
 import type { DisplayedValues } from './trace.ts';
 
-/** The classes under observation, which are not trusted: only what they do counts, not what their types say. */
+/** The classes under test. Their return values are `unknown` because their declared types cannot be trusted. */
 export interface CrdtClasses {
   readonly counter: new (replica: string) => Replica & { add(n: number): void; readonly value: unknown };
   readonly set: new (replica: string) => Replica & {
@@ -26,14 +26,14 @@ interface Replica {
   merge(state: never): void;
 }
 
-/** One person's notes, whatever they are. */
+/** A common interface to one person's replica of any CRDT. */
 export interface Notes {
   edit(edit: Edit): void;
   display(): DisplayedValues;
   readonly replica: Replica;
 }
 
-/** The key that the map of the figure has. */
+/** The only key in the figure's map. */
 const MAP_KEY = 'driver';
 
 const toText = (value: unknown): string =>

@@ -8,12 +8,12 @@ interface PhonesProps {
   snapshot: Snapshot;
   input: Input;
   isAhead: boolean;
-  /** What has gone wrong by now, if anything. */
+  /** The violation, if it has occurred by this step. */
   flaw: Violation | undefined;
   act: (action: Action) => void;
 }
 
-/** Everybody's phone, side by side where there is room. */
+/** All phones, side by side if there is room. */
 export function Phones({ snapshot: { phones }, input, isAhead, flaw, act }: PhonesProps) {
   const { kind, people } = input;
   const Screen = screens[kind];
@@ -60,7 +60,7 @@ interface PhoneFrameProps {
   children: ComponentChildren;
 }
 
-/** A phone without what is on its screen: whose it is, what is wrong with it, and whether it reaches the others. */
+/** The frame around a screen: the owner, any fault, and the connection switch. */
 function PhoneFrame({ name, phone: { isConnected }, faultLabel, onConnect, children }: PhoneFrameProps) {
   const classNames = ['notes-phone', !isConnected && 'is-away', faultLabel !== undefined && 'is-wrong'];
   return (

@@ -6,12 +6,12 @@ import type { Edit, CrdtKind } from './input.ts';
 import type { DisplayedValues } from './trace.ts';
 
 interface ScreenProps {
-  /** Whose they are. */
+  /** The owner of the phone. */
   name: string;
   shown: DisplayedValues;
-  /** What not all phones show. */
+  /** The values that some other phone does not show. */
   divergent: DisplayedValues;
-  /** What is shown is not the answer to the last edit yet. */
+  /** Whether the result of the last edit is still pending. */
   isAhead: boolean;
   edit: (edit: Edit) => void;
 }

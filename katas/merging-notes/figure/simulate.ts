@@ -2,7 +2,7 @@ import type { Action, Edit, Input } from './input.ts';
 import { createNotes, type CrdtClasses, type Notes } from './notes.ts';
 import type { Snapshot, DisplayedValues } from './trace.ts';
 
-/** An edit that was made, what its phone showed before, and which edits that phone had seen. */
+/** An edit, with what its phone displayed before it and the edits that the phone had seen. */
 export interface EditRecord {
   readonly who: number;
   readonly edit: Edit;
@@ -10,7 +10,7 @@ export interface EditRecord {
   readonly seen: ReadonlySet<EditRecord>;
 }
 
-/** A moment, and what each phone has seen by then. */
+/** A snapshot with the edits that each phone has seen. */
 export interface CausalSnapshot extends Snapshot {
   readonly seen: readonly ReadonlySet<EditRecord>[];
 }
@@ -36,7 +36,7 @@ const cloneAsJson = (state: unknown): never => {
   return JSON.parse(json) as never;
 };
 
-/** Plays what people do through the code. Phones that are connected merge each other's states after each action. */
+/** Runs the actions. After each one, the connected phones merge each other's states. */
 export const simulate = ({ kind, people, actions }: Input, classes: CrdtClasses): History => {
   const moments: CausalSnapshot[] = [];
   let errorContext = 'when the notes were made';
@@ -79,7 +79,7 @@ const applyAction = (phone: SimulatedPhone, action: Action): void => {
   phone.seen.add({ who: action.who, edit: action.edit, before, seen: new Set(phone.seen) });
 };
 
-/** After one round everybody knows everything: the first has heard them all, and the others hear the first. */
+/** One round is enough: the first phone merges all the others, which then merge the first. */
 const mergeAll = (phones: readonly SimulatedPhone[]): void => {
   for (const to of phones) {
     for (const from of phones) {

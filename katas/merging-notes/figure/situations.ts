@@ -1,6 +1,6 @@
 import type { Action, Edit, Input } from './input.ts';
 
-/** A script to begin with, and after how many of its actions the figure stands still. */
+/** A preset script. The figure opens after the first `at` actions. */
 export interface Situation extends Input {
   readonly id: string;
   readonly title: string;

@@ -1,4 +1,4 @@
-/** What a phone shows: the values of a set in their order; of the others, the one that there is, if any. */
+/** What a phone displays: the elements of a set in order, or at most one value for the other types. */
 export type DisplayedValues = readonly string[];
 
 export interface Phone {
@@ -6,23 +6,23 @@ export interface Phone {
   readonly isConnected: boolean;
 }
 
-/** How things stand after something has happened, and what that was. */
+/** The state of all phones after an action, and a description of that action. */
 export interface Snapshot {
   readonly words: string;
   readonly phones: readonly Phone[];
 }
 
-/** The first thing in a history that no right solution does. */
+/** The first incorrect behaviour in a trace. */
 export interface Violation {
-  /** Which moment it is, from 0, and on whose phone. */
+  /** The indices of the snapshot and of the phone. */
   readonly place: number;
   readonly who: number;
-  /** Two or three words for it, and a sentence. */
+  /** A short label and a full sentence. */
   readonly label: string;
   readonly words: string;
 }
 
-/** A whole history; `broken` says what the code threw after the last moment, if it did. */
+/** `broken` describes the error, if any, that the code threw after the last snapshot. */
 export interface Trace {
   readonly moments: readonly Snapshot[];
   readonly flaw?: Violation;

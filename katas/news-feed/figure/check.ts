@@ -1,21 +1,21 @@
 import { PAGE_SIZE, type FeedRow } from './trace.ts';
 
-/** A post of the scene. No two have the same text. */
+/** A post that the scene has written. Its text is unique. */
 export interface KnownPost {
   readonly author: string;
   readonly text: string;
-  /** Whether Ann's feed has it now: it `may` while the post is on its way. */
+  /** Whether the post belongs in Ann's feed now; `may` while its fan-out is pending. */
   inFeed: 'must' | 'may' | 'not';
 }
 
 const indexOfPost = (posts: readonly KnownPost[], row?: FeedRow): number =>
   posts.findIndex(({ text }) => text === row?.text);
 
-/** The posts that come after all that Ann has read. `all` has the newest first. */
+/** The posts that are older than everything Ann has read. `posts` is sorted newest first. */
 const unreadPosts = (posts: readonly KnownPost[], read: readonly FeedRow[]): KnownPost[] =>
   posts.slice(Math.max(-1, ...read.map((row) => indexOfPost(posts, row))) + 1);
 
-/** A page with what is wrong marked, and with the posts that it has skipped. */
+/** Marks the incorrect rows of a page, and inserts a row for each skipped post. */
 export function annotatePage(
   posts: readonly KnownPost[],
   before: readonly FeedRow[],
@@ -46,7 +46,7 @@ function checkRow(posts: readonly KnownPost[], read: readonly FeedRow[], row: Fe
   return unreadPosts(posts, read).includes(post) ? undefined : 'out of order';
 }
 
-/** In words, the first thing that is wrong with what Ann has read, or with its cursor. */
+/** Describes the first error in the rows that Ann has read, or in the cursor. */
 export function findViolation(
   posts: readonly KnownPost[],
   read: readonly FeedRow[],

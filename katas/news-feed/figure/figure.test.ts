@@ -11,18 +11,21 @@ import { defaultInput, type Action } from './trace.ts';
 const runWith = (methods: Partial<Feed>) =>
   recordTrace({ createFeed: (options) => ({ ...createFeed(options), ...methods }) }, defaultInput);
 
-test.each([100, 1_000])('the solution has no flaw whatever is pressed, with fame from %i', async (famous) => {
-  const rng = random(famous);
-  const allActions: Action[] = ['bob', 'zoe', 'work', 'open', 'more', 'more', 'follow', 'unfollow'];
-  const { flaw, broken, steps } = await play({
-    famous,
-    actions: Array.from({ length: 150 }, () => rng.pick(allActions)),
-  });
-  expect([flaw, broken]).toEqual([undefined, undefined]);
-  expect(steps.length).toBeGreaterThan(100);
-});
+test.each([100, 1_000])(
+  'the solution has no violation under random actions, with a celebrity threshold of %i',
+  async (famous) => {
+    const rng = random(famous);
+    const allActions: Action[] = ['bob', 'zoe', 'work', 'open', 'more', 'more', 'follow', 'unfollow'];
+    const { flaw, broken, steps } = await play({
+      famous,
+      actions: Array.from({ length: 150 }, () => rng.pick(allActions)),
+    });
+    expect([flaw, broken]).toEqual([undefined, undefined]);
+    expect(steps.length).toBeGreaterThan(100);
+  },
+);
 
-test('fame saves the copies of Zoe’s post, makes a page dearer, and changes nothing on the screen', async () => {
+test('treating Zoe as a celebrity saves writes, adds reads and returns the same pages', async () => {
   const [fanOutOnRead, fanOutOnWrite] = [
     await play(defaultInput),
     await play({ ...defaultInput, famous: 1_000 }),
@@ -40,7 +43,7 @@ test.each([
   ['copies-for-the-famous-too', 'and may cost 100.'],
   ['a-full-page-has-more', 'The last page has a cursor.'],
   ['leaves-unfollow-to-the-job', '“Post 7” is not in her feed.'],
-])('`%s` is seen to go wrong', async (name, message) => {
+])('reports the violation of `%s`', async (name, message) => {
   const code = await importImpostor<FeedModule>('news-feed', name);
   expect(
     (await recordTrace(code, { ...defaultInput, actions: [...defaultInput.actions, 'unfollow', 'open'] }))
@@ -48,17 +51,17 @@ test.each([
   ).toContain(message);
 });
 
-test('an empty page shows the posts that it lacks', async () => {
+test('an empty page lists its missing posts', async () => {
   const { pages } = await runWith({ page: () => Promise.resolve({ posts: [] }) });
   expect(pages.flat().map(({ flaw }) => flaw)).toEqual(['missing', 'missing', 'missing']);
 });
 
-test('what the code throws is said, and so is work without an end', async () => {
+test('reports an exception, and background work that never finishes', async () => {
   expect((await runWith({ page: () => Promise.reject(new Error('mine')) })).broken).toBe('Error: mine');
   expect((await runWith({ work: () => Promise.resolve(true) })).broken).toContain('still returns true');
 });
 
-test('the figure and the samples count with the same store as the hidden suites', async () => {
+test('the figure and the samples use the same counting store as the hidden suites', async () => {
   const readBody = async (path: string) =>
     (await readFile(new URL(path, import.meta.url), 'utf8')).split('\n').slice(1);
   expect(await readBody('../starter/memory-store.ts')).toEqual(await readBody('../hidden/counting-store.ts'));

@@ -1,10 +1,10 @@
 import type { FeedRow, Step, Trace } from './trace.ts';
 
 const MAX_VISIBLE_STEPS = 8;
-/** Bars have at least this scale, so that they can be compared from one setting to the other. */
+/** A minimum scale keeps the bars comparable between settings. */
 const MIN_SCALE = 650;
 
-/** What the last steps have cost, beside what Ann has read. */
+/** Shows the cost of the latest steps next to the pages that Ann has read. */
 export function FeedPicture({ trace: { steps, pages, hasCursor } }: { trace: Trace }) {
   const visibleSteps = steps.slice(-MAX_VISIBLE_STEPS);
   const scale = Math.max(MIN_SCALE, ...visibleSteps.map(({ read, written }) => read + written));

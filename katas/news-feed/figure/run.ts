@@ -11,7 +11,7 @@ import {
   type Trace,
 } from './trace.ts';
 
-/** The code under observation, which is not trusted: only what it answers counts, not what its types say. */
+/** The module under test. Its declared types cannot be trusted, so its results are validated. */
 export interface FeedModule {
   readonly createFeed: (options: FeedOptions) => Feed;
 }
@@ -20,7 +20,7 @@ type Author = keyof typeof followers;
 
 const MAX_WORK_CALLS = 10_000;
 
-/** Gives Bob and Zoe their followers and some posts, then does the actions. */
+/** Sets up posts and followers for Bob and Zoe, then runs the actions. */
 export async function recordTrace(code: FeedModule, { famous, actions }: Input): Promise<Trace> {
   let recorder: Recorder | undefined;
   try {
@@ -41,19 +41,19 @@ class Recorder {
   readonly #store = new MemoryStore();
   readonly #feed: Feed;
   readonly #celebrityThreshold: number;
-  /** The newest first. */
+  /** Newest first. */
   readonly #posts: KnownPost[] = [];
-  /** For each change since no work was left, what its work may cost. */
+  /** The budget for the background work of each change since the work was last drained. */
   #budgets: number[] = [];
   #cursor: string | undefined;
 
   constructor({ createFeed }: FeedModule, famous: number) {
     this.#celebrityThreshold = famous;
-    // Two posts in each millisecond, so that the id has a say in the order.
+    // Two posts share each millisecond, so that the ID has to break ties.
     this.#feed = createFeed({ store: this.#store, now: () => Math.floor(this.#posts.length / 2), famous });
   }
 
-  /** The posts come before the crowd, so that Ann has copies from before Zoe's fame. */
+  /** Posts are written before the other followers join, so that Ann has copies from before Zoe became a celebrity. */
   async prepare(): Promise<void> {
     const authors = ['bob', 'zoe'] as const;
     for (const author of authors) await this.#feed.follow('ann', author);
@@ -83,7 +83,7 @@ class Recorder {
       : this.#changeFollow(action);
   }
 
-  /** Infinity where the brief has none. */
+  /** Infinity if the brief sets no budget. */
   #budget(action: Action): number {
     if (action === 'work') return this.#budgets.length === 1 ? (this.#budgets[0] as number) : Infinity;
     if (action !== 'open' && action !== 'more') return 50;
@@ -134,7 +134,7 @@ class Recorder {
     return `Ann reads page ${pages.length}`;
   }
 
-  /** Of all flaws, the first is kept. */
+  /** Keeps only the first violation. */
   #updateTrace(change: Partial<Trace>, flaw?: string): void {
     this.trace = { ...(flaw !== undefined && { flaw }), ...this.trace, ...change };
   }

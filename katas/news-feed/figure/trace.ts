@@ -1,26 +1,26 @@
-/** What the reader of the figure can do. Bob has few followers, Zoe many, and Ann follows both. */
+/** An action by the figure's reader. Bob has few followers, Zoe has many, and Ann follows both. */
 export type Action = 'bob' | 'zoe' | 'work' | 'open' | 'more' | 'follow' | 'unfollow';
 
 export const followers = { bob: 5, zoe: 300 };
 export const PAGE_SIZE = 3;
 
-/** All that a trace depends on, beside the code. */
+/** Everything that determines a trace, apart from the code. */
 export interface Input {
-  /** With so many followers, an author is famous. */
+  /** The follower count at which an author becomes a celebrity. */
   readonly famous: number;
   readonly actions: readonly Action[];
 }
 
-/** An action, and how many entries of the store it took. */
+/** An action, and the number of store entries that it read and wrote. */
 export interface Step {
   readonly title: string;
   readonly read: number;
   readonly written: number;
-  /** The budget of the brief, if the step is over it. */
+  /** The budget from the brief, if the step exceeds it. */
   readonly over?: number;
 }
 
-/** A line on Ann's screen. A post that is missing has one too. */
+/** A row on Ann's screen. A missing post also gets a row. */
 export interface FeedRow {
   readonly author: string;
   readonly text: string;
@@ -33,11 +33,11 @@ export interface Trace {
   readonly pages: readonly (readonly FeedRow[])[];
   readonly hasCursor: boolean;
   readonly followsBob: boolean;
-  /** The first thing that no right solution does. */
+  /** The first incorrect behaviour. */
   readonly flaw?: string;
-  /** What the code threw. */
+  /** The error that the code threw. */
   readonly broken?: string;
 }
 
-/** What the figure begins with: both authors post while Ann is between two pages. */
+/** Both authors post while Ann is between two pages. */
 export const defaultInput: Input = { famous: 100, actions: ['open', 'bob', 'work', 'zoe', 'work', 'more'] };

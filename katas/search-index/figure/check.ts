@@ -1,4 +1,4 @@
-/** What every right solution answers: found by reading all pages, with none of its functions. */
+/** A reference search that scans all pages and shares no code with the solution. */
 import type { Page } from './pages.ts';
 import type { Hit, Trace } from './trace.ts';
 
@@ -11,7 +11,7 @@ interface Term {
   readonly isExcluded: boolean;
 }
 
-/** The pages are in English, and so is what can be asked. */
+/** This simple tokenizer is enough because the pages and queries are in English. */
 const tokenize = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{M}\p{Nd}]+/gu) ?? [];
 
 const parseTerms = (alternative: string): Term[] =>
@@ -19,7 +19,7 @@ const parseTerms = (alternative: string): Term[] =>
     .map((term) => ({ words: tokenize(term), isExcluded: term.startsWith('-') }))
     .filter(({ words }) => words.length > 0);
 
-/** Cuts at every `OR` that is in no quotes. */
+/** Splits at every `OR` outside quotes. */
 const parseQuery = (query: string): Term[][] =>
   query.split(/(?<!\S)OR(?!\S)(?=(?:[^"]*"[^"]*")*[^"]*$)/).map(parseTerms);
 
@@ -53,7 +53,7 @@ export const expectedHits = (pages: readonly Page[], query: string): Hit[] => {
     .sort((a, b) => (Math.abs(a.score - b.score) < 1e-9 ? (a.id < b.id ? -1 : 1) : b.score - a.score));
 };
 
-/** The first difference between an answer and the right one, in a sentence. */
+/** Describes the first difference between a result and the expected one. */
 export const findViolation = (
   { hits, isPartial }: Pick<Trace, 'hits' | 'isPartial'>,
   pages: readonly Page[],

@@ -17,7 +17,7 @@ const queries = [
 ];
 
 test.each(queries)(
-  'the solution has no flaw for %s, on one machine, on three, and without a slow one',
+  'the solution has no violation for %s on one index, on three shards, or with slow shards',
   async (query) => {
     for (const slow of [[], [1], [0, 2]]) {
       const trace = await play({ query, isDivided: true, slow });
@@ -29,7 +29,7 @@ test.each(queries)(
   },
 );
 
-test('the judge names the first difference from the right answer', () => {
+test('reports the first difference from the expected result', () => {
   const expected = expectedHits(pages, 'late');
   const check = (hits: typeof expected, isPartial = false) =>
     findViolation({ hits, isPartial }, pages, 'late', false);
@@ -50,12 +50,12 @@ test.each([
   ['a-phrase-is-its-words', '"gift card"', 'Page F should not be found.'],
   ['excludes-each-word-of-a-phrase', 'card -"gift card"', 'Page G should be found, and is not.'],
   ['counts-mentions', 'card', 'should have'],
-])('`%s` is seen to go wrong when asked for %s', async (name, query, message) => {
+])('reports the violation of `%s` for the query %s', async (name, query, message) => {
   const code = await importImpostor<SearchModule>('search-index', name);
   expect((await runQuery(code, { query, isDivided: true, slow: [] })).flaw).toContain(message);
 });
 
-test('what the code throws is said', async () => {
+test('reports an exception', async () => {
   const { Index } = await importImpostor<SearchModule>('search-index', 'counts-mentions');
   const searchAll = () => Promise.reject(new Error('mine'));
   const trace = await runQuery({ Index, searchAll }, { query: 'card', isDivided: true, slow: [] });

@@ -1,10 +1,10 @@
-/** A page of the help texts of a shop. */
+/** A help page of a shop. */
 export interface Page {
   readonly id: string;
   readonly text: string;
 }
 
-/** What lies on each of three machines: the pages are divided by subject, not by chance. */
+/** The pages of each of three shards, partitioned by subject rather than at random. */
 export const pagesByShard: readonly (readonly Page[])[] = [
   [
     { id: 'A', text: 'Refund for an order' },

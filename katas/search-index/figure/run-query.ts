@@ -8,7 +8,7 @@ interface Index {
   stats(words: string[]): unknown;
 }
 
-/** The code under observation, which is not trusted: only what it answers counts, not what its types say. */
+/** The module under test. Its declared types cannot be trusted, so its results are validated. */
 export interface SearchModule {
   readonly Index: new () => Index;
   readonly searchAll: (
@@ -20,10 +20,10 @@ export interface SearchModule {
 }
 
 const MAX_HITS = 12;
-/** So many turns of the code are a round that took too long: far more than any round needs. */
+/** The timeout of a round, in microtasks: far more than any round needs. */
 const TIMEOUT_MICROTASKS = 500;
 
-/** Asks the code a query, on one machine or on three. */
+/** Runs a query on one index or on three shards. */
 export const runQuery = async (code: SearchModule, { query, isDivided, slow }: Input): Promise<Trace> => {
   const responding = isDivided ? pagesByShard.filter((_, i) => !slow.includes(i)) : pagesByShard;
   try {
@@ -65,7 +65,7 @@ const timeout = async (): Promise<void> => {
   for (let turn = 0; turn < TIMEOUT_MICROTASKS; turn++) await Promise.resolve();
 };
 
-/** The hits as what they should be: the code may have returned anything. */
+/** Coerces the hits, because the code may have returned anything. */
 const toHits = (hits: unknown): Hit[] => {
   if (!Array.isArray(hits)) throw new TypeError('the hits are no array');
   return hits.map((hit: Partial<Hit> | null) => {

@@ -4,11 +4,11 @@ import type { Input, Trace } from './trace.ts';
 interface ShardsProps {
   trace: Trace;
   input: Input;
-  /** Which machines shall be too slow from now on. */
+  /** Sets which shards time out. */
   onSlow: (slow: number[]) => void;
 }
 
-/** The pages where they lie; what was found has its place in front, and a bar for its score. */
+/** Lists the pages by shard. Each hit shows its rank and a bar for its score. */
 export function Shards({ trace, input: { isDivided, slow }, onSlow }: ShardsProps) {
   const toggle = (shard: number) =>
     onSlow(slow.includes(shard) ? slow.filter((other) => other !== shard) : [...slow, shard]);

@@ -1,9 +1,9 @@
-/** All that an answer depends on, beside the code. */
+/** Everything that determines a result, apart from the code. */
 export interface Input {
   readonly query: string;
-  /** Whether the pages lie on three machines, or all on one. */
+  /** Whether the pages are on three shards or in one index. */
   readonly isDivided: boolean;
-  /** Machines that do not answer in time, from 0. */
+  /** The indices of the shards that time out. */
   readonly slow: readonly number[];
 }
 
@@ -12,12 +12,12 @@ export interface Hit {
   readonly score: number;
 }
 
-/** What the code answered, and what is wrong with it. */
+/** The result of a query, and any error in it. */
 export interface Trace {
   readonly hits: readonly Hit[];
   readonly isPartial: boolean;
-  /** The first thing that no right solution does. */
+  /** The first incorrect behaviour. */
   readonly flaw?: string;
-  /** What the code threw. */
+  /** The error that the code threw. */
   readonly broken?: string;
 }
