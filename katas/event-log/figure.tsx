@@ -4,11 +4,10 @@ import { useScene } from '../../src/figures/live/use-scene.ts';
 import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Said } from '../../src/figures/parts/readouts.tsx';
-import { checkSteps } from './figure/check.ts';
-import { createModel, type FigureModel, type Start } from './figure/model.ts';
-import { Partitions } from './figure/partitions.tsx';
+import { checkSteps, type Cell } from './figure/check.ts';
 import { describeStep } from './figure/describe.ts';
-import type { Input, Trace } from './figure/trace.ts';
+import { createModel, type FigureModel, type Start } from './figure/model.ts';
+import type { Input, PartitionView, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
 export type { Start };
@@ -68,5 +67,43 @@ function LogView({ trace: { steps, broken }, model }: { trace: Trace; model: Fig
         )}
       </Said>
     </>
+  );
+}
+
+const stateLabels: Record<Cell['state'], string> = {
+  there: '',
+  compacted: ', compacted',
+  retired: ', retired',
+  lost: ', confirmed and lost',
+  strange: ', should not be there',
+};
+
+/** Draws a box for each assigned offset of each partition, and marks the consumer group's position. */
+function Partitions({ rows, views }: { rows: readonly Cell[][]; views: readonly PartitionView[] }) {
+  return (
+    <ol class="event-partitions">
+      {rows.map((cells, partition) => (
+        <li key={partition}>
+          <span>Partition {partition}</span>
+          <ol>
+            {cells.map((cell, offset) => (
+              <li
+                key={offset}
+                class={`is-${cell.state} ${views[partition]?.reader === offset ? 'is-next' : ''}`}
+              >
+                <b>{cell.text}</b>
+                <span class="visually-hidden">{stateLabels[cell.state]}, offset </span>
+                <i>{offset}</i>
+              </li>
+            ))}
+            <li class={`event-end ${views[partition]?.reader === cells.length ? 'is-next' : ''}`}>
+              <b aria-hidden="true" />
+              <span class="visually-hidden">next offset: </span>
+              <i>{cells.length}</i>
+            </li>
+          </ol>
+        </li>
+      ))}
+    </ol>
   );
 }

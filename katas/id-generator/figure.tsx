@@ -4,10 +4,8 @@ import { useScene } from '../../src/figures/live/use-scene.ts';
 import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Said } from '../../src/figures/parts/readouts.tsx';
-import { IdLayout } from './figure/id-picture.tsx';
-import { describeStep } from './figure/describe.ts';
-import { StepTable } from './figure/step-table.tsx';
-import type { Input, Action, Trace } from './figure/trace.ts';
+import { describeStep, describeWait } from './figure/describe.ts';
+import type { Action, Input, Step, Trace } from './figure/trace.ts';
 import './figure/figure.css';
 
 /** The initial state. */
@@ -72,5 +70,68 @@ function Results({ trace: { steps, broken } }: { trace: Trace }) {
       </Said>
       <StepTable steps={steps} />
     </>
+  );
+}
+
+const fields = [
+  { name: 'time', bits: 41 },
+  { name: 'machine', bits: 10 },
+  { name: 'sequence', bits: 12 },
+] as const;
+
+/** The three fields of the last ID, each as wide as its number of bits. */
+function IdLayout({ step }: { step: Step | undefined }) {
+  const id = step?.id;
+  return (
+    <dl class="id-picture">
+      {fields.map(({ name, bits }) => (
+        <div key={name} class={`is-${name}`} style={{ flexGrow: bits }}>
+          <dt>
+            {name}, {bits} bits
+          </dt>
+          <dd>
+            {id ? id[name] : '–'}
+            {id && name === 'time' && ' ms'}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+const maxRows = 8;
+
+/** The most recent requests, oldest first, each with the clock and the ID or the wait. */
+function StepTable({ steps }: { steps: readonly Step[] }) {
+  const requests = steps.filter(({ move }) => move === 'id' || move === 'fill').slice(-maxRows);
+  return (
+    <table class="id-steps">
+      <thead>
+        <tr>
+          <th scope="col">Clock</th>
+          <th scope="col">Id</th>
+          <th scope="col">Time, machine, sequence</th>
+        </tr>
+      </thead>
+      <tbody>
+        {requests.map(({ clock, id, text, waitMs, made, fault }, index) => (
+          <tr key={index} class={fault ? 'is-wrong' : undefined}>
+            <td>{clock} ms</td>
+            <td>
+              {made > 1 && `${made.toLocaleString('en')} ids, the last `}
+              {text !== undefined && <code>{text}</code>}
+              {waitMs !== undefined && (
+                <em>
+                  {made > 0 && ', then '}
+                  {describeWait(waitMs)}
+                </em>
+              )}
+              {fault && <strong> × {fault}</strong>}
+            </td>
+            <td>{id && `${id.time} ms, ${id.machine}, ${id.sequence.toLocaleString('en')}`}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

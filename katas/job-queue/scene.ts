@@ -7,7 +7,7 @@ import {
   type SimNode,
   type Trace,
 } from 'lockstep/kit';
-import { Printer } from './figure/printer.ts';
+import type { Message } from './figure/messages.ts';
 import { QueueNode, type QueueClass } from './figure/queue-node.ts';
 import { Worker } from './figure/worker.ts';
 import { Guard } from './solution/guard.ts';
@@ -25,6 +25,30 @@ export interface Input {
 export interface Played {
   trace: Trace;
   broken?: string;
+}
+
+/** Prints an invoice if its guard accepts the worker's fencing token. */
+class Printer implements SimNode {
+  observed = { role: 'printer', prints: 0 };
+  readonly #env: Env;
+  readonly #GuardClass: typeof Guard;
+  readonly #guards = new Map<number, Guard>();
+
+  constructor(env: Env, GuardClass: typeof Guard) {
+    this.#env = env;
+    this.#GuardClass = GuardClass;
+  }
+
+  receive(from: string, message: unknown): void {
+    const request = message as Message;
+    if (request.type !== 'print') return;
+    const { id, token } = request;
+    const guard = this.#guards.get(id) ?? new this.#GuardClass();
+    this.#guards.set(id, guard);
+    const ok = guard.write(token, from);
+    if (ok) this.observed = { ...this.observed, prints: this.observed.prints + 1 };
+    this.#env.send(from, { type: 'printed', id, token, ok });
+  }
 }
 
 /** Simulates the cluster with the given queue and guard classes. */

@@ -5,15 +5,16 @@ import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Entry, Select, Slider } from '../../src/figures/parts/fields.tsx';
 import { usePlayer } from '../../src/figures/parts/player.ts';
-import { Readouts, Said, ShareTable } from '../../src/figures/parts/readouts.tsx';
-import { firstFault, expectedKeys, type CacheFault } from './figure/check.ts';
-import { createModel, type FigureModel, type Start } from './figure/model.ts';
-import { RecencyList } from './figure/recency-list.tsx';
-import { RequestStrip } from './figure/request-strip.tsx';
-import { comparePolicies } from './figure/rivals.ts';
+import { seededRandom } from '../../src/figures/parts/random.ts';
+import { Readouts, Said, ShareTable, type Share } from '../../src/figures/parts/readouts.tsx';
+import { expectedKeys, firstFault, type CacheFault } from './figure/check.ts';
 import { describeStep } from './figure/describe.ts';
+import { createModel, type FigureModel, type Start } from './figure/model.ts';
+import { optimalHits } from './figure/optimum.ts';
+import { makeFifo, makeRandom, type KeyCache } from './figure/policies.ts';
+import { RecencyList } from './figure/recency-list.tsx';
 import { streams } from './figure/streams.ts';
-import { hitRatio, countHits, type Step, type Trace } from './figure/trace.ts';
+import { countHits, hitRatio, keyOf, recordTrace, type Step, type Trace } from './figure/trace.ts';
 import type { Input } from './scene.ts';
 import './figure/figure.css';
 
@@ -139,4 +140,42 @@ function Statistics({ allSteps, model }: { allSteps: readonly Step[]; model: Fig
       />
     </div>
   );
+}
+
+interface RequestStripProps {
+  keys: readonly string[];
+  steps: readonly Step[];
+  /** The number of the first faulty request, counted from 1. */
+  faultNumber: number | undefined;
+}
+
+/**
+ * All requests in a row, marked with a disc for a hit, a ring for a miss and a cross for the first fault. Hidden
+ * from screen readers, which get a description of each step instead.
+ */
+function RequestStrip({ keys, steps, faultNumber }: RequestStripProps) {
+  return (
+    <ol class="lru-requests" aria-hidden="true">
+      {keys.map((key, index) => {
+        const step = steps[index];
+        const state = step ? (step.hit ? 'hit' : 'miss') : index === steps.length ? 'next' : 'later';
+        return (
+          <li key={index} class={`is-${state}${index + 1 === faultNumber ? ' is-wrong' : ''}`}>
+            {key}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** The hit ratios of other policies on the same requests. Random eviction uses a fixed seed. */
+function comparePolicies(requested: readonly string[], capacity: number): Share[] {
+  const hitRatioOf = (makeCache: () => KeyCache) => hitRatio(recordTrace(makeCache, requested).steps);
+  const best = requested.length === 0 ? 0 : optimalHits(requested.map(keyOf), capacity) / requested.length;
+  return [
+    { name: 'FIFO', share: hitRatioOf(() => makeFifo(capacity)) },
+    { name: 'random', share: hitRatioOf(() => makeRandom(capacity, seededRandom(1))) },
+    { name: 'optimum', share: best },
+  ];
 }

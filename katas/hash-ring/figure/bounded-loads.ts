@@ -1,7 +1,7 @@
 import { ownersFrom, type Member, type Point } from './circle.ts';
 
 /** The members at one point in time, and their points in clockwise order. */
-export interface RingState {
+interface RingState {
   members: readonly Member[];
   points: readonly Point[];
 }

@@ -13,8 +13,7 @@ export interface Member {
   weight: number;
 }
 
-export const pointCount = (vnodes: number, weight: number): number =>
-  Math.max(1, Math.round(vnodes * weight));
+const pointCount = (vnodes: number, weight: number): number => Math.max(1, Math.round(vnodes * weight));
 
 /** The expected points of all members, clockwise. Ties are ordered by node name. */
 export function buildPoints(

@@ -1,9 +1,10 @@
+import { plural } from '../../../src/domain/text.ts';
 import { RING_SIZE } from './circle.ts';
 import { count, classifyMoves, misplacedKeys } from './moves.ts';
 import { keyAt, type Change, type Trace } from './trace.ts';
 
 const formatCount = (n: number): string => n.toLocaleString('en');
-const formatKeys = (n: number): string => (n === 1 ? '1 key' : `${formatCount(n)} keys`);
+const formatKeys = (n: number): string => plural(n, 'key');
 
 /** Describes the last change from the observed behaviour, so that the text is true for a faulty ring too. */
 export function describeChange(trace: Trace, change: Change | undefined): string {

@@ -4,7 +4,7 @@ import type { KeyMove } from './moves.ts';
 import type { Trace } from './trace.ts';
 
 /** Drawing data for all keys, precomputed so that 10,000 keys are cheap to draw. */
-export interface Cloud {
+interface Cloud {
   /** Unit vectors from the centre, with x and y interleaved. */
   directions: Float32Array;
   /** Keys grouped by owner, so that each colour is set only once. */

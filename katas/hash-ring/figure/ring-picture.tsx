@@ -1,9 +1,9 @@
-import { ownedArcs } from './circle.ts';
+import { ownedArcs, RING_SIZE } from './circle.ts';
 import { cssColour } from './colours.ts';
-import { BAND, arcsPath, pointAt, SIDE } from './geometry.ts';
+import { arcsPath, BAND, INSIDE, pointAt, SIDE } from './geometry.ts';
 import { KeyCloud } from './key-cloud.tsx';
+import { misplacedKeys } from './moves.ts';
 import type { Change, Trace } from './trace.ts';
-import { OwnerArrow } from './way-home.tsx';
 
 /** With more points than this, none is labelled. */
 const MAX_LABELLED_POINTS = 24;
@@ -60,6 +60,42 @@ function PointLabel({ at, node }: { at: number; node: string }) {
       <text class="ring-letter" x={x} y={y + 4.5}>
         {node}
       </text>
+    </g>
+  );
+}
+
+const ARROW_RADIUS = INSIDE.from - 6;
+
+/** An arrow from the first misplaced key, clockwise to the point of its correct owner. */
+function OwnerArrow({ trace }: { trace: Trace }) {
+  const { places: positions, points, names, right: expected } = trace;
+  const [key = -1] = misplacedKeys(trace);
+  const [from, node] = [positions[key] ?? 0, names[expected[key] ?? -1]];
+  const ownerPoints = points.filter((point) => point.node === node);
+  const [first] = ownerPoints;
+  if (!first) return null;
+  const to = ownerPoints.find(({ at }) => at >= from)?.at ?? first.at + RING_SIZE;
+  const [start, ...end] = [
+    pointAt(from, INSIDE.to),
+    pointAt(to, ARROW_RADIUS),
+    pointAt(to, BAND.radius - BAND.width),
+  ];
+  return (
+    <g class="ring-way">
+      <path d={`M${start.join(' ')}L${pointAt(from, ARROW_RADIUS).join(' ')}`} />
+      <path d={arcsPath([{ node: '', from, to }], ARROW_RADIUS)} />
+      <path d={`M${end.map((point) => point.join(' ')).join('L')}`} marker-end="url(#ring-arrow)" />
+      <marker
+        id="ring-arrow"
+        viewBox="0 0 8 8"
+        refX="5"
+        refY="4"
+        markerWidth="5"
+        markerHeight="5"
+        orient="auto"
+      >
+        <path d="M0 0L8 4L0 8z" />
+      </marker>
     </g>
   );
 }

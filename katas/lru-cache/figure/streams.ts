@@ -1,7 +1,7 @@
 import { seededRandom } from '../../../src/figures/parts/random.ts';
 
 /** A sequence of requests: `A` gets A, and `A=` sets it. */
-export interface Stream {
+interface Stream {
   id: string;
   title: string;
   keys: readonly string[];

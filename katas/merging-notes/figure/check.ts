@@ -1,13 +1,11 @@
 /** Checks replicas against the causal history of the edits, without implementing a merge. */
-import type { Edit, Input, CrdtKind } from './input.ts';
-import { withUniqueCharacters } from './marked.ts';
+import type { Action, CrdtKind, Edit, Input } from './input.ts';
 import type { CrdtClasses } from './notes.ts';
-import type { Violation, DisplayedValues, Trace } from './trace.ts';
-import { checkText } from './judge-text.ts';
-import { simulate, type EditRecord, type CausalSnapshot } from './simulate.ts';
+import { simulate, type CausalSnapshot, type EditRecord } from './simulate.ts';
+import type { DisplayedValues, Trace, Violation } from './trace.ts';
 
-export type SeenEdits = ReadonlySet<EditRecord>;
-export type Finding = Pick<Violation, 'label' | 'words'>;
+type SeenEdits = ReadonlySet<EditRecord>;
+type Finding = Pick<Violation, 'label' | 'words'>;
 
 const formatList = (values: readonly string[]): string => (values.length > 0 ? values.join(', ') : 'nothing');
 
@@ -40,6 +38,43 @@ const allowedValues: { readonly [K in Exclude<CrdtKind, 'text'>]: (seen: SeenEdi
 };
 
 const isEqual = (a: DisplayedValues, b: DisplayedValues): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+const erasedBy = ({ edit, before }: EditRecord): string[] =>
+  edit.does === 'write' ? [...(before[0] ?? '')].slice(edit.at, edit.at + edit.erase) : [];
+
+const writtenBy = ({ edit }: EditRecord): string[] => (edit.does === 'write' ? [...edit.text] : []);
+
+/** Checks a text in which every written character is unique. */
+const checkText = (name: string, [text = '']: DisplayedValues, seen: SeenEdits): Finding | undefined => {
+  const editByChar = new Map(
+    [...seen].flatMap((record) => writtenBy(record).map((char) => [char, record] as const)),
+  );
+  const erased = new Set([...seen].flatMap(erasedBy));
+  const chars = [...text];
+  const subject = `${name}’s text`;
+  if (chars.some((char) => !editByChar.has(char)))
+    return { label: 'broken characters', words: `In ${subject} are characters that nobody wrote.` };
+  if (new Set(chars).size < chars.length)
+    return { label: 'letters doubled', words: `In ${subject} are letters twice that were written once.` };
+  if (chars.some((char) => erased.has(char)))
+    return { label: 'letters are back', words: `In ${subject} is something that was deleted.` };
+  if (chars.length < editByChar.size - erased.size)
+    return { label: 'letters lost', words: `In ${subject} something is missing that nobody has deleted.` };
+  return isInterleaved(chars, editByChar)
+    ? { label: 'words mixed', words: `In ${subject} two words are mixed that were written at one place.` }
+    : undefined;
+};
+
+/** Whether an insertion is split by a character from an edit that had not seen that insertion. */
+const isInterleaved = (chars: readonly string[], editByChar: ReadonlyMap<string, EditRecord>): boolean =>
+  [...new Set(editByChar.values())].some((insertion) => {
+    const indices = chars.flatMap((char, index) => (editByChar.get(char) === insertion ? [index] : []));
+    const inside = chars.slice(indices[0], (indices.at(-1) ?? -1) + 1);
+    return inside.some((char) => {
+      const other = editByChar.get(char);
+      return other !== undefined && other !== insertion && !other.seen.has(insertion);
+    });
+  });
 
 const checkReplica = (
   kind: CrdtKind,
@@ -82,6 +117,26 @@ const findViolation = (
     }
   }
   return undefined;
+};
+
+/** The starts of two Unicode private use areas, with one and two UTF-16 code units per character. */
+const [BMP_PRIVATE_USE, ASTRAL_PRIVATE_USE] = [0xe000, 0xf0000];
+
+/**
+ * Makes every written character unique, so that it can be tracked through merges. Each keeps its UTF-16 length,
+ * so that code that counts code units fails in the same places.
+ */
+const withUniqueCharacters = (input: Input): Input => {
+  let count = 0;
+  const makeUnique = (text: string): string =>
+    Array.from(text, (char) =>
+      String.fromCodePoint((char.length === 1 ? BMP_PRIVATE_USE : ASTRAL_PRIVATE_USE) + count++),
+    ).join('');
+  const actions = input.actions.map((action): Action => {
+    if (action.does !== 'edit' || action.edit.does !== 'write') return action;
+    return { ...action, edit: { ...action.edit, text: makeUnique(action.edit.text) } };
+  });
+  return { ...input, actions };
 };
 
 /**

@@ -1,7 +1,7 @@
 import type { Action, Edit, Input } from './input.ts';
 
 /** A preset script. The figure opens after the first `at` actions. */
-export interface Situation extends Input {
+interface Situation extends Input {
   readonly id: string;
   readonly title: string;
   readonly at: number;
