@@ -3,7 +3,7 @@ import { Button } from '../parts/button.tsx';
 import type { Choices } from './choices.ts';
 import { acts, afflictionOf, isInForce, type Act } from './input.ts';
 
-/** What an act is called, and the one that undoes it. */
+/** The button labels for each action and for its inverse. */
 const words: Readonly<Record<Act, readonly [act: string, undo?: string]>> = {
   crash: ['Crash', 'Restart'],
   pause: ['Pause node', 'Resume node'],
@@ -13,7 +13,7 @@ const words: Readonly<Record<Act, readonly [act: string, undo?: string]>> = {
   deafen: ['Drop what they receive'],
 };
 
-/** What can be done to the chosen nodes now. */
+/** Buttons that inject a fault into the selected nodes, or heal it. */
 export function Acts({ choices }: { choices: Choices }) {
   const now = choices.settledAt.value;
   const { chosen, input } = choices;
@@ -45,7 +45,7 @@ export function Acts({ choices }: { choices: Choices }) {
   );
 }
 
-/** What goes wrong at this time, and what is still to come; each can be ended. */
+/** Lists the active and scheduled faults, each with a button that heals it. */
 export function Faults({ choices }: { choices: Choices }) {
   const now = choices.settledAt.value;
   const { faults } = choices.input.value;

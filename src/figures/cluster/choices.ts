@@ -4,48 +4,51 @@ import { nodeNames } from '../../kit/sim/schedule.ts';
 import { faultsOf, heal, LIMITS, type Act, type ClusterInput } from './input.ts';
 import type { Shared } from './cluster-knobs.ts';
 
-/** How fast virtual time goes, in ms a second, and what that is called. */
+/** Playback speeds. `id` is the virtual time, in ms, per real second. */
 export const speeds = [
   { id: '20', title: '1/50 of real time' },
   { id: '60', title: '1/16' },
   { id: '200', title: '1/5' },
 ] as const;
 
-/** All that the reader has chosen. What a cluster does follows from `input`; the rest is where one looks. */
+/** The UI state of a cluster figure. `input` determines the run; the rest is view state. */
 export interface Choices {
   readonly input: ReadonlySignal<ClusterInput>;
-  /** The time that is looked at, in ms; between whole ones while it plays. */
+  /** The current time, in ms. Fractional during playback. */
   readonly time: Signal<number>;
-  /** The event that is looked at, of several at one time; undefined for the last one. */
+  /** The current step, which distinguishes simultaneous events. Undefined means the last one up to `time`. */
   readonly step: Signal<number | undefined>;
-  /** The latest time that was looked at since the run last changed, in ms: what comes after it is not shown. */
+  /** The latest time viewed since the run last changed, in ms. Later events are hidden. */
   readonly seen: ReadonlySignal<number>;
   readonly chosen: Signal<readonly string[]>;
   readonly speed: Signal<string>;
-  /** When a fault last began or ended before the time that is looked at: those that hold at both are the same. */
+  /**
+   * The last time, up to `time`, at which a fault started or ended. It has the same active faults as `time`,
+   * but changes less often.
+   */
   readonly settledAt: ReadonlySignal<number>;
-  /** Looks at a time, and plays on so far that there is something to see after it. */
+  /** Moves to a time, and extends the run if that time is near its end. */
   goTo(time: number): void;
-  /** Does something to the chosen nodes, just after now: what has happened stays as it was. */
+  /** Injects a fault into the selected nodes at the next millisecond, so that past events do not change. */
   act(act: Act): void;
-  /** Ends faults, just after now. */
+  /** Ends the matching faults at the next millisecond. */
   heal(ended: (fault: Fault) => boolean): void;
-  /** Another cluster, from its beginning. */
+  /** Restarts from time 0, optionally with a different cluster. */
   restart(change?: Partial<Pick<ClusterInput, 'nodes' | 'seed' | 'faults'>>): void;
-  /** A whole run that somebody shared. */
+  /** Loads a state from a link or a preset. `share` returns the current one. */
   take(shared: Shared): void;
   share(): Shared;
-  /** As it was at the beginning. */
+  /** Restores the initial state. */
   reset(): void;
 }
 
-/** So far ahead of what is looked at a run is played, in ms, and in such pieces. */
+/** The run is simulated at least `lookaheadMs` beyond the current time, in multiples of `chunkMs`. */
 const ahead = 500;
 const piece = 1_000;
 
 const untilFor = (time: number): number => Math.min(LIMITS.until, Math.ceil((time + ahead) / piece) * piece);
 
-/** A smaller cluster is spared the faults of nodes that it does not have. */
+/** Drops the faults that involve nodes that the cluster does not have. */
 const inputOf = ({ nodes, seed, faults, at }: Shared): ClusterInput => {
   const there = nodeNames(nodes);
   const possible = faults.filter((fault) => nodesOf(fault).every((node) => there.includes(node)));

@@ -17,24 +17,24 @@ import { useShared } from './use-shared.ts';
 import '../timeline/timeline.css';
 import './cluster.css';
 
-/** Where a figure begins: a run, a moment of it, and the nodes that are chosen. */
+/** The initial state of a cluster figure. `chosen` lists the selected nodes. */
 export type ClusterStart = Shared & { readonly chosen?: readonly string[] };
 
 interface ClusterFigureProps {
-  /** Its name in links: `#w-raft=nodes=5,seed=7`. */
+  /** The figure's ID in links: `#w-raft=nodes=5,seed=7`. */
   id: string;
   source: Source<ClusterInput, unknown>;
   start: ClusterStart;
   faces: Faces;
-  /** Runs that the reader can choose, beside all that can be done by hand. */
+  /** Preset runs that the reader can choose from. */
   situations?: readonly Situation[];
-  /** What must never happen, and did, in order. */
+  /** Returns the invariant violations in a trace, in time order. */
   judge: (trace: Trace) => readonly Alarm[];
 }
 
 /**
- * A cluster to crash, cut, slow and heal, whatever its nodes are: the reader's acts are the faults of a schedule, which
- * is played anew as a whole at each of them. Going to and fro in it only changes what is looked at.
+ * An interactive cluster of any kind of node. The reader's actions become faults in a schedule, and each one
+ * reruns the whole simulation. Stepping and scrubbing only change the view.
  */
 export function ClusterFigure({ id, source, start, faces, situations = [], judge }: ClusterFigureProps) {
   const choices = useMemo(() => openChoices(start), []);

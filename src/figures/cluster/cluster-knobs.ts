@@ -6,7 +6,7 @@ import { LIMITS } from './input.ts';
 
 const names = (nodes: readonly string[]): string => nodes.join('.');
 
-/** What a fault is about; undefined for one that the figure has no act for. */
+/** A fault's arguments in a link, or undefined for a kind of fault that the figure cannot inject. */
 const argumentsOf = (fault: Fault): string | undefined => {
   if (fault.kind === 'slow') return `${fault.node}:${fault.by}`;
   if (fault.kind === 'partition') return names(fault.side);
@@ -21,7 +21,7 @@ const tellFault = (fault: Fault): string => {
   return `${fault.at}${end}:${fault.kind}:${argumentsOf(fault) ?? ''}`;
 };
 
-/** A whole number from `least` to `most`, written in digits only; undefined for anything else. */
+/** Parses an integer from `min` to `max`, written in digits only. Returns undefined for anything else. */
 const whole = (text: string | undefined, least: number, most: number): number | undefined => {
   const value = text !== undefined && /^\d{1,9}$/.test(text) ? Number(text) : NaN;
   return value >= least && value <= most ? value : undefined;
@@ -59,7 +59,7 @@ const readFault = (text: string): Fault | undefined => {
 
 const none = 'none';
 
-/** Reads what `tellFaults` wrote, or somebody by hand; undefined if any part of it cannot be. */
+/** Parses the format of `formatFaults`. Returns undefined if any fault is invalid. */
 const readFaults = (text: string): readonly Fault[] | undefined => {
   if (text === none) return [];
   const faults = text
@@ -69,7 +69,7 @@ const readFaults = (text: string): readonly Fault[] | undefined => {
   return faults.length > LIMITS.faults || faults.includes(undefined) ? undefined : (faults as Fault[]);
 };
 
-/** Faults in a link, to be read by people too: `300-700:crash:n1;500:partition:n1.n2`. */
+/** Serialises faults for a readable link: `300-700:crash:n1;500:partition:n1.n2`. */
 const tellFaults = (faults: readonly Fault[]): string =>
   faults
     .filter((fault) => argumentsOf(fault) !== undefined)
@@ -84,7 +84,7 @@ const wholeNumber = (start: number, least: number, most: number): Knob<number> =
   tell: String,
 });
 
-/** What a link to a run holds: `at` is the moment that is looked at, in ms. */
+/** The parameters of a link to a run. `at` is the current time, in ms. */
 export const clusterKnobs = {
   nodes: wholeNumber(5, LIMITS.nodes.least, LIMITS.nodes.most),
   seed: wholeNumber(1, 0, LIMITS.seed),
@@ -97,5 +97,5 @@ export const clusterKnobs = {
   } as Knob<readonly Fault[]>,
 };
 
-/** A run, and the moment of it that is looked at. */
+/** A run and the current time in it, as stored in a link. */
 export type Shared = StateOf<typeof clusterKnobs>;

@@ -22,7 +22,7 @@ const open = (at = 0) => openChoices({ nodes: 5, seed: 4, at, faults: [] });
 
 const eventsUntil = (trace: Trace, time: number) => trace.events.filter(({ at }) => at <= time);
 
-it('leaves the past as it was, whatever is done at a moment', () => {
+it('leaves past events unchanged by any fault action', () => {
   for (const act of acts) {
     const choices = open();
     choices.goTo(432.7);
@@ -36,7 +36,7 @@ it('leaves the past as it was, whatever is done at a moment', () => {
   }
 });
 
-it('knows a run that was chosen, however far it is played, from any other', () => {
+it('matches a run to its input, regardless of how far it was simulated', () => {
   const choices = open(100);
   const { schedule } = structuredClone(play(choices.input.value));
   choices.goTo(5_000);
@@ -49,7 +49,7 @@ it('knows a run that was chosen, however far it is played, from any other', () =
   expect(isRunOf(schedule, choices.input.value)).toBe(false);
 });
 
-it('plays on as far as is looked at, and some way further, up to its bound', () => {
+it('simulates ahead of the current time, up to the limit', () => {
   const choices = open();
   for (const time of [0, 400, 900, 5_432]) {
     choices.goTo(time);
@@ -61,7 +61,7 @@ it('plays on as far as is looked at, and some way further, up to its bound', () 
   expect([choices.time.value, choices.input.value.until]).toEqual([LIMITS.until, LIMITS.until]);
 });
 
-it('shows what has been looked at, and no longer what an act has changed', () => {
+it('reveals the run up to the latest time viewed, and hides the future again after a fault action', () => {
   const choices = open(100);
   const seen = (): number => choices.seen.value;
   expect(seen()).toBe(100);
@@ -75,7 +75,7 @@ it('shows what has been looked at, and no longer what an act has changed', () =>
   expect(seen()).toBe(0);
 });
 
-it('ends a fault just after now, and takes out one that has not begun', () => {
+it('heals a fault that has started, and removes one that has not', () => {
   const faults: Fault[] = [
     { kind: 'crash', node: 'n1', at: 100 },
     { kind: 'pause', node: 'n2', at: 900 },
@@ -85,7 +85,7 @@ it('ends a fault just after now, and takes out one that has not begun', () => {
   expect(healed.map((fault) => [isInForce(fault, 300), isInForce(fault, 301)])).toEqual([[true, false]]);
 });
 
-it('says since when the faults are as they are', () => {
+it('reports when a fault last started or ended', () => {
   const choices = openChoices({
     nodes: 3,
     seed: 1,
@@ -96,7 +96,7 @@ it('says since when the faults are as they are', () => {
   expect([50, 100, 149, 150, 700].map(at)).toEqual([0, 100, 100, 150, 150]);
 });
 
-it('drops the faults of nodes that a smaller cluster does not have', () => {
+it('drops the faults of removed nodes when the cluster shrinks', () => {
   const choices = open(100);
   choices.chosen.value = ['n2', 'n5'];
   choices.act('crash');
@@ -105,7 +105,7 @@ it('drops the faults of nodes that a smaller cluster does not have', () => {
   expect([choices.time.value, choices.chosen.value]).toEqual([0, []]);
 });
 
-it('knows a prepared situation by what goes wrong in it, whatever the seed, until the reader does something', () => {
+it('recognises a preset by its faults, for any seed, until the reader adds a fault', () => {
   const faults: Fault[] = [{ kind: 'crash', node: 'n1', at: 400 }];
   const situation = { id: 'a', title: 'A', words: 'B', start: { nodes: 5, seed: 4, at: 0, faults } };
   const choices = openChoices(situation.start);
@@ -132,7 +132,7 @@ const shared = {
 const start = { nodes: 5, seed: 30, at: 401, faults: [{ kind: 'crash', node: 'n1', at: 400 }] as Fault[] };
 const read = (fragment: string) => stateIn(fragment, 'raft', clusterKnobs, start);
 
-it('brings back from a link what was put into it, and a person can read it', () => {
+it('round-trips a state through a readable link', () => {
   const link = fragmentOf('raft', clusterKnobs, shared);
   expect(read(link)).toEqual(shared);
   expect(new URL(link, 'https://a.b/').hash).toBe(link);
@@ -161,17 +161,17 @@ it.each([
   'faults=100:cut:n1',
   'faults=100:partition:n1.n1',
   'faults=100:pause:n2;x',
-])('begins as usual where a link cannot be read: %s', (wrong) => {
+])('falls back to the initial state for an invalid link: %s', (wrong) => {
   expect(read(`#w-raft=${wrong}`)).toEqual(start);
 });
 
-it('reads no more faults than the figure lets anyone make', () => {
+it('rejects a link with more faults than the limit', () => {
   const many = (count: number) => read(`#w-raft=faults=${Array(count).fill('1:pause:n1').join(';')}`)?.faults;
   expect(many(LIMITS.faults)).toHaveLength(LIMITS.faults);
   expect(many(LIMITS.faults + 1)).toBe(start.faults);
 });
 
-it('knows which messages are on their way, how far, and where one was lost', () => {
+it('computes the progress of in-flight messages and the position of lost ones', () => {
   const faults: Fault[] = [{ kind: 'loss', rate: 0.5, at: 200 }];
   const model = modelOf(play({ nodes: 3, seed: 2, until: 600, faults }));
   let lost = 0;
@@ -192,7 +192,7 @@ it('knows which messages are on their way, how far, and where one was lost', () 
   expect(lost).toBeGreaterThan(0);
 });
 
-it('tells links that are cut one way from those cut both ways', () => {
+it('distinguishes one-way from two-way link failures', () => {
   const faults: Fault[] = [
     { kind: 'partition', side: ['n1'], at: 0, for: 10 },
     { kind: 'cut', from: ['n2'], to: ['n3'], at: 5 },
@@ -205,7 +205,7 @@ it('tells links that are cut one way from those cut both ways', () => {
   expect(at(10)).toEqual(['n1<>n2', 'n1<>n3', 'n2<xn3']);
 });
 
-it('goes from one change to the next, and to the end where there is none', () => {
+it('steps to the next change, or to the end if there is none', () => {
   const model = modelOf(play({ nodes: 3, seed: 2, until: 600, faults: [] }));
   const seen: string[] = [];
   for (let step = stepAt(model, 1); step < model.told.length - 1; step = nextChange(model, step))
@@ -214,7 +214,7 @@ it('goes from one change to the next, and to the end where there is none', () =>
   expect(seen.some((line) => line.includes("'candidate' → 'leader'"))).toBe(true);
 });
 
-it('takes from a scene a trace and a message, and nothing else', () => {
+it('accepts only a valid trace and an error message from a scene', () => {
   const trace = simulate(forgetfulRaft, { seed: 1, nodes: ['n1', 'n2'], until: 400 }, { trace: true }).trace;
   expect(readPlayed({ trace, broken: 'n1 threw', more: 1 })).toEqual({ trace, broken: 'n1 threw' });
   expect(readPlayed({ trace, broken: { toString: 1 } })).toEqual({ trace });

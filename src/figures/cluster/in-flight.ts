@@ -1,16 +1,18 @@
 import type { Arrow } from '../../kit/sim/timeline.ts';
 
-/** A message on its way, or where it was lost a moment ago: `way` says how far it is, from 0 to 1. */
+/** A message that is in flight or was just lost. `way` is its progress, from 0 to 1. */
 export interface Flight {
   readonly arrow: Arrow;
   readonly way: number;
   readonly isLost: boolean;
 }
 
-/** So long a cross stays where a message was lost, in ms of virtual time. */
+/** How long a cross marks a lost message, in ms of virtual time. */
 const lostMs = 15;
 
-/** How far a message gets: one that is lost at once is lost on its way. */
+/**
+ * How far a lost message is drawn, from 0 to 1. Even one that is dropped immediately travels part of the way.
+ */
 const reach = ({ fate, sentAt, endsAt }: Arrow): number => {
   if (fate === 'lost' || (fate === 'cut' && endsAt === sentAt)) return 0.45;
   return fate === 'cut' ? 0.8 : 0.95;
@@ -18,7 +20,7 @@ const reach = ({ fate, sentAt, endsAt }: Arrow): number => {
 
 const isLoss = ({ fate }: Arrow): boolean => fate === 'lost' || fate === 'cut' || fate === 'down';
 
-/** The messages between nodes after the event at `place`, at a time in ms. */
+/** The messages to draw at `time` (ms), after the event at `index`. */
 export const flightsAt = (arrows: readonly Arrow[], place: number, time: number): Flight[] =>
   arrows.flatMap((arrow): Flight[] => {
     const { sending, ending = Infinity, sentAt, endsAt } = arrow;

@@ -1,33 +1,36 @@
 import { endOf, type Fault } from '../../kit/sim/fault.ts';
 import { nodeNames, type Schedule } from '../../kit/sim/schedule.ts';
 
-/** All that decides what a cluster does, beside its code: as plain as a schedule of the simulator. */
+/** The JSON input that, together with the nodes' code, determines a run. */
 export interface ClusterInput {
-  /** How many nodes: `n1`, `n2` … */
+  /** The number of nodes, which are named `n1`, `n2`, … */
   readonly nodes: number;
   readonly seed: number;
-  /** How far it is played, in ms of virtual time. */
+  /** The length of the run, in ms of virtual time. */
   readonly until: number;
   readonly faults: readonly Fault[];
 }
 
-/** Whether a run that was played is what the reader has chosen, if perhaps not yet as far. */
+/** Whether a simulated schedule matches the input, ignoring its length. */
 export const isRunOf = (played: Schedule, { nodes, seed, faults }: ClusterInput): boolean =>
   played.seed === seed &&
   played.nodes.length === nodes &&
   JSON.stringify(played.faults ?? []) === JSON.stringify(faults);
 
-/** What the reader may choose. `until` keeps a run to what is computed and drawn without a pause. */
+/**
+ * Limits on the reader's input. `until` keeps a run short enough to simulate and draw without a noticeable
+ * delay.
+ */
 export const LIMITS = { nodes: { least: 3, most: 7 }, seed: 999_999, until: 20_000, faults: 60 };
 
-/** What can be done to some of the nodes. */
+/** The faults that the reader can inject. `silence` drops outgoing messages, and `deafen` incoming ones. */
 export const acts = ['crash', 'pause', 'slow', 'partition', 'silence', 'deafen'] as const;
 export type Act = (typeof acts)[number];
 
-/** Everything reaches a slow node so late, in ms. */
+/** The extra delay of everything that reaches a slow node. */
 const slowness = 60;
 
-/** The faults that an act is, from `at` on and for good. */
+/** The faults for an action on the selected nodes. They start at `at` and have no end. */
 export const faultsOf = (act: Act, chosen: readonly string[], nodes: number, at: number): Fault[] => {
   const others = nodeNames(nodes).filter((node) => !chosen.includes(node));
   switch (act) {
@@ -45,10 +48,10 @@ export const faultsOf = (act: Act, chosen: readonly string[], nodes: number, at:
   }
 };
 
-/** Whether a fault holds at a time in ms. */
+/** Whether a fault is active at `time` (ms). */
 export const isInForce = (fault: Fault, time: number): boolean => fault.at <= time && time < endOf(fault);
 
-/** The faults with some of them ended at a time; one that has not begun by then is taken out. */
+/** Ends the matching faults at `at`, and removes those of them that have not started by then. */
 export const heal = (
   faults: readonly Fault[],
   ended: (fault: Fault) => boolean,
@@ -59,6 +62,6 @@ export const heal = (
     return fault.at < at ? [{ ...fault, for: Math.min(fault.for ?? Infinity, at - fault.at) }] : [];
   });
 
-/** What a node suffers by itself, as far as an act brings it about. */
+/** The kind of single-node fault that an action injects, or undefined for a network fault. */
 export const afflictionOf = (act: Act): 'crash' | 'pause' | 'slow' | undefined =>
   act === 'crash' || act === 'pause' || act === 'slow' ? act : undefined;

@@ -2,16 +2,16 @@ import { separates } from '../../kit/sim/engine/apply-faults.ts';
 import type { Fault } from '../../kit/sim/fault.ts';
 import { isInForce } from './input.ts';
 
-/** What passes between two nodes: both ways, one way only (`from` cannot reach `to`), or nothing. */
+/** The network link between two nodes. Each direction can be cut separately. */
 export interface Link {
   readonly a: string;
   readonly b: string;
-  /** Whether what `a` sends `b` is lost, and what `b` sends `a`. */
+  /** Whether messages from `a` to `b` are dropped. `cutBa` is the reverse direction. */
   readonly cutAb: boolean;
   readonly cutBa: boolean;
 }
 
-/** Every two nodes, and what passes between them at a time in ms. */
+/** The link between each pair of nodes at `time` (ms). */
 export const linksAt = (nodes: readonly string[], faults: readonly Fault[], time: number): Link[] => {
   const inForce = faults.filter((fault) => isInForce(fault, time));
   const isCut = (from: string, to: string) => inForce.some((fault) => separates(fault, from, to));

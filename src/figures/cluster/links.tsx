@@ -1,7 +1,7 @@
 import type { Link } from './links.ts';
 import { between, type Place } from './places.ts';
 
-/** Lines between the nodes: dots where nothing passes; a cross at the end that is not reached, if it is only one. */
+/** Draws the links. A cut link is dotted, and a one-way cut also has a cross at the unreachable end. */
 export function Links({ links, places }: { links: readonly Link[]; places: ReadonlyMap<string, Place> }) {
   return links.map(({ a, b, cutAb, cutBa }) => {
     const [from, to] = [places.get(a), places.get(b)];

@@ -4,7 +4,7 @@ import { isRecord } from '../timeline/checks.ts';
 import type { Flight } from './in-flight.ts';
 import { between, type Place } from './places.ts';
 
-/** A shape for each kind of message, in the order in which a kata names them; the last is for all others. */
+/** One shape per message type, in the order of the kata's `types`. The last is for all other types. */
 const shapes = [
   'M-1.9 0a1.9 1.9 0 1 0 3.8 0a1.9 1.9 0 1 0 -3.8 0z',
   'M-1.7 -1.7h3.4v3.4h-3.4z',
@@ -15,10 +15,10 @@ const shapes = [
 
 const typeOf = (message: PlainData): unknown => (isRecord(message) ? message['type'] : undefined);
 
-/** A message that says no, in whatever field, is drawn hollow. */
+/** A message with any `false` field counts as a rejection and is drawn hollow. */
 const saysNo = (message: PlainData): boolean => isRecord(message) && Object.values(message).includes(false);
 
-/** The shape of a message, by its `type`. */
+/** The SVG path for a message's `type`. */
 export const shapeOf = (message: PlainData, types: readonly string[]): string => {
   const place = types.indexOf(String(typeOf(message)));
   return shapes[place < 0 ? shapes.length - 1 : Math.min(place, shapes.length - 1)] ?? '';
@@ -30,7 +30,7 @@ interface MessagesProps {
   types: readonly string[];
 }
 
-/** The messages on their way, and crosses where some were lost a moment ago. */
+/** Draws the messages in flight, and a cross for each one that was just lost. */
 export function Messages({ flights, places, types }: MessagesProps) {
   return flights.map(({ arrow, way, isLost }, i) => {
     const [from, to] = [places.get(arrow.from), places.get(arrow.to)];
@@ -49,7 +49,7 @@ export function Messages({ flights, places, types }: MessagesProps) {
   });
 }
 
-/** What the shapes mean. */
+/** The legend of message shapes. */
 export function MessageKey({ types }: { types: readonly string[] }) {
   return (
     <ul class="tl-key" aria-label="Messages">

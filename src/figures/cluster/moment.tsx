@@ -20,17 +20,19 @@ interface MomentProps {
   model: TraceModel;
   choices: Choices;
   faces: Faces;
-  /** What must never happen, and did, in order. */
+  /** The invariant violations, in time order. */
   alarms: readonly Alarm[];
-  /** What ended the run before its time. */
+  /** The error that ended the run early. */
   broken: string | undefined;
-  /** What is shown is not of the code as it stands: that cannot be played. */
+  /** Whether the current code fails to run, so that the trace is from an earlier version. */
   isStale: boolean;
-  /** Another run has been chosen and is still being played. */
+  /** Whether the input has changed and its trace has not arrived yet. */
   isAwaited: boolean;
 }
 
-/** A run at the moment that is looked at: the picture, what can be done, what happened in words, and the timeline. */
+/**
+ * A run at the current time: the cluster diagram, the controls, a description of the event, and the timeline.
+ */
 export function Moment({ model, choices, faces, alarms, broken, isStale, isAwaited }: MomentProps) {
   const step = useMemo(() => computed(() => currentStep(model, choices)), [model]).value;
   const raised = useMemo(

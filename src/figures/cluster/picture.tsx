@@ -11,31 +11,31 @@ import { linksAt } from './links.ts';
 import { Messages } from './messages.tsx';
 import { placesOf, RADII, type Place } from './places.ts';
 
-/** What a kata adds to the picture of its cluster. */
+/** How a kata customises the diagram of its cluster. */
 export interface Faces {
-  /** The `type`s of messages, each with a shape of its own. */
+  /** The message `type`s, each of which gets its own shape. */
   readonly types: readonly string[];
-  /** A short last line on a node, from what can be seen of it. */
+  /** A short extra line on a node, derived from its visible state. */
   readonly note?: (node: NodeNow) => string | undefined;
-  /** What stands below the picture, if the nodes have more to show. */
+  /** Extra content below the diagram. */
   readonly below?: (nodes: readonly NodeNow[]) => ComponentChildren;
 }
 
 interface PictureProps {
   model: TraceModel;
-  /** The place in the trace that is looked at. */
+  /** The index of the current event. */
   place: number;
   time: ReadonlySignal<number>;
   nodes: readonly NodeNow[];
   faults: readonly Fault[];
   faces: Faces;
   chosen: readonly string[];
-  /** The nodes that something is wrong with. */
+  /** The nodes involved in a violation. */
   alarmed: readonly string[];
   onChoose: (node: string) => void;
 }
 
-/** The cluster at one moment: nodes to be chosen, their timers running down, and the messages between them. */
+/** The cluster at one moment: selectable nodes, their timers, and the messages between them. */
 export function Picture({ nodes, faces, faults, chosen, alarmed, onChoose, ...moment }: PictureProps) {
   const places = placesOf(nodes.map(({ id }) => id));
   const time = moment.time.value;
@@ -69,7 +69,7 @@ export function Picture({ nodes, faces, faults, chosen, alarmed, onChoose, ...mo
   );
 }
 
-/** The timer that takes longest is what a node waits for: a ring that runs down. */
+/** The longest timer is taken as the one that a node is waiting for, and is drawn as a countdown ring. */
 const longest = (timers: readonly Timer[]): Timer | undefined => timers.toSorted((a, b) => b.ms - a.ms)[0];
 
 function Ring({ node, time, place }: { node: NodeNow; time: number; place: Place | undefined }) {

@@ -1,13 +1,13 @@
-/** A place in the picture, whose middle is 0, 0 and whose half width and height are 50. */
+/** A point in the cluster diagram. The origin is the centre, and both axes run from -50 to 50. */
 export interface Place {
   readonly x: number;
   readonly y: number;
 }
 
-/** How far the nodes stand from the middle, and their own radius. */
+/** The radius of the circle of nodes, and of one node. */
 export const RADII = { ring: 38, node: 10.5 };
 
-/** The nodes around a circle, the first at the top. */
+/** Arranges the nodes in a circle, with the first at the top. */
 export const placesOf = (nodes: readonly string[]): ReadonlyMap<string, Place> =>
   new Map(
     nodes.map((node, i) => {
@@ -16,10 +16,10 @@ export const placesOf = (nodes: readonly string[]): ReadonlyMap<string, Place> =
     }),
   );
 
-/** What goes one way keeps to the right, so that it does not run into what comes the other way. */
+/** Messages keep to the right of a link, so that opposite directions do not overlap. */
 const aside = 1.4;
 
-/** How far a message is, `way` from 0 to 1, from the edge of one node to that of another. */
+/** The point at `progress` (0 to 1) from the edge of one node to the edge of another. */
 export const between = (from: Place, to: Place, way: number): Place => {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;

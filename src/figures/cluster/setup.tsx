@@ -3,7 +3,7 @@ import { NumberField, Select, Slider } from '../parts/fields.tsx';
 import { speeds, type Choices } from './choices.ts';
 import { LIMITS } from './input.ts';
 
-/** Which cluster it is, with which luck, and how fast its time goes. */
+/** Controls for the cluster size, the random seed and the playback speed. */
 export function Setup({ choices }: { choices: Choices }) {
   const { nodes, seed } = choices.input.value;
   return (

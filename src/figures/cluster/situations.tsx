@@ -4,16 +4,19 @@ import type { Choices } from './choices.ts';
 import type { Shared } from './cluster-knobs.ts';
 import type { ClusterInput } from './input.ts';
 
-/** A run that is prepared: something to watch for, beside what the reader does. */
+/** A preset run that demonstrates one behaviour. */
 export interface Situation {
   readonly id: string;
   readonly title: string;
-  /** What goes wrong, and what to look for, in a sentence or two. */
+  /** One or two sentences on what fails and what to look for. */
   readonly words: string;
   readonly start: Shared;
 }
 
-/** The situation that a run is, whatever its seed; none once the reader has done something to it. */
+/**
+ * The preset with this cluster size and these faults, for any seed. Undefined once the reader changes the
+ * faults.
+ */
 export const situationOf = (
   situations: readonly Situation[],
   { nodes, faults }: Pick<ClusterInput, 'nodes' | 'faults'>,
@@ -24,7 +27,7 @@ export const situationOf = (
 
 const own = { id: '', title: 'Your own' };
 
-/** The prepared runs, and what the present one is about. */
+/** The preset selector, with a description of the current preset. */
 export function Situations({ of, choices }: { of: readonly Situation[]; choices: Choices }) {
   const present = situationOf(of, choices.input.value);
   const take = (id: string) => {

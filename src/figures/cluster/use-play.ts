@@ -4,27 +4,27 @@ import { useFrames, usePlayer, wantsLessMotion } from '../parts/player.ts';
 import type { Choices } from './choices.ts';
 import { LIMITS } from './input.ts';
 
-/** Going through a run: by frames, or event by event for readers who asked for less motion. */
+/** Playback of a run: continuous, or event by event if the reader prefers reduced motion. */
 export interface Play {
   readonly isPlaying: boolean;
   play(): void;
   pause(): void;
-  /** Looks at an event. */
+  /** Pauses and moves to a step. */
   moveTo(step: number): void;
 }
 
-/** Between two events for readers who asked for less motion, in ms. */
+/** The delay between events with reduced motion. */
 const stillMs = 700;
 
 const timeOf = ({ trace, told }: TraceModel, step: number): number => trace.events[told[step] ?? 0]?.at ?? 0;
 
-/** The event that is looked at: the one chosen, or the last one up to the time that is looked at. */
+/** The selected step or, if none is selected, the last one up to the current time. */
 export const currentStep = (model: TraceModel, { step, time }: Choices): number =>
   Math.max(0, Math.min(step.value ?? stepAt(model, time.value), model.told.length - 1));
 
 /**
- * `isOver`: nothing comes after the trace's end. `stopAt`: a time in ms that is not played past unseen. `isAwaited`: time
- * stands still until the run that was chosen is there, with all that is to be seen in it.
+ * `isOver` means that the run cannot be extended. Continuous playback pauses at `stopAt` (ms). While
+ * `isAwaited`, time does not advance, so that no event of the pending run is skipped.
  */
 export function usePlay(
   model: TraceModel,
@@ -87,7 +87,9 @@ const changes: readonly string[] = [
   'exhausted',
 ];
 
-/** The next step at which a node turns into something else or something goes wrong; the last one if there is none. */
+/**
+ * The next step at which a node changes state or a fault starts or ends, or the last step if there is none.
+ */
 export const nextChange = ({ trace, told }: TraceModel, step: number): number => {
   const found = told.findIndex((place, i) => i > step && changes.includes(trace.events[place]?.kind ?? ''));
   return found < 0 ? told.length - 1 : found;

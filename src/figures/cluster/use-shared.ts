@@ -5,8 +5,8 @@ import type { Choices } from './choices.ts';
 import { clusterKnobs, type Shared } from './cluster-knobs.ts';
 
 /**
- * Takes the run that the page's address names, now or when a link is followed, and returns a link to the present one.
- * What a link does not name is as in `start`; `id` is the figure's name in links.
+ * Loads the run from the URL fragment, on mount and on `hashchange`, and returns a link to the current run.
+ * Missing parameters come from `start`. `id` is the figure's ID in links.
  */
 export function useShared(id: string, choices: Choices, start: Shared): ReadonlySignal<string> {
   const link = useMemo(() => computed(() => fragmentOf(id, clusterKnobs, choices.share())), [id]);

@@ -19,7 +19,7 @@ function open() {
   return { asker, asked, answers, answer: (trace: string) => (pending.resolve({ trace }), settle()) };
 }
 
-test('of the questions that come while one is being answered, only the last is asked', async () => {
+test('sends only the latest of the inputs that arrive during a request', async () => {
   const { asker, asked, answers, answer } = open();
   asker.ask(1);
   asker.ask(2);
@@ -30,7 +30,7 @@ test('of the questions that come while one is being answered, only the last is a
   expect(answers).toEqual(['one (more to come)', 'three']);
 });
 
-test('once it is stopped, what was asked is not answered', async () => {
+test('delivers no response after it is stopped', async () => {
   const { asker, asked, answers, answer } = open();
   asker.ask(1);
   asker.ask(2);

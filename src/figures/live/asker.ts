@@ -1,13 +1,13 @@
 import type { SceneResult } from '../../grading/core/scene.ts';
 
-/** Asks one question at a time: of those that come in the meantime only the last is asked. */
+/** Runs one request at a time. Of the inputs that arrive in the meantime, only the latest is sent. */
 export interface Asker<Input> {
   ask(input: Input): void;
-  /** Ends what is under way; nothing is answered any more. */
+  /** Aborts the current request. No further response is delivered. */
   stop(): void;
 }
 
-/** Answers come to `onAnswer`, each for an input that was asked later than the one before. */
+/** Responses reach `onResponse` in request order. `isLast` is false if another input is waiting. */
 export function createAsker<Input, Trace>(
   ask: (input: Input, signal: AbortSignal) => Promise<SceneResult<Trace>>,
   onAnswer: (answer: SceneResult<Trace>, isLast: boolean) => void,

@@ -1,14 +1,14 @@
 import type { SceneResult } from '../../grading/core/scene.ts';
 
 /**
- * Where a figure gets its traces from: a scene in the page itself, which answers at once, or one that runs
- * beside a learner's code and answers later, or with what stopped it.
+ * Supplies a figure's traces. `now` is synchronous and runs in the page. `ask` is asynchronous, for example
+ * because it runs a learner's code in the sandbox. Both return a trace or a failure.
  */
 export type Source<Input, Trace> =
   | { now: (input: Input) => SceneResult<Trace> }
   | { ask: (input: Input, signal: AbortSignal) => Promise<SceneResult<Trace>> };
 
-/** The scene of a kata with its solution, in the page. */
+/** A source that runs a synchronous scene in the page, with the kata's solution. */
 export const here = <Input, Trace>(play: (input: Input) => Trace): Source<Input, Trace> => ({
   now: (input) => {
     try {
@@ -19,7 +19,7 @@ export const here = <Input, Trace>(play: (input: Input) => Trace): Source<Input,
   },
 });
 
-/** The same for a scene whose `play` is asynchronous. */
+/** Like `localSource`, for a scene whose `play` is asynchronous. */
 export const hereLater = <Input, Trace>(play: (input: Input) => Promise<Trace>): Source<Input, Trace> => ({
   ask: (input) =>
     play(input).then(

@@ -4,17 +4,20 @@ import type { SceneResult } from '../../grading/core/scene.ts';
 import { createAsker } from './asker.ts';
 import type { Source } from './source.ts';
 
-/** What a figure has to show. */
+/** The current result of a scene. */
 export interface Scene<Trace> {
-  /** The history for the present input or, while that is `busy` or has a `failure`, the one before it. */
+  /**
+   * The trace for the current input. With an asynchronous source, the previous trace while `busy` or after a
+   * `failure`.
+   */
   trace: Trace | undefined;
   failure: Failure | undefined;
   busy: boolean;
 }
 
 /**
- * Plays the scene for `input`, which is plain JSON, whenever that or the code behind `source` changes. `first`
- * is the trace to begin with where the source answers later: with it, the figure stands in the page's HTML.
+ * Plays the scene whenever `input` (plain JSON) or `source` changes. `first` is the initial trace for an
+ * asynchronous source, which lets the figure be rendered at build time.
  */
 export function useScene<Input, Trace>(
   source: Source<Input, Trace>,

@@ -1,6 +1,6 @@
 import type { Scene } from './use-scene.ts';
 
-/** Stands where a figure has nothing to show: not yet, or because the code behind it cannot be played. */
+/** The placeholder for a figure that has no trace, because its code is still running or has failed. */
 export function Waiting({ scene: { failure } }: { scene: Scene<unknown> }) {
   return (
     <p class="figure-said" role="status">

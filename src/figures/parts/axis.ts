@@ -1,23 +1,23 @@
-/** One direction of a plot. */
+/** An axis of a plot. */
 export interface Axis {
-  /** What it measures, with the unit. */
+  /** The axis label, including the unit. */
   name: string;
   min: number;
   max: number;
-  /** Each step multiplies; `min` is above 0. */
+  /** Whether the scale is logarithmic. Requires `min` > 0. */
   log?: boolean;
-  /** Where it is marked; found if not said. */
+  /** Tick values. Computed if omitted. */
   ticks?: readonly number[];
   print?: (value: number) => string;
 }
 
-/** Where `value` lies, from 0 at `min` to 100 at `max`; beyond them if it does. */
+/** The position of `value` in percent: 0 at `min` and 100 at `max`. Not clamped. */
 export function placeOn({ min, max, log }: Axis, value: number): number {
   const [from, at, to] = log ? [Math.log(min), Math.log(value), Math.log(max)] : [min, value, max];
   return (100 * (at - from)) / (to - from);
 }
 
-/** The values at which an axis is marked: those it names, powers of ten, or about `most` round ones. */
+/** The tick values: the axis's own, powers of ten on a logarithmic axis, or about `count` round values. */
 export function ticksOf(axis: Axis, most = 5): readonly number[] {
   if (axis.ticks) return axis.ticks;
   if (axis.log) return powersIn(axis.min, axis.max);
@@ -39,7 +39,7 @@ function roundStep(step: number): number {
   return power * ([1, 2, 5].find((digit) => digit * power >= step * (1 - 1e-9)) ?? 10);
 }
 
-/** The round number at or above `value` that an axis ends with, so that it need not move with every small change. */
+/** Rounds up to a round axis maximum, so that the axis does not move with every small change. */
 export function roundUp(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value));
   return power * ([1, 1.5, 2, 3, 5, 7].find((digit) => digit * power >= value) ?? 10);

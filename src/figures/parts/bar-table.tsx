@@ -2,18 +2,18 @@ import type { Hue } from './plot.tsx';
 import './plot.css';
 import './bar-table.css';
 
-/** One row: what its cells say, and bars that follow one another, each a share of the width from 0 to 1. */
+/** A row with text cells and stacked bars. Each `share` is a fraction of the full width, from 0 to 1. */
 export interface BarRow {
   name: string;
   cells: readonly string[];
   bars: readonly { share: number; hue: Hue; look?: 'full' | 'hatched' }[];
-  /** A row that the others are measured by, or add up to. */
+  /** Emphasises a baseline or a total. */
   strong?: boolean;
 }
 
 interface BarTableProps {
   caption: string;
-  /** The heads: of the names, and of each cell. */
+  /** Column headers: one for the names, then one per cell. */
   heads: readonly string[];
   rows: readonly BarRow[];
 }

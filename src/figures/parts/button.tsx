@@ -4,12 +4,12 @@ interface ButtonProps {
   onPress: () => void;
   main?: boolean;
   disabled?: boolean;
-  /** What it is called where the words or the sign on it do not suffice. */
+  /** The accessible name, if the visible text or symbol is not enough. */
   label?: string;
   children: ComponentChildren;
 }
 
-/** A button of a figure. One in a row may be the `main` one. */
+/** A button in a figure. At most one per row should be `main`. */
 export function Button({ onPress, main, disabled, label, children }: ButtonProps) {
   return (
     <button
@@ -24,7 +24,7 @@ export function Button({ onPress, main, disabled, label, children }: ButtonProps
   );
 }
 
-/** Controls side by side; shown only where scripts run. */
+/** A row of controls. Hidden when JavaScript is disabled. */
 export function Controls({ children }: { children: ComponentChildren }) {
   return <div class="figure-controls needs-script">{children}</div>;
 }

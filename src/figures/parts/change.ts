@@ -1,11 +1,11 @@
-/** One stretch of a text replaced by another, in characters (code points). */
+/** A text edit: at offset `place`, delete `erase` characters and insert `write`. Counted in code points. */
 export interface Replacement {
   readonly place: number;
   readonly erase: number;
   readonly write: string;
 }
 
-/** The shortest single replacement that makes one text of another. */
+/** The shortest single replacement that turns `before` into `after`. */
 export const replacementBetween = (before: string, after: string): Replacement => {
   const [from, to] = [[...before], [...after]];
   const most = Math.min(from.length, to.length);
@@ -17,8 +17,8 @@ export const replacementBetween = (before: string, after: string): Replacement =
 };
 
 /**
- * Where a caret stands after a text has been replaced by another from outside; counted as the browser does, in UTF-16
- * units. Text that comes in at the caret comes behind it.
+ * The caret position after an external change to the text, in UTF-16 code units as in the DOM. Text inserted
+ * at the caret goes after it.
  */
 export const caretAfter = (caret: number, before: string, after: string): number => {
   const { place, erase, write } = replacementBetween(before, after);

@@ -2,7 +2,7 @@ import type { Hue } from './plot.tsx';
 import './plot.css';
 import './crowd.css';
 
-/** So many of one kind: full discs, rings, or crosses. */
+/** A number of items of one kind, drawn as discs, rings or crosses. */
 export interface Group {
   name: string;
   count: number;
@@ -12,11 +12,11 @@ export interface Group {
 
 interface CrowdProps {
   groups: readonly Group[];
-  /** The most that are drawn; of the rest, the number. */
+  /** The maximum number of items drawn per group. The rest are shown as a count. */
   most?: number;
 }
 
-/** A number of things, drawn one by one, each group under its name and number. */
+/** A pictogram: draws each group's items individually, under its name and count. */
 export function Crowd({ groups, most = 120 }: CrowdProps) {
   return (
     <ul class="crowd">

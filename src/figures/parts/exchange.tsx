@@ -1,14 +1,14 @@
 import './exchange.css';
 
-/** One party of an exchange, and what it holds now. */
+/** A participant. `holds` is the value that it currently stores. */
 export interface Party {
   name: string;
   holds?: string | undefined;
-  /** A word for what is wrong with that. */
+  /** A short description of what is wrong with that value. */
   wrong?: string | undefined;
 }
 
-/** One message: between which parties, by their places; a party that acts by itself sends to itself. */
+/** A message between two parties, given by index. A local action has `from` equal to `to`. */
 export interface Message {
   from: number;
   to: number;
@@ -19,13 +19,13 @@ export interface Message {
 interface ExchangeProps {
   parties: readonly Party[];
   messages: readonly Message[];
-  /** How many of the messages have been sent; those to come are only seen where no script runs. */
+  /** The number of messages sent so far. Later ones are visible only when JavaScript is disabled. */
   done: number;
-  /** The most messages that there may be, where what stands below is not to move when there are fewer. */
+  /** Reserves space for this many messages, so that the content below does not shift. */
   room?: number;
 }
 
-/** Who says what to whom: a column for each party with what it holds, and below it the messages, one by one. */
+/** A sequence diagram: a column for each party with its stored value, and the messages below. */
 export function Exchange({ parties, messages, done, room = 0 }: ExchangeProps) {
   return (
     <div class="exchange" style={{ '--parties': parties.length, '--room': room }}>

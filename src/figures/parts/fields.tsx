@@ -5,12 +5,12 @@ interface SliderProps {
   min: number;
   max: number;
   value: number;
-  /** What is printed and spoken for the value, where the number alone does not say it. */
+  /** The displayed and announced text for the value. Defaults to the number. */
   text?: string;
   onChange: (value: number) => void;
 }
 
-/** A whole number between two bounds, its value printed beside it. */
+/** An integer slider with its value beside it. */
 export function Slider({ label, min, max, value, text, onChange }: SliderProps) {
   return (
     <label class="figure-field">
@@ -28,7 +28,7 @@ export function Slider({ label, min, max, value, text, onChange }: SliderProps) 
   );
 }
 
-/** A whole number that is typed. What is no number, or out of bounds, changes nothing. */
+/** An integer input. Ignores text that is not a number or is out of range. */
 export function NumberField({ label, min, max, value, onChange }: Omit<SliderProps, 'text'>) {
   return (
     <label class="figure-field">
@@ -55,7 +55,7 @@ interface SelectProps {
   onChange: (id: string) => void;
 }
 
-/** One of a few named things. */
+/** A labelled drop-down list. */
 export function Select({ label, options, value, onChange }: SelectProps) {
   return (
     <label class="figure-field">
@@ -78,7 +78,7 @@ interface EntryProps {
   onEnter: (text: string) => void;
 }
 
-/** A short text and the button that hands it over; emptied afterwards, so that the next one can be typed. */
+/** A short text input with a submit button. Cleared after each submission. */
 export function Entry({ label, action, maxLength, onEnter }: EntryProps) {
   const id = useId();
   const submit = (event: SubmitEvent & { currentTarget: HTMLFormElement }) => {

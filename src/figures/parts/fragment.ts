@@ -1,8 +1,8 @@
 import type { Knob } from './knobs.ts';
 
-/** A knob whose value has pieces, of which a link may have some right and others wrong. */
+/** A knob with a compound value, which a link may specify only partly correctly. */
 export interface PartialKnob<T> extends Knob<T> {
-  /** What is left of a text that `read` refuses, and the names of the pieces that are not. */
+  /** Recovers the valid part of a text that `read` rejects. `lost` names the invalid parts. */
   salvage?: (text: string) => { value: T; lost: readonly string[] } | undefined;
 }
 
@@ -17,10 +17,13 @@ export type StateOf<K extends Knobs> = {
 
 const prefix = 'w-';
 
-/** The id of the element that a widget stands in. */
+/** The ID of a widget's root element. */
 export const placeOf = (id: string): string => prefix + id;
 
-/** A state as the fragment of an address, to be read by people too: `#w-littles-law=rate=95,workers=2`. What is told as nothing is left out. */
+/**
+ * Serialises a state as a readable URL fragment: `#w-littles-law=rate=95,workers=2`. Omits knobs that
+ * serialise to an empty string.
+ */
 export function fragmentOf<K extends Knobs>(id: string, knobs: K, state: StateOf<K>): string {
   const pairs = Object.entries(knobs).flatMap(([name, knob]) => {
     const text = knob.tell(state[name]);
@@ -29,7 +32,7 @@ export function fragmentOf<K extends Knobs>(id: string, knobs: K, state: StateOf
   return `#${placeOf(id)}=${pairs.join(',')}`;
 }
 
-/** What a fragment says of each widget in it, by id. */
+/** The serialised state of each widget in a fragment, by widget ID. */
 export function statesIn(fragment: string): Map<string, string> {
   const parts = decoded(fragment.replace(/^#/, '')).split('&');
   return new Map(
@@ -39,7 +42,10 @@ export function statesIn(fragment: string): Map<string, string> {
   );
 }
 
-/** The state of one widget in a fragment; undefined if it has none. What is not there, or cannot be, is as in `start`. */
+/**
+ * Parses one widget's state from a fragment, or returns undefined if it is absent. Missing and invalid values
+ * come from `start`.
+ */
 export function stateIn<K extends Knobs>(
   fragment: string,
   id: string,
@@ -55,7 +61,7 @@ export function stateIn<K extends Knobs>(
   return Object.fromEntries(values) as StateOf<K>;
 }
 
-/** What a fragment says of a widget and `stateIn` leaves out, for the reader to be told: `rate=-1`. */
+/** The parameters that `stateIn` ignores, such as `rate=-1`, for reporting to the reader. */
 export function misfitsIn(fragment: string, id: string, knobs: Knobs): string[] {
   return [...(saidIn(fragment, id) ?? [])].flatMap(([name, text]) => {
     const knob = Object.hasOwn(knobs, name) ? knobs[name] : undefined;

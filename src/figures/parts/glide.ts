@@ -2,8 +2,8 @@ import { useLayoutEffect, useRef, type MutableRef } from 'preact/hooks';
 import { wantsLessMotion } from './player.ts';
 
 /**
- * Lets the children of an element, told apart by `data-key`, glide from where they were to where they are now,
- * in `ms` milliseconds; at once for readers who asked for less motion.
+ * Animates an element's children, identified by `data-key`, from their previous positions to their new ones
+ * over `ms` milliseconds. Does nothing if the reader prefers reduced motion.
  */
 export function useGlide<E extends HTMLElement>(ms = 260): MutableRef<E | null> {
   const host = useRef<E>(null);

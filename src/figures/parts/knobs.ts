@@ -1,19 +1,21 @@
-/** One thing that a reader can change: what it may be, and how a link says it. */
+/**
+ * A parameter that the reader can change: its default (`start`), its valid values and its format in links.
+ */
 export interface Knob<T> {
   readonly start: T;
-  /** Whether it may have this value: for what lessons and links ask for. */
+  /** Whether a value from a prop or a link is valid. */
   holds(value: unknown): value is T;
-  /** The value in a link; undefined if the text is not one. */
+  /** Parses a value from a link, or returns undefined if it is invalid. `tell` is the inverse. */
   read(text: string): T | undefined;
   tell(value: T): string;
 }
 
-/** A number; a slider goes through `steps`, links and lessons may also name what lies between. */
+/** A numeric knob. Its slider stops at `steps`; links and props may also use values in between. */
 export interface NumberKnob extends Knob<number> {
   readonly steps: readonly number[];
 }
 
-/** A knob for a number in the unit that its name says, from the first of `steps`, which rise, to the last. */
+/** A knob that ranges from the first to the last of `steps`, which must be ascending. */
 export function numberKnob(start: number, steps: readonly number[]): NumberKnob {
   const [least = start, most = start] = [steps[0], steps.at(-1)];
   const holds = (value: unknown): value is number =>
@@ -27,26 +29,26 @@ export function numberKnob(start: number, steps: readonly number[]): NumberKnob 
   };
 }
 
-/** The same for whole numbers only. */
+/** A knob for the integers from `min` to `max`. */
 export function wholeKnob(start: number, least: number, most: number): NumberKnob {
   const knob = numberKnob(start, evenly(least, most, 1));
   const holds = (value: unknown): value is number => knob.holds(value) && Number.isInteger(value);
   return { ...knob, holds, read: (text) => [knob.read(text)].find(holds) };
 }
 
-/** One of a few named things. */
+/** A knob for one of a fixed set of strings. */
 export function choiceKnob<T extends string>(start: T, options: readonly T[]): Knob<T> {
   const holds = (value: unknown): value is T => options.includes(value as T);
   return { start, holds, read: (text) => [text].find(holds), tell: (value) => value };
 }
 
-/** `least`, `least + step`, … up to `most`, without the dust of binary fractions. */
+/** `min`, `min + step`, … up to `max`, rounded to remove floating-point error. */
 export function evenly(least: number, most: number, step: number): number[] {
   const count = Math.round((most - least) / step);
   return Array.from({ length: count + 1 }, (_, index) => tidy(least + index * step));
 }
 
-/** The `digits` of every power of ten that lie from `least` to `most`: 1, 2, 5, 10, 20, … */
+/** Each of `digits` times each power of ten, from `min` to `max`: 1, 2, 5, 10, 20, … */
 export function decades(least: number, most: number, digits: readonly number[] = [1, 2, 5]): number[] {
   const [first, last] = [Math.floor(Math.log10(least)), Math.floor(Math.log10(most))];
   return evenly(first, last, 1)
@@ -56,7 +58,7 @@ export function decades(least: number, most: number, digits: readonly number[] =
 
 const tidy = (value: number): number => Number(value.toPrecision(12));
 
-/** The place in `steps` that is nearest to `value`: where a slider stands. */
+/** The index of the step nearest to `value`. */
 export function nearest(steps: readonly number[], value: number): number {
   const distance = (step = Infinity) => Math.abs(step - value);
   return steps.reduce((best, step, index) => (distance(step) < distance(steps[best]) ? index : best), 0);

@@ -3,7 +3,7 @@ import type { Hue } from './plot.tsx';
 import './plot.css';
 import './lanes.css';
 
-/** A stretch of time in a lane: a bar, a thin line, a dashed one for waiting, or a bar in outline for what came to nothing. */
+/** An interval in a lane. By convention `dashed` means waiting and `outline` means wasted work. */
 export interface Span {
   from: number;
   to: number;
@@ -11,13 +11,13 @@ export interface Span {
   look?: 'bar' | 'line' | 'dashed' | 'outline';
 }
 
-/** A moment in a lane: a disc, a ring or a cross, with a word beside it. */
+/** An instant in a lane, drawn as a disc, a ring or a cross with an optional label. */
 export interface Moment {
   at: number;
   hue: Hue;
   look?: 'disc' | 'ring' | 'cross';
   name?: string | undefined;
-  /** Where the word stands; above if not said. */
+  /** The position of the label. Defaults to `above`. */
   side?: 'above' | 'below' | 'right';
 }
 
@@ -27,7 +27,7 @@ export interface Lane {
   moments?: readonly Moment[];
 }
 
-/** What goes from one lane to another; time leads from left to right, so it needs no head. */
+/** A message between lanes. It has no arrowhead, because time always runs from left to right. */
 export interface Arrow {
   from: readonly [lane: number, at: number];
   to: readonly [lane: number, at: number];
@@ -39,13 +39,13 @@ interface LanesProps {
   time: Axis;
   lanes: readonly Lane[];
   arrows?: readonly Arrow[];
-  /** What the picture shows, for those who cannot see it. */
+  /** The text alternative for screen readers. */
   says: string;
-  /** Of one lane, in rem. */
+  /** The height of one lane, in rem. */
   height?: number;
 }
 
-/** Who does what when: a lane for each, time from left to right, and what goes between them. */
+/** A swimlane chart: one lane per actor, time from left to right, and messages between the lanes. */
 export function Lanes({ time, lanes, arrows = [], says, height = 1.3 }: LanesProps) {
   const gutter = Math.max(...lanes.map(({ name }) => name.length)) + 1;
   const x = (value: number) => Math.round(placeOn(time, value) * 100) / 100;

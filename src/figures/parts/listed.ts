@@ -1,3 +1,3 @@
-/** Names as a sentence lists them: 2, 5 and 7. */
+/** Joins items for use in a sentence: `2, 5 and 7`. */
 export const listed = (names: readonly (string | number)[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;

@@ -3,7 +3,7 @@ import { runFrames } from './player.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
-it('never turns time back, whatever the first frame says, and counts a long absence as one frame', () => {
+it('never reports negative elapsed time, and caps the gap after a long pause', () => {
   const frames: ((now: number) => void)[] = [];
   vi.stubGlobal('requestAnimationFrame', (frame: (now: number) => void) => frames.push(frame));
   const passed: number[] = [];

@@ -24,12 +24,13 @@ export function usePlayer(step: () => boolean, everyMs: number): Player {
   };
 }
 
-/** A frame that comes later than this after the one before is told that so many ms have passed: a tab was away. */
+/** Caps the elapsed time per frame, so that playback does not jump after the tab was in the background. */
 const longestFrame = 100;
 
 /**
- * Calls `move` before each frame with the ms since the frame before, until it returns false; then calls `end`. Time begins
- * with the first frame: its timestamp can be older than the call, and must not turn time back.
+ * Calls `move` on each animation frame with the elapsed ms until it returns false, then calls `end`. Returns
+ * a function that cancels. Time is measured from the first frame, whose timestamp can be earlier than this
+ * call.
  */
 export function runFrames(move: (ms: number) => boolean, end: () => void): () => void {
   let before: number | undefined;
@@ -44,7 +45,7 @@ export function runFrames(move: (ms: number) => boolean, end: () => void): () =>
   return () => cancelAnimationFrame(frame);
 }
 
-/** Calls `move` with the ms that have passed before each frame while playing, until it returns false. */
+/** While playing, calls `move` on each animation frame with the elapsed ms, until it returns false. */
 export function useFrames(move: (ms: number) => boolean): Player {
   const playing = useSignal(false);
   const latest = useRef(move);
@@ -63,5 +64,5 @@ export function useFrames(move: (ms: number) => boolean): Player {
   };
 }
 
-/** Whether the reader asked for less motion: what plays goes from one event to the next, and nothing glides. */
+/** Whether the reader prefers reduced motion. Playback should then jump between events without animation. */
 export const wantsLessMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;

@@ -3,18 +3,18 @@ import { placeOn, ticksOf, type Axis } from './axis.ts';
 import './plot.css';
 
 export type Point = readonly [x: number, y: number];
-/** The colours of a figure, each with a meaning that a word beside it says. */
+/** The colour roles of a figure. Always pair a colour with a label. */
 export type Hue = 'own' | 'other' | 'third' | 'soft' | 'ink';
 type Side = 'left' | 'right' | 'above' | 'below';
 
 interface Label {
   name?: string | undefined;
-  /** Where the name stands; at the mark's end if not said. */
+  /** The position of the label. Defaults to the end of the mark. */
   at?: Point | undefined;
   side?: Side | undefined;
 }
 
-/** What is drawn in a plot: its data, and the words beside it. */
+/** An element of a plot: its data and an optional label. */
 export type Mark =
   | ({ kind: 'line'; points: readonly Point[]; hue: Hue; dash?: boolean } & Label)
   | ({ kind: 'area'; points: readonly Point[]; hue: Hue } & Label)
@@ -26,17 +26,17 @@ interface PlotProps {
   x: Axis;
   y: Axis;
   marks: readonly Mark[];
-  /** What the picture shows, for those who cannot see it. */
+  /** The text alternative for screen readers. */
   says: string;
   /** In rem. */
   height?: number;
-  /** Room for the numbers beside the y axis, in characters: the same for plots that stand below one another. */
+  /** The width for the y-axis labels, in characters. Give stacked plots the same value to align them. */
   gutter?: number;
 }
 
 /**
- * Lines, areas, bars, rules and dots over two axes. Everything is placed in percent and text is HTML, so that it is as
- * wide as there is room, with letters of the same size, without a script.
+ * Draws lines, areas, bars, rules and dots on two axes. Positions are percentages and labels are HTML, so the
+ * plot fills the available width at a constant font size without JavaScript.
  */
 export function Plot({ x, y, marks, says, height = 14, gutter }: PlotProps) {
   const yTicks = ticksOf(y).map((value) => [value, (y.print ?? String)(value)] as const);
@@ -77,10 +77,10 @@ export function Plot({ x, y, marks, says, height = 14, gutter }: PlotProps) {
 }
 
 const fixed = (value: number): string => String(Math.round(value * 100) / 100);
-/** Places are kept within sight of the plot: engines lose the thread of paths that lead millions of units away. */
+/** Clamps a coordinate, because browsers draw paths incorrectly when they extend for millions of units. */
 const bounded = (value: number): number => Math.min(1e4, Math.max(-1e4, value));
 const across = (axis: Axis, value: number): string => fixed(bounded(placeOn(axis, value)));
-/** From the top, as SVG and CSS count. */
+/** Measured from the top, as in SVG and CSS. */
 const low = (axis: Axis, value: number): string => fixed(100 - bounded(placeOn(axis, value)));
 
 interface ShapeProps {
@@ -110,7 +110,7 @@ function Shape({ mark, x, y }: ShapeProps) {
   return <path class={`plot-rule hue-${mark.hue}${dashed}`} d={d} />;
 }
 
-/** A dot, and the words of any mark. */
+/** The HTML part of a mark: its label and, for a dot, the dot itself. */
 function Words({ mark, x, y }: ShapeProps) {
   const [px, py] = mark.at ?? endOf(mark, x, y);
   const [left, top] = [placeOn(x, px), 100 - placeOn(y, py)];
@@ -146,7 +146,7 @@ function Word({ hue, side, place, children }: WordProps) {
   );
 }
 
-/** Where the words of a mark stand unless it says so: at a line's last point in sight, at the top of a rule. */
+/** The default label position: the last visible point of a line, or the end of a rule. */
 function endOf(mark: Mark, x: Axis, y: Axis): Point {
   if (mark.kind === 'dot') return [mark.x, mark.y];
   if (mark.kind === 'rule') return [mark.x ?? x.max, mark.y ?? y.max];

@@ -12,11 +12,11 @@ test.each([
   [86_400, '1 day'],
   [0, '0 s'],
   [Infinity, 'no end'],
-])('%d seconds are told in the unit that suits them', (seconds, told) => {
+])('formats %d seconds in a suitable unit', (seconds, told) => {
   expect(plain(duration(seconds))).toBe(told);
 });
 
-test('shares near all or nothing keep the digits that matter', () => {
+test('percentages near 0 or 100 keep their significant digits', () => {
   expect([0.5, 0.999, 0.99995, 0.0001, 1, 0, 1 / 3].map(percent).map(plain)).toEqual([
     '50 %',
     '99.9 %',
@@ -28,7 +28,7 @@ test('shares near all or nothing keep the digits that matter', () => {
   ]);
 });
 
-test('numbers and bytes are told to few digits', () => {
+test('numbers and bytes are rounded to a few significant digits', () => {
   expect(plain(bytes(657e12))).toBe('660 TB');
   expect(plain(bytes(999.9e9, 2))).toBe('1 TB');
   expect([rounded(11_574), exact(11_574), exact(0.333_33)]).toEqual(['12,000', '11,574', '0.333']);

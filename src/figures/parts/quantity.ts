@@ -1,19 +1,21 @@
-/** Between a number and its unit: the two stay on one line. */
+/** A non-breaking space keeps a number and its unit on one line. */
 const gap = '\u00a0';
 
-/** `value` to at most `digits` significant digits, with commas: 12,000. */
+/** Formats to at most `digits` significant digits, with thousands separators: 12,000. */
 export function rounded(value: number, digits = 2): string {
   return value.toLocaleString('en', { maximumSignificantDigits: digits });
 }
 
-/** Whole numbers are told whole, with commas; others to three digits. */
+/** Formats integers and values of 1,000 or more as whole numbers, and others to three significant digits. */
 export function exact(value: number): string {
   return Number.isInteger(value) || Math.abs(value) >= 1000
     ? Math.round(value).toLocaleString('en')
     : value.toLocaleString('en', { maximumSignificantDigits: 3 });
 }
 
-/** A share from 0 to 1 in percent, with as many digits as it takes to tell it from all or nothing. */
+/**
+ * Formats a fraction from 0 to 1 as a percentage, with enough decimals to distinguish it from 0 % and 100 %.
+ */
 export function percent(share: number): string {
   const value = share * 100;
   const rest = Math.min(value, 100 - value);
@@ -44,10 +46,12 @@ const sizes: readonly Unit[] = [
   [1e18, 'EB'],
 ];
 
-/** Seconds in the unit that suits them, to `digits` digits: 150 µs, 21.9 h. A year has 365.25 days. */
+/**
+ * Formats seconds in a suitable unit, to `digits` significant digits: 150 µs, 21.9 h. A year has 365.25 days.
+ */
 export const duration = (seconds: number, digits = 3): string => inUnit(seconds, times, digits);
 
-/** Bytes in the unit that suits them, in steps of a thousand: 600 GB. */
+/** Formats bytes in a suitable decimal unit: 600 GB. */
 export const bytes = (count: number, digits = 2): string => inUnit(count, sizes, digits);
 
 function inUnit(value: number, units: readonly Unit[], digits: number): string {
@@ -59,6 +63,8 @@ function inUnit(value: number, units: readonly Unit[], digits: number): string {
   return `${told}${gap}${told === '1' ? name.replace(/(day|year)s/, '$1') : name}`;
 }
 
-/** A number of things: 1 machine, 12 machines. */
+/**
+ * A count with its noun: 1 machine, 12 machines. Unlike `plural`, it rounds a fractional count with `exact`.
+ */
 export const counted = (count: number, thing: string): string =>
   `${exact(count)} ${thing}${count === 1 ? '' : 's'}`;

@@ -1,6 +1,6 @@
 /**
- * A stream of numbers in [0, 1) that is the same for the same `seed`, everywhere.
- * Tommy Ettinger's mulberry32: 32 bits of state, good enough for pictures.
+ * A deterministic, platform-independent generator of numbers in [0, 1). It is Tommy Ettinger's mulberry32,
+ * whose 32 bits of state are enough for figures.
  */
 export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 
-/** Named numbers in a row. */
+/** A row of labelled values. */
 export function Readouts({
   values,
 }: {
@@ -22,11 +22,11 @@ export interface Share {
   name: string;
   /** Between 0 and 1. */
   share: number;
-  /** The row the figure is about. */
+  /** Highlights the row that the figure is about. */
   own?: boolean;
 }
 
-/** Shares of a whole, as a table with a bar beside each number. `kind` and `measure` name the columns. */
+/** A table of percentages, each with a bar. `kind` and `measure` are the column headers. */
 export function ShareTable({
   caption,
   kind = 'Policy',
@@ -62,7 +62,9 @@ export function ShareTable({
   );
 }
 
-/** What has just happened, in a sentence: read by all, and spoken to those who cannot see the picture. */
+/**
+ * A sentence that describes the figure's current state. Screen readers announce changes unless it is `quiet`.
+ */
 export function Said({ children, quiet = false }: { children: ComponentChildren; quiet?: boolean }) {
   return (
     <p class="figure-said" aria-live={quiet ? 'off' : 'polite'}>

@@ -3,12 +3,12 @@ interface ScrubberProps {
   /** The last position; the first is 0. */
   last: number;
   position: number;
-  /** The position in words, for those who cannot see the picture. */
+  /** A description of the current position, for screen readers. */
   words: string;
   onMove: (position: number) => void;
 }
 
-/** Moves through a history: by dragging, and with the arrow keys from one event to the next, Home and End. */
+/** A slider over the events of a trace. Supports dragging, the arrow keys, Home and End. */
 export function Scrubber({ label, last, position, words, onMove }: ScrubberProps) {
   return (
     <input

@@ -3,15 +3,15 @@ import { caretAfter, replacementBetween, type Replacement } from './change.ts';
 
 interface TextBoxProps {
   label: string;
-  /** How its letters look. */
+  /** The CSS class of the text area. */
   class: string;
   text: string;
-  /** What is shown is not the answer to what was typed last: the box is ahead of it. */
+  /** Whether `text` does not yet reflect the latest edit. The box then keeps what was typed. */
   isAhead: boolean;
   onEdit: (edit: Replacement) => void;
 }
 
-/** A box to type into. What the history says comes in without moving the caret from its words. */
+/** A text area that reports edits, and applies external changes to `text` while preserving the caret. */
 export function TextBox({ label, class: looks, text, isAhead, onEdit }: TextBoxProps) {
   const host = useRef<HTMLTextAreaElement>(null);
   const known = useRef(text);

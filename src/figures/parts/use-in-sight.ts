@@ -1,6 +1,6 @@
 import { useEffect, useRef, type MutableRef } from 'preact/hooks';
 
-/** Calls `rest` when the element leaves the window: nothing plays where nobody looks. */
+/** Calls `onLeave` when the element leaves the viewport, so that playback can pause. */
 export function useInSight<E extends Element>(rest: () => void): MutableRef<E | null> {
   const host = useRef<E>(null);
   const latest = useRef(rest);

@@ -3,33 +3,33 @@ import { CourseError } from '../../domain/course-error.ts';
 import { fragmentOf, misfitsIn, stateIn, type Knobs, type StateOf } from './fragment.ts';
 import type { NumberKnob } from './knobs.ts';
 
-/** What a lesson may say of a widget: its name in links, and the state to begin with. */
+/** A widget's props: its ID in links, and its initial state. */
 export type Start<K extends Knobs> = { id?: string } & { [Name in keyof K]?: StateOf<K>[Name] };
 
-/** A number that a slider is bound to. */
+/** The binding between a slider and a numeric knob. */
 export interface Bound {
   readonly steps: readonly number[];
   readonly value: number;
   onChange(value: number): void;
 }
 
-/** A widget's state, whole, and the ways to change it. */
+/** A widget's state and the operations on it. */
 export interface Widget<K extends Knobs> {
   readonly id: string;
   readonly state: StateOf<K>;
-  /** The state as a fragment. */
+  /** The state as a URL fragment. */
   readonly link: string;
-  /** What the link that was followed said, and could not be opened. */
+  /** The invalid parameters of the last link that was followed. */
   readonly misfits: readonly string[];
   set(change: Partial<StateOf<K>>): void;
   reset(): void;
-  /** A number of the state, for a slider. */
+  /** Binds a numeric knob to a slider. */
   bind(name: keyof K & string): Bound;
 }
 
 /**
- * A widget's state: begins as the lesson says, takes what the page's address says, now or when a link is followed,
- * and then calls `onLink`. Throws a `CourseError` for a start that cannot be.
+ * Holds a widget's state, initialised from its props. On mount and on `hashchange`, applies any state in the
+ * URL fragment and then calls `onLink`. Throws a `CourseError` for an unknown or invalid prop.
  */
 export function useWidget<K extends Knobs>(
   name: string,

@@ -10,18 +10,20 @@ import type { Bound } from './use-widget.ts';
 import './widget.css';
 
 interface WidgetFrameProps {
-  /** `link` may be a signal where the state changes at every frame: then only the address is written anew. */
+  /** Pass `link` as a signal if the state changes on every frame; then only the `href` is updated. */
   of: {
     readonly id: string;
     readonly link: string | ReadonlySignal<string>;
     reset(): void;
-    /** Takes the last change back, where that can be done. */
+    /** Reverts the last change, if the widget supports that. */
     readonly undo?: (() => void) | undefined;
   };
   children: ComponentChildren;
 }
 
-/** What stands around every widget: the place that links lead to, and below it the link to its present state. */
+/**
+ * Wraps a widget in the element that links point to, and adds a link to its current state and a reset button.
+ */
 export function WidgetFrame({ of: { id, link, reset, undo }, children }: WidgetFrameProps) {
   const [said, say] = useState('');
   const share = (event: MouseEvent) => {
@@ -52,7 +54,7 @@ export function WidgetFrame({ of: { id, link, reset, undo }, children }: WidgetF
   );
 }
 
-/** Sliders and choices, in as many columns as there is room for. */
+/** Lays out sliders and choices in as many columns as fit. */
 export function Knobs({ children }: { children: ComponentChildren }) {
   return <div class="widget-knobs">{children}</div>;
 }
@@ -60,11 +62,11 @@ export function Knobs({ children }: { children: ComponentChildren }) {
 interface KnobProps {
   of: Bound;
   label: string;
-  /** How a value is printed; with commas if nothing is said. */
+  /** Formats the value. Defaults to `exact`. */
   print?: (value: number) => string;
 }
 
-/** A slider for a number of the widget's state. */
+/** A slider for a numeric knob. */
 export function Knob({ of: { steps, value, onChange }, label, print = exact }: KnobProps) {
   return (
     <Slider
@@ -85,7 +87,7 @@ interface ChoiceProps<T extends string> {
   onChange: (id: T) => void;
 }
 
-/** One of a few things, all in sight. */
+/** A group of toggle buttons, of which one is selected. */
 export function Choice<T extends string>({ label, options, value, onChange }: ChoiceProps<T>) {
   return (
     <div class="widget-choice" role="group" aria-label={label}>

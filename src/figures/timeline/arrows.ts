@@ -3,10 +3,12 @@ import { hueOf, termOf } from './ballot.ts';
 import { SIZE, type Geometry } from './geometry.ts';
 import type { Scale } from './scale.ts';
 
-/** Arrows that look alike, drawn at once: thousands of elements would cost more than the lines in them. */
+/**
+ * Arrows of the same style, merged into one SVG path because thousands of separate elements would be slow.
+ */
 export interface Strokes {
   readonly hue: string;
-  /** `lost`: it ends in a cross. `again`: the second arrival of one message. */
+  /** `lost` ends in a cross; `again` is a duplicate delivery. */
   readonly look: 'arrived' | 'under way' | 'lost' | 'again';
   readonly d: string;
 }
@@ -16,10 +18,10 @@ interface Point {
   readonly y: number;
 }
 
-/** A message that is lost at once still leaves its node: it gets this far on its way. */
+/** The fraction of the way that is drawn for a message that is dropped as soon as it is sent. */
 const lostAfter = 0.4;
 
-/** Where an arrow begins and ends on the drawing: at the edges of the rows' bars. */
+/** The start and end points of an arrow, at the edges of the rows' bars. */
 export const endsOf = (arrow: Arrow, { y }: Geometry, scale: Scale): [Point, Point] => {
   const [from, to] = [y(arrow.from), y(arrow.to)];
   const edge = Math.sign(to - from) * (SIZE.bar + 2);
@@ -60,7 +62,7 @@ const lookOf = ({ fate }: Arrow, isSecond: boolean): Strokes['look'] => {
   return isSecond ? 'again' : 'arrived';
 };
 
-/** All arrows that `wanted` lets through, in few strokes. */
+/** The arrows that pass the filter, merged into one path per colour and style. */
 export const strokesOf = (
   arrows: readonly Arrow[],
   geometry: Geometry,

@@ -5,20 +5,22 @@ const fieldOf = (value: PlainData | undefined, field: string): PlainData | undef
     ? (value as Readonly<Record<string, PlainData | undefined>>)[field]
     : undefined;
 
-/** The term in a node's state or in a message, if it is one. */
+/** The `term` field of a node's state or a message, if it is a non-negative integer. */
 export const termOf = (value: PlainData | undefined): number | undefined => {
   const term = fieldOf(value, 'term');
   return typeof term === 'number' && Number.isSafeInteger(term) && term >= 0 ? term : undefined;
 };
 
-/** The role in a node's state, if it has one. */
+/** The `role` field of a node's state, if it is a string. */
 export const roleOf = (state: PlainData | undefined): string | undefined => {
   const role = fieldOf(state, 'role');
   return typeof role === 'string' ? role : undefined;
 };
 
-/** How many colours terms take turns in: the number stands beside each. */
+/**
+ * The number of colours that terms cycle through. Colours can repeat because each is labelled with its term.
+ */
 export const HUES = 6;
 
-/** The class that colours a term, in turn; before the first term, and where there is none, nothing is coloured. */
+/** The CSS class that colours a term. Term 0 and a missing term get the neutral colour. */
 export const hueOf = (term: number | undefined): string => (term ? `hue-${(term - 1) % HUES}` : 'hue-none');

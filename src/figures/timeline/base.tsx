@@ -10,11 +10,11 @@ interface RowsProps {
   model: TraceModel;
   geometry: Geometry;
   scale: Scale;
-  /** The id of the pattern that marks what is paused. */
+  /** The ID of the SVG pattern for paused nodes. */
   hatch: string;
 }
 
-/** The rows of a trace, drawn once for each scale: what each node was, and what it did. */
+/** One row per node, with its states and events. Memoised per scale. */
 export function Rows({ model, geometry, scale, hatch }: RowsProps) {
   return useMemo(() => {
     const { rows, until } = model.drawn;
@@ -42,7 +42,7 @@ export function Rows({ model, geometry, scale, hatch }: RowsProps) {
   }, [model, geometry, scale]);
 }
 
-/** The faults of the network and of clocks: a label above, and the rows that they are about shaded. */
+/** Network and clock faults, each as a label above the timeline and shading on the affected rows. */
 export function Bands({ model, geometry, scale }: Omit<RowsProps, 'hatch'>) {
   return useMemo(() => {
     const nodes = model.drawn.rows.map(({ node }) => node);
@@ -52,7 +52,7 @@ export function Bands({ model, geometry, scale }: Omit<RowsProps, 'hatch'>) {
   }, [model, geometry, scale]);
 }
 
-/** The messages of a trace, drawn once for each scale. */
+/** The messages of a trace. Memoised per scale. */
 export function Arrows({ model, geometry, scale }: Omit<RowsProps, 'hatch'>) {
   return useMemo(
     () => (

@@ -1,7 +1,7 @@
 import type { Arrow } from '../../kit/sim/timeline.ts';
 import type { TraceModel } from './model.ts';
 
-/** Whether an arrow is part of what led to an event, or what the event itself is about. */
+/** Whether an arrow is in the causal past of the event at `index`, or is sent or ended by that event. */
 export const leadsTo =
   ({ precedes }: TraceModel, place: number) =>
   ({ sending, ending, fate }: Arrow): boolean =>
@@ -9,7 +9,7 @@ export const leadsTo =
     ending === place ||
     (fate === 'arrived' && ending !== undefined && precedes(ending, place));
 
-/** Of each node, the time of the last thing that may have led to the event at a place, in ms. */
+/** For each node, the time in ms of its last event in the causal past of the event at `index`. */
 export const knownOf = (
   { trace, times, precedes }: TraceModel,
   place: number,

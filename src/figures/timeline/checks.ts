@@ -1,34 +1,34 @@
-/** Whether a value that came from anywhere is what it should be. Values are plain, as JSON holds them. */
+/** A validator for untrusted JSON data. */
 export type Check = (value: unknown) => boolean;
 export type Fields = Readonly<Record<string, Check>>;
 
-/** An object that is no list. */
+/** Whether a value is an object other than an array. */
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The value may be missing. */
+/** Also accepts `undefined`. */
 export const optional =
   (check: Check): Check =>
   (value) =>
     value === undefined || check(value);
-/** A list of at most so many values. */
+/** Accepts an array of at most `maxLength` valid items. */
 export const listOf =
   (check: Check, most: number): Check =>
   (value) =>
     Array.isArray(value) && value.length <= most && value.every(check);
-/** An object with these fields, and whatever others. */
+/** Accepts an object whose listed fields are valid. Other fields are ignored. */
 export const recordOf = (fields: Fields): Check => {
   const checks = Object.entries(fields);
   return (value) => isRecord(value) && checks.every(([field, check]) => check(value[field]));
 };
-/** An object whose `kind` says which fields it has. */
+/** Accepts a union of objects that is discriminated by `kind`. */
 export const byKind = (kinds: Readonly<Record<string, Fields>>): Check => {
   const checks = new Map(Object.entries(kinds).map(([kind, fields]) => [kind, recordOf(fields)]));
   return (value) =>
     isRecord(value) && typeof value['kind'] === 'string' && (checks.get(value['kind'])?.(value) ?? false);
 };
 
-/** One of these words. */
+/** Accepts one of the given strings. */
 export const oneOf =
   (...words: readonly string[]): Check =>
   (value) =>

@@ -12,7 +12,10 @@ interface ConeProps {
   place: number;
 }
 
-/** Lies over all of the rows that did not lead to an event (Lamport's happens-before): it came later, or cannot have mattered. */
+/**
+ * Dims the part of each row that is outside the causal past (Lamport's happens-before) of the event at index
+ * `place`.
+ */
 export function Veil({ model, geometry, scale, place }: ConeProps) {
   return useMemo(() => {
     const known = knownOf(model, place);
@@ -34,7 +37,7 @@ export function Veil({ model, geometry, scale, place }: ConeProps) {
   }, [model, geometry, scale, place]);
 }
 
-/** The messages that led to an event, drawn over the others. */
+/** Highlights the messages in the causal past of the event at index `place`. */
 export function Cone({ model, geometry, scale, place }: ConeProps) {
   return useMemo(
     () => (

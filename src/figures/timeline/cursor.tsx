@@ -8,11 +8,11 @@ interface CursorProps {
   scale: number;
   time: ReadonlySignal<number>;
   viewport: { readonly current: HTMLElement | null };
-  /** How wide the part is that is seen, in px; undefined until the drawing is laid out. */
+  /** The width of the viewport in px, or undefined before layout. */
   width: number | undefined;
 }
 
-/** The time that is looked at. While it moves, nothing else is drawn again. */
+/** Marks the current time. Only this component re-renders when the time changes. */
 export function Cursor({ geometry, scale, time, viewport, width }: CursorProps) {
   const x = time.value * scale;
   useFollowing(viewport, x + SIZE.pad, scale, width);
@@ -25,7 +25,7 @@ export function Cursor({ geometry, scale, time, viewport, width }: CursorProps) 
   );
 }
 
-/** What is still to come is covered: who looks at the figure is to wonder about it. */
+/** Covers the part of the timeline that the reader has not reached, so that they can predict it. */
 export function Unseen({
   model,
   geometry,

@@ -2,27 +2,29 @@ import { nodesOf, type Fault } from '../../kit/sim/fault.ts';
 import type { Band } from '../../kit/sim/timeline.ts';
 import type { TraceModel } from './model.ts';
 
-/** Measures of the drawing, in px. */
+/** Dimensions of the timeline, in px. */
 export const SIZE = { row: 64, lane: 18, axis: 22, pad: 14, bar: 5 };
 
-/** A band with the lane above the rows that its label stands in, so that no two overlap. */
+/** A band with the lane, above the rows, in which its label does not overlap another. */
 export interface PlacedBand extends Band {
   readonly lane: number;
 }
 
-/** Where everything stands from top to bottom; left to right is time. */
+/** The vertical layout of a timeline. The horizontal axis is time. */
 export interface Geometry {
   readonly bands: readonly PlacedBand[];
-  /** The middle of a node's row. */
+  /** The y coordinate of the centre of a node's row. */
   readonly y: (node: string) => number;
   readonly top: number;
   readonly bottom: number;
   readonly height: number;
 }
 
-/** Many faults share the lanes that there are; below so many, they would push the rows out of sight. */
+/** Further faults share the last lane, because more lanes would push the rows out of view. */
 const mostLanes = 6;
-/** A label is at least so wide, in ms: short bands next to each other must not write over one another. */
+/**
+ * The minimum width reserved for a label, in ms, so that the labels of short adjacent bands do not overlap.
+ */
 const labelMs = 120;
 
 const inLanes = (bands: readonly Band[]): PlacedBand[] => {
@@ -46,7 +48,7 @@ export const geometryOf = ({ drawn }: TraceModel): Geometry => {
   return { bands, y: (node) => rows.get(node) ?? top, top, bottom, height: bottom + SIZE.axis };
 };
 
-/** The nodes whose rows a fault shades: all of them if it is one of the network as a whole. */
+/** The nodes whose rows are shaded for a fault. A network-wide fault shades all of them. */
 export const shaded = (fault: Fault, nodes: readonly string[]): readonly string[] => {
   const named = fault.kind === 'cut' ? fault.from : nodesOf(fault);
   return named.length > 0 ? named : nodes;

@@ -5,7 +5,7 @@ import type { TraceModel } from './model.ts';
 import { signsOf, type Sign } from './signs.ts';
 import { halfOf } from './spans.ts';
 
-/** What the signs in the drawing of a trace mean. */
+/** The legend of a timeline. */
 export function TimelineKey({ model, withPast }: { model: TraceModel; withPast: boolean }) {
   const signs = useMemo(() => signsOf(model, withPast), [model, withPast]);
   return (
@@ -22,7 +22,7 @@ export function TimelineKey({ model, withPast }: { model: TraceModel; withPast: 
   );
 }
 
-/** Marks that stand above or below their row are moved to the middle here. */
+/** Vertical offsets that centre the marks that are drawn above or below their row. */
 const offsets: Readonly<Record<string, number>> = {
   timer: 10,
   request: 11,

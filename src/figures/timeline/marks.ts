@@ -2,7 +2,7 @@ import type { TimelineMark } from '../../kit/sim/timeline.ts';
 import type { Geometry } from './geometry.ts';
 import type { Scale } from './scale.ts';
 
-/** The shape of each kind of mark, as a path around its place on the row. */
+/** The SVG path of each kind of mark, relative to its position on the row. */
 export const markShapes: Readonly<Record<TimelineMark['kind'], string>> = {
   crash: 'm-6 -6l12 12m0 -12l-12 12',
   restart: 'm-3 -6l9 6l-9 6z',
@@ -14,7 +14,7 @@ export const markShapes: Readonly<Record<TimelineMark['kind'], string>> = {
   throw: 'm-7 -7h14v14h-14zm7 2.5v5m0 2.2v.3',
 };
 
-/** All marks of a kind as one path. */
+/** Merges the marks into one SVG path per kind. */
 export const markPaths = (
   marks: readonly TimelineMark[],
   { y }: Geometry,

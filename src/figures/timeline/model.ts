@@ -3,30 +3,30 @@ import { formatTrace, formattedEventIndices } from '../../kit/sim/format-trace.t
 import { timeline, type Arrow, type Timeline } from '../../kit/sim/timeline.ts';
 import type { Trace } from '../../kit/sim/trace.ts';
 
-/** A trace with all that is drawn and told of it. */
+/**
+ * A trace with the derived data that figures need. An *index* is a position in `trace.events`. A *step* is a
+ * position in `told`, which lists the events that have a line of text.
+ */
 export interface TraceModel {
   readonly trace: Trace;
   readonly drawn: Timeline;
-  /** When each event is drawn, in ms. */
+  /** The time at which each event is drawn, in ms. */
   readonly times: readonly number[];
-  /** The arrow that ends with the event at a place. */
+  /** Maps an event index to the arrow that ends at that event. */
   readonly ending: ReadonlyMap<number, Arrow>;
-  /** The places of the events that one can stop at, and a line for each. */
+  /** The event index of each step. `lines` has the text of each step. */
   readonly told: readonly number[];
   readonly lines: readonly string[];
-  /** Whether the event at one place may have led to the one at another. */
+  /** Whether the event at index `a` happens before the one at index `b`, in Lamport's sense. */
   readonly precedes: (a: number, b: number) => boolean;
 }
 
-/** A line is read at a glance, however much a node writes into an error. */
+/** Keeps lines readable when a node throws a very long error message. */
 const longest = 300;
 
 const clip = (line: string): string => (line.length > longest ? `${line.slice(0, longest)}…` : line);
 
-/**
- * The same trace with the events of one ms beside each other, in their order, as far as that ms is wide: at one place
- * nobody could tell them apart.
- */
+/** Spreads simultaneous events evenly over their millisecond, in order, so that they do not overlap. */
 const spreadOut = (trace: Trace): Trace => {
   const { schedule, events } = trace;
   const told = new Set(formattedEventIndices(trace));
@@ -44,7 +44,7 @@ const spreadOut = (trace: Trace): Trace => {
   return { schedule: { ...schedule, until: schedule.until + 1 }, events: spread };
 };
 
-/** What a figure draws of a trace; `apart` puts the events of one ms beside each other. */
+/** Builds the model of a trace. With `spreadEvents`, simultaneous events are drawn side by side. */
 export const modelOf = (trace: Trace, apart = false): TraceModel => {
   let order: TraceModel['precedes'] | undefined;
   const shown = apart ? spreadOut(trace) : trace;
@@ -58,12 +58,12 @@ export const modelOf = (trace: Trace, apart = false): TraceModel => {
     ),
     told: formattedEventIndices(trace),
     lines: formatTrace(trace).map((line) => clip(line.trim())),
-    // Vector clocks are only needed once somebody looks.
+    // Compute the vector clocks lazily, on first use.
     precedes: (a, b) => (order ??= happensBefore(trace))(a, b),
   };
 };
 
-/** The step (an index into `told`) of the last event told of up to a time in ms; -1 before the first. */
+/** The last step at or before `time` (ms), or -1 if there is none. */
 export const stepAt = ({ trace, told }: TraceModel, time: number): number => {
   let [low, high] = [0, told.length];
   while (low < high) {
@@ -74,6 +74,9 @@ export const stepAt = ({ trace, told }: TraceModel, time: number): number => {
   return low - 1;
 };
 
-/** The place of the last event of a step: what is not told, such as the setting of timers, belongs to the event before it. */
+/**
+ * The index of a step's last event. Events without a line of text, such as setting a timer, belong to the
+ * preceding step.
+ */
 export const placeAfter = ({ trace, told }: TraceModel, step: number): number =>
   (told[step + 1] ?? trace.events.length) - 1;

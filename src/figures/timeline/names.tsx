@@ -4,7 +4,7 @@ import { SIZE } from './geometry.ts';
 import type { TraceModel } from './model.ts';
 import { snapshot } from './snapshot.ts';
 
-/** The rows' names, and what each node is at the cursor. */
+/** The row labels: each node's ID and its state after the event at index `place`. */
 export function Names({ model, place, top }: { model: TraceModel; place: number; top: number }) {
   return (
     <ol class="tl-names" aria-hidden="true" style={{ paddingTop: `${top}px` }}>

@@ -3,7 +3,7 @@ import { endsOf } from './arrows.ts';
 import type { TraceModel } from './model.ts';
 import type { Scale } from './scale.ts';
 
-/** Where the event at a place stands on the drawing, in px. */
+/** The position of the event at `index`, in px. */
 export const pointOf = (
   { trace, times, ending }: TraceModel,
   geometry: Geometry,
@@ -17,7 +17,7 @@ export const pointOf = (
   return lost ? endsOf(lost, geometry, scale)[1] : { x, y: geometry.top };
 };
 
-/** The step whose event is nearest to a point of the drawing; sideways counts double, for rows lie far apart. */
+/** The step nearest to a point. Horizontal distance counts double, because the rows are far apart. */
 export const nearestStep = (
   model: TraceModel,
   geometry: Geometry,

@@ -8,11 +8,11 @@ const everything = schedules({ clusters: [nodeNames(3)], until: 1_500, calm: 100
 const traceOf = (seed: number) => simulate(raft, everything(seed), { trace: true }).trace;
 const jsonOf = (seed: number) => JSON.stringify(traceOf(seed));
 
-it('reads whatever the simulator writes', () => {
+it('accepts every trace that the simulator produces', () => {
   for (let seed = 1; seed <= 30; seed++) expect(readTrace(jsonOf(seed))).toEqual(JSON.parse(jsonOf(seed)));
 });
 
-/** A short valid trace, changed in one place. */
+/** A short valid trace with one modification, as JSON. */
 const changed = (change: (trace: ReturnType<typeof valid>) => unknown) => {
   const trace = valid();
   change(trace);
@@ -32,7 +32,7 @@ const valid = () => ({
   ] as Record<string, unknown>[],
 });
 
-it('takes the trace that the hostile ones below are made of', () => {
+it('accepts the trace that the invalid cases are derived from', () => {
   expect(readTrace(changed(() => {}))).toEqual(valid());
 });
 
@@ -77,6 +77,6 @@ it.each([
     ),
   ],
   ['a text in place of a list', changed((trace) => (trace.events = 'start' as never))],
-])('shows nothing where there is %s', (_, json) => {
+])('rejects input with %s', (_, json) => {
   expect(readTrace(json)).toBe(undefined);
 });

@@ -3,7 +3,7 @@ import type { Schedule } from '../../kit/sim/schedule.ts';
 import type { Trace, TraceEvent } from '../../kit/sim/trace.ts';
 import { byKind, isRecord, listOf, oneOf, optional, recordOf, type Check, type Fields } from './checks.ts';
 
-/** What a trace that is shown may hold at most. `ms` bounds its times, `text` what is told of it. */
+/** Limits on a displayed trace. `ms` bounds its times, and `text` the length of its strings. */
 const LIMITS = { nodes: 16, name: 40, faults: 1_000, events: 20_000, ms: 10_000_000, text: 2_000 };
 
 const time: Check = (value) => typeof value === 'number' && value >= 0 && value <= LIMITS.ms;
@@ -47,7 +47,7 @@ const scheduleCheck = (node: Check): Check => {
   return recordOf(fields);
 };
 
-/** An event by itself. */
+/** Validates a single event, without its references to other events. */
 const eventCheck = (node: Check): Check => {
   const own = { at: time, node };
   const world = { at: time, node: absent };
@@ -80,7 +80,7 @@ const eventCheck = (node: Check): Check => {
   return byKind(kinds);
 };
 
-/** Times never fall, and what an event goes back to is an earlier one of the right kind. */
+/** Checks that times never decrease, and that each `cause` is an earlier event of the right kind. */
 const isConnected = ({ schedule, events }: Trace): boolean =>
   events.every((event, place) => {
     if (event.at < (events[place - 1]?.at ?? 0) || event.at > schedule.until) return false;
@@ -89,7 +89,7 @@ const isConnected = ({ schedule, events }: Trace): boolean =>
     return event.cause < place && events[event.cause]?.kind === wanted;
   });
 
-/** Whether plain data from anywhere, hostile code included, is a trace that can be shown. */
+/** Whether untrusted data, possibly from hostile code, is a trace that is safe to display. */
 export const isTrace = (value: unknown): value is Trace => {
   if (!isRecord(value) || !isRecord(value['schedule']) || !areNodes(value['schedule']['nodes'])) return false;
   const names = new Set(value['schedule']['nodes'] as string[]);
@@ -98,7 +98,7 @@ export const isTrace = (value: unknown): value is Trace => {
   return listOf(eventCheck(node), LIMITS.events)(value['events']) && isConnected(value as unknown as Trace);
 };
 
-/** The trace that a text holds; undefined if it holds none, or one that cannot be shown. */
+/** Parses a trace. Returns undefined if the JSON is malformed or fails `isTrace`. */
 export const readTrace = (json: string): Trace | undefined => {
   try {
     const value: unknown = JSON.parse(json);

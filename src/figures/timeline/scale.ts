@@ -1,21 +1,23 @@
-/** How many pixels a millisecond of virtual time is wide. */
+/** Pixels per millisecond of virtual time. */
 export type Scale = number;
 
-/** As close as one can look, in px a ms. */
+/** The maximum zoom, in px per ms. */
 const closest = 60;
-/** No wider than browsers lay out without trouble, in px. */
+/** The widest drawing that browsers lay out reliably, in px. */
 const widest = 400_000;
 
-/** What a timeline of `until` ms is first shown at in `width` px: whole, if it stays legible. */
+/** The initial scale for `until` ms in `width` px. Fits the whole timeline if that is legible. */
 export const firstScale = (until: number, width: number): Scale =>
   within(Math.max(1.5, width / Math.max(1, until)), until, width);
 
-/** How far apart events are that can be told apart, in px. */
+/** The minimum distance at which two events are distinguishable, in px. */
 const apart = 7;
-/** How many events at the end are to be told apart at first: those that led to it. */
+/** The number of final events that `endScale` keeps distinguishable. */
 const lately = 12;
 
-/** What a trace that ends at `until` is first shown at, if its last events matter: `times` has all of them, in ms. */
+/**
+ * The initial scale for a trace whose last events matter most. `times` has the time of every event, in ms.
+ */
 export const endScale = (times: readonly number[], until: number, width: number): Scale => {
   const last = times.slice(-lately);
   const gaps = last.slice(1).map((time, i) => time - (last[i] ?? 0));
@@ -23,7 +25,7 @@ export const endScale = (times: readonly number[], until: number, width: number)
   return within(Math.max(firstScale(until, width), apart / least), until, width);
 };
 
-/** One step closer (`direction` 1) or further away (-1), at most until everything fits into `width`. */
+/** Zooms one step in (1) or out (-1). Zooming out stops when the whole timeline fits in `width`. */
 export const zoom = (scale: Scale, direction: 1 | -1, until: number, width: number): Scale =>
   within(scale * 1.6 ** direction, until, width);
 
@@ -34,7 +36,7 @@ const within = (scale: Scale, until: number, width: number): Scale => {
 
 const roundSteps = [1, 2, 5];
 
-/** Round times to label, at least `gap` px apart, from 0 to `until`. */
+/** Round tick times from 0 to `until`, at least `gap` px apart. */
 export const ticks = (until: number, scale: Scale, gap = 72): number[] => {
   const least = gap / scale;
   const power = 10 ** Math.max(0, Math.floor(Math.log10(least)));

@@ -4,7 +4,7 @@ import { roleOf, termOf } from './ballot.ts';
 import { geometryOf } from './geometry.ts';
 import type { TraceModel } from './model.ts';
 
-/** A sign of the drawing with the word for it. */
+/** A symbol of the timeline, with its label in `word`. */
 export type Sign = { readonly word: string } & (
   | { readonly kind: 'arrow'; readonly look: Strokes['look'] }
   | { readonly kind: 'mark'; readonly mark: TimelineMark['kind'] }
@@ -37,7 +37,9 @@ type BarKind = keyof typeof bars;
 const wordsIn = <K extends string>(words: Readonly<Record<K, string>>, used: ReadonlySet<K>): [K, string][] =>
   (Object.entries(words) as [K, string][]).filter(([kind]) => used.has(kind));
 
-/** The signs that the drawing of a trace has, and no others; `withPast` if it shows what led to an event. */
+/**
+ * The legend entries for exactly the symbols that a trace uses. `withPast` adds those for the causal past.
+ */
 export const signsOf = (model: TraceModel, withPast: boolean): Sign[] => {
   const { arrows, rows, bands } = model.drawn;
   const spans = rows.flatMap((row) => row.spans.filter(({ from, to }) => to > from));

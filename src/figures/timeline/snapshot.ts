@@ -1,7 +1,7 @@
 import type { PlainData } from '../../kit/sim/plain.ts';
 import type { Trace } from '../../kit/sim/trace.ts';
 
-/** A timer that is running: when it was set and for how long, in ms by the node's own clock. */
+/** A pending timer. `setAt` is when it was set; `ms` is its duration by the node's own clock. */
 export interface Timer {
   readonly name: string;
   readonly setAt: number;
@@ -23,7 +23,10 @@ interface Changing {
   timers: Map<string, Timer>;
 }
 
-/** What the nodes are once the event at `place` has happened, in the schedule's order. Reads the trace from its start. */
+/**
+ * The state of each node after the event at `index`, in the schedule's order. Replays the trace from the
+ * start.
+ */
 export const snapshot = ({ schedule, events }: Trace, place: number): NodeNow[] => {
   const nodes = new Map<string, Changing>(
     schedule.nodes.map((id) => [id, { up: false, paused: false, timers: new Map() }]),

@@ -5,7 +5,7 @@ import { hueOf, roleOf, termOf } from './ballot.ts';
 import { SIZE } from './geometry.ts';
 import type { Scale } from './scale.ts';
 
-/** A stretch of a row as it is drawn: `half` is half the height of its bar, `label` what stands above its beginning. */
+/** A drawn segment of a row. `half` is half its height, and `label` appears above its left end. */
 export interface Bar {
   readonly x: number;
   readonly width: number;
@@ -15,16 +15,16 @@ export interface Bar {
   readonly label?: string;
 }
 
-/** A leader stands out, whoever cannot see the colours; a candidate a little. */
+/** Leaders and candidates get thicker bars, so that roles are distinguishable without colour. */
 const halves: Readonly<Record<string, number>> = { leader: SIZE.bar + 3, candidate: SIZE.bar };
 
-/** Half the height of the bar of a node that looks like this. */
+/** Half the height of the bar for a node in this state, in px. */
 export const halfOf = (state: PlainData | undefined): number => halves[roleOf(state) ?? ''] ?? SIZE.bar - 2;
 
-/** About how wide a letter of a label is, in px. */
+/** The approximate width of one character of a label, in px. */
 const letter = 6.4;
 
-/** A state in so many letters: its term and role, only the term, or nothing. */
+/** The longest label that fits in `maxChars`: term and role, the term alone, or none. */
 const labelOf = (state: PlainData | undefined, letters: number): string | undefined => {
   if (state === undefined) return undefined;
   const [term, role] = [termOf(state), roleOf(state)];
@@ -36,7 +36,7 @@ const labelOf = (state: PlainData | undefined, letters: number): string | undefi
 const looksLike = (one: Span | undefined, other: Span): boolean =>
   one !== undefined && one.kind === other.kind && print(one.state) === print(other.state);
 
-/** Spans that look alike and touch are one bar. */
+/** Merges adjacent spans that have the same kind and state. */
 const merged = (spans: readonly Span[]): Span[] => {
   const whole: Span[] = [];
   for (const span of spans) {

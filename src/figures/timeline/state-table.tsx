@@ -3,7 +3,7 @@ import type { PlainData } from '../../kit/sim/plain.ts';
 import { isRecord } from './checks.ts';
 import type { NodeNow } from './snapshot.ts';
 
-/** More columns than this are told in one. */
+/** A state with more fields than this is printed in a single column. */
 const mostColumns = 5;
 
 const fieldsOf = (nodes: readonly NodeNow[]): string[] => {
@@ -17,7 +17,7 @@ const cell = (state: PlainData | undefined, field: string): string => {
   return typeof value === 'string' ? value : value === undefined ? '' : print(value);
 };
 
-/** What each node is, in words: up or not, and whatever can be seen of it. */
+/** A table of each node's status and visible state. */
 export function StateTable({ nodes, caption }: { nodes: readonly NodeNow[]; caption: string }) {
   const fields = fieldsOf(nodes);
   return (

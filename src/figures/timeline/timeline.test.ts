@@ -25,7 +25,7 @@ const traceOf = (until = 900): Trace =>
   simulate(raft, { seed: 3, nodes: nodeNames(3), until, faults }, { trace: true }).trace as Trace;
 const model = modelOf(traceOf());
 
-/** Puppets that send what they are asked to: each `[at, from, to]` is a message that takes 10 ms. */
+/** The model of a run in which each `[at, from, to]` sends one message with a latency of 10 ms. */
 const letters = (...sent: readonly (readonly [at: number, from: string, to: string])[]) => {
   const cluster: Cluster = { create: puppet, network: { latency: { low: 10, high: 10 } } };
   const world = startWorld(cluster, { seed: 1, nodes: nodeNames(3), until: 100 }, { trace: true });
@@ -35,7 +35,7 @@ const letters = (...sent: readonly (readonly [at: number, from: string, to: stri
   return modelOf(world.run().trace as Trace);
 };
 
-it('has a line for every step, and finds the step of any time', () => {
+it('has a line for every step, and finds the step for any time', () => {
   expect(model.lines).toHaveLength(model.told.length);
   for (const time of [0, 1, 299, 300, 777, 900]) {
     const at = (step: number) => model.trace.events[model.told[step] ?? 0]?.at ?? Infinity;
@@ -45,7 +45,7 @@ it('has a line for every step, and finds the step of any time', () => {
   }
 });
 
-it('knows what every node is after each event, its timers and what the event brought about included', () => {
+it('snapshots every node after a step, including its timers and the effects of the step', () => {
   const at = (time: number) => snapshot(model.trace, placeAfter(model, stepAt(model, time)));
   expect(at(0).map(({ is, state }) => [is, state])).toEqual(
     nodeNames(3).map(() => ['up', { role: 'follower', term: 0 }]),
@@ -63,7 +63,7 @@ it('knows what every node is after each event, its timers and what the event bro
   expect(at(400)[0]).toMatchObject({ is: 'up', timers: [{ name: 'election', setAt: 400 }] });
 });
 
-it('tells what led to an event from what only came before it', () => {
+it('distinguishes the causal past of an event from events that are merely earlier', () => {
   const post = letters([10, 'n1', 'n2'], [12, 'n3', 'n1'], [30, 'n2', 'n3'], [40, 'n3', 'n1']);
   const arrival = (at: number) =>
     post.trace.events.findIndex((event) => event.at === at && event.kind === 'deliver');
@@ -72,7 +72,7 @@ it('tells what led to an event from what only came before it', () => {
   expect(Object.fromEntries(knownOf(post, arrival(40)))).toEqual({ n1: 10, n2: 30, n3: 40 });
 });
 
-it('takes a click on an event for that event', () => {
+it('selects the event that is clicked', () => {
   const [geometry, scale] = [geometryOf(model), 3];
   for (const [step, place] of model.told.entries()) {
     const { x, y } = pointOf(model, geometry, scale, place);
@@ -81,7 +81,7 @@ it('takes a click on an event for that event', () => {
   }
 });
 
-it('draws every arrow forwards in time, and a lost one never as far as its receiver', () => {
+it('draws every arrow forwards in time, and ends a lost one before its receiver', () => {
   const geometry = geometryOf(model);
   for (const arrow of model.drawn.arrows) {
     const [start, end] = endsOf(arrow, geometry, 2);
@@ -93,13 +93,13 @@ it('draws every arrow forwards in time, and a lost one never as far as its recei
   }
 });
 
-it('tells messages apart that arrived, were lost, arrived again, or are still under way', () => {
+it('styles delivered, lost, duplicated and in-flight messages differently', () => {
   const arrows = [...model.drawn.arrows, ...letters([95, 'n1', 'n2']).drawn.arrows];
   const looks = new Set(strokesOf(arrows, geometryOf(model), 2).map(({ look }) => look));
   expect(looks).toEqual(new Set(['arrived', 'lost', 'again', 'under way']));
 });
 
-it('gives faults that overlap lanes of their own', () => {
+it('puts overlapping faults in separate lanes', () => {
   const { bands } = geometryOf(model);
   expect(bands.map(({ fault, lane }) => [fault.kind, lane])).toEqual([
     ['partition', 0],
@@ -108,7 +108,7 @@ it('gives faults that overlap lanes of their own', () => {
   ]);
 });
 
-it('labels a bar as far as there is room: term and role, the term, or nothing', () => {
+it('labels a bar with as much as fits: term and role, the term, or nothing', () => {
   const span = (from: number, to: number, role: string, term: number) =>
     ({ from, to, kind: 'up', state: { role, term } }) as const;
   const row = {
@@ -123,7 +123,7 @@ it('labels a bar as far as there is room: term and role, the term, or nothing', 
   ]);
 });
 
-it('begins at a scale that is legible, and zooms from the whole to parts of a millisecond', () => {
+it('opens at a legible scale, and zooms between the whole trace and fractions of a millisecond', () => {
   expect(firstScale(300, 600)).toBe(2);
   expect(firstScale(5_000, 600)).toBe(1.5);
   expect(firstScale(100, 600)).toBe(6);
@@ -134,12 +134,12 @@ it('begins at a scale that is legible, and zooms from the whole to parts of a mi
   expect(scale).toBe(60);
 });
 
-it('labels round times that do not crowd', () => {
+it('puts ticks at round times with enough space between them', () => {
   expect(ticks(400, 1)).toEqual([0, 100, 200, 300, 400]);
   expect(ticks(10, 12)).toEqual([0, 10]);
 });
 
-it('puts the events of one ms beside each other, in their order, and opens so close that they can be told apart', () => {
+it('spreads simultaneous events in order, and opens at a scale that separates them', () => {
   const spread = modelOf(traceOf(), true);
   const times = spread.told.map((place) => spread.times[place] ?? 0);
   times.forEach((time, i) => expect(time).toBeGreaterThan(times[i - 1] ?? -1));
@@ -150,7 +150,7 @@ it('puts the events of one ms beside each other, in their order, and opens so cl
   expect((last - before) * scale).toBeGreaterThanOrEqual(7);
 });
 
-it('names in its key every sign that is drawn, and no other', () => {
+it('lists exactly the drawn symbols in the legend', () => {
   const kinds = new Set(model.drawn.rows.flatMap(({ marks }) => marks.map(({ kind }) => kind)));
   const words = signsOf(model, true).map(({ word }) => word);
   expect(words).toEqual(

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { copyText } from '../../client/clipboard.ts';
 import { Button } from '../parts/button.tsx';
 
-/** The whole trace as text, to read, to search and to take along. It is only made when it is opened. */
+/** The whole trace as text that can be searched and copied. The text is rendered only when expanded. */
 export function ToldTrace({ lines }: { lines: readonly string[] }) {
   const [open, setOpen] = useState(false);
   const [label, setLabel] = useState('Copy');

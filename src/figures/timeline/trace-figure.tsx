@@ -14,16 +14,16 @@ import { ToldTrace } from './told-trace.tsx';
 import { TimelineView } from './viewport.tsx';
 import './timeline.css';
 
-/** Between two events while playing, in ms: long enough to read a short line. */
+/** The delay between events during playback: long enough to read a short line. */
 const playMs = 550;
 
-/** The trace that a text holds; nothing, if it holds none that can be shown. */
+/** Displays a trace given as JSON. Renders nothing if the trace is invalid. */
 export function TraceOfJson({ json }: { json: string }) {
   const trace = useMemo(() => readTrace(json), [json]);
   return trace ? <TraceFigure trace={trace} /> : null;
 }
 
-/** A trace to go through event by event: it begins at its end, where something is wrong. */
+/** Lets the reader step through a trace. Opens at the last event, where the failure is. */
 export function TraceFigure({ trace }: { trace: Trace }) {
   const model = useMemo(() => modelOf(trace, true), [trace]);
   const last = model.told.length - 1;

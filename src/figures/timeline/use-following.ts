@@ -1,13 +1,13 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { wantsLessMotion } from '../parts/player.ts';
 
-/** How near to an edge the cursor may come before the drawing moves, as a share of what is seen. */
+/** How close the cursor may get to an edge before the view scrolls, as a fraction of the viewport's width. */
 const margin = 0.12;
 
 /**
- * Keeps the place `x` (px) of a drawing that scrolls sideways in sight: where it stands while the scale changes, and
- * in the middle when it has run out of sight. What the reader has scrolled to stays until the place moves, or the part
- * that is seen gets another width. Without a width, the drawing is not laid out yet.
+ * Keeps position `x` (px) of a horizontally scrolling drawing in view. It stays at the same screen position
+ * while zooming, and is centred when it leaves the view. The reader's own scrolling is preserved until `x` or
+ * `width` changes. `width` is undefined before layout.
  */
 export function useFollowing(
   viewport: { readonly current: HTMLElement | null },

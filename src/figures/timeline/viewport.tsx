@@ -13,22 +13,22 @@ import { endScale, firstScale, zoom } from './scale.ts';
 
 interface TimelineViewProps {
   model: TraceModel;
-  /** The event that is looked at. */
+  /** The current step. */
   step: number;
-  /** The time to point at, in ms. */
+  /** The cursor's time, in ms. */
   time: ReadonlySignal<number>;
-  /** Whether what led to the event is drawn over the rest. */
+  /** Whether to highlight the causal past of the current event. */
   withPast: boolean;
-  /** Whether the end is what matters: it is shown from close by. */
+  /** Whether to open zoomed in on the last events. */
   atEnd?: boolean;
-  /** What comes after this time, in ms, is not shown. */
+  /** Everything after this time, in ms, is hidden. */
   seen?: ReadonlySignal<number>;
   onPick: (step: number) => void;
-  /** Controls to stand beside those of the drawing. */
+  /** Controls to show next to the zoom buttons. */
   children?: ComponentChildren;
 }
 
-/** The drawing of a trace: it scrolls sideways, follows the cursor, and takes a click for the event that is nearest. */
+/** A horizontally scrolling timeline that follows the cursor. A click selects the nearest event. */
 export function TimelineView(props: TimelineViewProps) {
   const { model, step, time, withPast, atEnd = false, seen, onPick, children } = props;
   const { drawn, told, times } = model;
