@@ -1,8 +1,8 @@
 import { batch, computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { endOf, nodesOf, type Fault } from '../../kit/sim/fault.ts';
 import { nodeNames } from '../../kit/sim/schedule.ts';
-import { faultsOf, heal, LIMITS, type Act, type ClusterInput } from './input.ts';
-import type { Shared } from './cluster-knobs.ts';
+import { faultsOf, heal, LIMITS, type FaultAction, type ClusterInput } from './input.ts';
+import type { ClusterState } from './cluster-knobs.ts';
 
 /** Playback speeds. `id` is the virtual time, in ms, per real second. */
 export const speeds = [
@@ -30,38 +30,39 @@ export interface Choices {
   /** Moves to a time, and extends the run if that time is near its end. */
   goTo(time: number): void;
   /** Injects a fault into the selected nodes at the next millisecond, so that past events do not change. */
-  act(act: Act): void;
+  act(act: FaultAction): void;
   /** Ends the matching faults at the next millisecond. */
   heal(ended: (fault: Fault) => boolean): void;
   /** Restarts from time 0, optionally with a different cluster. */
   restart(change?: Partial<Pick<ClusterInput, 'nodes' | 'seed' | 'faults'>>): void;
   /** Loads a state from a link or a preset. `share` returns the current one. */
-  take(shared: Shared): void;
-  share(): Shared;
+  take(state: ClusterState): void;
+  share(): ClusterState;
   /** Restores the initial state. */
   reset(): void;
 }
 
 /** The run is simulated at least `lookaheadMs` beyond the current time, in multiples of `chunkMs`. */
-const ahead = 500;
-const piece = 1_000;
+const lookaheadMs = 500;
+const chunkMs = 1_000;
 
-const untilFor = (time: number): number => Math.min(LIMITS.until, Math.ceil((time + ahead) / piece) * piece);
+const untilFor = (time: number): number =>
+  Math.min(LIMITS.until, Math.ceil((time + lookaheadMs) / chunkMs) * chunkMs);
 
 /** Drops the faults that involve nodes that the cluster does not have. */
-const inputOf = ({ nodes, seed, faults, at }: Shared): ClusterInput => {
-  const there = nodeNames(nodes);
-  const possible = faults.filter((fault) => nodesOf(fault).every((node) => there.includes(node)));
+const inputOf = ({ nodes, seed, faults, at }: ClusterState): ClusterInput => {
+  const names = nodeNames(nodes);
+  const possible = faults.filter((fault) => nodesOf(fault).every((node) => names.includes(node)));
   return { nodes, seed, faults: possible, until: untilFor(at) };
 };
 
-export const openChoices = (start: Shared & { readonly chosen?: readonly string[] }): Choices => {
+export const openChoices = (start: ClusterState & { readonly chosen?: readonly string[] }): Choices => {
   const input = signal(inputOf(start));
   const time = signal(start.at);
   const step = signal<number>();
   const seen = signal(start.at);
   const chosen = signal<readonly string[]>(start.chosen ?? []);
-  const soon = () => Math.min(LIMITS.until, Math.floor(time.peek()) + 1);
+  const nextMs = () => Math.min(LIMITS.until, Math.floor(time.peek()) + 1);
   const goTo = (to: number) =>
     batch(() => {
       time.value = Math.min(LIMITS.until, Math.max(0, to));
@@ -76,12 +77,12 @@ export const openChoices = (start: Shared & { readonly chosen?: readonly string[
       seen.value = at;
       goTo(at);
     });
-  const take = (shared: Shared) =>
+  const take = (state: ClusterState) =>
     batch(() => {
-      input.value = inputOf(shared);
-      seen.value = shared.at;
+      input.value = inputOf(state);
+      seen.value = state.at;
       chosen.value = [];
-      goTo(shared.at);
+      goTo(state.at);
     });
   return {
     input: computed(() => input.value),
@@ -91,16 +92,16 @@ export const openChoices = (start: Shared & { readonly chosen?: readonly string[
     chosen,
     speed: signal<string>(speeds[1].id),
     settledAt: computed(() => {
-      const turns = input.value.faults.flatMap((fault) => [fault.at, endOf(fault)]);
-      return Math.max(0, ...turns.filter((turn) => turn <= time.value));
+      const boundaries = input.value.faults.flatMap((fault) => [fault.at, endOf(fault)]);
+      return Math.max(0, ...boundaries.filter((boundary) => boundary <= time.value));
     }),
     goTo,
     act(act) {
       const { faults, nodes } = input.value;
-      const [more, at] = [faultsOf(act, chosen.value, nodes, soon()), soon()];
-      if (faults.length + more.length <= LIMITS.faults) change([...faults, ...more], at);
+      const [added, at] = [faultsOf(act, chosen.value, nodes, nextMs()), nextMs()];
+      if (faults.length + added.length <= LIMITS.faults) change([...faults, ...added], at);
     },
-    heal: (ended) => change(heal(input.value.faults, ended, soon()), soon()),
+    heal: (ended) => change(heal(input.value.faults, ended, nextMs()), nextMs()),
     restart({ nodes = input.value.nodes, seed = input.value.seed, faults = input.value.faults } = {}) {
       take({ nodes, seed, at: 0, faults });
     },

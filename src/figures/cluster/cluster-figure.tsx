@@ -7,29 +7,29 @@ import { WidgetFrame } from '../parts/widget.tsx';
 import { modelOf } from '../timeline/model.ts';
 import { openChoices } from './choices.ts';
 import { isRunOf, type ClusterInput } from './input.ts';
-import type { Shared } from './cluster-knobs.ts';
+import type { ClusterState } from './cluster-knobs.ts';
 import { Moment } from './moment.tsx';
-import type { Faces } from './picture.tsx';
-import { readPlayed, type Alarm } from './played.ts';
+import type { ClusterAppearance } from './picture.tsx';
+import { parseClusterResult, type Violation } from './scene-result.ts';
 import { Setup } from './setup.tsx';
 import { Situations, type Situation } from './situations.tsx';
-import { useShared } from './use-shared.ts';
+import { useClusterLink } from './use-shared.ts';
 import '../timeline/timeline.css';
 import './cluster.css';
 
 /** The initial state of a cluster figure. `chosen` lists the selected nodes. */
-export type ClusterStart = Shared & { readonly chosen?: readonly string[] };
+export type ClusterStart = ClusterState & { readonly chosen?: readonly string[] };
 
 interface ClusterFigureProps {
   /** The figure's ID in links: `#w-raft=nodes=5,seed=7`. */
   id: string;
   source: Source<ClusterInput, unknown>;
   start: ClusterStart;
-  faces: Faces;
+  faces: ClusterAppearance;
   /** Preset runs that the reader can choose from. */
   situations?: readonly Situation[];
   /** Returns the invariant violations in a trace, in time order. */
-  judge: (trace: Trace) => readonly Alarm[];
+  judge: (trace: Trace) => readonly Violation[];
 }
 
 /**
@@ -39,10 +39,10 @@ interface ClusterFigureProps {
 export function ClusterFigure({ id, source, start, faces, situations = [], judge }: ClusterFigureProps) {
   const choices = useMemo(() => openChoices(start), []);
   const scene = useScene(source, choices.input.value);
-  const played = useMemo(() => readPlayed(scene.trace), [scene.trace]);
-  const model = useMemo(() => played && modelOf(played.trace), [played]);
-  const alarms = useMemo(() => (played ? judge(played.trace) : []), [played]);
-  const link = useShared(id, choices, start);
+  const result = useMemo(() => parseClusterResult(scene.trace), [scene.trace]);
+  const model = useMemo(() => result && modelOf(result.trace), [result]);
+  const alarms = useMemo(() => (result ? judge(result.trace) : []), [result]);
+  const link = useClusterLink(id, choices, start);
   return (
     <WidgetFrame of={{ id, link, reset: choices.reset }}>
       {situations.length > 0 && <Situations of={situations} choices={choices} />}
@@ -53,7 +53,7 @@ export function ClusterFigure({ id, source, start, faces, situations = [], judge
           choices={choices}
           faces={faces}
           alarms={alarms}
-          broken={played?.broken}
+          broken={result?.broken}
           isStale={scene.failure !== undefined}
           isAwaited={scene.failure === undefined && !isRunOf(model.trace.schedule, choices.input.value)}
         />

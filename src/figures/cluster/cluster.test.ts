@@ -4,14 +4,14 @@ import type { Fault } from '../../kit/sim/fault.ts';
 import { nodeNames } from '../../kit/sim/schedule.ts';
 import type { Trace } from '../../kit/sim/trace.ts';
 import { simulate } from '../../kit/sim/world.ts';
-import { modelOf, placeAfter, stepAt } from '../timeline/model.ts';
+import { modelOf, lastEventIndexOf, stepAt } from '../timeline/model.ts';
 import { fragmentOf, stateIn } from '../parts/fragment.ts';
 import { openChoices } from './choices.ts';
 import { clusterKnobs } from './cluster-knobs.ts';
 import { flightsAt } from './in-flight.ts';
-import { acts, faultsOf, heal, isInForce, isRunOf, LIMITS, type ClusterInput } from './input.ts';
+import { faultActions, faultsOf, heal, isInForce, isRunOf, LIMITS, type ClusterInput } from './input.ts';
 import { linksAt } from './links.ts';
-import { readPlayed } from './played.ts';
+import { parseClusterResult } from './scene-result.ts';
 import { situationOf } from './situations.tsx';
 import { nextChange } from './use-play.ts';
 
@@ -23,12 +23,12 @@ const open = (at = 0) => openChoices({ nodes: 5, seed: 4, at, faults: [] });
 const eventsUntil = (trace: Trace, time: number) => trace.events.filter(({ at }) => at <= time);
 
 it('leaves past events unchanged by any fault action', () => {
-  for (const act of acts) {
+  for (const action of faultActions) {
     const choices = open();
     choices.goTo(432.7);
     choices.chosen.value = ['n1', 'n4'];
     const before = play(choices.input.value);
-    choices.act(act);
+    choices.act(action);
     const after = play(choices.input.value);
     expect(eventsUntil(after, 432)).toEqual(eventsUntil(before, 432));
     expect(after.events).not.toEqual(before.events);
@@ -123,7 +123,7 @@ const shared = {
   seed: 7,
   at: 640,
   faults: [
-    ...acts.flatMap((act, i) => faultsOf(act, ['n1', 'n3'], 5, 100 + i)),
+    ...faultActions.flatMap((action, i) => faultsOf(action, ['n1', 'n3'], 5, 100 + i)),
     { kind: 'crash', node: 'n5', at: 200, for: 20, midway: { after: 3, within: 500 } },
     { kind: 'crash', node: 'n2', at: 300, for: 400 },
   ] as Fault[],
@@ -140,8 +140,8 @@ it('round-trips a state through a readable link', () => {
   expect(fragmentOf('raft', clusterKnobs, short)).toBe(
     '#w-raft=nodes=5,seed=7,at=640,faults=300-700:crash:n2',
   );
-  const calm = { ...shared, faults: [] };
-  expect(read(fragmentOf('raft', clusterKnobs, calm))).toEqual(calm);
+  const noFaults = { ...shared, faults: [] };
+  expect(read(fragmentOf('raft', clusterKnobs, noFaults))).toEqual(noFaults);
 });
 
 it.each([
@@ -176,17 +176,17 @@ it('computes the progress of in-flight messages and the position of lost ones', 
   const model = modelOf(play({ nodes: 3, seed: 2, until: 600, faults }));
   let lost = 0;
   for (let time = 0; time <= 600; time += 0.5) {
-    const flights = flightsAt(model.drawn.arrows, placeAfter(model, stepAt(model, time)), time);
+    const flights = flightsAt(model.drawn.arrows, lastEventIndexOf(model, stepAt(model, time)), time);
     for (const { arrow, way, isLost } of flights) {
       expect(arrow.sentAt <= time && (isLost || time <= arrow.endsAt) && way >= 0 && way <= 1).toBe(true);
       if (isLost) expect([arrow.fate, way < 1, time < arrow.endsAt + 15]).toEqual(['lost', true, true]);
       lost += Number(isLost);
     }
-    const under = model.drawn.arrows.filter(
+    const inFlight = model.drawn.arrows.filter(
       ({ sentAt, endsAt, fate }) => fate === 'arrived' && sentAt <= time && time < endsAt,
     );
     expect(flights.filter(({ isLost, arrow }) => !isLost && arrow.fate === 'arrived')).toHaveLength(
-      under.length,
+      inFlight.length,
     );
   }
   expect(lost).toBeGreaterThan(0);
@@ -216,8 +216,8 @@ it('steps to the next change, or to the end if there is none', () => {
 
 it('accepts only a valid trace and an error message from a scene', () => {
   const trace = simulate(forgetfulRaft, { seed: 1, nodes: ['n1', 'n2'], until: 400 }, { trace: true }).trace;
-  expect(readPlayed({ trace, broken: 'n1 threw', more: 1 })).toEqual({ trace, broken: 'n1 threw' });
-  expect(readPlayed({ trace, broken: { toString: 1 } })).toEqual({ trace });
+  expect(parseClusterResult({ trace, broken: 'n1 threw', more: 1 })).toEqual({ trace, broken: 'n1 threw' });
+  expect(parseClusterResult({ trace, broken: { toString: 1 } })).toEqual({ trace });
   for (const hostile of [undefined, null, 7, [], {}, { trace: {} }, { trace: { ...trace, events: [{}] } }])
-    expect(readPlayed(hostile)).toBe(undefined);
+    expect(parseClusterResult(hostile)).toBe(undefined);
 });

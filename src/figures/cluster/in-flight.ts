@@ -13,7 +13,7 @@ const lostMs = 15;
 /**
  * How far a lost message is drawn, from 0 to 1. Even one that is dropped immediately travels part of the way.
  */
-const reach = ({ fate, sentAt, endsAt }: Arrow): number => {
+const lossPoint = ({ fate, sentAt, endsAt }: Arrow): number => {
   if (fate === 'lost' || (fate === 'cut' && endsAt === sentAt)) return 0.45;
   return fate === 'cut' ? 0.8 : 0.95;
 };
@@ -21,12 +21,12 @@ const reach = ({ fate, sentAt, endsAt }: Arrow): number => {
 const isLoss = ({ fate }: Arrow): boolean => fate === 'lost' || fate === 'cut' || fate === 'down';
 
 /** The messages to draw at `time` (ms), after the event at `index`. */
-export const flightsAt = (arrows: readonly Arrow[], place: number, time: number): Flight[] =>
+export const flightsAt = (arrows: readonly Arrow[], index: number, time: number): Flight[] =>
   arrows.flatMap((arrow): Flight[] => {
     const { sending, ending = Infinity, sentAt, endsAt } = arrow;
-    if (sending > place) return [];
-    if (ending <= place)
-      return isLoss(arrow) && time - endsAt < lostMs ? [{ arrow, way: reach(arrow), isLost: true }] : [];
+    if (sending > index) return [];
+    if (ending <= index)
+      return isLoss(arrow) && time - endsAt < lostMs ? [{ arrow, way: lossPoint(arrow), isLost: true }] : [];
     const way = Math.min(1, Math.max(0, (time - sentAt) / Math.max(1, endsAt - sentAt)));
-    return [{ arrow, way: isLoss(arrow) ? way * reach(arrow) : way, isLost: false }];
+    return [{ arrow, way: isLoss(arrow) ? way * lossPoint(arrow) : way, isLost: false }];
   });

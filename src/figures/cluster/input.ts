@@ -12,10 +12,10 @@ export interface ClusterInput {
 }
 
 /** Whether a simulated schedule matches the input, ignoring its length. */
-export const isRunOf = (played: Schedule, { nodes, seed, faults }: ClusterInput): boolean =>
-  played.seed === seed &&
-  played.nodes.length === nodes &&
-  JSON.stringify(played.faults ?? []) === JSON.stringify(faults);
+export const isRunOf = (schedule: Schedule, { nodes, seed, faults }: ClusterInput): boolean =>
+  schedule.seed === seed &&
+  schedule.nodes.length === nodes &&
+  JSON.stringify(schedule.faults ?? []) === JSON.stringify(faults);
 
 /**
  * Limits on the reader's input. `until` keeps a run short enough to simulate and draw without a noticeable
@@ -24,23 +24,28 @@ export const isRunOf = (played: Schedule, { nodes, seed, faults }: ClusterInput)
 export const LIMITS = { nodes: { least: 3, most: 7 }, seed: 999_999, until: 20_000, faults: 60 };
 
 /** The faults that the reader can inject. `silence` drops outgoing messages, and `deafen` incoming ones. */
-export const acts = ['crash', 'pause', 'slow', 'partition', 'silence', 'deafen'] as const;
-export type Act = (typeof acts)[number];
+export const faultActions = ['crash', 'pause', 'slow', 'partition', 'silence', 'deafen'] as const;
+export type FaultAction = (typeof faultActions)[number];
 
 /** The extra delay of everything that reaches a slow node. */
-const slowness = 60;
+const slowDelayMs = 60;
 
 /** The faults for an action on the selected nodes. They start at `at` and have no end. */
-export const faultsOf = (act: Act, chosen: readonly string[], nodes: number, at: number): Fault[] => {
+export const faultsOf = (
+  action: FaultAction,
+  chosen: readonly string[],
+  nodes: number,
+  at: number,
+): Fault[] => {
   const others = nodeNames(nodes).filter((node) => !chosen.includes(node));
-  switch (act) {
+  switch (action) {
     case 'crash':
     case 'pause':
-      return chosen.map((node) => ({ kind: act, node, at }));
+      return chosen.map((node) => ({ kind: action, node, at }));
     case 'slow':
-      return chosen.map((node) => ({ kind: act, node, by: slowness, at }));
+      return chosen.map((node) => ({ kind: action, node, by: slowDelayMs, at }));
     case 'partition':
-      return [{ kind: act, side: chosen, at }];
+      return [{ kind: action, side: chosen, at }];
     case 'silence':
       return [{ kind: 'cut', from: chosen, to: others, at }];
     case 'deafen':
@@ -54,14 +59,23 @@ export const isInForce = (fault: Fault, time: number): boolean => fault.at <= ti
 /** Ends the matching faults at `at`, and removes those of them that have not started by then. */
 export const heal = (
   faults: readonly Fault[],
-  ended: (fault: Fault) => boolean,
+  shouldEnd: (fault: Fault) => boolean,
   at: number,
 ): readonly Fault[] =>
   faults.flatMap((fault) => {
-    if (!ended(fault)) return [fault];
+    if (!shouldEnd(fault)) return [fault];
     return fault.at < at ? [{ ...fault, for: Math.min(fault.for ?? Infinity, at - fault.at) }] : [];
   });
 
 /** The kind of single-node fault that an action injects, or undefined for a network fault. */
-export const afflictionOf = (act: Act): 'crash' | 'pause' | 'slow' | undefined =>
-  act === 'crash' || act === 'pause' || act === 'slow' ? act : undefined;
+export const nodeFaultKindOf = (action: FaultAction): 'crash' | 'pause' | 'slow' | undefined =>
+  action === 'crash' || action === 'pause' || action === 'slow' ? action : undefined;
+
+/** @deprecated Use `FaultAction`. */
+export type Act = FaultAction;
+
+/** @deprecated Use `faultActions`. */
+export const acts = faultActions;
+
+/** @deprecated Use `nodeFaultKindOf`. */
+export const afflictionOf = nodeFaultKindOf;

@@ -1,8 +1,14 @@
 import type { Link } from './links.ts';
-import { between, type Place } from './places.ts';
+import { between, type ClusterPoint } from './places.ts';
 
 /** Draws the links. A cut link is dotted, and a one-way cut also has a cross at the unreachable end. */
-export function Links({ links, places }: { links: readonly Link[]; places: ReadonlyMap<string, Place> }) {
+export function Links({
+  links,
+  places,
+}: {
+  links: readonly Link[];
+  places: ReadonlyMap<string, ClusterPoint>;
+}) {
   return links.map(({ a, b, cutAb, cutBa }) => {
     const [from, to] = [places.get(a), places.get(b)];
     if (!from || !to) return null;

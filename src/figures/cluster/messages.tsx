@@ -2,7 +2,7 @@ import type { PlainData } from '../../kit/sim/plain.ts';
 import { hueOf, termOf } from '../timeline/ballot.ts';
 import { isRecord } from '../timeline/checks.ts';
 import type { Flight } from './in-flight.ts';
-import { between, type Place } from './places.ts';
+import { between, type ClusterPoint } from './places.ts';
 
 /** One shape per message type, in the order of the kata's `types`. The last is for all other types. */
 const shapes = [
@@ -16,17 +16,18 @@ const shapes = [
 const typeOf = (message: PlainData): unknown => (isRecord(message) ? message['type'] : undefined);
 
 /** A message with any `false` field counts as a rejection and is drawn hollow. */
-const saysNo = (message: PlainData): boolean => isRecord(message) && Object.values(message).includes(false);
+const isRejection = (message: PlainData): boolean =>
+  isRecord(message) && Object.values(message).includes(false);
 
 /** The SVG path for a message's `type`. */
 export const shapeOf = (message: PlainData, types: readonly string[]): string => {
-  const place = types.indexOf(String(typeOf(message)));
-  return shapes[place < 0 ? shapes.length - 1 : Math.min(place, shapes.length - 1)] ?? '';
+  const index = types.indexOf(String(typeOf(message)));
+  return shapes[index < 0 ? shapes.length - 1 : Math.min(index, shapes.length - 1)] ?? '';
 };
 
 interface MessagesProps {
   flights: readonly Flight[];
-  places: ReadonlyMap<string, Place>;
+  places: ReadonlyMap<string, ClusterPoint>;
   types: readonly string[];
 }
 
@@ -41,7 +42,7 @@ export function Messages({ flights, places, types }: MessagesProps) {
         key={i}
         class={`cl-message ${hueOf(termOf(arrow.message))}`}
         data-lost={isLost || undefined}
-        data-no={saysNo(arrow.message) || undefined}
+        data-no={isRejection(arrow.message) || undefined}
         transform={`translate(${x.toFixed(2)} ${y.toFixed(2)})`}
         d={isLost ? 'M-1.8 -1.8l3.6 3.6m0 -3.6l-3.6 3.6' : shapeOf(arrow.message, types)}
       />

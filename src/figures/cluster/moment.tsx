@@ -1,27 +1,27 @@
 import { computed } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { Button, Controls } from '../parts/button.tsx';
-import { Said } from '../parts/readouts.tsx';
+import { FigureSummary } from '../parts/readouts.tsx';
 import { Scrubber } from '../parts/scrubber.tsx';
 import { TimelineKey } from '../timeline/key.tsx';
-import { placeAfter, stepAt, type TraceModel } from '../timeline/model.ts';
+import { lastEventIndexOf, stepAt, type TraceModel } from '../timeline/model.ts';
 import { snapshot } from '../timeline/snapshot.ts';
 import { StateTable } from '../timeline/state-table.tsx';
-import { ToldTrace } from '../timeline/told-trace.tsx';
+import { TraceText } from '../timeline/trace-text.tsx';
 import { TimelineView } from '../timeline/viewport.tsx';
-import { Acts, Faults } from './acts.tsx';
+import { FaultButtons, Faults } from './fault-controls.tsx';
 import type { Choices } from './choices.ts';
 import { MessageKey } from './messages.tsx';
-import { Picture, type Faces } from './picture.tsx';
-import type { Alarm } from './played.ts';
+import { Picture, type ClusterAppearance } from './picture.tsx';
+import type { Violation } from './scene-result.ts';
 import { currentStep, nextChange, usePlay } from './use-play.ts';
 
 interface MomentProps {
   model: TraceModel;
   choices: Choices;
-  faces: Faces;
+  faces: ClusterAppearance;
   /** The invariant violations, in time order. */
-  alarms: readonly Alarm[];
+  alarms: readonly Violation[];
   /** The error that ended the run early. */
   broken: string | undefined;
   /** Whether the current code fails to run, so that the trace is from an earlier version. */
@@ -35,16 +35,16 @@ interface MomentProps {
  */
 export function Moment({ model, choices, faces, alarms, broken, isStale, isAwaited }: MomentProps) {
   const step = useMemo(() => computed(() => currentStep(model, choices)), [model]).value;
-  const raised = useMemo(
+  const violationCount = useMemo(
     () => computed(() => alarms.filter(({ at }) => choices.time.value >= at).length),
     [alarms],
   ).value;
   const play = usePlay(model, choices, {
     isOver: broken !== undefined || isStale,
-    stopAt: alarms[raised]?.at,
+    stopAt: alarms[violationCount]?.at,
     isAwaited,
   });
-  const place = placeAfter(model, step);
+  const place = lastEventIndexOf(model, step);
   const nodes = snapshot(model.trace, place);
   const last = model.told.length - 1;
   const seen = useMemo(() => computed(() => stepAt(model, choices.seen.value)), [model]).value;
@@ -65,7 +65,7 @@ export function Moment({ model, choices, faces, alarms, broken, isStale, isAwait
             faults={model.trace.schedule.faults ?? []}
             faces={faces}
             chosen={choices.chosen.value}
-            alarmed={alarms.slice(0, raised).flatMap((alarm) => alarm.nodes)}
+            alarmed={alarms.slice(0, violationCount).flatMap((alarm) => alarm.nodes)}
             onChoose={toggle}
           />
           {faces.below?.(nodes)}
@@ -85,20 +85,20 @@ export function Moment({ model, choices, faces, alarms, broken, isStale, isAwait
             <Button onPress={() => play.moveTo(0)}>Rewind</Button>
           </Controls>
           <div role="alert" class="cl-alarms">
-            {alarms.slice(0, raised).map(({ message }) => (
+            {alarms.slice(0, violationCount).map(({ message }) => (
               <p key={message}>{message}</p>
             ))}
             {broken !== undefined && step === last && <p>{broken}</p>}
           </div>
         </div>
         <div class="cl-side">
-          <Acts choices={choices} />
+          <FaultButtons choices={choices} />
           <Faults choices={choices} />
           <MessageKey types={faces.types} />
         </div>
       </div>
       <Scrubber label="Event" last={Math.max(step, seen)} position={step} words={line} onMove={play.moveTo} />
-      <Said quiet={play.isPlaying}>{line}</Said>
+      <FigureSummary quiet={play.isPlaying}>{line}</FigureSummary>
       <TimelineView
         model={model}
         step={step}
@@ -110,7 +110,7 @@ export function Moment({ model, choices, faces, alarms, broken, isStale, isAwait
         <TimelineKey model={model} withPast={!play.isPlaying} />
       </TimelineView>
       <StateTable nodes={nodes} caption="The nodes after this event" />
-      <ToldTrace lines={model.lines.slice(0, Math.max(step, seen) + 1)} />
+      <TraceText lines={model.lines.slice(0, Math.max(step, seen) + 1)} />
     </>
   );
 }

@@ -3,22 +3,22 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { hueOf, roleOf, termOf } from '../timeline/ballot.ts';
 import type { TraceModel } from '../timeline/model.ts';
-import type { NodeNow, Timer } from '../timeline/snapshot.ts';
+import type { NodeSnapshot, Timer } from '../timeline/snapshot.ts';
 import { flightsAt } from './in-flight.ts';
 import { isInForce } from './input.ts';
 import { Links } from './links.tsx';
 import { linksAt } from './links.ts';
 import { Messages } from './messages.tsx';
-import { placesOf, RADII, type Place } from './places.ts';
+import { placesOf, RADII, type ClusterPoint } from './places.ts';
 
 /** How a kata customises the diagram of its cluster. */
-export interface Faces {
+export interface ClusterAppearance {
   /** The message `type`s, each of which gets its own shape. */
   readonly types: readonly string[];
   /** A short extra line on a node, derived from its visible state. */
-  readonly note?: (node: NodeNow) => string | undefined;
+  readonly note?: (node: NodeSnapshot) => string | undefined;
   /** Extra content below the diagram. */
-  readonly below?: (nodes: readonly NodeNow[]) => ComponentChildren;
+  readonly below?: (nodes: readonly NodeSnapshot[]) => ComponentChildren;
 }
 
 interface PictureProps {
@@ -26,9 +26,9 @@ interface PictureProps {
   /** The index of the current event. */
   place: number;
   time: ReadonlySignal<number>;
-  nodes: readonly NodeNow[];
+  nodes: readonly NodeSnapshot[];
   faults: readonly Fault[];
-  faces: Faces;
+  faces: ClusterAppearance;
   chosen: readonly string[];
   /** The nodes involved in a violation. */
   alarmed: readonly string[];
@@ -45,7 +45,7 @@ export function Picture({ nodes, faces, faults, chosen, alarmed, onChoose, ...mo
       <svg viewBox="-50 -50 100 100" aria-hidden="true">
         <Links links={linksAt([...places.keys()], faults, time)} places={places} />
         {nodes.map((node) => (
-          <Ring key={node.id} node={node} time={time} place={places.get(node.id)} />
+          <TimerRing key={node.id} node={node} time={time} place={places.get(node.id)} />
         ))}
         <Messages
           flights={flightsAt(moment.model.drawn.arrows, moment.place, time)}
@@ -70,26 +70,35 @@ export function Picture({ nodes, faces, faults, chosen, alarmed, onChoose, ...mo
 }
 
 /** The longest timer is taken as the one that a node is waiting for, and is drawn as a countdown ring. */
-const longest = (timers: readonly Timer[]): Timer | undefined => timers.toSorted((a, b) => b.ms - a.ms)[0];
+const longestTimer = (timers: readonly Timer[]): Timer | undefined =>
+  timers.toSorted((a, b) => b.ms - a.ms)[0];
 
-function Ring({ node, time, place }: { node: NodeNow; time: number; place: Place | undefined }) {
-  const timer = longest(node.timers);
+function TimerRing({
+  node,
+  time,
+  place,
+}: {
+  node: NodeSnapshot;
+  time: number;
+  place: ClusterPoint | undefined;
+}) {
+  const timer = longestTimer(node.timers);
   if (!timer || !place || timer.ms === 0) return null;
-  const left = Math.min(1, Math.max(0, 1 - (time - timer.setAt) / timer.ms));
+  const remaining = Math.min(1, Math.max(0, 1 - (time - timer.setAt) / timer.ms));
   return (
     <circle
       class="cl-ring"
       r={RADII.node + 1.4}
       pathLength={1}
-      stroke-dasharray={`${left.toFixed(3)} 2`}
+      stroke-dasharray={`${remaining.toFixed(3)} 2`}
       transform={`translate(${place.x} ${place.y}) rotate(-90)`}
     />
   );
 }
 
 interface NodeButtonProps {
-  node: NodeNow;
-  at: Place | undefined;
+  node: NodeSnapshot;
+  at: ClusterPoint | undefined;
   note: string | undefined;
   isSlow: boolean;
   isChosen: boolean;
@@ -119,3 +128,6 @@ function NodeButton({ node, at, note, isSlow, isChosen, isAlarmed, onChoose }: N
     </button>
   );
 }
+
+/** @deprecated Use `ClusterAppearance`. */
+export type Faces = ClusterAppearance;

@@ -1,5 +1,5 @@
 /** A point in the cluster diagram. The origin is the centre, and both axes run from -50 to 50. */
-export interface Place {
+export interface ClusterPoint {
   readonly x: number;
   readonly y: number;
 }
@@ -8,7 +8,7 @@ export interface Place {
 export const RADII = { ring: 38, node: 10.5 };
 
 /** Arranges the nodes in a circle, with the first at the top. */
-export const placesOf = (nodes: readonly string[]): ReadonlyMap<string, Place> =>
+export const placesOf = (nodes: readonly string[]): ReadonlyMap<string, ClusterPoint> =>
   new Map(
     nodes.map((node, i) => {
       const angle = (i / nodes.length) * 2 * Math.PI - Math.PI / 2;
@@ -17,13 +17,16 @@ export const placesOf = (nodes: readonly string[]): ReadonlyMap<string, Place> =
   );
 
 /** Messages keep to the right of a link, so that opposite directions do not overlap. */
-const aside = 1.4;
+const sideOffset = 1.4;
 
 /** The point at `progress` (0 to 1) from the edge of one node to the edge of another. */
-export const between = (from: Place, to: Place, way: number): Place => {
+export const between = (from: ClusterPoint, to: ClusterPoint, progress: number): ClusterPoint => {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
-  const gone = RADII.node + way * (length - 2 * RADII.node);
+  const distance = RADII.node + progress * (length - 2 * RADII.node);
   const [ux, uy] = [dx / length, dy / length];
-  return { x: from.x + ux * gone - uy * aside, y: from.y + uy * gone + ux * aside };
+  return { x: from.x + ux * distance - uy * sideOffset, y: from.y + uy * distance + ux * sideOffset };
 };
+
+/** @deprecated Use `ClusterPoint`. */
+export type Place = ClusterPoint;

@@ -1,26 +1,13 @@
-import type { Trace } from '../../kit/sim/trace.ts';
-import { isRecord } from '../timeline/checks.ts';
-import { isTrace } from '../timeline/read-trace.ts';
+// Deprecated path, kept for existing courses. Import `scene-result.ts` instead.
+import { type ClusterResult, parseClusterResult, type Violation } from './scene-result.ts';
 
-/** The result of a cluster scene: its trace and, in `broken`, the error that ended it early. */
-export interface ClusterPlayed {
-  readonly trace: Trace;
-  readonly broken?: string;
-}
+export * from './scene-result.ts';
 
-/**
- * Validates a scene's result, which is untrusted because a learner's code ran beside it. Returns undefined if
- * it is invalid.
- */
-export const readPlayed = (value: unknown): ClusterPlayed | undefined => {
-  if (!isRecord(value) || !isTrace(value['trace'])) return undefined;
-  const { trace, broken } = value;
-  return typeof broken === 'string' ? { trace: value['trace'], broken } : { trace: trace as Trace };
-};
+/** @deprecated Use `ClusterResult` from `scene-result.ts`. */
+export type ClusterPlayed = ClusterResult;
 
-/** A violation of an invariant, first visible at time `at` (ms). */
-export interface Alarm {
-  readonly at: number;
-  readonly message: string;
-  readonly nodes: readonly string[];
-}
+/** @deprecated Use `parseClusterResult` from `scene-result.ts`. */
+export const readPlayed = parseClusterResult;
+
+/** @deprecated Use `Violation` from `scene-result.ts`. */
+export type Alarm = Violation;

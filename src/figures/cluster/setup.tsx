@@ -13,14 +13,14 @@ export function Setup({ choices }: { choices: Choices }) {
         min={LIMITS.nodes.least}
         max={LIMITS.nodes.most}
         value={nodes}
-        onChange={(more) => choices.restart({ nodes: more })}
+        onChange={(count) => choices.restart({ nodes: count })}
       />
       <NumberField
         label="Seed"
         min={0}
         max={LIMITS.seed}
         value={seed}
-        onChange={(other) => choices.restart({ seed: other })}
+        onChange={(value) => choices.restart({ seed: value })}
       />
       <Select
         label="Speed"

@@ -1,7 +1,7 @@
 import { Controls } from '../parts/button.tsx';
 import { Select } from '../parts/fields.tsx';
 import type { Choices } from './choices.ts';
-import type { Shared } from './cluster-knobs.ts';
+import type { ClusterState } from './cluster-knobs.ts';
 import type { ClusterInput } from './input.ts';
 
 /** A preset run that demonstrates one behaviour. */
@@ -10,7 +10,7 @@ export interface Situation {
   readonly title: string;
   /** One or two sentences on what fails and what to look for. */
   readonly words: string;
-  readonly start: Shared;
+  readonly start: ClusterState;
 }
 
 /**
@@ -25,12 +25,12 @@ export const situationOf = (
     ({ start }) => start.nodes === nodes && JSON.stringify(start.faults) === JSON.stringify(faults),
   );
 
-const own = { id: '', title: 'Your own' };
+const custom = { id: '', title: 'Your own' };
 
 /** The preset selector, with a description of the current preset. */
 export function Situations({ of, choices }: { of: readonly Situation[]; choices: Choices }) {
-  const present = situationOf(of, choices.input.value);
-  const take = (id: string) => {
+  const current = situationOf(of, choices.input.value);
+  const select = (id: string) => {
     const chosen = of.find((situation) => situation.id === id);
     if (chosen) choices.take(chosen.start);
   };
@@ -39,12 +39,12 @@ export function Situations({ of, choices }: { of: readonly Situation[]; choices:
       <Controls>
         <Select
           label="Situation"
-          options={present ? of : [own, ...of]}
-          value={present?.id ?? own.id}
-          onChange={take}
+          options={current ? of : [custom, ...of]}
+          value={current?.id ?? custom.id}
+          onChange={select}
         />
       </Controls>
-      <p>{present?.words ?? 'Choose nodes in the picture, and do something to them.'}</p>
+      <p>{current?.words ?? 'Choose nodes in the picture, and do something to them.'}</p>
     </div>
   );
 }

@@ -14,7 +14,7 @@ export interface Play {
 }
 
 /** The delay between events with reduced motion. */
-const stillMs = 700;
+const reducedMotionStepMs = 700;
 
 const timeOf = ({ trace, told }: TraceModel, step: number): number => trace.events[told[step] ?? 0]?.at ?? 0;
 
@@ -56,7 +56,7 @@ export function usePlay(
     const step = currentStep(model, choices) + 1;
     moveTo(step);
     return step < model.told.length || !isLast;
-  }, stillMs);
+  }, reducedMotionStepMs);
   const pause = () => {
     frames.pause();
     steps.pause();
@@ -75,7 +75,7 @@ export function usePlay(
   };
 }
 
-const changes: readonly string[] = [
+const changeKinds: readonly string[] = [
   'state',
   'crash',
   'restart',
@@ -91,6 +91,8 @@ const changes: readonly string[] = [
  * The next step at which a node changes state or a fault starts or ends, or the last step if there is none.
  */
 export const nextChange = ({ trace, told }: TraceModel, step: number): number => {
-  const found = told.findIndex((place, i) => i > step && changes.includes(trace.events[place]?.kind ?? ''));
+  const found = told.findIndex(
+    (index, i) => i > step && changeKinds.includes(trace.events[index]?.kind ?? ''),
+  );
   return found < 0 ? told.length - 1 : found;
 };

@@ -9,7 +9,7 @@ export type Source<Input, Trace> =
   | { ask: (input: Input, signal: AbortSignal) => Promise<SceneResult<Trace>> };
 
 /** A source that runs a synchronous scene in the page, with the kata's solution. */
-export const here = <Input, Trace>(play: (input: Input) => Trace): Source<Input, Trace> => ({
+export const localSource = <Input, Trace>(play: (input: Input) => Trace): Source<Input, Trace> => ({
   now: (input) => {
     try {
       return { trace: play(input) };
@@ -20,7 +20,9 @@ export const here = <Input, Trace>(play: (input: Input) => Trace): Source<Input,
 });
 
 /** Like `localSource`, for a scene whose `play` is asynchronous. */
-export const hereLater = <Input, Trace>(play: (input: Input) => Promise<Trace>): Source<Input, Trace> => ({
+export const asyncLocalSource = <Input, Trace>(
+  play: (input: Input) => Promise<Trace>,
+): Source<Input, Trace> => ({
   ask: (input) =>
     play(input).then(
       (trace) => ({ trace }),
@@ -29,3 +31,9 @@ export const hereLater = <Input, Trace>(play: (input: Input) => Promise<Trace>):
 });
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** @deprecated Use `localSource`. */
+export const here = localSource;
+
+/** @deprecated Use `asyncLocalSource`. */
+export const hereLater = asyncLocalSource;

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Failure } from '../../domain/report.ts';
 import type { SceneResult } from '../../grading/core/scene.ts';
-import { createAsker } from './asker.ts';
+import { createRequestQueue } from './request-queue.ts';
 import type { Source } from './source.ts';
 
 /** The current result of a scene. */
@@ -25,27 +25,33 @@ export function useScene<Input, Trace>(
   first?: Trace,
 ): Scene<Trace> {
   const key = JSON.stringify(input);
-  const atOnce = useMemo(() => ('now' in source ? source.now(input) : undefined), [source, key]);
+  const syncResult = useMemo(() => ('now' in source ? source.now(input) : undefined), [source, key]);
   const [scene, setScene] = useState<Scene<Trace>>({ trace: first, failure: undefined, busy: false });
-  const asker = useMemo(
+  const queue = useMemo(
     () =>
       'ask' in source
-        ? createAsker<Input, Trace>(source.ask, (answer, isLast) => {
-            setScene((before) => after(before, answer, !isLast));
+        ? createRequestQueue<Input, Trace>(source.ask, (result, isLast) => {
+            setScene((before) => applyResult(before, result, !isLast));
           })
         : undefined,
     [source],
   );
-  useEffect(() => () => asker?.stop(), [asker]);
+  useEffect(() => () => queue?.stop(), [queue]);
   useEffect(() => {
-    if (!asker) return;
+    if (!queue) return;
     setScene((before) => ({ ...before, busy: true }));
-    asker.ask(input);
-  }, [asker, key]);
-  return atOnce ? after({ trace: undefined, failure: undefined, busy: false }, atOnce, false) : scene;
+    queue.ask(input);
+  }, [queue, key]);
+  return syncResult
+    ? applyResult({ trace: undefined, failure: undefined, busy: false }, syncResult, false)
+    : scene;
 }
 
-const after = <Trace>({ trace }: Scene<Trace>, answer: SceneResult<Trace>, busy: boolean): Scene<Trace> =>
-  'trace' in answer
-    ? { trace: answer.trace, failure: undefined, busy }
-    : { trace, failure: answer.failure, busy };
+const applyResult = <Trace>(
+  { trace }: Scene<Trace>,
+  result: SceneResult<Trace>,
+  busy: boolean,
+): Scene<Trace> =>
+  'trace' in result
+    ? { trace: result.trace, failure: undefined, busy }
+    : { trace, failure: result.failure, busy };

@@ -18,10 +18,10 @@ export function placeOn({ min, max, log }: Axis, value: number): number {
 }
 
 /** The tick values: the axis's own, powers of ten on a logarithmic axis, or about `count` round values. */
-export function ticksOf(axis: Axis, most = 5): readonly number[] {
+export function ticksOf(axis: Axis, count = 5): readonly number[] {
   if (axis.ticks) return axis.ticks;
   if (axis.log) return powersIn(axis.min, axis.max);
-  const step = roundStep((axis.max - axis.min) / most);
+  const step = roundStep((axis.max - axis.min) / count);
   const [first, last] = [Math.ceil(axis.min / step), Math.floor(axis.max / step)];
   return Array.from({ length: last - first + 1 }, (_, index) =>
     Number(((first + index) * step).toPrecision(12)),

@@ -8,12 +8,20 @@ export interface Replacement {
 /** The shortest single replacement that turns `before` into `after`. */
 export const replacementBetween = (before: string, after: string): Replacement => {
   const [from, to] = [[...before], [...after]];
-  const most = Math.min(from.length, to.length);
+  const maxCommon = Math.min(from.length, to.length);
   let place = 0;
-  while (place < most && from[place] === to[place]) place++;
-  let same = 0;
-  while (same < most - place && from[from.length - 1 - same] === to[to.length - 1 - same]) same++;
-  return { place, erase: from.length - place - same, write: to.slice(place, to.length - same).join('') };
+  while (place < maxCommon && from[place] === to[place]) place++;
+  let suffixLength = 0;
+  while (
+    suffixLength < maxCommon - place &&
+    from[from.length - 1 - suffixLength] === to[to.length - 1 - suffixLength]
+  )
+    suffixLength++;
+  return {
+    place,
+    erase: from.length - place - suffixLength,
+    write: to.slice(place, to.length - suffixLength).join(''),
+  };
 };
 
 /**
@@ -24,7 +32,7 @@ export const caretAfter = (caret: number, before: string, after: string): number
   const { place, erase, write } = replacementBetween(before, after);
   const units = (text: readonly string[]) => text.join('').length;
   const from = units([...before].slice(0, place));
-  const gone = units([...before].slice(place, place + erase));
+  const erasedLength = units([...before].slice(place, place + erase));
   if (caret <= from) return caret;
-  return caret >= from + gone ? caret - gone + write.length : from + write.length;
+  return caret >= from + erasedLength ? caret - erasedLength + write.length : from + write.length;
 };

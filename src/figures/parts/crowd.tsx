@@ -23,7 +23,7 @@ export function Crowd({ groups, most = 120 }: CrowdProps) {
       {groups.map((group) => (
         <li key={group.name} class={`hue-${group.hue}`}>
           <span class="crowd-name">
-            {group.name}: <strong>{told(group.count)}</strong>
+            {group.name}: <strong>{formatCount(group.count)}</strong>
           </span>
           <Discs group={group} most={most} />
         </li>
@@ -32,7 +32,7 @@ export function Crowd({ groups, most = 120 }: CrowdProps) {
   );
 }
 
-const told = (count: number): string => {
+const formatCount = (count: number): string => {
   if (!Number.isFinite(count)) return 'more and more';
   return count.toLocaleString(
     'en',
@@ -42,13 +42,15 @@ const told = (count: number): string => {
 
 function Discs({ group: { count, look = 'full' }, most }: { group: Group; most: number }) {
   const drawn = Math.min(most, Math.round(count));
-  const left = Math.round(count) - drawn;
+  const remaining = Math.round(count) - drawn;
   return (
     <span class={`crowd-discs is-${look}`} aria-hidden="true">
       {Array.from({ length: drawn }, (_, index) => (
         <i key={index} />
       ))}
-      {left > 0 && <b>{Number.isFinite(left) ? `and ${left.toLocaleString('en')} more` : '…'}</b>}
+      {remaining > 0 && (
+        <b>{Number.isFinite(remaining) ? `and ${remaining.toLocaleString('en')} more` : '…'}</b>
+      )}
     </span>
   );
 }

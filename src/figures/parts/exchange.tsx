@@ -47,7 +47,7 @@ export function Exchange({ parties, messages, done, room = 0 }: ExchangeProps) {
       </ul>
       <ol class="exchange-messages" aria-label="What has happened">
         {messages.map((message, index) => (
-          <Row
+          <MessageRow
             key={index}
             message={message}
             parties={parties}
@@ -59,22 +59,22 @@ export function Exchange({ parties, messages, done, room = 0 }: ExchangeProps) {
   );
 }
 
-interface RowProps {
+interface MessageRowProps {
   message: Message;
   parties: readonly Party[];
   is: 'past' | 'last' | 'later';
 }
 
-function Row({ message: { from, to, label, wrong }, parties, is }: RowProps) {
+function MessageRow({ message: { from, to, label, wrong }, parties, is }: MessageRowProps) {
   const [first, last] = [Math.min(from, to), Math.max(from, to)];
   const span = last - first + 1;
-  const way = from === to ? 'self' : from < to ? 'right' : 'left';
+  const direction = from === to ? 'self' : from < to ? 'right' : 'left';
   const towards = from === to ? '' : ` to ${parties[to]?.name ?? ''}`;
   return (
     <li class={`is-${is}${wrong ? ' is-wrong' : ''}`}>
       <span class="visually-hidden">{`${parties[from]?.name ?? ''}${towards}: `}</span>
       <span
-        class={`exchange-arrow is-${way}`}
+        class={`exchange-arrow is-${direction}`}
         style={{ gridColumn: `${first + 1} / span ${span}`, '--half': `${50 / span}%` }}
       >
         <span>{label}</span>

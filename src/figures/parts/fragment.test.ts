@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fragmentOf, misfitsIn, stateIn, statesIn } from './fragment.ts';
+import { fragmentOf, invalidParamsIn, stateIn, statesIn } from './fragment.ts';
 import { choiceKnob, decades, evenly, nearest, numberKnob, wholeKnob } from './knobs.ts';
 
 const knobs = {
@@ -35,9 +35,9 @@ test('missing and invalid parameters keep their initial values', () => {
 });
 
 test('invalid parameters are reported, and missing ones are not', () => {
-  const misfits = (text: string) => misfitsIn(`#w-queue=${text}&w-other=x=1`, 'queue', knobs);
-  expect(misfits('rate=95')).toEqual([]);
-  expect(misfits('rate=121,workers=2,toString=1,varies')).toEqual(['rate=121', 'toString=1', 'varies']);
+  const invalid = (text: string) => invalidParamsIn(`#w-queue=${text}&w-other=x=1`, 'queue', knobs);
+  expect(invalid('rate=95')).toEqual([]);
+  expect(invalid('rate=121,workers=2,toString=1,varies')).toEqual(['rate=121', 'toString=1', 'varies']);
 });
 
 test('an unrelated fragment yields no state', () => {

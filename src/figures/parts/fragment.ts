@@ -18,7 +18,7 @@ export type StateOf<K extends Knobs> = {
 const prefix = 'w-';
 
 /** The ID of a widget's root element. */
-export const placeOf = (id: string): string => prefix + id;
+export const widgetElementId = (id: string): string => prefix + id;
 
 /**
  * Serialises a state as a readable URL fragment: `#w-littles-law=rate=95,workers=2`. Omits knobs that
@@ -29,12 +29,12 @@ export function fragmentOf<K extends Knobs>(id: string, knobs: K, state: StateOf
     const text = knob.tell(state[name]);
     return text === '' ? [] : [`${name}=${text}`];
   });
-  return `#${placeOf(id)}=${pairs.join(',')}`;
+  return `#${widgetElementId(id)}=${pairs.join(',')}`;
 }
 
 /** The serialised state of each widget in a fragment, by widget ID. */
 export function statesIn(fragment: string): Map<string, string> {
-  const parts = decoded(fragment.replace(/^#/, '')).split('&');
+  const parts = safeDecode(fragment.replace(/^#/, '')).split('&');
   return new Map(
     parts
       .filter((part) => part.startsWith(prefix) && part.includes('='))
@@ -52,25 +52,25 @@ export function stateIn<K extends Knobs>(
   knobs: K,
   start: StateOf<K>,
 ): StateOf<K> | undefined {
-  const said = saidIn(fragment, id);
-  if (!said) return undefined;
+  const params = paramsIn(fragment, id);
+  if (!params) return undefined;
   const values = Object.entries(knobs).map(([name, knob]) => {
-    const text = said.get(name) ?? '';
+    const text = params.get(name) ?? '';
     return [name, knob.read(text) ?? (text ? knob.salvage?.(text)?.value : undefined) ?? start[name]];
   });
   return Object.fromEntries(values) as StateOf<K>;
 }
 
 /** The parameters that `stateIn` ignores, such as `rate=-1`, for reporting to the reader. */
-export function misfitsIn(fragment: string, id: string, knobs: Knobs): string[] {
-  return [...(saidIn(fragment, id) ?? [])].flatMap(([name, text]) => {
+export function invalidParamsIn(fragment: string, id: string, knobs: Knobs): string[] {
+  return [...(paramsIn(fragment, id) ?? [])].flatMap(([name, text]) => {
     const knob = Object.hasOwn(knobs, name) ? knobs[name] : undefined;
     if (knob?.read(text) !== undefined) return [];
     return text === '' ? [name] : (knob?.salvage?.(text)?.lost ?? [`${name}=${text}`]);
   });
 }
 
-function saidIn(fragment: string, id: string): Map<string, string> | undefined {
+function paramsIn(fragment: string, id: string): Map<string, string> | undefined {
   const pairs = statesIn(fragment).get(id)?.split(',').filter(Boolean);
   return (
     pairs &&
@@ -78,10 +78,16 @@ function saidIn(fragment: string, id: string): Map<string, string> | undefined {
   );
 }
 
-function decoded(text: string): string {
+function safeDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
     return text;
   }
 }
+
+/** @deprecated Use `widgetElementId`. */
+export const placeOf = widgetElementId;
+
+/** @deprecated Use `invalidParamsIn`. */
+export const misfitsIn = invalidParamsIn;

@@ -7,24 +7,24 @@ import { wantsLessMotion } from './player.ts';
  */
 export function useGlide<E extends HTMLElement>(ms = 260): MutableRef<E | null> {
   const host = useRef<E>(null);
-  const places = useRef(new Map<string, { left: number; top: number }>());
+  const offsets = useRef(new Map<string, { left: number; top: number }>());
   useLayoutEffect(() => {
-    const still = wantsLessMotion();
-    const old = places.current;
-    places.current = new Map();
+    const isMotionReduced = wantsLessMotion();
+    const previous = offsets.current;
+    offsets.current = new Map();
     for (const child of host.current?.querySelectorAll<HTMLElement>('[data-key]') ?? []) {
       const key = child.dataset.key ?? '';
-      const place = { left: child.offsetLeft, top: child.offsetTop };
-      places.current.set(key, place);
-      if (!still && old.size > 0) glide(child, old.get(key), place, ms);
+      const offset = { left: child.offsetLeft, top: child.offsetTop };
+      offsets.current.set(key, offset);
+      if (!isMotionReduced && previous.size > 0) glide(child, previous.get(key), offset, ms);
     }
   });
   return host;
 }
 
-type Place = { left: number; top: number };
+type Offset = { left: number; top: number };
 
-function glide(child: HTMLElement, from: Place | undefined, to: Place, ms: number): void {
+function glide(child: HTMLElement, from: Offset | undefined, to: Offset, ms: number): void {
   if (!from) {
     child.animate({ opacity: [0, 1] }, ms);
   } else if (from.left !== to.left || from.top !== to.top) {

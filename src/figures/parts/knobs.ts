@@ -17,9 +17,9 @@ export interface NumberKnob extends Knob<number> {
 
 /** A knob that ranges from the first to the last of `steps`, which must be ascending. */
 export function numberKnob(start: number, steps: readonly number[]): NumberKnob {
-  const [least = start, most = start] = [steps[0], steps.at(-1)];
+  const [min = start, max = start] = [steps[0], steps.at(-1)];
   const holds = (value: unknown): value is number =>
-    typeof value === 'number' && value >= least && value <= most;
+    typeof value === 'number' && value >= min && value <= max;
   return {
     start,
     steps,
@@ -30,8 +30,8 @@ export function numberKnob(start: number, steps: readonly number[]): NumberKnob 
 }
 
 /** A knob for the integers from `min` to `max`. */
-export function wholeKnob(start: number, least: number, most: number): NumberKnob {
-  const knob = numberKnob(start, evenly(least, most, 1));
+export function wholeKnob(start: number, min: number, max: number): NumberKnob {
+  const knob = numberKnob(start, evenly(min, max, 1));
   const holds = (value: unknown): value is number => knob.holds(value) && Number.isInteger(value);
   return { ...knob, holds, read: (text) => [knob.read(text)].find(holds) };
 }
@@ -43,20 +43,20 @@ export function choiceKnob<T extends string>(start: T, options: readonly T[]): K
 }
 
 /** `min`, `min + step`, … up to `max`, rounded to remove floating-point error. */
-export function evenly(least: number, most: number, step: number): number[] {
-  const count = Math.round((most - least) / step);
-  return Array.from({ length: count + 1 }, (_, index) => tidy(least + index * step));
+export function evenly(min: number, max: number, step: number): number[] {
+  const count = Math.round((max - min) / step);
+  return Array.from({ length: count + 1 }, (_, index) => roundOff(min + index * step));
 }
 
 /** Each of `digits` times each power of ten, from `min` to `max`: 1, 2, 5, 10, 20, … */
-export function decades(least: number, most: number, digits: readonly number[] = [1, 2, 5]): number[] {
-  const [first, last] = [Math.floor(Math.log10(least)), Math.floor(Math.log10(most))];
+export function decades(min: number, max: number, digits: readonly number[] = [1, 2, 5]): number[] {
+  const [first, last] = [Math.floor(Math.log10(min)), Math.floor(Math.log10(max))];
   return evenly(first, last, 1)
-    .flatMap((power) => digits.map((digit) => tidy(digit * 10 ** power)))
-    .filter((value) => value >= least && value <= most);
+    .flatMap((power) => digits.map((digit) => roundOff(digit * 10 ** power)))
+    .filter((value) => value >= min && value <= max);
 }
 
-const tidy = (value: number): number => Number(value.toPrecision(12));
+const roundOff = (value: number): number => Number(value.toPrecision(12));
 
 /** The index of the step nearest to `value`. */
 export function nearest(steps: readonly number[], value: number): number {

@@ -68,7 +68,7 @@ export function Lanes({ time, lanes, arrows = [], says, height = 1.3 }: LanesPro
           ))}
         </svg>
         {lanes.map((lane, row) => (
-          <LaneWords key={lane.name} lane={lane} top={((row + 0.5) / lanes.length) * 100} x={x} />
+          <LaneLabels key={lane.name} lane={lane} top={((row + 0.5) / lanes.length) * 100} x={x} />
         ))}
         {ticksOf(time).map((tick, index) => (
           <span
@@ -116,18 +116,18 @@ function LaneSpans({ lane: { spans = [] }, row, x }: LaneProps & { row: number }
   );
 }
 
-function LaneWords({ lane: { name, moments = [] }, top, x }: LaneProps & { top: number }) {
+function LaneLabels({ lane: { name, moments = [] }, top, x }: LaneProps & { top: number }) {
   return (
     <>
       <span class="lanes-name" style={{ top: `${top}%` }}>
         {name}
       </span>
-      {moments.map(({ at, hue, look = 'disc', name: word, side = 'above' }, index) => (
+      {moments.map(({ at, hue, look = 'disc', name: label, side = 'above' }, index) => (
         <span key={index} class={`hue-${hue}`}>
           <i class={`lanes-moment is-${look}`} style={{ left: `${x(at)}%`, top: `${top}%` }} />
-          {word && (
+          {label && (
             <b class={`plot-word is-${side}`} style={{ left: `${x(at)}%`, top: `${top}%` }}>
-              {word}
+              {label}
             </b>
           )}
         </span>

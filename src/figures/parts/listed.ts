@@ -1,3 +1,7 @@
-/** Joins items for use in a sentence: `2, 5 and 7`. */
-export const listed = (names: readonly (string | number)[]): string =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
+// Deprecated path, kept for existing courses. Import `format-list.ts` instead.
+import { formatList } from './format-list.ts';
+
+export * from './format-list.ts';
+
+/** @deprecated Use `formatList` from `format-list.ts`. */
+export const listed = formatList;

@@ -25,7 +25,7 @@ export function usePlayer(step: () => boolean, everyMs: number): Player {
 }
 
 /** Caps the elapsed time per frame, so that playback does not jump after the tab was in the background. */
-const longestFrame = 100;
+const maxFrameMs = 100;
 
 /**
  * Calls `move` on each animation frame with the elapsed ms until it returns false, then calls `end`. Returns
@@ -36,9 +36,9 @@ export function runFrames(move: (ms: number) => boolean, end: () => void): () =>
   let before: number | undefined;
   let frame = 0;
   const next = (now: number) => {
-    const isGoingOn = move(Math.min(longestFrame, now - (before ?? now)));
+    const shouldContinue = move(Math.min(maxFrameMs, now - (before ?? now)));
     before = now;
-    if (isGoingOn) frame = requestAnimationFrame(next);
+    if (shouldContinue) frame = requestAnimationFrame(next);
     else end();
   };
   frame = requestAnimationFrame(next);

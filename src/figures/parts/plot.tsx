@@ -40,21 +40,21 @@ interface PlotProps {
  */
 export function Plot({ x, y, marks, says, height = 14, gutter }: PlotProps) {
   const yTicks = ticksOf(y).map((value) => [value, (y.print ?? String)(value)] as const);
-  const room = gutter ?? Math.max(...yTicks.map(([, text]) => text.length)) + 1;
+  const gutterWidth = gutter ?? Math.max(...yTicks.map(([, text]) => text.length)) + 1;
   return (
-    <div class="plot" role="img" aria-label={says} style={{ '--gutter': `${room}ch` }}>
+    <div class="plot" role="img" aria-label={says} style={{ '--gutter': `${gutterWidth}ch` }}>
       <p class="plot-y-name">{y.name}</p>
       <div class="plot-area" style={{ height: `${height}rem` }}>
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
           {yTicks.map(([value]) => (
-            <path key={value} class="plot-grid" d={`M0 ${low(y, value)}H100`} />
+            <path key={value} class="plot-grid" d={`M0 ${yPercent(y, value)}H100`} />
           ))}
           {marks.map((mark, index) => (
             <Shape key={index} mark={mark} x={x} y={y} />
           ))}
         </svg>
         {yTicks.map(([value, text]) => (
-          <span key={value} class="plot-y-tick" style={{ top: `${low(y, value)}%` }}>
+          <span key={value} class="plot-y-tick" style={{ top: `${yPercent(y, value)}%` }}>
             {text}
           </span>
         ))}
@@ -68,7 +68,7 @@ export function Plot({ x, y, marks, says, height = 14, gutter }: PlotProps) {
           </span>
         ))}
         {marks.map((mark, index) => (
-          <Words key={index} mark={mark} x={x} y={y} />
+          <MarkOverlay key={index} mark={mark} x={x} y={y} />
         ))}
       </div>
       <p class="plot-x-name">{x.name}</p>
@@ -78,10 +78,10 @@ export function Plot({ x, y, marks, says, height = 14, gutter }: PlotProps) {
 
 const fixed = (value: number): string => String(Math.round(value * 100) / 100);
 /** Clamps a coordinate, because browsers draw paths incorrectly when they extend for millions of units. */
-const bounded = (value: number): number => Math.min(1e4, Math.max(-1e4, value));
-const across = (axis: Axis, value: number): string => fixed(bounded(placeOn(axis, value)));
+const clamp = (value: number): number => Math.min(1e4, Math.max(-1e4, value));
+const xPercent = (axis: Axis, value: number): string => fixed(clamp(placeOn(axis, value)));
 /** Measured from the top, as in SVG and CSS. */
-const low = (axis: Axis, value: number): string => fixed(100 - bounded(placeOn(axis, value)));
+const yPercent = (axis: Axis, value: number): string => fixed(100 - clamp(placeOn(axis, value)));
 
 interface ShapeProps {
   mark: Mark;
@@ -91,63 +91,65 @@ interface ShapeProps {
 
 function Shape({ mark, x, y }: ShapeProps) {
   const line = (points: readonly Point[]) =>
-    `M${points.map(([px, py]) => `${across(x, px)} ${low(y, py)}`).join('L')}`;
+    `M${points.map(([px, py]) => `${xPercent(x, px)} ${yPercent(y, py)}`).join('L')}`;
   const dashed = 'dash' in mark && mark.dash ? ' is-dashed' : '';
   if (mark.kind === 'line')
     return <path class={`plot-line hue-${mark.hue}${dashed}`} d={line(mark.points)} />;
   if (mark.kind === 'area') {
     const [first, last] = [mark.points[0]?.[0] ?? 0, mark.points.at(-1)?.[0] ?? 0];
-    const floor = `V100H${across(x, first)}Z`;
-    return <path class={`plot-fill hue-${mark.hue}`} d={`${line(mark.points)}H${across(x, last)}${floor}`} />;
+    const floor = `V100H${xPercent(x, first)}Z`;
+    return (
+      <path class={`plot-fill hue-${mark.hue}`} d={`${line(mark.points)}H${xPercent(x, last)}${floor}`} />
+    );
   }
   if (mark.kind === 'bars') {
     const bar = ([from, to, top]: readonly [number, number, number]) =>
-      `M${across(x, from)} 100V${low(y, top)}H${across(x, to)}V100Z`;
+      `M${xPercent(x, from)} 100V${yPercent(y, top)}H${xPercent(x, to)}V100Z`;
     return <path class={`plot-bars hue-${mark.hue}`} d={mark.bars.map(bar).join('')} />;
   }
   if (mark.kind === 'dot') return null;
-  const d = mark.x === undefined ? `M0 ${low(y, mark.y ?? 0)}H100` : `M${across(x, mark.x)} 0V100`;
+  const d = mark.x === undefined ? `M0 ${yPercent(y, mark.y ?? 0)}H100` : `M${xPercent(x, mark.x)} 0V100`;
   return <path class={`plot-rule hue-${mark.hue}${dashed}`} d={d} />;
 }
 
 /** The HTML part of a mark: its label and, for a dot, the dot itself. */
-function Words({ mark, x, y }: ShapeProps) {
-  const [px, py] = mark.at ?? endOf(mark, x, y);
+function MarkOverlay({ mark, x, y }: ShapeProps) {
+  const [px, py] = mark.at ?? defaultLabelPoint(mark, x, y);
   const [left, top] = [placeOn(x, px), 100 - placeOn(y, py)];
   if (left < -1 || left > 101 || top < -1 || top > 101) return null;
-  const place = { left: `${fixed(left)}%`, top: `${fixed(top)}%` };
+  const position = { left: `${fixed(left)}%`, top: `${fixed(top)}%` };
   const side = mark.side ?? (left > 70 ? 'left' : 'right');
   return (
     <>
       {mark.kind === 'dot' && (
-        <span class={`plot-dot hue-${mark.hue}${mark.open ? ' is-open' : ''}`} style={place} />
+        <span class={`plot-dot hue-${mark.hue}${mark.open ? ' is-open' : ''}`} style={position} />
       )}
       {mark.name && (
-        <Word hue={mark.hue} side={side} place={place}>
+        <MarkLabel hue={mark.hue} side={side} position={position}>
           {mark.name}
-        </Word>
+        </MarkLabel>
       )}
     </>
   );
 }
 
-interface WordProps {
+interface MarkLabelProps {
   hue: Hue;
   side: Side;
-  place: { left: string; top: string };
+  position: { left: string; top: string };
   children: ComponentChildren;
 }
 
-function Word({ hue, side, place, children }: WordProps) {
+function MarkLabel({ hue, side, position, children }: MarkLabelProps) {
   return (
-    <span class={`plot-word hue-${hue} is-${side}`} style={place}>
+    <span class={`plot-word hue-${hue} is-${side}`} style={position}>
       {children}
     </span>
   );
 }
 
 /** The default label position: the last visible point of a line, or the end of a rule. */
-function endOf(mark: Mark, x: Axis, y: Axis): Point {
+function defaultLabelPoint(mark: Mark, x: Axis, y: Axis): Point {
   if (mark.kind === 'dot') return [mark.x, mark.y];
   if (mark.kind === 'rule') return [mark.x ?? x.max, mark.y ?? y.max];
   const points = mark.kind === 'bars' ? mark.bars.map(([, to, top]): Point => [to, top]) : mark.points;

@@ -12,8 +12,8 @@ test.each([
   [86_400, '1 day'],
   [0, '0 s'],
   [Infinity, 'no end'],
-])('formats %d seconds in a suitable unit', (seconds, told) => {
-  expect(plain(duration(seconds))).toBe(told);
+])('formats %d seconds in a suitable unit', (seconds, expected) => {
+  expect(plain(duration(seconds))).toBe(expected);
 });
 
 test('percentages near 0 or 100 keep their significant digits', () => {

@@ -1,5 +1,5 @@
 /** A non-breaking space keeps a number and its unit on one line. */
-const gap = '\u00a0';
+const nbsp = '\u00a0';
 
 /** Formats to at most `digits` significant digits, with thousands separators: 12,000. */
 export function rounded(value: number, digits = 2): string {
@@ -20,12 +20,12 @@ export function percent(share: number): string {
   const value = share * 100;
   const rest = Math.min(value, 100 - value);
   const decimals = rest <= 0 || rest >= 10 ? 0 : Math.min(6, Math.max(1, 1 - Math.floor(Math.log10(rest))));
-  return `${value.toLocaleString('en', { maximumFractionDigits: decimals })}${gap}%`;
+  return `${value.toLocaleString('en', { maximumFractionDigits: decimals })}${nbsp}%`;
 }
 
 type Unit = readonly [size: number, name: string];
 
-const times: readonly Unit[] = [
+const timeUnits: readonly Unit[] = [
   [1e-9, 'ns'],
   [1e-6, 'µs'],
   [1e-3, 'ms'],
@@ -36,7 +36,7 @@ const times: readonly Unit[] = [
   [365.25 * 86_400, 'years'],
 ];
 
-const sizes: readonly Unit[] = [
+const byteUnits: readonly Unit[] = [
   [1, 'B'],
   [1e3, 'kB'],
   [1e6, 'MB'],
@@ -49,22 +49,22 @@ const sizes: readonly Unit[] = [
 /**
  * Formats seconds in a suitable unit, to `digits` significant digits: 150 µs, 21.9 h. A year has 365.25 days.
  */
-export const duration = (seconds: number, digits = 3): string => inUnit(seconds, times, digits);
+export const duration = (seconds: number, digits = 3): string => inUnit(seconds, timeUnits, digits);
 
 /** Formats bytes in a suitable decimal unit: 600 GB. */
-export const bytes = (count: number, digits = 2): string => inUnit(count, sizes, digits);
+export const bytes = (count: number, digits = 2): string => inUnit(count, byteUnits, digits);
 
 function inUnit(value: number, units: readonly Unit[], digits: number): string {
   if (!Number.isFinite(value)) return 'no end';
   const fitting = units.findLast(([size]) => Number(value.toPrecision(digits)) >= size) ?? units[0];
   const [size, name] = fitting ?? [1, ''];
-  if (value === 0) return `0${gap}${size < 1 ? 's' : name}`;
-  const told = rounded(value / size, digits);
-  return `${told}${gap}${told === '1' ? name.replace(/(day|year)s/, '$1') : name}`;
+  if (value === 0) return `0${nbsp}${size < 1 ? 's' : name}`;
+  const text = rounded(value / size, digits);
+  return `${text}${nbsp}${text === '1' ? name.replace(/(day|year)s/, '$1') : name}`;
 }
 
 /**
  * A count with its noun: 1 machine, 12 machines. Unlike `plural`, it rounds a fractional count with `exact`.
  */
-export const counted = (count: number, thing: string): string =>
-  `${exact(count)} ${thing}${count === 1 ? '' : 's'}`;
+export const counted = (count: number, noun: string): string =>
+  `${exact(count)} ${noun}${count === 1 ? '' : 's'}`;

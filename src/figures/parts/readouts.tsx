@@ -65,10 +65,13 @@ export function ShareTable({
 /**
  * A sentence that describes the figure's current state. Screen readers announce changes unless it is `quiet`.
  */
-export function Said({ children, quiet = false }: { children: ComponentChildren; quiet?: boolean }) {
+export function FigureSummary({ children, quiet = false }: { children: ComponentChildren; quiet?: boolean }) {
   return (
     <p class="figure-said" aria-live={quiet ? 'off' : 'polite'}>
       {children}
     </p>
   );
 }
+
+/** @deprecated Use `FigureSummary`. */
+export const Said = FigureSummary;

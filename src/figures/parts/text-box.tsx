@@ -12,9 +12,9 @@ interface TextBoxProps {
 }
 
 /** A text area that reports edits, and applies external changes to `text` while preserving the caret. */
-export function TextBox({ label, class: looks, text, isAhead, onEdit }: TextBoxProps) {
+export function TextBox({ label, class: className, text, isAhead, onEdit }: TextBoxProps) {
   const host = useRef<HTMLTextAreaElement>(null);
-  const known = useRef(text);
+  const lastText = useRef(text);
   const isComposing = useRef(false);
   useLayoutEffect(() => {
     const box = host.current;
@@ -24,29 +24,29 @@ export function TextBox({ label, class: looks, text, isAhead, onEdit }: TextBoxP
     if (document.activeElement === box) box.setSelectionRange(carets[0] ?? 0, carets[1] ?? 0);
   });
   useLayoutEffect(() => {
-    if (!isAhead && !isComposing.current) known.current = text;
+    if (!isAhead && !isComposing.current) lastText.current = text;
   });
-  const take = () => {
+  const reportEdit = () => {
     const value = host.current?.value ?? '';
-    if (isComposing.current || value === known.current) return;
-    const edit = replacementBetween(known.current, value);
-    known.current = value;
+    if (isComposing.current || value === lastText.current) return;
+    const edit = replacementBetween(lastText.current, value);
+    lastText.current = value;
     onEdit(edit);
   };
   return (
     <textarea
       ref={host}
-      class={looks}
+      class={className}
       rows={2}
       spellcheck={false}
       autocomplete="off"
       aria-label={label}
       defaultValue={text}
-      onInput={take}
+      onInput={reportEdit}
       onCompositionStart={() => (isComposing.current = true)}
       onCompositionEnd={() => {
         isComposing.current = false;
-        take();
+        reportEdit();
       }}
     />
   );

@@ -1,10 +1,10 @@
 import { useEffect, useRef, type MutableRef } from 'preact/hooks';
 
 /** Calls `onLeave` when the element leaves the viewport, so that playback can pause. */
-export function useInSight<E extends Element>(rest: () => void): MutableRef<E | null> {
+export function useInSight<E extends Element>(onLeave: () => void): MutableRef<E | null> {
   const host = useRef<E>(null);
-  const latest = useRef(rest);
-  latest.current = rest;
+  const latest = useRef(onLeave);
+  latest.current = onLeave;
   useEffect(() => {
     if (!host.current) return;
     const observer = new IntersectionObserver(([entry]) => {

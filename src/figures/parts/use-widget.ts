@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { CourseError } from '../../domain/course-error.ts';
-import { fragmentOf, misfitsIn, stateIn, type Knobs, type StateOf } from './fragment.ts';
+import { fragmentOf, invalidParamsIn, stateIn, type Knobs, type StateOf } from './fragment.ts';
 import type { NumberKnob } from './knobs.ts';
 
 /** A widget's props: its ID in links, and its initial state. */
@@ -34,27 +34,27 @@ export interface Widget<K extends Knobs> {
 export function useWidget<K extends Knobs>(
   name: string,
   knobs: K,
-  given: Start<K>,
+  props: Start<K>,
   onLink?: () => void,
 ): Widget<K> {
-  const id = given.id ?? name;
-  const [start] = useState(() => startOf(name, knobs, given));
+  const id = props.id ?? name;
+  const [start] = useState(() => initialState(name, knobs, props));
   const [state, setState] = useState(start);
   const [misfits, setMisfits] = useState<readonly string[]>([]);
   const set = (change: Partial<StateOf<K>>) => setState((now) => ({ ...now, ...change }));
   const link = fragmentOf(id, knobs, state);
   useEffect(() => {
-    const take = (fragment: string): void => {
+    const applyFragment = (fragment: string): void => {
       const found = stateIn(fragment, id, knobs, start);
       if (!found) return;
       setState(found);
-      setMisfits(misfitsIn(fragment, id, knobs));
+      setMisfits(invalidParamsIn(fragment, id, knobs));
       onLink?.();
     };
-    const shown = new AbortController();
-    take(location.hash);
-    addEventListener('hashchange', () => take(location.hash), { signal: shown.signal });
-    return () => shown.abort();
+    const listener = new AbortController();
+    applyFragment(location.hash);
+    addEventListener('hashchange', () => applyFragment(location.hash), { signal: listener.signal });
+    return () => listener.abort();
   }, [id]);
   return {
     id,
@@ -71,8 +71,8 @@ export function useWidget<K extends Knobs>(
   };
 }
 
-function startOf<K extends Knobs>(name: string, knobs: K, given: Start<K>): StateOf<K> {
-  const unknown = Object.keys(given).find(
+function initialState<K extends Knobs>(name: string, knobs: K, props: Start<K>): StateOf<K> {
+  const unknown = Object.keys(props).find(
     (field) => !['id', 'children'].includes(field) && !Object.hasOwn(knobs, field),
   );
   if (unknown !== undefined) {
@@ -84,7 +84,7 @@ function startOf<K extends Knobs>(name: string, knobs: K, given: Start<K>): Stat
     );
   }
   const values = Object.entries(knobs).map(([field, knob]) => {
-    const value: unknown = given[field] ?? knob.start;
+    const value: unknown = props[field] ?? knob.start;
     if (!knob.holds(value)) {
       throw new CourseError(
         `The widget \`${name}\` cannot begin with \`${field}\` = \`${JSON.stringify(value)}\``,

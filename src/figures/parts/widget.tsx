@@ -2,7 +2,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { copyText } from '../../client/clipboard.ts';
-import { placeOf } from './fragment.ts';
+import { widgetElementId } from './fragment.ts';
 import { Slider } from './fields.tsx';
 import { nearest } from './knobs.ts';
 import { exact } from './quantity.ts';
@@ -25,30 +25,30 @@ interface WidgetFrameProps {
  * Wraps a widget in the element that links point to, and adds a link to its current state and a reset button.
  */
 export function WidgetFrame({ of: { id, link, reset, undo }, children }: WidgetFrameProps) {
-  const [said, say] = useState('');
+  const [status, setStatus] = useState('');
   const share = (event: MouseEvent) => {
     event.preventDefault();
     history.replaceState(history.state, '', typeof link === 'string' ? link : link.value);
     void copyText(location.href).then((isCopied) =>
-      say(isCopied ? 'Link copied.' : 'The address of this page now leads to this state.'),
+      setStatus(isCopied ? 'Link copied.' : 'The address of this page now leads to this state.'),
     );
   };
   return (
-    <div class="figure-body widget" id={placeOf(id)}>
+    <div class="figure-body widget" id={widgetElementId(id)}>
       {children}
       <p class="widget-end needs-script">
         <a href={link} onClick={share}>
           Link to this state
         </a>
         {undo && (
-          <button type="button" onClick={() => (undo(), say(''))}>
+          <button type="button" onClick={() => (undo(), setStatus(''))}>
             Undo
           </button>
         )}
-        <button type="button" onClick={() => (reset(), say(''))}>
+        <button type="button" onClick={() => (reset(), setStatus(''))}>
           Start over
         </button>
-        <span role="status">{said}</span>
+        <span role="status">{status}</span>
       </p>
     </div>
   );
@@ -75,7 +75,7 @@ export function Knob({ of: { steps, value, onChange }, label, print = exact }: K
       max={steps.length - 1}
       value={nearest(steps, value)}
       text={print(value)}
-      onChange={(place) => onChange(steps[place] ?? value)}
+      onChange={(index) => onChange(steps[index] ?? value)}
     />
   );
 }

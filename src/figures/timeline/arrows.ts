@@ -19,7 +19,7 @@ interface Point {
 }
 
 /** The fraction of the way that is drawn for a message that is dropped as soon as it is sent. */
-const lostAfter = 0.4;
+const lostFraction = 0.4;
 
 /** The start and end points of an arrow, at the edges of the rows' bars. */
 export const endsOf = (arrow: Arrow, { y }: Geometry, scale: Scale): [Point, Point] => {
@@ -29,37 +29,37 @@ export const endsOf = (arrow: Arrow, { y }: Geometry, scale: Scale): [Point, Poi
   const end = { x: arrow.endsAt * scale, y: to - edge };
   if (arrow.fate === 'arrived' || arrow.fate === 'down') return [start, end];
   if (arrow.fate !== 'under way' && arrow.endsAt > arrow.sentAt) return [start, between(start, end, 0.85)];
-  return [start, between(start, end, arrow.fate === 'under way' ? 0.6 : lostAfter)];
+  return [start, between(start, end, arrow.fate === 'under way' ? 0.6 : lostFraction)];
 };
 
-const between = (a: Point, b: Point, share: number): Point => ({
-  x: a.x + (b.x - a.x) * share,
-  y: a.y + (b.y - a.y) * share,
+const between = (a: Point, b: Point, fraction: number): Point => ({
+  x: a.x + (b.x - a.x) * fraction,
+  y: a.y + (b.y - a.y) * fraction,
 });
 
-const n = (value: number): string => value.toFixed(1);
-const at = ({ x, y }: Point): string => `${n(x)} ${n(y)}`;
+const fixed = (value: number): string => value.toFixed(1);
+const coordinates = ({ x, y }: Point): string => `${fixed(x)} ${fixed(y)}`;
 
-const head = (a: Point, b: Point): string => {
+const arrowhead = (a: Point, b: Point): string => {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
   const [backX, backY] = [b.x - ux * 6, b.y - uy * 6];
-  return `M${n(backX - uy * 2.6)} ${n(backY + ux * 2.6)}L${at(b)}L${n(backX + uy * 2.6)} ${n(backY - ux * 2.6)}`;
+  return `M${fixed(backX - uy * 2.6)} ${fixed(backY + ux * 2.6)}L${coordinates(b)}L${fixed(backX + uy * 2.6)} ${fixed(backY - ux * 2.6)}`;
 };
 
-const cross = ({ x, y }: Point): string => `M${n(x - 3.5)} ${n(y - 3.5)}l7 7m0 -7l-7 7`;
+const cross = ({ x, y }: Point): string => `M${fixed(x - 3.5)} ${fixed(y - 3.5)}l7 7m0 -7l-7 7`;
 
 const stroke = (arrow: Arrow, geometry: Geometry, scale: Scale): string => {
   const [start, end] = endsOf(arrow, geometry, scale);
-  const line = `M${at(start)}L${at(end)}`;
-  if (arrow.fate === 'arrived') return line + head(start, end);
+  const line = `M${coordinates(start)}L${coordinates(end)}`;
+  if (arrow.fate === 'arrived') return line + arrowhead(start, end);
   return arrow.fate === 'under way' ? line : line + cross(end);
 };
 
-const lookOf = ({ fate }: Arrow, isSecond: boolean): Strokes['look'] => {
+const lookOf = ({ fate }: Arrow, isDuplicate: boolean): Strokes['look'] => {
   if (fate === 'under way') return fate;
   if (fate !== 'arrived') return 'lost';
-  return isSecond ? 'again' : 'arrived';
+  return isDuplicate ? 'again' : 'arrived';
 };
 
 /** The arrows that pass the filter, merged into one path per colour and style. */
@@ -67,19 +67,19 @@ export const strokesOf = (
   arrows: readonly Arrow[],
   geometry: Geometry,
   scale: Scale,
-  wanted: (arrow: Arrow) => boolean = () => true,
+  filter: (arrow: Arrow) => boolean = () => true,
 ): Strokes[] => {
   const strokes = new Map<string, { hue: string; look: Strokes['look']; d: string[] }>();
   const seen = new Set<number>();
   for (const arrow of arrows) {
     const look = lookOf(arrow, seen.has(arrow.sending));
     seen.add(arrow.sending);
-    if (arrow.from === arrow.to || !wanted(arrow)) continue;
+    if (arrow.from === arrow.to || !filter(arrow)) continue;
     const hue = hueOf(termOf(arrow.message));
     const key = `${hue} ${look}`;
-    const stroked = strokes.get(key) ?? { hue, look, d: [] };
-    strokes.set(key, stroked);
-    stroked.d.push(stroke(arrow, geometry, scale));
+    const group = strokes.get(key) ?? { hue, look, d: [] };
+    strokes.set(key, group);
+    group.d.push(stroke(arrow, geometry, scale));
   }
   return [...strokes.values()].map(({ hue, look, d }) => ({ hue, look, d: d.join('') }));
 };

@@ -3,21 +3,24 @@ import type { TraceModel } from './model.ts';
 
 /** Whether an arrow is in the causal past of the event at `index`, or is sent or ended by that event. */
 export const leadsTo =
-  ({ precedes }: TraceModel, place: number) =>
+  ({ precedes }: TraceModel, index: number) =>
   ({ sending, ending, fate }: Arrow): boolean =>
-    sending === place ||
-    ending === place ||
-    (fate === 'arrived' && ending !== undefined && precedes(ending, place));
+    sending === index ||
+    ending === index ||
+    (fate === 'arrived' && ending !== undefined && precedes(ending, index));
 
 /** For each node, the time in ms of its last event in the causal past of the event at `index`. */
-export const knownOf = (
+export const causalFrontier = (
   { trace, times, precedes }: TraceModel,
-  place: number,
+  index: number,
 ): ReadonlyMap<string, number> => {
-  const known = new Map<string, number>();
-  for (let i = 0; i <= place; i++) {
+  const frontier = new Map<string, number>();
+  for (let i = 0; i <= index; i++) {
     const [node, at] = [trace.events[i]?.node, times[i]];
-    if (node !== undefined && at !== undefined && (i === place || precedes(i, place))) known.set(node, at);
+    if (node !== undefined && at !== undefined && (i === index || precedes(i, index))) frontier.set(node, at);
   }
-  return known;
+  return frontier;
 };
+
+/** @deprecated Use `causalFrontier`. */
+export const knownOf = causalFrontier;

@@ -13,9 +13,9 @@ export const optional =
     value === undefined || check(value);
 /** Accepts an array of at most `maxLength` valid items. */
 export const listOf =
-  (check: Check, most: number): Check =>
+  (check: Check, maxLength: number): Check =>
   (value) =>
-    Array.isArray(value) && value.length <= most && value.every(check);
+    Array.isArray(value) && value.length <= maxLength && value.every(check);
 /** Accepts an object whose listed fields are valid. Other fields are ignored. */
 export const recordOf = (fields: Fields): Check => {
   const checks = Object.entries(fields);
@@ -30,6 +30,6 @@ export const byKind = (kinds: Readonly<Record<string, Fields>>): Check => {
 
 /** Accepts one of the given strings. */
 export const oneOf =
-  (...words: readonly string[]): Check =>
+  (...values: readonly string[]): Check =>
   (value) =>
-    words.includes(value as string);
+    values.includes(value as string);

@@ -1,6 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import { strokesOf } from './arrows.ts';
-import { knownOf, leadsTo } from './causes.ts';
+import { causalFrontier, leadsTo } from './causes.ts';
 import { SIZE, type Geometry } from './geometry.ts';
 import type { TraceModel } from './model.ts';
 import type { Scale } from './scale.ts';
@@ -18,10 +18,10 @@ interface ConeProps {
  */
 export function Veil({ model, geometry, scale, place }: ConeProps) {
   return useMemo(() => {
-    const known = knownOf(model, place);
+    const frontier = causalFrontier(model, place);
     const { rows, until } = model.drawn;
     return rows.map(({ node }) => {
-      const x = (known.get(node) ?? 0) * scale + 1;
+      const x = (frontier.get(node) ?? 0) * scale + 1;
       const height = SIZE.row - 12;
       return (
         <rect

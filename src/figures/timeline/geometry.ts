@@ -21,26 +21,26 @@ export interface Geometry {
 }
 
 /** Further faults share the last lane, because more lanes would push the rows out of view. */
-const mostLanes = 6;
+const maxLanes = 6;
 /**
  * The minimum width reserved for a label, in ms, so that the labels of short adjacent bands do not overlap.
  */
-const labelMs = 120;
+const minLabelMs = 120;
 
-const inLanes = (bands: readonly Band[]): PlacedBand[] => {
+const assignLanes = (bands: readonly Band[]): PlacedBand[] => {
   const ends: number[] = [];
   return [...bands]
     .sort((a, b) => a.from - b.from)
     .map((band) => {
       const free = ends.findIndex((end) => end <= band.from);
-      const lane = free >= 0 ? free : Math.min(ends.length, mostLanes - 1);
-      ends[lane] = Math.max(band.to, band.from + labelMs);
+      const lane = free >= 0 ? free : Math.min(ends.length, maxLanes - 1);
+      ends[lane] = Math.max(band.to, band.from + minLabelMs);
       return { ...band, lane };
     });
 };
 
 export const geometryOf = ({ drawn }: TraceModel): Geometry => {
-  const bands = inLanes(drawn.bands);
+  const bands = assignLanes(drawn.bands);
   const lanes = Math.max(0, ...bands.map(({ lane }) => lane + 1));
   const top = lanes * SIZE.lane + 4;
   const rows = new Map(drawn.rows.map(({ node }, i) => [node, top + (i + 0.5) * SIZE.row]));

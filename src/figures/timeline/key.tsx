@@ -2,12 +2,12 @@ import { useMemo } from 'preact/hooks';
 import { hueOf } from './ballot.ts';
 import { markShapes } from './marks.ts';
 import type { TraceModel } from './model.ts';
-import { signsOf, type Sign } from './signs.ts';
+import { legendEntriesOf, type LegendEntry } from './signs.ts';
 import { halfOf } from './spans.ts';
 
 /** The legend of a timeline. */
 export function TimelineKey({ model, withPast }: { model: TraceModel; withPast: boolean }) {
-  const signs = useMemo(() => signsOf(model, withPast), [model, withPast]);
+  const signs = useMemo(() => legendEntriesOf(model, withPast), [model, withPast]);
   return (
     <ul class="tl-key" aria-label="Signs">
       {signs.map((sign) => (
@@ -34,7 +34,7 @@ const offsets: Readonly<Record<string, number>> = {
 const ends = { lost: 'M-14 0H6m-3.5 -3.5l7 7m0 -7l-7 7', 'under way': 'M-14 0H14' };
 const arrow = 'M-14 0H14m-6 -3L14 0l-6 3';
 
-function Shape({ of: sign }: { of: Sign }) {
+function Shape({ of: sign }: { of: LegendEntry }) {
   switch (sign.kind) {
     case 'arrow':
       return (
@@ -53,7 +53,7 @@ function Shape({ of: sign }: { of: Sign }) {
         />
       );
     case 'bar':
-      return <BarSign is={sign.is} />;
+      return <BarSymbol is={sign.is} />;
     case 'terms':
       return [1, 2, 3].map((term) => (
         <rect key={term} class={`tl-bar ${hueOf(term)}`} x={term * 9 - 22} y="-4" width="8" height="8" />
@@ -67,7 +67,7 @@ function Shape({ of: sign }: { of: Sign }) {
   }
 }
 
-function BarSign({ is }: { is: Extract<Sign, { kind: 'bar' }>['is'] }) {
+function BarSymbol({ is }: { is: Extract<LegendEntry, { kind: 'bar' }>['is'] }) {
   if (is === 'down') return <path class="tl-down" d="M-14 0H14" />;
   const half = halfOf({ role: is });
   return (

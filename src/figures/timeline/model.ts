@@ -22,42 +22,43 @@ export interface TraceModel {
 }
 
 /** Keeps lines readable when a node throws a very long error message. */
-const longest = 300;
+const maxLineLength = 300;
 
-const clip = (line: string): string => (line.length > longest ? `${line.slice(0, longest)}…` : line);
+const truncate = (line: string): string =>
+  line.length > maxLineLength ? `${line.slice(0, maxLineLength)}…` : line;
 
 /** Spreads simultaneous events evenly over their millisecond, in order, so that they do not overlap. */
-const spreadOut = (trace: Trace): Trace => {
+const spreadSimultaneous = (trace: Trace): Trace => {
   const { schedule, events } = trace;
   const told = new Set(formattedEventIndices(trace));
   const counts = new Map<number, number>();
-  for (const place of told) {
-    const at = events[place]?.at ?? 0;
+  for (const index of told) {
+    const at = events[index]?.at ?? 0;
     counts.set(at, (counts.get(at) ?? 0) + 1);
   }
-  let [last, turn] = [-1, -1];
-  const spread = events.map((event, place) => {
-    if (event.at !== last) [last, turn] = [event.at, -1];
-    if (told.has(place)) turn += 1;
-    return { ...event, at: event.at + Math.max(0, turn) / (counts.get(event.at) ?? 1) };
+  let [last, rank] = [-1, -1];
+  const spread = events.map((event, index) => {
+    if (event.at !== last) [last, rank] = [event.at, -1];
+    if (told.has(index)) rank += 1;
+    return { ...event, at: event.at + Math.max(0, rank) / (counts.get(event.at) ?? 1) };
   });
   return { schedule: { ...schedule, until: schedule.until + 1 }, events: spread };
 };
 
 /** Builds the model of a trace. With `spreadEvents`, simultaneous events are drawn side by side. */
-export const modelOf = (trace: Trace, apart = false): TraceModel => {
+export const modelOf = (trace: Trace, spreadEvents = false): TraceModel => {
   let order: TraceModel['precedes'] | undefined;
-  const shown = apart ? spreadOut(trace) : trace;
-  const drawn = timeline(shown);
+  const displayed = spreadEvents ? spreadSimultaneous(trace) : trace;
+  const drawn = timeline(displayed);
   return {
     trace,
     drawn,
-    times: shown.events.map(({ at }) => at),
+    times: displayed.events.map(({ at }) => at),
     ending: new Map(
       drawn.arrows.flatMap((arrow) => (arrow.ending === undefined ? [] : [[arrow.ending, arrow]])),
     ),
     told: formattedEventIndices(trace),
-    lines: formatTrace(trace).map((line) => clip(line.trim())),
+    lines: formatTrace(trace).map((line) => truncate(line.trim())),
     // Compute the vector clocks lazily, on first use.
     precedes: (a, b) => (order ??= happensBefore(trace))(a, b),
   };
@@ -78,5 +79,8 @@ export const stepAt = ({ trace, told }: TraceModel, time: number): number => {
  * The index of a step's last event. Events without a line of text, such as setting a timer, belong to the
  * preceding step.
  */
-export const placeAfter = ({ trace, told }: TraceModel, step: number): number =>
+export const lastEventIndexOf = ({ trace, told }: TraceModel, step: number): number =>
   (told[step + 1] ?? trace.events.length) - 1;
+
+/** @deprecated Use `lastEventIndexOf`. */
+export const placeAfter = lastEventIndexOf;

@@ -8,12 +8,12 @@ export const pointOf = (
   { trace, times, ending }: TraceModel,
   geometry: Geometry,
   scale: Scale,
-  place: number,
+  index: number,
 ): { x: number; y: number } => {
-  const event = trace.events[place];
-  const x = (times[place] ?? 0) * scale;
+  const event = trace.events[index];
+  const x = (times[index] ?? 0) * scale;
   if (event?.node !== undefined) return { x, y: geometry.y(event.node) };
-  const lost = ending.get(place);
+  const lost = ending.get(index);
   return lost ? endsOf(lost, geometry, scale)[1] : { x, y: geometry.top };
 };
 
@@ -25,11 +25,11 @@ export const nearestStep = (
   x: number,
   y: number,
 ): number => {
-  let [nearest, least] = [0, Infinity];
-  for (const [step, place] of model.told.entries()) {
-    const point = pointOf(model, geometry, scale, place);
+  let [nearest, minDistance] = [0, Infinity];
+  for (const [step, index] of model.told.entries()) {
+    const point = pointOf(model, geometry, scale, index);
     const distance = 2 * Math.abs(point.x - x) + Math.abs(point.y - y);
-    if (distance <= least) [nearest, least] = [step, distance];
+    if (distance <= minDistance) [nearest, minDistance] = [step, distance];
   }
   return nearest;
 };

@@ -4,8 +4,8 @@ import { raft } from '../../kit/sim/examples/raft.ts';
 import { simulate } from '../../kit/sim/world.ts';
 import { readTrace } from './read-trace.ts';
 
-const everything = schedules({ clusters: [nodeNames(3)], until: 1_500, calm: 100, pace: 150 });
-const traceOf = (seed: number) => simulate(raft, everything(seed), { trace: true }).trace;
+const randomSchedules = schedules({ clusters: [nodeNames(3)], until: 1_500, calm: 100, pace: 150 });
+const traceOf = (seed: number) => simulate(raft, randomSchedules(seed), { trace: true }).trace;
 const jsonOf = (seed: number) => JSON.stringify(traceOf(seed));
 
 it('accepts every trace that the simulator produces', () => {

@@ -18,19 +18,19 @@ const areDistinct = (names: readonly string[]): boolean =>
   names.length > 0 && new Set(names).size === names.length;
 
 const faultCheck = (node: Check): Check => {
-  const lasting = { at: time, for: optional(time) };
+  const timing = { at: time, for: optional(time) };
   const nodes = listOf(node, LIMITS.nodes);
   const midway = recordOf({ after: count, within: time });
   const kinds: Readonly<Record<FaultKind, Fields>> = {
-    crash: { ...lasting, node, midway: optional(midway), kept: optional(count) },
-    pause: { ...lasting, node },
-    slow: { ...lasting, node, by: time },
-    drift: { ...lasting, node, rate },
-    partition: { ...lasting, side: nodes },
-    cut: { ...lasting, from: nodes, to: nodes },
-    loss: { ...lasting, rate },
-    duplication: { ...lasting, rate },
-    delay: { ...lasting, upTo: time },
+    crash: { ...timing, node, midway: optional(midway), kept: optional(count) },
+    pause: { ...timing, node },
+    slow: { ...timing, node, by: time },
+    drift: { ...timing, node, rate },
+    partition: { ...timing, side: nodes },
+    cut: { ...timing, from: nodes, to: nodes },
+    loss: { ...timing, rate },
+    duplication: { ...timing, rate },
+    delay: { ...timing, upTo: time },
   };
   return byKind(kinds);
 };
@@ -49,44 +49,44 @@ const scheduleCheck = (node: Check): Check => {
 
 /** Validates a single event, without its references to other events. */
 const eventCheck = (node: Check): Check => {
-  const own = { at: time, node };
-  const world = { at: time, node: absent };
+  const nodeEvent = { at: time, node };
+  const worldEvent = { at: time, node: absent };
   const effect = oneOf('write', 'sync', 'send', 'reply');
   const fault = faultCheck(node);
   const kinds: Readonly<Record<TraceEvent['kind'], Fields>> = {
-    start: own,
-    restart: own,
-    pause: own,
-    resume: own,
-    sync: own,
-    crash: { ...own, after: optional(effect), lost: count },
-    send: { ...own, to: node, message: present },
-    deliver: { ...own, cause: count },
-    'set-timer': { ...own, name: text, ms: rate },
-    'clear-timer': { ...own, name: text },
-    timer: { ...own, name: text, cause: count },
-    write: { ...own, key: text },
-    state: { ...own, state: present },
-    request: { ...own, request: present, number: count },
-    reply: { ...own, result: present, number: count },
-    throw: { ...own, error: text },
-    duplicate: { ...world, cause: count },
-    drop: { ...world, cause: count, reason: oneOf('lost', 'cut', 'down') },
-    refuse: { ...world, to: node, request: present },
-    fault: { ...world, fault },
-    heal: { ...world, fault },
-    exhausted: { ...world, reason: text },
+    start: nodeEvent,
+    restart: nodeEvent,
+    pause: nodeEvent,
+    resume: nodeEvent,
+    sync: nodeEvent,
+    crash: { ...nodeEvent, after: optional(effect), lost: count },
+    send: { ...nodeEvent, to: node, message: present },
+    deliver: { ...nodeEvent, cause: count },
+    'set-timer': { ...nodeEvent, name: text, ms: rate },
+    'clear-timer': { ...nodeEvent, name: text },
+    timer: { ...nodeEvent, name: text, cause: count },
+    write: { ...nodeEvent, key: text },
+    state: { ...nodeEvent, state: present },
+    request: { ...nodeEvent, request: present, number: count },
+    reply: { ...nodeEvent, result: present, number: count },
+    throw: { ...nodeEvent, error: text },
+    duplicate: { ...worldEvent, cause: count },
+    drop: { ...worldEvent, cause: count, reason: oneOf('lost', 'cut', 'down') },
+    refuse: { ...worldEvent, to: node, request: present },
+    fault: { ...worldEvent, fault },
+    heal: { ...worldEvent, fault },
+    exhausted: { ...worldEvent, reason: text },
   };
   return byKind(kinds);
 };
 
 /** Checks that times never decrease, and that each `cause` is an earlier event of the right kind. */
-const isConnected = ({ schedule, events }: Trace): boolean =>
-  events.every((event, place) => {
-    if (event.at < (events[place - 1]?.at ?? 0) || event.at > schedule.until) return false;
+const isConsistent = ({ schedule, events }: Trace): boolean =>
+  events.every((event, index) => {
+    if (event.at < (events[index - 1]?.at ?? 0) || event.at > schedule.until) return false;
     if (!('cause' in event)) return true;
-    const wanted = event.kind === 'timer' ? 'set-timer' : 'send';
-    return event.cause < place && events[event.cause]?.kind === wanted;
+    const causeKind = event.kind === 'timer' ? 'set-timer' : 'send';
+    return event.cause < index && events[event.cause]?.kind === causeKind;
   });
 
 /** Whether untrusted data, possibly from hostile code, is a trace that is safe to display. */
@@ -95,7 +95,7 @@ export const isTrace = (value: unknown): value is Trace => {
   const names = new Set(value['schedule']['nodes'] as string[]);
   const node: Check = (id) => names.has(id as string);
   if (!scheduleCheck(node)(value['schedule'])) return false;
-  return listOf(eventCheck(node), LIMITS.events)(value['events']) && isConnected(value as unknown as Trace);
+  return listOf(eventCheck(node), LIMITS.events)(value['events']) && isConsistent(value as unknown as Trace);
 };
 
 /** Parses a trace. Returns undefined if the JSON is malformed or fails `isTrace`. */

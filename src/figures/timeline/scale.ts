@@ -2,44 +2,44 @@
 export type Scale = number;
 
 /** The maximum zoom, in px per ms. */
-const closest = 60;
+const maxScale = 60;
 /** The widest drawing that browsers lay out reliably, in px. */
-const widest = 400_000;
+const maxWidth = 400_000;
 
 /** The initial scale for `until` ms in `width` px. Fits the whole timeline if that is legible. */
 export const firstScale = (until: number, width: number): Scale =>
-  within(Math.max(1.5, width / Math.max(1, until)), until, width);
+  clampScale(Math.max(1.5, width / Math.max(1, until)), until, width);
 
 /** The minimum distance at which two events are distinguishable, in px. */
-const apart = 7;
+const minEventGap = 7;
 /** The number of final events that `endScale` keeps distinguishable. */
-const lately = 12;
+const finalEventCount = 12;
 
 /**
  * The initial scale for a trace whose last events matter most. `times` has the time of every event, in ms.
  */
 export const endScale = (times: readonly number[], until: number, width: number): Scale => {
-  const last = times.slice(-lately);
+  const last = times.slice(-finalEventCount);
   const gaps = last.slice(1).map((time, i) => time - (last[i] ?? 0));
-  const least = Math.min(...gaps.filter((gap) => gap > 0));
-  return within(Math.max(firstScale(until, width), apart / least), until, width);
+  const min = Math.min(...gaps.filter((gap) => gap > 0));
+  return clampScale(Math.max(firstScale(until, width), minEventGap / min), until, width);
 };
 
 /** Zooms one step in (1) or out (-1). Zooming out stops when the whole timeline fits in `width`. */
 export const zoom = (scale: Scale, direction: 1 | -1, until: number, width: number): Scale =>
-  within(scale * 1.6 ** direction, until, width);
+  clampScale(scale * 1.6 ** direction, until, width);
 
-const within = (scale: Scale, until: number, width: number): Scale => {
-  const least = Math.min(closest, width / Math.max(1, until));
-  return Math.min(Math.max(scale, least), closest, Math.max(least, widest / Math.max(1, until)));
+const clampScale = (scale: Scale, until: number, width: number): Scale => {
+  const min = Math.min(maxScale, width / Math.max(1, until));
+  return Math.min(Math.max(scale, min), maxScale, Math.max(min, maxWidth / Math.max(1, until)));
 };
 
 const roundSteps = [1, 2, 5];
 
 /** Round tick times from 0 to `until`, at least `gap` px apart. */
 export const ticks = (until: number, scale: Scale, gap = 72): number[] => {
-  const least = gap / scale;
-  const power = 10 ** Math.max(0, Math.floor(Math.log10(least)));
-  const step = (roundSteps.find((round) => round * power >= least) ?? 10) * power;
+  const min = gap / scale;
+  const power = 10 ** Math.max(0, Math.floor(Math.log10(min)));
+  const step = (roundSteps.find((round) => round * power >= min) ?? 10) * power;
   return Array.from({ length: Math.floor(until / step) + 1 }, (_, i) => i * step);
 };

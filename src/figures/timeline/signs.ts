@@ -5,14 +5,14 @@ import { geometryOf } from './geometry.ts';
 import type { TraceModel } from './model.ts';
 
 /** A symbol of the timeline, with its label in `word`. */
-export type Sign = { readonly word: string } & (
+export type LegendEntry = { readonly word: string } & (
   | { readonly kind: 'arrow'; readonly look: Strokes['look'] }
   | { readonly kind: 'mark'; readonly mark: TimelineMark['kind'] }
   | { readonly kind: 'bar'; readonly is: 'leader' | 'candidate' | 'up' | 'paused' | 'down' }
   | { readonly kind: 'terms' | 'fault' | 'here' | 'veil' }
 );
 
-const looks: Readonly<Record<Strokes['look'], string>> = {
+const arrowLabels: Readonly<Record<Strokes['look'], string>> = {
   arrived: 'message',
   again: 'arrives again',
   lost: 'lost',
@@ -30,30 +30,40 @@ const marks: Readonly<Record<TimelineMark['kind'], string>> = {
   reply: 'answer to a client',
 };
 
-const bars = { leader: 'leader', candidate: 'candidate', up: 'up', paused: 'paused', down: 'down' } as const;
+const barLabels = {
+  leader: 'leader',
+  candidate: 'candidate',
+  up: 'up',
+  paused: 'paused',
+  down: 'down',
+} as const;
 
-type BarKind = keyof typeof bars;
+type BarKind = keyof typeof barLabels;
 
-const wordsIn = <K extends string>(words: Readonly<Record<K, string>>, used: ReadonlySet<K>): [K, string][] =>
-  (Object.entries(words) as [K, string][]).filter(([kind]) => used.has(kind));
+const usedLabels = <K extends string>(
+  labels: Readonly<Record<K, string>>,
+  used: ReadonlySet<K>,
+): [K, string][] => (Object.entries(labels) as [K, string][]).filter(([kind]) => used.has(kind));
 
 /**
  * The legend entries for exactly the symbols that a trace uses. `withPast` adds those for the causal past.
  */
-export const signsOf = (model: TraceModel, withPast: boolean): Sign[] => {
+export const legendEntriesOf = (model: TraceModel, withPast: boolean): LegendEntry[] => {
   const { arrows, rows, bands } = model.drawn;
   const spans = rows.flatMap((row) => row.spans.filter(({ from, to }) => to > from));
-  const isOf = ({ kind, state }: (typeof spans)[number]): BarKind => {
+  const barKindOf = ({ kind, state }: (typeof spans)[number]): BarKind => {
     const role = roleOf(state);
     return kind === 'up' && (role === 'leader' || role === 'candidate') ? role : kind;
   };
-  const drawn = new Set(strokesOf(arrows, geometryOf(model), 1).map(({ look }) => look));
-  const made = new Set(rows.flatMap((row) => row.marks.map(({ kind }) => kind)));
+  const usedLooks = new Set(strokesOf(arrows, geometryOf(model), 1).map(({ look }) => look));
+  const usedMarks = new Set(rows.flatMap((row) => row.marks.map(({ kind }) => kind)));
   const hasTerms = spans.some(({ state }) => (termOf(state) ?? 0) > 0);
   return [
-    ...wordsIn(looks, drawn).map(([look, word]) => ({ kind: 'arrow', look, word }) as const),
-    ...wordsIn(marks, made).map(([mark, word]) => ({ kind: 'mark', mark, word }) as const),
-    ...wordsIn(bars, new Set(spans.map(isOf))).map(([is, word]) => ({ kind: 'bar', is, word }) as const),
+    ...usedLabels(arrowLabels, usedLooks).map(([look, word]) => ({ kind: 'arrow', look, word }) as const),
+    ...usedLabels(marks, usedMarks).map(([mark, word]) => ({ kind: 'mark', mark, word }) as const),
+    ...usedLabels(barLabels, new Set(spans.map(barKindOf))).map(
+      ([is, word]) => ({ kind: 'bar', is, word }) as const,
+    ),
     ...(hasTerms ? [{ kind: 'terms', word: 'a colour for each term' } as const] : []),
     ...(bands.length > 0 ? [{ kind: 'fault', word: 'fault' } as const] : []),
     ...(withPast
@@ -64,3 +74,9 @@ export const signsOf = (model: TraceModel, withPast: boolean): Sign[] => {
       : []),
   ];
 };
+
+/** @deprecated Use `LegendEntry`. */
+export type Sign = LegendEntry;
+
+/** @deprecated Use `legendEntriesOf`. */
+export const signsOf = legendEntriesOf;

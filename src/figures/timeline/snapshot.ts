@@ -9,14 +9,14 @@ export interface Timer {
 }
 
 /** One node at one moment of a trace. */
-export interface NodeNow {
+export interface NodeSnapshot {
   readonly id: string;
   readonly is: 'up' | 'down' | 'paused';
   readonly state?: PlainData;
   readonly timers: readonly Timer[];
 }
 
-interface Changing {
+interface MutableNode {
   up: boolean;
   paused: boolean;
   state?: PlainData | undefined;
@@ -27,11 +27,11 @@ interface Changing {
  * The state of each node after the event at `index`, in the schedule's order. Replays the trace from the
  * start.
  */
-export const snapshot = ({ schedule, events }: Trace, place: number): NodeNow[] => {
-  const nodes = new Map<string, Changing>(
+export const snapshot = ({ schedule, events }: Trace, index: number): NodeSnapshot[] => {
+  const nodes = new Map<string, MutableNode>(
     schedule.nodes.map((id) => [id, { up: false, paused: false, timers: new Map() }]),
   );
-  for (let i = 0; i <= place; i++) {
+  for (let i = 0; i <= index; i++) {
     const event = events[i];
     const node = event?.node === undefined ? undefined : nodes.get(event.node);
     if (!node || !event) continue;
@@ -51,3 +51,6 @@ export const snapshot = ({ schedule, events }: Trace, place: number): NodeNow[] 
     timers: [...timers.values()],
   }));
 };
+
+/** @deprecated Use `NodeSnapshot`. */
+export type NodeNow = NodeSnapshot;

@@ -16,42 +16,43 @@ export interface Bar {
 }
 
 /** Leaders and candidates get thicker bars, so that roles are distinguishable without colour. */
-const halves: Readonly<Record<string, number>> = { leader: SIZE.bar + 3, candidate: SIZE.bar };
+const halfHeights: Readonly<Record<string, number>> = { leader: SIZE.bar + 3, candidate: SIZE.bar };
 
 /** Half the height of the bar for a node in this state, in px. */
-export const halfOf = (state: PlainData | undefined): number => halves[roleOf(state) ?? ''] ?? SIZE.bar - 2;
+export const halfOf = (state: PlainData | undefined): number =>
+  halfHeights[roleOf(state) ?? ''] ?? SIZE.bar - 2;
 
 /** The approximate width of one character of a label, in px. */
-const letter = 6.4;
+const charWidth = 6.4;
 
 /** The longest label that fits in `maxChars`: term and role, the term alone, or none. */
-const labelOf = (state: PlainData | undefined, letters: number): string | undefined => {
+const labelOf = (state: PlainData | undefined, maxChars: number): string | undefined => {
   if (state === undefined) return undefined;
   const [term, role] = [termOf(state), roleOf(state)];
   const long = term === undefined ? print(state) : role === undefined ? `${term}` : `${term} ${role}`;
-  if (long.length <= letters) return long;
-  return term !== undefined && `${term}`.length <= letters ? `${term}` : undefined;
+  if (long.length <= maxChars) return long;
+  return term !== undefined && `${term}`.length <= maxChars ? `${term}` : undefined;
 };
 
-const looksLike = (one: Span | undefined, other: Span): boolean =>
+const hasSameState = (one: Span | undefined, other: Span): boolean =>
   one !== undefined && one.kind === other.kind && print(one.state) === print(other.state);
 
 /** Merges adjacent spans that have the same kind and state. */
-const merged = (spans: readonly Span[]): Span[] => {
-  const whole: Span[] = [];
+const mergeSpans = (spans: readonly Span[]): Span[] => {
+  const merged: Span[] = [];
   for (const span of spans) {
-    const last = whole.at(-1);
-    if (last && looksLike(last, span)) whole[whole.length - 1] = { ...last, to: span.to };
-    else whole.push(span);
+    const last = merged.at(-1);
+    if (last && hasSameState(last, span)) merged[merged.length - 1] = { ...last, to: span.to };
+    else merged.push(span);
   }
-  return whole;
+  return merged;
 };
 
 export const barsOf = ({ spans }: TimelineRow, scale: Scale): Bar[] =>
-  merged(spans).map(({ from, to, kind, state }) => {
+  mergeSpans(spans).map(({ from, to, kind, state }) => {
     const width = (to - from) * scale;
-    const letters = width / letter;
-    const label = kind === 'up' ? labelOf(state, letters) : kind.length <= letters ? kind : undefined;
+    const maxChars = width / charWidth;
+    const label = kind === 'up' ? labelOf(state, maxChars) : kind.length <= maxChars ? kind : undefined;
     return {
       x: from * scale,
       width,

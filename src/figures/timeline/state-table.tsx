@@ -1,15 +1,15 @@
 import { print } from '../../kit/print.ts';
 import type { PlainData } from '../../kit/sim/plain.ts';
 import { isRecord } from './checks.ts';
-import type { NodeNow } from './snapshot.ts';
+import type { NodeSnapshot } from './snapshot.ts';
 
 /** A state with more fields than this is printed in a single column. */
-const mostColumns = 5;
+const maxColumns = 5;
 
-const fieldsOf = (nodes: readonly NodeNow[]): string[] => {
+const fieldsOf = (nodes: readonly NodeSnapshot[]): string[] => {
   const states = nodes.map(({ state }) => state).filter((state) => state !== undefined);
   const fields = [...new Set(states.flatMap((state) => (isRecord(state) ? Object.keys(state) : [])))];
-  return states.every(isRecord) && fields.length <= mostColumns ? fields : [];
+  return states.every(isRecord) && fields.length <= maxColumns ? fields : [];
 };
 
 const cell = (state: PlainData | undefined, field: string): string => {
@@ -18,7 +18,7 @@ const cell = (state: PlainData | undefined, field: string): string => {
 };
 
 /** A table of each node's status and visible state. */
-export function StateTable({ nodes, caption }: { nodes: readonly NodeNow[]; caption: string }) {
+export function StateTable({ nodes, caption }: { nodes: readonly NodeSnapshot[]; caption: string }) {
   const fields = fieldsOf(nodes);
   return (
     <div class="tl-table">

@@ -6,12 +6,12 @@ import { nodeNames } from '../../kit/sim/schedule.ts';
 import type { Trace } from '../../kit/sim/trace.ts';
 import { simulate, startWorld } from '../../kit/sim/world.ts';
 import { endsOf, strokesOf } from './arrows.ts';
-import { knownOf, leadsTo } from './causes.ts';
+import { causalFrontier, leadsTo } from './causes.ts';
 import { geometryOf } from './geometry.ts';
-import { modelOf, placeAfter, stepAt } from './model.ts';
+import { modelOf, lastEventIndexOf, stepAt } from './model.ts';
 import { nearestStep, pointOf } from './points.ts';
 import { endScale, firstScale, ticks, zoom } from './scale.ts';
-import { signsOf } from './signs.ts';
+import { legendEntriesOf } from './signs.ts';
 import { snapshot } from './snapshot.ts';
 import { barsOf } from './spans.ts';
 
@@ -26,7 +26,7 @@ const traceOf = (until = 900): Trace =>
 const model = modelOf(traceOf());
 
 /** The model of a run in which each `[at, from, to]` sends one message with a latency of 10 ms. */
-const letters = (...sent: readonly (readonly [at: number, from: string, to: string])[]) => {
+const modelOfMessages = (...sent: readonly (readonly [at: number, from: string, to: string])[]) => {
   const cluster: Cluster = { create: puppet, network: { latency: { low: 10, high: 10 } } };
   const world = startWorld(cluster, { seed: 1, nodes: nodeNames(3), until: 100 }, { trace: true });
   for (const [at, node, to] of sent)
@@ -46,36 +46,36 @@ it('has a line for every step, and finds the step for any time', () => {
 });
 
 it('snapshots every node after a step, including its timers and the effects of the step', () => {
-  const at = (time: number) => snapshot(model.trace, placeAfter(model, stepAt(model, time)));
+  const at = (time: number) => snapshot(model.trace, lastEventIndexOf(model, stepAt(model, time)));
   expect(at(0).map(({ is, state }) => [is, state])).toEqual(
     nodeNames(3).map(() => ['up', { role: 'follower', term: 0 }]),
   );
   expect(at(0).map(({ timers }) => timers.map(({ name }) => name))).toEqual(
     nodeNames(3).map(() => ['election']),
   );
-  const beats = model.told.findIndex((place) => {
-    const event = model.trace.events[place];
+  const beats = model.told.findIndex((index) => {
+    const event = model.trace.events[index];
     return event?.kind === 'timer' && event.name === 'heartbeat';
   });
-  const beating = snapshot(model.trace, placeAfter(model, beats)).flatMap(({ timers }) => timers);
+  const beating = snapshot(model.trace, lastEventIndexOf(model, beats)).flatMap(({ timers }) => timers);
   expect(beating.map(({ name }) => name)).toContain('heartbeat');
   expect(at(350)[0]).toEqual({ id: 'n1', is: 'down', timers: [] });
   expect(at(400)[0]).toMatchObject({ is: 'up', timers: [{ name: 'election', setAt: 400 }] });
 });
 
 it('distinguishes the causal past of an event from events that are merely earlier', () => {
-  const post = letters([10, 'n1', 'n2'], [12, 'n3', 'n1'], [30, 'n2', 'n3'], [40, 'n3', 'n1']);
+  const run = modelOfMessages([10, 'n1', 'n2'], [12, 'n3', 'n1'], [30, 'n2', 'n3'], [40, 'n3', 'n1']);
   const arrival = (at: number) =>
-    post.trace.events.findIndex((event) => event.at === at && event.kind === 'deliver');
-  const led = post.drawn.arrows.filter(leadsTo(post, arrival(40)));
-  expect(led.map(({ sentAt }) => sentAt)).toEqual([10, 30]);
-  expect(Object.fromEntries(knownOf(post, arrival(40)))).toEqual({ n1: 10, n2: 30, n3: 40 });
+    run.trace.events.findIndex((event) => event.at === at && event.kind === 'deliver');
+  const causalPast = run.drawn.arrows.filter(leadsTo(run, arrival(40)));
+  expect(causalPast.map(({ sentAt }) => sentAt)).toEqual([10, 30]);
+  expect(Object.fromEntries(causalFrontier(run, arrival(40)))).toEqual({ n1: 10, n2: 30, n3: 40 });
 });
 
 it('selects the event that is clicked', () => {
   const [geometry, scale] = [geometryOf(model), 3];
-  for (const [step, place] of model.told.entries()) {
-    const { x, y } = pointOf(model, geometry, scale, place);
+  for (const [step, index] of model.told.entries()) {
+    const { x, y } = pointOf(model, geometry, scale, index);
     const found = pointOf(model, geometry, scale, model.told[nearestStep(model, geometry, scale, x, y)] ?? 0);
     expect([step, found]).toEqual([step, { x, y }]);
   }
@@ -94,7 +94,7 @@ it('draws every arrow forwards in time, and ends a lost one before its receiver'
 });
 
 it('styles delivered, lost, duplicated and in-flight messages differently', () => {
-  const arrows = [...model.drawn.arrows, ...letters([95, 'n1', 'n2']).drawn.arrows];
+  const arrows = [...model.drawn.arrows, ...modelOfMessages([95, 'n1', 'n2']).drawn.arrows];
   const looks = new Set(strokesOf(arrows, geometryOf(model), 2).map(({ look }) => look));
   expect(looks).toEqual(new Set(['arrived', 'lost', 'again', 'under way']));
 });
@@ -141,9 +141,9 @@ it('puts ticks at round times with enough space between them', () => {
 
 it('spreads simultaneous events in order, and opens at a scale that separates them', () => {
   const spread = modelOf(traceOf(), true);
-  const times = spread.told.map((place) => spread.times[place] ?? 0);
+  const times = spread.told.map((index) => spread.times[index] ?? 0);
   times.forEach((time, i) => expect(time).toBeGreaterThan(times[i - 1] ?? -1));
-  spread.told.forEach((place, i) => expect(Math.floor(times[i] ?? 0)).toBe(spread.trace.events[place]?.at));
+  spread.told.forEach((index, i) => expect(Math.floor(times[i] ?? 0)).toBe(spread.trace.events[index]?.at));
   expect(spread.lines).toEqual(model.lines);
   const scale = endScale(spread.times, spread.drawn.until, 600);
   const [before = 0, last = 0] = times.slice(-2);
@@ -152,12 +152,12 @@ it('spreads simultaneous events in order, and opens at a scale that separates th
 
 it('lists exactly the drawn symbols in the legend', () => {
   const kinds = new Set(model.drawn.rows.flatMap(({ marks }) => marks.map(({ kind }) => kind)));
-  const words = signsOf(model, true).map(({ word }) => word);
+  const words = legendEntriesOf(model, true).map(({ word }) => word);
   expect(words).toEqual(
     expect.arrayContaining(['message', 'lost', 'arrives again', 'crash', 'restart', 'down', 'leader']),
   );
   expect(kinds.has('throw') || words.includes('error')).toBe(false);
-  expect(signsOf(letters([95, 'n1', 'n2']), false).map(({ word }) => word)).toEqual([
+  expect(legendEntriesOf(modelOfMessages([95, 'n1', 'n2']), false).map(({ word }) => word)).toEqual([
     'under way',
     'client asks',
     'up',

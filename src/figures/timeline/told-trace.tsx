@@ -1,22 +1,7 @@
-import { useState } from 'preact/hooks';
-import { copyText } from '../../client/clipboard.ts';
-import { Button } from '../parts/button.tsx';
+// Deprecated path, kept for existing courses. Import `trace-text.tsx` instead.
+import { TraceText } from './trace-text.tsx';
 
-/** The whole trace as text that can be searched and copied. The text is rendered only when expanded. */
-export function ToldTrace({ lines }: { lines: readonly string[] }) {
-  const [open, setOpen] = useState(false);
-  const [label, setLabel] = useState('Copy');
-  const copy = (): void =>
-    void copyText(lines.join('\n')).then((isCopied) => setLabel(isCopied ? 'Copied' : 'Could not copy'));
-  return (
-    <details class="tl-told" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>All of it in words, {lines.length} lines</summary>
-      {open && (
-        <>
-          <Button onPress={copy}>{label}</Button>
-          <pre tabIndex={0}>{lines.join('\n')}</pre>
-        </>
-      )}
-    </details>
-  );
-}
+export * from './trace-text.tsx';
+
+/** @deprecated Use `TraceText` from `trace-text.tsx`. */
+export const ToldTrace = TraceText;

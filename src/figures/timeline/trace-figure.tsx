@@ -3,14 +3,14 @@ import { computed, useSignal } from '@preact/signals';
 import type { Trace } from '../../kit/sim/trace.ts';
 import { Button } from '../parts/button.tsx';
 import { usePlayer } from '../parts/player.ts';
-import { Said } from '../parts/readouts.tsx';
+import { FigureSummary } from '../parts/readouts.tsx';
 import { Scrubber } from '../parts/scrubber.tsx';
 import { TimelineKey } from './key.tsx';
-import { modelOf, placeAfter } from './model.ts';
+import { modelOf, lastEventIndexOf } from './model.ts';
 import { readTrace } from './read-trace.ts';
 import { snapshot } from './snapshot.ts';
 import { StateTable } from './state-table.tsx';
-import { ToldTrace } from './told-trace.tsx';
+import { TraceText } from './trace-text.tsx';
 import { TimelineView } from './viewport.tsx';
 import './timeline.css';
 
@@ -65,10 +65,13 @@ export function TraceFigure({ trace }: { trace: Trace }) {
         words={`${line} (${step + 1} of ${last + 1})`}
         onMove={moveTo}
       />
-      <Said quiet>{line}</Said>
+      <FigureSummary quiet>{line}</FigureSummary>
       <TimelineKey model={model} withPast />
-      <StateTable nodes={snapshot(trace, placeAfter(model, step))} caption="The nodes after this event" />
-      <ToldTrace lines={model.lines} />
+      <StateTable
+        nodes={snapshot(trace, lastEventIndexOf(model, step))}
+        caption="The nodes after this event"
+      />
+      <TraceText lines={model.lines} />
     </div>
   );
 }

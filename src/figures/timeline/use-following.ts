@@ -22,7 +22,7 @@ export function useFollowing(
     const before = last.current;
     last.current = { x, scale, width };
     if (before && before.scale !== scale) element.scrollLeft += x - before.x;
-    else if ((before?.x !== x || before.width !== width) && !isSeen(x, element)) {
+    else if ((before?.x !== x || before.width !== width) && !isInView(x, element)) {
       const far = before === undefined || Math.abs(x - before.x) > element.clientWidth;
       element.scrollTo({
         left: x - element.clientWidth / 2,
@@ -32,5 +32,5 @@ export function useFollowing(
   }, [x, scale, width]);
 }
 
-const isSeen = (x: number, { scrollLeft, clientWidth }: HTMLElement): boolean =>
+const isInView = (x: number, { scrollLeft, clientWidth }: HTMLElement): boolean =>
   x >= scrollLeft + clientWidth * margin && x <= scrollLeft + clientWidth * (1 - margin);

@@ -6,7 +6,7 @@ import { Arrows, Bands, Rows } from './base.tsx';
 import { Cone, Veil } from './cone.tsx';
 import { Cursor, Unseen } from './cursor.tsx';
 import { geometryOf, SIZE } from './geometry.ts';
-import { placeAfter, type TraceModel } from './model.ts';
+import { lastEventIndexOf, type TraceModel } from './model.ts';
 import { Names } from './names.tsx';
 import { nearestStep, pointOf } from './points.ts';
 import { endScale, firstScale, zoom } from './scale.ts';
@@ -35,13 +35,13 @@ export function TimelineView(props: TimelineViewProps) {
   const geometry = useMemo(() => geometryOf(model), [model]);
   const hatch = useId();
   const viewport = useRef<HTMLDivElement>(null);
-  const found = useWidth(viewport);
-  const width = (found ?? 600) - SIZE.pad * 2;
-  const [wish, setWish] = useState<number>();
-  const first = atEnd ? endScale(times, drawn.until, width) : firstScale(drawn.until, width);
-  const scale = wish ?? first;
+  const measuredWidth = useWidth(viewport);
+  const width = (measuredWidth ?? 600) - SIZE.pad * 2;
+  const [chosenScale, setChosenScale] = useState<number>();
+  const initialScale = atEnd ? endScale(times, drawn.until, width) : firstScale(drawn.until, width);
+  const scale = chosenScale ?? initialScale;
   const drawing = { model, geometry, scale };
-  const zoomBy = (direction: 1 | -1) => () => setWish(zoom(scale, direction, drawn.until, width));
+  const zoomBy = (direction: 1 | -1) => () => setChosenScale(zoom(scale, direction, drawn.until, width));
   const pick = (event: MouseEvent & { currentTarget: SVGSVGElement }) => {
     const box = event.currentTarget.getBoundingClientRect();
     const [x, y] = [event.clientX - box.left - SIZE.pad, event.clientY - box.top];
@@ -52,7 +52,7 @@ export function TimelineView(props: TimelineViewProps) {
   return (
     <div class={withPast ? 'tl with-past' : 'tl'}>
       <div class="tl-frame">
-        <Names model={model} place={placeAfter(model, step)} top={geometry.top} />
+        <Names model={model} place={lastEventIndexOf(model, step)} top={geometry.top} />
         <div
           class="tl-scroll"
           ref={viewport}
@@ -75,7 +75,7 @@ export function TimelineView(props: TimelineViewProps) {
               <Arrows {...drawing} />
               {withPast && <Cone {...drawing} place={place} />}
               {seen && <Unseen {...drawing} seen={seen} />}
-              <Cursor {...drawing} time={time} viewport={viewport} width={found} />
+              <Cursor {...drawing} time={time} viewport={viewport} width={measuredWidth} />
               {withPast && <circle class="tl-here" cx={point.x} cy={point.y} r="7" />}
             </g>
           </svg>
