@@ -3,7 +3,7 @@ import type { Source } from '../../src/figures/live/source.ts';
 import { useScene } from '../../src/figures/live/use-scene.ts';
 import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
-import { Said } from '../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
 import { checkSteps, type Cell } from './figure/check.ts';
 import { describeStep } from './figure/describe.ts';
 import { createModel, type FigureModel, type Start } from './figure/model.ts';
@@ -52,7 +52,7 @@ function LogView({ trace: { steps, broken }, model }: { trace: Trace; model: Fig
   return (
     <>
       <Partitions rows={result.partitions} views={last?.partitions ?? []} />
-      <Said>
+      <FigureSummary>
         {describeStep(last, result)}
         {broken !== undefined && ` Then the log threw: ${broken}`}
         {fault && (
@@ -65,7 +65,7 @@ function LogView({ trace: { steps, broken }, model }: { trace: Trace; model: Fig
             )}
           </span>
         )}
-      </Said>
+      </FigureSummary>
     </>
   );
 }

@@ -4,7 +4,7 @@ import { useScene } from '../../src/figures/live/use-scene.ts';
 import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Select, Slider } from '../../src/figures/parts/fields.tsx';
-import { Readouts, Said, ShareTable } from '../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary, ShareTable } from '../../src/figures/parts/readouts.tsx';
 import { createModel, type FigureModel, type Start } from './figure/model.ts';
 import { count, classifyMoves, loadsOf, movedByModulo, peakToMean } from './figure/moves.ts';
 import { NodeTable } from './figure/node-table.tsx';
@@ -104,9 +104,9 @@ function RingView({ trace, model }: { trace: Trace; model: FigureModel }) {
 function ChangeSummary({ trace, change }: { trace: Trace; change: Change | undefined }) {
   const faults = describeFaults(trace, change);
   return (
-    <Said>
+    <FigureSummary>
       {describeChange(trace, change)}
       {faults.length > 0 && <strong class="ring-faults"> {faults.join(' ')}</strong>}
-    </Said>
+    </FigureSummary>
   );
 }

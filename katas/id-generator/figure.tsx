@@ -3,7 +3,7 @@ import type { Source } from '../../src/figures/live/source.ts';
 import { useScene } from '../../src/figures/live/use-scene.ts';
 import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
-import { Said } from '../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
 import { describeStep, describeWait } from './figure/describe.ts';
 import type { Action, Input, Step, Trace } from './figure/trace.ts';
 import './figure/figure.css';
@@ -58,7 +58,7 @@ function Results({ trace: { steps, broken } }: { trace: Trace }) {
   return (
     <>
       <IdLayout step={steps.findLast(({ id }) => id !== undefined)} />
-      <Said>
+      <FigureSummary>
         {last ? describeStep(last) : 'No id has been made. The clock shows 100 ms.'}
         {faultyStep && (
           <strong>
@@ -67,7 +67,7 @@ function Results({ trace: { steps, broken } }: { trace: Trace }) {
           </strong>
         )}
         {broken !== undefined && <strong> Then the generator threw: {broken}</strong>}
-      </Said>
+      </FigureSummary>
       <StepTable steps={steps} />
     </>
   );

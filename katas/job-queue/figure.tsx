@@ -1,7 +1,7 @@
 import { ClusterFigure, type ClusterStart } from '../../src/figures/cluster/cluster-figure.tsx';
-import type { Faces } from '../../src/figures/cluster/picture.tsx';
+import type { ClusterAppearance } from '../../src/figures/cluster/picture.tsx';
 import type { Source } from '../../src/figures/live/source.ts';
-import type { NodeNow } from '../../src/figures/timeline/snapshot.ts';
+import type { NodeSnapshot } from '../../src/figures/timeline/snapshot.ts';
 import { findViolations } from './figure/check.ts';
 import { pausedWorker, situations } from './figure/situations.ts';
 import type { Input, Played } from './scene.ts';
@@ -12,12 +12,15 @@ export const caption =
   'n1 is your queue, n2 a printer behind your guard, and the others are workers. What no correct queue or guard does is marked and told, and the play stops there.';
 
 /** Names the invoice that a worker is processing. */
-const invoiceLabel = ({ state }: NodeNow): string | undefined => {
+const invoiceLabel = ({ state }: NodeSnapshot): string | undefined => {
   const id = (state as { id?: unknown } | undefined)?.id;
   return typeof id === 'number' ? `invoice ${id}` : undefined;
 };
 
-const faces: Faces = { types: ['take', 'task', 'print', 'printed', 'finish'], note: invoiceLabel };
+const faces: ClusterAppearance = {
+  types: ['take', 'task', 'print', 'printed', 'finish'],
+  note: invoiceLabel,
+};
 
 /** Shows what happens to invoices when the queue, the printer or a worker pauses or crashes. */
 export function Figure({ source, id = 'jobs', ...start }: Start & { source: Source<Input, Played> }) {

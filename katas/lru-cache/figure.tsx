@@ -6,7 +6,7 @@ import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Entry, Select, Slider } from '../../src/figures/parts/fields.tsx';
 import { usePlayer } from '../../src/figures/parts/player.ts';
 import { seededRandom } from '../../src/figures/parts/random.ts';
-import { Readouts, Said, ShareTable, type Share } from '../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary, ShareTable, type Share } from '../../src/figures/parts/readouts.tsx';
 import { expectedKeys, firstFault, type CacheFault } from './figure/check.ts';
 import { describeStep } from './figure/describe.ts';
 import { createModel, type FigureModel, type Start } from './figure/model.ts';
@@ -91,11 +91,11 @@ function CacheView({ trace, model, quiet, onShow }: CacheViewProps) {
     <>
       <RequestStrip keys={model.keys.value} steps={steps} faultNumber={fault?.number} />
       <RecencyList last={last} capacity={capacity} expected={expectedKeys(steps, capacity)} />
-      <Said quiet={quiet}>
+      <FigureSummary quiet={quiet}>
         {last ? describeStep(last, steps.length) : 'The cache is empty.'}
         {isBroken && ` Then the cache threw: ${trace.broken}`}
         {fault && <FaultNotice fault={fault} isShown={steps.length === fault.number} onShow={onShow} />}
-      </Said>
+      </FigureSummary>
     </>
   );
 }

@@ -5,7 +5,7 @@ import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Select } from '../../src/figures/parts/fields.tsx';
 import { usePlayer, type Player } from '../../src/figures/parts/player.ts';
-import { Said } from '../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
 import { Scrubber } from '../../src/figures/parts/scrubber.tsx';
 import { createModel, type FigureModel, type Start } from './figure/model.ts';
 import type { Input } from './figure/input.ts';
@@ -46,7 +46,7 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
 /** Shown while loading, or if the code throws before the first snapshot. */
 function Placeholder({ scene }: { scene: ReturnType<typeof useScene<Input, Trace>> }) {
   const { broken } = scene.trace ?? {};
-  return broken === undefined ? <Waiting scene={scene} /> : <Said>✕ {broken}</Said>;
+  return broken === undefined ? <Waiting scene={scene} /> : <FigureSummary>✕ {broken}</FigureSummary>;
 }
 
 interface PlaybackProps {
@@ -98,7 +98,7 @@ interface StepSummaryProps {
 function StepSummary({ trace: { moments, flaw, broken }, position, isQuiet, onShow }: StepSummaryProps) {
   const isReached = flaw !== undefined && flaw.place <= position;
   return (
-    <Said quiet={isQuiet}>
+    <FigureSummary quiet={isQuiet}>
       {moments[position]?.words}
       {flaw && isReached && <strong class="notes-alarm"> ✕ {flaw.words}</strong>}
       {flaw && !isReached && (
@@ -110,6 +110,6 @@ function StepSummary({ trace: { moments, flaw, broken }, position, isQuiet, onSh
       {broken !== undefined && position === moments.length - 1 && (
         <strong class="notes-alarm"> ✕ {broken}</strong>
       )}
-    </Said>
+    </FigureSummary>
   );
 }

@@ -4,7 +4,7 @@ import { useScene } from '../../src/figures/live/use-scene.ts';
 import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Select } from '../../src/figures/parts/fields.tsx';
-import { Said } from '../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
 import { FeedPicture } from './figure/picture.tsx';
 import { defaultInput, type Action, type Input, type Trace } from './figure/trace.ts';
 import './figure/figure.css';
@@ -67,10 +67,10 @@ function CostSummary({ trace: { steps, flaw, broken } }: { trace: Trace }) {
   const last = steps.at(-1);
   const total = steps.reduce((sum, { read, written }) => sum + read + written, 0);
   return (
-    <Said>
+    <FigureSummary>
       {last && `${last.title}: that costs ${last.read + last.written}. All steps together cost ${total}.`}
       {flaw !== undefined && <strong class="feed-alarm"> ✕ {flaw}</strong>}
       {broken !== undefined && <strong class="feed-alarm"> ✕ The run ended with {broken}</strong>}
-    </Said>
+    </FigureSummary>
   );
 }

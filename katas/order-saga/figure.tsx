@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { ClusterFigure } from '../../src/figures/cluster/cluster-figure.tsx';
 import type { ClusterInput } from '../../src/figures/cluster/input.ts';
-import type { Faces } from '../../src/figures/cluster/picture.tsx';
+import type { ClusterAppearance } from '../../src/figures/cluster/picture.tsx';
 import type { Source } from '../../src/figures/live/source.ts';
 import { Controls } from '../../src/figures/parts/button.tsx';
 import { Select } from '../../src/figures/parts/fields.tsx';
@@ -27,8 +27,8 @@ const protocols = [
   { id: 'saga', title: 'Saga' },
 ] as const;
 
-const below: Faces['below'] = (nodes) => <Inventory nodes={nodes} />;
-const faces: Record<Protocol, Faces> = {
+const below: ClusterAppearance['below'] = (nodes) => <Inventory nodes={nodes} />;
+const faces: Record<Protocol, ClusterAppearance> = {
   commit: { types: ['prepare', 'vote', 'decision', 'ask', 'ack'], below },
   saga: { types: ['step', 'result', 'undo', 'ack'], below },
 };

@@ -6,7 +6,7 @@ import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Select } from '../../src/figures/parts/fields.tsx';
 import { wantsLessMotion } from '../../src/figures/parts/player.ts';
-import { Said } from '../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
 import { Scrubber } from '../../src/figures/parts/scrubber.tsx';
 import { createModel, type FigureModel, type UntimedAction, type Start } from './figure/model.ts';
 import { ClientPanel } from './figure/client-panel.tsx';
@@ -51,7 +51,7 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
 function Placeholder({ scene }: { scene: ReturnType<typeof useScene<Input, Trace>> }) {
   const { broken } = scene.trace ?? {};
   if (broken === undefined) return <Waiting scene={scene} />;
-  return <Said>{`Before anybody could write, the code threw ${broken}`}</Said>;
+  return <FigureSummary>{`Before anybody could write, the code threw ${broken}`}</FigureSummary>;
 }
 
 interface TraceViewProps {
@@ -140,7 +140,7 @@ interface NarrationProps {
 
 function Narration({ snapshot, flaw, broken, isQuiet }: NarrationProps) {
   return (
-    <Said quiet={isQuiet}>
+    <FigureSummary quiet={isQuiet}>
       {`${snapshot.at} ms: ${snapshot.words}`}
       {snapshot.wrong !== undefined && <strong class="ot-alarm">{` ✕ ${snapshot.wrong}`}</strong>}
       {flaw && <strong class="ot-alarm">{` ✕ ${flaw.words}`}</strong>}
@@ -151,7 +151,7 @@ function Narration({ snapshot, flaw, broken, isQuiet }: NarrationProps) {
         </strong>
       )}
       {broken !== undefined && <strong class="ot-alarm">{` ✕ ${broken}`}</strong>}
-    </Said>
+    </FigureSummary>
   );
 }
 

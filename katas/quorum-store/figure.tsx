@@ -1,5 +1,5 @@
 import { ClusterFigure, type ClusterStart } from '../../src/figures/cluster/cluster-figure.tsx';
-import type { Faces } from '../../src/figures/cluster/picture.tsx';
+import type { ClusterAppearance } from '../../src/figures/cluster/picture.tsx';
 import type { Source } from '../../src/figures/live/source.ts';
 import { Replicas } from './figure/replicas.tsx';
 import { findViolations } from './figure/invariants.ts';
@@ -11,7 +11,7 @@ export type Start = Partial<ClusterStart> & { id?: string };
 export const caption =
   'Ada and Bob read and write one key, which n1, n2 and n3 own; R and W are 2. Values that stand side by side are siblings. An answer that no correct store gives is marked and told, and the play stops there.';
 
-const faces: Faces = {
+const faces: ClusterAppearance = {
   types: ['write', 'read', 'answer', 'compare', 'any other'],
   below: (nodes) => <Replicas nodes={nodes} />,
 };

@@ -1,5 +1,5 @@
 import { ClusterFigure, type ClusterStart } from '../../src/figures/cluster/cluster-figure.tsx';
-import type { Faces } from '../../src/figures/cluster/picture.tsx';
+import type { ClusterAppearance } from '../../src/figures/cluster/picture.tsx';
 import type { Source } from '../../src/figures/live/source.ts';
 import { voteLabel } from './figure/vote-label.ts';
 import { findViolations } from './figure/invariants.ts';
@@ -11,7 +11,7 @@ export type Start = Partial<ClusterStart> & { id?: string };
 export const caption =
   'The ring around a node is the time that it still waits for a leader: the first whose ring runs out stands for election. What no correct node does is marked and told, and the play stops there.';
 
-const faces: Faces = {
+const faces: ClusterAppearance = {
   types: ['request-vote', 'vote', 'append', 'append-reply'],
   note: voteLabel,
 };

@@ -1,8 +1,8 @@
-import { here } from '../../src/figures/live/source.ts';
+import { localSource } from '../../src/figures/live/source.ts';
 import { Figure, type Start } from './figure.tsx';
 import { play } from './scene.ts';
 
-const source = here(play);
+const source = localSource(play);
 
 /** The figure with the kata's solution behind it. */
 export const RaftFigure = (start: Start) => <Figure source={source} {...start} />;

@@ -1,5 +1,5 @@
 import { ClusterFigure, type ClusterStart } from '../../src/figures/cluster/cluster-figure.tsx';
-import type { Faces } from '../../src/figures/cluster/picture.tsx';
+import type { ClusterAppearance } from '../../src/figures/cluster/picture.tsx';
 import type { Source } from '../../src/figures/live/source.ts';
 import { findViolations } from './figure/invariants.ts';
 import { Logs } from './figure/logs.tsx';
@@ -11,7 +11,7 @@ export type Start = Partial<ClusterStart> & { id?: string };
 export const caption =
   'A client writes 1, 2, 3 … An entry of the log shows the term in which it was written, and is filled once its node knows it to be committed: from then on it stays, on every machine. What no correct node does is marked and told, and the play stops there.';
 
-const faces: Faces = {
+const faces: ClusterAppearance = {
   types: ['request-vote', 'vote', 'append', 'append-reply', 'snapshot'],
   below: (nodes) => <Logs nodes={nodes} />,
 };

@@ -5,7 +5,7 @@ import { useScene } from '../../src/figures/live/use-scene.ts';
 import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Controls } from '../../src/figures/parts/button.tsx';
 import { Select, Slider } from '../../src/figures/parts/fields.tsx';
-import { Readouts, Said } from '../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../src/figures/parts/readouts.tsx';
 import { Chart } from './figure/chart.tsx';
 import { fixedWindowDecisions, firstWrongDecision, peakPerSecond, maxPerSecond } from './figure/limits.ts';
 import { describeWrongDecision, algorithmNames, describeFrame } from './figure/descriptions.ts';
@@ -114,13 +114,13 @@ function Comparison({ trace, model }: { trace: Trace; model: FigureModel }) {
           onChange={(next) => void (model.from.value = next * FRAME_STEP_MS)}
         />
       </Controls>
-      <Said>
+      <FigureSummary>
         {describeFrame(input, from, counter, trace.allowed)}
         {wrongIndex !== undefined && (
           <strong> {describeWrongDecision(input, wrongIndex, trace.allowed[wrongIndex] === true)}</strong>
         )}
         {trace.broken !== undefined && <strong> Then the limiter threw: {trace.broken}</strong>}
-      </Said>
+      </FigureSummary>
       <Readouts
         values={[
           ['Most in any second, counter', peakPerSecond(input.times, counter)],

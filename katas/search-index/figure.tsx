@@ -5,7 +5,7 @@ import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Controls } from '../../src/figures/parts/button.tsx';
 import { Entry, Select } from '../../src/figures/parts/fields.tsx';
 import { counted } from '../../src/figures/parts/quantity.ts';
-import { Said } from '../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
 import { Shards } from './figure/shards.tsx';
 import type { Input, Trace } from './figure/trace.ts';
 import './figure/figure.css';
@@ -57,11 +57,11 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
 function ResultSummary({ trace: { hits, isPartial, flaw, broken }, query }: { trace: Trace; query: string }) {
   const best = hits[0] ? `, page ${hits[0].id} before all others` : '';
   return (
-    <Said>
+    <FigureSummary>
       {broken === undefined && `${query} finds ${counted(hits.length, 'page')}${best}.`}
       {isPartial && ' The answer is partial: a machine was too slow.'}
       {flaw !== undefined && <strong class="search-alarm"> ✕ {flaw}</strong>}
       {broken !== undefined && <strong class="search-alarm">✕ The code threw {broken}</strong>}
-    </Said>
+    </FigureSummary>
   );
 }

@@ -5,7 +5,7 @@ import { Waiting } from '../../src/figures/live/waiting.tsx';
 import { Button, Controls } from '../../src/figures/parts/button.tsx';
 import { Slider } from '../../src/figures/parts/fields.tsx';
 import { usePlayer } from '../../src/figures/parts/player.ts';
-import { Said } from '../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
 import { BirthdayTable } from './figure/birthday-table.tsx';
 import { LinksTable } from './figure/links-table.tsx';
 import { Participants, Messages } from './figure/messages.tsx';
@@ -167,12 +167,12 @@ function SequenceDiagram({
         <Participants />
         {step && <Messages step={step} shown={shown} />}
       </div>
-      <Said quiet={quiet}>
+      <FigureSummary quiet={quiet}>
         {!step && 'No link has been made. Shorten a url to begin with.'}
         {step && !isOver && last && `${directionOf(last)}${last.text}`}
         {step && isOver && (isWrong ? <strong>{summaryOf(step)}</strong> : summaryOf(step))}
         {broken !== undefined && <strong> The app threw: {broken}</strong>}
-      </Said>
+      </FigureSummary>
     </>
   );
 }

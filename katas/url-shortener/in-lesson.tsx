@@ -1,9 +1,9 @@
-import { hereLater } from '../../src/figures/live/source.ts';
+import { asyncLocalSource } from '../../src/figures/live/source.ts';
 import type { Trace } from './figure/trace.ts';
 import { Figure, type Start } from './figure.tsx';
 import { play } from './scene.ts';
 
-const source = hereLater(play);
+const source = asyncLocalSource(play);
 
 /** The figure with the kata's solution behind it. `first` is what `play` gives for the moves to start with. */
 export const UrlFigure = (start: Start & { first: Trace }) => <Figure source={source} {...start} />;

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { BarTable, type BarRow } from '../../../src/figures/parts/bar-table.tsx';
 import { duration, exact, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { dollarsPerHour, fixedFleet, simulate, knobs, totals, type Sample, type State } from './model.ts';
@@ -52,7 +52,7 @@ export function AutoScaling(props: Start<typeof knobs>) {
         <Knob of={bind('most')} label="Most machines" />
       </Knobs>
       <CostTable state={state} samples={samples} />
-      <Said>{summarise(state, samples)}</Said>
+      <FigureSummary>{summarise(state, samples)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,4 +1,4 @@
-import { listed } from '../../../src/figures/parts/listed.ts';
+import { formatList } from '../../../src/figures/parts/format-list.ts';
 import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { componentAvailability, type Component } from './model.ts';
 
@@ -22,6 +22,6 @@ export function describeWorstComponents(parts: readonly Component[], shared: num
   const largestShare = percent(Math.max(...downtimes) / sum);
   const worst = parts.filter((_, index) => percent((downtimes[index] ?? 0) / sum) === largestShare);
   if (worst.length === parts.length) return 'Every part causes the same share of the downtime.';
-  const names = listed(worst.map(({ name }) => `“${name}”`));
+  const names = formatList(worst.map(({ name }) => `“${name}”`));
   return `The largest share of the downtime, ${largestShare}${worst.length > 1 ? ' each' : ''}, is due to ${names}.`;
 }

@@ -1,7 +1,7 @@
 import { plural } from '../../../src/domain/text.ts';
 import { BarTable, type BarRow } from '../../../src/figures/parts/bar-table.tsx';
 import { duration, percent } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -126,13 +126,13 @@ function DowntimeTable({ parts, goal, shared }: ChainProps) {
 function Summary({ parts, goal, shared }: ChainProps) {
   const isReplicated = parts.some(({ copies = 1 }) => copies > 1);
   return (
-    <Said>
+    <FigureSummary>
       <strong>{describeTarget(1 - seriesAvailability(parts, shared), 1 - goal)}</strong>{' '}
       {describeWorstComponents(parts, shared)}{' '}
       {isReplicated && shared === 0 && 'This assumes that copies never fail together.'}
       {isReplicated &&
         shared > 0 &&
         `Of a copy’s downtime, ${percent(shared / 100)} hits all copies at once.`}
-    </Said>
+    </FigureSummary>
   );
 }

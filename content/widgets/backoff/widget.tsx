@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
 import { duration, exact, percent } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -54,7 +54,7 @@ export function Backoff(props: Start<typeof knobs>) {
           ],
         ]}
       />
-      <Said>{summarise(state, chosen, other)}</Said>
+      <FigureSummary>{summarise(state, chosen, other)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
 import { duration, exact, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { simulate, knobs, timeline, type SecondStats, type State } from './model.ts';
@@ -29,7 +29,7 @@ export function QueueBackpressure(props: Start<typeof knobs>) {
       <ThroughputPlot seconds={seconds} state={state} />
       <QueuePlot seconds={seconds} state={state} />
       <Totals seconds={seconds} />
-      <Said>{summarise(seconds, state)}</Said>
+      <FigureSummary>{summarise(seconds, state)}</FigureSummary>
     </WidgetFrame>
   );
 }

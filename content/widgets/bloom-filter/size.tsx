@@ -1,7 +1,7 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
 import { bytes, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { optimalHashCount, bitsPerKey, falsePositiveRate } from './filter.ts';
@@ -34,7 +34,7 @@ export function BloomSize(props: Start<typeof sizeKnobs>) {
           ['size of the keys', bytes(keys * keyBytes)],
         ]}
       />
-      <Said>{summary}</Said>
+      <FigureSummary>{summary}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,9 +1,9 @@
 import { useMemo } from 'preact/hooks';
 import { Controls } from '../../../src/figures/parts/button.tsx';
 import { Entry } from '../../../src/figures/parts/fields.tsx';
-import { listed } from '../../../src/figures/parts/listed.ts';
+import { formatList } from '../../../src/figures/parts/format-list.ts';
 import { percent } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { optimalHashCount, falsePositiveRate, buildFilter, bitPositions, type Filter } from './filter.ts';
@@ -43,7 +43,7 @@ export function BloomFilter(props: Start<typeof knobs>) {
         />
       </Controls>
       <BitArray filter={filter} positions={bitPositions(ask, hashes, bits)} />
-      <Said>{summarise(state, filter)}</Said>
+      <FigureSummary>{summarise(state, filter)}</FigureSummary>
       <Readouts
         values={[
           ['bits set', percent(filter.bits.filter(Boolean).length / bits)],
@@ -80,7 +80,7 @@ function summarise(state: State, filter: Filter): string {
   const zeros = positions.filter((position) => !filter.bits[position]);
   const wasAdded = addedKeys(state).includes(ask);
   if (zeros.length > 0) {
-    return `Is “${ask}” in the set? No, for certain: ${zeros.length === 1 ? 'bit' : 'bits'} ${listed(zeros)} ${zeros.length === 1 ? 'is' : 'are'} 0, and adding the word would have set ${zeros.length === 1 ? 'it' : 'them'} to 1.`;
+    return `Is “${ask}” in the set? No, for certain: ${zeros.length === 1 ? 'bit' : 'bits'} ${formatList(zeros)} ${zeros.length === 1 ? 'is' : 'are'} 0, and adding the word would have set ${zeros.length === 1 ? 'it' : 'them'} to 1.`;
   }
   const maybe = `Is “${ask}” in the set? Maybe: ${positions.length === 1 ? 'its bit is' : positions.length === 2 ? 'both of its bits are' : `all ${positions.length} of its bits are`} 1.`;
   return wasAdded

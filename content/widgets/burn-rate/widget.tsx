@@ -1,7 +1,7 @@
 import { roundUp } from '../../../src/figures/parts/axis.ts';
 import { evenly } from '../../../src/figures/parts/knobs.ts';
 import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { alertInterval, windowAverage, knobs, summarise, threshold, type State } from './model.ts';
@@ -36,7 +36,7 @@ export function BurnRate(props: Start<typeof knobs>) {
         Shaded: what users get · solid: its average over the window · dashed: the threshold,{' '}
         {formatPercent(threshold)}.
       </p>
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,6 +1,6 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Lanes, type Lane, type Moment } from '../../../src/figures/parts/lanes.tsx';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { modelsAllowing, findViolation, knobs, models, type ConsistencyModel, type State } from './model.ts';
@@ -36,7 +36,7 @@ export function ConsistencyModels(props: Start<typeof knobs>) {
         ))}
       </div>
       <ModelTable state={state} />
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

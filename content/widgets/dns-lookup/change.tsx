@@ -1,5 +1,5 @@
 import { duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, effectiveTtl, countStale, expiryTimes, resolvers, type State } from './change-model.ts';
@@ -40,7 +40,7 @@ export function DnsChange(props: Start<typeof knobs>) {
           ['queries per hour from each', queriesPerHour(state)],
         ]}
       />
-      <Said>{summary}</Said>
+      <FigureSummary>{summary}</FigureSummary>
     </WidgetFrame>
   );
 }

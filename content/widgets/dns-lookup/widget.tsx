@@ -1,6 +1,6 @@
 import { Button, Controls } from '../../../src/figures/parts/button.tsx';
 import { Exchange, type Message, type Party } from '../../../src/figures/parts/exchange.tsx';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -59,7 +59,7 @@ export function DnsLookup(props: Start<typeof knobs>) {
           ['time so far', formatMs(elapsedMs(lookup.messages.slice(0, done), state))],
         ]}
       />
-      <Said>{isStale ? <strong>{summary}</strong> : summary}</Said>
+      <FigureSummary>{isStale ? <strong>{summary}</strong> : summary}</FigureSummary>
     </WidgetFrame>
   );
 }

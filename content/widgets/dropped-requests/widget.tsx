@@ -1,5 +1,5 @@
 import { Lanes, type Lane } from '../../../src/figures/parts/lanes.tsx';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, simulate, summarise, durationMs, type Simulation } from './model.ts';
@@ -48,7 +48,7 @@ export function DroppedRequests({ choosing, ...props }: Start<typeof knobs> & Di
       <p class="figure-key">
         A bar is the work on one request. A cross is a request that found the queue full.
       </p>
-      <Said>{summarise(run)}</Said>
+      <FigureSummary>{summarise(run)}</FigureSummary>
     </WidgetFrame>
   );
 }

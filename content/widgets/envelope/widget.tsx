@@ -1,5 +1,5 @@
 import { bytes, exact, percent } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { estimate, knobs, nearestPowerOfTwo, periodSeconds, type State } from './model.ts';
@@ -47,7 +47,7 @@ export function Envelope({ what = 'photos', ...props }: Start<typeof knobs> & La
         onChange={(within) => set({ within })}
       />
       <EstimateTable state={state} what={what} />
-      <Said quiet>{summarise(state)}</Said>
+      <FigureSummary quiet>{summarise(state)}</FigureSummary>
       <PowersOfTwo />
     </WidgetFrame>
   );

@@ -1,7 +1,7 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Lanes, type Arrow, type Lane } from '../../../src/figures/parts/lanes.tsx';
 import { duration } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -52,7 +52,7 @@ export function FailOver(props: Start<typeof knobs>) {
           ['wait per write', formatMs(result.latency)],
         ]}
       />
-      <Said>{summarise(state, result)}</Said>
+      <FigureSummary>{summarise(state, result)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
 import { counted, duration } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { durationMinutes } from './heartbeat-gaps.ts';
@@ -49,7 +49,7 @@ export function FailureDetector(props: Start<typeof knobs>) {
           ['a death is noticed after', formatMs(detectionTime(heartbeats))],
         ]}
       />
-      <Said>{summarise(heartbeats)}</Said>
+      <FigureSummary>{summarise(heartbeats)}</FigureSummary>
     </WidgetFrame>
   );
 }

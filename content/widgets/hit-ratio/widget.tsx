@@ -1,7 +1,7 @@
 import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot } from '../../../src/figures/parts/plot.tsx';
 import { duration, percent } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, localMean, meanLatency, sharedMean, type State } from './model.ts';
@@ -23,7 +23,7 @@ export function HitRatio(props: Start<typeof knobs>) {
         <Knob of={bind('missMs')} label="Time for a miss" print={formatMs} />
       </Knobs>
       <LatencyPlot state={state} />
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

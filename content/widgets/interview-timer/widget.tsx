@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks';
 import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
 import { Button, Controls } from '../../../src/figures/parts/button.tsx';
 import { usePlayer } from '../../../src/figures/parts/player.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { formatClock, knobs, stepAt, scheduleSteps, type State } from './model.ts';
@@ -49,7 +49,7 @@ export function InterviewTimer(props: Start<typeof knobs>) {
           ['Left of this step', formatClock(current?.remainingS ?? 0)],
         ]}
       />
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,8 +1,8 @@
 import { Controls } from '../../../src/figures/parts/button.tsx';
 import { Entry } from '../../../src/figures/parts/fields.tsx';
-import { listed } from '../../../src/figures/parts/listed.ts';
+import { formatList } from '../../../src/figures/parts/format-list.ts';
 import { counted } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { documents, knobs, search, type SearchResult, type State } from './model.ts';
@@ -58,7 +58,7 @@ export function InvertedIndex(props: Start<typeof knobs>) {
           </li>
         ))}
       </ol>
-      <Said>{summarise(state, result)}</Said>
+      <FigureSummary>{summarise(state, result)}</FigureSummary>
     </WidgetFrame>
   );
 }
@@ -100,10 +100,10 @@ function summarise({ match }: State, { terms, found }: SearchResult): string {
   const postingsRead = terms.reduce((sum, { postings }) => sum + postings.length, 0);
   const cost = `The index was asked for ${counted(terms.length, 'word')} and gave ${counted(postingsRead, 'number')}; no page was read.`;
   if (found.length > 0)
-    return `${found.length === 1 ? 'Page' : 'Pages'} ${listed(found)} ${found.length === 1 ? 'is' : 'are'} found. ${cost}`;
+    return `${found.length === 1 ? 'Page' : 'Pages'} ${formatList(found)} ${found.length === 1 ? 'is' : 'are'} found. ${cost}`;
   const why =
     unknown.length > 0
-      ? `${listed(unknown)} ${unknown.length === 1 ? 'is' : 'are'} not in the index`
+      ? `${formatList(unknown)} ${unknown.length === 1 ? 'is' : 'are'} not in the index`
       : 'the lists have no number in common';
   return `Nothing is found, because ${why}${match === 'all' ? '' : ' at all'}. ${cost}`;
 }

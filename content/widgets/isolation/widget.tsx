@@ -1,6 +1,6 @@
 import { Button, Controls } from '../../../src/figures/parts/button.tsx';
 import { Exchange, type Message } from '../../../src/figures/parts/exchange.tsx';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, otherTransaction, simulate, type Database, type State } from './model.ts';
@@ -63,7 +63,7 @@ export function Isolation(props: Start<typeof knobs>) {
           Back
         </Button>
       </Controls>
-      <Said>{summarise(state, database)}</Said>
+      <FigureSummary>{summarise(state, database)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,6 +1,6 @@
 import { placeOn, ticksOf, type Axis } from '../../../src/figures/parts/axis.ts';
 import { duration, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { speedupSince2012, knobs, selectOperations, geometricMean, type State } from './model.ts';
@@ -32,7 +32,7 @@ export function LatencyLadder(props: Start<typeof knobs>) {
         <Knob of={widget.bind('times')} label="Repeated" print={(times) => `${rounded(times)} ×`} />
       </Knobs>
       <LatencyTable rows={rows} />
-      <Said>{summarise(rows, state)}</Said>
+      <FigureSummary>{summarise(rows, state)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -2,7 +2,7 @@ import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
 import { Crowd } from '../../../src/figures/parts/crowd.tsx';
 import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
 import { duration, exact, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { maxThroughput, knobs, steadyState, type State, type SteadyState } from './model.ts';
@@ -39,7 +39,7 @@ export function LittlesLaw(props: Start<typeof knobs>) {
           { name: 'waiting', count: current.inSystem - current.inService, hue: 'other', look: 'ring' },
         ]}
       />
-      <Said>{summarise(state, current)}</Said>
+      <FigureSummary>{summarise(state, current)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,4 +1,4 @@
-import { listed } from '../../../src/figures/parts/listed.ts';
+import { formatList } from '../../../src/figures/parts/format-list.ts';
 import { counted, duration } from '../../../src/figures/parts/quantity.ts';
 import type { Policy } from './model.ts';
 
@@ -16,7 +16,7 @@ export function summarise(results: readonly { policy: Policy; p99: number }[]): 
     const names = order
       .filter((result) => formatSeconds(result.p99) === formatSeconds(p99))
       .map(({ policy }) => `“${policy}”`);
-    return `${listed(names)} ${names.length === 1 ? 'is' : 'are'}`;
+    return `${formatList(names)} ${names.length === 1 ? 'is' : 'are'}`;
   };
   const p99Of = (policy: Policy) => results.find((result) => result.policy === policy)?.p99 ?? 0;
   const ratio = (p99Of('random') / p99Of('two choices')).toFixed(1);

@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { Button, Controls } from '../../../src/figures/parts/button.tsx';
 import { usePlayer } from '../../../src/figures/parts/player.ts';
 import { duration, percent } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useInSight } from '../../../src/figures/parts/use-in-sight.ts';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
@@ -62,7 +62,9 @@ export function LoadBalancing({ only, ...props }: Start<typeof knobs> & DisplayP
           {player.playing.value ? 'Pause' : 'Play'}
         </Button>
       </Controls>
-      <Said quiet={player.playing.value}>{only ? summariseMoment(queues[0] ?? []) : summarise(results)}</Said>
+      <FigureSummary quiet={player.playing.value}>
+        {only ? summariseMoment(queues[0] ?? []) : summarise(results)}
+      </FigureSummary>
     </WidgetFrame>
   );
 }

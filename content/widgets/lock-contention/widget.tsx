@@ -4,7 +4,7 @@ import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
 import { Lanes, type Span } from '../../../src/figures/parts/lanes.tsx';
 import { counted, duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -52,7 +52,7 @@ export function LockContention(props: Start<typeof knobs>) {
       </Knobs>
       <ThreadTimeline state={state} result={result} />
       <ThroughputTable state={state} result={result} />
-      <Said>{summarise(state, result)}</Said>
+      <FigureSummary>{summarise(state, result)}</FigureSummary>
     </WidgetFrame>
   );
 }

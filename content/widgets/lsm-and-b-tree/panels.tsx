@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useGlide } from '../../../src/figures/parts/glide.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { pageSize, type Page } from './b-tree.ts';
 import { filesNewestFirst, memtableSize, type SortedFile, type Entry } from './lsm-tree.ts';
 import type { Snapshot } from './model.ts';
@@ -155,7 +155,7 @@ function Panel({ name, description, playing, children }: FrameProps) {
   return (
     <div role="group" aria-label={name}>
       <p class="engine-name">{name}</p>
-      <Said quiet={playing}>{description}</Said>
+      <FigureSummary quiet={playing}>{description}</FigureSummary>
       {children}
     </div>
   );

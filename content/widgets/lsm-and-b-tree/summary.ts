@@ -1,4 +1,4 @@
-import { listed } from '../../../src/figures/parts/listed.ts';
+import { formatList } from '../../../src/figures/parts/format-list.ts';
 import { counted, rounded } from '../../../src/figures/parts/quantity.ts';
 import { amplifications, type Snapshot } from './model.ts';
 
@@ -39,7 +39,7 @@ export function describeLsm({ operation, lsm, io }: Snapshot): string {
   if (operation.kind === 'read') {
     if (searched.length === 0 && found) return `${operation.key} is in memory, so no file is read.`;
     if (searched.length === 0) return `${operation.key} is not in memory, and there are no files yet.`;
-    const places = `${searched.length === 1 ? 'File' : 'Files'} ${listed(searched)} ${searched.length === 1 ? 'is' : 'are'} searched`;
+    const places = `${searched.length === 1 ? 'File' : 'Files'} ${formatList(searched)} ${searched.length === 1 ? 'is' : 'are'} searched`;
     return found
       ? `${places}${searched.length > 1 ? ', the newest first' : ''}. ${operation.key} is in file ${searched.at(-1)}.`
       : `${places}. There are no others, so ${operation.key} does not exist.`;

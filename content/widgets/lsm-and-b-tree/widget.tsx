@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { Button, Controls } from '../../../src/figures/parts/button.tsx';
 import { Entry } from '../../../src/figures/parts/fields.tsx';
 import { usePlayer } from '../../../src/figures/parts/player.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useInSight } from '../../../src/figures/parts/use-in-sight.ts';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
@@ -81,7 +81,7 @@ export function LsmAndBTree(props: Start<typeof knobs>) {
         Not shown: the upper levels of the B-tree, which are in memory, and the logs.
       </p>
       <AmplificationTable snapshot={snapshot} />
-      <Said quiet={playing}>{summarise(snapshot)}</Said>
+      <FigureSummary quiet={playing}>{summarise(snapshot)}</FigureSummary>
       <Controls>
         <Entry
           label="Write a key, 0 to 99"

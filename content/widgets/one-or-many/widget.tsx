@@ -1,7 +1,7 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx';
 import { duration, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, maxThroughput, peakRate, responseTime, type State } from './model.ts';
@@ -37,7 +37,7 @@ export function OneOrMany(props: Start<typeof knobs>) {
         says={summarise(state)}
         marks={[...baselineMarks(baseline, state), ...buildMarks(state)]}
       />
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

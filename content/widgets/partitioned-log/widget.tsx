@@ -1,5 +1,5 @@
 import { counted } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -56,7 +56,7 @@ export function PartitionedLog(props: Start<typeof knobs>) {
           ['consumers without work', countIdleConsumers(partitions, state)],
         ]}
       />
-      <Said>{summarise(counts, state)}</Said>
+      <FigureSummary>{summarise(counts, state)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Mark } from '../../../src/figures/parts/plot.tsx';
 import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, rangeQuerySize, partition, type Partitioning, type State } from './model.ts';
@@ -54,7 +54,7 @@ export function Partitions(props: Start<typeof knobs>) {
           ...(hasHotKey ? ([['the star is on', formatPartitions(result.hotKeyFanOut)]] as const) : []),
         ]}
       />
-      <Said>{summarise(state, result)}</Said>
+      <FigureSummary>{summarise(state, result)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,7 +1,7 @@
 import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Mark } from '../../../src/figures/parts/plot.tsx';
 import { duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { bins, knobs, mean, slowPageShare, pageCdf, percentile, axisRange, type State } from './model.ts';
@@ -34,7 +34,7 @@ export function Percentiles(props: Start<typeof knobs>) {
           ...quantiles.map(([name, share]) => [name, formatMs(percentile(share, state))] as const),
         ]}
       />
-      <Said>{summarise(state, average)}</Said>
+      <FigureSummary>{summarise(state, average)}</FigureSummary>
     </WidgetFrame>
   );
 }

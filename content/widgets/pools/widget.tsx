@@ -1,6 +1,6 @@
 import { Crowd } from '../../../src/figures/parts/crowd.tsx';
 import { duration, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, poolUsage } from './model.ts';
@@ -44,7 +44,7 @@ export function Pools(props: Start<typeof knobs>) {
           ['threads needed', rounded((state.rate * (state.elsewhereMs + state.databaseMs)) / 1000, 3)],
         ]}
       />
-      <Said>{summarise(state, usage)}</Said>
+      <FigureSummary>{summarise(state, usage)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,6 +1,6 @@
-import { listed } from '../../../src/figures/parts/listed.ts';
+import { formatList } from '../../../src/figures/parts/format-list.ts';
 import { counted, percent } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -37,7 +37,7 @@ export function Quorum(props: Start<typeof knobs>) {
           ['reads succeed', percent(quorumAvailability(n, state.r, downtime))],
         ]}
       />
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }
@@ -63,7 +63,7 @@ function QuorumList({ state }: { state: State }) {
 
 function QuorumItem({ read: { responders, overlap }, state }: { read: ReadQuorum; state: State }) {
   const replicas = Array.from({ length: state.n }, (_, replica) => replica);
-  const description = `Answers from ${listed(responders.map((replica) => replica + 1))}: ${overlap === 0 ? 'the write is missed' : `${overlap} with the write`}`;
+  const description = `Answers from ${formatList(responders.map((replica) => replica + 1))}: ${overlap === 0 ? 'the write is missed' : `${overlap} with the write`}`;
   return (
     <li class={overlap === 0 ? 'is-missed' : undefined}>
       <span class="visually-hidden">{description}</span>

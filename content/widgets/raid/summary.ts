@@ -1,4 +1,4 @@
-import { listed } from '../../../src/figures/parts/listed.ts';
+import { formatList } from '../../../src/figures/parts/format-list.ts';
 import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
 import { dataBlocks, diskCount, buildStripes, type Chunk, type RaidLevel } from './layout.ts';
 import { rebuildRisk, countDamage, planRead, rebuildSeconds, type State } from './model.ts';
@@ -17,7 +17,7 @@ export const blockCount = (level: RaidLevel): number => buildStripes(level).flat
 export const formatRebuildTime = (state: State): string => `${rounded(rebuildSeconds(state) / 3600)}\u00a0h`;
 
 const formatDisks = (numbers: readonly number[]): string =>
-  `${numbers.length === 1 ? 'disk' : 'disks'} ${listed(numbers)}`;
+  `${numbers.length === 1 ? 'disk' : 'disks'} ${formatList(numbers)}`;
 
 /** Describes the damage, how the block is read, and the risk during the rebuild. */
 export function summarise(state: State): string {
@@ -51,7 +51,7 @@ function describeRead(state: State): string {
       ? `Block ${block} is ${from}.`
       : `Block ${block} is stored on ${formatDisks(diskNumbers)}, and is ${from}.`;
   }
-  return `Block ${block} was on ${formatDisks(diskNumbers)} and is computed from ${listed(sources.map(chunkLabel))}: ${sources.length} reads instead of one.`;
+  return `Block ${block} was on ${formatDisks(diskNumbers)} and is computed from ${formatList(sources.map(chunkLabel))}: ${sources.length} reads instead of one.`;
 }
 
 function describeRebuild(state: State): string {

@@ -1,7 +1,7 @@
 import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
 import { evenly } from '../../../src/figures/parts/knobs.ts';
 import { exact, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -42,7 +42,7 @@ export function Raid(props: Start<typeof knobs>) {
         <Knob of={widget.bind('mbs')} label="Disk speed" print={(mb) => `${exact(mb)} MB/s`} />
       </Knobs>
       <LevelStats state={state} />
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

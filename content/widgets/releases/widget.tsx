@@ -1,6 +1,6 @@
 import { placeOn, ticksOf, type Axis } from '../../../src/figures/parts/axis.ts';
 import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -61,7 +61,7 @@ export function Releases(props: Start<typeof knobs>) {
         changed. Upright line: the fault is noticed. 1,000 requests a second; the new version fails 4 in
         1,000.
       </p>
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

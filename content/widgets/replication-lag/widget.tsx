@@ -1,7 +1,7 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Lanes, type Arrow, type Lane, type Moment, type Span } from '../../../src/figures/parts/lanes.tsx';
 import { duration } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -43,7 +43,7 @@ export function ReplicationLag(props: Start<typeof knobs>) {
         <Knob of={bind('everyMs')} label="Time between reads" print={formatMs} />
       </Knobs>
       <Diagram state={state} reads={reads} />
-      <Said>{summarise(state, reads)}</Said>
+      <FigureSummary>{summarise(state, reads)}</FigureSummary>
     </WidgetFrame>
   );
 }

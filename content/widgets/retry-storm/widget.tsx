@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
 import { duration, exact, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -48,7 +48,7 @@ export function RetryStorm(props: Start<typeof knobs>) {
       </Knobs>
       <GoodputPlot seconds={seconds} />
       <QueuePlot seconds={seconds} />
-      <Said>{summarise(state, recoveryTime(state, seconds))}</Said>
+      <FigureSummary>{summarise(state, recoveryTime(state, seconds))}</FigureSummary>
     </WidgetFrame>
   );
 }

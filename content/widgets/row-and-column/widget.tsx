@@ -1,7 +1,7 @@
 import { plural } from '../../../src/domain/text.ts';
 import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
 import { bytes, exact, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -55,7 +55,7 @@ export function RowAndColumn(props: Start<typeof knobs>) {
         <TicketTable state={state} values={values} />
         <DiskBlocks state={state} values={values} />
       </div>
-      <Said>{summarise(state, values)}</Said>
+      <FigureSummary>{summarise(state, values)}</FigureSummary>
       <Knobs>
         <Knob of={bind('rows')} label="Tickets in the table" print={rounded} />
       </Knobs>

@@ -1,7 +1,7 @@
 import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx';
 import { exact, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { amdahlLimit, knobs, speedup, optimalProcessors, type State } from './model.ts';
@@ -22,7 +22,7 @@ export function ScalingLaws(props: Start<typeof knobs>) {
         <Knob of={bind('processors')} label="Processors" />
       </Knobs>
       <SpeedupPlot state={state} />
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,7 +1,7 @@
 import { evenly } from '../../../src/figures/parts/knobs.ts';
 import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
 import { exact } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { capacity, knobs, summarise } from './model.ts';
@@ -29,7 +29,7 @@ export function ScatterGather(props: Start<typeof knobs>) {
           { kind: 'dot', x: state.machines, y: capacity(state) / 1e6, hue: 'own' },
         ]}
       />
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,7 +1,7 @@
 import { evenly } from '../../../src/figures/parts/knobs.ts';
 import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
 import { percent } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, timeToConsistency, replicas, staleShare, type State } from './model.ts';
@@ -37,7 +37,7 @@ export function Staleness(props: Start<typeof knobs>) {
         ]}
       />
       <p class="figure-key">Solid: your setting · dashed: W = 1 and R = 1. There are {replicas} replicas.</p>
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,6 +1,6 @@
 import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
 import { duration } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { knobs, exposuresByCredential, type Credential, type State, type Exposure } from './model.ts';
@@ -53,7 +53,7 @@ export function StolenTokens(props: Start<typeof knobs>) {
           bars: [{ share: exposures[id].minutes / longest, hue: 'other' }],
         }))}
       />
-      <Said>{summarise(state, exposures)}</Said>
+      <FigureSummary>{summarise(state, exposures)}</FigureSummary>
     </WidgetFrame>
   );
 }

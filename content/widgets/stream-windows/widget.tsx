@@ -2,7 +2,7 @@ import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { BarTable, type BarRow } from '../../../src/figures/parts/bar-table.tsx';
 import { Plot, type Mark } from '../../../src/figures/parts/plot.tsx';
 import { counted, duration } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { meanResultDelay, endS, knobs, simulate, windowS } from './model.ts';
@@ -36,7 +36,7 @@ export function StreamWindows(props: Start<typeof knobs>) {
         heads={['Clicks of', 'result at', 'count']}
         rows={result.windows.map(windowRow)}
       />
-      <Said>{summarise(result)}</Said>
+      <FigureSummary>{summarise(result)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,7 +1,7 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
 import { duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { stampedeSize, hitRatio, knobs, staleShare, unchangedReloadShare, type State } from './model.ts';
@@ -22,7 +22,7 @@ export function TimeToLive(props: Start<typeof knobs>) {
         <Knob of={bind('loadS')} label="Time to reload" print={formatTime} />
       </Knobs>
       <TtlPlot state={state} />
-      <Said>{summarise(state)}</Said>
+      <FigureSummary>{summarise(state)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,6 +1,6 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Lanes, type Arrow, type Lane, type Moment, type Span } from '../../../src/figures/parts/lanes.tsx';
-import { Readouts, Said } from '../../../src/figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -56,7 +56,7 @@ export function TwoPhaseCommit(props: Start<typeof knobs>) {
           ),
         ]}
       />
-      <Said>{summarise(state, result)}</Said>
+      <FigureSummary>{summarise(state, result)}</FigureSummary>
     </WidgetFrame>
   );
 }

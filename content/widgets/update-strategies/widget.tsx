@@ -1,6 +1,6 @@
 import { Button, Controls } from '../../../src/figures/parts/button.tsx';
 import { Exchange, type Message, type Party } from '../../../src/figures/parts/exchange.tsx';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import { initialState, knobs, simulate, type Participant, type State, type Step } from './model.ts';
@@ -59,7 +59,7 @@ export function UpdateStrategies(props: Start<typeof knobs>) {
           Skip to the end
         </Button>
       </Controls>
-      <Said>{summarise(state, steps, done)}</Said>
+      <FigureSummary>{summarise(state, steps, done)}</FigureSummary>
     </WidgetFrame>
   );
 }

@@ -1,6 +1,6 @@
 import type { Axis } from '../../../src/figures/parts/axis.ts';
 import { Lanes, type Arrow, type Lane, type Moment } from '../../../src/figures/parts/lanes.tsx';
-import { Said } from '../../../src/figures/parts/readouts.tsx';
+import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
 import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
 import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
 import {
@@ -45,7 +45,7 @@ export function VectorClocks(props: Start<typeof knobs>) {
         <Knob of={bind('aheadMs')} label="B’s clock" print={formatSkew} />
       </Knobs>
       <Diagram events={events} chosen={chosen} clock={state.clock} />
-      <Said>{summarise(events, chosen, state)}</Said>
+      <FigureSummary>{summarise(events, chosen, state)}</FigureSummary>
     </WidgetFrame>
   );
 }

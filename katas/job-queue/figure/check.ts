@@ -1,9 +1,9 @@
-import type { Alarm } from '../../../src/figures/cluster/played.ts';
+import type { Violation as ClusterViolation } from '../../../src/figures/cluster/scene-result.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 import type { Message } from './messages.ts';
 import { leaseMs, saleTimer } from './queue-node.ts';
 
-type Violation = Omit<Alarm, 'at'>;
+type Violation = Omit<ClusterViolation, 'at'>;
 type Task = Extract<Message, { type: 'task' }>;
 type Finish = Extract<Message, { type: 'finish' }>;
 type Printed = Extract<Message, { type: 'printed' }>;
@@ -54,7 +54,11 @@ class LivenessChecker {
   #pendingRequest: { at: number; worker: string } | undefined;
 
   /** Called for each event that the queue handles. A request that is still pending then was not served. */
-  nextEvent(event: TraceEvent, message: Message | undefined, from: string | undefined): Alarm | undefined {
+  nextEvent(
+    event: TraceEvent,
+    message: Message | undefined,
+    from: string | undefined,
+  ): Violation | undefined {
     const unserved = this.#pendingRequest;
     this.#pendingRequest = undefined;
     if (event.kind === 'timer' && event.name === saleTimer) this.#sold += 1;
@@ -99,9 +103,9 @@ class FencingChecker {
 }
 
 /** Returns the first violation by the queue or the guard, if there is one. */
-export function findViolations({ events }: Trace): readonly Alarm[] {
+export function findViolations({ events }: Trace): readonly Violation[] {
   const [leases, fencing, liveness] = [new LeaseChecker(), new FencingChecker(), new LivenessChecker()];
-  const checkInput = (event: TraceEvent): Alarm | undefined => {
+  const checkInput = (event: TraceEvent): Violation | undefined => {
     const sendEvent = event.kind === 'deliver' ? events[event.cause] : undefined;
     const [message, from] =
       sendEvent?.kind === 'send'
@@ -110,7 +114,7 @@ export function findViolations({ events }: Trace): readonly Alarm[] {
     if (message?.type === 'finish') leases.finish(event.at, message);
     return event.node === 'n1' ? liveness.nextEvent(event, message, from) : undefined;
   };
-  const checkEvent = (event: TraceEvent): Violation | Alarm | undefined => {
+  const checkEvent = (event: TraceEvent): Violation | Violation | undefined => {
     if (event.kind === 'crash' && event.node === 'n2') fencing.restart();
     if (event.kind === 'deliver' || event.kind === 'timer') return checkInput(event);
     if (event.kind !== 'send') return undefined;

@@ -1,7 +1,7 @@
 import { expect, it, test } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
-import { readPlayed } from '../../../src/figures/cluster/played.ts';
-import { acts, faultsOf } from '../../../src/figures/cluster/input.ts';
+import { parseClusterResult } from '../../../src/figures/cluster/scene-result.ts';
+import { faultActions, faultsOf } from '../../../src/figures/cluster/input.ts';
 import { random } from '../../../src/kit/random.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 import { Guard } from '../solution/guard.ts';
@@ -17,7 +17,7 @@ const randomInput = (seed: number): Input => {
   const nodes = rng.int(3, 7);
   const randomFaults = () => {
     const chosen = rng.shuffle(nodeNames(nodes)).slice(0, rng.int(1, nodes - 1));
-    const faults = faultsOf(rng.pick(acts), chosen, nodes, rng.int(1, 2_000));
+    const faults = faultsOf(rng.pick(faultActions), chosen, nodes, rng.int(1, 2_000));
     return faults.map((fault) => ({ ...fault, for: rng.int(1, 800) }));
   };
   return { nodes, seed, until: 3_000, faults: Array.from({ length: rng.int(0, 5) }, randomFaults).flat() };
@@ -34,7 +34,7 @@ test('the solution has no violation under random faults or in any preset', () =>
 
 test('in the initial preset, a worker pauses with a lease and is fenced off when it resumes', () => {
   const run = play({ ...pausedWorker, until: 1_000 });
-  expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
+  expect(parseClusterResult(JSON.parse(JSON.stringify(run)))).toEqual(run);
   const rejection = run.trace.events.find(
     (event) =>
       event.kind === 'send' && event.node === 'n2' && (event.message as { ok?: boolean }).ok === false,

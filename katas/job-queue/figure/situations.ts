@@ -1,8 +1,8 @@
-import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
+import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
 import type { Situation } from '../../../src/figures/cluster/situations.tsx';
 
 /** A worker pauses in the middle of a job for longer than its lease. */
-export const pausedWorker: Shared = {
+export const pausedWorker: ClusterState = {
   nodes: 4,
   seed: 1,
   at: 300,

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { courseRoot } from '../../../src/loaders/root.ts';
-import { acts, faultsOf } from '../../../src/figures/cluster/input.ts';
-import { readPlayed } from '../../../src/figures/cluster/played.ts';
+import { faultActions, faultsOf } from '../../../src/figures/cluster/input.ts';
+import { parseClusterResult } from '../../../src/figures/cluster/scene-result.ts';
 import { random } from '../../../src/kit/random.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 import { play, playWith, type Code, type Input } from '../scene.ts';
@@ -18,7 +18,12 @@ const randomInput = (by: Protocol, seed: number): Input => {
   const nodes = rng.int(3, 7);
   const randomFaults = () => {
     const chosen = rng.shuffle(nodeNames(nodes)).slice(0, rng.int(1, nodes - 1));
-    const faults = faultsOf(rng.pick(acts), chosen, nodes, rng.pick([20, 1_200, 1_800]) + rng.int(0, 150));
+    const faults = faultsOf(
+      rng.pick(faultActions),
+      chosen,
+      nodes,
+      rng.pick([20, 1_200, 1_800]) + rng.int(0, 150),
+    );
     return faults.map((fault) => (rng.chance(0.1) ? fault : { ...fault, for: rng.int(1, 900) }));
   };
   return {
@@ -50,7 +55,7 @@ it.each(['commit', 'saga'] as const)(
 it('shows how long a service has held its unit, including across its own crash', () => {
   const input = situationInput('commit', 'in-doubt', 800);
   const run = play({ ...input, faults: [...input.faults, { kind: 'crash', node: 'n2', at: 200, for: 50 }] });
-  expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
+  expect(parseClusterResult(JSON.parse(JSON.stringify(run)))).toEqual(run);
   expect(run.trace.events.findLast(({ kind, node }) => kind === 'state' && node === 'n2')).toMatchObject({
     state: { role: 'stock', free: 4, held: 1, taken: 0, waited: 700 },
   });

@@ -1,4 +1,4 @@
-import type { Alarm } from '../../../src/figures/cluster/played.ts';
+import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
 import { quietAt } from '../../../src/kit/sim/schedule.ts';
 import { sendEventOf, type NodeEvent, type Trace } from '../../../src/kit/sim/trace.ts';
 import { fieldOf, serviceConfig, SHOP, unitsIn } from './setup.ts';
@@ -52,7 +52,7 @@ const formatUnits = (state: unknown): string => {
 };
 
 class InvariantChecker {
-  readonly alarms: Alarm[] = [];
+  readonly alarms: Violation[] = [];
   readonly #trace: Trace;
   readonly #expected: Map<string, ExpectedState>;
   /** The latest state reported by each running service. */
@@ -159,7 +159,7 @@ class InvariantChecker {
 }
 
 /** Reports only the first violation: after it, the expected state is no longer reliable. */
-export function findViolations(trace: Trace): readonly Alarm[] {
+export function findViolations(trace: Trace): readonly Violation[] {
   const checker = new InvariantChecker(trace);
   for (const event of trace.events) if (event.node !== undefined) checker.onEvent(event);
   checker.finish();

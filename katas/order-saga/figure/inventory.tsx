@@ -1,4 +1,4 @@
-import type { NodeNow } from '../../../src/figures/timeline/snapshot.ts';
+import type { NodeSnapshot } from '../../../src/figures/timeline/snapshot.ts';
 import { fieldOf, serviceConfig, unitsIn } from './setup.ts';
 import './inventory.css';
 
@@ -11,7 +11,7 @@ const boxesOf = (state: unknown): string[] =>
     .flatMap((kind) => Array.from({ length: Math.min(MAX_BOXES, unitsIn(state)[kind]) }, () => kind))
     .slice(0, MAX_BOXES);
 
-function describeUnits({ state }: NodeNow): string {
+function describeUnits({ state }: NodeSnapshot): string {
   if (state === undefined) return 'down';
   const { free, held, taken } = unitsIn(state);
   const waited = fieldOf(state, 'waited');
@@ -20,7 +20,7 @@ function describeUnits({ state }: NodeNow): string {
 }
 
 /** The units of each service, and how long it has been holding any. */
-export function Inventory({ nodes }: { nodes: readonly NodeNow[] }) {
+export function Inventory({ nodes }: { nodes: readonly NodeSnapshot[] }) {
   const ids = nodes.map(({ id }) => id);
   return (
     <div class="shelves" role="group" aria-label="The units of each service">

@@ -1,9 +1,9 @@
-import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
+import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
 import type { Situation } from '../../../src/figures/cluster/situations.tsx';
 import type { Fault } from '../../../src/kit/sim/fault.ts';
 import type { Input } from '../scene.ts';
 
-const startAt = (at: number, ...faults: Fault[]): Shared => ({ nodes: 4, seed: 1, at, faults });
+const startAt = (at: number, ...faults: Fault[]): ClusterState => ({ nodes: 4, seed: 1, at, faults });
 
 /** Runs that expose known bugs. The first of each protocol is the default. */
 export const situations: Record<Input['by'], readonly [Situation, ...Situation[]]> = {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
-import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
-import { readPlayed } from '../../../src/figures/cluster/played.ts';
+import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
+import { parseClusterResult } from '../../../src/figures/cluster/scene-result.ts';
 import { snapshot } from '../../../src/figures/timeline/snapshot.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 import { schedules } from '../../../src/kit/sim/schedules.ts';
@@ -11,7 +11,7 @@ import { findViolations } from './invariants.ts';
 import { stringsOf } from './values.ts';
 import { ownerPartitioned, situations } from './situations.ts';
 
-const startOf = (id: string): Shared =>
+const startOf = (id: string): ClusterState =>
   situations.find((situation) => situation.id === id)?.start ?? ownerPartitioned;
 
 it('reports no violation for the solution under random faults', () => {
@@ -53,5 +53,5 @@ it.each<[situation: string, until: number, held: string[]]>([
 it('simulates seven nodes for the maximum duration of the figure', () => {
   const run = play({ nodes: 7, seed: 1, until: 20_000, faults: [] });
   expect(run.broken).toBe(undefined);
-  expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
+  expect(parseClusterResult(JSON.parse(JSON.stringify(run)))).toEqual(run);
 });

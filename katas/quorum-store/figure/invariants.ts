@@ -1,4 +1,4 @@
-import type { Alarm } from '../../../src/figures/cluster/played.ts';
+import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
 import type { Trace } from '../../../src/kit/sim/trace.ts';
 import { fieldOf, formatValues, isOk, stringsOf } from './values.ts';
 
@@ -44,7 +44,7 @@ function checkRead(
  * Finds the first response that no correct store with N = 3 and R = W = 2 gives. Later ones may only be
  * consequences of it.
  */
-export function findViolations({ events }: Trace): readonly Alarm[] {
+export function findViolations({ events }: Trace): readonly Violation[] {
   const history: History = { started: [], acknowledged: [], stored: new Map() };
   const pending = new Map<number, { request: unknown; acknowledged: unknown[] }>();
   for (const event of events) {

@@ -1,5 +1,5 @@
 import { hueOf } from '../../../src/figures/timeline/ballot.ts';
-import type { NodeNow } from '../../../src/figures/timeline/snapshot.ts';
+import type { NodeSnapshot } from '../../../src/figures/timeline/snapshot.ts';
 import { CLIENTS, OWNERS, workload } from './clients.ts';
 import { fieldOf, formatValues, stringsOf } from './values.ts';
 import './replicas.css';
@@ -7,7 +7,7 @@ import './replicas.css';
 const puts = workload.flatMap(({ value }) => value ?? []);
 
 /** Lists each node's values and each client's last request. A value has the same colour everywhere. */
-export function Replicas({ nodes }: { nodes: readonly NodeNow[] }) {
+export function Replicas({ nodes }: { nodes: readonly NodeSnapshot[] }) {
   return (
     <dl class="copies">
       {nodes.map((node) => (
@@ -32,7 +32,7 @@ export function Replicas({ nodes }: { nodes: readonly NodeNow[] }) {
   );
 }
 
-function StoredValues({ node: { id, state } }: { node: NodeNow }) {
+function StoredValues({ node: { id, state } }: { node: NodeSnapshot }) {
   const [values, owners] = [stringsOf(state, 'stored'), stringsOf(state, 'hinted')];
   if (values.length + owners.length === 0) return <>{OWNERS.includes(id) ? 'no value' : 'not an owner'}</>;
   return (

@@ -1,9 +1,9 @@
-import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
+import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
 import type { Situation } from '../../../src/figures/cluster/situations.tsx';
 import type { Fault } from '../../../src/kit/sim/fault.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 
-const startAt = (at: number, ...faults: Fault[]): Shared => ({ nodes: 4, seed: 1, at, faults });
+const startAt = (at: number, ...faults: Fault[]): ClusterState => ({ nodes: 4, seed: 1, at, faults });
 
 /** n2 has missed two concurrent writes, and n4 holds them as hints. */
 export const ownerPartitioned = startAt(450, { kind: 'partition', side: ['n2'], at: 280, for: 210 });

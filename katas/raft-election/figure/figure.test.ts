@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
-import { readPlayed } from '../../../src/figures/cluster/played.ts';
-import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
-import { acts, faultsOf } from '../../../src/figures/cluster/input.ts';
+import { parseClusterResult } from '../../../src/figures/cluster/scene-result.ts';
+import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
+import { faultActions, faultsOf } from '../../../src/figures/cluster/input.ts';
 import { random } from '../../../src/kit/random.ts';
 import type { Fault } from '../../../src/kit/sim/fault.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
@@ -14,7 +14,7 @@ import { electionSafety, majorityElectsLeader } from './leaders.ts';
 import { leaderCrashes, situations } from './situations.ts';
 import { voteLabel } from './vote-label.ts';
 
-const startOf = (id: string): Shared =>
+const startOf = (id: string): ClusterState =>
   situations.find((situation) => situation.id === id)?.start ?? leaderCrashes;
 
 const importNode = async (impostor: string): Promise<typeof RaftNode> => {
@@ -81,7 +81,7 @@ const randomInput = (seed: number): Input => {
   const nodes = rng.int(3, 7);
   const randomFaults = (): Fault[] => {
     const chosen = rng.shuffle(nodeNames(nodes)).slice(0, rng.int(1, nodes - 1));
-    const faults = faultsOf(rng.pick(acts), chosen, nodes, rng.int(1, 2_000));
+    const faults = faultsOf(rng.pick(faultActions), chosen, nodes, rng.int(1, 2_000));
     return faults.map((fault) => (rng.chance(0.7) ? { ...fault, for: rng.int(1, 800) } : fault));
   };
   return { nodes, seed, until: 3_000, faults: Array.from({ length: rng.int(0, 6) }, randomFaults).flat() };
@@ -119,7 +119,7 @@ it.each(impostors)('reports the violation of %s in situation %s', async (imposto
 
 it('starts with a leader that has just crashed, and elects another', () => {
   const run = play({ nodes: 5, seed: 30, until: 1_000, faults: [{ kind: 'crash', node: 'n1', at: 400 }] });
-  expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
+  expect(parseClusterResult(JSON.parse(JSON.stringify(run)))).toEqual(run);
   const leaders = run.trace.events.flatMap((event) =>
     event.kind === 'state' && (event.state as { role?: string }).role === 'leader' ? [event] : [],
   );
@@ -131,7 +131,7 @@ it('starts with a leader that has just crashed, and elects another', () => {
 it('simulates seven nodes for the maximum duration of the figure', () => {
   const run = play({ nodes: 7, seed: 1, until: 20_000, faults: [] });
   expect(run.broken).toBe(undefined);
-  expect(readPlayed(run)).toBeDefined();
+  expect(parseClusterResult(run)).toBeDefined();
 });
 
 it('labels a node with its vote, and ignores invalid votes', () => {

@@ -1,4 +1,4 @@
-import type { Alarm } from '../../../src/figures/cluster/played.ts';
+import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 import { restartsAsFollower, leaderHasMajority, electionSafety, majorityElectsLeader } from './leaders.ts';
 import { timeoutsRandomised, timeoutsRespected } from './timeouts.ts';
@@ -28,7 +28,7 @@ const endEvent = ({ schedule, events }: Trace): TraceEvent[] => {
   return isAborted ? [] : [{ at: schedule.until, kind: 'exhausted', reason: 'the end' }];
 };
 
-const firstViolation = (trace: Trace, invariants: readonly Invariant[]): Alarm[] => {
+const firstViolation = (trace: Trace, invariants: readonly Invariant[]): Violation[] => {
   for (const event of [...trace.events, ...endEvent(trace)])
     for (const invariant of invariants) {
       const violation = invariant(event);
@@ -38,7 +38,7 @@ const firstViolation = (trace: Trace, invariants: readonly Invariant[]): Alarm[]
 };
 
 /** The first violation in a run, and its worst possible consequence if that occurs: a second leader in one term. */
-export const findViolations = (trace: Trace): readonly Alarm[] =>
+export const findViolations = (trace: Trace): readonly Violation[] =>
   [...firstViolation(trace, invariantsFor(trace)), ...firstViolation(trace, [electionSafety()])].sort(
     (a, b) => a.at - b.at,
   );

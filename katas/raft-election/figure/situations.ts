@@ -1,4 +1,4 @@
-import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
+import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
 import type { Situation } from '../../../src/figures/cluster/situations.tsx';
 import type { Fault } from '../../../src/kit/sim/fault.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
@@ -6,7 +6,7 @@ import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 const five = nodeNames(5);
 
 /** The leader of the first term crashes and never restarts. */
-export const leaderCrashes: Shared = {
+export const leaderCrashes: ClusterState = {
   nodes: 5,
   seed: 30,
   at: 401,

@@ -1,8 +1,8 @@
 import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { NodeNow } from '../../../src/figures/timeline/snapshot.ts';
+import type { NodeSnapshot } from '../../../src/figures/timeline/snapshot.ts';
 
 /** A short label for a node's vote in its current term. */
-export const voteLabel = ({ state }: NodeNow): string | undefined => {
+export const voteLabel = ({ state }: NodeSnapshot): string | undefined => {
   const vote = isRecord(state) ? state['votedFor'] : undefined;
   return typeof vote === 'string' && vote.length <= 6 ? `voted ${vote}` : undefined;
 };

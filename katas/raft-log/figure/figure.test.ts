@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
-import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
-import { acts, faultsOf } from '../../../src/figures/cluster/input.ts';
-import { readPlayed } from '../../../src/figures/cluster/played.ts';
+import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
+import { faultActions, faultsOf } from '../../../src/figures/cluster/input.ts';
+import { parseClusterResult } from '../../../src/figures/cluster/scene-result.ts';
 import { random } from '../../../src/kit/random.ts';
 import type { Fault } from '../../../src/kit/sim/fault.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
@@ -11,7 +11,7 @@ import type { RaftLog } from '../solution/raft-log.ts';
 import { findViolations } from './invariants.ts';
 import { leaderPartitioned, situations } from './situations.ts';
 
-const startOf = (id: string): Shared =>
+const startOf = (id: string): ClusterState =>
   situations.find((situation) => situation.id === id)?.start ?? leaderPartitioned;
 
 /** A random sequence of the faults that a reader can inject. */
@@ -20,7 +20,7 @@ const randomInput = (seed: number): Input => {
   const nodes = rng.int(3, 7);
   const randomFaults = (): Fault[] => {
     const chosen = rng.shuffle(nodeNames(nodes)).slice(0, rng.int(1, nodes - 1));
-    const faults = faultsOf(rng.pick(acts), chosen, nodes, rng.int(1, 2_000));
+    const faults = faultsOf(rng.pick(faultActions), chosen, nodes, rng.int(1, 2_000));
     return faults.map((fault) => (rng.chance(0.7) ? { ...fault, for: rng.int(1, 800) } : fault));
   };
   return { nodes, seed, until: 3_000, faults: Array.from({ length: rng.int(0, 6) }, randomFaults).flat() };
@@ -46,7 +46,7 @@ it.each<[impostor: string, situation: string, expected: RegExp]>([
 it('simulates seven nodes for the maximum duration of the figure', () => {
   const run = play({ nodes: 7, seed: 1, until: 20_000, faults: [] });
   expect(run.broken).toBe(undefined);
-  expect(readPlayed(JSON.parse(JSON.stringify(run)))).toEqual(run);
+  expect(parseClusterResult(JSON.parse(JSON.stringify(run)))).toEqual(run);
 });
 
 it('starts with uncommitted entries in the log of the partitioned leader', () => {

@@ -1,5 +1,5 @@
 import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { Alarm } from '../../../src/figures/cluster/played.ts';
+import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
 import type { PlainData } from '../../../src/kit/sim/plain.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 import { lastIndexOf, parseLogState, termAt, type LogState } from './log-state.ts';
@@ -8,7 +8,7 @@ import { lastIndexOf, parseLogState, termAt, type LogState } from './log-state.t
  * A stateful check. It is called with every event of a run in order, and returns the violation that the event
  * reveals.
  */
-type Invariant = (event: TraceEvent) => Omit<Alarm, 'at'> | undefined;
+type Invariant = (event: TraceEvent) => Omit<Violation, 'at'> | undefined;
 
 /** The node and log of a state event. */
 const logChange = (event: TraceEvent): [node: string, logState: LogState] | undefined => {
@@ -108,14 +108,14 @@ const commitIndexWithinLog = (): Invariant => (event) => {
 };
 
 /** The first violation of each invariant, in time order. */
-export const findViolations = (trace: Trace): readonly Alarm[] => {
+export const findViolations = (trace: Trace): readonly Violation[] => {
   const invariants = [
     commitIndexWithinLog(),
     commitNeedsMajority(trace),
     committedEntriesPersist(),
     noStaleReads(),
   ];
-  const alarms = invariants.flatMap((invariant): Alarm[] => {
+  const alarms = invariants.flatMap((invariant): Violation[] => {
     for (const event of trace.events) {
       const violation = invariant(event);
       if (violation) return [{ at: event.at, ...violation }];

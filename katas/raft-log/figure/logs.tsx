@@ -1,5 +1,5 @@
 import { hueOf } from '../../../src/figures/timeline/ballot.ts';
-import type { NodeNow } from '../../../src/figures/timeline/snapshot.ts';
+import type { NodeSnapshot } from '../../../src/figures/timeline/snapshot.ts';
 import { lastIndexOf, parseLogState, termAt, type LogState } from './log-state.ts';
 import './logs.css';
 
@@ -13,7 +13,7 @@ const entryStatus = (logState: LogState, index: number): 'committed' | 'open' | 
 };
 
 /** The tail of every log, one per row, aligned by index. */
-export function Logs({ nodes }: { nodes: readonly NodeNow[] }) {
+export function Logs({ nodes }: { nodes: readonly NodeSnapshot[] }) {
   const logs = nodes.map(({ id, state }) => ({ id, logState: parseLogState(state) }));
   const last = Math.max(
     VISIBLE_ENTRIES,

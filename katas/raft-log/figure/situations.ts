@@ -1,10 +1,10 @@
-import type { Shared } from '../../../src/figures/cluster/cluster-knobs.ts';
+import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
 import type { Situation } from '../../../src/figures/cluster/situations.tsx';
 import type { Fault } from '../../../src/kit/sim/fault.ts';
 import { nodeNames } from '../../../src/kit/sim/schedule.ts';
 
 /** The first leader and one follower are partitioned from the rest, and neither knows it. */
-export const leaderPartitioned: Shared = {
+export const leaderPartitioned: ClusterState = {
   nodes: 5,
   seed: 30,
   at: 620,

@@ -1,4 +1,4 @@
-import { placeOf, statesIn } from '../../figures/parts/fragment.ts';
+import { widgetElementId, statesIn } from '../../figures/parts/fragment.ts';
 
 /**
  * A link to a widget's state matches no element ID, so the browser does not scroll to it. Once the widget is
@@ -6,7 +6,7 @@ import { placeOf, statesIn } from '../../figures/parts/fragment.ts';
  */
 function goToWidget(): void {
   const [id] = statesIn(location.hash).keys();
-  if (id !== undefined) document.getElementById(placeOf(id))?.scrollIntoView({ block: 'start' });
+  if (id !== undefined) document.getElementById(widgetElementId(id))?.scrollIntoView({ block: 'start' });
 }
 
 /** Returns to the followed link. It is shown while the figure is visible and the link is not. */
@@ -29,7 +29,7 @@ const observer = new IntersectionObserver((entries) => {
 
 function follow(link: HTMLAnchorElement): void {
   const [id = ''] = statesIn(link.hash).keys();
-  const figure = document.getElementById(placeOf(id))?.closest('figure');
+  const figure = document.getElementById(widgetElementId(id))?.closest('figure');
   if (!figure) return;
   observer.disconnect();
   visible.clear();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readDesigns } from '../../loaders/design-files.ts';
 import { readLessons } from '../../loaders/lessons/lesson-files.ts';
-import { fragmentOf, misfitsIn, stateIn } from '../../figures/parts/fragment.ts';
+import { fragmentOf, invalidParamsIn, stateIn } from '../../figures/parts/fragment.ts';
 import { figureKnobs } from './knobs.ts';
 import { sheetAddress } from './sheet/sheet-address.ts';
 import { encodeSheet, type Sheet } from './sheet/sheet-link.ts';
@@ -12,7 +12,7 @@ const knobs = sheetKnobs(['one', 'two'].map((slug) => ({ slug, title: slug, stag
 const start = { load: 1, own: [], prices: [], sheet: emptySheet, incident: 0 };
 const open = (fragment: string) => ({
   ...stateIn(fragment, 'sheet', knobs, start),
-  misfits: misfitsIn(fragment, 'sheet', knobs),
+  misfits: invalidParamsIn(fragment, 'sheet', knobs),
 });
 const encode = (sheet: object): string => encodeSheet({ ...emptySheet, ...sheet });
 
@@ -77,7 +77,7 @@ test('figure links in lessons are valid for their designs', async () => {
     return lessons
       .filter(({ mdx }) => mdx.includes(`<Lab design="${slug}"`))
       .flatMap(({ mdx }) => mdx.match(/#w-[^\s)]+/g) ?? [])
-      .filter((link) => misfitsIn(link, slug, known).length > 0);
+      .filter((link) => invalidParamsIn(link, slug, known).length > 0);
   });
   expect(misfits).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { Readouts, Said } from '../../../figures/parts/readouts.tsx';
+import { Readouts, FigureSummary } from '../../../figures/parts/readouts.tsx';
 import type { Design } from '../../model/design.ts';
 import type { Measurement } from '../../engine/figure-api.ts';
 import { MetricsTable } from './metrics-table.tsx';
@@ -38,7 +38,7 @@ export function ResultPanel({
   const { goodput, latencyMs, errors, cost, met } = measured;
   return (
     <div class={busy ? 'lab-told is-busy' : 'lab-told'}>
-      <Said quiet={quiet || busy}>
+      <FigureSummary quiet={quiet || busy}>
         {failure !== undefined ? (
           <strong class="lab-missed">{failure}</strong>
         ) : (
@@ -48,7 +48,7 @@ export function ResultPanel({
             {explainVerdict(design, measured, busy ? measured.load : load)}
           </>
         )}
-      </Said>
+      </FigureSummary>
       {failure === undefined && (
         <Readouts
           values={[
