@@ -3,6 +3,7 @@ import { satteri } from '@astrojs/markdown-satteri';
 import mdx from '@astrojs/mdx';
 import preact from '@astrojs/preact';
 import { defineConfig } from 'astro/config';
+import { toPosixPath } from './src/domain/text.ts';
 import { authorFiles } from './src/integrations/source-encoding.ts';
 import { buildProgress } from './src/integrations/build-progress.ts';
 import { courseImports } from './src/integrations/course-imports.ts';
@@ -17,16 +18,16 @@ import { startBackgroundJobs } from './src/loaders/background/jobs.ts';
 import { courseRoot, root } from './src/loaders/root.ts';
 import { siteHeaders } from './src/integrations/site-headers.ts';
 import { siteMap } from './src/integrations/sitemap.ts';
-import { hangingIndent, lightDarkCodeTheme, noBackground, unhurried } from './src/styles/code-themes.mjs';
+import { hangingIndent, lightDarkCodeTheme, noBackground, noTimeLimit } from './src/styles/code-themes.mjs';
 
-// The languages of `<Diagram>`: never shown as text, but Shiki must know their names to pass them on.
+// The languages of `<Diagram>`. They are never highlighted, but Shiki keeps only language names that it knows.
 const diagramLanguages = ['dot', 'sequence'].map((name) => ({
   name,
   scopeName: `source.${name}`,
   patterns: [],
 }));
 
-/** Where the site will be served, for canonical links and the sitemap: `https://course.example`. */
+/** The site's public URL, for canonical links and the sitemap: `https://course.example`. */
 const site = process.env.SITE_URL;
 
 /** @type {import('astro').AstroIntegration} */
@@ -50,7 +51,7 @@ export default defineConfig({
     mdx(),
     preact({
       include: ['**/src/**/*.tsx', '**/content/**/*.tsx', '**/katas/**/*.tsx'],
-      exclude: [], // Lockstep itself may lie in `node_modules`.
+      exclude: [], // Lockstep itself may be in `node_modules`.
       // The integration would compile JSX with Babel; Vite's own compiler (`oxc` below) does it far faster.
       babel: { ignore: [() => true] },
     }),
@@ -68,7 +69,7 @@ export default defineConfig({
     shikiConfig: {
       theme: lightDarkCodeTheme,
       langs: diagramLanguages,
-      transformers: [unhurried, hangingIndent, noBackground],
+      transformers: [noTimeLimit, hangingIndent, noBackground],
     },
   },
   vite: {
@@ -77,18 +78,15 @@ export default defineConfig({
     oxc: { jsx },
     server: { fs: { allow: [courseRoot, root] } },
     build: {
-      // A small font within a style sheet would be fetched by every page.
+      // An inlined font would be downloaded with the style sheet on every page.
       assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
       // In kB. Monaco's core is one chunk of almost this size, which only an editor loads.
       chunkSizeWarningLimit: 3_000,
     },
     worker: { format: 'es' },
-    // What only an island imports is found here when the server starts; found later, it would reload the page.
+    // Scans the islands' imports at startup; discovering a dependency later would reload the page.
     optimizeDeps: {
-      entries: [
-        `${root.replaceAll('\\', '/')}/src/client/{editor,reader,workspace}/**/*.{ts,tsx}`,
-        '!**/*.test.ts',
-      ],
+      entries: [`${toPosixPath(root)}/src/client/{editor,reader,workspace}/**/*.{ts,tsx}`, '!**/*.test.ts'],
       rolldownOptions: { transform: { jsx } },
     },
     // esbuild and Vitest's command line run in Node only, at build time.

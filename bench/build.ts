@@ -7,7 +7,7 @@ import type { Row } from './main.ts';
 
 const outDir = '.cache/bench-build';
 
-/** What a build leaves behind, and a fresh clone lacks. */
+/** Build outputs and caches that a fresh clone does not have. */
 const caches = [
   outDir,
   '.cache/vite',

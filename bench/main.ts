@@ -1,11 +1,12 @@
 /**
- * `npm run bench -- <name> [--json] [--count <n>] [--against <folder>]`: runs one measurement and prints it as a table or as JSON. `--count` is for
- * those that measure many of something, and `--against` names a second checkout for `build`.
+ * `npm run bench -- <name> [--json] [--count <n>] [--against <folder>]` runs one benchmark and prints a table or
+ * JSON. `--count` sets the number of items or rounds, and `--against` names a second checkout for `build`. For
+ * example, `npm run bench -- engine --count 5` compares the Node engine's code cache and V8 flags over five rounds
+ * (Linux only).
  */
 import { parseArgs } from 'node:util';
-import { table } from './table.ts';
 
-/** One line of a measurement: what was measured, and milliseconds or a ratio by column. */
+/** One row of results: a label, and times or ratios by column. */
 export type Row = Record<string, string | number>;
 
 const benches: Record<
@@ -14,6 +15,7 @@ const benches: Record<
 > = {
   verdict: () => import('./verdict.ts'),
   simulate: () => import('./simulate.ts'),
+  engine: () => import('./engine.ts'),
   grade: () => import('./grade.ts'),
   lab: () => import('./lab.ts'),
   page: () => import('./page.ts'),
@@ -29,10 +31,27 @@ if (load) {
   const rows = await (
     await load()
   ).default(values.count === undefined ? undefined : Number(values.count), values.against);
-  console.log(values.json ? JSON.stringify(rows, null, 2) : table(rows));
+  console.log(values.json ? JSON.stringify(rows, null, 2) : formatTable(rows));
 } else {
   console.error(
     `Name one of: ${Object.keys(benches).join(', ')}. For instance: npm run bench -- verdict --json`,
   );
   process.exitCode = 2;
+}
+
+/** Formats rows as a text table, with numbers right-aligned. */
+function formatTable(rows: Row[]): string {
+  const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))];
+  const cells = [columns, ...rows.map((row) => columns.map((column) => String(row[column] ?? '')))];
+  const widths = columns.map((_, i) => Math.max(...cells.map((line) => (line[i] ?? '').length)));
+  const isNumber = (column: string): boolean => rows.some((row) => typeof row[column] === 'number');
+  const lines = cells.map((line) =>
+    line
+      .map((cell, i) =>
+        isNumber(columns[i] ?? '') ? cell.padStart(widths[i] ?? 0) : cell.padEnd(widths[i] ?? 0),
+      )
+      .join('  ')
+      .trimEnd(),
+  );
+  return lines.join('\n');
 }

@@ -8,7 +8,7 @@ import { lessonSchema } from './domain/course/lesson.ts';
 
 const lessons = defineCollection({ loader: lessonLoader(), schema: lessonSchema });
 
-/** Markdown that is read in the repository, too. */
+/** Plain Markdown, so that it is also readable in the repository. */
 const guide = defineCollection({
   loader: existsSync(guideDir) ? glob({ base: pathToFileURL(guideDir), pattern: '*.md' }) : () => [],
 });

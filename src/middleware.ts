@@ -4,13 +4,12 @@ import { rebase } from './loaders/rebase.ts';
 import { leftOut, sitePlaces } from './loaders/site-places.ts';
 
 /**
- * Leaves out the pages for which the course has nothing. Pages write addresses from the site's root; where it is served
- * below a path, they get that path here. A page as it is built also gets its Content-Security-Policy: while one develops,
- * Vite adds scripts of its own.
+ * Omits sections without content, adds the site's base path to root-relative URLs, and adds the Content Security
+ * Policy. The dev server gets no policy, because Vite injects its own scripts.
  */
 export const onRequest = defineMiddleware(async ({ routePattern, url }, next) => {
-  const place = (await sitePlaces()).find(({ href }) => `${routePattern}/`.startsWith(href));
-  if (place?.isThere === false) return leftOut();
+  const section = (await sitePlaces()).find(({ href }) => `${routePattern}/`.startsWith(href));
+  if (section?.hasContent === false) return leftOut();
   const response = await next();
   const isPage = response.headers.get('Content-Type')?.startsWith('text/html') ?? false;
   if (!isPage || url.pathname.endsWith('/sandbox.html')) return response;

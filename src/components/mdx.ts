@@ -15,7 +15,7 @@ import Table from './Table.astro';
 import TableHead from './TableHead.astro';
 import Term from './Term.astro';
 
-/** What lessons and briefs may use without an import. */
+/** The components that lessons and briefs can use without an import. */
 export const mdxComponents = {
   h2: H2,
   h3: H3,

@@ -1,12 +1,12 @@
-interface Holder {
+interface TermLocals {
   termsUsed?: Set<string>;
 }
 
-/** Says whether the page that `locals` belongs to uses a term for the first time, and notes that it does. */
+/** Records a use of `term` on the current page, and returns whether it is the first. */
 export function isFirstUse(locals: object, term: string): boolean {
-  const holder = locals as Holder;
-  holder.termsUsed ??= new Set();
-  if (holder.termsUsed.has(term)) return false;
-  holder.termsUsed.add(term);
+  const state = locals as TermLocals;
+  state.termsUsed ??= new Set();
+  if (state.termsUsed.has(term)) return false;
+  state.termsUsed.add(term);
   return true;
 }

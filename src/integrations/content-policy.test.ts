@@ -5,7 +5,7 @@ import { withPolicy } from './content-policy.ts';
 const hash = (text: string) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 const scriptsOf = (html: string) => /script-src ([^;"]*)/.exec(withPolicy(html))?.[1];
 
-it('allows the scripts of the site, and the inline ones that the page was built with', () => {
+it('allows same-origin scripts, and the page’s inline scripts by hash', () => {
   const html = `<html><head><title>x</title></head><script>a < 1</script><script type="module">\nb</script>
     <script src="/x.js"></script><script type="application/json">{}</script><script type="module" src="/y.js"></script>`;
   expect(scriptsOf(html)).toBe(`'self' ${hash('a < 1')} ${hash('\nb')}`);

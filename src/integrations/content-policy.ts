@@ -1,21 +1,21 @@
 import { createHash } from 'node:crypto';
 
-/** StackBlitz's hosts: a WebContainer lives in a frame of theirs. */
-const webContainers = [
+/** A WebContainer runs in a frame on these StackBlitz hosts. */
+const webContainerHosts = [
   'https://stackblitz.com',
   'https://*.stackblitz.com',
   'https://*.webcontainer.io',
   'https://*.webcontainer-api.io',
 ];
 
-/** What a page may do, beside running its own scripts. Monaco and the figures write styles as they go. */
+/** All directives except `script-src`. Monaco and the figures create inline styles at run time. */
 const directives = [
   "default-src 'self'",
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
   "font-src 'self' data:",
-  `connect-src 'self' data: blob: ${webContainers.join(' ')}`,
-  `frame-src 'self' ${webContainers.join(' ')}`,
+  `connect-src 'self' data: blob: ${webContainerHosts.join(' ')}`,
+  `frame-src 'self' ${webContainerHosts.join(' ')}`,
   "worker-src 'self' blob:",
   "object-src 'none'",
   "base-uri 'none'",
@@ -25,10 +25,7 @@ const directives = [
 const inlineScripts =
   /<script(?![^>]*\s(?:src=|type="application\/(?:ld\+)?json"))[^>]*>([\s\S]*?)<\/script>/g;
 
-/**
- * Puts a Content-Security-Policy at the head of a page: scripts are those of the site, and the inline ones that it was
- * built with, by their hashes.
- */
+/** Adds a Content Security Policy to a page. It allows same-origin scripts, and the page's inline scripts by hash. */
 export function withPolicy(html: string): string {
   const hashes = new Set([...html.matchAll(inlineScripts)].map(([, script = '']) => hashOf(script)));
   const policy = [...directives, ["script-src 'self'", ...hashes].join(' ')].join('; ');

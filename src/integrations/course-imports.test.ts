@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { courseImports } from './course-imports.ts';
 import { root } from '../loaders/root.ts';
 
-test('a lesson finds widgets at their address of before', async () => {
+test('a lesson can import widgets from their former path', async () => {
   const lesson = join(root, 'content/lessons/performance/a-lesson.js');
   const source = "export { speedup } from '../../../src/figures/widgets/scaling-laws/model.ts';";
   const built = (await build({

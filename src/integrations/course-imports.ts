@@ -6,14 +6,14 @@ import { courseRoot, root } from '../loaders/root.ts';
 const bundled = ['lockstep', '@astrojs/internal-helpers', '@astrojs/mdx', '@astrojs/preact'];
 
 /**
- * The paths to redirect, relative or absolute, lead into the course's `src/`. Unless the importer can be in there too,
- * they name that folder, and the bundler need not ask about Monaco's thousands of imports.
+ * The imports to redirect point into the course's `src/`. Unless the course has that folder, so that importers can be
+ * inside it, they all contain `src/`, and the filter can skip Monaco's thousands of imports.
  */
 const hasOwnSources = courseRoot !== root && existsSync(join(courseRoot, 'src'));
 
 /**
- * Finds what a course imports from Lockstep by its address in a checkout, `src/…`, wherever Lockstep is; widgets also
- * where they once were, in `src/figures/widgets/`.
+ * Resolves a course's `src/…` imports to Lockstep's sources, wherever Lockstep is installed. Also supports the
+ * widgets' former path, `src/figures/widgets/`.
  */
 export const courseImports = (): Plugin => ({
   name: 'lockstep:course-imports',
@@ -21,15 +21,17 @@ export const courseImports = (): Plugin => ({
   resolveId: {
     filter: { id: hasOwnSources ? /^(?:[./]|\w:)/ : /^(?:[./]|\w:).*src[\\/]/ },
     handler(source, importer, options) {
-      const wanted = resolve(dirname(importer ?? courseRoot), source);
-      const found = findImport(wanted);
-      return found && found !== wanted ? this.resolve(found, importer, { ...options, skipSelf: true }) : null;
+      const requested = resolve(dirname(importer ?? courseRoot), source);
+      const found = findImport(requested);
+      return found && found !== requested
+        ? this.resolve(found, importer, { ...options, skipSelf: true })
+        : null;
     },
   },
-  // Astro sees by itself what it has to bundle only where the course's own `package.json` names Lockstep.
+  // Astro detects these packages itself only if the course's `package.json` depends on Lockstep.
   configEnvironment: (name) => (name === 'client' ? undefined : { resolve: { noExternal: bundled } }),
   configResolved: ({ plugins }) => {
-    // Astro takes a path that shares no folder with the course for one inside of it, unless it is marked as whole.
+    // Astro treats a path that shares no folder with the course as relative to it, unless it starts with `/@fs`.
     const load = plugins.find(({ name }) => name === 'astro:build')?.load;
     if (typeof load !== 'object') return;
     const { handler } = load;
@@ -39,12 +41,12 @@ export const courseImports = (): Plugin => ({
   },
 });
 
-/** The file that an import of `path`, a whole one, leads to; undefined if there is none. */
+/** Resolves the absolute import `path` to an existing file, if there is one. */
 export const findImport = (path: string): string | undefined =>
-  [path, ...places(path)].find((place) => existsSync(place));
+  [path, ...fallbackPaths(path)].find((candidate) => existsSync(candidate));
 
-/** Where else a file may be that is not at `path`. */
-function places(path: string): string[] {
+/** The other locations to try if `path` does not exist. */
+function fallbackPaths(path: string): string[] {
   const [, inside] = path.split(join(courseRoot, 'src/'));
   if (inside === undefined) return [];
   const widget = inside.replace(/^figures[\\/]widgets[\\/]/, 'content/widgets/');

@@ -1,7 +1,6 @@
 /**
- * Leaves KaTeX’s fonts as WOFF2 alone, which every browser that runs this site reads: the older formats would
- * add 40 files to it that nobody fetches.
- *
+ * Keeps only the WOFF2 versions of KaTeX's fonts. Every supported browser reads them, and the older formats would add
+ * 40 unused files.
  * @returns {import('vite').Plugin}
  */
 export function formulaStyles() {

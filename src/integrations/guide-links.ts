@@ -1,16 +1,16 @@
-/** A plugin of the Markdown processor: links between pages of the guide, which in the repository are files. */
+/** A Markdown plugin that turns links between the guide's `.md` files into links between its pages. */
 export const guideLinks = {
   name: 'guide-links',
-  link(node: Readonly<Link>, context: Editor): void {
+  link(node: Readonly<LinkNode>, context: PluginContext): void {
     const [, page, anchor = ''] = /^([\w-]+)\.md(#.*)?$/.exec(node.url) ?? [];
     if (page !== undefined) context.setProperty(node, 'url', `/guide/${page}/${anchor}`);
   },
 };
 
-interface Link {
+interface LinkNode {
   type: 'link';
   url: string;
 }
-interface Editor {
-  setProperty(node: Readonly<Link>, key: 'url', value: string): void;
+interface PluginContext {
+  setProperty(node: Readonly<LinkNode>, key: 'url', value: string): void;
 }

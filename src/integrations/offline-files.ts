@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { fileListName, type SiteFile } from '../domain/site/site-file.ts';
-import { toPosixPath } from '../domain/text.ts';
+import { plural, toPosixPath } from '../domain/text.ts';
 import { classicScript, defineBase } from '../loaders/bundles/classic-script.ts';
 import { hashedFiles } from './hashed-files.ts';
 import { hashKataFiles, isHashedKataFile, isPlainKataFile } from '../loaders/katas/kata-addresses.ts';
@@ -25,9 +25,7 @@ export const offlineFiles = (): AstroIntegration => {
       'astro:build:done': async ({ dir, logger }) => {
         await hashKataFiles(fileURLToPath(dir));
         const { files, precached } = await writeOfflineFiles(fileURLToPath(dir), base);
-        logger.info(
-          `${String(files)} files can be kept on a device, ${String(precached)} of them always are`,
-        );
+        logger.info(`${plural(files, 'file')} can be saved for offline use, ${String(precached)} precached`);
       },
     },
   };

@@ -5,8 +5,8 @@ import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
 import { findPackage, root } from '../loaders/root.ts';
 
-/** Packages that the site has in it without Vite’s knowledge: in the engine that grades, and in the service worker. */
-const besides = [
+/** Packages that are bundled without Vite, into the grading engine and the service worker. */
+const extraPackages = [
   'vitest',
   'fast-check',
   'pure-rand',
@@ -14,8 +14,8 @@ const besides = [
 ];
 
 /**
- * Adds to a built site what it needs on its way: the notices of all packages that are in it (`licences.txt`), and the file
- * that lets GitHub Pages serve `_astro/`.
+ * Adds the files needed for publishing: the licence notices of all bundled packages (`licences.txt`), and
+ * `.nojekyll`, without which GitHub Pages does not serve `_astro/`.
  */
 export const publishedFiles = (): AstroIntegration => {
   const packages = new Set<string>();
@@ -23,26 +23,26 @@ export const publishedFiles = (): AstroIntegration => {
     name: 'lockstep:published-files',
     hooks: {
       'astro:config:setup': ({ updateConfig }) =>
-        void updateConfig({ vite: { plugins: [notePackages(packages)] } }),
+        void updateConfig({ vite: { plugins: [collectPackages(packages)] } }),
       'astro:build:done': async ({ dir }) => {
         const site = fileURLToPath(dir);
-        for (const name of besides) packages.add(findPackage(name) ?? '');
+        for (const name of extraPackages) packages.add(findPackage(name) ?? '');
         const notices = await Promise.all([...packages].filter(Boolean).sort().map(noticeOf));
         const ours = await Promise.all(['LICENSE', 'src/styles/fonts/LICENSE'].map(ownNotice));
-        await writeFile(join(site, 'licences.txt'), [...ours, ...notices].filter(Boolean).join(rule));
+        await writeFile(join(site, 'licences.txt'), [...ours, ...notices].filter(Boolean).join(separator));
         await writeFile(join(site, '.nojekyll'), '');
       },
     },
   };
 };
 
-/** A notice of Lockstep’s own; npm takes the one at the top along, whatever a package lists. */
+/** Reads one of Lockstep's own notices. npm always publishes the top-level `LICENSE`, whatever `files` lists. */
 const ownNotice = (file: string): Promise<string> => readFile(join(root, file), 'utf8');
 
-const rule = `\n\n${'-'.repeat(80)}\n\n`;
+const separator = `\n\n${'-'.repeat(80)}\n\n`;
 
-/** Notes the folder of every package that has a module in the browser’s part of the site. */
-const notePackages = (packages: Set<string>): Plugin => ({
+/** Collects the folder of every package that has a module in the client bundle. */
+const collectPackages = (packages: Set<string>): Plugin => ({
   name: 'lockstep:note-packages',
   apply: 'build',
   generateBundle() {
@@ -56,7 +56,7 @@ const notePackages = (packages: Set<string>): Plugin => ({
   },
 });
 
-/** What a package says of its licence, under its name; empty if it says nothing. */
+/** A package's name, version and licence texts. */
 async function noticeOf(folder: string): Promise<string> {
   const files = (await readdir(folder)).filter((name) =>
     /^(licen[cs]e|notice|copying|thirdparty)/i.test(name),

@@ -4,11 +4,11 @@ import { fileURLToPath } from 'node:url';
 import sitemap from '@astrojs/sitemap';
 import type { AstroIntegration } from 'astro';
 
-/** Writes the list of pages for search engines: Astro's own, without the pages that a build leaves out. */
+/** Astro's sitemap integration, without the pages that the build omits. */
 export function siteMap(): AstroIntegration[] {
   let folder = '';
   let base = '/';
-  const isThere = (page: string): boolean =>
+  const wasBuilt = (page: string): boolean =>
     existsSync(join(folder, decodeURI(new URL(page).pathname).slice(base.length), 'index.html'));
   return [
     {
@@ -20,6 +20,6 @@ export function siteMap(): AstroIntegration[] {
         },
       },
     },
-    sitemap({ filter: isThere }),
+    sitemap({ filter: wasBuilt }),
   ];
 }

@@ -1,11 +1,12 @@
 import type { Plugin } from 'vite';
+import { toPosixPath } from '../domain/text.ts';
 import { readAuthorFile } from '../loaders/files/read-source.ts';
 import { contentDir } from '../loaders/course-files.ts';
 import { readFrontMatter } from '../loaders/files/front-matter.ts';
 import { katasDir } from '../loaders/katas/katas.ts';
 import { shown } from '../loaders/problems.ts';
 
-/** Lets Vite read the files of a course as our own tools do: `author-text.ts` says how. */
+/** Makes Vite decode course files as the loaders do: see `src/loaders/files/read-source.ts`. */
 export const authorFiles = (): Plugin => ({
   name: 'lockstep:author-files',
   enforce: 'pre',
@@ -13,8 +14,8 @@ export const authorFiles = (): Plugin => ({
     filter: { id: /\/(content|katas)\// },
     async handler(id) {
       const [path = '', query] = id.split('?');
-      const isOurs = [contentDir, katasDir].some((dir) => path.startsWith(`${dir.replaceAll('\\', '/')}/`));
-      if (!isOurs || !/\.(mdx?|json|ya?ml|http|tsx?|css)$/.test(path)) return undefined;
+      const isCourseFile = [contentDir, katasDir].some((dir) => path.startsWith(`${toPosixPath(dir)}/`));
+      if (!isCourseFile || !/\.(mdx?|json|ya?ml|http|tsx?|css)$/.test(path)) return undefined;
       if (query !== undefined && query !== 'raw') return undefined;
       const text = await readAuthorFile(path);
       if (text !== undefined && path.endsWith('.mdx')) readFrontMatter(text, shown(path));

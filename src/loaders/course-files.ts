@@ -8,23 +8,22 @@ import { readJsonFile } from './files/data-file.ts';
 import { courseError, shown } from './problems.ts';
 import { courseRoot, root } from './root.ts';
 
-/** The course's own texts. */
 export const contentDir = join(courseRoot, 'content');
 
 /** Pages for instructors, if the course has any. */
 export const guideDir = join(contentDir, 'guide');
 
-/** Where the rules of lessons and of the plan are, for people who have to mend one. */
-export const rules = '`src/domain/course/lesson.ts` has every field with its rule.';
+/** The hint for errors in a lesson's front matter. */
+export const rules = '`src/domain/course/lesson.ts` defines every field.';
 
-/** Reads the plan of the course, `course.json`; throws one `CourseError` with all that is wrong in it. */
+/** Reads the course plan, `course.json`. Throws one `CourseError` that lists every problem. */
 export const readPlan = (dir = contentDir): Promise<Part[]> => readFile(dir, 'course.json', courseSchema);
 
-/** Reads the sections of the documents that the course follows; none if it follows none. */
+/** Reads `outline.json`, the sections of the syllabuses that the course covers. The file is optional. */
 export const readOutline = async (dir = contentDir): Promise<Section[]> =>
   existsSync(join(dir, 'outline.json')) ? readFile(dir, 'outline.json', z.array(sectionSchema)) : [];
 
-/** Reads what the site says of itself, `site.json`; a course without one goes by Lockstep's name. */
+/** Reads `site.json`, or Lockstep's own if the course has none. */
 export const readSite = cachedInBuild((dir: string = contentDir): Promise<Site> =>
   readFile(
     existsSync(join(dir, 'site.json')) ? dir : join(root, 'content'),
@@ -38,11 +37,11 @@ async function readFile<T>(
   dir: string,
   file: string,
   schema: z.ZodType<T>,
-  described = 'src/domain/course/lesson.ts',
+  schemaFile = 'src/domain/course/lesson.ts',
 ): Promise<T> {
   const problems: string[] = [];
-  const value = await readJsonFile(dir, file, schema, problems, described);
+  const value = await readJsonFile(dir, file, schema, problems, schemaFile);
   if (value === undefined)
-    throw courseError(`\`${shown(dir)}\``, problems, `\`${described}\` has every field with its rule.`);
+    throw courseError(`\`${shown(dir)}\``, problems, `\`${schemaFile}\` defines every field.`);
   return value;
 }

@@ -10,12 +10,12 @@ interface LessonEntry extends WrittenLesson {
   entry: CollectionEntry<'lessons'>;
 }
 
-/** A written lesson with the part that it stands in. */
+/** A written lesson and the part that contains it. */
 export interface CourseLesson extends LessonEntry {
   part: Part;
 }
 
-/** The whole course, checked, in reading order: `places` are all lessons, `lessons` those that are written. */
+/** The validated course in reading order. `places` includes planned lessons; `lessons` has only written ones. */
 export interface Course {
   parts: Part[];
   places: OrderedLesson[];
@@ -28,7 +28,9 @@ const kataFiles = import.meta.glob<unknown>('/katas/*/kata.json', { eager: true,
 /** The `kata.json` of every kata. */
 export const readKatas = (): Kata[] => Object.values(kataFiles).map((json) => kataSchema.parse(json));
 
-/** Reads the plan, lessons and katas; throws a `CourseError` if a lesson has no place or names what does not exist. */
+/**
+ * Reads the plan, lessons and katas. Throws a `CourseError` if a lesson is not in the plan or has a broken reference.
+ */
 export const loadCourse = cachedInBuild(async (): Promise<Course> => {
   const parts = await readPlan();
   const katas = readKatas();

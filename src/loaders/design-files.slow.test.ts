@@ -7,7 +7,7 @@ import { readDesigns } from './design-files.ts';
 
 const designs = await readDesigns();
 
-/** More than the figure plays: near a limit, chance counts for much. */
+/** More than the figure simulates, because results near saturation are noisy. */
 const requests = 50_000;
 
 const steps = [...designs].flatMap(([slug, file]) =>
@@ -18,15 +18,15 @@ const steps = [...designs].flatMap(([slug, file]) =>
 );
 
 test.each(steps)(
-  '$slug, “$title”, holds until the part gives way that it names',
+  '$slug, “$title”, meets its goals until the declared bottleneck saturates',
   ({ design, load, gives }) => {
     const length = runLength(design.faults, requests);
     const last = simulate(design, { load: gives ? gives.load * 0.92 : load, ...length });
     expect(last.missed).toEqual([]);
     if (!gives) return;
     expect(gives.load).toBeGreaterThan(load);
-    const broke = simulate(design, { load: gives.load * 1.08, ...length });
-    expect(broke.missed).not.toEqual([]);
-    expect(findBottleneck(design, broke).part).toBe(gives.part);
+    const overloaded = simulate(design, { load: gives.load * 1.08, ...length });
+    expect(overloaded.missed).not.toEqual([]);
+    expect(findBottleneck(design, overloaded).part).toBe(gives.part);
   },
 );

@@ -8,7 +8,7 @@ import { readJsonFile } from './files/data-file.ts';
 import { list } from './files/folder.ts';
 import { courseError, shown } from './problems.ts';
 
-/** Reads every design of the course by its slug, with each of its steps checked; throws a `CourseError` at a mistake. */
+/** Reads all designs by slug and validates each step. Throws a `CourseError`. */
 export const readDesigns = cachedInBuild(
   async (dir: string = contentDir): Promise<Map<string, DesignFile>> => {
     const folder = join(dir, 'designs');
@@ -24,32 +24,36 @@ async function readDesign(folder: string, slug: string): Promise<DesignFile> {
   const problems: string[] = [];
   const name = `${slug}.json`;
   const file = await readJsonFile(folder, name, designFileSchema, problems, 'src/lab/model/design.ts');
-  if (!file) throw courseError(`\`${shown(folder)}\``, problems, 'src/lab/README.md has every part.');
+  if (!file)
+    throw courseError(`\`${shown(folder)}\``, problems, 'src/lab/README.md describes every component.');
   file.steps.forEach((_, step) => designAt(file, step, shown(join(folder, name))));
   return file;
 }
 
-/** The design, and the index of the step, that a `<Lab>` in `text` begins with; throws a `CourseError` if there is none. */
+/**
+ * Finds the design and initial step that a `<Lab>` in `sourceFile` names. Throws a `CourseError` if either is
+ * unknown.
+ */
 export function designNamed(
   designs: ReadonlyMap<string, DesignFile>,
   slug: string,
   step: string | undefined,
-  text: string,
+  sourceFile: string,
 ): { file: DesignFile; at: number } {
   const file = designs.get(slug);
   if (!file)
     throw new CourseError(
-      `\`${text}\`: \`<Lab>\` asks for the design \`${slug}\``,
-      thereAre([...designs.keys()]),
+      `\`${sourceFile}\`: \`<Lab>\` asks for the design \`${slug}\``,
+      listAvailable([...designs.keys()]),
     );
   const titles = file.steps.map(({ title }) => title);
   const at = step === undefined ? 0 : titles.indexOf(step);
   if (at >= 0) return { file, at };
   throw new CourseError(
-    `\`${text}\`: the design \`${slug}\` has no step \`${String(step)}\``,
-    thereAre(titles),
+    `\`${sourceFile}\`: the design \`${slug}\` has no step \`${String(step)}\``,
+    listAvailable(titles),
   );
 }
 
-const thereAre = (names: readonly string[]): string =>
-  `There are ${names.map((name) => `\`${name}\``).join(', ')}.`;
+const listAvailable = (names: readonly string[]): string =>
+  `Available: ${names.map((name) => `\`${name}\``).join(', ')}.`;

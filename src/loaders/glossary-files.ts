@@ -6,7 +6,7 @@ import { list } from './files/folder.ts';
 import { readJsonFile } from './files/data-file.ts';
 import { courseError, shown } from './problems.ts';
 
-/** Reads the terms of `content/glossary/`, in the order of files; throws one `CourseError` with all that is wrong. */
+/** Reads the terms of `content/glossary/` in file order. Throws one `CourseError` that lists every problem. */
 export async function readTerms(dir = join(contentDir, 'glossary')): Promise<Term[]> {
   const problems: string[] = [];
   const names = (await list(dir))?.files.filter((name) => name.endsWith('.json')) ?? [];
@@ -22,9 +22,5 @@ export async function readTerms(dir = join(contentDir, 'glossary')): Promise<Ter
   });
   const terms = (await Promise.all(read)).flat();
   if (problems.length === 0) return terms;
-  throw courseError(
-    `\`${shown(dir)}\``,
-    problems,
-    '`src/domain/course/glossary.ts` has every field with its rule.',
-  );
+  throw courseError(`\`${shown(dir)}\``, problems, '`src/domain/course/glossary.ts` defines every field.');
 }

@@ -4,12 +4,12 @@ import { cachedInBuild } from './build-cache.ts';
 import { loadCourse } from './course.ts';
 import { readTerms } from './glossary-files.ts';
 
-/** A term with the lesson that teaches it, which may be still to come. */
+/** A term and the lesson that teaches it, which may not be written yet. */
 export interface TaughtTerm extends Term {
   place: OrderedLesson;
 }
 
-/** The glossary by the alphabet; throws a `CourseError` at what is wrong in it. */
+/** The glossary in alphabetical order. Throws a `CourseError` if it is invalid. */
 export const loadGlossary = cachedInBuild(async (): Promise<TaughtTerm[]> => {
   const { places } = await loadCourse();
   const byId = new Map(places.map((place) => [place.id, place]));

@@ -2,15 +2,15 @@ import { existsSync } from 'node:fs';
 import { getCollection, type CollectionEntry } from 'astro:content';
 import { guideDir } from './course-files.ts';
 
-/** A page for instructors; its title is its heading. */
+/** A page of the instructors' guide. Its first heading is its title. */
 export interface GuidePage {
   entry: CollectionEntry<'guide'>;
   title: string;
-  /** Its first sentence, without marks. */
+  /** The first sentence, as plain text. */
   about: string;
 }
 
-/** From the first kata to the tool's own code; what is not named comes last. */
+/** The reading order. Unlisted pages come last. */
 const order = [
   'your-first-kata',
   'suites-that-catch-wrong-solutions',
@@ -25,11 +25,11 @@ const order = [
   'how-lockstep-is-built',
 ];
 
-/** The pages of `content/guide/`, in the order in which they are read; none if the course has no guide. */
+/** The pages of `content/guide/` in reading order; empty if the course has no guide. */
 export async function guidePages(): Promise<GuidePage[]> {
   if (!existsSync(guideDir)) return [];
-  const place = ({ id }: { id: string }): number => (order.includes(id) ? order.indexOf(id) : order.length);
-  const entries = (await getCollection('guide')).sort((one, other) => place(one) - place(other));
+  const rank = ({ id }: { id: string }): number => (order.includes(id) ? order.indexOf(id) : order.length);
+  const entries = (await getCollection('guide')).sort((one, other) => rank(one) - rank(other));
   return entries.map((entry) => {
     const [, title = entry.id, text = ''] = /^# (.+)\n+([^]*)/.exec(entry.body ?? '') ?? [];
     const [about = ''] = /^[^]*?[.:](?=\s)/.exec(text) ?? [];

@@ -1,23 +1,27 @@
 import { isAbsolute, relative } from 'node:path';
 import { CourseError } from '../domain/course-error.ts';
+import { toPosixPath } from '../domain/text.ts';
 import { courseRoot } from './root.ts';
 
-/** A path as an author reads it: from the project's folder where it lies inside, otherwise whole. */
+/** Formats a path for messages: relative to the course's root if it is inside, otherwise unchanged. */
 export function shown(path: string): string {
   const inside = relative(courseRoot, path);
-  return (inside.startsWith('..') || isAbsolute(inside) ? path : inside).replaceAll('\\', '/');
+  return toPosixPath(inside.startsWith('..') || isAbsolute(inside) ? path : inside);
 }
 
-/** All mistakes of one place in one error, so that they can be mended in one go. */
-export function courseError(place: string, problems: readonly string[], hint: string): CourseError {
+/** Combines all problems of one file or folder into one error, so that they can be fixed together. */
+export function courseError(location: string, problems: readonly string[], hint: string): CourseError {
   const count = problems.length === 1 ? 'a problem' : `${String(problems.length)} problems`;
-  return new CourseError(`${place} has ${count}:\n${problems.map((text) => `  - ${text}`).join('\n')}`, hint);
+  return new CourseError(
+    `${location} has ${count}:\n${problems.map((text) => `  - ${text}`).join('\n')}`,
+    hint,
+  );
 }
 
-/** What `make` resolves to; `undefined` if a mistake of the author’s stands in the way, which then goes to `problems`. */
-export async function heed<T>(problems: string[], make: () => Promise<T>): Promise<T | undefined> {
+/** Returns the result of `action`. If it throws a `CourseError`, appends that to `problems` and returns `undefined`. */
+export async function heed<T>(problems: string[], action: () => Promise<T>): Promise<T | undefined> {
   try {
-    return await make();
+    return await action();
   } catch (error) {
     if (!(error instanceof CourseError)) throw error;
     problems.push(error.message.replaceAll('\n', '\n  '));

@@ -11,7 +11,7 @@ it.each([
   ['<a href="https://example.org/lessons/">', '<a href="https://example.org/lessons/">'],
   ['<video poster="/a.png">', '<video poster="/course/a.png">'],
   ['<a href="#part">', '<a href="#part">'],
-])('below /course/, %s becomes %s', (html, rebased) => {
+])('with the base /course/, %s becomes %s', (html, rebased) => {
   expect(rebase(html, '/course/')).toBe(rebased);
 });
 
@@ -24,6 +24,6 @@ it.each([
   ['/katas/tiny/', '/katas/katas/tiny/'],
   ['/katas/katas/tiny/', '/katas/katas/tiny/'],
   ['/katas/_astro/a.css', '/katas/_astro/a.css'],
-])('below /katas/, which is also a folder of the site, %s becomes %s', (path, rebased) => {
+])('with the base /katas/, which is also a folder of the site, %s becomes %s', (path, rebased) => {
   expect(rebase(`<a href="${path}">`, '/katas/')).toBe(`<a href="${rebased}">`);
 });

@@ -3,23 +3,23 @@ import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const told = globalThis as { lockstepRoot?: string };
+const shared = globalThis as { lockstepRoot?: string };
 
 /**
- * Lockstep's own folder. Astro bundles build code, whose `import.meta.url` then no longer says where it lies; what the
- * process loaded first, its configuration, has told by then.
+ * Lockstep's own folder. Astro bundles build code, which changes `import.meta.url`, so the value is stored globally
+ * by the first copy of this module: the unbundled one that the configuration imports.
  */
-export const root = (told.lockstepRoot ??= dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
+export const root = (shared.lockstepRoot ??= dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
 
 /**
- * The course: a folder with `content/`, `katas/` and `public/`. `LOCKSTEP_COURSE` names it; otherwise it is the nearest
- * one from the working folder upwards, or the one that comes with Lockstep.
+ * The course's folder, with `content/`, `katas/` and `public/`: `LOCKSTEP_COURSE` if set, otherwise the nearest
+ * course at or above the working directory, otherwise the one bundled with Lockstep.
  */
 export const courseRoot = findCourse();
 
 /**
- * `path` made absolute and without symbolic links; its end need not exist yet. esbuild and Node's permission model
- * work with real paths, so any path that is handed to them, or compared with another, has to be one.
+ * Makes `path` absolute and resolves symbolic links; its last segments need not exist. esbuild and Node's permission
+ * model use real paths, so use this for any path that is passed to them or compared with another.
  */
 export function realPath(path: string): string {
   const absolute = resolve(path);
@@ -28,16 +28,15 @@ export function realPath(path: string): string {
   return parent === absolute ? absolute : join(realPath(parent), basename(absolute));
 }
 
-/** Whether `folder` holds a course. */
 export function isCourse(folder: string): boolean {
   return existsSync(join(folder, 'content/course.json'));
 }
 
-/** Where the code in `folder` finds the package `name`, if it does: npm may put it some folders further up. */
+/** Resolves the folder of the package `name` from `folder`; npm may have hoisted it. */
 export const findPackage = (name: string, folder = root): string | undefined =>
   createRequire(join(folder, 'package.json'))
     .resolve.paths(name)
-    ?.map((place) => join(place, name))
+    ?.map((modulesDir) => join(modulesDir, name))
     .find((path) => existsSync(path));
 
 /** The folder of a package that Lockstep uses. */

@@ -12,7 +12,7 @@ import { readLessons } from './lessons/lesson-files.ts';
 import type { LessonFile } from './lessons/lesson-files.ts';
 import { plainSections } from './lessons/plain-text.ts';
 
-/** All that the site's search can find: lessons with their sections, katas, and the terms of the glossary. */
+/** The search index: lessons and their sections, katas, and glossary terms. */
 export async function readSearchRecords(): Promise<SearchRecord[]> {
   const [lessons, katas, terms, outline] = await Promise.all([
     readLessons(),
@@ -21,12 +21,16 @@ export async function readSearchRecords(): Promise<SearchRecord[]> {
     readOutline(),
   ]);
   const titles = new Map(outline.map(({ id, title }) => [id, title]));
-  const ofKatas = await Promise.all(katas.map(ofKata));
-  return [...lessons.flatMap((lesson) => ofLesson(lesson, terms, titles)), ...ofKatas, ...terms.map(ofTerm)];
+  const kataRecords = await Promise.all(katas.map(kataRecord));
+  return [
+    ...lessons.flatMap((lesson) => lessonRecords(lesson, terms, titles)),
+    ...kataRecords,
+    ...terms.map(termRecord),
+  ];
 }
 
-/** A lesson answers, too, for the terms that it teaches and for the titles of what it covers. */
-function ofLesson(
+/** A lesson also matches the terms that it teaches and the titles of the outline sections that it covers. */
+function lessonRecords(
   { id, data, mdx }: LessonFile,
   terms: readonly Term[],
   titles: ReadonlyMap<string, string>,
@@ -46,15 +50,15 @@ function ofLesson(
   });
 }
 
-async function ofKata({ kata, dir }: LoadedKata): Promise<SearchRecord> {
+async function kataRecord({ kata, dir }: LoadedKata): Promise<SearchRecord> {
   const { slug, title, summary, concepts, stages } = kata;
   const brief = plainSections((await readAuthorFile(join(dir, 'brief.mdx'))) ?? '');
-  const headed = brief.map(({ heading, text }) => (heading ? `${heading}. ${text}` : text));
+  const sections = brief.map(({ heading, text }) => (heading ? `${heading}. ${text}` : text));
   const also = [...concepts, ...stages.map((stage) => stage.title)].join(', ');
-  return { url: `/katas/${slug}/`, kind: 'Kata', name: title, also, text: [summary, ...headed].join(' ') };
+  return { url: `/katas/${slug}/`, kind: 'Kata', name: title, also, text: [summary, ...sections].join(' ') };
 }
 
-const ofTerm = ({ id, term, aliases, means }: Term): SearchRecord => ({
+const termRecord = ({ id, term, aliases, means }: Term): SearchRecord => ({
   url: `/glossary/#${id}`,
   kind: 'Glossary',
   name: term,

@@ -7,30 +7,33 @@ import { readDesigns } from './design-files.ts';
 import { list } from './files/folder.ts';
 import { loadKatas, listKatas } from './katas/katas.ts';
 
-/** A place that the header leads to; `isThere` says whether the course has something for it. */
+/** A section in the site's navigation. `hasContent` is false if the course has nothing for it. */
 export interface SitePlace {
   href: string;
   name: string;
-  isThere: boolean;
+  hasContent: boolean;
 }
 
-/** The places of the site, in the order of the header. */
+/** The site's sections, in navigation order. */
 export const sitePlaces = cachedInBuild(async (): Promise<SitePlace[]> => {
   const hasFiles = async (folder: string): Promise<boolean> =>
     ((await list(join(contentDir, folder)))?.files.length ?? 0) > 0;
   return [
-    { href: '/lessons/', name: 'Lessons', isThere: true },
-    { href: '/katas/', name: 'Katas', isThere: (await listKatas()).length > 0 },
-    { href: '/lab/', name: 'Lab', isThere: await hasFiles('designs') },
-    { href: '/cards/', name: 'Cards', isThere: true },
-    { href: '/glossary/', name: 'Glossary', isThere: await hasFiles('glossary') },
+    { href: '/lessons/', name: 'Lessons', hasContent: true },
+    { href: '/katas/', name: 'Katas', hasContent: (await listKatas()).length > 0 },
+    { href: '/lab/', name: 'Lab', hasContent: await hasFiles('designs') },
+    { href: '/cards/', name: 'Cards', hasContent: true },
+    { href: '/glossary/', name: 'Glossary', hasContent: await hasFiles('glossary') },
   ];
 });
 
-/** The answer for a page that the course has nothing for: a build leaves it out, as it would not if it were an error. */
+/**
+ * The response for a page without content. The build omits a page with status 204, but would write one with an error
+ * status.
+ */
 export const leftOut = (): Response => new Response(null, { status: import.meta.env.PROD ? 204 : 404 });
 
-/** The design whose service is a kata's server, if the course has one: they share their name. */
+/** The first design that has the same slug as a server kata, if any. That kata implements the design's service. */
 export async function builtSystem(): Promise<{ kata: Kata; file: DesignFile } | undefined> {
   const designs = await readDesigns();
   const systems = (await loadKatas()).flatMap(({ kata, requests }) => {

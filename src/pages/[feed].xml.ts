@@ -4,11 +4,11 @@ import { loadCourse } from '../loaders/course.ts';
 import { readSite } from '../loaders/course-files.ts';
 import { siteUrl } from '../domain/site/url.ts';
 
-/** A feed names whole addresses: without the site's own there is none. */
+/** A feed needs absolute URLs, so it is built only if the site's URL is known. */
 export const getStaticPaths = (() =>
   import.meta.env.SITE ? [{ params: { feed: 'feed' } }] : []) satisfies GetStaticPaths;
 
-/** Lessons as they are written: one that is new turns up in people's readers, with the month in which it was last reviewed. */
+/** The RSS feed of lessons, each dated by the month of its last review. */
 export const GET: APIRoute = async ({ site }) => {
   const { lessons } = await loadCourse();
   const { name, tagline } = await readSite();

@@ -1,6 +1,6 @@
 import { readSite } from '../loaders/course-files.ts';
 
-/** What a browser shows of the site once it is installed as an app. */
+/** The web app manifest, used when the site is installed as an app. */
 export async function GET(): Promise<Response> {
   const { name, tagline } = await readSite();
   const icon = (size: string) => ({

@@ -1,4 +1,4 @@
 import { readSearchRecords } from '../loaders/search-records.ts';
 
-/** What the search looks through, in the reader's browser. */
+/** The search index, which is queried in the browser. */
 export const GET = async (): Promise<Response> => Response.json(await readSearchRecords());

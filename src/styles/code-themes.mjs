@@ -1,55 +1,58 @@
 /**
- * The two colour themes for code, light and dark, used by Shiki when the site is built and by Monaco in the page:
- * one set of colours, so that nothing changes hue when an editor takes the place of printed code.
- * Every colour has a contrast of at least 4.5 : 1 on its ground (WCAG 2.2 AA); the grounds are `--ground-code`.
+ * The light and dark code themes. Shiki uses them at build time and Monaco in the browser, so colours do not change
+ * when an editor replaces static code. Every colour has a contrast of at least 4.5 : 1 (WCAG 2.2 AA) against its
+ * background, `--ground-code`.
  */
 
-/** @typedef {{ ground: string, ink: string, comment: string, keyword: string, string: string, number: string, line: string, selection: string }} Inks */
+/** @typedef {{ background: string, foreground: string, comment: string, keyword: string, string: string, number: string, line: string, selection: string }} Palette */
 
-/** @param {'light' | 'dark'} type @param {Inks} inks */
-const themeOf = (type, inks) => ({
+/** @param {'light' | 'dark'} type @param {Palette} palette */
+const createTheme = (type, palette) => ({
   name: `lockstep-${type}`,
   type,
   colors: {
-    'editor.background': inks.ground,
-    'editor.foreground': inks.ink,
-    'editor.lineHighlightBackground': inks.line,
-    'editor.selectionBackground': inks.selection,
-    'editorLineNumber.foreground': inks.comment,
-    'editorLineNumber.activeForeground': inks.ink,
-    'editorCursor.foreground': inks.ink,
+    'editor.background': palette.background,
+    'editor.foreground': palette.foreground,
+    'editor.lineHighlightBackground': palette.line,
+    'editor.selectionBackground': palette.selection,
+    'editorLineNumber.foreground': palette.comment,
+    'editorLineNumber.activeForeground': palette.foreground,
+    'editorCursor.foreground': palette.foreground,
   },
   tokenColors: [
-    { settings: { foreground: inks.ink } },
+    { settings: { foreground: palette.foreground } },
     {
       scope: ['comment', 'punctuation.definition.comment'],
-      settings: { foreground: inks.comment, fontStyle: 'italic' },
+      settings: { foreground: palette.comment, fontStyle: 'italic' },
     },
     {
       scope: ['keyword', 'storage', 'constant.language', 'variable.language'],
-      settings: { foreground: inks.keyword },
+      settings: { foreground: palette.keyword },
     },
-    { scope: ['keyword.operator', 'storage.type.function.arrow'], settings: { foreground: inks.ink } },
+    {
+      scope: ['keyword.operator', 'storage.type.function.arrow'],
+      settings: { foreground: palette.foreground },
+    },
     {
       scope: ['keyword.operator.new', 'keyword.operator.expression'],
-      settings: { foreground: inks.keyword },
+      settings: { foreground: palette.keyword },
     },
     {
       scope: ['string', 'punctuation.definition.string', 'markup.inline'],
-      settings: { foreground: inks.string },
+      settings: { foreground: palette.string },
     },
-    { scope: ['meta.template.expression'], settings: { foreground: inks.ink } },
+    { scope: ['meta.template.expression'], settings: { foreground: palette.foreground } },
     {
       scope: ['constant.numeric', 'constant.character.escape', 'string.regexp'],
-      settings: { foreground: inks.number },
+      settings: { foreground: palette.number },
     },
   ],
 });
 
-/** @type {Inks} */
-const lightInks = {
-  ground: '#f4f1e9',
-  ink: '#211e1a',
+/** @type {Palette} */
+const lightPalette = {
+  background: '#f4f1e9',
+  foreground: '#211e1a',
   comment: '#6b6459',
   keyword: '#20597c',
   string: '#2b6430',
@@ -58,10 +61,10 @@ const lightInks = {
   selection: '#cfdfea',
 };
 
-/** @type {Inks} */
-const darkInks = {
-  ground: '#211e1a',
-  ink: '#e9e4da',
+/** @type {Palette} */
+const darkPalette = {
+  background: '#211e1a',
+  foreground: '#e9e4da',
   comment: '#989082',
   keyword: '#8cc0e0',
   string: '#a5c98b',
@@ -70,18 +73,18 @@ const darkInks = {
   selection: '#34495a',
 };
 
-export const lightCodeTheme = themeOf('light', lightInks);
-export const darkCodeTheme = themeOf('dark', darkInks);
+export const lightCodeTheme = createTheme('light', lightPalette);
+export const darkCodeTheme = createTheme('dark', darkPalette);
 
 /** Both themes in one, for the build: given two themes, Shiki tokenises all code twice. */
 export const lightDarkCodeTheme = {
-  ...themeOf(
+  ...createTheme(
     'light',
-    /** @type {Inks} */ (
+    /** @type {Palette} */ (
       Object.fromEntries(
-        Object.entries(darkInks).map(([role, dark]) => [
+        Object.entries(darkPalette).map(([role, dark]) => [
           role,
-          `light-dark(${lightInks[/** @type {keyof Inks} */ (role)]},${dark})`,
+          `light-dark(${lightPalette[/** @type {keyof Palette} */ (role)]},${dark})`,
         ]),
       )
     ),
@@ -100,20 +103,19 @@ export const noBackground = {
 };
 
 /**
- * A Shiki transformer that takes away the time limit of 500 ms for one line: on a busy machine the first line
- * meets it while the grammar is still being compiled, and stays half uncoloured.
- *
+ * A Shiki transformer that removes the time limit of 500 ms per line. On a busy machine, the first line can exceed it
+ * while the grammar compiles, and would be only partly highlighted.
  * @type {import('shiki').ShikiTransformer}
  */
-export const unhurried = {
+export const noTimeLimit = {
   preprocess(_code, options) {
     options.tokenizeTimeLimit = 0;
   },
 };
 
 /**
- * Says each line how far it is indented, so that what a narrow screen wraps goes on under its own line (`code.css`),
- * as it does in the editor.
+ * A Shiki transformer that records each line's indentation, so that wrapped lines get a hanging indent (`code.css`),
+ * as in the editor.
  * @type {import('shiki').ShikiTransformer}
  */
 export const hangingIndent = {

@@ -1,7 +1,7 @@
 import { createHighlighterCore, type HighlighterCore, type ThemeRegistration } from 'shiki/core';
 import { createJavaScriptRegexEngine } from 'shiki/engine/javascript';
 import typescriptGrammar from 'shiki/langs/typescript.mjs';
-import { darkCodeTheme, hangingIndent, lightCodeTheme, unhurried } from '../../styles/code-themes.mjs';
+import { darkCodeTheme, hangingIndent, lightCodeTheme, noTimeLimit } from '../../styles/code-themes.mjs';
 
 /** A TypeScript highlighter. `extendTheme` can add to each of the site's two themes. */
 export const createHighlighter = (
@@ -22,7 +22,7 @@ export async function printCode(code: string): Promise<string> {
     lang: 'typescript',
     themes: { light: lightCodeTheme.name, dark: darkCodeTheme.name },
     defaultColor: false,
-    transformers: [unhurried, hangingIndent, astroAttributes],
+    transformers: [noTimeLimit, hangingIndent, astroAttributes],
   });
 }
 

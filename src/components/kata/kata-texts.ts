@@ -4,7 +4,7 @@ import { CourseError } from '../../domain/course-error.ts';
 const texts = import.meta.glob<MDXInstance<object>>('/katas/*/{brief,hints}.mdx', { eager: true });
 const solutions = import.meta.glob<MDXInstance<{ built?: string }>>('/katas/*/solution.mdx', { eager: true });
 
-/** What a kata says of its solution, if it does: `built`, in its front matter, tells what the learner has in the end. */
+/** A kata's `solution.mdx`, if it has one. The front matter field `built` summarises what the learner has built. */
 export const solutionText = (slug: string): MDXInstance<{ built?: string }> | undefined =>
   solutions[`/katas/${slug}/solution.mdx`];
 

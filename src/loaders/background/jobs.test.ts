@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { tinyKata, writeFiles } from '../katas/kata-fixture.ts';
 import { backgroundResult, startBackgroundJobs } from './jobs.ts';
 
-test('background jobs hand over results and errors, and a failed job does not stop the next', async () => {
+test('background jobs return results and errors, and a failed job does not stop the next', async () => {
   const course = await mkdtemp(join(tmpdir(), 'lockstep-jobs-'));
   onTestFinished(() => rm(course, { recursive: true }));
   await writeFiles(join(course, 'katas/tiny'), {

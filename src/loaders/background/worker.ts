@@ -1,4 +1,4 @@
-/** The entry of a build's background thread: see `jobs.ts`. */
+/** The entry point of the build's background thread: see `jobs.ts`. */
 import { parentPort } from 'node:worker_threads';
 import { generateEditorTypes } from '../bundles/editor-types.ts';
 import { bundleEngine } from '../bundles/engine-bundle.ts';
@@ -32,7 +32,7 @@ const jobs = {
 export type JobName = keyof typeof jobs;
 export type JobResult<Name extends JobName> = Awaited<ReturnType<(typeof jobs)[Name]>>;
 
-/** An error loses its own fields, such as a `CourseError`'s name and hint, when it is cloned; they travel beside it. */
+/** Cloning an error drops its own fields, such as a `CourseError`'s name and hint, so they are sent separately. */
 export type JobMessage = { name: JobName } & ({ result: unknown } | { error: Error; errorFields: object });
 
 for (const name of Object.keys(jobs) as JobName[]) {

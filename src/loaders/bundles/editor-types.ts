@@ -3,7 +3,7 @@ import { backgroundResult } from '../background/jobs.ts';
 import { chaiNamespace } from './editor-types/chai.ts';
 import { packageFolder, root } from '../root.ts';
 
-/** The modules that a kata's files may import, each with where it is declared. */
+/** The modules that a kata's files may import, and the source file of each. */
 const modules = {
   vitest: 'src/loaders/bundles/editor-types/vitest.ts',
   'lockstep/kit': 'src/kit/index.ts',
@@ -37,6 +37,6 @@ export async function generateEditorTypes(): Promise<Record<string, string>> {
   };
 }
 
-/** A comment without its `@example` blocks: they are long, and a hover is read at a glance. */
+/** Removes the `@example` blocks from a comment: they are too long for a tooltip. */
 const withoutExamples = (comment: string): string =>
   comment.replace(/\n[ \t]*\* @example[\s\S]*?(?=\n[ \t]*\* @(?!example)|\n?[ \t]*\*\/)/, '');

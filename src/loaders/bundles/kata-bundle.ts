@@ -1,6 +1,7 @@
 import { dirname, join, posix, relative } from 'node:path';
 import { build } from 'esbuild';
 import type { BuildFailure, BuildOptions, Message, Plugin } from 'esbuild';
+import { toPosixPath } from '../../domain/text.ts';
 import { readAuthorFile } from '../files/read-source.ts';
 import type { LoadedKata } from '../katas/katas.ts';
 import { courseError, heed, shown } from '../problems.ts';
@@ -13,38 +14,37 @@ const options = {
   platform: 'neutral',
   target: 'es2022',
   charset: 'utf8',
-  // Names stay: titles and messages may be made from them. Comments go.
+  // Identifiers are not minified, because test titles and messages may be derived from them.
   minifyWhitespace: true,
   minifySyntax: true,
   legalComments: 'none',
   // The kata's own `tsconfig.json` is for editors.
   tsconfigRaw: {},
-  // The engine loads modules with `require`; top-level `this` is what it is in Vitest.
+  // The engine loads modules with `require`. Top-level `this` has the same value as in Vitest.
   supported: { 'dynamic-import': false },
   define: { this: 'globalThis' },
-  // esbuild would let these pass, and they would fail in front of a learner.
+  // By default these are only warnings, and the code would then fail when a learner runs it.
   logOverride: { 'empty-import-meta': 'error', 'unsupported-dynamic-import': 'error' },
   logLevel: 'silent',
 } satisfies BuildOptions;
 
-/** Code of a kata that is bundled to run beside a learner's files. */
+/** Describes kata code that is bundled to run with a learner's files. */
 export interface Bundling {
-  /** What its authors call it, for errors. */
+  /** Used in error messages. */
   what: 'suite' | 'scene' | 'server';
-  /** Where it lies in the kata's folder; it imports nothing from outside of that. */
+  /** Relative to the kata's folder. The code may not import files from outside it. */
   folder: string;
-  /** The files to start from, from `folder`. */
+  /** Entry points, relative to `folder`. */
   entries: readonly string[];
-  /** The packages that the engine gives it. */
+  /** The packages that the engine provides. */
   builtins: readonly string[];
-  /** What the learner calls the file that is imported as `path` (from `folder`, without `./`), if it is theirs. */
+  /** Maps an import (relative to `folder`, without `./`) to a workspace path, if it is a learner's file. */
   learners: (path: string) => string | undefined;
 }
 
 /**
- * Bundles each entry with its support files to CommonJS. What it shares with the learner stays an import: the
- * packages of the engine and the files of the workspace. Throws one `CourseError` with all that is wrong, by
- * file and line.
+ * Bundles each entry point and its support files to CommonJS. The engine's packages and the learner's files stay
+ * external. Throws one `CourseError` that lists every problem by file and line.
  */
 export async function bundleFor(kata: LoadedKata, bundling: Bundling): Promise<string[]> {
   const folder = realPath(join(kata.dir, bundling.folder));
@@ -66,7 +66,7 @@ export async function bundleFor(kata: LoadedKata, bundling: Bundling): Promise<s
   return bundling.entries.map((entry) => codes.get(join(folder, `${entry}.js`)) as string);
 }
 
-/** Reads files as all that authors write is read, whatever they are saved in. */
+/** Decodes source files like all other course files, so that any supported encoding works. */
 const readFiles: Plugin = {
   name: 'author-files',
   setup({ onLoad }) {
@@ -78,7 +78,9 @@ const readFiles: Plugin = {
   },
 };
 
-/** Leaves imports of the workspace and of the engine's packages as they are, and refuses all but files of the folder. */
+/**
+ * Marks the learner's files and the engine's packages as external, and rejects other imports from outside the folder.
+ */
 function keepImports(root: string, bundling: Bundling): Plugin {
   return {
     name: 'keep-imports',
@@ -87,7 +89,7 @@ function keepImports(root: string, bundling: Bundling): Plugin {
         if (kind === 'entry-point') return undefined;
         if (bundling.builtins.includes(path)) return { path, external: true };
         if (!path.startsWith('.')) return { errors: [{ text: noPackages(path, bundling) }] };
-        const file = posix.join(posixPath(relative(root, dirname(importer))), path);
+        const file = posix.join(toPosixPath(relative(root, dirname(importer))), path);
         const learners = bundling.learners(file);
         if (learners !== undefined) return { path: `./${learners}`, external: true };
         if (file.startsWith('..')) return { errors: [{ text: outside(path, bundling) }] };
@@ -97,18 +99,16 @@ function keepImports(root: string, bundling: Bundling): Plugin {
   };
 }
 
-const posixPath = (path: string): string => path.replaceAll('\\', '/');
-
 const noPackages = (path: string, { what, builtins, folder }: Bundling): string =>
-  `a ${what} cannot import \`${path}\`: there is ${builtins.map((name) => `\`${name}\``).join(', ')}, ` +
+  `a ${what} cannot import \`${path}\`: it can import ${builtins.map((name) => `\`${name}\``).join(', ')}, ` +
   `the learner’s files and files in ${folderName(folder)}`;
 
 const outside = (path: string, { folder }: Bundling): string =>
-  `\`${path}\` lies outside ${folderName(folder)}: write a learner’s file as \`./name\`, and keep support files there`;
+  `\`${path}\` is outside ${folderName(folder)}: import a learner’s file as \`./name\`, and keep support files inside that folder`;
 
 const folderName = (folder: string): string => (folder === '' ? 'the kata’s folder' : `\`${folder}/\``);
 
-/** esbuild blames its output format for these, which means nothing to an author. */
+/** esbuild's messages for these refer to its output format, which means nothing to an author. */
 const unsupported: [RegExp, string][] = [
   [/^Top-level await/, 'top-level `await` is not supported: await in a test or in `beforeAll`'],
   [/^"import\.meta"/, '`import.meta` is not supported: bundled files have no URL'],

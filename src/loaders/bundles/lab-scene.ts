@@ -10,7 +10,7 @@ import { root } from '../root.ts';
 
 const file = 'lab.ts';
 
-/** The katas whose code can stand for a part of a design. */
+/** The katas whose code can replace a component of a design. */
 export async function labKatas(): Promise<LabKata[]> {
   return (await katasWithLab()).map(({ kata: { slug, title, stages, lab = [] } }) => ({
     slug,
@@ -21,8 +21,8 @@ export async function labKatas(): Promise<LabKata[]> {
 }
 
 /**
- * The lab's engine as a scene (`grading/scene.ts`) that runs beside learners' code. The files of a kata lie in a folder
- * with its name.
+ * Bundles the lab's simulator as a scene (`src/grading/core/scene.ts`) that runs with the learner's code. Each kata's
+ * files are imported from a folder named after its slug.
  */
 export async function bundleLab(): Promise<string> {
   const parts = (await katasWithLab()).map(async (loaded) => {

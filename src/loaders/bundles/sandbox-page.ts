@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { classicScript } from './classic-script.ts';
 
 /**
- * The page in which learner code runs. Its policy is the wall: the sandbox attribute of the frame takes away
- * the origin, but only the policy takes away the network.
+ * The page in which learner code runs. The frame's `sandbox` attribute only removes the origin; the Content Security
+ * Policy is what blocks the network.
  */
 export async function sandboxPage(): Promise<string> {
   const script = await classicScript('src/grading/runtimes/worker/sandbox.ts');

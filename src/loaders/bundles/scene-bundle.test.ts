@@ -23,18 +23,18 @@ async function open(files: Record<string, string>) {
 const scene = `import { Counter } from './solution/counter.ts';
 import { random } from 'lockstep/kit';
 import { twice } from './figure/twice.ts';
-export const play = ({ from }: { from: number }) => ({ up: twice(new Counter(from).up()), luck: random(1).int(0, 9) });
+export const play = ({ from }: { from: number }) => ({ up: twice(new Counter(from).up()), roll: random(1).int(0, 9) });
 `;
 const twice = { 'figure/twice.ts': 'export const twice = (n: number) => 2 * n;' };
 
-it('plays with the learner’s file where the scene imports the solution’s', async () => {
+it('resolves a scene’s imports of the solution to the learner’s files', async () => {
   const code = await open({ ...twice, 'scene.ts': scene });
   const runtime = createNodeRuntime(await writeNodeEngine());
   const files = {
     'counter.ts': 'export class Counter { constructor(n) { this.n = n } up() { return this.n + 100 } }',
   };
   expect(await playScene(code, files, { from: 5 }, runtime)).toEqual({
-    trace: { up: 210, luck: expect.any(Number) },
+    trace: { up: 210, roll: expect.any(Number) },
   });
   const broken = { 'counter.ts': 'export class Counter { up() { throw new Error("no way up") } }' };
   expect(await playScene(code, broken, { from: 5 }, runtime)).toMatchObject({
@@ -42,8 +42,8 @@ it('plays with the learner’s file where the scene imports the solution’s', a
   });
 });
 
-it('refuses a scene that imports what the learner’s code does not run with', async () => {
+it('rejects a scene that imports an unavailable package', async () => {
   await expect(
     open({ 'scene.ts': "import { it } from 'vitest';\nexport const play = it;\n" }),
-  ).rejects.toThrow('`scene.ts:1`: a scene cannot import `vitest`: there is `lockstep/kit`');
+  ).rejects.toThrow('`scene.ts:1`: a scene cannot import `vitest`: it can import `lockstep/kit`');
 });

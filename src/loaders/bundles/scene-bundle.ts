@@ -2,8 +2,8 @@ import { bundleFor } from './kata-bundle.ts';
 import type { LoadedKata } from '../katas/katas.ts';
 
 /**
- * Bundles a kata's `scene.ts` (see `figures/live/README.md`). Where it imports a file of `solution/`, it gets
- * the learner's file of that name. Throws a `CourseError`.
+ * Bundles a kata's `scene.ts` (see `src/figures/live/README.md`). Imports from `solution/` resolve to the learner's
+ * files. Throws a `CourseError`.
  */
 export async function bundleScene(kata: LoadedKata): Promise<string> {
   const [code = ''] = await bundleFor(kata, {

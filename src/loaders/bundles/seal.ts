@@ -4,15 +4,15 @@ import { gcm } from '@noble/ciphers/aes.js';
 import { nonceLength } from '../../grading/core/sealed-suite.ts';
 import type { StageSuite } from '../../grading/core/runtime.ts';
 
-/** Suites as they are served, and the key (base64) that goes into the page. */
+/** The encrypted suites, and the key (base64) that is embedded in the kata's page. */
 export interface SealedSuites {
   bytes: Uint8Array<ArrayBuffer>;
   key: string;
 }
 
 /**
- * Compresses and encrypts a kata's suites, so that they cannot be read in passing. The key is derived from
- * the text: the same suites always give the same bytes, and no key is used for two texts.
+ * Compresses and encrypts a kata's suites, so that they cannot be read by accident. The key is derived from the
+ * plaintext: the output is reproducible, and no key is reused for different plaintexts.
  */
 export function sealSuites(stages: StageSuite[]): SealedSuites {
   const text = gzipSync(JSON.stringify(stages), { level: 9 });

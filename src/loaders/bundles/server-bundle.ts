@@ -2,8 +2,8 @@ import { bundleFor } from './kata-bundle.ts';
 import type { LoadedKata } from '../katas/katas.ts';
 
 /**
- * Bundles a kata's `serve.ts`, which exports `serve(baseUrl)`: a server made of the learner's files, in a world of
- * its own. Where it imports a file of `solution/`, it gets the learner's file of that name. Throws a `CourseError`.
+ * Bundles a kata's `serve.ts`, whose `serve(baseUrl)` creates a server from the learner's files in its own simulated
+ * environment. Imports from `solution/` resolve to the learner's files. Throws a `CourseError`.
  */
 export async function bundleServer(kata: LoadedKata): Promise<string> {
   const [code = ''] = await bundleFor(kata, {

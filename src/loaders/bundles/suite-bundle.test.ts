@@ -17,21 +17,21 @@ async function bundle(change: Record<string, string> = {}) {
   return bundleSuites(await loadKata(dir));
 }
 
-it('gives one suite a stage, in order, named for stack traces', async () => {
+it('returns one suite per stage, in order, with a path for stack traces', async () => {
   expect((await bundle()).map(({ id, path }) => [id, path])).toEqual([
     ['up', 'up.hidden.test.ts'],
     ['down', 'down.hidden.test.ts'],
   ]);
 });
 
-it('leaves Vitest, the kit and the learner’s files to be imported, and takes support files in', async () => {
+it('keeps Vitest, the kit and the learner’s files external, and inlines support files', async () => {
   const [suite] = await bundle();
   const required = [...(suite?.code.matchAll(/require\("([^"]+)"\)/g) ?? [])].map(([, name]) => name);
   expect(required).toEqual(['vitest', 'lockstep/kit', './counter']);
   expect(suite?.code).toContain('counter.Counter,10)');
 });
 
-it('writes an import from a folder below as the learner’s file is called from the top', async () => {
+it('rewrites an import in a subfolder to the workspace path of the learner’s file', async () => {
   const support = "import { Counter } from '../counter.ts';\nexport const start = new Counter(1).up();\n";
   const suites = await bundle({
     'hidden/model/start.ts': support,
@@ -40,7 +40,7 @@ it('writes an import from a folder below as the learner’s file is called from 
   expect(suites[0]?.code).toContain('require("./counter.ts")');
 });
 
-it('keeps titles and letters as they are, and no comments', async () => {
+it('preserves titles and non-ASCII characters, and removes comments', async () => {
   const text = `// a secret\n/*! kept? */ it('tells 1 › “two”', () => {});\nimport { it } from 'vitest';\n`;
   const [suite] = await bundle({
     'hidden/up.test.ts': text,
@@ -50,7 +50,7 @@ it('keeps titles and letters as they are, and no comments', async () => {
   expect(suite?.code).not.toMatch(/secret|kept/);
 });
 
-it('tells every mistake of every suite by file and line', async () => {
+it('reports every error in every suite by file and line', async () => {
   const bad = (line: string): string => `import './support';\n${line}\n`;
   const suites = { 'hidden/up.test.ts': bad('const = 1;'), 'hidden/down.test.ts': bad("import 'node:fs';") };
   const error = await bundle(suites).catch((thrown: unknown) => thrown as Error);
@@ -59,7 +59,7 @@ it('tells every mistake of every suite by file and line', async () => {
   expect((error as Error).message).toContain('`hidden/down.test.ts:2`: a suite cannot import `node:fs`');
 });
 
-it.each(['../solution/counter', './counters'])('refuses to import %s', async (path) => {
+it.each(['../solution/counter', './counters'])('rejects an import of %s', async (path) => {
   const suites = bundle({ 'hidden/up.test.ts': `import './support';\nimport '${path}';\n` });
   await expect(suites).rejects.toThrow(/hidden\/up\.test\.ts:2/);
 });

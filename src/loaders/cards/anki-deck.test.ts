@@ -3,7 +3,7 @@ import type { Card } from '../../domain/course/card.ts';
 import { ankiDeck } from './anki-deck.ts';
 import { readCards, type PartCards } from './cards.ts';
 
-/** Reads a deck as Anki's importer does: headers, then fields between tabs, in quotation marks where they need them. */
+/** Parses a deck as Anki's importer does: headers, then tab-separated fields that may be quoted. */
 function importDeck(text: string) {
   const headers = new Map(
     [...text.matchAll(/^#([^:\n]+):(.*)$/gm)].map(([, key = '', value = '']) => [key, value]),
@@ -56,13 +56,13 @@ test('tabs, line breaks and quotation marks in a card stay in its field', () => 
   expect(note?.more).toEqual([]);
 });
 
-test('links lead to the address of the site, if it has one', () => {
+test('links are absolute if the site’s URL is known, and removed otherwise', () => {
   const ask = '<p>As <a href="/lessons/caching/expiry/">here</a>?</p>';
   const [bare] = importDeck(ankiDeck(partWith({ ask }), undefined)).notes;
   expect(bare?.front).toBe('<p>As here?</p>');
-  const [placed] = importDeck(ankiDeck(partWith({ ask }), new URL('https://course.example'))).notes;
-  expect(placed?.front).toBe('<p>As <a href="https://course.example/lessons/caching/expiry/">here</a>?</p>');
-  expect(placed?.back).toContain('<a href="https://course.example/lessons/caching/lru/">LRU caching</a>');
+  const [linked] = importDeck(ankiDeck(partWith({ ask }), new URL('https://course.example'))).notes;
+  expect(linked?.front).toBe('<p>As <a href="https://course.example/lessons/caching/expiry/">here</a>?</p>');
+  expect(linked?.back).toContain('<a href="https://course.example/lessons/caching/lru/">LRU caching</a>');
 });
 
 test('the deck of the course has every card once, with a front and a back', async () => {

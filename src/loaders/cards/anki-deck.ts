@@ -1,9 +1,9 @@
 import { siteUrl } from '../../domain/site/url.ts';
 import type { Card } from '../../domain/course/card.ts';
-import { escapeHtml } from './card-html.ts';
+import { escapeHtml } from '../../domain/text.ts';
 import type { PartCards } from './cards.ts';
 
-/** What Anki's importer reads first: https://docs.ankiweb.net/importing/text-files.html#file-headers */
+/** See https://docs.ankiweb.net/importing/text-files.html#file-headers */
 const headers = [
   '#separator:tab',
   '#html:true',
@@ -15,12 +15,11 @@ const headers = [
 ];
 
 /**
- * All cards as a text file for Anki, which puts them into `deck`: a line each, with a tag for each part. Their GUIDs stay, so importing a newer
- * file keeps what Anki knows of a card. Links to lessons lead to `site`, the address at which the course is served;
- * without one they are plain words.
+ * Formats all cards as an Anki import file, one line per card, tagged by part. GUIDs are stable, so importing a newer
+ * file preserves the review history. Links are made absolute with `site`, or become plain text without it.
  */
 export function ankiDeck(parts: readonly PartCards[], site: URL | undefined, deck = 'Lockstep'): string {
-  // Anki takes equal GUIDs for one note, whichever deck they come with.
+  // Anki treats equal GUIDs as the same note, even across decks.
   const course = deck.toLowerCase().replaceAll(/\s+/g, '-');
   const lines = parts.flatMap(({ part, lessons }) =>
     lessons.flatMap(({ lesson, topic, cards }) =>
@@ -29,27 +28,27 @@ export function ankiDeck(parts: readonly PartCards[], site: URL | undefined, dec
         return [
           `${course}/${card.id}`,
           `${course}::${part.id}`,
-          placed(card.ask + choiceList(card), site),
-          placed(card.answer + source, site),
+          resolveLinks(card.ask + choiceList(card), site),
+          resolveLinks(card.answer + source, site),
           deck,
         ];
       }),
     ),
   );
-  return [...headers, ...lines.map((fields) => fields.map(quoted).join('\t'))].join('\n') + '\n';
+  return [...headers, ...lines.map((fields) => fields.map(encodeField).join('\t'))].join('\n') + '\n';
 }
 
 const choiceList = ({ choices = [] }: Card): string =>
   choices.length > 0 ? `<ul>${choices.map((text) => `<li>${escapeHtml(text)}</li>`).join('')}</ul>` : '';
 
-/** With links that lead to the site from outside of it, or none. */
-const placed = (html: string, site: URL | undefined): string =>
-  html.replace(/<a href="(\/[^"]*)">([\s\S]*?)<\/a>/g, (_, path: string, words: string) =>
-    site ? `<a href="${new URL(siteUrl(path), site).href}">${words}</a>` : words,
+/** Makes links absolute, or replaces them with their text if the site's URL is unknown. */
+const resolveLinks = (html: string, site: URL | undefined): string =>
+  html.replace(/<a href="(\/[^"]*)">([\s\S]*?)<\/a>/g, (_, path: string, text: string) =>
+    site ? `<a href="${new URL(siteUrl(path), site).href}">${text}</a>` : text,
   );
 
-/** A field on one line: what would end it early is written as HTML, or between quotation marks. */
-function quoted(field: string): string {
+/** Encodes tabs and line breaks as HTML entities, and quotes a field that contains quotation marks. */
+function encodeField(field: string): string {
   const line = field.replaceAll('\t', '&#9;').replaceAll('\r', '').replaceAll('\n', '&#10;');
   return line.includes('"') ? `"${line.replaceAll('"', '""')}"` : line;
 }

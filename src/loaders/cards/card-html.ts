@@ -1,7 +1,8 @@
+import { escapeHtml } from '../../domain/text.ts';
 import { joinUnits } from '../lessons/joined-units.ts';
 import { drawFormula } from '../lessons/formula.ts';
 
-/** What cards need of a node of the tree that a lesson is parsed to, Markdown and components alike. */
+/** The fields that cards use of a node (Markdown or component) in a lesson's syntax tree. */
 export interface LessonNode {
   type: string;
   tagName?: string;
@@ -12,7 +13,7 @@ export interface LessonNode {
   children?: readonly LessonNode[];
 }
 
-const kept = new Set(['p', 'em', 'strong', 'code', 'pre', 'ul', 'ol', 'li', 'sub', 'sup', 'br', 'a']);
+const allowedTags = new Set(['p', 'em', 'strong', 'code', 'pre', 'ul', 'ol', 'li', 'sub', 'sup', 'br', 'a']);
 
 /** The value of an attribute of a component; `undefined` unless it is written as a string. */
 export function attributeOf(node: LessonNode, wanted: string): string | undefined {
@@ -21,8 +22,8 @@ export function attributeOf(node: LessonNode, wanted: string): string | undefine
 }
 
 /**
- * Part of a lesson as HTML that needs no style sheet and no script: text, code, lists, links and formulas. Of any
- * other component its words are left. Links lead on from anywhere in the site; `page` is the lesson's address.
+ * Renders part of a lesson as self-contained HTML: text, code, lists, links and formulas. Other components are
+ * reduced to their text. Fragment links are resolved against `page`, the lesson's path.
  */
 export function cardHtml(nodes: readonly LessonNode[], page: string): string {
   return nodes.map((node) => nodeHtml(node, page)).join('');
@@ -33,28 +34,24 @@ function nodeHtml(node: LessonNode, page: string): string {
   if (node.name === 'Formula') return formulaHtml(node, page);
   const inner = cardHtml(node.children ?? [], page);
   const tag = node.tagName ?? '';
-  if (!kept.has(tag)) return inner;
+  if (!allowedTags.has(tag)) return inner;
   if (tag === 'br') return '<br>';
   if (tag !== 'a') return `<${tag}>${inner}</${tag}>`;
   const href = String(node.properties?.['href'] ?? '');
   return `<a href="${escapeHtml(href.startsWith('#') ? page + href : href)}">${inner}</a>`;
 }
 
-/** MathML alone: browsers and Anki draw it without KaTeX's fonts. */
+/** Returns only the MathML, which browsers and Anki render without KaTeX's fonts. */
 function formulaHtml(node: LessonNode, page: string): string {
-  const drawn = drawFormula(attributeOf(node, 'tex'), false, page);
-  return /<math[\s\S]*<\/math>/.exec(drawn)?.[0] ?? '';
+  const html = drawFormula(attributeOf(node, 'tex'), false, page);
+  return /<math[\s\S]*<\/math>/.exec(html)?.[0] ?? '';
 }
 
-/** What nodes say, in one line. */
+/** The text content of the nodes, on one line. */
 export function wordsOf(nodes: readonly LessonNode[]): string {
-  const words = ({ value, children, ...node }: LessonNode): string =>
+  const textOf = ({ value, children, ...node }: LessonNode): string =>
     node.name === 'Formula'
       ? (attributeOf(node, 'tex') ?? '')
-      : (value ?? (children ?? []).map(words).join(''));
-  return nodes.map(words).join(' ').replace(/\s+/g, ' ').trim();
+      : (value ?? (children ?? []).map(textOf).join(''));
+  return nodes.map(textOf).join(' ').replace(/\s+/g, ' ').trim();
 }
-
-/** Text as HTML that shows it. */
-export const escapeHtml = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');

@@ -23,7 +23,7 @@ const term = (name: string, lesson = 'caching/lru'): Term => ({
 const cardsOf = (mdx: string, terms: Term[] = []) =>
   lessonCards({ id: 'caching/lru', data: { topic: 'LRU caching' } as never, mdx }, terms).cards;
 
-test('a card asks a question with its choices, and answers with the right one and why it is so', () => {
+test('a card has the question and choices on the front, and the explained answer on the back', () => {
   const [card] = cardsOf(question('How much does `a < b` cost after 20 ms?'));
   expect(card).toEqual({
     id: expect.stringMatching(/^caching\/lru\/q-[0-9a-f]{10}$/),
@@ -33,7 +33,7 @@ test('a card asks a question with its choices, and answers with the right one an
   });
 });
 
-test('a term is asked in the lesson that teaches it', () => {
+test('a term’s card belongs to the lesson that teaches it', () => {
   expect(cardsOf('Text.', [term('quorum', 'consensus/raft'), term('eviction')])).toEqual([
     {
       id: 'caching/lru/t-eviction',
@@ -43,14 +43,14 @@ test('a term is asked in the lesson that teaches it', () => {
   ]);
 });
 
-test('an edited question is a new card, and leaves the others what they were', () => {
+test('an edited question gets a new ID, and the other cards keep theirs', () => {
   const before = cardsOf(question('One?') + question('Two?')).map(({ id }) => id);
   const after = cardsOf(question('One, really?') + question('Two?')).map(({ id }) => id);
   expect(after[0]).not.toBe(before[0]);
   expect(after[1]).toBe(before[1]);
 });
 
-test('a lesson with much to ask has three questions and two terms', () => {
+test('a lesson with more than five candidates gets three questions and two terms', () => {
   const cards = cardsOf(
     ['1?', '2?', '3?', '4?'].map(question).join('\n'),
     ['a', 'b', 'c'].map((name) => term(name)),
@@ -58,7 +58,7 @@ test('a lesson with much to ask has three questions and two terms', () => {
   expect(cards.map(({ id }) => id.replace(/.*\/(\w).*/, '$1')).join('')).toBe('qqqtt');
 });
 
-test('links lead on from outside of the lesson, formulas need no style sheet, other components leave their words', () => {
+test('fragment links get the lesson’s path, formulas become MathML, and other components become text', () => {
   const [card] = cardsOf(
     question(
       'Is <Formula tex="R + W > N" /> a <Term>quorum</Term>, as [here](#quorums) and [there](/glossary/)?',
@@ -81,7 +81,7 @@ test('every written lesson has three to five cards, and no two are the same', as
   expect(new Set(ids).size).toBe(ids.length);
 });
 
-test('below a path, the links on both sides of a card have that path', () => {
+test('links on both sides of a card get the base path', () => {
   const cards = [{ id: 'a/b/q', ask: '<a href="/a/">', answer: '<a href="/b/">' }];
   expect(rebaseCards({ lesson: 'a/b', topic: 'B', cards }, '/course/').cards).toEqual([
     { id: 'a/b/q', ask: '<a href="/course/a/">', answer: '<a href="/course/b/">' },

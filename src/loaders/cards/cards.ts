@@ -3,7 +3,8 @@ import { mdxToHast } from 'satteri';
 import { chooseCards, type Card, type LessonCards } from '../../domain/course/card.ts';
 import type { Term } from '../../domain/course/glossary.ts';
 import type { Part } from '../../domain/course/lesson.ts';
-import { attributeOf, cardHtml, escapeHtml, wordsOf, type LessonNode } from './card-html.ts';
+import { escapeHtml } from '../../domain/text.ts';
+import { attributeOf, cardHtml, wordsOf, type LessonNode } from './card-html.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { readPlan } from '../course-files.ts';
 import { readTerms } from '../glossary-files.ts';
@@ -16,7 +17,7 @@ export interface PartCards {
   lessons: LessonCards[];
 }
 
-/** The cards of the whole course, in reading order: made from the quizzes of lessons and the terms they teach. */
+/** All cards in reading order, generated from each lesson's quizzes and glossary terms. */
 export const readCards = cachedInBuild(async (): Promise<PartCards[]> => {
   const [plan, files, terms] = await Promise.all([readPlan(), readLessons(), readTerms()]);
   const byId = new Map(files.map((file) => [file.id, file]));
@@ -35,12 +36,12 @@ export function lessonCards(
   terms: readonly Term[],
 ): LessonCards {
   const tree = mdxToHast(mdx, { features: { smartPunctuation: true }, position: false }) as LessonNode;
-  const questions = namedIn(tree, 'Question').flatMap((question) => questionCard(question, id));
+  const questions = findComponents(tree, 'Question').flatMap((question) => questionCard(question, id));
   const taught = terms.filter(({ lesson }) => lesson === id).map((term) => termCard(term, id));
   return { lesson: id, topic: data.topic, cards: chooseCards(questions, taught) };
 }
 
-/** The cards of a lesson, with links that work where the site is served below `base`. */
+/** Adds the site's base path to the links in a lesson's cards. */
 export const rebaseCards = (lesson: LessonCards, base: string): LessonCards => ({
   ...lesson,
   cards: lesson.cards.map((card) => ({
@@ -50,7 +51,7 @@ export const rebaseCards = (lesson: LessonCards, base: string): LessonCards => (
   })),
 });
 
-/** The card of a question; none of one without a right choice, which `Question.astro` refuses by itself. */
+/** Returns no card if the question has no correct choice; `Question.astro` reports that error. */
 function questionCard(question: LessonNode, lesson: string): Card[] {
   const parts = question.children ?? [];
   const text = parts.filter(({ name }) => name !== 'Choice');
@@ -75,8 +76,8 @@ const termCard = ({ id, term, means }: Term, lesson: string): Card => ({
   answer: `<p>${escapeHtml(means)}</p>`,
 });
 
-/** Every component of this name, in the order of the text. */
-const namedIn = (node: LessonNode, name: string): LessonNode[] =>
-  node.name === name ? [node] : (node.children ?? []).flatMap((child) => namedIn(child, name));
+/** All components with this name, in document order. */
+const findComponents = (node: LessonNode, name: string): LessonNode[] =>
+  node.name === name ? [node] : (node.children ?? []).flatMap((child) => findComponents(child, name));
 
 const fingerprint = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 10);

@@ -6,22 +6,22 @@ const draw = (language: string, text: string, source = '') =>
 
 const wide = 'digraph { a [label="A rather long name"] a -> "another long name" -> "and a third one" -> d }';
 
-test('a graph is drawn without a browser: across where there is room, downwards on a phone', async () => {
+test('a graph is horizontal on wide screens and vertical on phones', async () => {
   const { svg, narrow } = await draw('dot', wide);
-  const [roomy = 0, small = 0] = [svg, narrow ?? ''].map((it) =>
+  const [wideWidth = 0, narrowWidth = 0] = [svg, narrow ?? ''].map((it) =>
     Number(/viewBox="\S+ \S+ (\S+)/.exec(it)?.[1]),
   );
   expect(svg).toContain('>another long name</text>');
-  expect(roomy).toBeGreaterThan(324);
-  expect(small).toBeLessThan(324);
+  expect(wideWidth).toBeGreaterThan(324);
+  expect(narrowWidth).toBeLessThan(324);
 });
 
-test('letters beyond ASCII are letters like others', async () => {
+test('labels may contain non-ASCII characters', async () => {
   const { svg } = await draw('dot', 'digraph { a [label="Zürich’s café"] }');
   expect(svg).toContain('>Zürich’s café</text>');
 });
 
-test('a sequence fits a phone, and says there what it says elsewhere', async () => {
+test('the narrow version of a sequence diagram fits a phone and has the same text', async () => {
   const { svg, narrow = '' } = await draw(
     'sequence',
     'A->>B: a message of many words\nB->>C: no\nC-xD: lost\ncrash D',
@@ -36,7 +36,7 @@ test('a sequence fits a phone, and says there what it says elsewhere', async () 
 test.each([
   'digraph { a -> b [class="accent"]; c [style=filled] }',
   'digraph { subgraph cluster_x { a } b -> a }',
-])('no colour of a graph is fixed: %s', async (text) => {
+])('a graph has no hard-coded colours: %s', async (text) => {
   const { svg } = await draw('dot', text);
   expect(svg).not.toMatch(/(fill|stroke)="(?!none|currentColor|var\(--)/);
   expect(svg).not.toMatch(/font-family|<title|\sid=/);
@@ -44,9 +44,9 @@ test.each([
 
 const source = `# Lesson\n\n<Diagram>\n\n\`\`\`sequence\nA->>B: one\nA=>B: two\n\`\`\`\n\n</Diagram>\n`;
 
-test('a mistake is told with file, line and offender', async () => {
+test('an error names the file, the line and the invalid text', async () => {
   await expect(draw('sequence', 'A->>B: one\nA=>B: two', source)).rejects.toThrow(
-    '`content/lessons/a/b.mdx`, line 7: `A=>B: two` is no line of a sequence',
+    '`content/lessons/a/b.mdx`, line 7: `A=>B: two` is not valid in a sequence diagram',
   );
 });
 
@@ -66,8 +66,8 @@ test.each([
     'A->>B: incomprehensibilities\nB->>C: x\nC->>D: x\nD->>E: x',
     'line 2: `incomprehensibilities` is too long',
   ],
-  ['mermaid', 'graph TD', '`mermaid` is no language of diagrams'],
-])('%s: `%s` stops the build with %s', async (language, text, message) => {
+  ['mermaid', 'graph TD', '`mermaid` is not a diagram language'],
+])('%s: `%s` fails the build with %s', async (language, text, message) => {
   await expect(draw(language, text)).rejects.toThrow(message);
 });
 

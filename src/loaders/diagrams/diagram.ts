@@ -4,7 +4,7 @@ import { DiagramError, type Drawing } from './drawing.ts';
 import { drawGraph } from './graph.ts';
 import { drawSequence } from './sequence.ts';
 
-/** A diagram as its author wrote it. */
+/** The source of a diagram. */
 export interface DiagramText {
   language: string;
   text: string;
@@ -12,7 +12,10 @@ export interface DiagramText {
 
 const fence = /^```(\w+)\n([\s\S]*?)^```/m;
 
-/** What stands in a `<Diagram>` after its one fence was rendered to HTML; throws a `CourseError` if it is not one. */
+/**
+ * Extracts the source from the rendered HTML of a `<Diagram>`. Throws a `CourseError` unless it has exactly one code
+ * block.
+ */
 export function readDiagram(html: string, file: string): DiagramText {
   const blocks = [...html.matchAll(/<pre\b[^>]*data-language="(\w+)"[^>]*>([\s\S]*?)<\/pre>/g)];
   const [block] = blocks;
@@ -21,20 +24,20 @@ export function readDiagram(html: string, file: string): DiagramText {
   return { language, text: htmlText(body) };
 }
 
-/** What is wrong with a `<Diagram>` that holds anything but one fence. */
+/** The error for a `<Diagram>` that does not contain exactly one code block. */
 export const noDiagram = (file: string): CourseError =>
   new CourseError(
     `\`${file}\`: a \`<Diagram>\` does not hold one diagram`,
     'Write one ```dot or ```sequence fence in it, with an empty line before and after.',
   );
 
-/** Draws a diagram; what is wrong with it is a `CourseError` that names `file` and the line in its `source`. */
+/** Renders a diagram. Throws a `CourseError` that names `file` and the line in `source`. */
 export async function drawDiagram(diagram: DiagramText, file: string, source: string): Promise<Drawing> {
   const { language, text } = diagram;
   try {
     if (language === 'dot') return await drawGraph(text);
     if (language === 'sequence') return drawSequence(text);
-    throw new DiagramError(`\`${language}\` is no language of diagrams`, 0, 'Use ```dot or ```sequence.');
+    throw new DiagramError(`\`${language}\` is not a diagram language`, 0, 'Use ```dot or ```sequence.');
   } catch (error) {
     if (!(error instanceof DiagramError)) throw error;
     const line = lineOfFence(diagram, source) + error.line;
@@ -42,7 +45,7 @@ export async function drawDiagram(diagram: DiagramText, file: string, source: st
   }
 }
 
-/** The line, from 1, on which the fence with this text opens. */
+/** The 1-based line on which the diagram's code block opens. */
 function lineOfFence({ language, text }: DiagramText, source: string): number {
   for (const { 0: whole, index } of source.matchAll(new RegExp(fence, 'gm'))) {
     const [, name, body = ''] = fence.exec(whole) ?? [];

@@ -1,19 +1,19 @@
 /**
- * A drawing as the page shows it: `svg` is what stands where there is room, `narrow` what takes its place on a phone
- * if that has to be another. Lengths are CSS pixels at the usual size of type; the page scales them with the text.
+ * A rendered diagram. `narrow` replaces `svg` on phones if they need another layout. Lengths are CSS pixels at the
+ * default font size; the page scales them with the text.
  */
 export interface Drawing {
   svg: string;
   narrow?: string;
 }
 
-/** The column of text, and the same on a screen of 360 px. */
+/** The width of the text column on a wide screen and on a 360 px screen. */
 export const column = { wide: 608, narrow: 324 };
 
-/** What is wider is shrunk, so far that letters of 14 px become 11 px: anything beyond that is the author’s to mend. */
+/** Diagrams wider than the column are scaled down, until 14 px text becomes 11 px. Anything wider is an error. */
 export const widest = { wide: column.wide * 1.25, narrow: column.narrow * 1.25 };
 
-/** A mistake in a diagram’s text: `line` counts from 1 within the text. */
+/** An error in a diagram's source. `line` is 1-based and relative to that source. */
 export class DiagramError extends Error {
   readonly line: number;
   readonly hint: string;
@@ -25,7 +25,7 @@ export class DiagramError extends Error {
   }
 }
 
-/** An `<svg>` of this size that shrinks with its place and never grows. It is described elsewhere, in words. */
+/** An `<svg>` that shrinks with its container but never grows. Screen readers get the text alternative instead. */
 export function svgElement(width: number, height: number, viewBox: string, inner: string): string {
   const size = `style="width:${rem(width)};aspect-ratio:${tenths(width)}/${tenths(height)}"`;
   return `<svg class="drawing" viewBox="${viewBox}" ${size} aria-hidden="true" focusable="false">${inner}</svg>`;
@@ -33,5 +33,5 @@ export function svgElement(width: number, height: number, viewBox: string, inner
 
 const rem = (pixels: number): string => `${String(Math.round((pixels / 16) * 100) / 100)}rem`;
 
-/** A length with as many digits as one can see. */
+/** Rounds to one decimal place; more precision is not visible. */
 export const tenths = (length: number): string => String(Math.round(length * 10) / 10);

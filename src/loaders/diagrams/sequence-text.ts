@@ -1,12 +1,12 @@
 import { DiagramError } from './drawing.ts';
 
-/** A machine, a person or a part: one lifeline. */
+/** One lifeline: a node, a user or a component. */
 export interface Participant {
   id: string;
   label: string;
 }
 
-/** One row of a sequence; `line` is where it stands in the text. */
+/** One row of a sequence diagram; `line` is its line in the source. */
 export type Row = { line: number } & (
   | { kind: 'message'; from: string; to: string; text: string; dashed: boolean; lost: boolean }
   | { kind: 'step'; at: string; text: string }
@@ -23,7 +23,7 @@ export interface Sequence {
 }
 
 const id = '[\\p{L}\\p{N}_]+';
-const shapes = {
+const patterns = {
   participant: new RegExp(`^participant (${id})(?: as (.+))?$`, 'u'),
   message: new RegExp(`^(${id})\\s*(--?)(>>|x)\\s*(${id})\\s*:\\s*(.+)$`, 'u'),
   note: new RegExp(`^note over (${id}(?:\\s*,\\s*${id})*)\\s*:\\s*(.+)$`, 'iu'),
@@ -35,9 +35,9 @@ const shapes = {
 };
 
 /**
- * Reads a sequence in Mermaid’s notation (`participant`, `A->>B:`, `A-->>B:`, `Note over`, `loop`, `alt`, `else`,
- * `end`), with what a course on failures needs besides: `A-xB:` is lost on the way, `crash A`, `recover A`, and
- * `... 150 ms later`. Throws a `DiagramError` at the first line that it does not know.
+ * Parses Mermaid's sequence notation (`participant`, `A->>B:`, `A-->>B:`, `Note over`, `loop`, `alt`, `else`, `end`),
+ * extended for failures: `A-xB:` (a lost message), `crash A`, `recover A` and `... 150 ms later`. Throws a
+ * `DiagramError` at the first invalid line.
  */
 export function readSequence(text: string): Sequence {
   const participants = new Map<string, Participant>();
@@ -47,7 +47,7 @@ export function readSequence(text: string): Sequence {
     const source = raw.trim();
     const line = index + 1;
     if (source === '' || source.startsWith('%%')) return;
-    const named = shapes.participant.exec(source);
+    const named = patterns.participant.exec(source);
     if (named) {
       const [, name = '', label = name] = named;
       participants.set(name, { id: name, label });
@@ -58,7 +58,7 @@ export function readSequence(text: string): Sequence {
     if (row.kind === 'close') open -= 1;
     if (open < 0 || (row.kind === 'divide' && open === 0)) {
       throw new DiagramError(
-        `\`${source}\` belongs to nothing`,
+        `\`${source}\` is outside a block`,
         line,
         'Open it with `loop`, `alt`, `opt` or `par`.',
       );
@@ -69,28 +69,29 @@ export function readSequence(text: string): Sequence {
   });
   if (open > 0)
     throw new DiagramError('a `loop`, `alt`, `opt` or `par` has no `end`', 1, 'Close it with `end`.');
-  if (rows.length === 0) throw new DiagramError('nothing happens', 1, 'Write a message: `A->>B: hello`.');
+  if (rows.length === 0)
+    throw new DiagramError('the diagram is empty', 1, 'Write a message: `A->>B: hello`.');
   return { participants: [...participants.values()], rows };
 }
 
 function readRow(source: string, line: number): Row {
-  const message = shapes.message.exec(source);
+  const message = patterns.message.exec(source);
   if (message) {
     const [, from = '', dashes, head, to = '', text = ''] = message;
     if (from === to) return { line, kind: 'step', at: from, text };
     return { line, kind: 'message', from, to, text, dashed: dashes === '--', lost: head === 'x' };
   }
-  const note = shapes.note.exec(source);
+  const note = patterns.note.exec(source);
   if (note) return { line, kind: 'note', over: (note[1] ?? '').split(/\s*,\s*/), text: note[2] ?? '' };
-  const life = shapes.life.exec(source);
+  const life = patterns.life.exec(source);
   if (life) return { line, kind: life[1] as 'crash' | 'recover', at: life[2] ?? '' };
   for (const kind of ['pause', 'open', 'divide'] as const) {
-    const found = shapes[kind].exec(source);
+    const found = patterns[kind].exec(source);
     if (found) return { line, kind, text: (found[1] ?? '').trim() };
   }
-  if (shapes.close.test(source)) return { line, kind: 'close' };
+  if (patterns.close.test(source)) return { line, kind: 'close' };
   throw new DiagramError(
-    `\`${source}\` is no line of a sequence`,
+    `\`${source}\` is not valid in a sequence diagram`,
     line,
     'Write `A->>B: text`, `A-->>B: text`, `A-xB: text`, `Note over A,B: text`, `crash A`, `recover A`, `... text`, `loop text` … `end`.',
   );

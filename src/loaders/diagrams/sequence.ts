@@ -3,41 +3,43 @@ import { SequencePen } from './sequence-pen.ts';
 import { readSequence, type Sequence } from './sequence-text.ts';
 import { measure } from './set-text.ts';
 
-const mostParticipants = 5;
+const maxParticipants = 5;
 
-/** Draws a sequence (`sequence-text.ts` says how one is written) as a space-time diagram: time runs downwards. */
+/** Renders a sequence diagram, with time running downwards. `sequence-parser.ts` describes the syntax. */
 export function drawSequence(text: string): Drawing {
   const sequence = readSequence(text);
   const { participants } = sequence;
-  const spare = participants[mostParticipants];
-  if (spare) {
+  const excess = participants[maxParticipants];
+  if (excess) {
     throw new DiagramError(
-      `\`${spare.label}\` is participant ${String(mostParticipants + 1)}, and a phone shows ${String(mostParticipants)}`,
+      `\`${excess.label}\` is participant ${String(maxParticipants + 1)}, and a phone shows ${String(maxParticipants)}`,
       1,
-      'Leave one out, or let one lifeline stand for several machines.',
+      'Leave one out, or let one lifeline represent several nodes.',
     );
   }
-  const wanted = comfortableGap(sequence);
+  const wanted = preferredGap(sequence);
   const svg = draw(sequence, Math.min(wanted, column.wide / participants.length));
   const narrow = draw(sequence, Math.min(wanted, column.narrow / participants.length));
   return svg === narrow ? { svg } : { svg, narrow };
 }
 
-/** How far apart lifelines stand when nothing has to break over lines, within reason. */
-function comfortableGap({ participants, rows }: Sequence): number {
-  const place = new Map(participants.map(({ id }, index) => [id, index]));
+/** The distance between lifelines at which no label wraps, limited to 110 to 190 px. */
+function preferredGap({ participants, rows }: Sequence): number {
+  const indexById = new Map(participants.map(({ id }, index) => [id, index]));
   const gaps = rows.map((row) => {
     if (row.kind === 'step') return measure(row.text, 13) + 22;
     if (row.kind !== 'message') return 0;
-    return measure(row.text, 13) / Math.abs((place.get(row.from) ?? 0) - (place.get(row.to) ?? 0)) + 24;
+    return (
+      measure(row.text, 13) / Math.abs((indexById.get(row.from) ?? 0) - (indexById.get(row.to) ?? 0)) + 24
+    );
   });
-  const heads = participants.map(({ label }) => measure(label, 14) + 28);
-  return Math.min(190, Math.max(110, ...gaps, ...heads));
+  const headerWidths = participants.map(({ label }) => measure(label, 14) + 28);
+  return Math.min(190, Math.max(110, ...gaps, ...headerWidths));
 }
 
 function draw({ participants, rows }: Sequence, gap: number): string {
-  const pen = new SequencePen(participants, gap);
-  for (const row of rows) pen.draw(row);
-  const { width, height, shapes } = pen.finish();
+  const renderer = new SequencePen(participants, gap);
+  for (const row of rows) renderer.draw(row);
+  const { width, height, shapes } = renderer.finish();
   return svgElement(width, height, `0 0 ${String(width)} ${String(height)}`, shapes);
 }

@@ -1,6 +1,6 @@
 import { DiagramError } from './drawing.ts';
 
-/* How wide Source Sans 3 draws each character, in hundredths of the type size. */
+/* Character widths of Source Sans 3, in hundredths of the font size. */
 const widths: [number, string][] = [
   [20, ' '],
   [25, "|',.:;ijlI’‘·"],
@@ -13,34 +13,32 @@ const widths: [number, string][] = [
   [66, 'HNUOQ'],
   [84, 'wMW%m@—…'],
 ];
-const widthOf = new Map(widths.flatMap(([width, letters]) => [...letters].map((letter) => [letter, width])));
+const widthOf = new Map(
+  widths.flatMap(([width, characters]) => [...characters].map((character) => [character, width])),
+);
 
-/** The width of a line of text in pixels at this size of type. */
+/** The width of a line of text in pixels at the font size `size`. */
 export function measure(text: string, size: number): number {
   let sum = 0;
-  for (const letter of text) sum += widthOf.get(letter) ?? 58;
+  for (const character of text) sum += widthOf.get(character) ?? 58;
   return (sum / 100) * size;
 }
 
-/** Breaks text into lines no wider than `most`; throws a `DiagramError` at a word that is wider by itself. */
-export function wrap(text: string, most: number, size: number, line: number): string[] {
+/** Wraps text to `maxWidth` pixels. Throws a `DiagramError` if a single word is wider. */
+export function wrap(text: string, maxWidth: number, size: number, line: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(/\s+/)) {
-    if (measure(word, size) > most) {
+    if (measure(word, size) > maxWidth) {
       throw new DiagramError(
-        `\`${word}\` is too long for a phone: beside the other lifelines there are ${String(Math.floor(most))} px`,
+        `\`${word}\` is too long for a phone: the space between lifelines is ${String(Math.floor(maxWidth))} px`,
         line,
         'Use shorter words or fewer participants.',
       );
     }
     const last = lines.at(-1);
-    if (last !== undefined && measure(`${last} ${word}`, size) <= most)
+    if (last !== undefined && measure(`${last} ${word}`, size) <= maxWidth)
       lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(word);
   }
   return lines;
 }
-
-/** Text as it may stand in SVG. */
-export const escape = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');

@@ -10,39 +10,39 @@ import { readYaml, type ReadData } from './yaml.ts';
 type Parse = (text: string) => ReadData | Promise<ReadData>;
 
 /**
- * Reads the JSON file `path` below `dir` by its schema. What is wrong with it goes to `problems`; then there
- * is no value. `rules` is the file that says what it has to hold.
+ * Reads and validates the JSON file `path` in `dir`. On failure, appends to `problems` and returns `undefined`.
+ * `schemaFile` is the file to which error messages refer the author.
  */
 export const readJsonFile = <T>(
   dir: string,
   path: string,
   schema: z.ZodType<T>,
   problems: string[],
-  rules = `katas/${basename(path).replace('.json', '.schema.json')}`,
-): Promise<T | undefined> => readDataFile(dir, path, schema, problems, rules, parseJson);
+  schemaFile = `katas/${basename(path).replace('.json', '.schema.json')}`,
+): Promise<T | undefined> => readDataFile(dir, path, schema, problems, schemaFile, parseJson);
 
-/** The same for a YAML file. */
+/** Like `readJsonFile`, for YAML. */
 export const readYamlFile = <T>(
   dir: string,
   path: string,
   schema: z.ZodType<T>,
   problems: string[],
-  rules = `katas/${basename(path).replace('.yaml', '.schema.json')}`,
-): Promise<T | undefined> => readDataFile(dir, path, schema, problems, rules, readYaml);
+  schemaFile = `katas/${basename(path).replace('.yaml', '.schema.json')}`,
+): Promise<T | undefined> => readDataFile(dir, path, schema, problems, schemaFile, readYaml);
 
 async function readDataFile<T>(
   dir: string,
   path: string,
   schema: z.ZodType<T>,
   problems: string[],
-  rules: string,
+  schemaFile: string,
   parse: Parse,
 ): Promise<T | undefined> {
   const file = `\`${path}\``;
   const found = await heed(problems, async () => ({ text: await readAuthorFile(join(dir, path)) }));
   if (!found) return undefined;
   if (found.text === undefined) {
-    problems.push(`${file} is missing: write it as \`${rules}\` says.`);
+    problems.push(`${file} is missing: create it as described in \`${schemaFile}\`.`);
     return undefined;
   }
   const { raw, faults } = await parse(found.text);
@@ -56,7 +56,7 @@ async function readDataFile<T>(
   return undefined;
 }
 
-/** esbuild tells the line of every fault, where `JSON.parse` does not, and sees a key that is given twice. */
+/** Unlike `JSON.parse`, esbuild reports the line of every error and detects duplicate keys. */
 async function parseJson(text: string): Promise<ReadData> {
   const describe = ({ text: reason, location }: BuildFailure['errors'][number]): string =>
     `line ${String(location?.line ?? 1)}: ${/[“”„]/.test(reason) ? 'type straight quotes, `"`, not “curly” ones' : reason.replace(/"([^"]+)"/g, '`$1`')}`;

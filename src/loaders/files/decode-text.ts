@@ -1,18 +1,17 @@
-/** The text of a file, whoever saved it, and what had to be guessed. */
 export interface ReadText {
   text: string;
-  /** Set if the file does not say what it is written in. */
+  /** The assumed encoding, if it could not be detected. */
   guess?: string;
 }
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 /**
- * Reads text as people save it: UTF-8 and UTF-16 with or without a byte-order mark, and otherwise Windows-1252, in which
- * every byte is some letter. Line ends stay as they are: the compiler takes them all.
+ * Decodes UTF-8 or UTF-16, with or without a byte-order mark, and falls back to Windows-1252, in which every byte is
+ * valid. Line endings are preserved; the compiler accepts all kinds.
  */
 export function readText(bytes: Uint8Array): ReadText {
-  const utf16 = utf16Of(bytes);
+  const utf16 = detectUtf16(bytes);
   if (utf16) return { text: new TextDecoder(utf16).decode(bytes) };
   try {
     return { text: utf8.decode(bytes) };
@@ -21,8 +20,8 @@ export function readText(bytes: Uint8Array): ReadText {
   }
 }
 
-/** Code is mostly ASCII: in UTF-16, every other byte of it is zero. */
-function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+/** Source code is mostly ASCII, so in UTF-16 every other byte is zero. */
+function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
   const start = bytes.subarray(0, 1_000);

@@ -1,6 +1,6 @@
-/** What systems, editors and package managers leave in folders, and nobody has put there. */
-const litter =
+/** Files and folders that operating systems, editors and package managers create. */
+const junkPattern =
   /^(?:\..*|__MACOSX|node_modules|(?:eh)?thumbs\.db|desktop\.ini|~\$.*|#.*#|.*~|.*\.(?:bak|orig|sw[a-p]|tmp))$/i;
 
-/** Whether a file, or a folder on its way, is of no meaning. */
-export const isLitter = (path: string): boolean => path.split('/').some((part) => litter.test(part));
+/** Whether any segment of `path` is such a file or folder. */
+export const isLitter = (path: string): boolean => path.split('/').some((part) => junkPattern.test(part));

@@ -39,8 +39,8 @@ async function readAs(name: string, save: (text: string) => Uint8Array | string)
   for (const [path, text] of Object.entries(course)) {
     await mkdir(dirname(join(dir, path)), { recursive: true });
     await writeFile(join(dir, path), save(text));
-    for (const litter of ['Thumbs.db', '.DS_Store', 'desktop.ini', 'old.bak', 'state.mdx~'])
-      await writeFile(join(dir, dirname(path), litter), 'not read\0');
+    for (const junk of ['Thumbs.db', '.DS_Store', 'desktop.ini', 'old.bak', 'state.mdx~'])
+      await writeFile(join(dir, dirname(path), junk), 'not read\0');
   }
   const kata = { ...(await loadKata(join(dir, 'katas/tiny'))), dir: undefined };
   const lessons = (await readLessons(dir)).map(({ id, data, mdx }) => ({ id, data, mdx }));
@@ -51,11 +51,11 @@ const utf16 = (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le');
 
 test.each<[string, (text: string) => Uint8Array | string]>([
   ['with a byte-order mark', (text) => `\uFEFF${text}`],
-  ['with the line ends of Windows', (text) => text.replaceAll('\n', '\r\n')],
-  ['with the line ends of old Macs', (text) => text.replaceAll('\n', '\r')],
+  ['with CRLF line endings', (text) => text.replaceAll('\n', '\r\n')],
+  ['with CR line endings', (text) => text.replaceAll('\n', '\r')],
   ['in UTF-16', utf16],
   ['in big-endian UTF-16', (text) => utf16(text).swap16()],
-])('a course saved %s is the same course', async (name, save) => {
+])('a course saved %s loads identically', async (name, save) => {
   const plain = await readAs('plain', (text) => text);
   expect(plain.snippets).toHaveLength(1);
   expect(await readAs(name, save)).toEqual(plain);

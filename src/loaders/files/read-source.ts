@@ -5,20 +5,20 @@ import { readText } from './decode-text.ts';
 import { shown } from '../problems.ts';
 import { courseRoot } from '../root.ts';
 
-/** The text of a file that an author edits, to say in which line a mistake is; empty if there is no such file. */
+/** Reads a file relative to the course's root, to find the line of an error. Empty if the file does not exist. */
 export const authorText = async (file: string): Promise<string> =>
   (await readAuthorFile(join(courseRoot, file))) ?? '';
 
 /**
- * The text of the file at `path`, as every file of a course is read: in UTF-8 or UTF-16, without a byte-order mark, each
- * line ended by `\n`. `undefined` if there is no such file; a `CourseError` if it is saved in another way.
+ * Reads a course file in UTF-8 or UTF-16, removes any byte-order mark and normalises line endings to `\n`. Returns
+ * `undefined` if the file does not exist, and throws a `CourseError` for other encodings.
  */
 export async function readAuthorFile(path: string): Promise<string | undefined> {
   const bytes = await readFile(path).catch(ifMissing);
   return bytes && decode(bytes, path);
 }
 
-/** Turns the failure to find a file or folder into `undefined`; any other failure stays one. */
+/** A `catch` handler that returns `undefined` for a missing file or folder and rethrows other errors. */
 export function ifMissing(error: NodeJS.ErrnoException): undefined {
   if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return undefined;
   throw error;
@@ -27,19 +27,22 @@ export function ifMissing(error: NodeJS.ErrnoException): undefined {
 function decode(bytes: Uint8Array, path: string): string {
   const { text, guess } = readText(bytes);
   if (text.includes('\0')) {
-    throw new CourseError(`\`${shown(path)}\` is no text`, 'Remove it, or save it as plain text, in UTF-8.');
+    throw new CourseError(
+      `\`${shown(path)}\` is not a text file`,
+      'Remove it, or save it as plain text, in UTF-8.',
+    );
   }
-  const start = guess === undefined ? text.indexOf('\uFFFD') : firstForeign(bytes);
+  const start = guess === undefined ? text.indexOf('\uFFFD') : firstInvalidByte(bytes);
   if (start < 0 || (guess === undefined && /\.tsx?$/.test(path))) return text.replace(/\r\n?/g, '\n');
   const { line, word } = wordAt(text, start);
-  const place = `\`${shown(path)}:${String(line)}\`: \`${word}\``;
+  const location = `\`${shown(path)}:${String(line)}\`: \`${word}\``;
   throw guess === undefined
-    ? new CourseError(`${place} has lost a letter`, 'Type the word again, and save the file as UTF-8.')
-    : new CourseError(`${place} is not saved as UTF-8`, 'Save it as UTF-8: editors call this its encoding.');
+    ? new CourseError(`${location} has lost a letter`, 'Type the word again, and save the file as UTF-8.')
+    : new CourseError(`${location} is not saved as UTF-8`, 'Change the file’s encoding to UTF-8.');
 }
 
-/** Where the first byte is that is not UTF-8: in a text that was guessed, each byte is one character. */
-function firstForeign(bytes: Uint8Array): number {
+/** The offset of the first invalid UTF-8 byte. In Windows-1252 this is also the character index. */
+function firstInvalidByte(bytes: Uint8Array): number {
   const lossy = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
   return Buffer.byteLength(lossy.slice(0, lossy.indexOf('\uFFFD')));
 }

@@ -1,21 +1,21 @@
 import { LineCounter, parseDocument, type YAMLError } from 'yaml';
 
-/** What a text says as data; or what is wrong in it: `line 3: …`. */
+/** The parsed value, or errors of the form `line 3: …`. */
 export interface ReadData {
   raw?: unknown;
   faults: string[];
 }
 
-/** Reads YAML as people type it. `above` is the number of lines that stand before `text` in its file. */
-export function readYaml(text: string, above = 0): ReadData {
+/** Parses YAML and explains common mistakes. `lineOffset` is the number of lines before `text` in its file. */
+export function readYaml(text: string, lineOffset = 0): ReadData {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, prettyErrors: false });
   const lines = text.split('\n');
   const describe = (error: YAMLError): string => {
     const { line } = lineCounter.linePos(error.pos[0]);
-    return `line ${String(line + above)}: ${cure(error, lines[line - 1] ?? '')}`;
+    return `line ${String(line + lineOffset)}: ${explainError(error, lines[line - 1] ?? '')}`;
   };
-  // The first says it: what follows are its consequences.
+  // Only the first error is reported; later ones are usually caused by it.
   const [error] = document.errors;
   if (error) return { faults: [describe(error)] };
   try {
@@ -23,19 +23,19 @@ export function readYaml(text: string, above = 0): ReadData {
   } catch (thrown) {
     const line = lines.findIndex((one) => /(?::|^\s*-) +\*/.test(one));
     if (!(thrown instanceof ReferenceError) || line < 0) throw thrown;
-    return { faults: [`line ${String(line + 1 + above)}: ${quote(lines[line] ?? '')}`] };
+    return { faults: [`line ${String(line + 1 + lineOffset)}: ${suggestQuotes(lines[line] ?? '')}`] };
   }
 }
 
-function cure({ code, message }: YAMLError, line: string): string {
-  if (line.includes('\u00a0')) return `\`${line.trim()}\` has a space from a web page: type its spaces again`;
+function explainError({ code, message }: YAMLError, line: string): string {
+  if (line.includes('\u00a0')) return `\`${line.trim()}\` contains a non-breaking space: retype its spaces`;
   if (code === 'TAB_AS_INDENT') return `\`${line.trim()}\` stands after a tab: indent it with spaces`;
   const unquoted = ['BLOCK_AS_IMPLICIT_KEY', 'BLOCK_IN_FLOW', 'BAD_SCALAR_START'].includes(code);
-  return unquoted ? quote(line) : message.replace(/"(?=quote)/, '`"` ');
+  return unquoted ? suggestQuotes(line) : message.replace(/"(?=quote)/, '`"` ');
 }
 
-/** A colon, or a mark at the beginning, means something to YAML: the text that has one is put in quotes. */
-function quote(line: string): string {
+/** Suggests quotes for a value that contains a colon or starts with a YAML indicator character. */
+function suggestQuotes(line: string): string {
   const [, key = '', text = ''] = /^\s*((?:- +)?(?:[\w-]+: +)?)(.*)$/.exec(line) ?? [];
   return `\`${line.trim()}\` needs quotes: write \`${key}'${text.replaceAll("'", "''")}'\``;
 }

@@ -16,7 +16,7 @@ A \`Map<K, V>\` is <Term id="x">ordered</Term>.
 </Stage>
 `;
 
-test('a brief becomes Markdown, and code in it stays as it is', () => {
+test('a brief becomes Markdown, with its code unchanged', () => {
   expect(briefMarkdown(mdx, kata, undefined)).toBe(`Read LRU.
 
 \`\`\`ts

@@ -2,7 +2,10 @@ import type { Kata } from '../../domain/kata/kata.ts';
 
 const code = /(^```[\s\S]*?^```$|`[^`\n]+`)/m;
 
-/** A kata's brief as plain Markdown: its stages are headings, and links lead to the site at `site`, if that is known. */
+/**
+ * Converts a brief to plain Markdown. Stages become headings; links are made absolute with `site`, or become plain
+ * text.
+ */
 export function briefMarkdown(
   mdx: string,
   { stages }: Pick<Kata, 'stages'>,
@@ -18,10 +21,10 @@ export function briefMarkdown(
       .replace(/\{\/\*[\s\S]*?\*\/\}\n?/g, '')
       .replace(/<Stage id="([^"]+)">/g, (_tag, id: string) => heading(id))
       .replace(/<\/?[A-Za-z](?:"[^"]*"|[^>"])*>/g, '')
-      .replace(/\[([^\]]*)\]\((\/[^)]*)\)/g, (_link, words: string, path: string) =>
-        site ? `[${words}](${new URL(path, site).href})` : words,
+      .replace(/\[([^\]]*)\]\((\/[^)]*)\)/g, (_link, label: string, path: string) =>
+        site ? `[${label}](${new URL(path, site).href})` : label,
       );
-  // Every other piece is code, which stays as it is.
+  // The odd pieces are code, which is left unchanged.
   return mdx
     .split(code)
     .map((piece, index) => (index % 2 === 0 ? prose(piece) : piece))

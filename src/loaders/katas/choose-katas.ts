@@ -3,7 +3,10 @@ import { shown } from '../problems.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import { nearest } from '../nearest.ts';
 
-/** The katas that a command is about: those named, or all in the folder `katas`. Throws at a name that is none of them. */
+/**
+ * The slugs that a command applies to: `slugs`, or all in the folder `katas` if it is empty. Throws for an unknown
+ * slug.
+ */
 export async function chooseKatas(katas: string, slugs: readonly string[]): Promise<readonly string[]> {
   const known = await listKatas(katas);
   if (known.length === 0) {

@@ -12,13 +12,13 @@ const solution = `class Queue {
 }
 `;
 
-it('puts something in place of a part of a line', () => {
+it('replaces part of a line', () => {
   expect(applyEdits(solution, [{ find: 'push', put: 'unshift' }])).toEqual({
     text: solution.replace('push', 'unshift'),
   });
 });
 
-it('finds whole lines however far they are indented, and indents what takes their place', () => {
+it('matches whole lines at any indentation, and indents the replacement', () => {
   const edit = {
     find: 'if (this.full) {\n  return false;\n}\n',
     put: 'if (this.full) {\n  this.items.shift();\n}\n',
@@ -28,13 +28,13 @@ it('finds whole lines however far they are indented, and indents what takes thei
   });
 });
 
-it('takes lines away, with their indentation and break, when nothing is put', () => {
+it('deletes lines with their indentation and newline if the replacement is empty', () => {
   expect(applyEdits(solution, [{ find: 'this.items.push(value);', put: '' }])).toEqual({
     text: solution.replace('    this.items.push(value);\n', ''),
   });
 });
 
-it('makes all edits on the text as it was, in any order', () => {
+it('applies all edits to the original text, in any order', () => {
   const edits = [
     { find: 'return true;', put: 'return false;' },
     { find: 'return false;', put: 'return true;' },
@@ -44,16 +44,16 @@ it('makes all edits on the text as it was, in any order', () => {
 });
 
 it.each([
-  ['that is not there', [{ find: 'pop', put: '' }], '`find` of edit 1 is not there'],
-  ['that is there twice', [{ find: 'return', put: '' }], '`find` of edit 1 is there 2 times'],
+  ['without a match', [{ find: 'pop', put: '' }], '`find` of edit 1 has no match'],
+  ['with two matches', [{ find: 'return', put: '' }], '`find` of edit 1 has 2 matches'],
   [
-    'that takes what another has taken',
+    'that overlaps another',
     [
       { find: 'items.push', put: 'items' },
       { find: 'this.items.push(value);', put: '' },
     ],
-    'two edits take the same lines',
+    'two edits overlap',
   ],
-])('refuses an edit %s', (_, edits, problem) => {
+])('rejects an edit %s', (_, edits, problem) => {
   expect(applyEdits(solution, edits)).toEqual({ problem: expect.stringContaining(problem) });
 });

@@ -3,7 +3,7 @@ import { writeFiles } from './kata-fixture.ts';
 import { katasDir, loadKata } from './katas.ts';
 import { courseRoot } from '../root.ts';
 
-/** What the entry of an impostor exports, for tests that play with one: its files are written to `.cache` first. */
+/** Writes an impostor's files to `.cache` and imports its entry module. For tests. */
 export async function importImpostor<T>(slug: string, name: string): Promise<T> {
   const { kata, impostors } = await loadKata(join(katasDir, slug));
   const impostor = impostors.find((one) => one.name === name);

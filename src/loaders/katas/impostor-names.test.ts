@@ -12,11 +12,11 @@ const load = async () => {
   return loadKata(dir);
 };
 
-it('lets a kata pass whose impostors name tests that exist', async () => {
+it('accepts a kata whose impostors name tests that exist', async () => {
   await expect(checkImpostorNames(await load())).resolves.toBeUndefined();
 });
 
-it('stops the build at an impostor that names an unknown test, with both names', async () => {
+it('reports the impostor and the test if the test does not exist', async () => {
   const kata = await load();
   const impostors = kata.impostors.map((impostor) => ({ ...impostor, test: 'counts to ten' }));
   await expect(checkImpostorNames({ ...kata, impostors })).rejects.toThrow(

@@ -6,8 +6,8 @@ import { courseError, shown } from '../problems.ts';
 import { bundleSuites } from '../bundles/suite-bundle.ts';
 
 /**
- * The part of `kata check` that a build can afford: loads the suites, beside the solution, to learn the titles
- * of their tests, and throws a `CourseError` if an impostor names one that does not exist.
+ * The part of `kata check` that is fast enough for a build: loads the suites against the solution to collect the test
+ * titles, and throws a `CourseError` if an impostor names a test that does not exist.
  */
 export async function checkImpostorNames(loaded: LoadedKata): Promise<void> {
   const { kata, dir, solution, impostors } = loaded;
@@ -19,10 +19,10 @@ export async function checkImpostorNames(loaded: LoadedKata): Promise<void> {
     only: null,
   };
   const report = await grade(request, createNodeRuntime(await writeNodeEngine()));
-  const hint = `Run \`npm run kata -- check ${kata.slug}\`: it says more.`;
-  const idle = report.stages.find(({ tests }) => tests.length === 0);
-  if (report.death || idle) {
-    const reason = (report.death ?? idle?.failures[0])?.message ?? 'no test was run';
+  const hint = `Run \`npm run kata -- check ${kata.slug}\` for details.`;
+  const emptyStage = report.stages.find(({ tests }) => tests.length === 0);
+  if (report.death || emptyStage) {
+    const reason = (report.death ?? emptyStage?.failures[0])?.message ?? 'no test was run';
     throw courseError(`\`${shown(dir)}\``, [`Its suites do not run on the solution: ${reason}`], hint);
   }
   const titles = new Set(

@@ -6,20 +6,21 @@ import { readFiles, list } from '../files/folder.ts';
 import { applyEdits } from './impostor-edits.ts';
 import { readJsonFile, readYamlFile } from '../files/data-file.ts';
 
-/** An impostor as it was read; `changed` are the files in which it differs from the solution, whole. */
+/** An impostor before validation. `changed` has the full text of each file that differs from the solution. */
 export interface ReadImpostor {
   name: string;
-  /** Where it is described: what a problem with it names. */
+  /** Where it is defined, for error messages. */
   where: string;
   json?: Impostor | undefined;
   changed: Files;
 }
 
-const listed = 'impostors.yaml';
+const listFile = 'impostors.yaml';
 
 /**
- * Reads all known-wrong solutions of the kata in `dir`: those of `impostors.yaml`, whose files are edits of
- * the solution's or lie whole in `impostors/<name>/`, and those that have an `impostor.json` there.
+ * Reads a kata's impostors (deliberately wrong solutions). Each is defined in `impostors.yaml` or in
+ * `impostors/<name>/impostor.json`, and consists of edits to the solution, complete files in `impostors/<name>/`, or
+ * both.
  */
 export async function readImpostors(
   dir: string,
@@ -29,36 +30,37 @@ export async function readImpostors(
   const { files: top = [] } = (await list(dir)) ?? {};
   const { files: strays = [], folders = [] } = (await list(join(dir, 'impostors'))) ?? {};
   for (const name of strays)
-    problems.push(`\`impostors/${name}\` is read by nothing: an impostor is a folder, or in \`${listed}\`.`);
-  const entries = top.includes(listed) ? await readYamlFile(dir, listed, impostorsSchema, problems) : {};
+    problems.push(`\`impostors/${name}\` is not used: an impostor is a folder, or in \`${listFile}\`.`);
+  const entries = top.includes(listFile) ? await readYamlFile(dir, listFile, impostorsSchema, problems) : {};
   if (!entries) return [];
   const names = [...new Set([...Object.keys(entries), ...folders])].sort();
-  return Promise.all(names.map((name) => readOne(dir, name, entries[name], solution, problems)));
+  return Promise.all(names.map((name) => readImpostor(dir, name, entries[name], solution, problems)));
 }
 
-async function readOne(
+async function readImpostor(
   dir: string,
   name: string,
   entry: Impostor | undefined,
   solution: Files,
   problems: string[],
 ): Promise<ReadImpostor> {
-  const { 'impostor.json': ownJson, ...whole } = (await readFiles(join(dir, 'impostors', name))) ?? {};
+  const { 'impostor.json': ownJson, ...fullFiles } = (await readFiles(join(dir, 'impostors', name))) ?? {};
   const file = `impostors/${name}/impostor.json`;
-  const where = entry ? `${listed}\`, \`${name}` : file;
+  const where = entry ? `${listFile}\`, \`${name}` : file;
   if (entry && ownJson !== undefined)
-    problems.push(`\`${name}\` is described in \`${listed}\` and in \`${file}\`: keep one of them.`);
+    problems.push(`\`${name}\` is described in \`${listFile}\` and in \`${file}\`: keep one of them.`);
   const json = entry ?? (await readJsonFile(dir, file, impostorSchema, problems));
-  const changed = { ...whole };
+  const changed = { ...fullFiles };
   for (const [path, edits] of Object.entries(json?.edits ?? {})) {
-    const says = `\`${where}\`, \`${path}\``;
+    const location = `\`${where}\`, \`${path}\``;
     const text = solution[path];
-    if (text === undefined) problems.push(`${says}: the solution has no such file.`);
-    else if (whole[path] !== undefined) problems.push(`${says}: it lies in \`impostors/${name}/\`, too.`);
+    if (text === undefined) problems.push(`${location}: the solution has no such file.`);
+    else if (fullFiles[path] !== undefined)
+      problems.push(`${location}: it also exists in \`impostors/${name}/\`.`);
     else {
       const edited = applyEdits(text, edits);
       if ('text' in edited) changed[path] = edited.text;
-      else problems.push(`${says}: ${edited.problem}.`);
+      else problems.push(`${location}: ${edited.problem}.`);
     }
   }
   return { name, where, json, changed };

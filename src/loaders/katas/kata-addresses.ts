@@ -2,19 +2,19 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hashedName } from '../bundles/hashed-name.ts';
 
-/** What a kata's page fetches from beside it. All of it has to fit the page: its key, its brief, its commentary. */
-const besidePage = ['suites.bin', 'live.js', 'solution.json', 'project.json'];
+/** The files that a kata's page fetches. They must come from the same build as its key, brief and commentary. */
+const kataFileNames = ['suites.bin', 'live.js', 'solution.json', 'project.json'];
 
-/** Whether a path of the built site is one of these files under its plain name, which no page asks for. */
+/** Whether `path` is the unhashed name of one of these files, which no built page requests. */
 export const isPlainKataFile = (path: string): boolean =>
-  path.startsWith('katas/') && besidePage.some((name) => path.endsWith(`/${name}`));
+  path.startsWith('katas/') && kataFileNames.some((name) => path.endsWith(`/${name}`));
 
-/** Whether it is one of them with its hash. */
+/** Whether `path` is the content-hashed name of one of these files. */
 export const isHashedKataFile = (path: string): boolean => path.startsWith('_astro/kata--');
 
 /**
- * Lets the katas' pages in the folder of a built site name copies of these files that have their hash in the name. A page then
- * gets those that it was built with or none, as with `hashed-files.ts`.
+ * Writes content-hashed copies of these files into a built site and points each kata's page at them. As with
+ * `hashed-files.ts`, a page then gets the version that it was built with or a 404.
  */
 export async function hashKataFiles(site: string): Promise<void> {
   const entries = await readdir(join(site, 'katas'), { withFileTypes: true }).catch(() => []);
@@ -27,7 +27,7 @@ async function hashFilesOf(site: string, slug: string): Promise<void> {
   const names = await readdir(folder);
   if (!names.includes('index.html')) return;
   let page = await readFile(join(folder, 'index.html'), 'utf8');
-  for (const name of besidePage.filter((each) => names.includes(each))) {
+  for (const name of kataFileNames.filter((each) => names.includes(each))) {
     const content = await readFile(join(folder, name));
     const hashed = hashedName(`kata--${slug}-${name}`, content);
     await writeFile(join(site, hashed), content);

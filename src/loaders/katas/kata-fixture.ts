@@ -56,7 +56,7 @@ const right = ['return (this.#value += by);', 'return (this.#value -= by);'] as 
 const impostor = (stage: string, test: string): string =>
   JSON.stringify({ stage, test, belief: 'Nobody ever counts in steps of more than one.' });
 
-/** The files of a complete kata, as small as it can be; for tests, which spoil one of them at a time. */
+/** The files of a minimal valid kata. Tests break one file at a time. */
 export const tinyKata = {
   'kata.json': JSON.stringify(kata, null, 2),
   'brief.mdx': 'Write a counter.\n',
@@ -85,7 +85,7 @@ it('goes up', () => {
 /** `kata.json` of the tiny kata with some fields changed. */
 export const tinyJson = (change: object): string => JSON.stringify({ ...kata, ...change }, null, 2);
 
-/** Writes `files` below `dir`; those that are `undefined` are left out. */
+/** Writes `files` into `dir`, skipping those whose value is `undefined`. */
 export async function writeFiles(
   dir: string,
   files: Readonly<Record<string, string | undefined>>,

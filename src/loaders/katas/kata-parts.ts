@@ -16,7 +16,7 @@ import { readImpostors } from './impostors.ts';
 import type { ReadImpostor } from './impostors.ts';
 import { heed, shown } from '../problems.ts';
 
-/** A kata's folder as it was read; a part is `undefined` if it is missing or could not be understood. */
+/** The contents of a kata's folder. A part is `undefined` if it is missing or invalid. */
 export interface KataParts {
   /** The folder's name. */
   folder: string;
@@ -28,19 +28,19 @@ export interface KataParts {
   impostors: ReadImpostor[];
   /** Whether it has a live figure. */
   live: boolean;
-  /** The requests that it prepares, if it is a server. */
+  /** The example requests, if the kata is a server. */
   requests?: PreparedRequest[] | undefined;
-  /** How strong its suites are, if that was measured. */
+  /** The mutation testing results, if any. */
   mutation?: MutationReport | undefined;
-  /** Which test holds which rule of the brief, if that is written down. */
+  /** Maps the brief's rules to tests, if the kata has a `rules.yaml`. */
   rules?: Rules | undefined;
 }
 
 const texts = ['brief.mdx', 'hints.mdx'];
 const folders = ['starter', 'samples', 'hidden', 'solution'] as const;
-/** A live figure: what runs beside the learner's code, and what draws it. */
+/** A live figure needs a scene, which runs with the learner's code, and a component that draws the result. */
 const live = ['scene.ts', 'figure.tsx'];
-/** A server: what makes one of the learner's code, and requests to begin with. */
+/** A server kata needs code that starts the learner's server, and example requests. */
 const server = ['serve.ts', 'requests.http'];
 const known = new Set<string>([
   ...texts,
@@ -60,26 +60,26 @@ const known = new Set<string>([
   'rules.yaml',
 ]);
 
-/** What is wrong with a kata of which nobody has written a known-wrong solution. */
+/** The problem reported for a kata without impostors. */
 export const noImpostors =
   '`impostors.yaml` is missing, or holds no impostor: without one, nothing proves the suites';
 
-/** Reads all there is of a kata, and notes what is missing, unreadable or known to nobody. */
+/** Reads a kata's folder, and appends missing, invalid and unexpected files to `problems`. */
 export async function readParts(dir: string, problems: string[]): Promise<KataParts> {
   const top = await list(dir);
   if (!top)
     throw new CourseError(`There is no kata folder \`${shown(dir)}\``, 'See `npm run kata -- new <slug>`.');
   for (const name of [...top.files, ...top.folders].filter((found) => !known.has(found))) {
-    problems.push(`\`${name}\` is read by nothing: remove it, or move it to where it belongs.`);
+    problems.push(`\`${name}\` is not used: remove it, or move it to where it belongs.`);
   }
   for (const name of texts.filter((text) => !top.files.includes(text))) {
     problems.push(
-      `\`${name}\` is missing: ${name === 'brief.mdx' ? 'say what is to be built' : 'help in steps'}.`,
+      `\`${name}\` is missing: ${name === 'brief.mdx' ? 'describe what to build' : 'write hints for each stage'}.`,
     );
   }
   const absent = live.filter((file) => !top.files.includes(file));
   if (absent.length === 1) {
-    problems.push(`\`${absent.join()}\` is missing: a live figure is a scene and a figure that draws it.`);
+    problems.push(`\`${absent.join()}\` is missing: a live figure needs both a scene and a figure.`);
   }
   const kata = await readJsonFile(dir, 'kata.json', kataSchema, problems);
   if (kata) await checkLab(dir, kata, problems);
@@ -110,7 +110,7 @@ export async function readParts(dir: string, problems: string[]): Promise<KataPa
   };
 }
 
-/** `kata.json` says which parts of the lab the code can be, and `lab.ts` makes them. */
+/** Checks that `lab.ts` exports the lab components that `kata.json` declares. */
 async function checkLab(dir: string, { lab }: Kata, problems: string[]): Promise<void> {
   const text = await heed(problems, () => readAuthorFile(join(dir, 'lab.ts')));
   if (text !== undefined && !lab)
@@ -131,7 +131,7 @@ async function readRequests(
   const absent = server.filter((file) => !files.includes(file));
   if (absent.length === server.length) return undefined;
   if (absent.length > 0) {
-    problems.push(`\`${absent.join()}\` is missing: a server comes with requests to begin with.`);
+    problems.push(`\`${absent.join()}\` is missing: a server kata needs both a server and example requests.`);
     return undefined;
   }
   const text = await heed(problems, () => readAuthorFile(join(dir, 'requests.http')));
@@ -146,6 +146,8 @@ async function readPart(dir: string, part: string, problems: string[]): Promise<
   if (!found) return undefined;
   const { files } = found;
   if (files && Object.keys(files).length > 0) return files;
-  problems.push(`\`${part}/\` ${files ? 'is empty' : 'is missing'}: every kata has one, with files in it.`);
+  problems.push(
+    `\`${part}/\` ${files ? 'is empty' : 'is missing'}: every kata needs this folder, with at least one file.`,
+  );
   return undefined;
 }

@@ -8,24 +8,23 @@ import { editorTypes } from '../bundles/editor-types.ts';
 import type { LoadedKata } from './katas.ts';
 import { courseRoot, packageFolder, root } from '../root.ts';
 
-/** The fields of a package that a project needs to know. */
-interface Package {
+interface PackageJson {
   version: string;
   engines?: { node?: string };
 }
-const packageOf = async (name: string): Promise<Package> =>
-  JSON.parse(await readFile(join(packageFolder(name), 'package.json'), 'utf8')) as Package;
+const readPackageJson = async (name: string): Promise<PackageJson> =>
+  JSON.parse(await readFile(join(packageFolder(name), 'package.json'), 'utf8')) as PackageJson;
 
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
 
 /**
- * What makes a folder with a learner's files a project of its own, in which `npm install` and `npx vitest` work. Nothing
- * there is published as `lockstep`: the folder of that name is the package.
+ * The files that turn a learner's code into a standalone project, in which `npm install` and `npx vitest` work.
+ * `lockstep` is not fetched from the registry; the project includes it as a local package.
  */
 export async function kataProject({ kata }: LoadedKata, site: string | undefined): Promise<Files> {
   const brief = await readFile(join(courseRoot, 'katas', kata.slug, 'brief.mdx'), 'utf8');
   const [vitest, fastCheck, typescript] = await Promise.all(
-    ['vitest', 'fast-check', 'typescript'].map(packageOf),
+    ['vitest', 'fast-check', 'typescript'].map(readPackageJson),
   );
   return {
     'README.md': readme(kata.title, briefMarkdown(brief, kata, site), vitest?.engines?.node),

@@ -4,20 +4,20 @@ import type { Files } from '../../domain/files.ts';
 import type { KataParts } from './kata-parts.ts';
 
 /**
- * What does not fit together in a kata whose files could be read: each problem with the file (from the
- * kata's folder), the offender and what to do. Pure.
+ * Finds inconsistencies between a kata's files. Each message names the file (relative to the kata's folder), the
+ * problem and the fix. Does no I/O.
  */
 export function findMisfits(parts: KataParts): string[] {
   return [
-    ...stageMisfits(parts),
-    ...entryMisfits(parts),
+    ...stageProblems(parts),
+    ...entryProblems(parts),
     ...strayFiles(parts),
     ...unusedSupport(parts),
-    ...impostorMisfits(parts),
+    ...impostorProblems(parts),
   ];
 }
 
-function stageMisfits({ kata, folder, hidden }: KataParts): string[] {
+function stageProblems({ kata, folder, hidden }: KataParts): string[] {
   if (!kata) return [];
   const problems: string[] = [];
   if (kata.slug !== folder) {
@@ -28,7 +28,7 @@ function stageMisfits({ kata, folder, hidden }: KataParts): string[] {
     );
   }
   for (const field of ['id', 'suite'] as const) {
-    for (const value of repeated(kata.stages.map((stage) => stage[field]))) {
+    for (const value of duplicates(kata.stages.map((stage) => stage[field]))) {
       problems.push(`\`kata.json\`: two stages have the ${field} \`${value}\`: give each its own`);
     }
   }
@@ -57,16 +57,16 @@ function stageMisfits({ kata, folder, hidden }: KataParts): string[] {
   }
   for (const path of Object.keys(hidden).filter(isTestFile)) {
     if (!suites.has(path)) {
-      problems.push(`\`hidden/${path}\` is the suite of no stage: name it in \`kata.json\` or remove it`);
+      problems.push(`\`hidden/${path}\` does not belong to a stage: name it in \`kata.json\` or remove it`);
     }
   }
   return problems;
 }
 
-const repeated = (values: readonly string[]): Set<string> =>
+const duplicates = (values: readonly string[]): Set<string> =>
   new Set(values.filter((value, index) => values.indexOf(value) !== index));
 
-function entryMisfits({ kata, starter, solution }: KataParts): string[] {
+function entryProblems({ kata, starter, solution }: KataParts): string[] {
   if (!kata) return [];
   const without = Object.entries({ starter, solution }).filter(
     ([, files]) => files && !Object.hasOwn(files, kata.entry),
@@ -78,10 +78,10 @@ function entryMisfits({ kata, starter, solution }: KataParts): string[] {
 
 function strayFiles({ starter = {}, samples = {}, hidden = {}, solution = {} }: KataParts): string[] {
   const workspace = new Set([...Object.keys(starter), ...Object.keys(solution)]);
-  const strays = (part: string, files: Files, fits: (path: string) => boolean, rule: string): string[] =>
+  const strays = (part: string, files: Files, isAllowed: (path: string) => boolean, rule: string): string[] =>
     Object.keys(files)
-      .filter((path) => !fits(path))
-      .map((path) => `\`${part}/${path}\` is read by nothing: ${rule}`);
+      .filter((path) => !isAllowed(path))
+      .map((path) => `\`${part}/${path}\` is not used: ${rule}`);
   const isCode = (path: string): boolean => path.endsWith('.ts') && !isTestFile(path);
   const isSample = (path: string): boolean => path.endsWith('.test.ts');
   const shadows = Object.keys(hidden).filter((path) => workspace.has(path));
@@ -94,13 +94,13 @@ function strayFiles({ starter = {}, samples = {}, hidden = {}, solution = {} }: 
   ];
 }
 
-/** A support file counts as used if another file of `hidden/` imports it, be it for a type. */
+/** A support file counts as used if another file in `hidden/` imports it, even if only for a type. */
 function unusedSupport({ hidden = {} }: KataParts): string[] {
   const imported = new Set(Object.entries(hidden).flatMap(([path, text]) => importsOf(path, text)));
   const support = Object.keys(hidden).filter((path) => path.endsWith('.ts') && !isTestFile(path));
   return support
     .filter((path) => !imported.has(path.replace(/\.ts$/, '')))
-    .map((path) => `\`hidden/${path}\` is imported by no suite: import it or remove it`);
+    .map((path) => `\`hidden/${path}\` is not imported by any suite: import it or remove it`);
 }
 
 const importsOf = (path: string, text: string): string[] =>
@@ -108,13 +108,13 @@ const importsOf = (path: string, text: string): string[] =>
     posix.join(posix.dirname(path), name).replace(/\.[jt]s$/, ''),
   );
 
-function impostorMisfits({ kata, solution, impostors }: KataParts): string[] {
+function impostorProblems({ kata, solution, impostors }: KataParts): string[] {
   return impostors.flatMap(({ name, where, json, changed }) => {
     const dir = `impostors/${name}`;
     const problems: string[] = [];
     if (kata && json && !kata.stages.some(({ id }) => id === json.stage)) {
       const ids = kata.stages.map(({ id }) => `\`${id}\``).join(', ');
-      problems.push(`\`${where}\`: there is no stage \`${json.stage}\`: take one of ${ids}`);
+      problems.push(`\`${where}\`: there is no stage \`${json.stage}\`: use one of ${ids}`);
     }
     if (!solution) return problems;
     for (const [path, text] of Object.entries(changed)) {
@@ -122,13 +122,13 @@ function impostorMisfits({ kata, solution, impostors }: KataParts): string[] {
         problems.push(`\`${dir}/${path}\` changes no file of the solution: rename or remove it`);
       } else if (solution[path] === text) {
         problems.push(
-          `\`${dir}/${path}\` is the solution’s own file, unchanged: put the mistake in or remove it`,
+          `\`${dir}/${path}\` is the solution’s own file, unchanged: introduce the bug or remove it`,
         );
       }
     }
     if (Object.keys(changed).length === 0 && !json?.edits) {
       problems.push(
-        `\`${dir}\` changes nothing: give it \`edits\`, or the solution’s file with the mistake in it`,
+        `\`${dir}\` changes nothing: give it \`edits\`, or a copy of the solution’s file with the bug`,
       );
     }
     return problems;

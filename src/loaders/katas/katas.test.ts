@@ -10,7 +10,7 @@ const temp = await mkdtemp(join(tmpdir(), 'lockstep-katas-'));
 afterAll(() => rm(temp, { recursive: true }));
 
 let courses = 0;
-/** A course of one kata: the tiny one with some files replaced, added or, if `undefined`, left out. */
+/** Writes a course with the tiny kata, with some files replaced, added or (if `undefined`) omitted. */
 async function course(change: Record<string, string | undefined> = {}): Promise<string> {
   courses += 1;
   const dir = join(temp, String(courses));
@@ -18,7 +18,7 @@ async function course(change: Record<string, string | undefined> = {}): Promise<
   return dir;
 }
 
-const complaint = async (change: Record<string, string | undefined>): Promise<string> => {
+const loadError = async (change: Record<string, string | undefined>): Promise<string> => {
   const error: unknown = await loadKata(join(await course(change), 'tiny')).catch(
     (thrown: unknown) => thrown,
   );
@@ -26,7 +26,7 @@ const complaint = async (change: Record<string, string | undefined>): Promise<st
   return (error as CourseError).message;
 };
 
-it('loads a kata with the paths that the learner’s workspace has', async () => {
+it('loads a kata with workspace-relative paths', async () => {
   const [kata] = await loadKatas(await course());
   expect(kata).toMatchObject({
     kata: {
@@ -44,7 +44,7 @@ it('loads a kata with the paths that the learner’s workspace has', async () =>
   });
 });
 
-it('lays an impostor’s changed files over the whole solution', async () => {
+it('overlays an impostor’s changed files on the solution', async () => {
   const kata = await loadKata(join(await course({ 'solution/util.ts': 'export {};\n' }), 'tiny'));
   expect(kata.impostors[0]?.files).toEqual({
     'counter.ts': tinyKata['impostors/one-down/counter.ts'],
@@ -52,11 +52,11 @@ it('lays an impostor’s changed files over the whole solution', async () => {
   });
 });
 
-it('holds `lab.ts` to the parts that `kata.json` names', async () => {
+it('checks `lab.ts` against the components declared in `kata.json`', async () => {
   const lab = { 'lab.ts': 'export const ring = () => 1;' };
-  expect(await complaint(lab)).toContain('name what it exports in `kata.json`');
+  expect(await loadError(lab)).toContain('name what it exports in `kata.json`');
   const json = JSON.stringify({ ...JSON.parse(tinyKata['kata.json'] ?? ''), lab: ['ring', 'queue'] });
-  expect(await complaint({ ...lab, 'kata.json': json })).toContain('write `export const queue` in `lab.ts`');
+  expect(await loadError({ ...lab, 'kata.json': json })).toContain('write `export const queue` in `lab.ts`');
 });
 
 it.each([
@@ -73,7 +73,7 @@ it.each([
   [
     'no kata.json',
     { 'kata.json': undefined },
-    '`kata.json` is missing: write it as `katas/kata.schema.json` says.',
+    '`kata.json` is missing: create it as described in `katas/kata.schema.json`.',
   ],
   [
     'a missing field',
@@ -102,7 +102,7 @@ it.each([
     '`stages` is `[]`: it must be at least 1 in number.',
   ],
   [
-    'a lesson of another form',
+    'a malformed lesson ID',
     { 'kata.json': tinyJson({ lessons: ['Caching'] }) },
     '`lessons[0]` is `"Caching"`: it must be `<part>/<lesson>`.',
   ],
@@ -111,11 +111,7 @@ it.each([
     { 'kata.json': tinyJson({ slug: 'other' }) },
     '`kata.json`: the slug `other` is not the folder’s name `tiny`',
   ],
-  [
-    'an entry that is nowhere',
-    { 'kata.json': tinyJson({ entry: 'main.ts' }) },
-    '`solution/main.ts` is missing',
-  ],
+  ['a missing entry file', { 'kata.json': tinyJson({ entry: 'main.ts' }) }, '`solution/main.ts` is missing'],
   ['no brief', { 'brief.mdx': undefined }, '`brief.mdx` is missing'],
   ['no hints', { 'hints.mdx': undefined }, '`hints.mdx` is missing'],
   ['no samples', { 'samples/counter.test.ts': undefined }, '`samples/` is missing'],
@@ -126,22 +122,26 @@ it.each([
     { 'hidden/down.test.ts': undefined },
     '`hidden/down.test.ts` is missing: write the suite of stage `down`.',
   ],
-  ['a suite of no stage', { 'hidden/left.test.ts': '' }, '`hidden/left.test.ts` is the suite of no stage'],
-  ['a support file of no suite', { 'hidden/model.ts': '' }, '`hidden/model.ts` is imported by no suite'],
+  [
+    'a suite without a stage',
+    { 'hidden/left.test.ts': '' },
+    '`hidden/left.test.ts` does not belong to a stage',
+  ],
+  ['an unused support file', { 'hidden/model.ts': '' }, '`hidden/model.ts` is not imported by any suite'],
   [
     'a support file that shadows',
     { 'hidden/counter.ts': '' },
     '`hidden/counter.ts` has the name of a learner’s file',
   ],
-  ['a test in the starter', { 'starter/a.test.ts': '' }, '`starter/a.test.ts` is read by nothing'],
-  ['a stray file', { 'notes.txt': '' }, '`notes.txt` is read by nothing'],
-  ['a stray folder', { 'tests/a.ts': '' }, '`tests` is read by nothing'],
-  ['a stray file in samples', { 'samples/util.ts': '' }, '`samples/util.ts` is read by nothing'],
-  ['an impostor outside a folder', { 'impostors/a.ts': '' }, '`impostors/a.ts` is read by nothing'],
+  ['a test in the starter', { 'starter/a.test.ts': '' }, '`starter/a.test.ts` is not used'],
+  ['a stray file', { 'notes.txt': '' }, '`notes.txt` is not used'],
+  ['a stray folder', { 'tests/a.ts': '' }, '`tests` is not used'],
+  ['a stray file in samples', { 'samples/util.ts': '' }, '`samples/util.ts` is not used'],
+  ['an impostor outside a folder', { 'impostors/a.ts': '' }, '`impostors/a.ts` is not used'],
   [
-    'an impostor of no stage',
+    'an impostor with an unknown stage',
     { 'impostors/one-up/impostor.json': '{"stage":"left","test":"x","belief":"It is so, I think."}' },
-    '`impostors/one-up/impostor.json`: there is no stage `left`: take one of `up`, `down`.',
+    '`impostors/one-up/impostor.json`: there is no stage `left`: use one of `up`, `down`.',
   ],
   [
     'an impostor without its file',
@@ -163,13 +163,13 @@ it.each([
     { 'impostors/one-up/counter.ts': undefined },
     '`impostors/one-up` changes nothing',
   ],
-])('refuses %s', async (_, change, message) => {
-  expect(await complaint(change)).toContain(message);
+])('rejects %s', async (_, change, message) => {
+  expect(await loadError(change)).toContain(message);
 });
 
-it('refuses stages that share an id or a suite', async () => {
+it('rejects stages that share an id or a suite', async () => {
   const stage = { id: 'up', title: 'Going up', suite: 'up.test.ts' };
-  const message = await complaint({ 'kata.json': tinyJson({ stages: [stage, stage] }) });
+  const message = await loadError({ 'kata.json': tinyJson({ stages: [stage, stage] }) });
   expect(message).toContain('two stages have the id `up`');
   expect(message).toContain('two stages have the suite `up.test.ts`');
 });
@@ -179,32 +179,32 @@ it('rejects a former ID that a stage still has', async () => {
     { id: 'up', title: 'Going up', suite: 'up.test.ts' },
     { id: 'down', formerIds: ['up'], title: 'Going down', suite: 'down.test.ts' },
   ];
-  expect(await complaint({ 'kata.json': tinyJson({ stages }) })).toContain(
+  expect(await loadError({ 'kata.json': tinyJson({ stages }) })).toContain(
     '`formerIds` of stage `down` has `up`, which is still the id of a stage',
   );
 });
 
-it('gives points to every stage or to none, and to one at least', async () => {
+it('requires points on all stages or none, with a total above zero', async () => {
   const [up, down] = [
     { id: 'up', title: 'Going up', suite: 'up.test.ts' },
     { id: 'down', title: 'Going down', suite: 'down.test.ts' },
   ];
   const withPoints = (...points: (number | undefined)[]): Promise<string> =>
-    complaint({
+    loadError({
       'kata.json': tinyJson({ stages: [up, down].map((one, at) => ({ ...one, points: points[at] })) }),
     });
   expect(await withPoints(3)).toContain('stage `down` has no `points`');
   expect(await withPoints(0, 0)).toContain('all stages have 0 `points`');
 });
 
-it('refuses a kata without impostors', async () => {
+it('rejects a kata without impostors', async () => {
   const none = Object.keys(tinyKata).filter((path) => path.startsWith('impostors/'));
-  expect(await complaint(Object.fromEntries(none.map((path) => [path, undefined])))).toContain(
+  expect(await loadError(Object.fromEntries(none.map((path) => [path, undefined])))).toContain(
     'holds no impostor',
   );
 });
 
-it('tells all problems of all katas at once, each under its folder, with what to run next', async () => {
+it('reports the problems of all katas together, grouped by folder, with the command to run', async () => {
   const dir = await course({ 'brief.mdx': undefined, 'notes.txt': '' });
   await writeFiles(join(dir, 'other'), { ...tinyKata, 'kata.json': '{' });
   const error = await loadKatas(dir).catch((thrown: unknown) => thrown as CourseError);
@@ -214,18 +214,18 @@ it('tells all problems of all katas at once, each under its folder, with what to
   );
 });
 
-it('takes a course without katas, and refuses a kata that is not there', async () => {
+it('accepts a course without katas, and rejects a missing kata folder', async () => {
   expect(await loadKatas(join(temp, 'none'))).toEqual([]);
   await expect(loadKata(join(temp, 'none'))).rejects.toThrow('There is no kata folder');
 });
 
-it('loads what a server prepares, and tells what is missing or wrong in it', async () => {
+it('loads a server kata’s example requests, and reports missing or invalid files', async () => {
   const serve = 'export const serve = () => ({});';
   const [kata] = await loadKatas(await course({ 'serve.ts': serve, 'requests.http': '### Up\nPOST /up\n' }));
   expect(kata?.requests).toEqual([{ title: 'Up', method: 'POST', target: '/up', headers: [], body: '' }]);
-  expect(await complaint({ 'serve.ts': serve })).toContain('`requests.http` is missing');
-  expect(await complaint({ 'requests.http': '### Up\nGET /\n' })).toContain('`serve.ts` is missing');
-  expect(await complaint({ 'serve.ts': serve, 'requests.http': '### Up\nGET up\n' })).toContain(
+  expect(await loadError({ 'serve.ts': serve })).toContain('`requests.http` is missing');
+  expect(await loadError({ 'requests.http': '### Up\nGET /\n' })).toContain('`serve.ts` is missing');
+  expect(await loadError({ 'serve.ts': serve, 'requests.http': '### Up\nGET up\n' })).toContain(
     '`requests.http`, line 2: write `METHOD /path`',
   );
 });

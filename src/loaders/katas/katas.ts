@@ -12,10 +12,10 @@ import { findMisfits } from './kata-rules.ts';
 import { courseError, shown } from '../problems.ts';
 import { courseRoot } from '../root.ts';
 
-/** A known-wrong solution: `files` is the whole workspace, the solution with the changed files laid over it. */
+/** A deliberately wrong solution. `files` is the whole workspace: the solution overlaid with the changed files. */
 export type LoadedImpostor = Pick<Impostor, 'stage' | 'test' | 'belief'> & { name: string; files: Files };
 
-/** A kata that holds together; paths of files are those in the learner's workspace (`lru-cache.ts`). */
+/** A validated kata. File paths are relative to the learner's workspace (`lru-cache.ts`). */
 export interface LoadedKata {
   kata: Kata;
   /** The kata's folder, as an absolute path. */
@@ -26,11 +26,11 @@ export interface LoadedKata {
   impostors: LoadedImpostor[];
   /** Whether it has a live figure: `scene.ts` and `figure.tsx`. */
   live: boolean;
-  /** The requests that it prepares, if it is a server: it has a `serve.ts`. */
+  /** The example requests, if the kata is a server (it has a `serve.ts`). */
   requests?: PreparedRequest[] | undefined;
-  /** How strong its suites are, as `npm run kata -- mutate` last found; undefined before. */
+  /** The last results of `npm run kata -- mutate`, if it has been run. */
   mutation: MutationReport | undefined;
-  /** Which test holds which rule of the brief; undefined if that is not written down. */
+  /** Maps the brief's rules to tests, if the kata has a `rules.yaml`. */
   rules: Rules | undefined;
 }
 
@@ -47,7 +47,7 @@ export async function loadKatas(dir: string = katasDir): Promise<LoadedKata[]> {
   return awaitAll(slugs.map((slug) => loadKata(join(dir, slug))));
 }
 
-/** Loads the kata in the folder `dir`. Throws one `CourseError` with all that is wrong with it. */
+/** Loads the kata in the folder `dir`. Throws one `CourseError` that lists every problem. */
 export const loadKata = cachedInBuild(async (dir: string): Promise<LoadedKata> => {
   const problems: string[] = [];
   const parts = await readParts(dir, problems);

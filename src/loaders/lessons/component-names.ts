@@ -1,6 +1,6 @@
 import { CourseError } from '../../domain/course-error.ts';
 
-/** What lessons and briefs may use without an import. */
+/** The components that lessons and briefs can use without an import. */
 export const componentNames = [
   'Choice',
   'Diagram',
@@ -16,18 +16,18 @@ export const componentNames = [
 ] as const;
 export type ComponentName = (typeof componentNames)[number];
 
-/** Throws a `CourseError` unless a picture says all that it should: `said` holds its attributes. */
+/** Throws a `CourseError` if any of the given props of a figure or diagram is missing or blank. */
 export function checkSaid(
   name: ComponentName,
-  said: Readonly<Record<string, string | undefined>>,
+  props: Readonly<Record<string, string | undefined>>,
   file: string,
 ): void {
-  const silent = Object.keys(said).find((attribute) => !said[attribute]?.trim());
-  if (silent === undefined) return;
+  const missing = Object.keys(props).find((attribute) => !props[attribute]?.trim());
+  if (missing === undefined) return;
   throw new CourseError(
-    `\`${file}\`: a \`<${name}>\` has no \`${silent}\``,
-    silent === 'alt'
-      ? 'Say in `alt="…"` the same information in words.'
-      : 'Say its one point in `caption="…"`.',
+    `\`${file}\`: a \`<${name}>\` has no \`${missing}\``,
+    missing === 'alt'
+      ? 'Describe the same information in `alt="…"`.'
+      : 'State its main point in `caption="…"`.',
   );
 }

@@ -2,8 +2,8 @@ import katex from 'katex';
 import { CourseError } from '../../domain/course-error.ts';
 
 /**
- * A formula in TeX as HTML that needs no script, with MathML beside it for screen readers. What TeX does not
- * understand is a `CourseError` that names `file` and, if `source` holds the formula, the line.
+ * Renders TeX as static HTML, with MathML for screen readers. Invalid TeX throws a `CourseError` that names `file`
+ * and, if `source` contains the formula, the line.
  */
 export function drawFormula(tex: string | undefined, block: boolean, file: string, source = ''): string {
   if (!tex?.trim()) {
@@ -19,8 +19,8 @@ export function drawFormula(tex: string | undefined, block: boolean, file: strin
     const line = source.includes(tex) ? `, line ${String(source.split(tex)[0]?.split('\n').length)}` : '';
     const reason = error.rawMessage.replace(/\.$/, '');
     throw new CourseError(
-      `\`${file}\`${line}: \`${tex}\` is no formula: ${reason}`,
-      'Mend the TeX in `tex="…"`.',
+      `\`${file}\`${line}: \`${tex}\` is not a valid formula: ${reason}`,
+      'Fix the TeX in `tex="…"`.',
     );
   }
 }

@@ -10,26 +10,26 @@ import { list } from '../files/folder.ts';
 import { readFrontMatter } from '../files/front-matter.ts';
 import { courseError, shown } from '../problems.ts';
 
-/** A written lesson with the whole of its file. */
+/** A lesson and its full source. */
 export interface LessonFile extends WrittenLesson {
   mdx: string;
 }
 
-/** Reads every written lesson, for tools that run without Astro; throws a `CourseError` at a bad front matter. */
+/** Reads all lessons, for tools that run without Astro. Throws a `CourseError` for invalid front matter. */
 export const readLessons = cachedInBuild(async (dir: string = contentDir): Promise<LessonFile[]> =>
   awaitAll((await listLessons(dir)).map((id) => readLesson(id, dir))),
 );
 
-/** The ids of all written lessons; as for a build, a text that lies too high or too deep is one of them. */
-export const listLessons = (dir = contentDir): Promise<string[]> => textsIn(join(dir, 'lessons'));
+/** The IDs of all lessons. Like the build, this includes files at the wrong folder depth. */
+export const listLessons = (dir = contentDir): Promise<string[]> => listMdxFiles(join(dir, 'lessons'));
 
-async function textsIn(dir: string): Promise<string[]> {
+async function listMdxFiles(dir: string): Promise<string[]> {
   const { files = [], folders = [] } = (await list(dir)) ?? {};
-  const below = folders.map(async (folder) =>
-    (await textsIn(join(dir, folder))).map((id) => `${folder}/${id}`),
+  const nested = folders.map(async (folder) =>
+    (await listMdxFiles(join(dir, folder))).map((id) => `${folder}/${id}`),
   );
   const here = files.filter((name) => name.endsWith('.mdx')).map((name) => name.slice(0, -4));
-  return [...here, ...(await Promise.all(below)).flat()];
+  return [...here, ...(await Promise.all(nested)).flat()];
 }
 
 /** Reads the lesson `id`. Throws like `readLessons`. */
@@ -40,7 +40,7 @@ export async function readLesson(id: string, dir = contentDir): Promise<LessonFi
   return { id, file, data: lessonData(mdx, file), mdx };
 }
 
-/** The front matter of a lesson's text; throws a `CourseError` with all that is wrong in it. */
+/** Parses and validates a lesson's front matter. Throws a `CourseError` that lists every problem. */
 export function lessonData(mdx: string, file: string): Lesson {
   const raw = readFrontMatter(mdx, file);
   const parsed = lessonSchema.safeParse(raw);

@@ -9,7 +9,7 @@ import { shown } from '../problems.ts';
 
 type EntryTypes = ReadonlyMap<string, ContentEntryType>;
 
-/** Astro's loader of files, which reads lessons as our own tools do: the same text, the same front matter, the same id. */
+/** Wraps Astro's `glob` loader so that it yields the same text, front matter and IDs as `readLessons`. */
 export function lessonLoader(): Loader {
   const files = glob({
     base: pathToFileURL(join(contentDir, 'lessons')),
@@ -19,17 +19,17 @@ export function lessonLoader(): Loader {
   return {
     ...files,
     load: (context) => {
-      // Astro's own loaders are handed more than the type for those of others tells.
+      // Astro passes `entryTypes` to loaders, although the public type omits it.
       const { entryTypes } = context as LoaderContext & { entryTypes: EntryTypes };
-      return files.load(Object.assign({ ...context }, { entryTypes: readingAsWeDo(entryTypes) }));
+      return files.load(Object.assign({ ...context }, { entryTypes: withCourseParsing(entryTypes) }));
     },
   };
 }
 
-const readingAsWeDo = (types: EntryTypes): EntryTypes =>
+const withCourseParsing = (types: EntryTypes): EntryTypes =>
   new Map(
-    [...types].map(([ending, type]) => [
-      ending,
+    [...types].map(([extension, type]) => [
+      extension,
       {
         ...type,
         async getEntryInfo({ fileUrl }) {

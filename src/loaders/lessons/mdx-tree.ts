@@ -1,19 +1,19 @@
 import { mdxToMdast } from 'satteri';
 import { CourseError } from '../../domain/course-error.ts';
 
-/** A piece of an MDX text: what our tools need of its syntax tree. */
+/** The fields that Lockstep uses of a node in an MDX syntax tree. */
 export interface MdxNode {
   type: string;
-  /** The line on which it begins, from 1. */
+  /** The 1-based start line. */
   line: number;
-  /** Of a component: `Runnable`. */
+  /** For components, such as `Runnable`. */
   name?: string | null;
   attributes?: readonly { type: string; name?: string; value?: unknown }[];
-  /** Of a fence: its language. */
+  /** The language of a code block. */
   lang?: string | null;
-  /** Of text, code and imports. */
+  /** For text, code and imports. */
   value?: string;
-  /** Of links and pictures. */
+  /** For links and images. */
   url?: string;
   children?: readonly MdxNode[];
 }
@@ -23,32 +23,32 @@ type Parsed = Omit<MdxNode, 'line' | 'children'> & {
   children?: readonly Parsed[];
 };
 
-/** Parses an MDX text; throws a `CourseError` with the line at which its syntax breaks. */
+/** Parses MDX. Throws a `CourseError` with the line of a syntax error. */
 export function parseMdx(mdx: string, file: string): MdxNode {
   try {
     return withLines(mdxToMdast(mdx) as Parsed, 1);
   } catch (error) {
     const [, line, reason] = /^(\d+):\d+: ([^]*?)(?: \(mdx[\w:-]*\))?$/.exec((error as Error).message) ?? [];
     if (line === undefined) throw error;
-    throw new CourseError(`\`${file}:${line}\`: ${String(reason)}`, mdxRules);
+    throw new CourseError(`\`${file}:${line}\`: ${String(reason)}`, syntaxHint);
   }
 }
 
-const mdxRules =
+const syntaxHint =
   'In MDX, `<` begins a tag and `{` an expression: write them as `\\<` and `\\{`, or in `code`.';
 
-function withLines({ position, children, ...node }: Parsed, above: number): MdxNode {
-  const line = position?.start.line ?? above;
+function withLines({ position, children, ...node }: Parsed, parentLine: number): MdxNode {
+  const line = position?.start.line ?? parentLine;
   return { ...node, line, ...(children && { children: children.map((child) => withLines(child, line)) }) };
 }
 
-/** All nodes below one, in the order of the text. */
+/** All descendants of a node, in document order. */
 export const nodesOf = (node: MdxNode): MdxNode[] =>
   (node.children ?? []).flatMap((child) => [child, ...nodesOf(child)]);
 
-/** Every component of this name, in the order of the text. */
+/** All components with this name, in document order. */
 export const elementsOf = (tree: MdxNode, name: string): MdxNode[] =>
   nodesOf(tree).filter((node) => node.name === name);
 
-/** What a node says, without marks. */
+/** The text content of a node. */
 export const wordsIn = ({ value, children = [] }: MdxNode): string => value ?? children.map(wordsIn).join('');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { plainSections } from './plain-text.ts';
 
-it('keeps what a lesson says, section by section, without code, quiz, pictures and marks', () => {
+it('extracts the prose of each section, without code, quizzes, figures or markup', () => {
   const mdx = `---
 topic: A
 ---

@@ -1,28 +1,28 @@
 import { withoutFrontMatter } from '../files/front-matter.ts';
 
-/** A piece of a lesson or brief: what stands before its first `##`, or a section. */
+/** A section of a lesson or brief, or the text before its first `##` heading. */
 export interface PlainSection {
   heading?: string;
   text: string;
 }
 
-/** What an MDX text says, without code, quizzes, pictures and marks, cut at its headings. */
+/** Splits MDX at its `##` headings into plain text, without code, quizzes, figures or markup. */
 export function plainSections(mdx: string): PlainSection[] {
   const prose = withoutFrontMatter(mdx)
     .replace(/^```[\s\S]*?^```$/gm, '')
     .replace(/<Quiz>[\s\S]*?<\/Quiz>/g, '')
     .replace(/^(import|export) [\s\S]*?;$/gm, '');
   return prose.split(/^## /m).map((piece, index) => {
-    if (index === 0) return { text: plain(piece) };
+    if (index === 0) return { text: stripMarkup(piece) };
     const [heading = '', ...lines] = piece.split('\n');
-    return { heading: plain(heading), text: plain(lines.join('\n')) };
+    return { heading: stripMarkup(heading), text: stripMarkup(lines.join('\n')) };
   });
 }
 
-/** Tags span lines, and their attributes may hold `>` in quotes or braces: lists of objects go three deep. */
+/** Tags can span lines, and attributes can contain `>` inside quotes or up to three levels of braces. */
 const tag = /<\/?[A-Za-z](?:"[^"]*"|'[^']*'|\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}|[^>"'{])*>/g;
 
-const plain = (markdown: string): string =>
+const stripMarkup = (markdown: string): string =>
   markdown
     .replace(tag, '')
     .replace(/\{\/\*[\s\S]*?\*\/\}/g, '')

@@ -1,6 +1,6 @@
 import { CourseError } from '../../domain/course-error.ts';
 
-/** What a question says, and how many choices it has. */
+/** A question's text, and its numbers of choices and of correct choices. */
 export interface Asked {
   words: string;
   choices: number;
@@ -11,14 +11,14 @@ export interface Asked {
 export function readQuestion(html: string): Asked {
   const [text = '', ...choices] = html.split(/<details class="quiz-choice"/);
   const right = choices.filter((choice) => /^[^>]*\sdata-right/.test(choice)).length;
-  return { words: plain(text), choices: choices.length, right };
+  return { words: stripTags(text), choices: choices.length, right };
 }
 
-/** Throws a `CourseError` unless a question has text, two choices or more, and one right one. */
+/** Throws a `CourseError` unless the question has text, at least two choices, and exactly one correct choice. */
 export function checkQuestion({ words, choices, right }: Asked, file: string): void {
   const question = `\`${file}\`: the question \`${words.slice(0, 60)}\``;
   if (!words)
-    throw new CourseError(`\`${file}\`: a \`<Question>\` asks nothing`, 'Write it above its choices.');
+    throw new CourseError(`\`${file}\`: a \`<Question>\` has no text`, 'Write it above its choices.');
   if (choices < 2) throw new CourseError(`${question} has fewer than two choices`, 'Add a `<Choice>`.');
   if (right !== 1) {
     throw new CourseError(
@@ -28,12 +28,12 @@ export function checkQuestion({ words, choices, right }: Asked, file: string): v
   }
 }
 
-/** Throws a `CourseError` unless a choice says its answer and explains it. */
-export function checkChoice(answer: string | undefined, why: string, file: string): void {
+/** Throws a `CourseError` unless the choice has an answer and an explanation. */
+export function checkChoice(answer: string | undefined, explanation: string, file: string): void {
   if (!answer?.trim()) {
     throw new CourseError(`\`${file}\`: a \`<Choice>\` has no \`answer\``, 'Write `<Choice answer="…">`.');
   }
-  if (!plain(why)) {
+  if (!stripTags(explanation)) {
     throw new CourseError(
       `\`${file}\`: the choice \`${answer}\` is not explained`,
       'Between its tags, say why it is tempting and where it goes wrong (or why it is right).',
@@ -41,4 +41,4 @@ export function checkChoice(answer: string | undefined, why: string, file: strin
   }
 }
 
-const plain = (html: string): string => html.replace(/<[^>]*>/g, '').trim();
+const stripTags = (html: string): string => html.replace(/<[^>]*>/g, '').trim();

@@ -4,31 +4,31 @@ import { resolveDesign, measureRun, type Measurement } from '../../lab/engine/fi
 import { readMetric, metricNames } from '../../lab/model/named-metrics.ts';
 import type { LessonFile } from './lesson-files.ts';
 
-/** A number in a lesson that the lab measures: `[210 ms](#w-news-feed=load=1.5,step=1 "p99")`. */
+/** A lab result that a lesson quotes: `[210 ms](#w-news-feed=load=1.5,step=1 "p99")`. */
 export interface Quoted {
-  /** The file of the lesson. */
+  /** The lesson's path. */
   file: string;
-  /** As it is written, with the link that says where it comes from. */
+  /** The link's text, which contains the number. */
   text: string;
   link: string;
-  /** What the lab measures, in the unit of the text; missing if the link names nothing that there is. */
+  /** The simulated value in the unit of `text`; absent if the link is invalid. */
   measured?: number;
   problem?: string;
 }
 
-const quotes = /\[([^\]]+)\]\([^\s)]*#w-([a-z0-9-]+)=([a-z0-9=.,]+) ["'](.+?)["']\)/g;
+const quotePattern = /\[([^\]]+)\]\([^\s)]*#w-([a-z0-9-]+)=([a-z0-9=.,]+) ["'](.+?)["']\)/g;
 
-/** So far may a number be from what was measured: the lab’s own words say “about”. */
+/** The allowed relative error. The lab itself presents its results as approximate. */
 const tolerance = 0.05;
 
-/** Finds every number that lessons quote from the lab, and measures it in a run like the reader’s. */
+/** Compares each lab result that the lessons quote with the simulation that its link opens. */
 export function checkQuoted(
   lessons: readonly Pick<LessonFile, 'file' | 'mdx'>[],
   designs: ReadonlyMap<string, DesignFile>,
 ): Quoted[] {
   const runs = new Map<string, Measurement>();
   return lessons.flatMap(({ file, mdx }) =>
-    [...mdx.matchAll(quotes)].map(([, text = '', slug = '', state = '', name = '']): Quoted => {
+    [...mdx.matchAll(quotePattern)].map(([, text = '', slug = '', state = '', name = '']): Quoted => {
       const quoted = { file, text, link: `#w-${slug}=${state} "${name}"` };
       const design = designs.get(slug);
       if (!design) return { ...quoted, problem: `there is no design \`${slug}\`` };
@@ -37,7 +37,7 @@ export function checkQuoted(
   );
 }
 
-/** Measures what one link says; `runs` remembers those of links before it. */
+/** Checks one link. `runs` caches simulations across links. */
 function measure(
   file: DesignFile,
   state: string,
@@ -46,7 +46,7 @@ function measure(
   runs: Map<string, Measurement>,
 ): Pick<Quoted, 'measured' | 'problem'> {
   const set = new Map(state.split(',').map((pair) => pair.split('=') as [string, string]));
-  const [load, step, incident] = ['load', 'step', 'incident'].map((knob) => Number(set.get(knob) ?? NaN));
+  const [load, step, incident] = ['load', 'step', 'incident'].map((param) => Number(set.get(param) ?? NaN));
   const stage = file.steps[(step || 1) - 1];
   if (!stage) return { problem: `the design has no step ${String(step)}` };
   const design = resolveDesign(draftAt(file, file.steps.indexOf(stage)));
@@ -56,32 +56,34 @@ function measure(
   runs.set(key, run);
   if (name === 'limit' && run.met) return { problem: 'the link leads to a load that still holds' };
   if (name === 'limit' && run.gives?.part !== stage.gives?.part) {
-    return { problem: `at the load of the link, \`${String(run.gives?.part)}\` gives way: take a lower one` };
+    return {
+      problem: `at the load of the link, \`${String(run.gives?.part)}\` is the bottleneck: use a lower load`,
+    };
   }
   const value = name === 'limit' ? stage.gives?.load : readMetric(design, run, name);
   if (value === undefined) {
-    return { problem: `nothing is called “${name}”: take \`limit\`, \`${metricNames.join('`, `')}\`` };
+    return { problem: `there is no metric “${name}”: use \`limit\`, \`${metricNames.join('`, `')}\`` };
   }
-  const { number, unit } = read(text);
+  const { number, unit } = parseQuantity(text);
   const measured = value / unit;
   return isNear(number, measured) ? { measured } : { measured, problem: 'the number is another' };
 }
 
 const units: Readonly<Record<string, number>> = { s: 1_000, min: 60_000, '%': 0.01, million: 1e6 };
 
-/** The first number of a text, and what its unit is worth in ms, or as a share. */
-function read(text: string): { number: number; unit: number } {
+/** Parses the first number in `text`. `unit` converts it to ms, a fraction or a count. */
+function parseQuantity(text: string): { number: number; unit: number } {
   const [, digits = '', word = ''] = /(\d[\d,]*(?:\.\d+)?)\s*(%|[a-z]+)?/.exec(text) ?? [];
   return { number: Number(digits.replaceAll(',', '') || NaN), unit: units[word] ?? 1 };
 }
 
-/** Whether a number says what was measured: nearly, or rounded to the digits that it has. */
-function isNear(said: number, measured: number): boolean {
-  const digits = String(said)
+/** Whether `quoted` is within the tolerance of `measured`, or equals it after rounding to as many digits. */
+function isNear(quoted: number, measured: number): boolean {
+  const digits = String(quoted)
     .replace(/^0\.0*|\./g, '')
     .replace(/0+$/, '').length;
   return (
-    Math.abs(said - measured) <= tolerance * measured ||
-    Number(measured.toPrecision(Math.max(1, digits))) === said
+    Math.abs(quoted - measured) <= tolerance * measured ||
+    Number(measured.toPrecision(Math.max(1, digits))) === quoted
   );
 }

@@ -5,7 +5,7 @@ import { evaluateModule } from '../../grading/engine/modules.ts';
 import type { ModuleEnvironment } from '../../grading/engine/modules.ts';
 import * as kit from '../../kit/index.ts';
 
-/** What the program of a snippet prints, as the page shows it. Throws what the program throws, also after 10 s. */
+/** Runs a snippet and returns its output as the page would show it. Rethrows its errors, and times out after 10 s. */
 export function printedBy(program: string): string {
   let printed = '';
   const console = createConsole((_, text) => {

@@ -5,12 +5,12 @@ import { readRunnable, snippetsOf } from './runnable.ts';
 const file = 'content/lessons/caching/lru.mdx';
 const fence = (language: string, text: string) => `\`\`\`${language}\n${text}\n\`\`\`\n`;
 
-test('a snippet is a program and what it prints', () => {
+test('a snippet consists of a program and its output', () => {
   const mdx = `Text.\n\n<Runnable path="a.ts">\n\n${fence('ts', 'go();')}\n${fence('text', 'gone')}\n</Runnable>\n`;
   expect(snippetsOf(mdx, file)).toEqual([{ program: 'go();\n', output: 'gone\n', line: 3 }]);
 });
 
-test('a snippet without its output stops the build, naming its file', () => {
+test('a snippet without its output fails the build, naming its file', () => {
   const mdx = `<Runnable>\n\n${fence('ts', 'go();')}\n</Runnable>\n`;
   expect(() => snippetsOf(mdx, file)).toThrow(
     '`content/lessons/caching/lru.mdx:1`: a `<Runnable>` does not hold',
@@ -27,10 +27,10 @@ test('a rendered snippet keeps the highlighted program, and its output as text',
 });
 
 test.each([
-  ['the wrong way round', block('text', 'gone') + block('ts', 'go();')],
-  ['of one kind', block('ts', 'go();') + block('ts', 'gone();')],
-  ['that are three', block('ts', 'go();') + block('text', 'gone') + block('text', 'again')],
-])('a rendered snippet with fences %s stops the build', (_, html) => {
+  ['in the wrong order', block('text', 'gone') + block('ts', 'go();')],
+  ['of the same language', block('ts', 'go();') + block('ts', 'gone();')],
+  ['numbering three', block('ts', 'go();') + block('text', 'gone') + block('text', 'again')],
+])('a rendered snippet with fences %s fails the build', (_, html) => {
   expect(() => readRunnable(html, file)).toThrow('does not hold a program');
 });
 

@@ -1,25 +1,27 @@
 import { CourseError } from '../../domain/course-error.ts';
 import { elementsOf, parseMdx } from './mdx-tree.ts';
 
-/** A snippet as its author wrote it: the program, and what it is recorded to print. */
+/** A runnable program and its recorded output. */
 export interface Snippet {
   program: string;
   output: string;
 }
 
-/** Every snippet of an MDX text, with its line; throws a `CourseError` if one is not a `ts` fence and a `text` fence. */
+/**
+ * Finds all snippets and their lines. Throws a `CourseError` unless each is a `ts` block followed by a `text` block.
+ */
 export function snippetsOf(mdx: string, file: string): (Snippet & { line: number })[] {
   return elementsOf(parseMdx(mdx, file), 'Runnable').map(({ children = [], line }) => {
     const [program, output] = children;
-    const isWhole = children.length === 2 && program?.lang === 'ts' && output?.lang === 'text';
-    if (!isWhole) throw malformed(`${file}:${String(line)}`);
-    return { program: withBreak(program.value), output: withBreak(output.value), line };
+    const isValid = children.length === 2 && program?.lang === 'ts' && output?.lang === 'text';
+    if (!isValid) throw malformed(`${file}:${String(line)}`);
+    return { program: withFinalNewline(program.value), output: withFinalNewline(output.value), line };
   });
 }
 
-const withBreak = (text = ''): string => (text === '' ? '' : `${text}\n`);
+const withFinalNewline = (text = ''): string => (text === '' ? '' : `${text}\n`);
 
-/** The two fences of a snippet after they were rendered: the highlighted program, and its output as text in HTML. */
+/** Extracts the highlighted program and the HTML-escaped output from a rendered `<Runnable>`. */
 export function readRunnable(html: string, file: string): Snippet {
   const blocks = [...html.matchAll(/<pre\b[^>]*data-language="(\w+)"[^>]*>[\s\S]*?<\/pre>/g)];
   const [program, output] = blocks;

@@ -1,4 +1,4 @@
-/** The file an author edits to change the page at `url`, for error messages: a lesson’s, or a kata’s brief. */
+/** The lesson or brief from which the page at `url` is built, for error messages. */
 export function authorFile(url: URL): string {
   const path = url.pathname.replace(/^\/|\/$/g, '');
   if (path.startsWith('lessons/')) return `content/${path}.mdx`;

@@ -1,6 +1,6 @@
 import { readCards } from '../../loaders/cards/cards.ts';
 
-/** The ids of each lesson's cards: enough to count what is due. */
+/** The card IDs of each lesson, which are enough to count the cards that are due. */
 export async function GET(): Promise<Response> {
   const lessons = (await readCards()).flatMap((part) => part.lessons);
   return Response.json(

@@ -1,5 +1,5 @@
 import type { APIRoute } from 'astro';
 import { editorTypes } from '../../loaders/bundles/editor-types.ts';
 
-/** The declarations that Monaco's compiler is given, fetched when the first editor of a page is made. */
+/** The type declarations for Monaco's TypeScript compiler. */
 export const GET: APIRoute = async () => Response.json(await editorTypes());

@@ -1,6 +1,6 @@
 import type { APIRoute } from 'astro';
 import { labScene } from '../../loaders/bundles/lazy-files.ts';
 
-/** What runs a design beside the learner's own code. */
+/** The scene that simulates a design with the learner's code. */
 export const GET: APIRoute = async () =>
   new Response(await labScene(), { headers: { 'Content-Type': 'text/javascript' } });

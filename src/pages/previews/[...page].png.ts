@@ -3,7 +3,7 @@ import { loadCourse } from '../../loaders/course.ts';
 import { readSite } from '../../loaders/course-files.ts';
 import { previewImage } from '../../integrations/preview-image.ts';
 
-/** Other sites can ask for a picture only if the build knows the address of its own. */
+/** Open Graph images need absolute URLs, so they are built only if the site's URL is known. */
 export const getStaticPaths = (async () => {
   if (!import.meta.env.SITE) return [];
   const { lessons, katas } = await loadCourse();
@@ -11,23 +11,23 @@ export const getStaticPaths = (async () => {
   return [
     {
       params: { page: 'site' },
-      props: { title: tagline, above: name },
+      props: { title: tagline, section: name },
     },
     ...lessons.map(({ id, data, part }) => ({
       params: { page: `lessons/${id}` },
-      props: { title: data.title, above: part.title },
+      props: { title: data.title, section: part.title },
     })),
     ...katas.map(({ slug, title }) => ({
       params: { page: `katas/${slug}` },
-      props: { title, above: 'Kata' },
+      props: { title, section: 'Kata' },
     })),
   ];
 }) satisfies GetStaticPaths;
 
 interface Props {
   title: string;
-  above: string;
+  section: string;
 }
 
 export const GET: APIRoute<Props> = ({ props }) =>
-  new Response(previewImage(props.title, props.above), { headers: { 'Content-Type': 'image/png' } });
+  new Response(previewImage(props.title, props.section), { headers: { 'Content-Type': 'image/png' } });

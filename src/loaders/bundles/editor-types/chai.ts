@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 
 /**
- * The global namespace `Chai`, on which Vitest's `expect` builds (`.not`, `.to`, `.resolves`), from the text of
- * `@types/chai`. Left out: comments, and the 1,500 lines of the `assert` interface, which no kata uses.
+ * Extracts from `@types/chai` the global namespace `Chai`, on which Vitest's `expect` is built (`.not`, `.to`,
+ * `.resolves`). Omits comments and the 1,500 lines of the `assert` interface, which no kata uses.
  */
 export function chaiNamespace(path: string): string {
   const source = ts.createSourceFile(path, readFileSync(path, 'utf8'), ts.ScriptTarget.Latest);

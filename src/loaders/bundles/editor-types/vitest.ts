@@ -1,4 +1,4 @@
-/** What a learner's test takes from `vitest`: the editor is told of nothing more, to keep its declarations small. */
+/** The `vitest` exports that the editor knows. The list is limited to keep the declarations small. */
 export {
   afterAll,
   afterEach,

@@ -9,6 +9,6 @@ export async function getStaticPaths() {
     .map((loaded) => ({ params: { slug: loaded.kata.slug }, props: { loaded } }));
 }
 
-/** What runs beside the learner's code for a kata's live figure. */
+/** The scene that runs with the learner's code to drive a kata's live figure. */
 export const GET: APIRoute = async ({ props }) =>
   new Response(await bundleScene(props.loaded), { headers: { 'Content-Type': 'text/javascript' } });

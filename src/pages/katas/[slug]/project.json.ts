@@ -7,6 +7,6 @@ export async function getStaticPaths() {
   return katas.map((loaded) => ({ params: { slug: loaded.kata.slug }, props: { loaded } }));
 }
 
-/** What the learner's files need to be a project of their own, elsewhere. */
+/** The files that turn the learner's code into a standalone project. */
 export const GET: APIRoute = async ({ props, site }) =>
   Response.json(await kataProject(props.loaded, site?.href));

@@ -6,5 +6,5 @@ export async function getStaticPaths() {
   return katas.map((loaded) => ({ params: { slug: loaded.kata.slug }, props: { loaded } }));
 }
 
-/** The files of a kata's solution: its page fetches them when the learner asks for them. */
+/** The files of a kata's solution, fetched only when the learner opens it. */
 export const GET: APIRoute = ({ props }) => Response.json(props.loaded.solution);

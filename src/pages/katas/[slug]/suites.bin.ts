@@ -7,7 +7,7 @@ export async function getStaticPaths() {
   return katas.map((loaded) => ({ params: { slug: loaded.kata.slug }, props: { loaded } }));
 }
 
-/** A kata's hidden suites, sealed; its page holds the key. */
+/** A kata's encrypted hidden suites. The key is in the kata's page. */
 export const GET: APIRoute = async ({ props }) => {
   const { bytes } = await sealedSuites(props.loaded);
   return new Response(bytes, { headers: { 'Content-Type': 'application/octet-stream' } });
