@@ -4,7 +4,7 @@ import mdx from '@astrojs/mdx';
 import preact from '@astrojs/preact';
 import { defineConfig } from 'astro/config';
 import { toPosixPath } from './src/domain/text.ts';
-import { authorFiles } from './src/integrations/source-encoding.ts';
+import { sourceEncoding } from './src/integrations/source-encoding.ts';
 import { buildProgress } from './src/integrations/build-progress.ts';
 import { courseImports } from './src/integrations/course-imports.ts';
 import { editorStyles } from './src/integrations/editor-styles.mjs';
@@ -74,7 +74,7 @@ export default defineConfig({
   },
   vite: {
     cacheDir: '.cache/vite',
-    plugins: [authorFiles(), courseImports(), editorStyles(), formulaStyles(), prebuiltTypeChecker()],
+    plugins: [sourceEncoding(), courseImports(), editorStyles(), formulaStyles(), prebuiltTypeChecker()],
     oxc: { jsx },
     server: { fs: { allow: [courseRoot, root] } },
     build: {

@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { authorFiles } from './src/integrations/source-encoding.ts';
+import { sourceEncoding } from './src/integrations/source-encoding.ts';
 import { kataTarget } from './src/integrations/kata-target.ts';
 
 /** In ms. It only catches what hangs: it leaves room for a busy machine. */
@@ -36,7 +36,7 @@ export default defineConfig({
       },
       // The katas' suites under plain Vitest. In `npm test`, `kata check` runs them with Lockstep's engine.
       {
-        plugins: [authorFiles(), kataTarget()],
+        plugins: [sourceEncoding(), kataTarget()],
         test: { name: 'katas', testTimeout, include: ['katas/*/{samples,hidden}/*.test.ts'] },
       },
     ],

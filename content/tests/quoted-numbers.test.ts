@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { readDesigns } from '../../src/loaders/design-files.ts';
 import { readLessons } from '../../src/loaders/lessons/lesson-files.ts';
-import { checkQuoted } from '../../src/loaders/lessons/quoted-numbers.ts';
+import { checkQuotedNumbers } from '../../src/loaders/lessons/quoted-numbers.ts';
 
 const designs = await readDesigns();
-const problemOf = (mdx: string) => checkQuoted([{ file: 'a lesson', mdx }], designs)[0]?.problem;
+const problemOf = (mdx: string) => checkQuotedNumbers([{ file: 'a lesson', mdx }], designs)[0]?.problem;
 
 test('finds the numbers that lessons quote, for `course check` to measure', async () => {
-  const quoted = checkQuoted(await readLessons(), new Map());
+  const quoted = checkQuotedNumbers(await readLessons(), new Map());
   expect(quoted.length).toBeGreaterThan(10);
 });
 

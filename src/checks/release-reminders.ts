@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { readText } from '../loaders/files/decode-text.ts';
+import { decodeText } from '../loaders/files/decode-text.ts';
 import type { LoadedKata } from '../loaders/katas/katas.ts';
-import { isLitter } from '../loaders/files/junk-files.ts';
+import { isJunkFile } from '../loaders/files/junk-files.ts';
 import type { Kata } from '../domain/kata/kata.ts';
 
 /**
@@ -14,7 +14,7 @@ export async function releaseReminders(katas: readonly LoadedKata[]): Promise<st
   const [{ dir: cwd } = {}] = katas;
   const git = (...args: string[]): Promise<string> =>
     promisify(execFile)('git', args, { encoding: 'buffer', ...(cwd && { cwd }) }).then(({ stdout }) =>
-      readText(stdout).text.trim(),
+      decodeText(stdout).text.trim(),
     );
   const tag = await git('describe', '--tags', '--abbrev=0').catch(() => '');
   if (tag === '') return [];
@@ -31,7 +31,7 @@ export async function releaseReminders(katas: readonly LoadedKata[]): Promise<st
     const folders = ['--', `${dir}/starter`, `${dir}/hidden`];
     const changed = await git('diff', '--name-only', tag, ...folders);
     const added = await git('ls-files', '--others', '--exclude-standard', '--full-name', ...folders);
-    const file = `${changed}\n${added}`.split('\n').find((path) => path !== '' && !isLitter(path));
+    const file = `${changed}\n${added}`.split('\n').find((path) => path !== '' && !isJunkFile(path));
     if (file === undefined || released.version !== version) return lost;
     return [
       ...lost,

@@ -7,10 +7,10 @@ import { orderLessons } from '../domain/course/lesson-order.ts';
 import { plural } from '../domain/text.ts';
 import { contentDir, readOutline, readPlan } from '../loaders/course-files.ts';
 import { readDesigns } from '../loaders/design-files.ts';
-import { readAuthorFile } from '../loaders/files/read-source.ts';
+import { readSourceFile } from '../loaders/files/read-source.ts';
 import { readLessons } from '../loaders/lessons/lesson-files.ts';
-import { checkQuoted } from '../loaders/lessons/quoted-numbers.ts';
-import { shown } from '../loaders/problems.ts';
+import { checkQuotedNumbers } from '../loaders/lessons/quoted-numbers.ts';
+import { displayPath } from '../loaders/problems.ts';
 
 /** `lessons report`. Resolves to whether a lesson covers every required section. */
 export async function reportCommand(json: boolean): Promise<boolean> {
@@ -22,15 +22,15 @@ export async function reportCommand(json: boolean): Promise<boolean> {
 
 /** `lessons numbers`. Resolves to whether the lab reproduces every number that lessons quote from it. */
 export async function numbersCommand(json: boolean): Promise<boolean> {
-  const quoted = checkQuoted(await readLessons(), await readDesigns());
+  const quoted = checkQuotedNumbers(await readLessons(), await readDesigns());
   console.log(json ? JSON.stringify(quoted, null, 2) : formatQuotedNumbers(quoted));
   return quoted.every(({ problem }) => problem === undefined);
 }
 
 /** `lessons index`: writes `content/documents.runs`. It holds only hashes, so the documents stay out of the repository. */
 export async function indexCommand(files: readonly string[]): Promise<string> {
-  const index = indexRuns(await Promise.all(files.map(async (file) => (await readAuthorFile(file)) ?? '')));
+  const index = indexRuns(await Promise.all(files.map(async (file) => (await readSourceFile(file)) ?? '')));
   const path = join(contentDir, 'documents.runs');
   await writeFile(path, index);
-  return `${shown(path)}: indexed every ${String(runLength)}-word sequence of ${plural(files.length, 'document')}, ${plural(index.length, 'byte')}`;
+  return `${displayPath(path)}: indexed every ${String(runLength)}-word sequence of ${plural(files.length, 'document')}, ${plural(index.length, 'byte')}`;
 }

@@ -1,7 +1,7 @@
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
-import { readAuthorFile } from '../loaders/files/read-source.ts';
-import { list, readFiles } from '../loaders/files/folder.ts';
+import { readSourceFile } from '../loaders/files/read-source.ts';
+import { listFolder, readFiles } from '../loaders/files/folder.ts';
 import { isCourse, realPath, root } from '../loaders/root.ts';
 import { CourseError } from '../domain/course-error.ts';
 import { toPosixPath } from '../domain/text.ts';
@@ -47,7 +47,7 @@ async function writeIfMissing(path: string, text: string): Promise<void> {
 /** Adds what the course needs to its `package.json`, keeping existing values. */
 async function writeManifest(dir: string, template: Manifest): Promise<void> {
   const path = join(dir, 'package.json');
-  const existing = JSON.parse((await readAuthorFile(path)) ?? '{}') as Manifest;
+  const existing = JSON.parse((await readSourceFile(path)) ?? '{}') as Manifest;
   // Replace the placeholder test script of `npm init`.
   const isReal = ([, script]: [string, string]): boolean => !script.includes('no test specified');
   const existingScripts = Object.fromEntries(Object.entries(existing.scripts ?? {}).filter(isReal));
@@ -65,7 +65,7 @@ async function copyShared(dir: string): Promise<void> {
   const isShared = (path: string): boolean => basename(path) !== 'lockstep.png';
   await cp(join(root, 'public'), join(dir, 'public'), { recursive: true, filter: isShared });
   await mkdir(join(dir, 'katas'), { recursive: true });
-  for (const name of (await list(join(root, 'katas')))?.files ?? []) {
+  for (const name of (await listFolder(join(root, 'katas')))?.files ?? []) {
     await cp(join(root, 'katas', name), join(dir, 'katas', name));
   }
 }

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { readFiles } from '../loaders/files/folder.ts';
-import { shown } from '../loaders/problems.ts';
+import { displayPath } from '../loaders/problems.ts';
 import { root } from '../loaders/root.ts';
 import { CourseError } from '../domain/course-error.ts';
 import { kataSchema } from '../domain/kata/kata.ts';
@@ -23,14 +23,17 @@ export async function newKata(katas: string, slug: string): Promise<string> {
   await mkdir(katas, { recursive: true });
   await mkdir(dir).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error;
-    throw new CourseError(`\`${shown(dir)}\` already exists`, 'Choose another name, or remove the folder.');
+    throw new CourseError(
+      `\`${displayPath(dir)}\` already exists`,
+      'Choose another name, or remove the folder.',
+    );
   });
   for (const [path, text] of Object.entries((await readFiles(templateDir)) ?? {})) {
     const target = join(dir, instantiate(path, slug));
     await mkdir(dirname(target), { recursive: true });
     await writeFile(target, instantiate(text, slug));
   }
-  return nextSteps(shown(dir), slug);
+  return nextSteps(displayPath(dir), slug);
 }
 
 /** Replaces the word `template` with the slug, and the template's path to `katas/` with a kata's. */

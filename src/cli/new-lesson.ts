@@ -2,9 +2,9 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
 import { stringify } from 'yaml';
-import { readAuthorFile } from '../loaders/files/read-source.ts';
+import { readSourceFile } from '../loaders/files/read-source.ts';
 import { contentDir, readPlan } from '../loaders/course-files.ts';
-import { shown } from '../loaders/problems.ts';
+import { displayPath } from '../loaders/problems.ts';
 import { CourseError } from '../domain/course-error.ts';
 import { plannedLessonSchema, type Part, type PlannedLesson } from '../domain/course/lesson.ts';
 
@@ -21,8 +21,8 @@ export async function newLesson(id: string, dir = contentDir): Promise<string> {
   await mkdir(dirname(file), { recursive: true });
   const created = await writeIfMissing(file, frontMatter(entry));
   await rewritePlan(join(dir, 'course.json'), id);
-  if (created) return `Write \`${shown(file)}\`.`;
-  return `\`${shown(file)}\` already exists; its sections in the plan were: ${(entry.covers ?? []).join(', ')}.`;
+  if (created) return `Write \`${displayPath(file)}\`.`;
+  return `\`${displayPath(file)}\` already exists; its sections in the plan were: ${(entry.covers ?? []).join(', ')}.`;
 }
 
 /** Resolves to whether the file was created. */
@@ -86,7 +86,7 @@ function frontMatter({
 
 /** Reads the raw file again, so that nothing but this entry changes. */
 async function rewritePlan(file: string, id: string): Promise<void> {
-  const plan = JSON.parse((await readAuthorFile(file)) ?? '') as Part[];
+  const plan = JSON.parse((await readSourceFile(file)) ?? '') as Part[];
   const [partId = '', slug = ''] = id.split('/');
   const updated = plan.map((part) => {
     if (part.id !== partId) return part;

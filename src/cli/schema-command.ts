@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
 import { z } from 'zod';
-import { shown } from '../loaders/problems.ts';
+import { displayPath } from '../loaders/problems.ts';
 import { impostorSchema, impostorsSchema, kataSchema } from '../domain/kata/kata.ts';
 import { rulesSchema } from '../domain/kata/rules.ts';
 import { siteSchema } from '../domain/site/site.ts';
@@ -32,7 +32,7 @@ export async function writeSchemas(katas: string): Promise<string> {
     const path = join(katas, name);
     const before = await readFile(path, 'utf8').catch(() => '');
     if (before !== text) await writeFile(path, text);
-    lines.push(`${shown(path)}: ${before === text ? 'up to date' : 'written'}`);
+    lines.push(`${displayPath(path)}: ${before === text ? 'up to date' : 'written'}`);
   }
   return lines.join('\n');
 }

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { createTwoFilesPatch } from 'diff';
 import { loadKata } from '../loaders/katas/katas.ts';
 import type { LoadedKata } from '../loaders/katas/katas.ts';
-import { shown } from '../loaders/problems.ts';
+import { displayPath } from '../loaders/problems.ts';
 import { CourseError } from '../domain/course-error.ts';
 import type { Files } from '../domain/files.ts';
-import { nearest } from '../loaders/nearest.ts';
+import { closestMatches } from '../loaders/closest-matches.ts';
 
 /**
  * `kata show`: without `name`, lists the kata's impostors. With it, shows that impostor's belief and its diff
@@ -23,9 +23,9 @@ export async function showImpostors(
   const names = kata.impostors.map((impostor) => impostor.name);
   const impostor = kata.impostors.find((candidate) => candidate.name === name);
   if (!impostor) {
-    const near = nearest(name, names, 3).map((other) => `\`${other}\``);
+    const near = closestMatches(name, names, 3).map((other) => `\`${other}\``);
     throw new CourseError(
-      `\`${shown(kata.dir)}\` has no impostor \`${name}\``,
+      `\`${displayPath(kata.dir)}\` has no impostor \`${name}\``,
       `Did you mean ${near.join(', ')}?`,
     );
   }

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
 import { plural } from '../domain/text.ts';
-import { shown } from '../loaders/problems.ts';
+import { displayPath } from '../loaders/problems.ts';
 
 /**
  * Replaces the build's line per file with a line per phase and a summary. Warnings and errors are printed in full;
@@ -26,7 +26,9 @@ export function buildProgress(): AstroIntegration {
       'astro:build:start': () => print('[2/4] Compiling lessons and pages'),
       'astro:build:done': ({ pages, dir }) => {
         const seconds = process.uptime().toFixed(0);
-        print(`Built ${plural(pages.length, 'page')} into ${shown(fileURLToPath(dir))} in ${seconds} s.`);
+        print(
+          `Built ${plural(pages.length, 'page')} into ${displayPath(fileURLToPath(dir))} in ${seconds} s.`,
+        );
       },
     },
   };

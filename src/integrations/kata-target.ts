@@ -6,7 +6,7 @@ import type { Files } from '../domain/files.ts';
 import { toPosixPath } from '../domain/text.ts';
 import { readFiles } from '../loaders/files/folder.ts';
 import { readImpostors } from '../loaders/katas/impostors.ts';
-import { courseError, shown } from '../loaders/problems.ts';
+import { problemListError, displayPath } from '../loaders/problems.ts';
 
 /** The folder of the kata, if `file` is in one of a kata's subfolders. */
 const kataFolder = (root: string, file: string): string | undefined => {
@@ -28,7 +28,7 @@ async function impostorFiles(folder: string, name: string): Promise<Files | unde
   const problems: string[] = [];
   const solution = (await readFiles(join(folder, 'solution'))) ?? {};
   const impostor = (await readImpostors(folder, solution, problems)).find((one) => one.name === name);
-  if (problems.length > 0) throw courseError(`\`${shown(folder)}\``, problems, 'Fix them first.');
+  if (problems.length > 0) throw problemListError(`\`${displayPath(folder)}\``, problems, 'Fix them first.');
   const withAbsolutePath = ([path, text]: [string, string]) =>
     [join(folder, 'impostors', name, path), text] as const;
   return impostor && Object.fromEntries(Object.entries(impostor.changed).map(withAbsolutePath));

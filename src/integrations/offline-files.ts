@@ -7,7 +7,7 @@ import { fileListName, type SiteFile } from '../domain/site/site-file.ts';
 import { plural, toPosixPath } from '../domain/text.ts';
 import { classicScript, defineBase } from '../loaders/bundles/classic-script.ts';
 import { hashedFiles } from './hashed-files.ts';
-import { hashKataFiles, isHashedKataFile, isPlainKataFile } from '../loaders/katas/kata-addresses.ts';
+import { hashKataFiles, isHashedKataFile, isUnhashedKataFile } from '../loaders/katas/hashed-kata-files.ts';
 
 /** Scripts up to this size are precached. The editor is larger and is cached on first use. */
 const maxPrecacheBytes = 250 * 1024;
@@ -63,7 +63,7 @@ const isPrecached = ({ url, bytes }: SiteFile, base: string): boolean => {
 
 /** Files that no page needs offline; most are for crawlers, servers and other sites. */
 const isOnlineOnly = (path: string): boolean =>
-  isPlainKataFile(path) ||
+  isUnhashedKataFile(path) ||
   /^(_headers|\.nojekyll|404\.html|offline\.js|files\.json|engine\/worker\.js|lab\/scene\.js|editor\/types\.json)$|^previews\/|\.(txt|xml|mjs)$/.test(
     path,
   );

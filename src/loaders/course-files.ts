@@ -5,7 +5,7 @@ import { courseSchema, sectionSchema, type Part, type Section } from '../domain/
 import { siteSchema, type Site } from '../domain/site/site.ts';
 import { cachedInBuild } from './build-cache.ts';
 import { readJsonFile } from './files/data-file.ts';
-import { courseError, shown } from './problems.ts';
+import { problemListError, displayPath } from './problems.ts';
 import { courseRoot, root } from './root.ts';
 
 export const contentDir = join(courseRoot, 'content');
@@ -14,18 +14,19 @@ export const contentDir = join(courseRoot, 'content');
 export const guideDir = join(contentDir, 'guide');
 
 /** The hint for errors in a lesson's front matter. */
-export const rules = '`src/domain/course/lesson.ts` defines every field.';
+export const lessonSchemaHint = '`src/domain/course/lesson.ts` defines every field.';
 
 /** Reads the course plan, `course.json`. Throws one `CourseError` that lists every problem. */
-export const readPlan = (dir = contentDir): Promise<Part[]> => readFile(dir, 'course.json', courseSchema);
+export const readPlan = (dir = contentDir): Promise<Part[]> =>
+  readCourseJson(dir, 'course.json', courseSchema);
 
 /** Reads `outline.json`, the sections of the syllabuses that the course covers. The file is optional. */
 export const readOutline = async (dir = contentDir): Promise<Section[]> =>
-  existsSync(join(dir, 'outline.json')) ? readFile(dir, 'outline.json', z.array(sectionSchema)) : [];
+  existsSync(join(dir, 'outline.json')) ? readCourseJson(dir, 'outline.json', z.array(sectionSchema)) : [];
 
 /** Reads `site.json`, or Lockstep's own if the course has none. */
 export const readSite = cachedInBuild((dir: string = contentDir): Promise<Site> =>
-  readFile(
+  readCourseJson(
     existsSync(join(dir, 'site.json')) ? dir : join(root, 'content'),
     'site.json',
     siteSchema,
@@ -33,7 +34,7 @@ export const readSite = cachedInBuild((dir: string = contentDir): Promise<Site> 
   ),
 );
 
-async function readFile<T>(
+async function readCourseJson<T>(
   dir: string,
   file: string,
   schema: z.ZodType<T>,
@@ -42,6 +43,6 @@ async function readFile<T>(
   const problems: string[] = [];
   const value = await readJsonFile(dir, file, schema, problems, schemaFile);
   if (value === undefined)
-    throw courseError(`\`${shown(dir)}\``, problems, `\`${schemaFile}\` defines every field.`);
+    throw problemListError(`\`${displayPath(dir)}\``, problems, `\`${schemaFile}\` defines every field.`);
   return value;
 }

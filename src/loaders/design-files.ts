@@ -5,14 +5,14 @@ import { designFileSchema, type DesignFile } from '../lab/model/design.ts';
 import { cachedInBuild } from './build-cache.ts';
 import { contentDir } from './course-files.ts';
 import { readJsonFile } from './files/data-file.ts';
-import { list } from './files/folder.ts';
-import { courseError, shown } from './problems.ts';
+import { listFolder } from './files/folder.ts';
+import { problemListError, displayPath } from './problems.ts';
 
 /** Reads all designs by slug and validates each step. Throws a `CourseError`. */
 export const readDesigns = cachedInBuild(
   async (dir: string = contentDir): Promise<Map<string, DesignFile>> => {
     const folder = join(dir, 'designs');
-    const names = (await list(folder))?.files ?? [];
+    const names = (await listFolder(folder))?.files ?? [];
     const slugs = names.filter((name) => /^[^.]+\.json$/.test(name)).map((name) => name.slice(0, -5));
     return new Map(
       await Promise.all(slugs.map(async (slug) => [slug, await readDesign(folder, slug)] as const)),
@@ -25,8 +25,12 @@ async function readDesign(folder: string, slug: string): Promise<DesignFile> {
   const name = `${slug}.json`;
   const file = await readJsonFile(folder, name, designFileSchema, problems, 'src/lab/model/design.ts');
   if (!file)
-    throw courseError(`\`${shown(folder)}\``, problems, 'src/lab/README.md describes every component.');
-  file.steps.forEach((_, step) => designAt(file, step, shown(join(folder, name))));
+    throw problemListError(
+      `\`${displayPath(folder)}\``,
+      problems,
+      'src/lab/README.md describes every component.',
+    );
+  file.steps.forEach((_, step) => designAt(file, step, displayPath(join(folder, name))));
   return file;
 }
 
@@ -34,7 +38,7 @@ async function readDesign(folder: string, slug: string): Promise<DesignFile> {
  * Finds the design and initial step that a `<Lab>` in `sourceFile` names. Throws a `CourseError` if either is
  * unknown.
  */
-export function designNamed(
+export function findDesignStep(
   designs: ReadonlyMap<string, DesignFile>,
   slug: string,
   step: string | undefined,

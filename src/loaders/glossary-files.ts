@@ -2,14 +2,14 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { termId, termSchema, type Term } from '../domain/course/glossary.ts';
 import { contentDir } from './course-files.ts';
-import { list } from './files/folder.ts';
+import { listFolder } from './files/folder.ts';
 import { readJsonFile } from './files/data-file.ts';
-import { courseError, shown } from './problems.ts';
+import { problemListError, displayPath } from './problems.ts';
 
 /** Reads the terms of `content/glossary/` in file order. Throws one `CourseError` that lists every problem. */
 export async function readTerms(dir = join(contentDir, 'glossary')): Promise<Term[]> {
   const problems: string[] = [];
-  const names = (await list(dir))?.files.filter((name) => name.endsWith('.json')) ?? [];
+  const names = (await listFolder(dir))?.files.filter((name) => name.endsWith('.json')) ?? [];
   const read = names.map(async (name): Promise<Term[]> => {
     const terms = await readJsonFile(
       dir,
@@ -18,9 +18,17 @@ export async function readTerms(dir = join(contentDir, 'glossary')): Promise<Ter
       problems,
       'src/domain/course/glossary.ts',
     );
-    return (terms ?? []).map((term) => ({ ...term, id: termId(term.term), file: shown(join(dir, name)) }));
+    return (terms ?? []).map((term) => ({
+      ...term,
+      id: termId(term.term),
+      file: displayPath(join(dir, name)),
+    }));
   });
   const terms = (await Promise.all(read)).flat();
   if (problems.length === 0) return terms;
-  throw courseError(`\`${shown(dir)}\``, problems, '`src/domain/course/glossary.ts` defines every field.');
+  throw problemListError(
+    `\`${displayPath(dir)}\``,
+    problems,
+    '`src/domain/course/glossary.ts` defines every field.',
+  );
 }

@@ -5,12 +5,12 @@ import { loadCourse } from './course.ts';
 import { readTerms } from './glossary-files.ts';
 
 /** A term and the lesson that teaches it, which may not be written yet. */
-export interface TaughtTerm extends Term {
+export interface GlossaryEntry extends Term {
   place: OrderedLesson;
 }
 
 /** The glossary in alphabetical order. Throws a `CourseError` if it is invalid. */
-export const loadGlossary = cachedInBuild(async (): Promise<TaughtTerm[]> => {
+export const loadGlossary = cachedInBuild(async (): Promise<GlossaryEntry[]> => {
   const { places } = await loadCourse();
   const byId = new Map(places.map((place) => [place.id, place]));
   const terms = await readTerms();

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import type { Term } from '../domain/course/glossary.ts';
 import type { SearchRecord } from '../domain/site/search-record.ts';
-import { readAuthorFile } from './files/read-source.ts';
+import { readSourceFile } from './files/read-source.ts';
 import { readOutline } from './course-files.ts';
 import { readTerms } from './glossary-files.ts';
 import { joinUnits } from './lessons/joined-units.ts';
@@ -52,7 +52,7 @@ function lessonRecords(
 
 async function kataRecord({ kata, dir }: LoadedKata): Promise<SearchRecord> {
   const { slug, title, summary, concepts, stages } = kata;
-  const brief = plainSections((await readAuthorFile(join(dir, 'brief.mdx'))) ?? '');
+  const brief = plainSections((await readSourceFile(join(dir, 'brief.mdx'))) ?? '');
   const sections = brief.map(({ heading, text }) => (heading ? `${heading}. ${text}` : text));
   const also = [...concepts, ...stages.map((stage) => stage.title)].join(', ');
   return { url: `/katas/${slug}/`, kind: 'Kata', name: title, also, text: [summary, ...sections].join(' ') };

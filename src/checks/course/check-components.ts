@@ -1,9 +1,9 @@
-import { checkSaid, componentNames } from '../../loaders/lessons/component-names.ts';
-import { designNamed } from '../../loaders/design-files.ts';
-import { drawDiagram, noDiagram } from '../../loaders/diagrams/diagram.ts';
-import { drawFormula } from '../../loaders/lessons/formula.ts';
-import { nodesOf, wordsIn, type MdxNode } from '../../loaders/lessons/mdx-tree.ts';
-import { heed } from '../../loaders/problems.ts';
+import { requireTextProps, componentNames } from '../../loaders/lessons/component-names.ts';
+import { findDesignStep } from '../../loaders/design-files.ts';
+import { drawDiagram, malformedDiagramError } from '../../loaders/diagrams/diagram.ts';
+import { renderFormula } from '../../loaders/lessons/formula.ts';
+import { descendants, nodeText, type MdxNode } from '../../loaders/lessons/mdx-tree.ts';
+import { collectProblems } from '../../loaders/problems.ts';
 import { checkChoice, checkQuestion } from '../../loaders/lessons/quiz.ts';
 import { pageKata, providePageKata } from '../../components/kata/page-kata.ts';
 import { CourseError } from '../../domain/course-error.ts';
@@ -30,7 +30,7 @@ export async function checkComponents(
   references: CourseReferences,
 ): Promise<string[]> {
   const problems: string[] = [];
-  const nodes = nodesOf(tree);
+  const nodes = descendants(tree);
   const imports = nodes.filter(({ type }) => type === 'mdxjsEsm');
   const known = new Set<string>([
     ...componentNames,
@@ -42,8 +42,8 @@ export async function checkComponents(
   for (const node of nodes) {
     const location = `${text.file}:${String(node.line)}`;
     for (const statement of node.type === 'mdxjsEsm' ? parseImports(node.value ?? '') : [])
-      await heed(problems, () => checkImport(statement, text.file, location));
-    await heed(problems, async () => {
+      await collectProblems(problems, () => checkImport(statement, text.file, location));
+    await collectProblems(problems, async () => {
       checkBraces(node, known, location);
       const [name = ''] = node.name?.split('.') ?? [];
       if (!/^[A-Z]/.test(name)) return;
@@ -62,32 +62,34 @@ type ComponentRule = (
 
 const rules: Readonly<Record<string, ComponentRule>> = {
   Term: (node, location, { terms }) =>
-    terms && requireTerm(terms, attributeText(node, 'id') ?? wordsIn(node), location),
+    terms && requireTerm(terms, attributeText(node, 'id') ?? nodeText(node), location),
   KataLink: (node, location, { katas }) =>
     katas && requireKata(katas, attributeText(node, 'slug') ?? '', location),
   Lab: (node, location, { designs }) =>
     designs &&
-    designNamed(designs, attributeText(node, 'design') ?? '', attributeText(node, 'step'), location),
-  Formula: (node, location) => drawFormula(attributeText(node, 'tex'), hasAttribute(node, 'block'), location),
-  Figure: (node, location) => checkSaid('Figure', { caption: attributeText(node, 'caption') }, location),
+    findDesignStep(designs, attributeText(node, 'design') ?? '', attributeText(node, 'step'), location),
+  Formula: (node, location) =>
+    renderFormula(attributeText(node, 'tex'), hasAttribute(node, 'block'), location),
+  Figure: (node, location) =>
+    requireTextProps('Figure', { caption: attributeText(node, 'caption') }, location),
   Diagram: async (node, location, { text }) => {
-    checkSaid(
+    requireTextProps(
       'Diagram',
       { caption: attributeText(node, 'caption'), alt: attributeText(node, 'alt') },
       location,
     );
     const [fence, ...more] = node.children ?? [];
-    if (fence?.type !== 'code' || more.length > 0) throw noDiagram(location);
+    if (fence?.type !== 'code' || more.length > 0) throw malformedDiagramError(location);
     await drawDiagram({ language: fence.lang ?? '', text: `${fence.value ?? ''}\n` }, text.file, text.mdx);
   },
   Question: (node, location) => {
-    const inside = nodesOf(node);
+    const inside = descendants(node);
     const choices = inside.filter(({ name }) => name === 'Choice');
-    const words = (node.children ?? []).filter(({ name }) => name !== 'Choice').map(wordsIn);
+    const words = (node.children ?? []).filter(({ name }) => name !== 'Choice').map(nodeText);
     const right = choices.filter((choice) => hasAttribute(choice, 'right')).length;
-    checkQuestion({ words: words.join(' ').trim(), choices: choices.length, right }, location);
+    checkQuestion({ text: words.join(' ').trim(), choices: choices.length, right }, location);
   },
-  Choice: (node, location) => checkChoice(attributeText(node, 'answer'), wordsIn(node), location),
+  Choice: (node, location) => checkChoice(attributeText(node, 'answer'), nodeText(node), location),
   Stage: (node, location, { text }) => checkStage('Stage', 'id', node, location, text),
   Hint: (node, location, { text }) => checkStage('Hint', 'stage', node, location, text),
 };

@@ -3,12 +3,12 @@ import { isBuiltin } from 'node:module';
 import { dirname, extname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type BuildFailure, type Loader } from 'esbuild';
-import { readAuthorFile } from '../../loaders/files/read-source.ts';
+import { readSourceFile } from '../../loaders/files/read-source.ts';
 import { findImport } from '../../integrations/course-imports.ts';
-import { shown } from '../../loaders/problems.ts';
+import { displayPath } from '../../loaders/problems.ts';
 import { courseRoot, findPackage } from '../../loaders/root.ts';
 import { CourseError } from '../../domain/course-error.ts';
-import { nearest } from '../../loaders/nearest.ts';
+import { closestMatches } from '../../loaders/closest-matches.ts';
 
 /** An import in an MDX file: its specifier and the imported names, which may include `default`. */
 interface ImportStatement {
@@ -72,7 +72,7 @@ export async function checkImport(
   const exported = source.includes('?') ? undefined : await exportsOf(found);
   const missing = names.find((name) => exported?.includes(name) === false);
   if (missing === undefined) return;
-  const [near] = nearest(missing, exported ?? [], 1);
+  const [near] = closestMatches(missing, exported ?? [], 1);
   throw new CourseError(
     `\`${location}\`: \`${source}\` does not export \`${missing}\``,
     near === undefined
@@ -96,7 +96,7 @@ function checkPackage(source: string, location: string): void {
  */
 async function exportsOf(path: string): Promise<string[] | undefined> {
   if (!/\.[jt]sx?$/.test(path)) return undefined;
-  const contents = (await readAuthorFile(path)) ?? '';
+  const contents = (await readSourceFile(path)) ?? '';
   const stdin = { contents, loader: extname(path).slice(1) as Loader };
   const { metafile } = await build({
     stdin,
@@ -108,7 +108,7 @@ async function exportsOf(path: string): Promise<string[] | undefined> {
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
     if (!first?.location) throw error;
     throw new CourseError(
-      `\`${shown(path)}:${String(first.location.line)}\`: ${first.text}`,
+      `\`${displayPath(path)}:${String(first.location.line)}\`: ${first.text}`,
       'Fix the syntax error.',
     );
   });

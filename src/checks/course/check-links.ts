@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { unescape } from 'node:querystring';
-import { nodesOf, type MdxNode } from '../../loaders/lessons/mdx-tree.ts';
+import { descendants, type MdxNode } from '../../loaders/lessons/mdx-tree.ts';
 import { courseRoot } from '../../loaders/root.ts';
-import { nearest } from '../../loaders/nearest.ts';
+import { closestMatches } from '../../loaders/closest-matches.ts';
 import { headingsOf, type ParsedText, type SiteMap } from './site-map.ts';
 
 /** Finds links to pages, files or anchors that the site does not have, and missing images. */
 export function checkLinks({ tree, file, url }: ParsedText, site: SiteMap): string[] {
-  return nodesOf(tree).flatMap((node) => {
+  return descendants(tree).flatMap((node) => {
     const link = linkOf(node);
     if (link === undefined || /^[a-z][a-z\d+.-]*:|^\/\//i.test(link)) return [];
     const isRelativeImage = node.type === 'image' && !link.startsWith('/');
@@ -48,12 +48,12 @@ function linkProblem(link: string, from: string, site: SiteMap): string | undefi
   const { pathname, hash } = new URL(link, `http://site${from}`);
   const path = unescape(pathname);
   if (!site.has(path)) {
-    const [near = ''] = site.has(`${path}/`) ? [`${path}/`] : nearest(path, [...site.keys()], 1);
+    const [near = ''] = site.has(`${path}/`) ? [`${path}/`] : closestMatches(path, [...site.keys()], 1);
     return `\`${link}\` matches no page: did you mean \`${near}\`?`;
   }
   const anchors = site.get(path);
   const anchor = unescape(hash.slice(1)).replace(/^(w-[^=]+)=.*/, '$1');
   if (anchor === '' || !anchors || anchors.has(anchor)) return undefined;
-  const [near] = nearest(anchor, [...anchors], 1);
+  const [near] = closestMatches(anchor, [...anchors], 1);
   return `\`${link}\` matches no heading on that page${near === undefined ? '' : `: did you mean \`#${near}\`?`}`;
 }

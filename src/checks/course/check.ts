@@ -1,5 +1,5 @@
-import { heed } from '../../loaders/problems.ts';
-import { checkQuoted } from '../../loaders/lessons/quoted-numbers.ts';
+import { collectProblems } from '../../loaders/problems.ts';
+import { checkQuotedNumbers } from '../../loaders/lessons/quoted-numbers.ts';
 import { courseRoot, isCourse } from '../../loaders/root.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import { checkCourse, checkKatas } from '../../domain/course/validate.ts';
@@ -13,7 +13,7 @@ import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import { bundleScene } from '../../loaders/bundles/scene-bundle.ts';
 import { bundleServer } from '../../loaders/bundles/server-bundle.ts';
 import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
-import { printedBy } from '../../loaders/lessons/run-snippet.ts';
+import { runSnippet } from '../../loaders/lessons/run-snippet.ts';
 import { snippetsOf } from '../../loaders/lessons/runnable.ts';
 import { checkFormerAnchors, checkLinks } from './check-links.ts';
 import { checkComponents } from './check-components.ts';
@@ -62,7 +62,7 @@ export async function checkWholeCourse(onResult: (check: CheckResult) => void): 
 
   const snippetProblems: string[] = [];
   for (const text of texts) {
-    const wrong = await heed(snippetProblems, () => checkSnippets(text, cache));
+    const wrong = await collectProblems(snippetProblems, () => checkSnippets(text, cache));
     snippetProblems.push(...(wrong ?? []));
   }
   record('snippets print their recorded output', snippetProblems);
@@ -98,7 +98,7 @@ async function checkLabNumbers(
   if (!designs) return [];
   const quoting = lessons.filter(({ mdx }) => mdx.includes('#w-'));
   const quoted = quoting.map((lesson) =>
-    memoize([lesson.mdx, [...designs]], () => checkQuoted([lesson], designs)),
+    memoize([lesson.mdx, [...designs]], () => checkQuotedNumbers([lesson], designs)),
   );
   return (await Promise.all(quoted))
     .flat()
@@ -112,7 +112,7 @@ async function checkKataBundles(katas: readonly LoadedKata[], { memoize }: Check
   const problems: string[] = [];
   // Sequential: each run has a watchdog, and concurrent runs would slow each other down.
   for (const kata of katas) {
-    await heed(problems, async () => {
+    await collectProblems(problems, async () => {
       const suites = await bundleSuites(kata);
       if (kata.live) await bundleScene(kata);
       if (kata.requests) await bundleServer(kata);
@@ -140,7 +140,7 @@ async function checkSnippets({ mdx, file }: CourseText, { memoize }: CheckCache)
 
 function outputOrError(program: string): string {
   try {
-    return printedBy(program);
+    return runSnippet(program);
   } catch (error) {
     return String(error);
   }

@@ -5,7 +5,7 @@ import { readTerms } from '../../loaders/glossary-files.ts';
 import { katasDir, listKatas, loadKata } from '../../loaders/katas/katas.ts';
 import { listLessons, readLesson } from '../../loaders/lessons/lesson-files.ts';
 import { parseMdx } from '../../loaders/lessons/mdx-tree.ts';
-import { heed } from '../../loaders/problems.ts';
+import { collectProblems } from '../../loaders/problems.ts';
 import type { ParsedText } from './site-map.ts';
 import { courseTexts } from './texts.ts';
 
@@ -14,7 +14,7 @@ import { courseTexts } from './texts.ts';
  * to `unread`.
  */
 export async function readCourse(problems: string[]) {
-  const read = <T>(load: () => Promise<T>): Promise<T | undefined> => heed(problems, load);
+  const read = <T>(load: () => Promise<T>): Promise<T | undefined> => collectProblems(problems, load);
   const unread: string[] = [];
   const readAll = async <T>(
     ids: readonly string[],

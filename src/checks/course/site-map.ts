@@ -1,12 +1,12 @@
 import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { ifMissing, readAuthorFile } from '../../loaders/files/read-source.ts';
+import { ignoreMissing, readSourceFile } from '../../loaders/files/read-source.ts';
 import { guideDir } from '../../loaders/course-files.ts';
 import { joinUnits } from '../../loaders/lessons/joined-units.ts';
-import { isLitter } from '../../loaders/files/junk-files.ts';
-import { elementsOf, nodesOf, wordsIn, type MdxNode } from '../../loaders/lessons/mdx-tree.ts';
+import { isJunkFile } from '../../loaders/files/junk-files.ts';
+import { findComponents, descendants, nodeText, type MdxNode } from '../../loaders/lessons/mdx-tree.ts';
 import { courseRoot, root } from '../../loaders/root.ts';
-import { sitePlaces } from '../../loaders/site-places.ts';
+import { siteSections } from '../../loaders/site-sections.ts';
 import { toPosixPath } from '../../domain/text.ts';
 import { resolveImportedFile, parseImports } from './check-imports.ts';
 import type { CourseReferences } from './check-components.ts';
@@ -48,7 +48,7 @@ export async function buildSiteMap(
 /** URL prefixes under which the build makes no pages, because the course has no content for them. */
 async function omittedSections(): Promise<string[]> {
   const guide = { href: '/guide/', isThere: (await filesIn(guideDir)).length > 0 };
-  return [...(await sitePlaces()), guide].filter(({ isThere }) => !isThere).map(({ href }) => href);
+  return [...(await siteSections()), guide].filter(({ isThere }) => !isThere).map(({ href }) => href);
 }
 
 /** Pages that every course has: the routes without parameters. */
@@ -62,7 +62,7 @@ async function fixedPages(): Promise<string[]> {
 const asPage = (path: string): string => (/\.\w+$|\/$/.test(path) ? path : `${path}/`);
 
 async function filesIn(dir: string): Promise<string[]> {
-  const entries = (await readdir(dir, { recursive: true, withFileTypes: true }).catch(ifMissing)) ?? [];
+  const entries = (await readdir(dir, { recursive: true, withFileTypes: true }).catch(ignoreMissing)) ?? [];
   return entries
     .filter((entry) => entry.isFile())
     .map((entry) => toPosixPath(join(entry.parentPath, entry.name).slice(dir.length + 1)));
@@ -71,16 +71,16 @@ async function filesIn(dir: string): Promise<string[]> {
 /** The anchors of a text's headings, as Astro generates them. */
 export function headingsOf(tree: MdxNode): string[] {
   const slugger = new GithubSlugger();
-  return nodesOf(tree)
+  return descendants(tree)
     .filter(({ type }) => type === 'heading')
-    .map((node) => slugger.slug(joinUnits(wordsIn(node))));
+    .map((node) => slugger.slug(joinUnits(nodeText(node))));
 }
 
 /** The anchors of headings, explicit IDs, stages and widget states. */
 async function anchorsOf({ tree, file }: ParsedText): Promise<string[]> {
-  const nodes = nodesOf(tree);
+  const nodes = descendants(tree);
   const attributeValues = (component: string, attribute: string): string[] =>
-    elementsOf(tree, component).flatMap(
+    findComponents(tree, component).flatMap(
       ({ attributes = [] }) => (attributes.find(({ name }) => name === attribute)?.value as string) ?? [],
     );
   const imports = nodes
@@ -110,13 +110,13 @@ const explicitWidgetIds = (nodes: readonly MdxNode[]): string[] =>
 /** The widget IDs in an imported file or, if it has none, in the scripts of its folder. */
 async function widgetIdsIn(found: string | undefined): Promise<string[]> {
   if (found === undefined || !found.endsWith('.tsx')) return [];
-  const source = (await readAuthorFile(found)) ?? '';
+  const source = (await readSourceFile(found)) ?? '';
   const texts = source.includes('useWidget(') ? [source] : await scriptsIn(dirname(found));
   return texts.flatMap((text) => [...text.matchAll(/useWidget\(\s*'([\w-]+)'/g)].map(([, id = '']) => id));
 }
 
 /** Reads only scripts: a widget that is stored with its lesson may share the folder with images. */
 async function scriptsIn(dir: string): Promise<string[]> {
-  const files = (await filesIn(dir)).filter((file) => /\.tsx?$/.test(file) && !isLitter(file));
-  return Promise.all(files.map(async (file) => (await readAuthorFile(join(dir, file))) ?? ''));
+  const files = (await filesIn(dir)).filter((file) => /\.tsx?$/.test(file) && !isJunkFile(file));
+  return Promise.all(files.map(async (file) => (await readSourceFile(join(dir, file))) ?? ''));
 }

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { readAuthorFile } from '../../loaders/files/read-source.ts';
+import { readSourceFile } from '../../loaders/files/read-source.ts';
 import { contentDir } from '../../loaders/course-files.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { LessonFile } from '../../loaders/lessons/lesson-files.ts';
-import { shown } from '../../loaders/problems.ts';
+import { displayPath } from '../../loaders/problems.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
 
 /** An MDX file of the course, with the URL of its page. */
@@ -25,9 +25,9 @@ export async function courseTexts(
     ['brief.mdx', 'hints.mdx', 'solution.mdx'].map(async (name) => {
       const path = join(dir, name);
       return {
-        file: shown(path),
+        file: displayPath(path),
         url: `/katas/${kata.slug}/`,
-        mdx: (await readAuthorFile(path)) ?? '',
+        mdx: (await readSourceFile(path)) ?? '',
         kata,
       };
     }),
@@ -38,7 +38,7 @@ export async function courseTexts(
     mdx,
     formerAnchors: data.formerAnchors,
   }));
-  const home = await readAuthorFile(join(contentDir, 'home.mdx'));
+  const home = await readSourceFile(join(contentDir, 'home.mdx'));
   const homeTexts = home === undefined ? [] : [{ file: 'content/home.mdx', url: '/', mdx: home }];
   return [...homeTexts, ...lessonTexts, ...(await Promise.all(kataTexts))];
 }

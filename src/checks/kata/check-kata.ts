@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path';
 import { readFiles } from '../../loaders/files/folder.ts';
-import { noImpostors } from '../../loaders/katas/kata-parts.ts';
+import { noImpostorsMessage } from '../../loaders/katas/kata-parts.ts';
 import { loadKata } from '../../loaders/katas/katas.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import { bundleServer } from '../../loaders/bundles/server-bundle.ts';
@@ -52,7 +52,7 @@ export async function checkKata(
 
   const kata = await recorder.attempt('the kata’s files are complete and valid', () => loadKata(dir));
   if (!kata) return result([]);
-  if (kata.impostors.length === 0) recorder.remind('impostors verify the suites', [noImpostors]);
+  if (kata.impostors.length === 0) recorder.remind('impostors verify the suites', [noImpostorsMessage]);
   recorder.remind('the version matches the files', await releaseReminders([kata]));
   const hidden = (await readFiles(join(dir, 'hidden'))) ?? {};
   const offences = Object.entries(hidden).flatMap(([path, text]) => lintSuite(`hidden/${path}`, text));

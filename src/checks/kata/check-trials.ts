@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import { readAuthorFile } from '../../loaders/files/read-source.ts';
+import { readSourceFile } from '../../loaders/files/read-source.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { Files } from '../../domain/files.ts';
 import type { Report } from '../../domain/report.ts';
 import { compileModule } from '../../grading/compile/compile.ts';
 import type { CheckRecorder } from '../check-results.ts';
 import type { Rules } from '../../domain/kata/rules.ts';
-import { nearest } from '../../loaders/nearest.ts';
+import { closestMatches } from '../../loaders/closest-matches.ts';
 import { checkImpostor, checkExplanations, checkDetectionRate } from './rules/check-impostor.ts';
 import {
   checkSamples,
@@ -101,7 +101,7 @@ function secretLines({ solution }: LoadedKata, hidden: Files) {
 
 /** Text that a learner can read anyway. */
 async function publicTexts({ dir, starter, samples }: LoadedKata): Promise<string[]> {
-  const prose = ['brief.mdx', 'hints.mdx'].map(async (name) => (await readAuthorFile(join(dir, name))) ?? '');
+  const prose = ['brief.mdx', 'hints.mdx'].map(async (name) => (await readSourceFile(join(dir, name))) ?? '');
   return [...Object.values(starter), ...Object.values(samples), ...(await Promise.all(prose))];
 }
 
@@ -111,7 +111,9 @@ export function checkRuleMatrix({ features, rules }: Rules, titles: readonly str
   const checkTestExists = (test: string): string[] =>
     known.has(test)
       ? []
-      : [`there is no test \`${test}\`: did you mean ${nearest(test, titles, 2).map(quoted).join(' or ')}?`];
+      : [
+          `there is no test \`${test}\`: did you mean ${closestMatches(test, titles, 2).map(quoted).join(' or ')}?`,
+        ];
   return rules.flatMap(({ rule, test, with: cells }) => {
     const unknownFeatures = Object.keys(cells).filter((feature) => !features.includes(feature));
     const problems = [

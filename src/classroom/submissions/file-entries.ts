@@ -1,6 +1,6 @@
 import { readFile, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isLitter } from '../../loaders/files/junk-files.ts';
+import { isJunkFile } from '../../loaders/files/junk-files.ts';
 
 /** A file in a folder or zip, read on demand. `path` is relative and uses forward slashes. */
 export interface FileEntry {
@@ -31,7 +31,7 @@ export async function listFolder(dir: string, except?: string, subfolder = ''): 
   const files: FileEntry[] = [];
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const path = subfolder === '' ? entry.name : `${subfolder}/${entry.name}`;
-    if (isLitter(entry.name) || join(dir, path) === except) continue;
+    if (isJunkFile(entry.name) || join(dir, path) === except) continue;
     if (entry.isDirectory()) files.push(...(await listFolder(dir, except, path)));
     else if (entry.isFile()) files.push(diskEntry(join(dir, path), path));
   }

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { basename, relative, resolve } from 'node:path';
 import { realPath } from '../../loaders/root.ts';
-import { readText } from '../../loaders/files/decode-text.ts';
+import { decodeText } from '../../loaders/files/decode-text.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import { openZip } from './read-zip.ts';
 import { toPosixPath } from '../../domain/text.ts';
@@ -71,7 +71,7 @@ async function* findInFile(
         zip.close();
       }
     } else if (/\.json$/i.test(file.path)) {
-      const found = readExport(readText(await file.read(maxBytes)).text, name, position.source);
+      const found = readExport(decodeText(await file.read(maxBytes)).text, name, position.source);
       if (found) yield* found;
       else if (!position.isBesideCode)
         yield unreadable(name, position.source, 'This file was not exported from Lockstep.');

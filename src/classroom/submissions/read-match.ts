@@ -1,5 +1,5 @@
 import { isTestFile } from '../../domain/files.ts';
-import { readText } from '../../loaders/files/decode-text.ts';
+import { decodeText } from '../../loaders/files/decode-text.ts';
 import { maxCodeBytes } from './file-entries.ts';
 import type { FileEntry } from './file-entries.ts';
 import type { KataMatch } from './match-kata.ts';
@@ -38,7 +38,7 @@ export async function readMatch(
   for (const entry of code) {
     const path = entry.path.slice(folder.length);
     try {
-      const { text, guess } = readText(await entry.read(maxCodeBytes));
+      const { text, assumedEncoding: guess } = decodeText(await entry.read(maxCodeBytes));
       files[path] = text;
       if (guess !== undefined) notes.push(`\`${path}\` is not UTF-8: it was read as ${guess}.`);
     } catch (error) {

@@ -1,6 +1,6 @@
 import { fromBufferPromise, getFileNameLowLevel, openPromise, validateFileName } from 'yauzl';
 import type { Entry, ZipFile } from 'yauzl';
-import { isLitter } from '../../loaders/files/junk-files.ts';
+import { isJunkFile } from '../../loaders/files/junk-files.ts';
 import { toPosixPath } from '../../domain/text.ts';
 import { tooLargeError } from './file-entries.ts';
 import type { FileEntry } from './file-entries.ts';
@@ -42,7 +42,7 @@ async function listEntries(zip: ZipFile): Promise<FileEntry[]> {
   for await (const entry of zip.eachEntry()) {
     const path = nameOf(entry);
     // Names that escape the folder are skipped too.
-    if (path.endsWith('/') || isLitter(path) || validateFileName(path) !== null) continue;
+    if (path.endsWith('/') || isJunkFile(path) || validateFileName(path) !== null) continue;
     leaves.push({ path, read: (limit) => inflate(zip, entry, limit) });
   }
   return leaves.sort((a, b) => (a.path < b.path ? -1 : 1));

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { format, resolveConfig } from 'prettier';
-import { shown } from '../../loaders/problems.ts';
+import { displayPath } from '../../loaders/problems.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import type { Files } from '../../domain/files.ts';
 import { stubOutFunctions, keepFirstTest, convertToVitest } from './rewrite-tests.ts';
@@ -19,7 +19,7 @@ export async function importKata(katas: string, folder: string): Promise<string>
   await mkdir(dir).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error;
     throw new CourseError(
-      `\`${shown(dir)}\` already exists`,
+      `\`${displayPath(dir)}\` already exists`,
       'Rename the exercise’s folder, or remove this one.',
     );
   });
@@ -29,7 +29,7 @@ export async function importKata(katas: string, folder: string): Promise<string>
     const style = await resolveConfig(file);
     await writeFile(file, await format(text, { ...style, filepath: file }));
   }
-  return nextSteps(shown(dir), slug);
+  return nextSteps(displayPath(dir), slug);
 }
 
 function draft(exercise: Exercise, slug: string): Files {

@@ -1,7 +1,7 @@
 import { basename, posix } from 'node:path';
-import { readAuthorFile } from '../../loaders/files/read-source.ts';
+import { readSourceFile } from '../../loaders/files/read-source.ts';
 import { readFiles } from '../../loaders/files/folder.ts';
-import { shown } from '../../loaders/problems.ts';
+import { displayPath } from '../../loaders/problems.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import type { Files } from '../../domain/files.ts';
 
@@ -30,18 +30,18 @@ const testFile = /\.(?:test|spec)\.[cm]?[jt]sx?$/;
 export async function readExercise(dir: string): Promise<Exercise> {
   const files = await readFiles(dir);
   if (!files)
-    throw new CourseError(`There is no folder \`${shown(dir)}\``, 'Name the folder of an exercise.');
+    throw new CourseError(`There is no folder \`${displayPath(dir)}\``, 'Name the folder of an exercise.');
   const tests = Object.keys(files).filter((path) => testFile.test(path));
   const code = importedBy(files, tests);
   const [entry] = Object.keys(code);
   if (entry === undefined) {
     throw new CourseError(
-      `\`${shown(dir)}\` has no tests that import code from the same folder`,
+      `\`${displayPath(dir)}\` has no tests that import code from the same folder`,
       'An exercise has a `*.test.ts` and the file that it tests.',
     );
   }
   // `readFiles` skips dot folders, so these files are read by name.
-  const read = (path: string): Promise<string | undefined> => readAuthorFile(posix.join(dir, path));
+  const read = (path: string): Promise<string | undefined> => readSourceFile(posix.join(dir, path));
   const proof = (await read('.meta/proof.ci.ts')) ?? (await read('.meta/exemplar.ts'));
   const config = JSON.parse((await read('.meta/config.json')) ?? '{}') as { blurb?: string };
   const docs = await Promise.all(['.docs/introduction.md', '.docs/instructions.md'].map(read));

@@ -11,7 +11,7 @@ import { startServiceWorker } from './start-worker.ts';
 
 const downloadedMessage = 'The whole course is on this device. It is kept up to date when you are online.';
 
-/** Downloads the whole course on request and lists the cached pages. Its markup is in `KeepCourse.astro`. */
+/** Downloads the whole course on request and lists the cached pages. Its markup is in `OfflineDownload.astro`. */
 class KeepCourse extends HTMLElement {
   #controller: AbortController | undefined;
 

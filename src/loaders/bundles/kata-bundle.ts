@@ -2,9 +2,9 @@ import { dirname, join, posix, relative } from 'node:path';
 import { build } from 'esbuild';
 import type { BuildFailure, BuildOptions, Message, Plugin } from 'esbuild';
 import { toPosixPath } from '../../domain/text.ts';
-import { readAuthorFile } from '../files/read-source.ts';
+import { readSourceFile } from '../files/read-source.ts';
 import type { LoadedKata } from '../katas/katas.ts';
-import { courseError, heed, shown } from '../problems.ts';
+import { problemListError, collectProblems, displayPath } from '../problems.ts';
 import { realPath } from '../root.ts';
 
 const options = {
@@ -29,9 +29,9 @@ const options = {
 } satisfies BuildOptions;
 
 /** Describes kata code that is bundled to run with a learner's files. */
-export interface Bundling {
+export interface KataBundleOptions {
   /** Used in error messages. */
-  what: 'suite' | 'scene' | 'server';
+  kind: 'suite' | 'scene' | 'server';
   /** Relative to the kata's folder. The code may not import files from outside it. */
   folder: string;
   /** Entry points, relative to `folder`. */
@@ -39,25 +39,25 @@ export interface Bundling {
   /** The packages that the engine provides. */
   builtins: readonly string[];
   /** Maps an import (relative to `folder`, without `./`) to a workspace path, if it is a learner's file. */
-  learners: (path: string) => string | undefined;
+  learnerPath: (path: string) => string | undefined;
 }
 
 /**
  * Bundles each entry point and its support files to CommonJS. The engine's packages and the learner's files stay
  * external. Throws one `CourseError` that lists every problem by file and line.
  */
-export async function bundleFor(kata: LoadedKata, bundling: Bundling): Promise<string[]> {
+export async function bundleKataCode(kata: LoadedKata, bundling: KataBundleOptions): Promise<string[]> {
   const folder = realPath(join(kata.dir, bundling.folder));
   const result = await build({
     ...options,
     absWorkingDir: folder,
     entryPoints: bundling.entries.map((entry) => ({ in: join(folder, entry), out: entry })),
     outdir: folder,
-    plugins: [keepImports(folder, bundling), readFiles],
+    plugins: [restrictImports(folder, bundling), decodeSources],
   }).catch((failure: BuildFailure) => {
-    const problems = failure.errors.map((message) => describe(message, bundling.folder));
-    throw courseError(
-      `\`${shown(kata.dir)}\``,
+    const problems = failure.errors.map((message) => formatMessage(message, bundling.folder));
+    throw problemListError(
+      `\`${displayPath(kata.dir)}\``,
       problems,
       `Then run \`npm run kata -- check ${kata.kata.slug}\`.`,
     );
@@ -67,12 +67,12 @@ export async function bundleFor(kata: LoadedKata, bundling: Bundling): Promise<s
 }
 
 /** Decodes source files like all other course files, so that any supported encoding works. */
-const readFiles: Plugin = {
+const decodeSources: Plugin = {
   name: 'author-files',
   setup({ onLoad }) {
     onLoad({ filter: /\.ts$/ }, async ({ path }) => {
       const problems: string[] = [];
-      const contents = await heed(problems, () => readAuthorFile(path));
+      const contents = await collectProblems(problems, () => readSourceFile(path));
       return { contents: contents ?? '', loader: 'ts', errors: problems.map((text) => ({ text })) };
     });
   },
@@ -81,29 +81,29 @@ const readFiles: Plugin = {
 /**
  * Marks the learner's files and the engine's packages as external, and rejects other imports from outside the folder.
  */
-function keepImports(root: string, bundling: Bundling): Plugin {
+function restrictImports(root: string, bundling: KataBundleOptions): Plugin {
   return {
     name: 'keep-imports',
     setup({ onResolve }) {
       onResolve({ filter: /.*/ }, ({ kind, path, importer }) => {
         if (kind === 'entry-point') return undefined;
         if (bundling.builtins.includes(path)) return { path, external: true };
-        if (!path.startsWith('.')) return { errors: [{ text: noPackages(path, bundling) }] };
+        if (!path.startsWith('.')) return { errors: [{ text: unknownPackageMessage(path, bundling) }] };
         const file = posix.join(toPosixPath(relative(root, dirname(importer))), path);
-        const learners = bundling.learners(file);
-        if (learners !== undefined) return { path: `./${learners}`, external: true };
-        if (file.startsWith('..')) return { errors: [{ text: outside(path, bundling) }] };
+        const learnerPath = bundling.learnerPath(file);
+        if (learnerPath !== undefined) return { path: `./${learnerPath}`, external: true };
+        if (file.startsWith('..')) return { errors: [{ text: outsideFolderMessage(path, bundling) }] };
         return undefined;
       });
     },
   };
 }
 
-const noPackages = (path: string, { what, builtins, folder }: Bundling): string =>
-  `a ${what} cannot import \`${path}\`: it can import ${builtins.map((name) => `\`${name}\``).join(', ')}, ` +
+const unknownPackageMessage = (path: string, { kind, builtins, folder }: KataBundleOptions): string =>
+  `a ${kind} cannot import \`${path}\`: it can import ${builtins.map((name) => `\`${name}\``).join(', ')}, ` +
   `the learner’s files and files in ${folderName(folder)}`;
 
-const outside = (path: string, { folder }: Bundling): string =>
+const outsideFolderMessage = (path: string, { folder }: KataBundleOptions): string =>
   `\`${path}\` is outside ${folderName(folder)}: import a learner’s file as \`./name\`, and keep support files inside that folder`;
 
 const folderName = (folder: string): string => (folder === '' ? 'the kata’s folder' : `\`${folder}/\``);
@@ -115,7 +115,7 @@ const unsupported: [RegExp, string][] = [
   [/^This "import" expression/, '`import()` needs a string literal here: computed paths are not supported'],
 ];
 
-const describe = ({ text: original, location }: Message, folder: string): string => {
+const formatMessage = ({ text: original, location }: Message, folder: string): string => {
   const text = unsupported.find(([pattern]) => pattern.test(original))?.[1] ?? original;
   const file = location && posix.join(folder, location.file);
   const place = location ? `\`${file}:${String(location.line)}\`: ` : '';

@@ -3,12 +3,12 @@ import { build } from 'esbuild';
 import { awaitAll } from '../../domain/course-error.ts';
 import type { LabKata } from '../../lab/model/lab-kata.ts';
 import { cachedInBuild } from '../build-cache.ts';
-import { list } from '../files/folder.ts';
-import { bundleFor } from './kata-bundle.ts';
+import { listFolder } from '../files/folder.ts';
+import { bundleKataCode } from './kata-bundle.ts';
 import { katasDir, listKatas, loadKata, type LoadedKata } from '../katas/katas.ts';
 import { root } from '../root.ts';
 
-const file = 'lab.ts';
+const labFile = 'lab.ts';
 
 /** The katas whose code can replace a component of a design. */
 export async function labKatas(): Promise<LabKata[]> {
@@ -26,12 +26,12 @@ export async function labKatas(): Promise<LabKata[]> {
  */
 export async function bundleLab(): Promise<string> {
   const parts = (await katasWithLab()).map(async (loaded) => {
-    const [code = ''] = await bundleFor(loaded, {
-      what: 'scene',
+    const [code = ''] = await bundleKataCode(loaded, {
+      kind: 'scene',
       folder: '',
-      entries: [file],
+      entries: [labFile],
       builtins: [],
-      learners: (path) => {
+      learnerPath: (path) => {
         const name = /^solution\/(.+)$/.exec(path)?.[1];
         return name && `${loaded.kata.slug}/${name}`;
       },
@@ -39,7 +39,7 @@ export async function bundleLab(): Promise<string> {
     return `${JSON.stringify(loaded.kata.slug)}: () => load((module, exports) => {${code}\n})`;
   });
   return `const load = (define) => { const module = { exports: {} }; define(module, module.exports); return module.exports; };
-const engine = load((module, exports) => {${await bundleEngine()}
+const engine = load((module, exports) => {${await bundleSimulator()}
 });
 const parts = {${(await Promise.all(parts)).join(',\n')}};
 exports.play = (run) => engine.playOwn(run, parts);`;
@@ -47,11 +47,11 @@ exports.play = (run) => engine.playOwn(run, parts);`;
 
 const katasWithLab = cachedInBuild(async (): Promise<LoadedKata[]> => {
   const dirs = (await listKatas()).map((slug) => join(katasDir, slug));
-  const has = await Promise.all(dirs.map(async (dir) => (await list(dir))?.files.includes(file)));
+  const has = await Promise.all(dirs.map(async (dir) => (await listFolder(dir))?.files.includes(labFile)));
   return awaitAll(dirs.filter((_, index) => has[index]).map((dir) => loadKata(dir)));
 });
 
-async function bundleEngine(): Promise<string> {
+async function bundleSimulator(): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [join(root, 'src/lab/ui/runner/sandbox-entry.ts')],
     bundle: true,

@@ -1,4 +1,4 @@
-import { bundleFor } from './kata-bundle.ts';
+import { bundleKataCode } from './kata-bundle.ts';
 import type { LoadedKata } from '../katas/katas.ts';
 
 /**
@@ -6,12 +6,12 @@ import type { LoadedKata } from '../katas/katas.ts';
  * files. Throws a `CourseError`.
  */
 export async function bundleScene(kata: LoadedKata): Promise<string> {
-  const [code = ''] = await bundleFor(kata, {
-    what: 'scene',
+  const [code = ''] = await bundleKataCode(kata, {
+    kind: 'scene',
     folder: '',
     entries: ['scene.ts'],
     builtins: ['lockstep/kit'],
-    learners: (path) => /^solution\/(.+)$/.exec(path)?.[1],
+    learnerPath: (path) => /^solution\/(.+)$/.exec(path)?.[1],
   });
   return code;
 }

@@ -1,4 +1,4 @@
-import { bundleFor } from './kata-bundle.ts';
+import { bundleKataCode } from './kata-bundle.ts';
 import type { LoadedKata } from '../katas/katas.ts';
 
 /**
@@ -6,12 +6,12 @@ import type { LoadedKata } from '../katas/katas.ts';
  * environment. Imports from `solution/` resolve to the learner's files. Throws a `CourseError`.
  */
 export async function bundleServer(kata: LoadedKata): Promise<string> {
-  const [code = ''] = await bundleFor(kata, {
-    what: 'server',
+  const [code = ''] = await bundleKataCode(kata, {
+    kind: 'server',
     folder: '',
     entries: ['serve.ts'],
     builtins: ['lockstep/kit'],
-    learners: (path) => /^solution\/(.+)$/.exec(path)?.[1],
+    learnerPath: (path) => /^solution\/(.+)$/.exec(path)?.[1],
   });
   return code;
 }

@@ -1,6 +1,6 @@
 import { escapeHtml } from '../../domain/text.ts';
 import { joinUnits } from '../lessons/joined-units.ts';
-import { drawFormula } from '../lessons/formula.ts';
+import { renderFormula } from '../lessons/formula.ts';
 
 /** The fields that cards use of a node (Markdown or component) in a lesson's syntax tree. */
 export interface LessonNode {
@@ -43,12 +43,12 @@ function nodeHtml(node: LessonNode, page: string): string {
 
 /** Returns only the MathML, which browsers and Anki render without KaTeX's fonts. */
 function formulaHtml(node: LessonNode, page: string): string {
-  const html = drawFormula(attributeOf(node, 'tex'), false, page);
+  const html = renderFormula(attributeOf(node, 'tex'), false, page);
   return /<math[\s\S]*<\/math>/.exec(html)?.[0] ?? '';
 }
 
 /** The text content of the nodes, on one line. */
-export function wordsOf(nodes: readonly LessonNode[]): string {
+export function textContent(nodes: readonly LessonNode[]): string {
   const textOf = ({ value, children, ...node }: LessonNode): string =>
     node.name === 'Formula'
       ? (attributeOf(node, 'tex') ?? '')

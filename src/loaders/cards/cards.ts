@@ -4,7 +4,7 @@ import { chooseCards, type Card, type LessonCards } from '../../domain/course/ca
 import type { Term } from '../../domain/course/glossary.ts';
 import type { Part } from '../../domain/course/lesson.ts';
 import { escapeHtml } from '../../domain/text.ts';
-import { attributeOf, cardHtml, wordsOf, type LessonNode } from './card-html.ts';
+import { attributeOf, cardHtml, textContent, type LessonNode } from './card-html.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { readPlan } from '../course-files.ts';
 import { readTerms } from '../glossary-files.ts';
@@ -62,7 +62,7 @@ function questionCard(question: LessonNode, lesson: string): Card[] {
   const answerOf = (choice: LessonNode): string => attributeOf(choice, 'answer') ?? '';
   return [
     {
-      id: `${lesson}/q-${fingerprint(wordsOf(text))}`,
+      id: `${lesson}/q-${fingerprint(textContent(text))}`,
       ask: cardHtml(text, page),
       choices: choices.map(answerOf),
       answer: `<p><strong>${escapeHtml(answerOf(right))}</strong></p>${cardHtml(right.children ?? [], page)}`,

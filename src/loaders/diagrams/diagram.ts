@@ -5,7 +5,7 @@ import { drawGraph } from './graph.ts';
 import { drawSequence } from './sequence.ts';
 
 /** The source of a diagram. */
-export interface DiagramText {
+export interface DiagramSource {
   language: string;
   text: string;
 }
@@ -16,23 +16,23 @@ const fence = /^```(\w+)\n([\s\S]*?)^```/m;
  * Extracts the source from the rendered HTML of a `<Diagram>`. Throws a `CourseError` unless it has exactly one code
  * block.
  */
-export function readDiagram(html: string, file: string): DiagramText {
+export function readDiagram(html: string, file: string): DiagramSource {
   const blocks = [...html.matchAll(/<pre\b[^>]*data-language="(\w+)"[^>]*>([\s\S]*?)<\/pre>/g)];
   const [block] = blocks;
-  if (blocks.length !== 1 || !block) throw noDiagram(file);
+  if (blocks.length !== 1 || !block) throw malformedDiagramError(file);
   const [, language = '', body = ''] = block;
   return { language, text: htmlText(body) };
 }
 
 /** The error for a `<Diagram>` that does not contain exactly one code block. */
-export const noDiagram = (file: string): CourseError =>
+export const malformedDiagramError = (file: string): CourseError =>
   new CourseError(
     `\`${file}\`: a \`<Diagram>\` does not hold one diagram`,
     'Write one ```dot or ```sequence fence in it, with an empty line before and after.',
   );
 
 /** Renders a diagram. Throws a `CourseError` that names `file` and the line in `source`. */
-export async function drawDiagram(diagram: DiagramText, file: string, source: string): Promise<Drawing> {
+export async function drawDiagram(diagram: DiagramSource, file: string, source: string): Promise<Drawing> {
   const { language, text } = diagram;
   try {
     if (language === 'dot') return await drawGraph(text);
@@ -46,7 +46,7 @@ export async function drawDiagram(diagram: DiagramText, file: string, source: st
 }
 
 /** The 1-based line on which the diagram's code block opens. */
-function lineOfFence({ language, text }: DiagramText, source: string): number {
+function lineOfFence({ language, text }: DiagramSource, source: string): number {
   for (const { 0: whole, index } of source.matchAll(new RegExp(fence, 'gm'))) {
     const [, name, body = ''] = fence.exec(whole) ?? [];
     if (name === language && body.trimEnd() === text.trimEnd())

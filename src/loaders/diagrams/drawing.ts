@@ -8,10 +8,10 @@ export interface Drawing {
 }
 
 /** The width of the text column on a wide screen and on a 360 px screen. */
-export const column = { wide: 608, narrow: 324 };
+export const columnWidth = { wide: 608, narrow: 324 };
 
 /** Diagrams wider than the column are scaled down, until 14 px text becomes 11 px. Anything wider is an error. */
-export const widest = { wide: column.wide * 1.25, narrow: column.narrow * 1.25 };
+export const maxDiagramWidth = { wide: columnWidth.wide * 1.25, narrow: columnWidth.narrow * 1.25 };
 
 /** An error in a diagram's source. `line` is 1-based and relative to that source. */
 export class DiagramError extends Error {

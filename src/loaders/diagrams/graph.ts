@@ -1,5 +1,5 @@
 import { instance, type Viz } from '@viz-js/viz';
-import { column, DiagramError, svgElement, widest, type Drawing } from './drawing.ts';
+import { columnWidth, DiagramError, svgElement, maxDiagramWidth, type Drawing } from './drawing.ts';
 
 const graphviz: Promise<Viz> = instance();
 
@@ -31,10 +31,12 @@ const edgeAttributes = { fontname: 'Arial', fontsize: 13, arrowsize: 0.65, arrow
 export async function drawGraph(text: string): Promise<Drawing> {
   if (/\brankdir\b/.test(text)) return { svg: requirePhoneWidth(await layOut(text, 'TB')).svg };
   const across = await layOut(text, 'LR');
-  if (across.width <= column.narrow) return { svg: across.svg };
+  if (across.width <= columnWidth.narrow) return { svg: across.svg };
   const down = await layOut(text, 'TB');
-  const narrow = requirePhoneWidth(across.width < Math.min(down.width, widest.narrow) ? across : down).svg;
-  return across.width <= widest.wide ? { svg: across.svg, narrow } : { svg: narrow };
+  const narrow = requirePhoneWidth(
+    across.width < Math.min(down.width, maxDiagramWidth.narrow) ? across : down,
+  ).svg;
+  return across.width <= maxDiagramWidth.wide ? { svg: across.svg, narrow } : { svg: narrow };
 }
 
 interface GraphLayout {
@@ -43,9 +45,9 @@ interface GraphLayout {
 }
 
 function requirePhoneWidth(graph: GraphLayout): GraphLayout {
-  if (graph.width <= widest.narrow) return graph;
+  if (graph.width <= maxDiagramWidth.narrow) return graph;
   throw new DiagramError(
-    `the graph is ${String(Math.round(graph.width))} px wide, and ${String(widest.narrow)} px is the maximum for a phone`,
+    `the graph is ${String(Math.round(graph.width))} px wide, and ${String(maxDiagramWidth.narrow)} px is the maximum for a phone`,
     1,
     'Break its labels with \\n, put fewer nodes side by side, or draw two graphs.',
   );

@@ -1,13 +1,13 @@
-import { column, DiagramError, svgElement, type Drawing } from './drawing.ts';
-import { SequencePen } from './sequence-pen.ts';
-import { readSequence, type Sequence } from './sequence-text.ts';
-import { measure } from './set-text.ts';
+import { columnWidth, DiagramError, svgElement, type Drawing } from './drawing.ts';
+import { SequenceRenderer } from './sequence-renderer.ts';
+import { parseSequence, type Sequence } from './sequence-parser.ts';
+import { textWidth } from './text-metrics.ts';
 
 const maxParticipants = 5;
 
 /** Renders a sequence diagram, with time running downwards. `sequence-parser.ts` describes the syntax. */
 export function drawSequence(text: string): Drawing {
-  const sequence = readSequence(text);
+  const sequence = parseSequence(text);
   const { participants } = sequence;
   const excess = participants[maxParticipants];
   if (excess) {
@@ -18,8 +18,8 @@ export function drawSequence(text: string): Drawing {
     );
   }
   const wanted = preferredGap(sequence);
-  const svg = draw(sequence, Math.min(wanted, column.wide / participants.length));
-  const narrow = draw(sequence, Math.min(wanted, column.narrow / participants.length));
+  const svg = draw(sequence, Math.min(wanted, columnWidth.wide / participants.length));
+  const narrow = draw(sequence, Math.min(wanted, columnWidth.narrow / participants.length));
   return svg === narrow ? { svg } : { svg, narrow };
 }
 
@@ -27,18 +27,18 @@ export function drawSequence(text: string): Drawing {
 function preferredGap({ participants, rows }: Sequence): number {
   const indexById = new Map(participants.map(({ id }, index) => [id, index]));
   const gaps = rows.map((row) => {
-    if (row.kind === 'step') return measure(row.text, 13) + 22;
+    if (row.kind === 'step') return textWidth(row.text, 13) + 22;
     if (row.kind !== 'message') return 0;
     return (
-      measure(row.text, 13) / Math.abs((indexById.get(row.from) ?? 0) - (indexById.get(row.to) ?? 0)) + 24
+      textWidth(row.text, 13) / Math.abs((indexById.get(row.from) ?? 0) - (indexById.get(row.to) ?? 0)) + 24
     );
   });
-  const headerWidths = participants.map(({ label }) => measure(label, 14) + 28);
+  const headerWidths = participants.map(({ label }) => textWidth(label, 14) + 28);
   return Math.min(190, Math.max(110, ...gaps, ...headerWidths));
 }
 
 function draw({ participants, rows }: Sequence, gap: number): string {
-  const renderer = new SequencePen(participants, gap);
+  const renderer = new SequenceRenderer(participants, gap);
   for (const row of rows) renderer.draw(row);
   const { width, height, shapes } = renderer.finish();
   return svgElement(width, height, `0 0 ${String(width)} ${String(height)}`, shapes);

@@ -3,11 +3,11 @@ import { transform } from 'esbuild';
 import type { BuildFailure } from 'esbuild';
 import type { z } from 'zod';
 import { describeIssue } from '../../domain/describe-issue.ts';
-import { readAuthorFile } from './read-source.ts';
-import { heed } from '../problems.ts';
-import { readYaml, type ReadData } from './yaml.ts';
+import { readSourceFile } from './read-source.ts';
+import { collectProblems } from '../problems.ts';
+import { parseYaml, type ParseResult } from './yaml.ts';
 
-type Parse = (text: string) => ReadData | Promise<ReadData>;
+type Parse = (text: string) => ParseResult | Promise<ParseResult>;
 
 /**
  * Reads and validates the JSON file `path` in `dir`. On failure, appends to `problems` and returns `undefined`.
@@ -28,7 +28,7 @@ export const readYamlFile = <T>(
   schema: z.ZodType<T>,
   problems: string[],
   schemaFile = `katas/${basename(path).replace('.yaml', '.schema.json')}`,
-): Promise<T | undefined> => readDataFile(dir, path, schema, problems, schemaFile, readYaml);
+): Promise<T | undefined> => readDataFile(dir, path, schema, problems, schemaFile, parseYaml);
 
 async function readDataFile<T>(
   dir: string,
@@ -39,15 +39,17 @@ async function readDataFile<T>(
   parse: Parse,
 ): Promise<T | undefined> {
   const file = `\`${path}\``;
-  const found = await heed(problems, async () => ({ text: await readAuthorFile(join(dir, path)) }));
+  const found = await collectProblems(problems, async () => ({
+    text: await readSourceFile(join(dir, path)),
+  }));
   if (!found) return undefined;
   if (found.text === undefined) {
     problems.push(`${file} is missing: create it as described in \`${schemaFile}\`.`);
     return undefined;
   }
-  const { raw, faults } = await parse(found.text);
-  if (faults.length > 0) {
-    problems.push(...faults.map((fault) => `${file}, ${fault}.`));
+  const { raw, errors } = await parse(found.text);
+  if (errors.length > 0) {
+    problems.push(...errors.map((message) => `${file}, ${message}.`));
     return undefined;
   }
   const parsed = schema.safeParse(raw);
@@ -57,14 +59,14 @@ async function readDataFile<T>(
 }
 
 /** Unlike `JSON.parse`, esbuild reports the line of every error and detects duplicate keys. */
-async function parseJson(text: string): Promise<ReadData> {
+async function parseJson(text: string): Promise<ParseResult> {
   const describe = ({ text: reason, location }: BuildFailure['errors'][number]): string =>
     `line ${String(location?.line ?? 1)}: ${/[“”„]/.test(reason) ? 'type straight quotes, `"`, not “curly” ones' : reason.replace(/"([^"]+)"/g, '`$1`')}`;
   try {
     const { warnings } = await transform(text, { loader: 'json', logLevel: 'silent' });
-    return { raw: JSON.parse(text), faults: warnings.map(describe) };
+    return { raw: JSON.parse(text), errors: warnings.map(describe) };
   } catch (error) {
     const { errors } = error as Partial<BuildFailure>;
-    return { faults: errors?.map(describe) ?? [(error as Error).message] };
+    return { errors: errors?.map(describe) ?? [(error as Error).message] };
   }
 }

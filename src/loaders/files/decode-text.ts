@@ -1,7 +1,7 @@
-export interface ReadText {
+export interface DecodedText {
   text: string;
   /** The assumed encoding, if it could not be detected. */
-  guess?: string;
+  assumedEncoding?: string;
 }
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
@@ -10,13 +10,13 @@ const utf8 = new TextDecoder('utf-8', { fatal: true });
  * Decodes UTF-8 or UTF-16, with or without a byte-order mark, and falls back to Windows-1252, in which every byte is
  * valid. Line endings are preserved; the compiler accepts all kinds.
  */
-export function readText(bytes: Uint8Array): ReadText {
+export function decodeText(bytes: Uint8Array): DecodedText {
   const utf16 = detectUtf16(bytes);
   if (utf16) return { text: new TextDecoder(utf16).decode(bytes) };
   try {
     return { text: utf8.decode(bytes) };
   } catch {
-    return { text: new TextDecoder('windows-1252').decode(bytes), guess: 'Windows-1252' };
+    return { text: new TextDecoder('windows-1252').decode(bytes), assumedEncoding: 'Windows-1252' };
   }
 }
 

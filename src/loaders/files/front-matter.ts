@@ -1,21 +1,21 @@
 import { CourseError } from '../../domain/course-error.ts';
-import { readYaml } from './yaml.ts';
+import { parseYaml } from './yaml.ts';
 
 /** The block between two `---` lines at the start of an MDX file. */
 const frontMatterPattern = /^\s*---[ \t]*\n(?:([\s\S]*?)\n)?---[ \t]*(?:\n|$)/;
 
 /** Parses the front matter; `{}` if there is none. Throws a `CourseError` with the file and line of a syntax error. */
-export function readFrontMatter(mdx: string, file: string): unknown {
+export function parseFrontMatter(mdx: string, file: string): unknown {
   const [whole, yaml = ''] = frontMatterPattern.exec(mdx) ?? [];
   if (whole === undefined) {
     if (!/^\s*---[ \t]*\n/.test(mdx)) return {};
     throw new CourseError(`\`${file}\`: its front matter has no end`, 'Write a line `---` below it.');
   }
   const lineOffset = whole.slice(0, whole.indexOf('---')).split('\n').length;
-  const { raw, faults } = readYaml(yaml, lineOffset);
-  if (faults.length === 0) return raw ?? {};
-  const [, line = '', fault = ''] = /^line (\d+): ([^]*)$/.exec(faults.join(', ')) ?? [];
-  throw new CourseError(`\`${file}:${line}\`: ${fault}`, 'Fix it in the front matter.');
+  const { raw, errors } = parseYaml(yaml, lineOffset);
+  if (errors.length === 0) return raw ?? {};
+  const [, line = '', message = ''] = /^line (\d+): ([^]*)$/.exec(errors.join(', ')) ?? [];
+  throw new CourseError(`\`${file}:${line}\`: ${message}`, 'Fix it in the front matter.');
 }
 
 export const withoutFrontMatter = (mdx: string): string => mdx.replace(frontMatterPattern, '');

@@ -3,4 +3,4 @@ const junkPattern =
   /^(?:\..*|__MACOSX|node_modules|(?:eh)?thumbs\.db|desktop\.ini|~\$.*|#.*#|.*~|.*\.(?:bak|orig|sw[a-p]|tmp))$/i;
 
 /** Whether any segment of `path` is such a file or folder. */
-export const isLitter = (path: string): boolean => path.split('/').some((part) => junkPattern.test(part));
+export const isJunkFile = (path: string): boolean => path.split('/').some((part) => junkPattern.test(part));

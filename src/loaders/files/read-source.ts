@@ -1,42 +1,43 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CourseError } from '../../domain/course-error.ts';
-import { readText } from './decode-text.ts';
-import { shown } from '../problems.ts';
+import { decodeText } from './decode-text.ts';
+import { displayPath } from '../problems.ts';
 import { courseRoot } from '../root.ts';
 
 /** Reads a file relative to the course's root, to find the line of an error. Empty if the file does not exist. */
-export const authorText = async (file: string): Promise<string> =>
-  (await readAuthorFile(join(courseRoot, file))) ?? '';
+export const readSourceOrEmpty = async (file: string): Promise<string> =>
+  (await readSourceFile(join(courseRoot, file))) ?? '';
 
 /**
  * Reads a course file in UTF-8 or UTF-16, removes any byte-order mark and normalises line endings to `\n`. Returns
  * `undefined` if the file does not exist, and throws a `CourseError` for other encodings.
  */
-export async function readAuthorFile(path: string): Promise<string | undefined> {
-  const bytes = await readFile(path).catch(ifMissing);
+export async function readSourceFile(path: string): Promise<string | undefined> {
+  const bytes = await readFile(path).catch(ignoreMissing);
   return bytes && decode(bytes, path);
 }
 
 /** A `catch` handler that returns `undefined` for a missing file or folder and rethrows other errors. */
-export function ifMissing(error: NodeJS.ErrnoException): undefined {
+export function ignoreMissing(error: NodeJS.ErrnoException): undefined {
   if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return undefined;
   throw error;
 }
 
 function decode(bytes: Uint8Array, path: string): string {
-  const { text, guess } = readText(bytes);
+  const { text, assumedEncoding } = decodeText(bytes);
   if (text.includes('\0')) {
     throw new CourseError(
-      `\`${shown(path)}\` is not a text file`,
+      `\`${displayPath(path)}\` is not a text file`,
       'Remove it, or save it as plain text, in UTF-8.',
     );
   }
-  const start = guess === undefined ? text.indexOf('\uFFFD') : firstInvalidByte(bytes);
-  if (start < 0 || (guess === undefined && /\.tsx?$/.test(path))) return text.replace(/\r\n?/g, '\n');
+  const start = assumedEncoding === undefined ? text.indexOf('\uFFFD') : firstInvalidByte(bytes);
+  if (start < 0 || (assumedEncoding === undefined && /\.tsx?$/.test(path)))
+    return text.replace(/\r\n?/g, '\n');
   const { line, word } = wordAt(text, start);
-  const location = `\`${shown(path)}:${String(line)}\`: \`${word}\``;
-  throw guess === undefined
+  const location = `\`${displayPath(path)}:${String(line)}\`: \`${word}\``;
+  throw assumedEncoding === undefined
     ? new CourseError(`${location} has lost a letter`, 'Type the word again, and save the file as UTF-8.')
     : new CourseError(`${location} is not saved as UTF-8`, 'Change the file’s encoding to UTF-8.');
 }

@@ -1,13 +1,13 @@
 import { LineCounter, parseDocument, type YAMLError } from 'yaml';
 
 /** The parsed value, or errors of the form `line 3: …`. */
-export interface ReadData {
+export interface ParseResult {
   raw?: unknown;
-  faults: string[];
+  errors: string[];
 }
 
 /** Parses YAML and explains common mistakes. `lineOffset` is the number of lines before `text` in its file. */
-export function readYaml(text: string, lineOffset = 0): ReadData {
+export function parseYaml(text: string, lineOffset = 0): ParseResult {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, prettyErrors: false });
   const lines = text.split('\n');
@@ -17,13 +17,13 @@ export function readYaml(text: string, lineOffset = 0): ReadData {
   };
   // Only the first error is reported; later ones are usually caused by it.
   const [error] = document.errors;
-  if (error) return { faults: [describe(error)] };
+  if (error) return { errors: [describe(error)] };
   try {
-    return { raw: document.toJS() as unknown, faults: [] };
+    return { raw: document.toJS() as unknown, errors: [] };
   } catch (thrown) {
     const line = lines.findIndex((one) => /(?::|^\s*-) +\*/.test(one));
     if (!(thrown instanceof ReferenceError) || line < 0) throw thrown;
-    return { faults: [`line ${String(line + 1 + lineOffset)}: ${suggestQuotes(lines[line] ?? '')}`] };
+    return { errors: [`line ${String(line + 1 + lineOffset)}: ${suggestQuotes(lines[line] ?? '')}`] };
   }
 }
 

@@ -1,7 +1,7 @@
 import { listKatas } from './katas.ts';
-import { shown } from '../problems.ts';
+import { displayPath } from '../problems.ts';
 import { CourseError } from '../../domain/course-error.ts';
-import { nearest } from '../nearest.ts';
+import { closestMatches } from '../closest-matches.ts';
 
 /**
  * The slugs that a command applies to: `slugs`, or all in the folder `katas` if it is empty. Throws for an unknown
@@ -11,12 +11,12 @@ export async function chooseKatas(katas: string, slugs: readonly string[]): Prom
   const known = await listKatas(katas);
   if (known.length === 0) {
     throw new CourseError(
-      `\`${shown(katas)}\` holds no katas`,
+      `\`${displayPath(katas)}\` holds no katas`,
       'Make one with `npm run kata -- new <slug>`.',
     );
   }
   const unknown = slugs.find((slug) => !known.includes(slug));
   if (unknown === undefined) return slugs.length > 0 ? [...new Set(slugs)] : known;
-  const names = nearest(unknown, known, known.length).map((slug) => `\`${slug}\``);
+  const names = closestMatches(unknown, known, known.length).map((slug) => `\`${slug}\``);
   throw new CourseError(`There is no kata \`${unknown}\``, `There is ${names.join(', ')}.`);
 }

@@ -2,12 +2,12 @@ import { join } from 'node:path';
 import type { Files } from '../../domain/files.ts';
 import { impostorSchema, impostorsSchema } from '../../domain/kata/kata.ts';
 import type { Impostor } from '../../domain/kata/kata.ts';
-import { readFiles, list } from '../files/folder.ts';
+import { readFiles, listFolder } from '../files/folder.ts';
 import { applyEdits } from './impostor-edits.ts';
 import { readJsonFile, readYamlFile } from '../files/data-file.ts';
 
 /** An impostor before validation. `changed` has the full text of each file that differs from the solution. */
-export interface ReadImpostor {
+export interface RawImpostor {
   name: string;
   /** Where it is defined, for error messages. */
   where: string;
@@ -26,9 +26,9 @@ export async function readImpostors(
   dir: string,
   solution: Files,
   problems: string[],
-): Promise<ReadImpostor[]> {
-  const { files: top = [] } = (await list(dir)) ?? {};
-  const { files: strays = [], folders = [] } = (await list(join(dir, 'impostors'))) ?? {};
+): Promise<RawImpostor[]> {
+  const { files: top = [] } = (await listFolder(dir)) ?? {};
+  const { files: strays = [], folders = [] } = (await listFolder(join(dir, 'impostors'))) ?? {};
   for (const name of strays)
     problems.push(`\`impostors/${name}\` is not used: an impostor is a folder, or in \`${listFile}\`.`);
   const entries = top.includes(listFile) ? await readYamlFile(dir, listFile, impostorsSchema, problems) : {};
@@ -43,7 +43,7 @@ async function readImpostor(
   entry: Impostor | undefined,
   solution: Files,
   problems: string[],
-): Promise<ReadImpostor> {
+): Promise<RawImpostor> {
   const { 'impostor.json': ownJson, ...fullFiles } = (await readFiles(join(dir, 'impostors', name))) ?? {};
   const file = `impostors/${name}/impostor.json`;
   const where = entry ? `${listFile}\`, \`${name}` : file;

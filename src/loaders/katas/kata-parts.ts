@@ -9,12 +9,12 @@ import type { Kata } from '../../domain/kata/kata.ts';
 import { rulesSchema } from '../../domain/kata/rules.ts';
 import type { Rules } from '../../domain/kata/rules.ts';
 import { parseRequestsFile } from '../../domain/kata/requests-file.ts';
-import { readAuthorFile } from '../files/read-source.ts';
-import { list, readFiles } from '../files/folder.ts';
+import { readSourceFile } from '../files/read-source.ts';
+import { listFolder, readFiles } from '../files/folder.ts';
 import { readJsonFile, readYamlFile } from '../files/data-file.ts';
 import { readImpostors } from './impostors.ts';
-import type { ReadImpostor } from './impostors.ts';
-import { heed, shown } from '../problems.ts';
+import type { RawImpostor } from './impostors.ts';
+import { collectProblems, displayPath } from '../problems.ts';
 
 /** The contents of a kata's folder. A part is `undefined` if it is missing or invalid. */
 export interface KataParts {
@@ -25,7 +25,7 @@ export interface KataParts {
   samples?: Files | undefined;
   hidden?: Files | undefined;
   solution?: Files | undefined;
-  impostors: ReadImpostor[];
+  impostors: RawImpostor[];
   /** Whether it has a live figure. */
   live: boolean;
   /** The example requests, if the kata is a server. */
@@ -36,22 +36,22 @@ export interface KataParts {
   rules?: Rules | undefined;
 }
 
-const texts = ['brief.mdx', 'hints.mdx'];
+const requiredTexts = ['brief.mdx', 'hints.mdx'];
 const folders = ['starter', 'samples', 'hidden', 'solution'] as const;
 /** A live figure needs a scene, which runs with the learner's code, and a component that draws the result. */
-const live = ['scene.ts', 'figure.tsx'];
+const liveFigureFiles = ['scene.ts', 'figure.tsx'];
 /** A server kata needs code that starts the learner's server, and example requests. */
-const server = ['serve.ts', 'requests.http'];
-const known = new Set<string>([
-  ...texts,
+const serverFiles = ['serve.ts', 'requests.http'];
+const knownNames = new Set<string>([
+  ...requiredTexts,
   'solution.mdx',
   ...folders,
   'impostors',
   'impostors.yaml',
   'kata.json',
   'tsconfig.json',
-  ...live,
-  ...server,
+  ...liveFigureFiles,
+  ...serverFiles,
   'in-lesson.tsx',
   'figure',
   'brought',
@@ -61,23 +61,26 @@ const known = new Set<string>([
 ]);
 
 /** The problem reported for a kata without impostors. */
-export const noImpostors =
+export const noImpostorsMessage =
   '`impostors.yaml` is missing, or holds no impostor: without one, nothing proves the suites';
 
 /** Reads a kata's folder, and appends missing, invalid and unexpected files to `problems`. */
-export async function readParts(dir: string, problems: string[]): Promise<KataParts> {
-  const top = await list(dir);
+export async function readKataParts(dir: string, problems: string[]): Promise<KataParts> {
+  const top = await listFolder(dir);
   if (!top)
-    throw new CourseError(`There is no kata folder \`${shown(dir)}\``, 'See `npm run kata -- new <slug>`.');
-  for (const name of [...top.files, ...top.folders].filter((found) => !known.has(found))) {
+    throw new CourseError(
+      `There is no kata folder \`${displayPath(dir)}\``,
+      'See `npm run kata -- new <slug>`.',
+    );
+  for (const name of [...top.files, ...top.folders].filter((found) => !knownNames.has(found))) {
     problems.push(`\`${name}\` is not used: remove it, or move it to where it belongs.`);
   }
-  for (const name of texts.filter((text) => !top.files.includes(text))) {
+  for (const name of requiredTexts.filter((text) => !top.files.includes(text))) {
     problems.push(
       `\`${name}\` is missing: ${name === 'brief.mdx' ? 'describe what to build' : 'write hints for each stage'}.`,
     );
   }
-  const absent = live.filter((file) => !top.files.includes(file));
+  const absent = liveFigureFiles.filter((file) => !top.files.includes(file));
   if (absent.length === 1) {
     problems.push(`\`${absent.join()}\` is missing: a live figure needs both a scene and a figure.`);
   }
@@ -87,7 +90,8 @@ export async function readParts(dir: string, problems: string[]): Promise<KataPa
   const [starter, samples, hidden, solution] = await Promise.all(folders.map(read));
   const before = problems.length;
   const impostors = await readImpostors(dir, solution ?? {}, problems);
-  if (impostors.length === 0 && problems.length === before && !kata?.draft) problems.push(`${noImpostors}.`);
+  if (impostors.length === 0 && problems.length === before && !kata?.draft)
+    problems.push(`${noImpostorsMessage}.`);
   const mutation = top.files.includes('mutation.json')
     ? await readJsonFile(dir, 'mutation.json', mutationSchema, problems)
     : undefined;
@@ -112,7 +116,7 @@ export async function readParts(dir: string, problems: string[]): Promise<KataPa
 
 /** Checks that `lab.ts` exports the lab components that `kata.json` declares. */
 async function checkLab(dir: string, { lab }: Kata, problems: string[]): Promise<void> {
-  const text = await heed(problems, () => readAuthorFile(join(dir, 'lab.ts')));
+  const text = await collectProblems(problems, () => readSourceFile(join(dir, 'lab.ts')));
   if (text !== undefined && !lab)
     problems.push('`lab.ts` is not used: name what it exports in `kata.json`, as `"lab": ["memory"]`.');
   for (const name of lab ?? []) {
@@ -128,13 +132,13 @@ async function readRequests(
   files: readonly string[],
   problems: string[],
 ): Promise<PreparedRequest[] | undefined> {
-  const absent = server.filter((file) => !files.includes(file));
-  if (absent.length === server.length) return undefined;
+  const absent = serverFiles.filter((file) => !files.includes(file));
+  if (absent.length === serverFiles.length) return undefined;
   if (absent.length > 0) {
     problems.push(`\`${absent.join()}\` is missing: a server kata needs both a server and example requests.`);
     return undefined;
   }
-  const text = await heed(problems, () => readAuthorFile(join(dir, 'requests.http')));
+  const text = await collectProblems(problems, () => readSourceFile(join(dir, 'requests.http')));
   if (text === undefined) return undefined;
   const { requests, problems: found } = parseRequestsFile(text);
   problems.push(...found.map((text) => `\`requests.http\`, ${text}.`));
@@ -142,7 +146,7 @@ async function readRequests(
 }
 
 async function readPart(dir: string, part: string, problems: string[]): Promise<Files | undefined> {
-  const found = await heed(problems, async () => ({ files: await readFiles(join(dir, part)) }));
+  const found = await collectProblems(problems, async () => ({ files: await readFiles(join(dir, part)) }));
   if (!found) return undefined;
   const { files } = found;
   if (files && Object.keys(files).length > 0) return files;

@@ -6,10 +6,10 @@ import type { Impostor, Kata } from '../../domain/kata/kata.ts';
 import type { MutationReport } from '../../domain/kata/mutation.ts';
 import type { Rules } from '../../domain/kata/rules.ts';
 import { cachedInBuild } from '../build-cache.ts';
-import { list } from '../files/folder.ts';
-import { readParts } from './kata-parts.ts';
-import { findMisfits } from './kata-rules.ts';
-import { courseError, shown } from '../problems.ts';
+import { listFolder } from '../files/folder.ts';
+import { readKataParts } from './kata-parts.ts';
+import { validateKata } from './validate-kata.ts';
+import { problemListError, displayPath } from '../problems.ts';
 import { courseRoot } from '../root.ts';
 
 /** A deliberately wrong solution. `files` is the whole workspace: the solution overlaid with the changed files. */
@@ -39,7 +39,7 @@ export const katasDir = join(courseRoot, 'katas');
 
 /** The slugs of the katas in `dir`. */
 export const listKatas = async (dir: string = katasDir): Promise<string[]> =>
-  (await list(dir))?.folders ?? [];
+  (await listFolder(dir))?.folders ?? [];
 
 /** Loads every kata in `dir`. Throws one `CourseError` with all problems of all katas. */
 export async function loadKatas(dir: string = katasDir): Promise<LoadedKata[]> {
@@ -50,11 +50,15 @@ export async function loadKatas(dir: string = katasDir): Promise<LoadedKata[]> {
 /** Loads the kata in the folder `dir`. Throws one `CourseError` that lists every problem. */
 export const loadKata = cachedInBuild(async (dir: string): Promise<LoadedKata> => {
   const problems: string[] = [];
-  const parts = await readParts(dir, problems);
-  problems.push(...findMisfits(parts).map((text) => `${text}.`));
+  const parts = await readKataParts(dir, problems);
+  problems.push(...validateKata(parts).map((text) => `${text}.`));
   const { kata, starter, samples, solution } = parts;
   if (problems.length > 0 || !kata || !starter || !samples || !solution) {
-    throw courseError(`\`${shown(dir)}\``, problems, `Then run \`npm run kata -- check ${parts.folder}\`.`);
+    throw problemListError(
+      `\`${displayPath(dir)}\``,
+      problems,
+      `Then run \`npm run kata -- check ${parts.folder}\`.`,
+    );
   }
   const impostors = parts.impostors.flatMap(({ name, json, changed }) =>
     json

@@ -17,7 +17,7 @@ export const componentNames = [
 export type ComponentName = (typeof componentNames)[number];
 
 /** Throws a `CourseError` if any of the given props of a figure or diagram is missing or blank. */
-export function checkSaid(
+export function requireTextProps(
   name: ComponentName,
   props: Readonly<Record<string, string | undefined>>,
   file: string,

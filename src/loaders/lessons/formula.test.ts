@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { drawFormula } from './formula.ts';
+import { renderFormula } from './formula.ts';
 
 test('a formula becomes HTML without a script or a fixed colour, and MathML for screen readers', () => {
-  const html = drawFormula('X(N) = \\frac{N}{1 + \\alpha (N - 1)}', true, 'f');
+  const html = renderFormula('X(N) = \\frac{N}{1 + \\alpha (N - 1)}', true, 'f');
   expect(html).toContain('<mfrac>');
   expect(html).toContain('aria-hidden="true"');
   expect(html).not.toMatch(/color:|<script|url\(/);
@@ -12,12 +12,12 @@ test.each(['\\frac{1}', '\\nonsense x', 'a_b_c'])(
   '`%s` fails the build with file, line and formula',
   (tex) => {
     const source = `# Title\n\nAn area: <Formula tex="${tex}" />\n`;
-    expect(() => drawFormula(tex, false, 'lessons/a.mdx', source)).toThrow(
+    expect(() => renderFormula(tex, false, 'lessons/a.mdx', source)).toThrow(
       `\`lessons/a.mdx\`, line 3: \`${tex}\` is not a valid formula: `,
     );
   },
 );
 
 test('a formula without TeX fails the build', () => {
-  expect(() => drawFormula(undefined, false, 'f')).toThrow('has no `tex`');
+  expect(() => renderFormula(undefined, false, 'f')).toThrow('has no `tex`');
 });

@@ -5,7 +5,7 @@ import { CourseError } from '../../domain/course-error.ts';
  * Renders TeX as static HTML, with MathML for screen readers. Invalid TeX throws a `CourseError` that names `file`
  * and, if `source` contains the formula, the line.
  */
-export function drawFormula(tex: string | undefined, block: boolean, file: string, source = ''): string {
+export function renderFormula(tex: string | undefined, block: boolean, file: string, source = ''): string {
   if (!tex?.trim()) {
     throw new CourseError(
       `\`${file}\`: a \`<Formula>\` has no \`tex\``,

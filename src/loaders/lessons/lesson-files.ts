@@ -3,12 +3,12 @@ import { awaitAll } from '../../domain/course-error.ts';
 import { describeIssue } from '../../domain/describe-issue.ts';
 import { lessonSchema, type Lesson } from '../../domain/course/lesson.ts';
 import type { WrittenLesson } from '../../domain/course/lesson-order.ts';
-import { readAuthorFile } from '../files/read-source.ts';
+import { readSourceFile } from '../files/read-source.ts';
 import { cachedInBuild } from '../build-cache.ts';
-import { contentDir, rules } from '../course-files.ts';
-import { list } from '../files/folder.ts';
-import { readFrontMatter } from '../files/front-matter.ts';
-import { courseError, shown } from '../problems.ts';
+import { contentDir, lessonSchemaHint } from '../course-files.ts';
+import { listFolder } from '../files/folder.ts';
+import { parseFrontMatter } from '../files/front-matter.ts';
+import { problemListError, displayPath } from '../problems.ts';
 
 /** A lesson and its full source. */
 export interface LessonFile extends WrittenLesson {
@@ -24,7 +24,7 @@ export const readLessons = cachedInBuild(async (dir: string = contentDir): Promi
 export const listLessons = (dir = contentDir): Promise<string[]> => listMdxFiles(join(dir, 'lessons'));
 
 async function listMdxFiles(dir: string): Promise<string[]> {
-  const { files = [], folders = [] } = (await list(dir)) ?? {};
+  const { files = [], folders = [] } = (await listFolder(dir)) ?? {};
   const nested = folders.map(async (folder) =>
     (await listMdxFiles(join(dir, folder))).map((id) => `${folder}/${id}`),
   );
@@ -35,16 +35,16 @@ async function listMdxFiles(dir: string): Promise<string[]> {
 /** Reads the lesson `id`. Throws like `readLessons`. */
 export async function readLesson(id: string, dir = contentDir): Promise<LessonFile> {
   const path = join(dir, 'lessons', `${id}.mdx`);
-  const mdx = (await readAuthorFile(path)) ?? '';
-  const file = shown(path);
-  return { id, file, data: lessonData(mdx, file), mdx };
+  const mdx = (await readSourceFile(path)) ?? '';
+  const file = displayPath(path);
+  return { id, file, data: parseLessonData(mdx, file), mdx };
 }
 
 /** Parses and validates a lesson's front matter. Throws a `CourseError` that lists every problem. */
-export function lessonData(mdx: string, file: string): Lesson {
-  const raw = readFrontMatter(mdx, file);
+export function parseLessonData(mdx: string, file: string): Lesson {
+  const raw = parseFrontMatter(mdx, file);
   const parsed = lessonSchema.safeParse(raw);
   if (parsed.success) return parsed.data;
   const problems = parsed.error.issues.map((issue) => `front matter: ${describeIssue(issue, raw)}.`);
-  throw courseError(`\`${file}\``, problems, rules);
+  throw problemListError(`\`${file}\``, problems, lessonSchemaHint);
 }

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { ContentEntryType } from 'astro';
 import { glob, type Loader, type LoaderContext } from 'astro/loaders';
-import { readAuthorFile } from '../files/read-source.ts';
+import { readSourceFile } from '../files/read-source.ts';
 import { contentDir } from '../course-files.ts';
-import { lessonData } from './lesson-files.ts';
-import { shown } from '../problems.ts';
+import { parseLessonData } from './lesson-files.ts';
+import { displayPath } from '../problems.ts';
 
 type EntryTypes = ReadonlyMap<string, ContentEntryType>;
 
@@ -34,8 +34,8 @@ const withCourseParsing = (types: EntryTypes): EntryTypes =>
         ...type,
         async getEntryInfo({ fileUrl }) {
           const path = fileURLToPath(fileUrl);
-          const contents = (await readAuthorFile(path)) ?? '';
-          const data = lessonData(contents, shown(path));
+          const contents = (await readSourceFile(path)) ?? '';
+          const data = parseLessonData(contents, displayPath(path));
           return { ...(await type.getEntryInfo({ fileUrl, contents })), data };
         },
       },

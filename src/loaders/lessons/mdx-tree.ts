@@ -43,12 +43,13 @@ function withLines({ position, children, ...node }: Parsed, parentLine: number):
 }
 
 /** All descendants of a node, in document order. */
-export const nodesOf = (node: MdxNode): MdxNode[] =>
-  (node.children ?? []).flatMap((child) => [child, ...nodesOf(child)]);
+export const descendants = (node: MdxNode): MdxNode[] =>
+  (node.children ?? []).flatMap((child) => [child, ...descendants(child)]);
 
 /** All components with this name, in document order. */
-export const elementsOf = (tree: MdxNode, name: string): MdxNode[] =>
-  nodesOf(tree).filter((node) => node.name === name);
+export const findComponents = (tree: MdxNode, name: string): MdxNode[] =>
+  descendants(tree).filter((node) => node.name === name);
 
 /** The text content of a node. */
-export const wordsIn = ({ value, children = [] }: MdxNode): string => value ?? children.map(wordsIn).join('');
+export const nodeText = ({ value, children = [] }: MdxNode): string =>
+  value ?? children.map(nodeText).join('');

@@ -1,23 +1,23 @@
 import { CourseError } from '../../domain/course-error.ts';
 
 /** A question's text, and its numbers of choices and of correct choices. */
-export interface Asked {
-  words: string;
+export interface QuestionSummary {
+  text: string;
   choices: number;
   right: number;
 }
 
 /** Reads a question that was rendered to HTML. */
-export function readQuestion(html: string): Asked {
+export function readQuestion(html: string): QuestionSummary {
   const [text = '', ...choices] = html.split(/<details class="quiz-choice"/);
   const right = choices.filter((choice) => /^[^>]*\sdata-right/.test(choice)).length;
-  return { words: stripTags(text), choices: choices.length, right };
+  return { text: stripTags(text), choices: choices.length, right };
 }
 
 /** Throws a `CourseError` unless the question has text, at least two choices, and exactly one correct choice. */
-export function checkQuestion({ words, choices, right }: Asked, file: string): void {
-  const question = `\`${file}\`: the question \`${words.slice(0, 60)}\``;
-  if (!words)
+export function checkQuestion({ text, choices, right }: QuestionSummary, file: string): void {
+  const question = `\`${file}\`: the question \`${text.slice(0, 60)}\``;
+  if (!text)
     throw new CourseError(`\`${file}\`: a \`<Question>\` has no text`, 'Write it above its choices.');
   if (choices < 2) throw new CourseError(`${question} has fewer than two choices`, 'Add a `<Choice>`.');
   if (right !== 1) {

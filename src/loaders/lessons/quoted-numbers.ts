@@ -5,7 +5,7 @@ import { readMetric, metricNames } from '../../lab/model/named-metrics.ts';
 import type { LessonFile } from './lesson-files.ts';
 
 /** A lab result that a lesson quotes: `[210 ms](#w-news-feed=load=1.5,step=1 "p99")`. */
-export interface Quoted {
+export interface QuotedNumber {
   /** The lesson's path. */
   file: string;
   /** The link's text, which contains the number. */
@@ -22,13 +22,13 @@ const quotePattern = /\[([^\]]+)\]\([^\s)]*#w-([a-z0-9-]+)=([a-z0-9=.,]+) ["'](.
 const tolerance = 0.05;
 
 /** Compares each lab result that the lessons quote with the simulation that its link opens. */
-export function checkQuoted(
+export function checkQuotedNumbers(
   lessons: readonly Pick<LessonFile, 'file' | 'mdx'>[],
   designs: ReadonlyMap<string, DesignFile>,
-): Quoted[] {
+): QuotedNumber[] {
   const runs = new Map<string, Measurement>();
   return lessons.flatMap(({ file, mdx }) =>
-    [...mdx.matchAll(quotePattern)].map(([, text = '', slug = '', state = '', name = '']): Quoted => {
+    [...mdx.matchAll(quotePattern)].map(([, text = '', slug = '', state = '', name = '']): QuotedNumber => {
       const quoted = { file, text, link: `#w-${slug}=${state} "${name}"` };
       const design = designs.get(slug);
       if (!design) return { ...quoted, problem: `there is no design \`${slug}\`` };
@@ -44,7 +44,7 @@ function measure(
   name: string,
   text: string,
   runs: Map<string, Measurement>,
-): Pick<Quoted, 'measured' | 'problem'> {
+): Pick<QuotedNumber, 'measured' | 'problem'> {
   const set = new Map(state.split(',').map((pair) => pair.split('=') as [string, string]));
   const [load, step, incident] = ['load', 'step', 'incident'].map((param) => Number(set.get(param) ?? NaN));
   const stage = file.steps[(step || 1) - 1];

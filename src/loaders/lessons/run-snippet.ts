@@ -6,7 +6,7 @@ import type { ModuleEnvironment } from '../../grading/engine/modules.ts';
 import * as kit from '../../kit/index.ts';
 
 /** Runs a snippet and returns its output as the page would show it. Rethrows its errors, and times out after 10 s. */
-export function printedBy(program: string): string {
+export function runSnippet(program: string): string {
   let printed = '';
   const console = createConsole((_, text) => {
     printed += `${text}\n`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { printedBy } from './run-snippet.ts';
+import { runSnippet } from './run-snippet.ts';
 import { readRunnable, snippetsOf } from './runnable.ts';
 
 const file = 'content/lessons/caching/lru.mdx';
@@ -39,5 +39,5 @@ test.each([
   ['import {\n  random,\n  type Clock,\n} from "lockstep/kit"', 'random'],
   ["import * as kit from 'lockstep/kit';\nimport type { Clock } from 'lockstep/kit';", 'kit.random'],
 ])('a snippet may import the kit as any file does: %s', (line, name) => {
-  expect(printedBy(`${line}\nconsole.log(typeof ${name}(1), { a: 1 });\n`)).toBe('object { a: 1 }\n');
+  expect(runSnippet(`${line}\nconsole.log(typeof ${name}(1), { a: 1 });\n`)).toBe('object { a: 1 }\n');
 });

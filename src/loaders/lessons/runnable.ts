@@ -1,5 +1,5 @@
 import { CourseError } from '../../domain/course-error.ts';
-import { elementsOf, parseMdx } from './mdx-tree.ts';
+import { findComponents, parseMdx } from './mdx-tree.ts';
 
 /** A runnable program and its recorded output. */
 export interface Snippet {
@@ -11,7 +11,7 @@ export interface Snippet {
  * Finds all snippets and their lines. Throws a `CourseError` unless each is a `ts` block followed by a `text` block.
  */
 export function snippetsOf(mdx: string, file: string): (Snippet & { line: number })[] {
-  return elementsOf(parseMdx(mdx, file), 'Runnable').map(({ children = [], line }) => {
+  return findComponents(parseMdx(mdx, file), 'Runnable').map(({ children = [], line }) => {
     const [program, output] = children;
     const isValid = children.length === 2 && program?.lang === 'ts' && output?.lang === 'text';
     if (!isValid) throw malformed(`${file}:${String(line)}`);

@@ -1,5 +1,5 @@
 /** The lesson or brief from which the page at `url` is built, for error messages. */
-export function authorFile(url: URL): string {
+export function sourceFileOf(url: URL): string {
   const path = url.pathname.replace(/^\/|\/$/g, '');
   if (path.startsWith('lessons/')) return `content/${path}.mdx`;
   if (path.startsWith('katas/')) return `${path}/brief.mdx`;

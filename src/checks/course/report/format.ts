@@ -1,5 +1,5 @@
 import { styleText } from 'node:util';
-import type { Quoted } from '../../../loaders/lessons/quoted-numbers.ts';
+import type { QuotedNumber } from '../../../loaders/lessons/quoted-numbers.ts';
 import type { LessonRow, CourseReport } from './report.ts';
 
 export function formatReport({ documents, parts, lessons, total, homeless }: CourseReport): string {
@@ -40,7 +40,7 @@ const lessonCells = ({ id, covers, minutes, words, snippets, questions, widgets 
 ];
 
 /** One line per quoted number, with the measured value. Problems are red. */
-export const formatQuotedNumbers = (quoted: readonly Quoted[]): string =>
+export const formatQuotedNumbers = (quoted: readonly QuotedNumber[]): string =>
   quoted
     .map(({ file, text, link, measured, problem }) => {
       const found = measured === undefined ? '' : `, measured ${String(Number(measured.toPrecision(3)))}`;

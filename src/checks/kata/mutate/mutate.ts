@@ -5,7 +5,7 @@ import type { LogLevel } from '@stryker-mutator/api/core';
 import { Stryker } from '@stryker-mutator/core';
 import { format, resolveConfig } from 'prettier';
 import { loadKata, type LoadedKata } from '../../../loaders/katas/katas.ts';
-import { shown } from '../../../loaders/problems.ts';
+import { displayPath } from '../../../loaders/problems.ts';
 import { courseRoot, root } from '../../../loaders/root.ts';
 import { CourseError } from '../../../domain/course-error.ts';
 import { mutationScore, type MutationReport } from '../../../domain/kata/mutation.ts';
@@ -41,7 +41,7 @@ export async function mutate(
 }
 
 async function runStryker({ dir, starter, solution }: LoadedKata) {
-  const folder = shown(dir);
+  const folder = displayPath(dir);
   // The suites are not meant to test files that the starter already provides.
   const provided = Object.keys(solution).filter((path) => starter[path] === solution[path]);
   if (folder === dir)

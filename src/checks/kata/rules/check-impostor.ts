@@ -1,6 +1,6 @@
 import type { LoadedImpostor } from '../../../loaders/katas/katas.ts';
 import type { Failure, Report, TestReport } from '../../../domain/report.ts';
-import { nearest } from '../../../loaders/nearest.ts';
+import { closestMatches } from '../../../loaders/closest-matches.ts';
 import type { Trial } from '../trials.ts';
 import { failedRunFraction } from '../../../kit/run-label.ts';
 import { failuresIn, firstLine, describeTest, testsIn, titleOf } from './check-reports.ts';
@@ -35,7 +35,7 @@ function checkTestExists({ stage, test }: Claim, tests: readonly TestReport[]): 
   if (titles.length === 0 || titles.includes(test)) return undefined;
   const elsewhere = tests.find((known) => titleOf(known) === test);
   if (elsewhere) return `\`${test}\` is a test of stage \`${elsewhere.stage}\`, not of \`${stage}\``;
-  const near = nearest(test, titles, 3).map((title) => `\`${title}\``);
+  const near = closestMatches(test, titles, 3).map((title) => `\`${title}\``);
   return `stage \`${stage}\` has no test \`${test}\`: did you mean ${near.join(', ')}?`;
 }
 

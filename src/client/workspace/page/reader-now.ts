@@ -36,7 +36,7 @@ async function startedKatas(page: ParentNode): Promise<StartedKata[]> {
 
 type Line = readonly (string | HTMLAnchorElement)[];
 
-/** Suggests where to continue: a lesson, today's cards and unfinished katas. The markup is in `ReaderNow.astro`. */
+/** Suggests where to continue: a lesson, today's cards and unfinished katas. The markup is in `ContinueLearning.astro`. */
 class ReaderNow extends HTMLElement {
   connectedCallback(): void {
     this.#show();

@@ -1,0 +1,104 @@
+import { DiagramError } from './drawing.ts';
+
+/** One lifeline: a node, a user or a component. */
+export interface Participant {
+  id: string;
+  label: string;
+}
+
+/** One row of a sequence diagram; `line` is its line in the source. */
+export type SequenceRow = { line: number } & (
+  | { kind: 'message'; from: string; to: string; text: string; dashed: boolean; lost: boolean }
+  | { kind: 'step'; at: string; text: string }
+  | { kind: 'note'; over: string[]; text: string }
+  | { kind: 'crash' | 'recover'; at: string }
+  | { kind: 'pause'; text: string }
+  | { kind: 'open' | 'divide'; text: string }
+  | { kind: 'close' }
+);
+
+export interface Sequence {
+  participants: Participant[];
+  rows: SequenceRow[];
+}
+
+const id = '[\\p{L}\\p{N}_]+';
+const patterns = {
+  participant: new RegExp(`^participant (${id})(?: as (.+))?$`, 'u'),
+  message: new RegExp(`^(${id})\\s*(--?)(>>|x)\\s*(${id})\\s*:\\s*(.+)$`, 'u'),
+  note: new RegExp(`^note over (${id}(?:\\s*,\\s*${id})*)\\s*:\\s*(.+)$`, 'iu'),
+  life: new RegExp(`^(crash|recover) (${id})$`, 'u'),
+  pause: /^\.\.\.\s*(.*)$/,
+  open: /^((?:loop|opt|alt|par)\b.*)$/,
+  divide: /^(?:else|and)\b\s*(.*)$/,
+  close: /^end$/,
+};
+
+/**
+ * Parses Mermaid's sequence notation (`participant`, `A->>B:`, `A-->>B:`, `Note over`, `loop`, `alt`, `else`, `end`),
+ * extended for failures: `A-xB:` (a lost message), `crash A`, `recover A` and `... 150 ms later`. Throws a
+ * `DiagramError` at the first invalid line.
+ */
+export function parseSequence(text: string): Sequence {
+  const participants = new Map<string, Participant>();
+  const rows: SequenceRow[] = [];
+  let open = 0;
+  text.split('\n').forEach((raw, index) => {
+    const source = raw.trim();
+    const line = index + 1;
+    if (source === '' || source.startsWith('%%')) return;
+    const named = patterns.participant.exec(source);
+    if (named) {
+      const [, name = '', label = name] = named;
+      participants.set(name, { id: name, label });
+      return;
+    }
+    const row = parseRow(source, line);
+    if (row.kind === 'open') open += 1;
+    if (row.kind === 'close') open -= 1;
+    if (open < 0 || (row.kind === 'divide' && open === 0)) {
+      throw new DiagramError(
+        `\`${source}\` is outside a block`,
+        line,
+        'Open it with `loop`, `alt`, `opt` or `par`.',
+      );
+    }
+    for (const name of namesIn(row))
+      if (!participants.has(name)) participants.set(name, { id: name, label: name });
+    rows.push(row);
+  });
+  if (open > 0)
+    throw new DiagramError('a `loop`, `alt`, `opt` or `par` has no `end`', 1, 'Close it with `end`.');
+  if (rows.length === 0)
+    throw new DiagramError('the diagram is empty', 1, 'Write a message: `A->>B: hello`.');
+  return { participants: [...participants.values()], rows };
+}
+
+function parseRow(source: string, line: number): SequenceRow {
+  const message = patterns.message.exec(source);
+  if (message) {
+    const [, from = '', dashes, head, to = '', text = ''] = message;
+    if (from === to) return { line, kind: 'step', at: from, text };
+    return { line, kind: 'message', from, to, text, dashed: dashes === '--', lost: head === 'x' };
+  }
+  const note = patterns.note.exec(source);
+  if (note) return { line, kind: 'note', over: (note[1] ?? '').split(/\s*,\s*/), text: note[2] ?? '' };
+  const life = patterns.life.exec(source);
+  if (life) return { line, kind: life[1] as 'crash' | 'recover', at: life[2] ?? '' };
+  for (const kind of ['pause', 'open', 'divide'] as const) {
+    const found = patterns[kind].exec(source);
+    if (found) return { line, kind, text: (found[1] ?? '').trim() };
+  }
+  if (patterns.close.test(source)) return { line, kind: 'close' };
+  throw new DiagramError(
+    `\`${source}\` is not valid in a sequence diagram`,
+    line,
+    'Write `A->>B: text`, `A-->>B: text`, `A-xB: text`, `Note over A,B: text`, `crash A`, `recover A`, `... text`, `loop text` … `end`.',
+  );
+}
+
+function namesIn(row: SequenceRow): string[] {
+  if (row.kind === 'message') return [row.from, row.to];
+  if (row.kind === 'note') return row.over;
+  return 'at' in row ? [row.at] : [];
+}

@@ -1,0 +1,44 @@
+import { DiagramError } from './drawing.ts';
+
+/* Character widths of Source Sans 3, in hundredths of the font size. */
+const widths: [number, string][] = [
+  [20, ' '],
+  [25, "|',.:;ijlI’‘·"],
+  [30, '!f()[]{}-'],
+  [35, '/\\rt"'],
+  [45, '*?szxcvyJY“”'],
+  [50, 'FLk#$+0123456789<=>^_aeg~VX–×'],
+  [55, 'ESATZ`hounbdpq'],
+  [60, 'CPRK&DGB'],
+  [66, 'HNUOQ'],
+  [84, 'wMW%m@—…'],
+];
+const widthOf = new Map(
+  widths.flatMap(([width, characters]) => [...characters].map((character) => [character, width])),
+);
+
+/** The width of a line of text in pixels at the font size `size`. */
+export function textWidth(text: string, size: number): number {
+  let sum = 0;
+  for (const character of text) sum += widthOf.get(character) ?? 58;
+  return (sum / 100) * size;
+}
+
+/** Wraps text to `maxWidth` pixels. Throws a `DiagramError` if a single word is wider. */
+export function wrapText(text: string, maxWidth: number, size: number, line: number): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(/\s+/)) {
+    if (textWidth(word, size) > maxWidth) {
+      throw new DiagramError(
+        `\`${word}\` is too long for a phone: the space between lifelines is ${String(Math.floor(maxWidth))} px`,
+        line,
+        'Use shorter words or fewer participants.',
+      );
+    }
+    const last = lines.at(-1);
+    if (last !== undefined && textWidth(`${last} ${word}`, size) <= maxWidth)
+      lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(word);
+  }
+  return lines;
+}

@@ -1,0 +1,37 @@
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { hashedName } from '../bundles/hashed-name.ts';
+
+/** The files that a kata's page fetches. They must come from the same build as its key, brief and commentary. */
+const kataFileNames = ['suites.bin', 'live.js', 'solution.json', 'project.json'];
+
+/** Whether `path` is the unhashed name of one of these files, which no built page requests. */
+export const isUnhashedKataFile = (path: string): boolean =>
+  path.startsWith('katas/') && kataFileNames.some((name) => path.endsWith(`/${name}`));
+
+/** Whether `path` is the content-hashed name of one of these files. */
+export const isHashedKataFile = (path: string): boolean => path.startsWith('_astro/kata--');
+
+/**
+ * Writes content-hashed copies of these files into a built site and points each kata's page at them. As with
+ * `hashed-files.ts`, a page then gets the version that it was built with or a 404.
+ */
+export async function hashKataFiles(site: string): Promise<void> {
+  const entries = await readdir(join(site, 'katas'), { withFileTypes: true }).catch(() => []);
+  const slugs = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  await Promise.all(slugs.map((slug) => hashFilesOf(site, slug)));
+}
+
+async function hashFilesOf(site: string, slug: string): Promise<void> {
+  const folder = join(site, 'katas', slug);
+  const names = await readdir(folder);
+  if (!names.includes('index.html')) return;
+  let page = await readFile(join(folder, 'index.html'), 'utf8');
+  for (const name of kataFileNames.filter((each) => names.includes(each))) {
+    const content = await readFile(join(folder, name));
+    const hashed = hashedName(`kata--${slug}-${name}`, content);
+    await writeFile(join(site, hashed), content);
+    page = page.replaceAll(`/katas/${slug}/${name}"`, `/${hashed}"`);
+  }
+  await writeFile(join(folder, 'index.html'), page);
+}

@@ -1,0 +1,136 @@
+import { posix } from 'node:path';
+import { isTestFile } from '../../domain/files.ts';
+import type { Files } from '../../domain/files.ts';
+import type { KataParts } from './kata-parts.ts';
+
+/**
+ * Finds inconsistencies between a kata's files. Each message names the file (relative to the kata's folder), the
+ * problem and the fix. Does no I/O.
+ */
+export function validateKata(parts: KataParts): string[] {
+  return [
+    ...stageProblems(parts),
+    ...entryProblems(parts),
+    ...strayFiles(parts),
+    ...unusedSupport(parts),
+    ...impostorProblems(parts),
+  ];
+}
+
+function stageProblems({ kata, folder, hidden }: KataParts): string[] {
+  if (!kata) return [];
+  const problems: string[] = [];
+  if (kata.slug !== folder) {
+    problems.push(
+      `\`kata.json\`: the slug \`${kata.slug}\` is not the folder’s name \`${folder}\`: ${
+        /^[a-z0-9-]+$/.test(folder) ? 'make them equal' : 'rename the folder'
+      }`,
+    );
+  }
+  for (const field of ['id', 'suite'] as const) {
+    for (const value of duplicates(kata.stages.map((stage) => stage[field]))) {
+      problems.push(`\`kata.json\`: two stages have the ${field} \`${value}\`: give each its own`);
+    }
+  }
+  for (const { id, formerIds = [] } of kata.stages) {
+    for (const former of formerIds.filter((each) => kata.stages.some((stage) => stage.id === each))) {
+      problems.push(
+        `\`kata.json\`: \`formerIds\` of stage \`${id}\` has \`${former}\`, which is still the id of a stage, so a new pass would count twice: give that stage a new id and list \`${former}\` in its \`formerIds\``,
+      );
+    }
+  }
+  const withPoints = kata.stages.filter(({ points }) => points !== undefined);
+  const without = kata.stages.find(({ points }) => points === undefined);
+  if (withPoints.length > 0 && without) {
+    problems.push(
+      `\`kata.json\`: stage \`${without.id}\` has no \`points\`, and others have: give them to every stage or to none`,
+    );
+  } else if (withPoints.length > 0 && withPoints.every(({ points }) => points === 0)) {
+    problems.push('`kata.json`: all stages have 0 `points`: make one worth something, or leave them out');
+  }
+  if (!hidden) return problems;
+  const suites = new Set(kata.stages.map(({ suite }) => suite));
+  for (const { id, suite } of kata.stages) {
+    if (!Object.hasOwn(hidden, suite)) {
+      problems.push(`\`hidden/${suite}\` is missing: write the suite of stage \`${id}\``);
+    }
+  }
+  for (const path of Object.keys(hidden).filter(isTestFile)) {
+    if (!suites.has(path)) {
+      problems.push(`\`hidden/${path}\` does not belong to a stage: name it in \`kata.json\` or remove it`);
+    }
+  }
+  return problems;
+}
+
+const duplicates = (values: readonly string[]): Set<string> =>
+  new Set(values.filter((value, index) => values.indexOf(value) !== index));
+
+function entryProblems({ kata, starter, solution }: KataParts): string[] {
+  if (!kata) return [];
+  const without = Object.entries({ starter, solution }).filter(
+    ([, files]) => files && !Object.hasOwn(files, kata.entry),
+  );
+  return without.map(
+    ([part]) => `\`${part}/${kata.entry}\` is missing: it is the entry that \`kata.json\` names`,
+  );
+}
+
+function strayFiles({ starter = {}, samples = {}, hidden = {}, solution = {} }: KataParts): string[] {
+  const workspace = new Set([...Object.keys(starter), ...Object.keys(solution)]);
+  const strays = (part: string, files: Files, isAllowed: (path: string) => boolean, rule: string): string[] =>
+    Object.keys(files)
+      .filter((path) => !isAllowed(path))
+      .map((path) => `\`${part}/${path}\` is not used: ${rule}`);
+  const isCode = (path: string): boolean => path.endsWith('.ts') && !isTestFile(path);
+  const isSample = (path: string): boolean => path.endsWith('.test.ts');
+  const shadows = Object.keys(hidden).filter((path) => workspace.has(path));
+  return [
+    ...strays('starter', starter, isCode, 'only `.ts` files that hold no tests belong there'),
+    ...strays('solution', solution, isCode, 'only `.ts` files that hold no tests belong there'),
+    ...strays('samples', samples, isSample, 'only `*.test.ts` files belong there'),
+    ...strays('hidden', hidden, (path) => path.endsWith('.ts'), 'only `.ts` files belong there'),
+    ...shadows.map((path) => `\`hidden/${path}\` has the name of a learner’s file: rename it`),
+  ];
+}
+
+/** A support file counts as used if another file in `hidden/` imports it, even if only for a type. */
+function unusedSupport({ hidden = {} }: KataParts): string[] {
+  const imported = new Set(Object.entries(hidden).flatMap(([path, text]) => importsOf(path, text)));
+  const support = Object.keys(hidden).filter((path) => path.endsWith('.ts') && !isTestFile(path));
+  return support
+    .filter((path) => !imported.has(path.replace(/\.ts$/, '')))
+    .map((path) => `\`hidden/${path}\` is not imported by any suite: import it or remove it`);
+}
+
+const importsOf = (path: string, text: string): string[] =>
+  [...text.matchAll(/(?:from|import)\s*\(?\s*['"](\.[^'"]+)['"]/g)].map(([, name = '']) =>
+    posix.join(posix.dirname(path), name).replace(/\.[jt]s$/, ''),
+  );
+
+function impostorProblems({ kata, solution, impostors }: KataParts): string[] {
+  return impostors.flatMap(({ name, where, json, changed }) => {
+    const dir = `impostors/${name}`;
+    const problems: string[] = [];
+    if (kata && json && !kata.stages.some(({ id }) => id === json.stage)) {
+      const ids = kata.stages.map(({ id }) => `\`${id}\``).join(', ');
+      problems.push(`\`${where}\`: there is no stage \`${json.stage}\`: use one of ${ids}`);
+    }
+    if (!solution) return problems;
+    for (const [path, text] of Object.entries(changed)) {
+      if (!Object.hasOwn(solution, path)) {
+        problems.push(`\`${dir}/${path}\` changes no file of the solution: rename or remove it`);
+      } else if (solution[path] === text) {
+        problems.push(
+          `\`${dir}/${path}\` is the solution’s own file, unchanged: introduce the bug or remove it`,
+        );
+      }
+    }
+    if (Object.keys(changed).length === 0 && !json?.edits) {
+      problems.push(
+        `\`${dir}\` changes nothing: give it \`edits\`, or a copy of the solution’s file with the bug`,
+      );
+    }
+    return problems;
+  });
+}
