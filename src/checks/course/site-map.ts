@@ -47,8 +47,8 @@ export async function buildSiteMap(
 
 /** URL prefixes under which the build makes no pages, because the course has no content for them. */
 async function omittedSections(): Promise<string[]> {
-  const guide = { href: '/guide/', isThere: (await filesIn(guideDir)).length > 0 };
-  return [...(await siteSections()), guide].filter(({ isThere }) => !isThere).map(({ href }) => href);
+  const guide = { href: '/guide/', hasContent: (await filesIn(guideDir)).length > 0 };
+  return [...(await siteSections()), guide].filter(({ hasContent }) => !hasContent).map(({ href }) => href);
 }
 
 /** Pages that every course has: the routes without parameters. */
