@@ -39,7 +39,10 @@ function decode(bytes: Uint8Array, path: string): string {
   const location = `\`${displayPath(path)}:${String(line)}\`: \`${word}\``;
   throw assumedEncoding === undefined
     ? new CourseError(`${location} has lost a letter`, 'Type the word again, and save the file as UTF-8.')
-    : new CourseError(`${location} is not saved as UTF-8`, 'Change the file’s encoding to UTF-8.');
+    : new CourseError(
+        `${location} is not saved as UTF-8`,
+        'Save it as UTF-8, using your editor’s encoding setting.',
+      );
 }
 
 /** The offset of the first invalid UTF-8 byte. In Windows-1252 this is also the character index. */
