@@ -93,8 +93,8 @@ const storageGlobals = ['localStorage', 'sessionStorage', 'indexedDB'].map((name
 }));
 /** Their inline scripts run before the first paint, so they cannot import. They get their keys from `browserKey`. */
 const firstPaintScripts = [
-  'ThemeScript',
-  'ReaderNow',
+  'site/ThemeScript',
+  'learner/ContinueLearning',
   'kata/WorkspaceFrame',
   'kata/WorkspacePlaceholder',
 ].map((name) => `src/components/${name}.astro/**`);
