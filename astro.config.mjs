@@ -7,7 +7,7 @@ import { toPosixPath } from './src/domain/text.ts';
 import { sourceEncoding } from './src/integrations/source-encoding.ts';
 import { buildProgress } from './src/integrations/build-progress.ts';
 import { courseImports } from './src/integrations/course-imports.ts';
-import { editorStyles } from './src/integrations/editor-styles.mjs';
+import { monacoBundle } from './src/integrations/monaco-bundle.mjs';
 import { formulaStyles } from './src/integrations/formula-styles.mjs';
 import { guideLinks } from './src/integrations/guide-links.ts';
 import { joinedUnits } from './src/loaders/lessons/joined-units.ts';
@@ -74,7 +74,7 @@ export default defineConfig({
   },
   vite: {
     cacheDir: '.cache/vite',
-    plugins: [sourceEncoding(), courseImports(), editorStyles(), formulaStyles(), prebuiltTypeChecker()],
+    plugins: [sourceEncoding(), courseImports(), monacoBundle(), formulaStyles(), prebuiltTypeChecker()],
     oxc: { jsx },
     server: { fs: { allow: [courseRoot, root] } },
     build: {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { keyPrefix } from '../../src/domain/storage-names.ts';
+import { keyPrefix } from '../../src/client/storage/storage-names.ts';
 import { axeViolations } from '../support/axe.ts';
 import { importFile } from '../support/stored-data.ts';
 

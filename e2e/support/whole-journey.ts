@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
-import { cacheName } from '../../src/domain/storage-names.ts';
+import { cacheName } from '../../src/client/storage/storage-names.ts';
 import { everything, type ChangingHost } from './changing-host.ts';
 
 /** The methods that the journey needs. Playwright's page has them, and so has Puppeteer's, which drives Firefox. */

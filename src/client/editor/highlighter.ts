@@ -16,7 +16,7 @@ export const createHighlighter = (
 let sharedHighlighter: Promise<HighlighterCore> | undefined;
 
 /** Highlights code as the build does: a `<pre class="astro-code">` with light and dark colours. */
-export async function printCode(code: string): Promise<string> {
+export async function highlightToHtml(code: string): Promise<string> {
   sharedHighlighter ??= createHighlighter();
   return (await sharedHighlighter).codeToHtml(code, {
     lang: 'typescript',

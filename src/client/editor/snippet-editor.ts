@@ -1,17 +1,17 @@
 import type { editor } from 'monaco-editor/editor';
-import { letTabLeaveAfterEscape } from './leave-key.ts';
+import { letTabLeaveAfterEscape } from './tab-focus.ts';
 import type { EditorViewState } from './view-state.ts';
-import { loadMonaco } from './load.ts';
+import { loadMonaco } from './load-monaco.ts';
 import { createFileModels } from './models.ts';
 import { appendContainer, baseOptions } from './options.ts';
-import { watchChecker } from './workers.ts';
+import { watchTypeCheckerError } from './workers.ts';
 
 /** The editor of a lesson's runnable snippet. */
 export interface SnippetEditor {
   getText(): string;
   /** Puts the caret at `point` (viewport coordinates), or on the first visible line. Does not scroll the page. */
   focus(point?: { clientX: number; clientY: number }): void;
-  leave(): EditorViewState;
+  saveViewState(): EditorViewState;
   dispose(): void;
 }
 
@@ -21,8 +21,8 @@ export interface SnippetOptions {
   text: string;
   onChange: (text: string) => void;
   /** Called with the reason why the type checker has not loaded, and with undefined once it has. */
-  onTrouble?: (message: string | undefined) => void;
-  left?: EditorViewState | undefined;
+  onTypeCheckerError?: (message: string | undefined) => void;
+  viewState?: EditorViewState | undefined;
 }
 
 export { loadMonaco };
@@ -35,7 +35,7 @@ let snippetCount = 0;
  */
 export async function mountSnippetEditor(
   host: HTMLElement,
-  { path, text, onChange, onTrouble, left }: SnippetOptions,
+  { path, text, onChange, onTypeCheckerError: onTrouble, viewState: left }: SnippetOptions,
 ): Promise<SnippetEditor> {
   const monaco = await loadMonaco();
   snippetCount += 1;
@@ -66,7 +66,7 @@ export async function mountSnippetEditor(
   fitHeight();
   letTabLeaveAfterEscape(monaco, instance);
   instance.restoreViewState(left?.views[path] ?? null);
-  const stopWatching = watchChecker((message) => onTrouble?.(message));
+  const stopWatching = watchTypeCheckerError((message) => onTrouble?.(message));
   return {
     getText: () => instance.getValue(),
     focus(point) {
@@ -75,7 +75,7 @@ export async function mountSnippetEditor(
       instance.setPosition(clicked ?? { lineNumber: firstLineInView(instance), column: 1 });
       focusWithoutScrolling(instance);
     },
-    leave: () => ({ views: { [path]: instance.saveViewState() }, top: 0 }),
+    saveViewState: () => ({ views: { [path]: instance.saveViewState() }, top: 0 }),
     dispose() {
       stopWatching();
       instance.dispose();

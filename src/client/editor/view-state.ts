@@ -10,19 +10,19 @@ export interface EditorViewState {
 }
 
 /** Stores the view state of a kata or snippet for this tab. Losing it is harmless. */
-export interface LeftBehind {
+export interface ViewStateStore {
   read(): EditorViewState | undefined;
   /** Saves the result of `getState` whenever the page may be unloaded. Returns a function that stops doing so. */
-  follow(getState: () => EditorViewState): () => void;
-  forget(): void;
+  saveOnHide(getState: () => EditorViewState): () => void;
+  clear(): void;
 }
 
 /** `name` must be unique among all editors of the site. */
-export function openLeftBehind(name: string): LeftBehind {
+export function openViewStateStore(name: string): ViewStateStore {
   const item = jsonItem<EditorViewState>('editor', name);
   return {
     read: item.read,
-    follow(getState) {
+    saveOnHide(getState) {
       const controller = new AbortController();
       const { signal } = controller;
       // A hidden tab may be discarded without a `pagehide`.
@@ -30,6 +30,6 @@ export function openLeftBehind(name: string): LeftBehind {
         addEventListener(type, () => item.write(getState()), { signal });
       return () => controller.abort();
     },
-    forget: () => item.write(undefined),
+    clear: () => item.write(undefined),
   };
 }

@@ -1,15 +1,15 @@
 import editorUrl from 'monaco-editor/editor/editor.worker?worker&url';
 import typeScriptUrl from 'monaco-editor/language/typescript/ts.worker?worker&url';
 import { loadWithRetry } from '../loading/load-with-retry.ts';
-import { workerFile } from './worker-file.ts';
+import { workerScriptLoader } from './worker-script.ts';
 
-const loadEditorScript = workerFile(editorUrl);
-const loadTypeScriptScript = workerFile(typeScriptUrl);
+const loadEditorScript = workerScriptLoader(editorUrl);
+const loadTypeScriptScript = workerScriptLoader(typeScriptUrl);
 /** Each event's type is a Worker's label. */
 const loadErrors = new EventTarget();
 
 /** Reports why the type checker has not loaded, and undefined once it has. Returns a function that unsubscribes. */
-export function watchChecker(onError: (message: string | undefined) => void): () => void {
+export function watchTypeCheckerError(onError: (message: string | undefined) => void): () => void {
   const listener = (event: Event): void => onError((event as CustomEvent<string | null>).detail ?? undefined);
   loadErrors.addEventListener('typescript', listener);
   return () => loadErrors.removeEventListener('typescript', listener);

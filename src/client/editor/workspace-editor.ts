@@ -1,13 +1,13 @@
 import type { editor } from 'monaco-editor/editor';
 import { isTestFile, type Files } from '../../domain/files.ts';
 import { createFailureMarker, type FailureMark } from './failure-marks.ts';
-import { letTabLeaveAfterEscape } from './leave-key.ts';
+import { letTabLeaveAfterEscape } from './tab-focus.ts';
 import type { EditorViewState } from './view-state.ts';
-import { loadMonaco } from './load.ts';
+import { loadMonaco } from './load-monaco.ts';
 import { createFileModels } from './models.ts';
 import type { Monaco } from './set-up.ts';
 import { addRunTestButtons } from './run-test-buttons.ts';
-import { watchDiagnostics, type Problem } from './problems.ts';
+import { watchDiagnostics, type Diagnostic } from './diagnostics.ts';
 import { appendContainer, baseOptions } from './options.ts';
 
 export interface WorkspaceEditorOptions {
@@ -15,14 +15,14 @@ export interface WorkspaceEditorOptions {
   root: string;
   files: Files;
   /** The file to open first. */
-  shown: string;
+  activePath: string;
   /** Called with a file's whole text on each edit by the learner, but not for `setFiles`. */
   onChange: (path: string, text: string) => void;
   /** Called when the learner runs a single test. `name` is as `findTests` returns it. */
   onRunTest: (path: string, name: string) => void;
   /** Called with the diagnostics of all files whenever they change. */
-  onProblems: (problems: readonly Problem[]) => void;
-  left?: EditorViewState | undefined;
+  onDiagnostics: (problems: readonly Diagnostic[]) => void;
+  viewState?: EditorViewState | undefined;
 }
 
 /** The kata page's editor. It holds several files and shows one at a time. */
@@ -30,7 +30,7 @@ export interface WorkspaceEditor {
   /** Opens a file with its previous caret, scroll position and undo history. */
   show(path: string): void;
   /** Applies changes that were made outside the editor. The learner can undo them. */
-  adopt(files: Files): void;
+  setFiles(files: Files): void;
   /** Opens a file and moves the caret. `line` and `column` are 1-based. */
   reveal(path: string, line: number, column: number): void;
   markFailures(marks: readonly FailureMark[]): void;
@@ -39,7 +39,7 @@ export interface WorkspaceEditor {
   /** Formats the open file. The learner can undo it. */
   format(): Promise<void>;
   focus(): void;
-  leave(): EditorViewState;
+  saveViewState(): EditorViewState;
   dispose(): void;
 }
 
@@ -59,8 +59,8 @@ export async function createWorkspaceEditor(
     padding: { top: 8, bottom: 8 },
   });
   letTabLeaveAfterEscape(monaco, instance);
-  let activePath = options.shown;
-  const views = new Map(Object.entries(options.left?.views ?? {}));
+  let activePath = options.activePath;
+  const views = new Map(Object.entries(options.viewState?.views ?? {}));
   const tabs = createTabs(instance, models.get, views);
   const show = (path: string): void => {
     activePath = path;
@@ -72,11 +72,11 @@ export async function createWorkspaceEditor(
     (name) => options.onRunTest(activePath, name),
   );
   show(activePath);
-  const stopWatching = watchDiagnostics(monaco, models, options.onProblems);
-  await highlightFirstLines(monaco, models.get(options.shown));
+  const stopWatching = watchDiagnostics(monaco, models, options.onDiagnostics);
+  await highlightFirstLines(monaco, models.get(options.activePath));
   return {
     show,
-    adopt: models.setFiles,
+    setFiles: models.setFiles,
     reveal(path, line, column) {
       show(path);
       instance.setPosition({ lineNumber: line, column });
@@ -87,7 +87,7 @@ export async function createWorkspaceEditor(
     scrollTo: (top) => instance.setScrollTop(top),
     format: async () => instance.getAction('editor.action.formatDocument')?.run(),
     focus: () => instance.focus(),
-    leave() {
+    saveViewState() {
       tabs.saveView();
       return { views: Object.fromEntries(views), top: instance.getScrollTop() };
     },

@@ -1,6 +1,6 @@
 import { siteUrl, siteBase } from '../../domain/site/url.ts';
 import { fileListName, type SiteFile } from '../../domain/site/site-file.ts';
-import { cacheName } from '../../domain/storage-names.ts';
+import { cacheName } from '../storage/storage-names.ts';
 import { forEachLimit } from './for-each-limit.ts';
 import { isHashed } from './sweep.ts';
 

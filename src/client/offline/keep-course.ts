@@ -1,5 +1,5 @@
 import { siteUrl } from '../../domain/site/url.ts';
-import { partOf } from '../reader/query-required.ts';
+import { queryRequired } from '../reader/query-required.ts';
 import {
   remainingBytes,
   clearCachedCourse,
@@ -20,9 +20,9 @@ class KeepCourse extends HTMLElement {
       this.#setStatus('This browser keeps pages only if they come over https.');
       return;
     }
-    partOf(this, '.keep-start').addEventListener('click', () => void this.#download());
-    partOf(this, '.keep-stop').addEventListener('click', () => this.#controller?.abort());
-    partOf(this, '.keep-forget').addEventListener(
+    queryRequired(this, '.keep-start').addEventListener('click', () => void this.#download());
+    queryRequired(this, '.keep-stop').addEventListener('click', () => this.#controller?.abort());
+    queryRequired(this, '.keep-forget').addEventListener(
       'click',
       () => void clearCachedCourse().then(() => this.#render()),
     );
@@ -35,9 +35,9 @@ class KeepCourse extends HTMLElement {
     const [isDownloaded, pages] = await Promise.all([isCourseDownloaded(), cachedPages()]);
     // Offline, the size is unknown and nothing can be downloaded.
     const bytes = isDownloaded ? 0 : await remainingBytes().catch(() => undefined);
-    partOf(this, '.keep-buttons').hidden = false;
-    partOf(this, '.keep-start').hidden = isDownloaded || bytes === undefined;
-    partOf(this, '.keep-forget').hidden = pages.length === 0;
+    queryRequired(this, '.keep-buttons').hidden = false;
+    queryRequired(this, '.keep-start').hidden = isDownloaded || bytes === undefined;
+    queryRequired(this, '.keep-forget').hidden = pages.length === 0;
     if (isDownloaded) this.#setStatus(downloadedMessage);
     else if (bytes === undefined)
       this.#setStatus(
@@ -49,8 +49,8 @@ class KeepCourse extends HTMLElement {
   }
 
   async #download(): Promise<void> {
-    const bar = partOf<HTMLProgressElement>(this, 'progress');
-    const [start, stop] = [partOf(this, '.keep-start'), partOf(this, '.keep-stop')];
+    const bar = queryRequired<HTMLProgressElement>(this, 'progress');
+    const [start, stop] = [queryRequired(this, '.keep-start'), queryRequired(this, '.keep-stop')];
     this.#controller = new AbortController();
     bar.hidden = stop.hidden = false;
     start.hidden = true;
@@ -68,7 +68,7 @@ class KeepCourse extends HTMLElement {
   }
 
   #listPages(pages: readonly { path: string; title: string }[]): void {
-    const section = partOf(this, '.keep-pages');
+    const section = queryRequired(this, '.keep-pages');
     section.hidden = pages.length === 0;
     const items = pages.map(({ path, title }) => {
       const item = document.createElement('li');
@@ -77,11 +77,11 @@ class KeepCourse extends HTMLElement {
       link.textContent = title;
       return item;
     });
-    partOf(section, 'ul').replaceChildren(...items);
+    queryRequired(section, 'ul').replaceChildren(...items);
   }
 
   #setStatus(text: string): void {
-    partOf(this, '.keep-said').textContent = text;
+    queryRequired(this, '.keep-said').textContent = text;
   }
 }
 

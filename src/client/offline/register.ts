@@ -1,5 +1,5 @@
 import { siteBase } from '../../domain/site/url.ts';
-import { afterEditorDownload } from '../editor/load.ts';
+import { afterEditorDownload } from '../editor/load-monaco.ts';
 import { updateDownloadedCourse } from './course-download.ts';
 import { startServiceWorker } from './start-worker.ts';
 import { isHashed } from './sweep.ts';

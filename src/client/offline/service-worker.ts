@@ -8,7 +8,7 @@ import { PrecacheController, type PrecacheEntry } from 'workbox-precaching';
 import { registerRoute, setCatchHandler } from 'workbox-routing';
 import { CacheFirst, NetworkFirst } from 'workbox-strategies';
 import { siteBase } from '../../domain/site/url.ts';
-import { cacheName } from '../../domain/storage-names.ts';
+import { cacheName } from '../storage/storage-names.ts';
 import { forEachLimit } from './for-each-limit.ts';
 import { legacyEntries, migrateCache } from './legacy-cache.ts';
 import { isHashed, sweep } from './sweep.ts';

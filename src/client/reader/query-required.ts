@@ -1,5 +1,5 @@
 /** Like `querySelector`, but throws if nothing matches. */
-export function partOf<E extends HTMLElement = HTMLElement>(host: HTMLElement, selector: string): E {
+export function queryRequired<E extends HTMLElement = HTMLElement>(host: HTMLElement, selector: string): E {
   const found = host.querySelector<E>(selector);
   if (!found) throw new Error(`<${host.localName}> has no ${selector}`);
   return found;

@@ -1,5 +1,5 @@
 import { tryStorage } from '../storage/course-storage.ts';
-import { partOf } from './query-required.ts';
+import { queryRequired } from './query-required.ts';
 import { saveAnswer } from '../storage/progress/quiz-answers.ts';
 import { progressStorage } from '../storage/progress/progress-storage.ts';
 
@@ -37,11 +37,11 @@ class QuizQuestion extends HTMLElement {
   }
 
   get #score(): HTMLElement {
-    return partOf(this, '.quiz-score');
+    return queryRequired(this, '.quiz-score');
   }
 
   get #status(): HTMLElement {
-    return partOf(this, '[role=status]');
+    return queryRequired(this, '[role=status]');
   }
 }
 

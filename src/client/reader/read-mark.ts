@@ -1,4 +1,4 @@
-import { partOf } from './query-required.ts';
+import { queryRequired } from './query-required.ts';
 import { markRead, readDateOf, markUnread } from '../storage/progress/read-marks.ts';
 import { progressStorage, notSavedMessage } from '../storage/progress/progress-storage.ts';
 
@@ -16,7 +16,7 @@ class ReadMark extends HTMLElement {
   }
 
   get #button(): HTMLButtonElement {
-    return partOf(this, 'button');
+    return queryRequired(this, 'button');
   }
 
   #toggle(): void {
@@ -43,7 +43,7 @@ class ReadMark extends HTMLElement {
   }
 
   #setStatus(text: string): void {
-    partOf(this, '[role=status]').textContent = text;
+    queryRequired(this, '[role=status]').textContent = text;
   }
 }
 

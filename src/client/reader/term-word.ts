@@ -1,4 +1,4 @@
-import { partOf } from './query-required.ts';
+import { queryRequired } from './query-required.ts';
 
 const openDelayMs = 150; // A pointer that only crosses the term opens nothing.
 const closeDelayMs = 250; // The pointer has time to reach the card.
@@ -63,11 +63,11 @@ class TermWord extends HTMLElement {
   }
 
   get #link(): HTMLAnchorElement {
-    return partOf(this, '.term-link');
+    return queryRequired(this, '.term-link');
   }
 
   get #card(): HTMLElement {
-    return partOf(this, '.term-card');
+    return queryRequired(this, '.term-card');
   }
 }
 

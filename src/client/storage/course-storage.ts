@@ -1,4 +1,4 @@
-import { keyPrefix, portablePrefix } from '../../domain/storage-names.ts';
+import { keyPrefix, portablePrefix } from './storage-names.ts';
 
 /** The part of the Web Storage API that the site uses. */
 export type KeyValueStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;

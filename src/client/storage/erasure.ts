@@ -2,7 +2,7 @@
  * A tab cannot reach another tab's `sessionStorage`, which holds drafts and pending progress. So an erasure records its
  * time in `localStorage`, and each tab clears its own `sessionStorage` when it sees a new time.
  */
-import { portableKey, portablePrefix } from '../../domain/storage-names.ts';
+import { portableKey, portablePrefix } from './storage-names.ts';
 import { keysIn, localItems, sessionItems, tryStorage } from './course-storage.ts';
 import { hasLegacyKeys, removeLegacyKeys } from './legacy/legacy-keys.ts';
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { courseStorage } from './course-storage.ts';
 import { allUnsavedCode, codeJournal } from './journal.ts';
-import { memory } from './storage-fixture.ts';
+import { memoryStorage } from './storage-fixture.ts';
 
 const code = (text: string) => ({ files: { 'a.ts': text }, base: 1, kataVersion: 1 });
 
 function claimedByAnotherTab() {
-  const storage = memory();
+  const storage = memoryStorage();
   const [one, two] = [codeJournal('lru', storage, 'one'), codeJournal('lru', storage, 'two')];
   one.write(code('from one'));
   two.readAll().forEach(two.claim);
@@ -14,7 +14,7 @@ function claimedByAnotherTab() {
 }
 
 it('reads the entries that released versions wrote, and skips corrupt ones', () => {
-  const storage = memory();
+  const storage = memoryStorage();
   storage.setItem('lockstep:unsaved:lru:a', JSON.stringify(code('mine')));
   storage.setItem('lockstep:unsaved:lru:b', '{');
   storage.setItem('lockstep:unsaved:lru:c', 'null');
@@ -44,7 +44,7 @@ it('keeps a claimed entry that its tab has rewritten since', () => {
 });
 
 it('does not mistake blocked storage for an erasure', () => {
-  const storage = memory();
+  const storage = memoryStorage();
   let isBlocked = false;
   const open = () => {
     if (isBlocked) throw new DOMException('blocked', 'SecurityError');

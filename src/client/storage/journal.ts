@@ -4,7 +4,7 @@
  * throw: the original failure has already been reported.
  */
 import type { Files } from '../../domain/files.ts';
-import { portableKey } from '../../domain/storage-names.ts';
+import { portableKey } from './storage-names.ts';
 import { keysIn, localItems, tryStorage, type KeyValueStorage } from './course-storage.ts';
 
 type JournalName = 'unsaved' | 'waiting' | 'waiting-note';

@@ -1,7 +1,7 @@
 import type { KeyValueStorage } from './course-storage.ts';
 
 /** An in-memory Web Storage for tests. */
-export function memory(): KeyValueStorage {
+export function memoryStorage(): KeyValueStorage {
   const items = new Map<string, string>();
   return {
     getItem: (key) => items.get(key) ?? null,

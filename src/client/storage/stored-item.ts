@@ -1,4 +1,4 @@
-import { keyAreas, portableKey, type KeyName } from '../../domain/storage-names.ts';
+import { keyAreas, portableKey, type KeyName } from './storage-names.ts';
 import { localItems, sessionItems, tryStorage } from './course-storage.ts';
 
 /** One key in Web Storage, for a setting or a draft. It never throws, and a failed write is not retried. */

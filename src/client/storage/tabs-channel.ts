@@ -1,4 +1,4 @@
-import { databaseName } from '../../domain/storage-names.ts';
+import { databaseName } from './storage-names.ts';
 
 type TabMessage = 'text' | 'results';
 

@@ -44,7 +44,7 @@ export function readPageData(): PageData {
 }
 
 /** The files that a learner starts with. */
-export const givenFiles = ({ starter, samples }: PageData): Files => ({ ...starter, ...samples });
+export const initialFilesOf = ({ starter, samples }: PageData): Files => ({ ...starter, ...samples });
 
 /** The entry file first, then other code, then tests. */
 export function tabOrder(paths: readonly string[], entry: string): string[] {

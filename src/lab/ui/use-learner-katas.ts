@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Files } from '../../domain/files.ts';
 import { gradedFiles } from '../../client/workspace/verdict/submission.ts';
-import { openStore } from '../../client/storage/open.ts';
+import { openStore } from '../../client/storage/open-store.ts';
 import type { Design } from '../model/design.ts';
 import { appliesTo, type LabKata } from '../model/lab-kata.ts';
 import { allPassed } from './knobs.ts';

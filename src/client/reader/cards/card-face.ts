@@ -1,5 +1,5 @@
 import { siteUrl } from '../../../domain/site/url.ts';
-import { partOf } from '../query-required.ts';
+import { queryRequired } from '../query-required.ts';
 import type { LessonCard } from './load.ts';
 
 /** Renders a card's question and, on request, its answer. */
@@ -11,26 +11,26 @@ export class CardFace {
   }
 
   showQuestion({ lesson, topic, ask, choices = [], answer }: LessonCard): void {
-    const from = partOf<HTMLAnchorElement>(this.#element, '.card-from a');
+    const from = queryRequired<HTMLAnchorElement>(this.#element, '.card-from a');
     from.href = siteUrl(`/lessons/${lesson}/`);
     from.textContent = topic;
     // The build generates this HTML from the lessons and escapes the text in it.
-    partOf(this.#element, '.card-ask').innerHTML = ask;
-    partOf(this.#element, '.card-answer').innerHTML = answer;
-    partOf(this.#element, '.card-choices').replaceChildren(...shuffled(choices).map(choiceItem));
+    queryRequired(this.#element, '.card-ask').innerHTML = ask;
+    queryRequired(this.#element, '.card-answer').innerHTML = answer;
+    queryRequired(this.#element, '.card-choices').replaceChildren(...shuffled(choices).map(choiceItem));
     this.#setRevealed(false);
   }
 
   /** Focuses the answer, so that screen readers announce it. */
   showAnswer(): void {
     this.#setRevealed(true);
-    partOf(this.#element, '.card-answer').focus();
+    queryRequired(this.#element, '.card-answer').focus();
   }
 
   #setRevealed(isRevealed: boolean): void {
-    partOf(this.#element, '[data-show]').hidden = isRevealed;
-    partOf(this.#element, '.card-answer').hidden = !isRevealed;
-    partOf(this.#element, '.card-ratings').hidden = !isRevealed;
+    queryRequired(this.#element, '[data-show]').hidden = isRevealed;
+    queryRequired(this.#element, '.card-answer').hidden = !isRevealed;
+    queryRequired(this.#element, '.card-ratings').hidden = !isRevealed;
   }
 }
 

@@ -1,6 +1,6 @@
 import { plural } from '../../../domain/text.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import { partOf } from '../query-required.ts';
+import { queryRequired } from '../query-required.ts';
 import { CardFace } from './card-face.ts';
 import { loadCard, loadIndex } from './load.ts';
 import { dueToday, type CardIndex, type DailyQueue } from './queue.ts';
@@ -33,12 +33,12 @@ class CardSession extends HTMLElement {
   #loading: AbortController | undefined;
 
   connectedCallback(): void {
-    this.#face = new CardFace(partOf(this, '.card'));
-    partOf(this, '[data-show]').addEventListener('click', () => this.#revealAnswer());
-    partOf(this, '[data-undo]').addEventListener('click', () => void this.#undo());
-    partOf(this, '[data-retry]').addEventListener('click', () => void this.#start());
+    this.#face = new CardFace(queryRequired(this, '.card'));
+    queryRequired(this, '[data-show]').addEventListener('click', () => this.#revealAnswer());
+    queryRequired(this, '[data-undo]').addEventListener('click', () => void this.#undo());
+    queryRequired(this, '[data-retry]').addEventListener('click', () => void this.#start());
     for (const rating of ratings) {
-      partOf(this, `[data-rate=${rating}]`).addEventListener('click', () => void this.#rate(rating));
+      queryRequired(this, `[data-rate=${rating}]`).addEventListener('click', () => void this.#rate(rating));
     }
     document.addEventListener('keydown', (event) => this.#onKey(event));
     // More cards may have become due while the tab was hidden.
@@ -62,7 +62,7 @@ class CardSession extends HTMLElement {
   async #next(): Promise<void> {
     const today = dueToday(this.#index, progressStorage, new Date());
     const [id] = today.due;
-    partOf(this, '[data-undo]').hidden = this.#ratings.length === 0;
+    queryRequired(this, '[data-undo]').hidden = this.#ratings.length === 0;
     if (id === undefined) this.#showSummary(today);
     else await this.#showCard(id, `${plural(today.due.length, 'card')} left today.`);
   }
@@ -82,7 +82,7 @@ class CardSession extends HTMLElement {
     this.#previews = previewRatings(reviewOf(progressStorage, this.#currentCard), now);
     for (const rating of ratings) {
       const after = this.#previews[rating].due - now.getTime();
-      partOf(this, `[data-rate=${rating}] .when`).textContent = formatInterval(after);
+      queryRequired(this, `[data-rate=${rating}] .when`).textContent = formatInterval(after);
     }
     this.#face?.showAnswer();
   }
@@ -111,7 +111,7 @@ class CardSession extends HTMLElement {
     if (!last) return;
     await this.#attempt(async () => {
       saveReview(progressStorage, last.card, last.before);
-      partOf(this, '[data-undo]').hidden = this.#ratings.length === 0;
+      queryRequired(this, '[data-undo]').hidden = this.#ratings.length === 0;
       await this.#showCard(last.card, `Your rating “${last.rating}” is undone.`);
       this.#revealAnswer();
     });
@@ -122,8 +122,8 @@ class CardSession extends HTMLElement {
     this.#setView(isEmpty ? 'empty' : 'end');
     this.#setStatus('');
     if (isEmpty) return;
-    partOf(this, '.done').textContent = summary(this.#ratings);
-    partOf(this, '.come-back').textContent = nextReviewMessage(postponed, next);
+    queryRequired(this, '.done').textContent = summary(this.#ratings);
+    queryRequired(this, '.come-back').textContent = nextReviewMessage(postponed, next);
   }
 
   #onKey(event: KeyboardEvent): void {
@@ -155,11 +155,11 @@ class CardSession extends HTMLElement {
   }
 
   #focus(): void {
-    partOf(this, `[data-in=${this.dataset.view ?? ''}]`).focus();
+    queryRequired(this, `[data-in=${this.dataset.view ?? ''}]`).focus();
   }
 
   #setStatus(text: string): void {
-    partOf(this, '[role=status]').textContent = text;
+    queryRequired(this, '[role=status]').textContent = text;
   }
 }
 

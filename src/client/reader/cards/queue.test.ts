@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { markRead, markUnread } from '../../storage/progress/read-marks.ts';
-import { memory } from '../../storage/storage-fixture.ts';
+import { memoryStorage } from '../../storage/storage-fixture.ts';
 import { dueToday, newCardsPerDay } from './queue.ts';
 import { saveReview } from '../../storage/progress/reviews.ts';
 import { previewRatings } from './schedule.ts';
@@ -11,7 +11,7 @@ const index = { 'caching/lru': ['a1', 'a2'], 'caching/expiry': ['b1'], 'caching/
 const rated = (due: Date) => ({ ...previewRatings(undefined, hours(-48)).good, due: due.getTime() });
 
 test('new cards come from read lessons, most recently read first', () => {
-  const storage = memory();
+  const storage = memoryStorage();
   markRead(storage, 'caching/lru', hours(-3));
   markRead(storage, 'caching/expiry', hours(-1));
   expect(dueToday(index, storage, noon)).toEqual({ due: ['b1', 'a1', 'a2'], postponed: 0, next: undefined });
@@ -20,7 +20,7 @@ test('new cards come from read lessons, most recently read first', () => {
 });
 
 test('overdue cards come first, then new cards, then cards due later today', () => {
-  const storage = memory();
+  const storage = memoryStorage();
   for (const lesson of Object.keys(index)) markRead(storage, lesson, hours(-3));
   saveReview(storage, 'a1', rated(hours(1)));
   saveReview(storage, 'a2', rated(hours(-1)));
@@ -29,7 +29,7 @@ test('overdue cards come first, then new cards, then cards due later today', () 
 });
 
 test('reports the next day with due cards, and their number', () => {
-  const storage = memory();
+  const storage = memoryStorage();
   markRead(storage, 'caching/lru', noon);
   markRead(storage, 'caching/expiry', noon);
   saveReview(storage, 'a1', rated(new Date(2026, 2, 15, 9)));
@@ -43,7 +43,7 @@ test('reports the next day with due cards, and their number', () => {
 });
 
 test('limits the number of new cards per day', () => {
-  const storage = memory();
+  const storage = memoryStorage();
   const many = Array.from({ length: newCardsPerDay + 5 }, (_, number) => `card ${number}`);
   markRead(storage, 'caching/lru', hours(-3));
   expect(dueToday({ 'caching/lru': many }, storage, noon)).toMatchObject({ postponed: 5 });

@@ -3,8 +3,8 @@ import type { SearchRecord } from '../../../domain/site/search-record.ts';
 import { once } from '../../../domain/once.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { fetchSiteJson } from '../../loading/fetch-file.ts';
-import { partOf } from '../query-required.ts';
-import { isPageShortcut } from '../site-keys.ts';
+import { queryRequired } from '../query-required.ts';
+import { isPageShortcut } from '../shortcuts.ts';
 import type { SearchResult, Searcher } from './searcher.ts';
 
 /** Builds the index on first use. A failure is not cached. */
@@ -24,7 +24,7 @@ class SiteSearch extends HTMLElement {
   #loading: AbortController | undefined;
 
   connectedCallback(): void {
-    partOf(this, '.search-open').addEventListener('click', () => this.#open());
+    queryRequired(this, '.search-open').addEventListener('click', () => this.#open());
     document.addEventListener('keydown', (event) => this.#onSlash(event));
     this.#input.addEventListener('input', () => void this.#search());
     this.#dialog.addEventListener('keydown', (event) => this.#onKey(event));
@@ -69,7 +69,7 @@ class SiteSearch extends HTMLElement {
   }
 
   #show(results: readonly SearchResult[], status: string): void {
-    partOf(this, '.search-results').replaceChildren(...results.map(resultItem));
+    queryRequired(this, '.search-results').replaceChildren(...results.map(resultItem));
     this.#setStatus(status);
   }
 
@@ -91,15 +91,15 @@ class SiteSearch extends HTMLElement {
   }
 
   #setStatus(text: string): void {
-    partOf(this, '.search-said').textContent = text;
+    queryRequired(this, '.search-said').textContent = text;
   }
 
   get #dialog(): HTMLDialogElement {
-    return partOf(this, 'dialog');
+    return queryRequired(this, 'dialog');
   }
 
   get #input(): HTMLInputElement {
-    return partOf(this, 'input');
+    return queryRequired(this, 'input');
   }
 }
 

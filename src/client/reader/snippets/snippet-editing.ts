@@ -1,14 +1,14 @@
-import { leaveHint } from '../../editor/leave-key.ts';
+import { leaveEditorHint } from '../../editor/tab-focus.ts';
 import type { SnippetEditor } from '../../editor/snippet-editor.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import { openLeftBehind, type LeftBehind } from '../../editor/view-state.ts';
+import { openViewStateStore, type ViewStateStore } from '../../editor/view-state.ts';
 import { textItem } from '../../storage/stored-item.ts';
-import { partOf } from '../query-required.ts';
-import { isMac } from '../site-keys.ts';
+import { queryRequired } from '../query-required.ts';
+import { isMac } from '../shortcuts.ts';
 import { loadEditor } from './lazy-tools.ts';
 
 const editHint = 'Click the code to edit it, or press Enter in it';
-const editingHint = `${isMac() ? '⌘ Enter' : 'Ctrl Enter'} to run · ${leaveHint}`;
+const editingHint = `${isMac() ? '⌘ Enter' : 'Ctrl Enter'} to run · ${leaveEditorHint}`;
 
 /** A snippet's text: static HTML at first, then an editor. */
 export class SnippetEditing {
@@ -37,9 +37,9 @@ export class SnippetEditing {
   reset(): void {
     this.#close?.();
     this.#close = undefined;
-    this.#draft.left.forget();
+    this.#draft.left.clear();
     delete this.#snippet.dataset.editing;
-    partOf(this.#snippet, '.runnable-editor').hidden = true;
+    queryRequired(this.#snippet, '.runnable-editor').hidden = true;
     this.#setText(this.#original);
     this.#hint(editHint);
   }
@@ -73,35 +73,35 @@ export class SnippetEditing {
     this.#snippet.dataset.editing = '';
     this.#hint(editingHint);
     if (hasFocus) editor.focus(click && { clientX: click.clientX, clientY });
-    const unfollow = this.#draft.left.follow(editor.leave);
+    const unfollow = this.#draft.left.saveOnHide(editor.saveViewState);
     this.#close = () => [unfollow, editor.dispose].forEach((end) => end());
   }
 
   readonly #mount = async (): Promise<SnippetEditor> => {
     const mount = await loadEditor();
-    const host = partOf(this.#snippet, '.runnable-editor');
+    const host = queryRequired(this.#snippet, '.runnable-editor');
     host.hidden = false;
     return mount(host, {
       path: this.#snippet.dataset.path ?? 'snippet.ts',
       text: this.#draft.read() ?? this.text,
-      left: this.#draft.left.read(),
+      viewState: this.#draft.left.read(),
       onChange: (text) => this.#setText(text),
-      onTrouble: (error) => this.#hint(error ? `${editingHint} · ${error}` : editingHint),
+      onTypeCheckerError: (error) => this.#hint(error ? `${editingHint} · ${error}` : editingHint),
     });
   };
 
   #setText(text: string): void {
     this.text = text;
     this.#draft.save(text);
-    partOf(this.#snippet, '[data-do=reset]').hidden = text === this.#original;
+    queryRequired(this.#snippet, '[data-do=reset]').hidden = text === this.#original;
   }
 
   readonly #hint = (text: string): void => {
-    partOf(this.#snippet, '[data-hint]').textContent = text;
+    queryRequired(this.#snippet, '[data-hint]').textContent = text;
   };
 
   get #code(): HTMLElement {
-    return partOf(this.#snippet, '.astro-code');
+    return queryRequired(this.#snippet, '.astro-code');
   }
 }
 
@@ -110,7 +110,7 @@ interface SnippetDraft {
   read(): string | undefined;
   save(text: string): void;
   /** The caret and scroll position. */
-  left: LeftBehind;
+  left: ViewStateStore;
 }
 
 /** The key includes the original text, so a draft never appears in another snippet after the lesson changes. */
@@ -118,7 +118,7 @@ function openDraft(original: string): SnippetDraft {
   const id = `${location.pathname}:${original}`;
   const item = textItem('snippet', id);
   return {
-    left: openLeftBehind(`snippet:${id}`),
+    left: openViewStateStore(`snippet:${id}`),
     read: item.read,
     save: (text) => item.write(text === original ? undefined : text),
   };

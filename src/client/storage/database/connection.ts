@@ -1,5 +1,5 @@
 import { openDB } from 'idb';
-import { databaseName } from '../../../domain/storage-names.ts';
+import { databaseName } from '../storage-names.ts';
 import { migrateDatabase } from '../legacy/legacy-database.ts';
 import { migrations, type Database, type LockstepSchema, type Migration } from './schema.ts';
 

@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { openDB } from 'idb';
 import { beforeEach, expect, it } from 'vitest';
-import { databaseName } from '../../../domain/storage-names.ts';
+import { databaseName } from '../storage-names.ts';
 import { createConnector } from './connection.ts';
 import { idbStore } from './idb-store.ts';
 import { memoryStore } from './store-fixture.ts';

@@ -1,4 +1,4 @@
-import { workStores } from '../../../domain/storage-names.ts';
+import { workStores } from '../storage-names.ts';
 import { withPassedStages, emptyResults, sameFiles, type WorkRecords } from '../records.ts';
 import type { Database, Transaction } from './schema.ts';
 import { maxSnapshots, type WorkspaceStore } from './store.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { memory } from '../storage-fixture.ts';
+import { memoryStorage } from '../storage-fixture.ts';
 import { openJournal, tabJournal } from '../journal.ts';
 import { retryingStore } from './retrying-store.ts';
 import { emptyResults } from '../records.ts';
@@ -9,7 +9,7 @@ import type { WorkspaceStore } from './store.ts';
 /** A browser whose database rejects writes while the disk is full. `localStorage` still works, unless `isLocalFull`. */
 function browser({ isLocalFull = false } = {}) {
   const inner = memoryStore();
-  const local = memory();
+  const local = memoryStorage();
   const disk = { isFull: true };
   const refused = () => Promise.reject(new DOMException('no room', 'QuotaExceededError'));
   const failing: WorkspaceStore = {

@@ -1,5 +1,5 @@
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
-import { migratedStore } from '../../../domain/storage-names.ts';
+import { migratedStore } from '../storage-names.ts';
 import type { ResultsRecord, Snapshot, WorkspaceRecord } from '../records.ts';
 
 /** The schema after the last migration. */

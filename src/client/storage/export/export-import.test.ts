@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { markRead, readDateOf } from '../progress/read-marks.ts';
-import { memory } from '../storage-fixture.ts';
+import { memoryStorage } from '../storage-fixture.ts';
 import { codeJournal } from '../journal.ts';
 import { memoryStore } from '../database/store-fixture.ts';
 import { eraseAll, exportAll, importAll } from './export-import.ts';
 
 const noon = new Date('2026-03-12T12:00:00Z');
-const browser = () => ({ store: memoryStore(), local: memory() });
+const browser = () => ({ store: memoryStore(), local: memoryStorage() });
 const write = (text: string, revision: number, updatedAt: number) => ({
   slug: 'lru-cache',
   files: { 'a.ts': text },

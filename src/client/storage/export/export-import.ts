@@ -1,4 +1,4 @@
-import { portablePrefix } from '../../../domain/storage-names.ts';
+import { portablePrefix } from '../storage-names.ts';
 import { plural } from '../../../domain/text.ts';
 import { mergeProgress, readProgress } from '../progress/progress-items.ts';
 import { progressStorage } from '../progress/progress-storage.ts';

@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { deleteDB, openDB } from 'idb';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { cacheName, databaseName, legacyName } from '../../../domain/storage-names.ts';
+import { cacheName, databaseName, legacyName } from '../storage-names.ts';
 import { createConnector } from '../database/connection.ts';
 import { idbStore } from '../database/idb-store.ts';
 

@@ -4,7 +4,7 @@
  */
 import { wrap } from 'idb';
 import { fingerprint } from '../../../domain/fingerprint.ts';
-import { legacyName, migratedStore, workStores } from '../../../domain/storage-names.ts';
+import { legacyName, migratedStore, workStores } from '../storage-names.ts';
 import { commit, readRecords, replaceRecords } from '../database/idb-store.ts';
 import { mergeRecords } from '../merge.ts';
 import type { WorkRecords } from '../records.ts';

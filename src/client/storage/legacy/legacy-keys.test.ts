@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { memory } from '../storage-fixture.ts';
+import { memoryStorage } from '../storage-fixture.ts';
 import { courseStorage, keysIn } from '../course-storage.ts';
 import { migrateKeys } from './legacy-keys.ts';
 
 function origin() {
-  const storage = memory();
+  const storage = memoryStorage();
   storage.setItem('lockstep:theme', 'dark');
   storage.setItem('lockstep:name', 'Ada');
   const visit = (base: string) => {

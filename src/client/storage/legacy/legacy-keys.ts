@@ -4,7 +4,7 @@
  * an open tab or an offline page of the old version can still write them.
  */
 import { fingerprint } from '../../../domain/fingerprint.ts';
-import { keyPrefix, migratedKey, portableKey, portablePrefix } from '../../../domain/storage-names.ts';
+import { keyPrefix, migratedKey, portableKey, portablePrefix } from '../storage-names.ts';
 import { courseStorage, keysIn, type KeyValueStorage } from '../course-storage.ts';
 
 /** Copies each format 1 item that is new or has changed since the last call. What does not fit is left for the next call. */

@@ -5,12 +5,12 @@ import { mergeProgress, readProgress } from './progress-items.ts';
 import { savePosition, positionIn } from './positions.ts';
 import { answerDatesIn, saveAnswer } from './quiz-answers.ts';
 import { markRead, readDateOf, markUnread } from './read-marks.ts';
-import { memory } from '../storage-fixture.ts';
+import { memoryStorage } from '../storage-fixture.ts';
 
 const day = (date: number) => new Date(2026, 2, date);
 
 function reader(date: number) {
-  const storage = memory();
+  const storage = memoryStorage();
   markRead(storage, 'a/1', day(date));
   savePosition(storage, 'a/2', { at: day(date), section: `day-${date}` });
   saveAnswer(storage, 'a/1', 0, { at: day(date), tries: 2 });
@@ -39,7 +39,7 @@ test('progress does not include settings', () => {
 });
 
 test('ignores corrupt and unknown items, and replaces a corrupt stored item', () => {
-  const storage = memory();
+  const storage = memoryStorage();
   mergeProgress(storage, { 'lockstep:theme': 'dark', 'lockstep:read:a/1': 'yes', 'lockstep:card:x': '{}' });
   expect(storage.length).toBe(0);
   storage.setItem('lockstep:read:a/1', 'yes');

@@ -1,4 +1,4 @@
-import { portableKey } from '../../../domain/storage-names.ts';
+import { portableKey } from '../storage-names.ts';
 import { keysIn, type ItemStorage, type KeyValueStorage } from '../course-storage.ts';
 import { parseReview } from './reviews.ts';
 import { parseTimestamped } from './timestamped.ts';

@@ -4,14 +4,14 @@ import { openJournal } from '../journal.ts';
 import type { Retry } from '../retry.ts';
 import { createProgressStorage } from './progress-storage.ts';
 import { markRead, readDateOf } from './read-marks.ts';
-import { memory } from '../storage-fixture.ts';
+import { memoryStorage } from '../storage-fixture.ts';
 
 const day = (date: number) => new Date(2026, 2, date);
 
 const progressIn = (local: ItemStorage, session: KeyValueStorage, retry: Retry = () => undefined) =>
   createProgressStorage(local, openJournal(session, 'waiting-note'), retry);
 
-function full(storage = memory()) {
+function full(storage = memoryStorage()) {
   const disk = { isFull: true };
   const setItem = (key: string, value: string) => {
     if (disk.isFull) throw new DOMException('no room', 'QuotaExceededError');
@@ -22,7 +22,7 @@ function full(storage = memory()) {
 
 test('an item that does not fit is journalled for this tab, and stored once there is space', () => {
   const { disk, storage, local } = full();
-  const session = memory();
+  const session = memoryStorage();
   const open = () => progressIn(local, session);
   markRead(open(), 'a/1', day(1));
   const nextPage = open();
@@ -39,7 +39,7 @@ test('an item that does not fit is journalled for this tab, and stored once ther
 
 test('a journalled item does not overwrite a newer one from another tab', () => {
   const { disk, storage, local } = full();
-  const session = memory();
+  const session = memoryStorage();
   const progress = progressIn(local, session);
   markRead(progress, 'a/1', day(1));
   markRead(storage, 'a/1', day(5));
@@ -50,14 +50,14 @@ test('a journalled item does not overwrite a newer one from another tab', () => 
 
 test('a write throws if the journal is full too', () => {
   const { local } = full();
-  const progress = progressIn(local, { ...memory(), setItem: local.setItem });
+  const progress = progressIn(local, { ...memoryStorage(), setItem: local.setItem });
   expect(() => markRead(progress, 'a/1', day(1))).toThrow('no room');
   expect(progress.pending()).toEqual({});
 });
 
 test('retries a failed write until it is stored, with what a released version left in the journal', () => {
   const { disk, storage, local } = full();
-  const session = memory();
+  const session = memoryStorage();
   session.setItem('lockstep:waiting-note:lockstep:read:a/2', day(2).toISOString());
   const tasks: (() => void)[] = [];
   markRead(

@@ -1,4 +1,4 @@
-import { portableKey } from '../../../domain/storage-names.ts';
+import { portableKey } from '../storage-names.ts';
 import type { ItemStorage } from '../course-storage.ts';
 import { parseTimestamped, formatTimestamped } from './timestamped.ts';
 

@@ -1,5 +1,5 @@
 import { answerDatesIn } from '../../storage/progress/quiz-answers.ts';
-import { partOf } from '../../reader/query-required.ts';
+import { queryRequired } from '../../reader/query-required.ts';
 import { readDateOf } from '../../storage/progress/read-marks.ts';
 import type { LearnerStorage } from '../../storage/export/export-import.ts';
 import { formatKataProgress, formatLessonProgress, formatStageProgress } from './format.ts';
@@ -40,5 +40,5 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
 
 function setRowText(row: HTMLElement, text: string): void {
   row.hidden = text === '';
-  partOf(row, '.takes').textContent = text;
+  queryRequired(row, '.takes').textContent = text;
 }

@@ -2,7 +2,7 @@ import type { Files } from '../../../domain/files.ts';
 import { codeJournal } from '../../storage/journal.ts';
 import { memoryStore } from '../../storage/database/store-fixture.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
-import { memory } from '../../storage/storage-fixture.ts';
+import { memoryStorage } from '../../storage/storage-fixture.ts';
 import { createAutosave, type Autosave } from './autosave.ts';
 import { createSession, recover } from './session.ts';
 
@@ -22,7 +22,7 @@ export function createBrowser(
   { withoutBroadcast = false } = {},
 ): { store: WorkspaceStore; openTab: (name: string) => Promise<Tab> } {
   const tabs: Tab[] = [];
-  const local = memory();
+  const local = memoryStorage();
   const journal = (tab: string) => codeJournal('counter', local, tab);
   async function openTab(name: string): Promise<Tab> {
     const stored = await store.readWorkspace('counter');

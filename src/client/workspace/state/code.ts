@@ -3,7 +3,7 @@ import type { Files } from '../../../domain/files.ts';
 import { filesWithoutBom } from '../../editor/text.ts';
 import { codeJournal } from '../../storage/journal.ts';
 import { retryLater } from '../../storage/retry.ts';
-import { givenFiles, type PageData } from '../page-data.ts';
+import { initialFilesOf, type PageData } from '../page-data.ts';
 import { createAutosave, type Autosave } from '../session/autosave.ts';
 import { createSession, recover, isDirty, type Session } from '../session/session.ts';
 import { throttleTimer } from '../session/timer.ts';
@@ -38,7 +38,7 @@ export async function openCode(
     .readWorkspace(slug)
     .catch((error: unknown) => void (storageProblem = storageProblemOf(error)));
   const entries = journal.readAll();
-  const base = createSession(slug, stored ?? undefined, filesWithoutBom(givenFiles(data)), version);
+  const base = createSession(slug, stored ?? undefined, filesWithoutBom(initialFilesOf(data)), version);
   const { session: initial, snapshots } = recover({ ...base, storageProblem }, entries);
   const session = signal(initial);
   const adopted = signal(initial.files);

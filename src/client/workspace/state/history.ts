@@ -1,6 +1,6 @@
 import { withoutTestFiles, type Files } from '../../../domain/files.ts';
 import { filesWithoutBom } from '../../editor/text.ts';
-import { givenFiles, type PageData } from '../page-data.ts';
+import { initialFilesOf, type PageData } from '../page-data.ts';
 import type { Snapshot } from '../../storage/records.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
 import type { Notices } from './notices.ts';
@@ -23,7 +23,7 @@ export function createHistory(
   notices: Notices,
 ): CodeHistory {
   const { autosave } = code;
-  const starter = filesWithoutBom(givenFiles(data));
+  const starter = filesWithoutBom(initialFilesOf(data));
 
   const replace = async (
     files: Files,

@@ -1,6 +1,6 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
 import type { PageData } from '../page-data.ts';
-import { openStore } from '../../storage/open.ts';
+import { openStore } from '../../storage/open-store.ts';
 import { emptyResults, type ResultsRecord } from '../../storage/records.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
 import type { TabsChannel } from '../../storage/tabs-channel.ts';

@@ -1,15 +1,15 @@
 import { effect, signal, type Signal } from '@preact/signals';
 import type { Kata } from '../../../domain/kata/kata.ts';
 import type { SourceLocation } from '../../../domain/report.ts';
-import { loadMonaco } from '../../editor/load.ts';
+import { loadMonaco } from '../../editor/load-monaco.ts';
 import { grade } from '../../../grading/core/grade.ts';
 import { workerRuntime } from '../../../grading/runtimes/site.ts';
 import { once } from '../../../domain/once.ts';
 import type { StageSuite } from '../../../grading/core/runtime.ts';
 import { unsealSuites } from '../../../grading/core/sealed-suite.ts';
 import type { Files } from '../../../domain/files.ts';
-import { openLeftBehind, type LeftBehind } from '../../editor/view-state.ts';
-import type { Problem } from '../../editor/problems.ts';
+import { openViewStateStore, type ViewStateStore } from '../../editor/view-state.ts';
+import type { Diagnostic } from '../../editor/diagnostics.ts';
 import type { WorkspaceEditor } from '../../editor/workspace-editor.ts';
 import { requestPersistentStorage } from '../../storage/persistence.ts';
 import { openTabsChannel } from '../../storage/tabs-channel.ts';
@@ -61,8 +61,8 @@ export interface Workspace {
   /** Set once Monaco has loaded. */
   editor: Signal<WorkspaceEditor | undefined>;
   /** TypeScript's diagnostics for all files. */
-  problems: Signal<readonly Problem[]>;
-  leftBehind: LeftBehind;
+  problems: Signal<readonly Diagnostic[]>;
+  leftBehind: ViewStateStore;
   /** Why the verdict did not come from a WebContainer. Shown only once per visit. */
   runtimeNote: Signal<string | undefined>;
   /** Grades the current code. `only` limits a Run to one test. */
@@ -164,8 +164,8 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
       return undefined;
     },
     editor,
-    problems: signal<readonly Problem[]>([]),
-    leftBehind: openLeftBehind(kata.slug),
+    problems: signal<readonly Diagnostic[]>([]),
+    leftBehind: openViewStateStore(kata.slug),
     runtimeNote,
     async save() {
       await editor.value?.format();

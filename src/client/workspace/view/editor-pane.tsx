@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { loadMonaco } from '../../editor/load.ts';
-import { watchChecker } from '../../editor/workers.ts';
+import { loadMonaco } from '../../editor/load-monaco.ts';
+import { watchTypeCheckerError } from '../../editor/workers.ts';
 import { createWorkspaceEditor, type WorkspaceEditor } from '../../editor/workspace-editor.ts';
 import type { TextPosition } from '../page/printed.ts';
 import type { Workspace } from '../state/workspace.ts';
@@ -17,7 +17,7 @@ export function EditorPane({ workspace }: { workspace: Workspace }) {
   const clicked = useRef<TextPosition>();
   const [problem, setProblem] = useState<string>();
   const { loaded, error: loadError = problem } = useLazy('The editor', loadMonaco);
-  useEffect(() => watchChecker(setProblem), []);
+  useEffect(() => watchTypeCheckerError(setProblem), []);
   useEffect(() => {
     if (!loaded) return undefined;
     let isDisposed = false;
@@ -73,19 +73,19 @@ async function attachEditor(host: HTMLElement, workspace: Workspace): Promise<()
   const editor = await createWorkspaceEditor(host, {
     root: `katas/${kata.slug}`,
     files: code.session.value.files,
-    shown: layout.activeFile.value,
+    activePath: layout.activeFile.value,
     onChange: (path, content) => code.autosave.edit(path, content),
-    onProblems: (problems) => (workspace.problems.value = problems),
-    left: leftBehind.read(),
+    onDiagnostics: (problems) => (workspace.problems.value = problems),
+    viewState: leftBehind.read(),
     onRunTest: (path, name) => void workspace.grade('run', { stage: path, id: `${path} › ${name}` }),
   });
   const cleanups: (() => void)[] = [
-    effect(() => editor.adopt(code.adopted.value)),
+    effect(() => editor.setFiles(code.adopted.value)),
     effect(() => editor.show(layout.activeFile.value)),
     effect(() => markFailures(editor, workspace)),
   ];
   workspace.editor.value = editor;
-  cleanups.push(leftBehind.follow(editor.leave));
+  cleanups.push(leftBehind.saveOnHide(editor.saveViewState));
   return () => {
     workspace.editor.value = undefined;
     for (const cleanup of cleanups) cleanup();

@@ -44,7 +44,7 @@ function usePrinted(path: string, text: string, starter: string | undefined): st
   useEffect(() => {
     if (known !== undefined) return;
     void import('../../editor/highlighter.ts').then(
-      async ({ printCode }) => setOwn({ text, html: await printCode(text) }),
+      async ({ highlightToHtml: printCode }) => setOwn({ text, html: await printCode(text) }),
       () => undefined, // The code is readable without highlighting.
     );
   }, [text, known]);

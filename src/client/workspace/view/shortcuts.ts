@@ -1,4 +1,4 @@
-import { isMac, formatShortcut } from '../../reader/site-keys.ts';
+import { isMac, formatShortcut } from '../../reader/shortcuts.ts';
 import type { GradeKind } from '../verdict/submission.ts';
 
 export const gradeShortcuts = (): Record<GradeKind, string> => ({

@@ -1,4 +1,4 @@
-import { leaveHint } from '../../editor/leave-key.ts';
+import { leaveEditorHint } from '../../editor/tab-focus.ts';
 import type { Workspace } from '../state/workspace.ts';
 import { evictsStorageAfterAWeek } from '../../storage/persistence.ts';
 import { dialogs, openDialog } from './dialogs/dialogs.tsx';
@@ -10,7 +10,7 @@ import { WorkMenu } from './work-menu.tsx';
 export function StatusBar({ workspace }: { workspace: Workspace }) {
   return (
     <div class="bar status-bar">
-      <span class="soft leave-hint">{leaveHint}</span>
+      <span class="soft leave-hint">{leaveEditorHint}</span>
       <SaveState workspace={workspace} />
       <RuntimeChooser workspace={workspace} />
       {workspace.problems.value.length > 0 && (

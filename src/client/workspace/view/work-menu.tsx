@@ -1,6 +1,6 @@
 import { siteUrl } from '../../../domain/site/url.ts';
 import { useRef } from 'preact/hooks';
-import { showShortcutHelp } from '../../reader/site-keys.ts';
+import { showShortcutHelp } from '../../reader/shortcuts.ts';
 import type { Workspace } from '../state/workspace.ts';
 import { dialogs, openDialog } from './dialogs/dialogs.tsx';
 

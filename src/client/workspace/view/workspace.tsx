@@ -15,7 +15,7 @@ import { GradeButtons } from './grade-buttons.tsx';
 import { Tabs } from './tabs.tsx';
 
 /** The kata page's island: the code and the results, beside the static brief. */
-export function Tool() {
+export function KataWorkspace() {
   const [workspace, setWorkspace] = useState<Workspace>();
   useEffect(() => {
     void openWorkspace(readPageData()).then(setWorkspace);

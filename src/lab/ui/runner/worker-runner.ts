@@ -1,9 +1,9 @@
-import { workerFile } from '../../../client/editor/worker-file.ts';
+import { workerScriptLoader } from '../../../client/editor/worker-script.ts';
 import type { Source } from '../../../figures/live/source.ts';
 import type { SceneResult } from '../../../grading/core/scene.ts';
 import workerUrl from './run-worker.ts?worker&url';
 
-const loadFile = workerFile(workerUrl);
+const loadFile = workerScriptLoader(workerUrl);
 let address = workerUrl;
 
 /** Once this resolves, Workers start without the network. */

@@ -1,10 +1,10 @@
 import 'fake-indexeddb/auto';
 import { afterEach, expect, it, vi } from 'vitest';
-import { memory } from '../../../client/storage/storage-fixture.ts';
+import { memoryStorage } from '../../../client/storage/storage-fixture.ts';
 import { saveSheet, listSheets } from './saved-sheets.ts';
 import { emptySheet } from './sheet.ts';
 
-vi.stubGlobal('localStorage', memory());
+vi.stubGlobal('localStorage', memoryStorage());
 const named = (title: string) => ({ ...emptySheet, title });
 const titles = async () => (await listSheets()).map(([id, { title }]) => `${id}: ${title}`);
 

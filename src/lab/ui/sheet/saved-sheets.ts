@@ -1,6 +1,6 @@
 import type { Files } from '../../../domain/files.ts';
 import { codeJournal, type UnsavedCode } from '../../../client/storage/journal.ts';
-import { openStore } from '../../../client/storage/open.ts';
+import { openStore } from '../../../client/storage/open-store.ts';
 import { designsSlug as slug } from '../../../client/storage/records.ts';
 import { parseSheet, serialiseSheet } from './sheet.ts';
 import type { Sheet } from './sheet-link.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { openComparison, type Comparison } from '../../../editor/comparison.ts';
-import { loadMonaco } from '../../../editor/load.ts';
+import { createDiffEditor, type DiffEditor } from '../../../editor/diff-editor.ts';
+import { loadMonaco } from '../../../editor/load-monaco.ts';
 import type { ChangedFile } from '../../verdict/changed-files.ts';
 import { Tabs } from '../tabs.tsx';
 import { useLazy } from '../../../loading/use-lazy.ts';
@@ -18,7 +18,7 @@ interface FileComparisonProps {
 /** A diff view with one tab per changed file. */
 export function FileComparison({ id, files, names, first }: FileComparisonProps) {
   const host = useRef<HTMLDivElement>(null);
-  const [comparison, setComparison] = useState<Comparison>();
+  const [comparison, setComparison] = useState<DiffEditor>();
   const [problem, setProblem] = useState<string>();
   const { loaded, error: loadError = problem } = useLazy('The editor', loadMonaco);
   const [chosen, setChosen] = useState(first);
@@ -26,8 +26,8 @@ export function FileComparison({ id, files, names, first }: FileComparisonProps)
   useEffect(() => {
     if (!loaded) return undefined;
     let isDisposed = false;
-    let opened: Comparison | undefined;
-    openComparison(host.current as HTMLDivElement, names).then(
+    let opened: DiffEditor | undefined;
+    createDiffEditor(host.current as HTMLDivElement, names).then(
       (found) => {
         if (isDisposed) return found.dispose();
         setComparison((opened = found));

@@ -3,7 +3,7 @@
  * share (GitHub Pages), so every name includes the course's base path. Learners have data under these names: never
  * change one without a migration.
  */
-import { siteBase } from './site/url.ts';
+import { siteBase } from '../../domain/site/url.ts';
 
 /** The IndexedDB database with the learner's work, and the prefix of the course's broadcast channels. */
 export const databaseName = `lockstep@${siteBase}`;

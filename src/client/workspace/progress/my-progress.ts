@@ -1,27 +1,27 @@
 import { siteBase } from '../../../domain/site/url.ts';
 import type { Files } from '../../../domain/files.ts';
 import { otherCourses } from '../../offline/legacy-cache.ts';
-import { partOf } from '../../reader/query-required.ts';
+import { queryRequired } from '../../reader/query-required.ts';
 import { hasLegacyKeys, removeLegacyKeys } from '../../storage/legacy/legacy-keys.ts';
 import { downloadFile } from '../../storage/export/download.ts';
 import { evictsStorageAfterAWeek } from '../../storage/persistence.ts';
 import { hasLegacyRecords, removeLegacyRecords } from '../../storage/legacy/legacy-database.ts';
-import { openStore } from '../../storage/open.ts';
+import { openStore } from '../../storage/open-store.ts';
 import { eraseAll, exportAll, importAll, type LearnerStorage } from '../../storage/export/export-import.ts';
 import { availableLocalStorage } from '../../storage/course-storage.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import { fillProgress } from '../progress/progress-rows.ts';
+import { fillProgress } from './progress-rows.ts';
 
 /** The progress page, with export, import and erase. The markup is in `MyProgress.astro`. */
 class MyProgress extends HTMLElement {
   #storage: LearnerStorage = { store: openStore(), local: availableLocalStorage() };
 
   connectedCallback(): void {
-    const file = partOf<HTMLInputElement>(this, 'input');
-    const dialog = partOf<HTMLDialogElement>(this, 'dialog');
-    partOf(this, '.progress-week').hidden = !evictsStorageAfterAWeek();
+    const file = queryRequired<HTMLInputElement>(this, 'input');
+    const dialog = queryRequired<HTMLDialogElement>(this, 'dialog');
+    queryRequired(this, '.progress-week').hidden = !evictsStorageAfterAWeek();
     const on = (what: string, action: () => void): void =>
-      partOf(this, `[data-do=${what}]`).addEventListener('click', action);
+      queryRequired(this, `[data-do=${what}]`).addEventListener('click', action);
     on('export', () => void this.#perform('Nothing was exported.', exportFile));
     on('files', () => void this.#perform('Nothing was saved.', saveFiles));
     on('import', () => file.click());
@@ -43,10 +43,10 @@ class MyProgress extends HTMLElement {
 
   /** Runs `action`, shows its outcome, and refreshes the progress. */
   async #perform(failure: string, action: (storage: LearnerStorage) => Promise<string>): Promise<void> {
-    const status = partOf(this, '.progress-said');
+    const status = queryRequired(this, '.progress-said');
     try {
       status.textContent = await action(this.#storage);
-      partOf(this, '.progress-sum').textContent = await fillProgress(this, this.#storage);
+      queryRequired(this, '.progress-sum').textContent = await fillProgress(this, this.#storage);
     } catch (error) {
       status.textContent = `${failure} ${(error as Error).message}`;
     }

@@ -1,11 +1,11 @@
-import { openStore } from '../../storage/open.ts';
+import { openStore } from '../../storage/open-store.ts';
 import { emptyResults } from '../../storage/records.ts';
 
 /**
  * Shows the number of passed stages in each `[data-kata-progress=<slug>]` element, whose `data-stages` lists the
  * stage IDs. Shows nothing if none is passed or storage fails.
  */
-export async function showProgress(page: ParentNode): Promise<void> {
+export async function showKataProgress(page: ParentNode): Promise<void> {
   const store = openStore();
   for (const element of page.querySelectorAll<HTMLElement>('[data-kata-progress]')) {
     const { passed } = await store

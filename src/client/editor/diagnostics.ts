@@ -2,7 +2,7 @@ import type { FileModels } from './models.ts';
 import type { Monaco } from './set-up.ts';
 
 /** A compiler error or warning. `line` and `column` are 1-based. */
-export interface Problem {
+export interface Diagnostic {
   path: string;
   line: number;
   column: number;
@@ -14,10 +14,10 @@ export interface Problem {
 export function watchDiagnostics(
   monaco: Monaco,
   models: FileModels,
-  onChange: (diagnostics: readonly Problem[]) => void,
+  onChange: (diagnostics: readonly Diagnostic[]) => void,
 ): () => void {
   const { Error: error, Warning: warning } = monaco.MarkerSeverity;
-  const list = (): Problem[] =>
+  const list = (): Diagnostic[] =>
     models.all().flatMap(([path, { uri }]) =>
       monaco.editor
         .getModelMarkers({ resource: uri })

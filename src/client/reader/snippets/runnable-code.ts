@@ -1,11 +1,11 @@
-import type { Failure } from '../../domain/report.ts';
-import { plural } from '../../domain/text.ts';
-import { loadWithRetry } from '../loading/load-with-retry.ts';
-import { onErased } from '../storage/erasure.ts';
-import { SnippetOutput } from './snippets/snippet-output.ts';
-import { partOf } from './query-required.ts';
-import { SnippetEditing } from './snippets/snippet-editing.ts';
-import { loadRunner } from './snippets/lazy-tools.ts';
+import type { Failure } from '../../../domain/report.ts';
+import { plural } from '../../../domain/text.ts';
+import { loadWithRetry } from '../../loading/load-with-retry.ts';
+import { onErased } from '../../storage/erasure.ts';
+import { SnippetOutput } from './snippet-output.ts';
+import { queryRequired } from '../query-required.ts';
+import { SnippetEditing } from './snippet-editing.ts';
+import { loadRunner } from './lazy-tools.ts';
 
 /** A runnable snippet, which becomes an editor on a click or key press. The markup is in `Runnable.astro`. */
 class RunnableCode extends HTMLElement {
@@ -16,7 +16,7 @@ class RunnableCode extends HTMLElement {
   connectedCallback(): void {
     if (this.#editing) return; // The element was only moved: keep its text and output.
     const editing = (this.#editing = new SnippetEditing(this));
-    this.#output = new SnippetOutput(partOf(this, '.runnable-output pre'));
+    this.#output = new SnippetOutput(queryRequired(this, '.runnable-output pre'));
     this.#button('run').addEventListener('click', () => void this.#run());
     this.#button('stop').addEventListener('click', () => this.#running?.abort());
     this.#button('reset').addEventListener('click', () => {
@@ -73,14 +73,14 @@ class RunnableCode extends HTMLElement {
   }
 
   #setState(state: string, running: boolean): void {
-    partOf(this, '.runnable-state').textContent = state;
+    queryRequired(this, '.runnable-state').textContent = state;
     const stop = this.#button('stop');
     if (!running && stop === document.activeElement) this.#button('run').focus();
     stop.hidden = !running;
   }
 
   #button(name: 'run' | 'stop' | 'reset'): HTMLButtonElement {
-    return partOf(this, `[data-do=${name}]`);
+    return queryRequired(this, `[data-do=${name}]`);
   }
 }
 

@@ -26,7 +26,7 @@ export function showShortcutHelp(): void {
 }
 
 /** Makes `?` and the footer's button open the list of shortcuts. */
-export function offerKeys(): void {
+export function installShortcutHelp(): void {
   document.querySelector('.keys-open')?.addEventListener('click', showShortcutHelp);
   // On the window, so that a focused snippet handles the key first.
   addEventListener('keydown', (event) => {

@@ -27,7 +27,7 @@ const unusedFeatures = [
  *
  * @returns {import('vite').Plugin[]}
  */
-export const editorStyles = () => [removeUnusedFeatures(), inlineStyles()];
+export const monacoBundle = () => [removeUnusedFeatures(), inlineStyles()];
 
 /**
  * Importing only the features that we use would not help: Monaco's TypeScript support imports all of them again, through

@@ -6,8 +6,8 @@ import { dueToday } from '../../reader/cards/queue.ts';
 import { formatDay } from '../../reader/cards/format.ts';
 import { nextToRead } from '../../reader/resume.ts';
 import { progressStorage } from '../../storage/progress/progress-storage.ts';
-import { partOf } from '../../reader/query-required.ts';
-import { openStore } from '../../storage/open.ts';
+import { queryRequired } from '../../reader/query-required.ts';
+import { openStore } from '../../storage/open-store.ts';
 
 /** `passed` and `stages` are numbers of stages. */
 interface StartedKata {
@@ -51,7 +51,7 @@ class ReaderNow extends HTMLElement {
   }
 
   async #fill(row: string, line: () => Line | Promise<Line>): Promise<void> {
-    const element = partOf(this, `[data-row=${row}] dd`);
+    const element = queryRequired(this, `[data-row=${row}] dd`);
     const showError = (): void => element.replaceChildren('This could not be loaded.');
     const found = await loadWithRetry('This', async () => line(), showError);
     if (found) element.replaceChildren(...found);
@@ -67,7 +67,7 @@ function lessonLine(): Line {
   if (!next) return ['You have read every lesson.'];
   const station = stations.find(({ dataset }) => dataset.lesson === next.lesson);
   const address = `/lessons/${next.lesson}/${next.section && `#${next.section}`}`;
-  return [link(address, station ? partOf(station, '[data-topic]').textContent : next.lesson)];
+  return [link(address, station ? queryRequired(station, '[data-topic]').textContent : next.lesson)];
 }
 
 async function cardsLine(): Promise<Line> {

@@ -2,7 +2,7 @@ import type { editor } from 'monaco-editor/editor';
 import type { Monaco } from './set-up.ts';
 
 /** Shown beside every editor: keyboard users must know how to leave it before they enter it. */
-export const leaveHint = 'Esc, then Tab to leave the editor';
+export const leaveEditorHint = 'Esc, then Tab to leave the editor';
 
 /** Context keys under which Monaco uses Escape itself. */
 const escapeConsumers = [

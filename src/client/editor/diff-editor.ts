@@ -1,19 +1,19 @@
 import type { editor } from 'monaco-editor/editor';
-import { letTabLeaveAfterEscape } from './leave-key.ts';
-import { loadMonaco } from './load.ts';
+import { letTabLeaveAfterEscape } from './tab-focus.ts';
+import { loadMonaco } from './load-monaco.ts';
 import { appendContainer, baseOptions } from './options.ts';
 
 /** A read-only diff of two texts: side by side, or inline where there is no room. */
-export interface Comparison {
+export interface DiffEditor {
   show(before: string, after: string): void;
   dispose(): void;
 }
 
 /** Fills `host` with a diff editor. Rejects if Monaco cannot be loaded. */
-export async function openComparison(
+export async function createDiffEditor(
   host: HTMLElement,
   names: { before: string; after: string },
-): Promise<Comparison> {
+): Promise<DiffEditor> {
   const monaco = await loadMonaco();
   const container = appendContainer(host);
   container.style.height = '100%';
