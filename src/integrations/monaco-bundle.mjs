@@ -65,7 +65,7 @@ const inlineSpecifier = (sheet) => JSON.stringify(`${sheet}?inline`);
 function inlineStyles() {
   const prefix = '\0editor-style:';
   return {
-    name: 'lockstep:editor-styles',
+    name: 'lockstep:monaco-styles',
     enforce: 'pre',
     apply: 'build',
     resolveId: {
