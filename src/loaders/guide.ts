@@ -23,6 +23,7 @@ const order = [
   'grading-a-class',
   'what-hidden-means',
   'how-lockstep-is-built',
+  'performance',
 ];
 
 /** The pages of `content/guide/` in reading order; empty if the course has no guide. */
