@@ -1,9 +1,9 @@
-import type { Violation as ClusterViolation } from '../../../src/figures/cluster/scene-result.ts';
+import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
 import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
 import type { Message } from './messages.ts';
 import { leaseMs, saleTimer } from './queue-node.ts';
 
-type Violation = Omit<ClusterViolation, 'at'>;
+type UntimedViolation = Omit<Violation, 'at'>;
 type Task = Extract<Message, { type: 'task' }>;
 type Finish = Extract<Message, { type: 'finish' }>;
 type Printed = Extract<Message, { type: 'printed' }>;
@@ -15,7 +15,7 @@ class LeaseChecker {
   #highestToken = 0;
 
   /** Checks a new lease: the job must be available, and the token higher than all earlier ones. */
-  grant(at: number, worker: string, { id, token, until }: Task): Violation | undefined {
+  grant(at: number, worker: string, { id, token, until }: Task): UntimedViolation | undefined {
     const previous = this.#leases.get(id);
     this.#leases.set(id, { worker, token, until });
     const nodes = ['n1', worker];
@@ -84,7 +84,7 @@ class FencingChecker {
     this.#highestToken = new Map();
   }
 
-  print(worker: string, { id, token, ok }: Printed): Violation | undefined {
+  print(worker: string, { id, token, ok }: Printed): UntimedViolation | undefined {
     const highest = this.#highestToken.get(id) ?? 0;
     this.#highestToken.set(id, Math.max(highest, token));
     const nodes = ['n2', worker];
@@ -114,7 +114,7 @@ export function findViolations({ events }: Trace): readonly Violation[] {
     if (message?.type === 'finish') leases.finish(event.at, message);
     return event.node === 'n1' ? liveness.nextEvent(event, message, from) : undefined;
   };
-  const checkEvent = (event: TraceEvent): Violation | Violation | undefined => {
+  const checkEvent = (event: TraceEvent): UntimedViolation | Violation | undefined => {
     if (event.kind === 'crash' && event.node === 'n2') fencing.restart();
     if (event.kind === 'deliver' || event.kind === 'timer') return checkInput(event);
     if (event.kind !== 'send') return undefined;
