@@ -21,11 +21,26 @@ const program = new Command('lockstep')
 addCommands(program, commands);
 
 try {
-  if (process.argv.length > 2) await program.parseAsync();
+  if (process.argv.length > 2)
+    await program.parseAsync(commandFirst(process.argv.slice(2)), { from: 'user' });
   else program.outputHelp();
 } catch (error) {
   if (!(error instanceof CommanderError)) throw error;
   process.exitCode = error.exitCode === 0 ? 0 : 2;
+}
+
+/** Scripts may put options before a group's command, as in `kata --json check`. Commander needs them after it. */
+function commandFirst(args: string[]): string[] {
+  const [name = '', ...words] = args;
+  const group = program.commands.find((command) => command.name() === name);
+  if (!group || !words[0]?.startsWith('-')) return args;
+  const options = [program, group, ...group.commands].flatMap((command) => command.options);
+  const index = words.findIndex(
+    (word, at) =>
+      group.commands.some((command) => command.name() === word) &&
+      !options.some(({ long, required }) => required && long === words[at - 1]),
+  );
+  return index < 0 ? args : [name, ...words.splice(index, 1), ...words];
 }
 
 function addCommands(parent: Command, table: CommandTable): void {
