@@ -67,7 +67,7 @@ test('each tool of a kata says what is missing, and Reload keeps the code @slow'
   await page.getByText('The editor could not be loaded. Reload the page').click({ trial: true });
   await expect(page.locator('.printed')).toContainText('class LruCache');
 
-  host.unreachable = /ts\.worker|\/figure\.|\/transfer\./;
+  host.unreachable = /ts\.worker|\/figure\.|\/export-import\./;
   await reloadFromBanner(page);
   await page.getByText('The type checker could not be loaded yet').waitFor();
   await page.getByRole('button', { name: 'Do without it' }).click();
