@@ -1,49 +1,69 @@
 import { createHash } from 'node:crypto';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
+import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { readFiles } from '../loaders/files/folder.ts';
+import { toPosixPath } from '../domain/text.ts';
+import { writeFileAtomically } from '../grading/runtimes/node/code-cache.ts';
 import { courseRoot, root } from '../loaders/root.ts';
 
-/** Results of slow, deterministic work, keyed by its inputs and by the source of the kit and the lab. */
+/** Results of slow, deterministic work, keyed by its inputs and by the code that does it. */
 export interface CheckCache {
-  /** Returns the cached result for `inputs`, or calls `work` and caches its result. */
+  /** Returns the cached result for `inputs`, or calls `work` and caches its result. A rejection is not cached. */
   memoize: <T>(inputs: unknown, work: () => T | Promise<T>) => Promise<T>;
-  /** The two halves of `memoize`, for work that is done in bulk. */
-  get: (inputs: unknown) => unknown;
-  set: (inputs: unknown, result: unknown) => void;
-  /** Writes the entries that were used since the cache was opened, and drops the rest. */
+  /** Writes the cache. Until then, new results are only in memory. */
   save: () => Promise<void>;
 }
 
-/** Opens `.cache/<name>.json` in the course. A missing or damaged file counts as empty. */
-export async function openCache(name: string): Promise<CheckCache> {
+/** Entries that a run did not use are kept up to this number, because a quick check uses only some of a full one's. */
+const maxUnusedEntries = 1_000;
+
+/** Opens `.cache/<name>.json` in the course. A file that is missing, damaged or from other code counts as empty. */
+export async function openCache(name: string, version: string = ownVersion()): Promise<CheckCache> {
   const file = join(courseRoot, '.cache', `${name}.json`);
-  const stored = (await readFile(file, 'utf8')
-    .then(JSON.parse)
-    .catch(() => ({}))) as Record<string, unknown>;
-  const sources = await Promise.all(['src/kit', 'src/lab'].map((dir) => readFiles(join(root, dir))));
-  const version = hash(sources);
-  const used: Record<string, unknown> = {};
-  const keyOf = (inputs: unknown): string => hash([version, inputs]);
+  const unused = await readEntries(file, version);
+  const used = new Map<string, unknown>();
   return {
     memoize: async (inputs, work) => {
-      const key = keyOf(inputs);
-      used[key] = Object.hasOwn(stored, key) ? stored[key] : await work();
-      return used[key] as Awaited<ReturnType<typeof work>>;
-    },
-    get: (inputs) => {
-      const key = keyOf(inputs);
-      return (used[key] = stored[key]);
-    },
-    set: (inputs, result) => {
-      used[keyOf(inputs)] = result;
+      const key = hash(JSON.stringify(inputs));
+      if (!used.has(key)) used.set(key, unused.has(key) ? unused.get(key) : await work());
+      unused.delete(key);
+      return used.get(key) as Awaited<ReturnType<typeof work>>;
     },
     save: async () => {
       await mkdir(dirname(file), { recursive: true });
-      await writeFile(file, JSON.stringify(used));
+      const entries = [...[...unused].slice(-maxUnusedEntries), ...used];
+      writeFileAtomically(file, JSON.stringify({ version, entries }));
     },
   };
 }
 
-const hash = (value: unknown): string =>
-  createHash('sha256').update(JSON.stringify(value)).digest('base64url').slice(0, 24);
+async function readEntries(file: string, version: string): Promise<Map<string, unknown>> {
+  try {
+    const stored = JSON.parse(await readFile(file, 'utf8')) as { version: string; entries: [] };
+    return new Map(stored.version === version ? stored.entries : []);
+  } catch {
+    return new Map();
+  }
+}
+
+/** Tests, and the folders that only draw pages or grade a class. All other source is assumed to affect a check. */
+const unrelatedSource =
+  /\.test\.ts$|^src\/(classroom|client|components|figures|lab\/ui|layouts|pages|styles)\//;
+
+/** A hash of Node's version, the installed packages, and the source in `folder` that a check can run. */
+export function codeVersion(folder: string): string {
+  const sources = globSync(['src/**', 'bin/*', 'package.json'], { cwd: folder })
+    .map(toPosixPath)
+    .filter((path) => !unrelatedSource.test(path))
+    .sort()
+    .map((path) => join(folder, path));
+  const lockFiles = [folder, courseRoot].map((each) => join(each, 'package-lock.json')).filter(existsSync);
+  const files = [...sources, ...lockFiles].filter((path) => statSync(path).isFile());
+  return hash(JSON.stringify([process.version, ...files.map((path) => [path, hash(readFileSync(path))])]));
+}
+
+let version: string | undefined;
+const ownVersion = (): string => (version ??= codeVersion(root));
+
+const hash = (data: string | Uint8Array): string =>
+  createHash('sha256').update(data).digest('base64url').slice(0, 24);

@@ -1,30 +1,28 @@
 import { join } from 'node:path';
-import { writeNodeEngine } from '../loaders/bundles/engine-bundle.ts';
+import { plural } from '../domain/text.ts';
 import { chooseKatas } from '../loaders/katas/choose-katas.ts';
-import { checkKata } from '../checks/kata/check-kata.ts';
+import { checkKatas } from '../checks/kata/check-kata.ts';
 import type { KataResult } from '../checks/kata/check-kata.ts';
 import { formatCheck, formatCatchTable, tally, toJsonReport } from '../checks/kata/format.ts';
 import type { CommandOptions } from './commands.ts';
 
 /**
- * `kata check`: checks the katas in `slugs`, or all of them. Prints each result as it arrives or, with
+ * `kata check`: checks the katas in `slugs`, or all of them. Prints each kata's results when they are complete or, with
  * `json`, one document at the end. Resolves to whether all checks pass.
  */
 export async function checkCommand(
   katas: string,
   slugs: readonly string[],
-  { json = false, quick = false }: CommandOptions,
+  { json = false, quick = false, smoke = false }: CommandOptions,
 ): Promise<boolean> {
-  const wanted = await chooseKatas(katas, slugs);
-  const engine = await writeNodeEngine();
+  const dirs = (await chooseKatas(katas, slugs)).map((slug) => join(katas, slug));
   const log = (text: string): void => {
     if (!json) console.log(text);
   };
+  log(`Checking ${plural(dirs.length, 'kata')}…`);
   const results: KataResult[] = [];
-  for (const slug of wanted) {
-    log(`\n${slug}`);
-    const result = await checkKata(join(katas, slug), engine, (check) => log(formatCheck(check)), quick);
-    log(formatCatchTable(result.tests));
+  for await (const result of checkKatas(dirs, smoke ? 'smoke' : quick ? 'quick' : 'full')) {
+    log(['', result.slug, ...result.checks.map(formatCheck), formatCatchTable(result.tests)].join('\n'));
     results.push(result);
   }
   const { passed, failed } = tally(results);

@@ -11,6 +11,7 @@ export interface CommandOptions {
   katas?: string;
   lang?: string;
   quick?: boolean;
+  smoke?: boolean;
   whole?: boolean;
   kata?: string;
   challenge?: string;
@@ -131,7 +132,11 @@ const kataCommands: CommandTable = {
   check: {
     description: 'verify katas against their starter, solution and impostors (default: all katas)',
     arguments: '[slug...]',
-    options: [option('--quick', 'run each impostor only against the test that it names'), jsonOption],
+    options: [
+      option('--quick', 'run each impostor only against the test that it names'),
+      option('--smoke', 'only check that the solution passes and the starter fails'),
+      jsonOption,
+    ],
     run: async (slugs, options) =>
       (await import('./check-command.ts')).checkCommand(await katasFolder(options), slugs, options),
   },

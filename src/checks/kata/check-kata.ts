@@ -1,103 +1,143 @@
+import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { readFiles } from '../../loaders/files/folder.ts';
 import { noImpostorsMessage } from '../../loaders/katas/kata-parts.ts';
 import { loadKata } from '../../loaders/katas/katas.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
+import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
 import { bundleServer } from '../../loaders/bundles/server-bundle.ts';
 import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
 import type { Files } from '../../domain/files.ts';
+import { createLimiter } from '../../domain/limiter.ts';
 import { compileFiles } from '../../grading/compile/compile.ts';
+import { grade } from '../../grading/core/grade.ts';
 import { withPool } from '../../grading/runtimes/node/pool.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
-import type { Runtime } from '../../grading/core/runtime.ts';
+import type { Runtime, StageSuite } from '../../grading/core/runtime.ts';
 import { fingerprint, checkMutationScore } from './mutate/strength.ts';
 import type { CatchTableRow } from './catch-table.ts';
 import { checkSequel } from './rules/check-sequel.ts';
 import { checkTexts } from './rules/check-texts.ts';
 import { checkServer } from './rules/check-server.ts';
-import { openCache } from '../cache.ts';
+import { openCache, type CheckCache } from '../cache.ts';
 import { createRecorder } from '../check-results.ts';
 import type { CheckResult, CheckRecorder } from '../check-results.ts';
-import { loadPassedStages } from './passed-stages.ts';
+import type { Depth } from './plan.ts';
 import { checkTrials } from './check-trials.ts';
 import { releaseReminders } from '../release-reminders.ts';
 import { lintSuite } from './rules/lint-suite.ts';
-import { startTrials } from './trials.ts';
+import { startTrials, type Grader } from './trials.ts';
 import { checkTypes } from './rules/typecheck.ts';
 
-/** `tests` is empty if the suites could not run or the check was quick. */
+/** `tests` is empty if the suites could not run, or the check was not a full one. */
 export interface KataResult {
   slug: string;
   checks: CheckResult[];
   tests: CatchTableRow[];
 }
 
-/**
- * Checks the kata in `dir`: it loads and compiles, and its suites deterministically fail the starter, pass
- * the solution, and catch each impostor with the test that it names. Checks that depend on a failed one are
- * skipped. Each result is passed to `onResult` as soon as it is known. A `quick` check runs each impostor
- * only against the test that it names.
- */
-export async function checkKata(
-  dir: string,
-  engine: string,
-  onResult: (check: CheckResult) => void,
-  quick = false,
-): Promise<KataResult> {
-  const recorder = createRecorder(onResult);
-  const result = (tests: CatchTableRow[]): KataResult => ({
-    slug: basename(dir),
-    checks: recorder.checks,
-    tests,
-  });
-
-  const kata = await recorder.attempt('the kata’s files are complete and valid', () => loadKata(dir));
-  if (!kata) return result([]);
-  if (kata.impostors.length === 0) recorder.remind('impostors verify the suites', [noImpostorsMessage]);
-  recorder.remind('the version matches the files', await releaseReminders([kata]));
-  recorder.record('the brief and the hints can be rendered', await checkTexts(kata));
-  const hidden = (await readFiles(join(dir, 'hidden'))) ?? {};
-  const offences = Object.entries(hidden).flatMap(([path, text]) => lintSuite(`hidden/${path}`, text));
-  recorder.record('the suites skip no tests and use no real time, randomness or network', offences);
-  const compiles = recorder.record('everything compiles under strict TypeScript', [
-    ...checkTypes(kata, hidden),
-    ...checkTransform(kata),
-  ]);
-  const suites = await recorder.attempt('the suites can be bundled', () => bundleSuites(kata));
-  // The compiler blocks the event loop and would delay the watchdog's timers, so engines start after it.
-  if (!suites || !compiles) return result([]);
-  const runtime = createNodeRuntime(engine);
-  if (kata.requests) await checkBundledServer(kata, runtime, recorder);
-  const { follows } = kata.kata;
-  if (follows)
-    recorder.record(
-      `it continues \`${follows.kata}\`, from the reference solution or an alternative`,
-      await checkSequel(kata, follows, runtime),
-    );
-  if (kata.mutation) {
-    const problems = checkMutationScore(kata.kata.slug, kata.mutation, await fingerprint(kata));
-    recorder.record(
-      '`mutation.json` is current, its score is high enough, and its survivors are explained',
-      problems,
-    );
-  }
-  const passed = loadPassedStages(kata, suites, engine, await openCache(`kata-check/${kata.kata.slug}`));
-  const { tests, trialsOf } = await withPool(engine, async (shared) => {
-    const trialsOf = startTrials(kata, suites, { fresh: runtime, shared }, quick, passed.known);
-    return { tests: await checkTrials(kata, hidden, trialsOf, recorder, quick), trialsOf };
-  });
-  if (!quick) await passed.save(trialsOf);
-  return result(tests);
+/** What the katas of one check share. */
+interface CheckContext {
+  depth: Depth;
+  /** The path of the engine's bundle. */
+  engine: string;
+  /** Allows one engine run per core. */
+  limit: ReturnType<typeof createLimiter>;
 }
 
-async function checkBundledServer(
-  kata: LoadedKata,
-  runtime: Runtime,
+/** A kata that loads and compiles. */
+interface ReadyKata {
+  kata: LoadedKata;
+  hidden: Files;
+  suites: StageSuite[];
+  cache: CheckCache;
+}
+
+/**
+ * Checks the katas in `dirs`: each loads and compiles, and its suites deterministically fail the starter, pass the
+ * solution, and catch each impostor with the test that it names. Checks that depend on a failed one are skipped.
+ * Yields the results in order.
+ */
+export async function* checkKatas(dirs: readonly string[], depth: Depth): AsyncGenerator<KataResult> {
+  const context = { depth, engine: await writeNodeEngine(), limit: createLimiter(availableParallelism()) };
+  // The compiler blocks the event loop and would delay the watchdog's timers, so no engine starts before it is done.
+  const prepared = [];
+  for (const dir of dirs) {
+    const recorder = createRecorder(() => undefined);
+    prepared.push({ dir, recorder, ready: await checkFiles(dir, depth, recorder) });
+  }
+  // Two katas at a time, so that one keeps the cores busy while the other finishes its last runs.
+  const limitKatas = createLimiter(2);
+  const results = prepared.map(async ({ dir, recorder, ready }) => {
+    const tests = ready ? await limitKatas(() => checkRuns(ready, context, recorder)) : [];
+    return { slug: basename(dir), checks: recorder.checks, tests };
+  });
+  yield* results;
+}
+
+/** The checks that run none of the kata's code. */
+async function checkFiles(
+  dir: string,
+  depth: Depth,
+  { attempt, record, remind }: CheckRecorder,
+): Promise<ReadyKata | undefined> {
+  const kata = await attempt('the kata’s files are complete and valid', () => loadKata(dir));
+  if (!kata) return undefined;
+  const hidden = (await readFiles(join(dir, 'hidden'))) ?? {};
+  const cache = await openCache(`kata-check/${kata.kata.slug}`);
+  let compiles = true;
+  if (depth !== 'smoke') {
+    if (kata.impostors.length === 0) remind('impostors verify the suites', [noImpostorsMessage]);
+    remind('the version matches the files', await releaseReminders([kata]));
+    record('the brief and the hints can be rendered', await checkTexts(kata));
+    const offences = Object.entries(hidden).flatMap(([path, text]) => lintSuite(`hidden/${path}`, text));
+    record('the suites skip no tests and use no real time, randomness or network', offences);
+    const { starter, samples, solution, coreSolution, impostors } = kata;
+    const code = [starter, samples, solution, coreSolution, impostors.map(({ files }) => files), hidden];
+    const errors = await cache.memoize(code, () => [...checkTypes(kata, hidden), ...checkTransform(kata)]);
+    compiles = record('everything compiles under strict TypeScript', errors);
+  }
+  const suites = await attempt('the suites can be bundled', () => bundleSuites(kata));
+  if (!suites || !compiles) return undefined;
+  if (kata.mutation && depth !== 'smoke') {
+    const problems = checkMutationScore(kata.kata.slug, kata.mutation, await fingerprint(kata));
+    record('`mutation.json` is current, its score is high enough, and its survivors are explained', problems);
+  }
+  return { kata, hidden, suites, cache };
+}
+
+async function checkRuns(
+  { kata, hidden, suites, cache }: ReadyKata,
+  { depth, engine, limit }: CheckContext,
   recorder: CheckRecorder,
-): Promise<void> {
-  const bundled = await recorder.attempt('the server can be bundled', () => bundleServer(kata));
-  if (bundled === undefined) return;
-  recorder.record('the server responds to the prepared requests', await checkServer(kata, bundled, runtime));
+): Promise<CatchTableRow[]> {
+  const graderOn =
+    (runtime: Runtime): Grader =>
+    (request) =>
+      cache.memoize(request, () => limit(() => grade(request, runtime)));
+  const runtime = createNodeRuntime(engine);
+  const fresh = graderOn(runtime);
+  if (kata.requests && depth !== 'smoke') {
+    const server = await recorder.attempt('the server can be bundled', () => bundleServer(kata));
+    if (server !== undefined)
+      recorder.record(
+        'the server responds to the prepared requests',
+        await limit(() => checkServer(kata, server, runtime)),
+      );
+  }
+  const { follows } = kata.kata;
+  if (follows && depth !== 'smoke')
+    recorder.record(
+      `it continues \`${follows.kata}\`, from the reference solution or an alternative`,
+      await checkSequel(kata, follows, fresh),
+    );
+  const tests = await withPool(engine, (pool) => {
+    const trialsOf = startTrials(kata, suites, { fresh, shared: graderOn(pool) }, depth);
+    return checkTrials(kata, hidden, trialsOf, recorder, depth);
+  });
+  // A failure may only mean that the machine was busy, so its runs are not kept.
+  if (recorder.checks.every(({ problems }) => problems.length === 0)) await cache.save();
+  return tests;
 }
 
 /** Finds code that the engine's own TypeScript transform rejects. */

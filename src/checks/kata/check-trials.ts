@@ -22,24 +22,25 @@ import { codeLines, findLeaks, visibleOutput } from './rules/leaks.ts';
 import { buildCatchTable } from './catch-table.ts';
 import type { CatchTableRow } from './catch-table.ts';
 import { checkDeterminism } from './rules/determinism.ts';
+import type { Depth } from './plan.ts';
 import type { Trial, TrialsOf } from './trials.ts';
 
 /**
- * Checks a kata's trials as they finish. Returns the catch table, which is empty if `quick`: an impostor then
- * runs only one test.
+ * Checks a kata's trials as they finish. Returns the catch table, which only a full check can fill.
  */
 export async function checkTrials(
   kata: LoadedKata,
   hidden: Files,
   trialsOf: TrialsOf,
   { record, remind }: CheckRecorder,
-  quick: boolean,
+  depth: Depth,
 ): Promise<CatchTableRow[]> {
   const stages = kata.kata.stages.map(({ id }) => id);
   const starter = await trialsOf('starter');
   record('the starter fails every stage', checkStarter(stages, starter));
   const solution = await trialsOf('solution');
   record('the solution passes every stage', checkSolution(solution));
+  if (depth === 'smoke') return [];
   const [samples, starterSamples] = [
     await trialsOf('solution', 'samples'),
     await trialsOf('starter', 'samples'),
@@ -81,7 +82,8 @@ export async function checkTrials(
   const lateDetections = kata.impostors.flatMap((impostor) =>
     checkDetectionRate(impostor, impostorReports.get(impostor.name) as Report),
   );
-  if (!quick) record('random tests catch impostors within the first third of their runs', lateDetections);
+  if (depth === 'full')
+    record('random tests catch impostors within the first third of their runs', lateDetections);
   const explanationCheck = 'every failure says what was done and why it matters';
   if (kata.kata.draft) remind(explanationCheck, checkExplanations('starter', (starter[0] as Trial).report));
   else record(explanationCheck, checkAllExplanations(impostorReports));
@@ -90,7 +92,7 @@ export async function checkTrials(
     'no title or message leaks source code',
     findLeaks(secretLines(kata, hidden), await publicTexts(kata), output),
   );
-  return quick ? [] : buildCatchTable(solutionReport, impostorReports);
+  return depth === 'full' ? buildCatchTable(solutionReport, impostorReports) : [];
 }
 
 const checkAllExplanations = (reports: ReadonlyMap<string, Report>): string[] =>

@@ -6,7 +6,7 @@ const outline = {
   samples: ['queue.test.ts'],
   impostors: [{ name: 'fifo', stage: 'bound', test: 'is full' }],
 };
-const runs = planRuns(outline);
+const runs = planRuns(outline, 'full');
 const runsOf = (subject: string, suites = 'hidden') =>
   runs
     .filter((run) => run.subject === subject && run.suites === suites)
@@ -39,10 +39,19 @@ it('runs an impostor only against its own test in a quick check, and changes not
     stages: ['bound'],
     only: 'bound › is full',
   };
-  expect(planRuns(outline, true)).toEqual([...runs.slice(0, -1), impostor]);
+  expect(planRuns(outline, 'quick')).toEqual([...runs.slice(0, -1), impostor]);
 });
 
 it('runs the samples on the starter and on the solution', () => {
   expect(runsOf('starter', 'samples')).toEqual([['queue.test.ts', undefined]]);
   expect(runsOf('solution', 'samples')).toEqual([['queue.test.ts', undefined]]);
+});
+
+it('runs only the solution and each stage of the starter in a smoke check', () => {
+  expect(planRuns(outline, 'smoke').map(({ subject, stages }) => `${subject}: ${stages.join(' ')}`)).toEqual([
+    'solution: order bound wait',
+    'starter: order',
+    'starter: bound',
+    'starter: wait',
+  ]);
 });

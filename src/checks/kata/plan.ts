@@ -5,9 +5,13 @@ export interface KataOutline {
   samples: readonly string[];
   hasCoreSolution?: boolean;
   impostors: readonly { name: string; stage: string; test: string }[];
-  /** The stages that an impostor is already known to pass, by subject. */
-  passed?: ReadonlyMap<string, readonly string[]>;
 }
+
+/**
+ * How much a check does. `smoke` only runs the starter and the solution, once. `quick` does everything, but runs each
+ * impostor only against the test that it names.
+ */
+export type Depth = 'smoke' | 'quick' | 'full';
 
 /** One run of the engine: which files, against which suites, in which test order. */
 export interface PlannedRun {
@@ -27,24 +31,23 @@ const shuffleSeed = 1;
  * Plans the runs that check a kata. The starter runs each stage alone, so that one stage cannot fail because
  * of another. The starter and the solution also run shuffled, to reveal verdicts that depend on order or
  * randomness. An impostor runs once, up to the stage that must catch it, since later failures prove nothing.
- * In a `quick` check it runs only the test that it names.
  */
-export function planRuns(outline: KataOutline, quick = false): PlannedRun[] {
-  const { stages, samples, hasCoreSolution, impostors, passed } = outline;
-  const hidden = (subject: string, upTo: readonly string[]): PlannedRun => ({
+export function planRuns(outline: KataOutline, depth: Depth): PlannedRun[] {
+  const { stages, samples, hasCoreSolution, impostors } = outline;
+  const hidden = (subject: string, ids: readonly string[]): PlannedRun => ({
     subject,
     suites: 'hidden',
-    stages: upTo.filter((stage) => !passed?.get(subject)?.includes(stage)),
+    stages: ids,
   });
+  const basic = [hidden('solution', stages), ...stages.map((stage) => hidden('starter', [stage]))];
+  if (depth === 'smoke') return basic;
   return [
-    ...stages.map((stage) => hidden('starter', [stage])),
-    { ...hidden('starter', stages), shuffleSeed },
-    hidden('solution', stages),
-    { ...hidden('solution', stages), shuffleSeed },
+    ...basic,
+    ...['starter', 'solution'].map((subject) => ({ ...hidden(subject, stages), shuffleSeed })),
     ...['starter', 'solution'].map((subject) => ({ subject, suites: 'samples' as const, stages: samples })),
     ...(hasCoreSolution ? [hidden('core-solution', stages)] : []),
     ...impostors.map(({ name, stage, test }) =>
-      quick
+      depth === 'quick'
         ? { ...hidden(`impostors/${name}`, [stage]), only: `${stage} › ${test}` }
         : hidden(`impostors/${name}`, stages.slice(0, stages.indexOf(stage) + 1)),
     ),

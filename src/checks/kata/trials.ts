@@ -2,10 +2,10 @@ import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { Files } from '../../domain/files.ts';
 import type { Report } from '../../domain/report.ts';
 import { compileModule } from '../../grading/compile/compile.ts';
-import { grade } from '../../grading/core/grade.ts';
-import type { Runtime, StageSuite } from '../../grading/core/runtime.ts';
+import type { GradeRequest } from '../../grading/core/grade.ts';
+import type { StageSuite } from '../../grading/core/runtime.ts';
 import { planRuns } from './plan.ts';
-import type { KataOutline, PlannedRun } from './plan.ts';
+import type { Depth, PlannedRun } from './plan.ts';
 
 /** A planned run and its report. */
 export interface Trial {
@@ -16,24 +16,24 @@ export interface Trial {
 /** Waits for the trials of one subject, in the order of the plan. */
 export type TrialsOf = (subject: string, suites?: PlannedRun['suites']) => Promise<Trial[]>;
 
+/** Grades a request, or recalls its report. */
+export type Grader = (request: GradeRequest) => Promise<Report>;
+
 /**
  * The starter and the solution each get a `fresh` engine, as a learner's code does. The many impostors reuse
  * `shared` ones.
  */
-export interface Runtimes {
-  fresh: Runtime;
-  shared: Runtime;
+export interface Graders {
+  fresh: Grader;
+  shared: Grader;
 }
 
-const concurrency = 2;
-
-/** Starts all runs of a kata's check, a few at a time and in the order of the plan. */
+/** Starts all runs of a kata's check, in the order of the plan. */
 export function startTrials(
   kata: LoadedKata,
   hidden: StageSuite[],
-  { fresh, shared }: Runtimes,
-  quick = false,
-  passed: KataOutline['passed'] = new Map(),
+  { fresh, shared }: Graders,
+  depth: Depth,
 ): TrialsOf {
   const { stages, limits } = kata.kata;
   const samples = Object.entries(kata.samples).map(([path, text]) => ({
@@ -47,10 +47,8 @@ export function startTrials(
     samples: Object.keys(kata.samples),
     hasCoreSolution: kata.coreSolution !== undefined,
     impostors,
-    passed,
   };
-  const limit = createLimiter(concurrency);
-  const trials = planRuns(outline, quick).map((run) => {
+  const trials = planRuns(outline, depth).map((run) => {
     const suites = run.suites === 'hidden' ? hidden : samples;
     const request = {
       files: filesOf(kata, run.subject),
@@ -60,8 +58,10 @@ export function startTrials(
       only: run.only,
       ...(run.shuffleSeed !== undefined && { shuffleSeed: run.shuffleSeed }),
     };
-    const runtime = run.subject.startsWith('impostors/') ? shared : fresh;
-    return { run, report: limit(() => grade(request, runtime)) };
+    return {
+      run,
+      report: run.subject.startsWith('impostors/') ? gradeByStage(request, shared) : fresh(request),
+    };
   });
   return (subject, suites = 'hidden') => {
     const wanted = trials.filter(({ run }) => run.subject === subject && run.suites === suites);
@@ -75,19 +75,12 @@ function filesOf({ starter, solution, coreSolution, impostors }: LoadedKata, sub
   return impostors.find(({ name }) => subject === `impostors/${name}`)?.files ?? solution;
 }
 
-/** Runs at most `slots` tasks concurrently and queues the rest. */
-function createLimiter(slots: number) {
-  const waiting: (() => void)[] = [];
-  let free = slots;
-  return async <T>(task: () => Promise<T>): Promise<T> => {
-    if (free > 0) free -= 1;
-    else await new Promise<void>((resolve) => waiting.push(resolve));
-    try {
-      return await task();
-    } finally {
-      const next = waiting.shift();
-      if (next) next();
-      else free += 1;
-    }
-  };
+/** Grades each stage separately, so that after a change to one suite the other stages' cached reports still apply. */
+async function gradeByStage(request: GradeRequest, grade: Grader): Promise<Report> {
+  const reports = await Promise.all(request.stages.map((stage) => grade({ ...request, stages: [stage] })));
+  return reports.reduce((all, next) => ({
+    ...(all.state === 'passed' ? next : all),
+    death: all.death ?? next.death,
+    stages: [...all.stages, ...next.stages],
+  }));
 }

@@ -4,8 +4,7 @@ import { loadKata, type LoadedKata } from '../../../loaders/katas/katas.ts';
 import { bundleSuites } from '../../../loaders/bundles/suite-bundle.ts';
 import type { Files } from '../../../domain/files.ts';
 import type { Kata } from '../../../domain/kata/kata.ts';
-import { grade } from '../../../grading/core/grade.ts';
-import type { Runtime } from '../../../grading/core/runtime.ts';
+import type { Grader } from '../trials.ts';
 import { failuresIn, firstLine } from './check-reports.ts';
 
 /**
@@ -15,7 +14,7 @@ import { failuresIn, firstLine } from './check-reports.ts';
 export async function checkSequel(
   kata: LoadedKata,
   follows: NonNullable<Kata['follows']>,
-  runtime: Runtime,
+  grade: Grader,
 ): Promise<string[]> {
   const earlier = await loadKata(join(dirname(kata.dir), follows.kata));
   const alternative = (await readFiles(join(kata.dir, 'brought'))) ?? {};
@@ -27,8 +26,8 @@ export async function checkSequel(
     );
   return [
     ...findDrift(kata, follows, earlier.solution),
-    ...(await failuresWith(alternative, earlier, runtime)),
-    ...(await failuresWith(alternative, kata, runtime)),
+    ...(await failuresWith(alternative, earlier, grade)),
+    ...(await failuresWith(alternative, kata, grade)),
   ];
 }
 
@@ -45,7 +44,7 @@ export function findDrift(
   );
 }
 
-async function failuresWith(alternative: Files, kata: LoadedKata, runtime: Runtime): Promise<string[]> {
+async function failuresWith(alternative: Files, kata: LoadedKata, grade: Grader): Promise<string[]> {
   const files = { ...kata.solution, ...alternative };
   const request = {
     files,
@@ -53,7 +52,7 @@ async function failuresWith(alternative: Files, kata: LoadedKata, runtime: Runti
     limits: kata.kata.limits,
     stopAtFailure: true,
   };
-  const report = await grade(request, runtime);
+  const report = await grade(request);
   if (report.state === 'passed') return [];
   const [first] = failuresIn(report);
   const why = first ? `${first.place}: ${firstLine(first.failure)}` : 'it does not pass';
