@@ -1,19 +1,18 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { zipSync } from 'fflate';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { listResults } from './ledger.ts';
 import type { LedgerEntry } from './ledger.ts';
 import type { GradeRow } from './row.ts';
 import { doneMarkerName, isInShard } from './shard.ts';
 
 const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-class-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 const correct = tinyKata['solution/counter.ts'];
 const [onlyUp, wrong] = [tinyKata['impostors/one-down/counter.ts'], tinyKata['starter/counter.ts']];

@@ -1,18 +1,17 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { parse } from 'csv-parse/sync';
 import { unzipSync } from 'fflate';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from './class-fixture.ts';
 
 const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-whole-class-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 await writeFiles(join(temp, 'katas/tiny'), tinyKata);
 
 const { full, half, starter } = code;

@@ -1,15 +1,14 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import type { toJsonReport } from '../checks/kata/format.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 
 const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-check-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 /** Runs `lockstep kata` on the katas in `folder`. */
 function kata(folder: string, ...args: string[]): Promise<{ code: number; out: string; err: string }> {

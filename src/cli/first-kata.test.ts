@@ -1,13 +1,12 @@
 import { execFile } from 'node:child_process';
-import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { root } from '../loaders/root.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-first-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 /** Runs the guide's commands and returns their output. */
 async function run(commands: string): Promise<string> {

@@ -1,8 +1,7 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { starterLanguages } from '../domain/kata/folder.ts';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { kataProject, starterFolder } from '../loaders/katas/kata-project.ts';
@@ -10,10 +9,10 @@ import { katasDir, loadKatas } from '../loaders/katas/katas.ts';
 import { root } from '../loaders/root.ts';
 import { readFolder } from '../local/folder.ts';
 import { runNode } from '../local/runner-fixture.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { startCommand } from './folder-commands.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-start-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 const katas = join(temp, 'katas');
 await writeFiles(join(katas, 'tiny'), tinyKata);
 

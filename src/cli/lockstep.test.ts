@@ -1,13 +1,12 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { root } from '../loaders/root.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 
-const course = await mkdtemp(join(tmpdir(), 'lockstep-cli-'));
-afterAll(() => rm(course, { recursive: true }));
+const course = tempFolderForFile();
 beforeAll(() => writeFiles(join(course, 'katas/tiny'), tinyKata));
 
 /** Runs a command line in which `COURSE` stands for the temporary course. */

@@ -1,13 +1,11 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { readFiles } from '../loaders/files/folder.ts';
 import { loadKata } from '../loaders/katas/katas.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { newKata } from './new-kata.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-new-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 it('replaces the template’s name with the slug in files, imports and kata.json', async () => {
   await newKata(temp, 'hash-ring');

@@ -1,14 +1,13 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { readPlan } from '../loaders/course-files.ts';
 import { readLessons } from '../loaders/lessons/lesson-files.ts';
 import { orderLessons } from '../domain/course/lesson-order.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { newLesson } from './new-lesson.ts';
 
-const dir = await mkdtemp(join(tmpdir(), 'lockstep-begin-'));
-afterAll(() => rm(dir, { recursive: true }));
+const dir = tempFolderForFile();
 
 const about = 'Remembering an answer is easy; knowing what to forget is not.';
 const lru = {

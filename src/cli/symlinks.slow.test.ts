@@ -1,13 +1,12 @@
 import { execFile } from 'node:child_process';
-import { mkdir, mkdtemp, readFile, realpath, rm, symlink } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, symlink } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { root } from '../loaders/root.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 
-const temp = await realpath(await mkdtemp(join(tmpdir(), 'lockstep-links-')));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 // At different depths, like `/var` and `/private/var` on macOS, so a relative path from one is wrong from the
 // other.

@@ -1,17 +1,14 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { tempFolderForTest } from '../testing/temp-folder.ts';
 import { readFolder } from './folder.ts';
-
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-folder-'));
-afterAll(() => rm(temp, { recursive: true }));
 
 const kata = JSON.parse(tinyKata['kata.json']) as object;
 
 async function folderWith(files: Record<string, string | undefined>): Promise<string> {
-  const dir = await mkdtemp(join(temp, 'kata-'));
+  const dir = tempFolderForTest();
   await writeFiles(dir, {
     'lockstep.json': '\uFEFF{ "kata": "tiny" }\r\n',
     '.lockstep/kata.json': JSON.stringify({ kata, suites: { sealed: 'AAAA', key: 'AAAA' } }),

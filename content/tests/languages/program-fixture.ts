@@ -1,7 +1,8 @@
-import { mkdtemp, realpath, rm } from 'node:fs/promises';
+import { randomUUID } from 'node:crypto';
+import { realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll } from 'vitest';
+import { onTestFinished } from 'vitest';
 import type { Files } from '../../../src/domain/files.ts';
 import type { Edit } from '../../../src/domain/kata/kata.ts';
 import { once } from '../../../src/domain/once.ts';
@@ -56,15 +57,16 @@ export function edited(files: Files, path: string, ...edits: Edit[]): Files {
   return { [path]: result.text };
 }
 
-// All tests of a file use one folder, because Go's build cache depends on the path.
-const dir = await realpath(await mkdtemp(join(tmpdir(), 'lockstep é ')));
-afterAll(() => rm(dir, { recursive: true, force: true }));
+// All tests use one path, because Go's build cache depends on it.
+const dir = join(await realpath(tmpdir()), `lockstep é ${randomUUID()}`);
+const removeDir = (): Promise<void> => rm(dir, { recursive: true, force: true });
 
 const engine = once(writeNodeEngine);
 
 /** Writes the starter and the library, with `files` on top. */
 export async function writeProgram({ loaded, project }: Port, files: Files = {}): Promise<ProgramSubmission> {
-  await rm(dir, { recursive: true, force: true });
+  await removeDir();
+  onTestFinished(removeDir);
   await writeFiles(dir, { ...project.starter, ...project.library, ...files });
   const program = { ...project.program, dir };
   return { kata: loaded.kata, starter: loaded.starter, program, engine: await engine() };

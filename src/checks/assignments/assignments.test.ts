@@ -1,7 +1,6 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { grade } from '../../grading/core/grade.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
@@ -10,11 +9,11 @@ import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
 import { tinyJson, tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
 import { loadKata, type LoadedKata } from '../../loaders/katas/katas.ts';
 import { publishKata } from '../../loaders/katas/published-katas.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { findLeaks } from './find-leaks.ts';
 import { kataSecrets } from './secrets.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-assignment-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 const up = { id: 'up', title: 'Going up', suite: 'up.test.ts', privateSuite: 'more.test.ts' };
 const down = { id: 'down', title: 'Going down', suite: 'down.test.ts', private: true };

@@ -1,14 +1,13 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import type { CheckResult } from '../check-results.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-course-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 const lockstep = fileURLToPath(new URL('../../../bin/lockstep.mjs', import.meta.url));
 

@@ -1,19 +1,18 @@
-import { mkdtemp, readFile, readdir, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { afterAll, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { failure, stage } from '../../checks/kata/trial-fixture.ts';
 import type { CommandOptions } from '../../cli/commands.ts';
 import { gradeCommand } from '../../cli/grade-command.ts';
 import { writeFiles } from '../../loaders/katas/kata-fixture.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { onlyDown, tinyAssignment } from '../assignment-fixture.ts';
 import { code, handIn, writeContents, zip } from '../class-fixture.ts';
 import { hidePrivateTests } from './private-tests.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-feedback-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 const out = join(temp, 'out');
 await writeFiles(join(temp, 'katas/tiny'), tinyAssignment);
 await writeContents(temp, {

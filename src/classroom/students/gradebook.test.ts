@@ -1,12 +1,12 @@
-import { mkdtemp, readFile, readdir, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, readdir } from 'node:fs/promises';
 import { join, relative } from 'node:path';
-import { afterAll, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { CommandOptions } from '../../cli/commands.ts';
 import { gradeCommand } from '../../cli/grade-command.ts';
 import { mergeCommand } from '../../cli/merge-command.ts';
 import { toPosixPath } from '../../domain/text.ts';
 import { tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from '../class-fixture.ts';
 import type { Contents } from '../class-fixture.ts';
 import { listResults } from '../ledger.ts';
@@ -14,8 +14,7 @@ import type { LedgerEntry } from '../ledger.ts';
 import type { GradeRow } from '../row.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-gradebook-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 const katas = join(temp, 'katas');
 await writeFiles(join(katas, 'tiny'), tinyKata);
 const { full, half } = code;

@@ -1,14 +1,10 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from '../class-fixture.ts';
 import type { Contents } from '../class-fixture.ts';
 import { findSubmissions } from './find-submissions.ts';
 import type { Submission } from './submission.ts';
-
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-find-'));
-afterAll(() => rm(temp, { recursive: true }));
 
 const { full, half, starter } = code;
 const search = {
@@ -17,7 +13,7 @@ const search = {
 };
 
 async function find(files: Contents, path = ''): Promise<Submission[]> {
-  const dir = join(await mkdtemp(join(temp, 'case-')), 'class');
+  const dir = join(tempFolderForTest(), 'class');
   await writeContents(dir, files);
   const found: Submission[] = [];
   for await (const submission of findSubmissions(join(dir, path), search)) found.push(submission);

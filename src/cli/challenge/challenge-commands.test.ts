@@ -1,15 +1,14 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { GradeRow } from '../../classroom/row.ts';
 import { loadExample } from '../../loaders/challenges/challenge-fixture.ts';
 import { writeFiles } from '../../loaders/katas/kata-fixture.ts';
 import { root } from '../../loaders/root.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 
-const course = await mkdtemp(join(tmpdir(), 'lockstep-challenges-'));
-afterAll(() => rm(course, { recursive: true }));
+const course = tempFolderForFile();
 
 const lockstep = (...args: string[]): Promise<{ ok: boolean; output: string }> =>
   new Promise((resolve) => {

@@ -1,16 +1,15 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
 import { writeFiles } from '../../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../../loaders/katas/katas.ts';
 import { checkKata } from '../../checks/kata/check-kata.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { importCommand } from './import-command.ts';
 import { importKata } from './import-kata.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-import-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 test('imports an Exercism exercise as a draft that passes its check with reminders', async () => {
   await writeFiles(join(temp, 'word-tally'), {

@@ -1,18 +1,18 @@
-import { mkdtemp, mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { spawn } from 'node:child_process';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { afterAll, afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { bundleEngine } from '../../loaders/bundles/engine-bundle.ts';
 import type { HttpRequest } from '../../domain/http.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { compileModule } from '../compile/compile.ts';
 import { startServer } from './serve.ts';
 import type { Server, ServerNotification } from './serve.ts';
 import { createWebContainerRuntime } from '../runtimes/webcontainer/runtime.ts';
 import type { Container } from '../runtimes/webcontainer/runtime.ts';
 
-const home = await mkdtemp(join(tmpdir(), 'lockstep-serve-'));
+const home = tempFolderForFile();
 const path = (file: string): string => join(home, file);
 
 /** A fake container: real processes in a temporary folder, with a URL for every port from the start. */
@@ -65,7 +65,6 @@ const request = (target: string, change: Partial<HttpRequest> = {}): HttpRequest
 });
 
 afterEach(() => server?.stop());
-afterAll(() => rm(home, { recursive: true }));
 
 const app = `let count = 0;
 export const createApp = (baseUrl: string) => ({

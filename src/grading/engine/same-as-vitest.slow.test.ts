@@ -1,8 +1,7 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
 import { tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../../loaders/katas/katas.ts';
@@ -10,13 +9,14 @@ import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import { packageFolder } from '../../loaders/root.ts';
 import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
 import type { Files } from '../../domain/files.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { grade } from '../core/grade.ts';
 import { moduleCases } from '../compile/module-cases-fixture.ts';
 import type { ModuleCase } from '../compile/module-cases-fixture.ts';
 import { createNodeRuntime } from '../runtimes/node/runtime.ts';
 import type { Runtime, StageSuite } from '../core/runtime.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-vitest-'));
+const temp = tempFolderForFile();
 const cases = Object.entries(moduleCases).map(([name, rest], index) => ({ name, id: `c${index}`, ...rest }));
 let runtime: Runtime;
 let kata: LoadedKata;
@@ -30,7 +30,6 @@ beforeAll(async () => {
   runtime = createNodeRuntime(await writeNodeEngine());
   vitestVerdicts = await runVitest();
 }, 120_000);
-afterAll(() => rm(temp, { recursive: true }));
 
 function suiteOf({ test }: ModuleCase): string {
   const [imports, body] = test.split('\n\n');

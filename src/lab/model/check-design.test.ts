@@ -1,7 +1,7 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import { checkDesign } from './check-design.ts';
 import { readDesigns } from '../../loaders/design-files.ts';
 
@@ -14,8 +14,7 @@ const parts = {
 
 /** Loads a course whose design has `change` as its second step. */
 async function readWith(change: object): Promise<unknown> {
-  const dir = await mkdtemp(join(tmpdir(), 'lockstep-designs-'));
-  onTestFinished(() => rm(dir, { recursive: true }));
+  const dir = tempFolderForTest();
   const steps = [
     { title: 'At first', about, change: { parts } },
     { title: 'Later', about, change },

@@ -1,13 +1,11 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import { tinyKata, writeFiles } from '../katas/kata-fixture.ts';
 import { backgroundResult, startBackgroundJobs } from './jobs.ts';
 
 test('background jobs return results and errors, and a failed job does not stop the next', async () => {
-  const course = await mkdtemp(join(tmpdir(), 'lockstep-jobs-'));
-  onTestFinished(() => rm(course, { recursive: true }));
+  const course = tempFolderForTest();
   await writeFiles(join(course, 'katas/tiny'), {
     ...tinyKata,
     'impostors/one-up/impostor.json': tinyKata['impostors/one-up/impostor.json'].replace('any', 'no'),

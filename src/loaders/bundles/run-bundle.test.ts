@@ -1,14 +1,12 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import { tinyKata, writeFiles } from '../katas/kata-fixture.ts';
 import { loadKata } from '../katas/katas.ts';
 import { bundleRun } from './run-bundle.ts';
 
 async function bundle(run: string) {
-  const dir = await mkdtemp(join(tmpdir(), 'lockstep-run-'));
-  onTestFinished(() => rm(dir, { recursive: true }));
+  const dir = tempFolderForTest();
   const secret = 'export const Counter = "secret";';
   const files = { 'run.ts': run, 'solution/extra.ts': secret, 'core-solution/counter.ts': secret };
   await writeFiles(join(dir, 'tiny'), { ...tinyKata, ...files });

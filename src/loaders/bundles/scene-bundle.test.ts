@@ -1,16 +1,14 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import { playScene } from '../../grading/core/scene.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { writeNodeEngine } from './engine-bundle.ts';
 import { tinyKata, writeFiles } from '../katas/kata-fixture.ts';
 import { loadKata } from '../katas/katas.ts';
 import { bundleScene } from './scene-bundle.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-scenes-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 let copies = 0;
 async function open(files: Record<string, string>) {

@@ -1,13 +1,11 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { tinyKata, writeFiles } from '../katas/kata-fixture.ts';
 import { loadKata } from '../katas/katas.ts';
 import { bundleSuites } from './suite-bundle.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-suites-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 let copies = 0;
 async function bundle(change: Record<string, string> = {}) {

@@ -1,6 +1,6 @@
-import { cp, mkdtemp, readFile, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import { root } from '../root.ts';
 import { loadChallenge, type LoadedChallenge } from './challenges.ts';
 
@@ -9,11 +9,11 @@ const templateDir = join(root, 'src/cli/templates/challenge');
 /** The challenge that `challenge new` creates. */
 export const loadExample = (): Promise<LoadedChallenge> => loadChallenge('catalogue', templateDir);
 
-/** Copies the example into a new temporary folder. In each file of `edits`, it replaces the first text with the second. */
+/** Copies the example into a folder that lasts for the test. In each file of `edits`, it replaces the first text with the second. */
 export async function copyExample(
   edits: Readonly<Record<string, readonly [string, string]>>,
 ): Promise<string> {
-  const dir = await mkdtemp(join(tmpdir(), 'lockstep-challenge-'));
+  const dir = tempFolderForTest();
   await cp(templateDir, dir, { recursive: true });
   for (const [name, [find, put]] of Object.entries(edits)) {
     const text = await readFile(join(dir, name), 'utf8');

@@ -1,5 +1,4 @@
-import { rm } from 'node:fs/promises';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { copyExample } from './challenge-fixture.ts';
 import { loadChallenge } from './challenges.ts';
 
@@ -27,6 +26,5 @@ it.each([
   ],
 ])('reports a mistake in %s: `%s` changed to `%s`', async (file, find, put, message) => {
   const dir = await copyExample({ [file]: [find, put] });
-  onTestFinished(() => rm(dir, { recursive: true }));
   await expect(loadChallenge('catalogue', dir)).rejects.toThrow(message);
 });

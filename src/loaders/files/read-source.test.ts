@@ -1,14 +1,13 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { tinyJson, tinyKata } from '../katas/kata-fixture.ts';
 import { loadKata } from '../katas/katas.ts';
 import { readLessons } from '../lessons/lesson-files.ts';
 import { snippetsOf } from '../lessons/runnable.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-saved-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 const fence = (language: string, text: string) => `\`\`\`${language}\n${text}\n\`\`\`\n`;
 const course = {

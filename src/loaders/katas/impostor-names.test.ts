@@ -1,13 +1,12 @@
-import { mkdtemp } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import { checkImpostorNames } from './impostor-names.ts';
 import { tinyKata, writeFiles } from './kata-fixture.ts';
 import { loadKata } from './katas.ts';
 
 const load = async () => {
-  const dir = join(await mkdtemp(join(tmpdir(), 'kata-')), 'tiny');
+  const dir = join(tempFolderForTest(), 'tiny');
   await writeFiles(dir, tinyKata);
   return loadKata(dir);
 };

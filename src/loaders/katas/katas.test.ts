@@ -1,13 +1,11 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { CourseError } from '../../domain/course-error.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { tinyJson, tinyKata, writeFiles } from './kata-fixture.ts';
 import { loadKata, loadKatas } from './katas.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-katas-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 let courses = 0;
 /** Writes a course with the tiny kata, with some files replaced, added or (if `undefined`) omitted. */

@@ -1,8 +1,7 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Files } from '../../domain/files.ts';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import { tinyJson, tinyKata, writeFiles } from './kata-fixture.ts';
 import { loadKata, type LoadedKata } from './katas.ts';
 import { kataLanguages, languageProject, languageSolution } from './languages.ts';
@@ -14,8 +13,7 @@ const python = {
 };
 
 async function writeKata(files: Files): Promise<LoadedKata> {
-  const katas = await mkdtemp(join(tmpdir(), 'lockstep-languages-'));
-  onTestFinished(() => rm(katas, { recursive: true }));
+  const katas = tempFolderForTest();
   await writeFiles(join(katas, 'tiny'), { ...tinyKata, ...files });
   return loadKata(join(katas, 'tiny'));
 }

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Files } from '../../domain/files.ts';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import { requireToolchain } from './toolchain-fixture.ts';
 
 const start = {
@@ -25,8 +25,7 @@ async function replies(
   files: Files,
   events: readonly object[],
 ): Promise<unknown[]> {
-  const dir = await mkdtemp(join(tmpdir(), 'lockstep-library-'));
-  onTestFinished(() => rm(dir, { recursive: true }));
+  const dir = tempFolderForTest();
   await cp(join(import.meta.dirname, language, 'lockstep'), join(dir, 'lockstep'), { recursive: true });
   for (const [name, text] of Object.entries(files)) await writeFile(join(dir, name), text);
   const input = events.map((event) => `${JSON.stringify({ instance: 1, now: 0, ...event })}\n`).join('');

@@ -1,7 +1,6 @@
-import { mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { onTestFinished } from 'vitest';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import type { LocalProgram } from './prepare-program.ts';
 
 /** Replaces the line that holds the marker `// <name>` in the program, for each name. */
@@ -87,8 +86,7 @@ export const lineOf = (marker: string): number =>
 
 /** Writes the program into a folder that is removed after the test. The folder's name needs quoting. */
 export async function writeProgram(changes: Changes = {}): Promise<LocalProgram> {
-  const dir = await realpath(await mkdtemp(join(tmpdir(), 'lockstep é ')));
-  onTestFinished(() => rm(dir, { recursive: true, force: true }));
+  const dir = tempFolderForTest('lockstep é ');
   const text = source.replace(/^.*\/\/ <(.+)>$/gm, (line, marker: string) => changes[marker] ?? line);
   await writeFile(join(dir, 'node.mjs'), text);
   return { dir, run: [process.execPath, 'node.mjs'] };

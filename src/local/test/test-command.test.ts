@@ -1,12 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import type { Files } from '../../domain/files.ts';
 import { reportFileSchema, type ReportFile } from '../../domain/kata/folder-schemas.ts';
 import type { Report } from '../../domain/report.ts';
@@ -17,10 +16,10 @@ import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
 import { tinyJson, tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
 import { starterFolder } from '../../loaders/katas/kata-project.ts';
 import { katasDir, loadKata, type LoadedKata } from '../../loaders/katas/katas.ts';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { plainNode, runRunner } from '../runner-fixture.ts';
 
-const temp = await realpath(await mkdtemp(join(tmpdir(), 'lockstep-runner-')));
-afterAll(() => rm(temp, { recursive: true, maxRetries: 5 }));
+const temp = tempFolderForFile();
 
 const edgeTest = `it('takes nothing', { tags: ['edge'] }, () => expect(new Counter(1).down(0)).toBe(1));\n`;
 await writeFiles(join(temp, 'tiny'), {

@@ -1,21 +1,19 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { writeNodeEngine } from '../../../loaders/bundles/engine-bundle.ts';
 import { tinyKata, writeFiles } from '../../../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../../../loaders/katas/katas.ts';
 import { bundleServer } from '../../../loaders/bundles/server-bundle.ts';
 import { createNodeRuntime } from '../../../grading/runtimes/node/runtime.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
+import { tempFolderForFile } from '../../../testing/temp-folder.ts';
 import { checkServer } from './check-server.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-servers-'));
+const temp = tempFolderForFile();
 let runtime: Runtime;
 beforeAll(async () => {
   runtime = createNodeRuntime(await writeNodeEngine());
 });
-afterAll(() => rm(temp, { recursive: true }));
 
 const serve = `import { Counter } from './solution/counter.ts';
 export const serve = (baseUrl: string) => {

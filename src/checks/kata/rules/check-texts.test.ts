@@ -1,13 +1,11 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { tinyKata, writeFiles } from '../../../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../../../loaders/katas/katas.ts';
+import { tempFolderForFile } from '../../../testing/temp-folder.ts';
 import { checkTexts } from './check-texts.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-texts-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 async function problemsOf(files: Record<string, string>) {
   await writeFiles(join(temp, 'tiny'), { ...tinyKata, ...files });

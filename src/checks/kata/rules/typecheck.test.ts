@@ -1,14 +1,12 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { readFiles } from '../../../loaders/files/folder.ts';
 import { tinyKata, writeFiles } from '../../../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../../../loaders/katas/katas.ts';
+import { tempFolderForFile } from '../../../testing/temp-folder.ts';
 import { checkTypes } from './typecheck.ts';
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-types-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 async function check(slug: string, change: Record<string, string> = {}): Promise<string[]> {
   const dir = join(temp, slug, 'tiny');

@@ -1,14 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { writeNodeEngine } from '../../../loaders/bundles/engine-bundle.ts';
+import { tempFolderForFile } from '../../../testing/temp-folder.ts';
 import { encodeInput } from '../stdio-protocol.ts';
 import { launchFiles } from './code-cache.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'code-cache-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = tempFolderForFile();
 
 const stages = [{ id: 'a', path: 'a.test.ts', code: `require('vitest').it('a', () => {})` }];
 const input = encodeInput({
