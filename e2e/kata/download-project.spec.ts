@@ -5,7 +5,8 @@ import { expect, test, type Download } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { writeFiles } from '../../src/loaders/katas/kata-fixture.ts';
 import { packageFolder, root } from '../../src/loaders/root.ts';
-import { runNode, runRunner } from '../../src/local/runner-fixture.ts';
+import { runRunner } from '../../src/local/runner-fixture.ts';
+import { runCommand } from '../../src/testing/command-line.ts';
 import { downloadProject, fillEditor, openKata } from '../support/kata-page.ts';
 
 /** Unpacks a download into `parent`, and returns the path of the folder in it. */
@@ -73,10 +74,10 @@ test('Vitest itself runs the learner’s tests in a downloaded folder @slow', as
     join(dir, 'node_modules/lockstep'),
     'junction',
   );
-  const { out, err } = await runNode(process.execPath, dir, [
-    join(packageFolder('vitest'), 'vitest.mjs'),
-    'run',
-    '--no-color',
-  ]);
+  const { out, err } = await runCommand(
+    process.execPath,
+    [join(packageFolder('vitest'), 'vitest.mjs'), 'run', '--no-color'],
+    { cwd: dir, env: {} },
+  );
   expect(err + out).toMatch(/AssertionError[^]*Tests +\d+ failed/);
 });

@@ -1,17 +1,15 @@
-import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { zipSync } from 'fflate';
 import { beforeAll, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { runLockstep } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { listResults } from './ledger.ts';
 import type { LedgerEntry } from './ledger.ts';
 import type { GradeRow } from './row.ts';
 import { doneMarkerName, isInShard } from './shard.ts';
 
-const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = tempFolderForFile();
 
 const correct = tinyKata['solution/counter.ts'];
@@ -80,14 +78,14 @@ beforeAll(async () => {
   await writeFile(join(temp, 'class/broken.zip'), zip(platforms).subarray(0, 300));
 });
 
-function kata(command: string, ...args: string[]): Promise<{ code: number; rows: GradeRow[]; err: string }> {
-  const all = [main, 'kata', command, '--json', '--katas', join(temp, 'katas'), ...args];
-  return new Promise((resolve) => {
-    execFile(process.execPath, all, (error, out, err) => {
-      const rows = out.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as GradeRow]));
-      resolve({ code: error ? Number(error.code) : 0, rows, err });
-    });
-  });
+async function kata(
+  command: string,
+  ...args: string[]
+): Promise<{ code: number; rows: GradeRow[]; err: string }> {
+  const all = ['kata', command, '--json', '--katas', join(temp, 'katas'), ...args];
+  const { code, out, err } = await runLockstep(all);
+  const rows = out.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as GradeRow]));
+  return { code, rows, err };
 }
 
 const out = join(temp, 'out');

@@ -1,16 +1,13 @@
-import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { parse } from 'csv-parse/sync';
 import { unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { runLockstep } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from './class-fixture.ts';
 
-const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = tempFolderForFile();
 await writeFiles(join(temp, 'katas/tiny'), tinyKata);
 
@@ -81,9 +78,10 @@ it.each([canvas, moodle])(
     });
     const flags = ['--katas', 'katas', '--kata', 'tiny', '--roster', `${lms}.csv`, '--out', lms];
     const env = { ...process.env, LC_ALL: 'en_US.UTF-8' };
-    const args = [main, 'grade', ...flags, '--course', temp, `${lms}.zip`];
-    const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: temp, env });
-    expect(stdout).toMatch(/Students without a submission: 4\n[^]*Submissions without a student: 1\n.*900/);
+    const args = ['grade', ...flags, '--course', temp, `${lms}.zip`];
+    const { code: exitCode, out, err } = await runLockstep(args, { cwd: temp, env });
+    expect(exitCode, err).toBe(0);
+    expect(out).toMatch(/Students without a submission: 4\n[^]*Submissions without a student: 1\n.*900/);
 
     const table = async (name: string): Promise<Record<string, string>[]> =>
       parse<Record<string, string>>(await readFile(join(temp, lms, name)), { bom: true, columns: true });

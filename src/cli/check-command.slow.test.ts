@@ -1,23 +1,16 @@
-import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import type { toJsonReport } from '../checks/kata/format.ts';
+import { runLockstep, type Outcome } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 
-const main = fileURLToPath(new URL('../../bin/lockstep.mjs', import.meta.url));
 const temp = tempFolderForFile();
 
 /** Runs `lockstep kata` on the katas in `folder`. */
-function kata(folder: string, ...args: string[]): Promise<{ code: number; out: string; err: string }> {
-  return new Promise((resolve) => {
-    execFile(process.execPath, [main, 'kata', ...args, '--katas', join(temp, folder)], (error, out, err) => {
-      resolve({ code: error ? Number(error.code) : 0, out, err });
-    });
-  });
-}
+const kata = (folder: string, ...args: string[]): Promise<Outcome> =>
+  runLockstep(['kata', ...args, '--katas', join(temp, folder)]);
 
 const minus = 'this.#value = this.#value - Math.trunc(by)';
 

@@ -1,9 +1,8 @@
-import { execFile } from 'node:child_process';
 import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { root } from '../loaders/root.ts';
+import { runLockstep } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 
 const temp = tempFolderForFile();
@@ -13,8 +12,9 @@ async function run(commands: string): Promise<string> {
   let printed = '';
   for (const line of commands.trim().split('\n')) {
     const words = line.replace('npm run kata -- ', '').split(' ');
-    const args = [join(root, 'bin/lockstep.mjs'), 'kata', ...words, '--katas', join(temp, 'katas')];
-    printed += (await promisify(execFile)(process.execPath, args)).stdout;
+    const { code, out, err } = await runLockstep(['kata', ...words, '--katas', join(temp, 'katas')]);
+    expect(code, out + err).toBe(0);
+    printed += out;
   }
   return printed;
 }

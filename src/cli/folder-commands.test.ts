@@ -6,9 +6,8 @@ import { starterLanguages } from '../domain/kata/folder.ts';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { kataProject, starterFolder } from '../loaders/katas/kata-project.ts';
 import { katasDir, loadKatas } from '../loaders/katas/katas.ts';
-import { root } from '../loaders/root.ts';
 import { readFolder } from '../local/folder.ts';
-import { runNode } from '../local/runner-fixture.ts';
+import { runLockstep } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { startCommand } from './folder-commands.ts';
 
@@ -16,8 +15,7 @@ const temp = tempFolderForFile();
 const katas = join(temp, 'katas');
 await writeFiles(join(katas, 'tiny'), tinyKata);
 
-const lockstep = (...args: string[]) =>
-  runNode(process.execPath, temp, [join(root, 'bin/lockstep.mjs'), '--course', temp, ...args]);
+const lockstep = (...args: string[]) => runLockstep(['--course', temp, ...args], { cwd: temp, env: {} });
 const solved = { 'counter.ts': tinyKata['solution/counter.ts'] };
 
 it('makes a folder of at most 3 MB for every kata and language', async () => {

@@ -1,26 +1,18 @@
-import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { root } from '../loaders/root.ts';
+import { runLockstep, type Outcome } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 
 const course = tempFolderForFile();
 beforeAll(() => writeFiles(join(course, 'katas/tiny'), tinyKata));
 
 /** Runs a command line in which `COURSE` stands for the temporary course. */
-function lockstep(
-  line: string,
-  env: NodeJS.ProcessEnv = {},
-): Promise<{ code: number; out: string; err: string }> {
+function lockstep(line: string, env: NodeJS.ProcessEnv = {}): Promise<Outcome> {
   const args = (line.match(/\S+/g) ?? []).map((word) => word.replace('COURSE', course));
-  const options = { env: { ...process.env, ...env } };
-  return new Promise((resolve) => {
-    execFile(process.execPath, [join(root, 'bin/lockstep.mjs'), ...args], options, (error, out, err) => {
-      resolve({ code: error ? Number(error.code) : 0, out, err });
-    });
-  });
+  return runLockstep(args, { env: { ...process.env, ...env } });
 }
 
 it('prints the version of the package', async () => {

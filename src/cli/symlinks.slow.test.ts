@@ -1,9 +1,9 @@
-import { execFile } from 'node:child_process';
 import { mkdir, readFile, symlink } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { root } from '../loaders/root.ts';
+import { runLockstep } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 
 const temp = tempFolderForFile();
@@ -24,13 +24,9 @@ beforeAll(async () => {
  * Runs the command line with `TMPDIR` behind a symbolic link. Resolves to the exit code followed by all
  * output.
  */
-function lockstep(...args: string[]): Promise<string> {
-  const options = { env: { ...process.env, TMPDIR: join(link, 'tmp') } };
-  return new Promise((done) => {
-    execFile(process.execPath, [join(root, 'bin/lockstep.mjs'), ...args], options, (error, out, err) => {
-      done(`exit ${String(error?.code ?? 0)}\n${out}${err}`);
-    });
-  });
+async function lockstep(...args: string[]): Promise<string> {
+  const { code, out, err } = await runLockstep(args, { env: { ...process.env, TMPDIR: join(link, 'tmp') } });
+  return `exit ${code}\n${out}${err}`;
 }
 
 const places = [

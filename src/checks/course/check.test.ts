@@ -1,25 +1,19 @@
-import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
+import { runLockstep } from '../../testing/command-line.ts';
 import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import type { CheckResult } from '../check-results.ts';
 
 const temp = tempFolderForFile();
 
-const lockstep = fileURLToPath(new URL('../../../bin/lockstep.mjs', import.meta.url));
-
 /** Runs `lockstep check` on the course in `folder`. */
-const check = (folder: string): Promise<{ ok: boolean; checks: CheckResult[] }> =>
-  new Promise((resolve, reject) => {
-    const args = [lockstep, 'check', '--json', '--course', join(temp, folder)];
-    execFile(process.execPath, args, (_, out, err) => {
-      if (out === '') reject(new Error(err));
-      else resolve(JSON.parse(out) as { ok: boolean; checks: CheckResult[] });
-    });
-  });
+async function check(folder: string): Promise<{ ok: boolean; checks: CheckResult[] }> {
+  const { out, err } = await runLockstep(['check', '--json', '--course', join(temp, folder)]);
+  if (out === '') throw new Error(err);
+  return JSON.parse(out) as { ok: boolean; checks: CheckResult[] };
+}
 
 const fence = (language: string, text: string) => `\`\`\`${language}\n${text}\n\`\`\`\n`;
 const snippet = (output: string) =>

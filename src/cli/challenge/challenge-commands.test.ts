@@ -1,22 +1,18 @@
-import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import type { GradeRow } from '../../classroom/row.ts';
 import { loadExample } from '../../loaders/challenges/challenge-fixture.ts';
 import { writeFiles } from '../../loaders/katas/kata-fixture.ts';
-import { root } from '../../loaders/root.ts';
+import { runLockstep } from '../../testing/command-line.ts';
 import { tempFolderForFile } from '../../testing/temp-folder.ts';
 
 const course = tempFolderForFile();
 
-const lockstep = (...args: string[]): Promise<{ ok: boolean; output: string }> =>
-  new Promise((resolve) => {
-    const command = [join(root, 'bin/lockstep.mjs'), '--course', course, ...args];
-    execFile(process.execPath, command, { cwd: course }, (error, stdout, stderr) =>
-      resolve({ ok: !error, output: stdout + stderr }),
-    );
-  });
+async function lockstep(...args: string[]): Promise<{ ok: boolean; output: string }> {
+  const { code, out, err } = await runLockstep(['--course', course, ...args], { cwd: course });
+  return { ok: code === 0, output: out + err };
+}
 
 beforeAll(async () => {
   expect(await lockstep('challenge', 'new', 'shop')).toMatchObject({ ok: true });
