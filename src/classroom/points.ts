@@ -1,6 +1,7 @@
 import { isChallengeId } from '../domain/course/challenge.ts';
 import { kindOf } from '../domain/kata/core-tests.ts';
 import type { Report, StageReport, TestReport } from '../domain/report.ts';
+import { sum } from '../domain/sum.ts';
 import { budgetTest } from './exercise.ts';
 import type { Exercise, Weights } from './exercise.ts';
 import { withoutFreePasses } from './starter-baseline.ts';
@@ -14,8 +15,6 @@ function worthOf({ stages }: Exercise, id: string): number {
   if (!stage) return 0;
   return stages.some(({ points }) => points !== undefined) ? (stage.points ?? 0) : 100 / stages.length;
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 export const maxPoints = (kata: Exercise): number =>
   roundPoints(sum(kata.stages.map(({ id }) => worthOf(kata, id))));

@@ -1,5 +1,6 @@
 import { CourseError } from '../../domain/course-error.ts';
 import { describeIssue } from '../../domain/describe-issue.ts';
+import { sum } from '../../domain/sum.ts';
 import type { Component } from './components.ts';
 import { findExcess, findOversizedInput } from './design-limits.ts';
 import { designSchema, type Design, type Fault } from './design.ts';
@@ -31,7 +32,7 @@ export function checkDesign(raw: unknown, source: string): Design {
   for (const component of Object.values(design.parts)) {
     if (component.kind !== 'clients') continue;
     const rates = Object.values(component.operations ?? {}).map(({ perSecond }) => perSecond);
-    if (rates.length > 0) component.perSecond = rates.reduce((sum, rate) => sum + rate);
+    if (rates.length > 0) component.perSecond = sum(rates);
   }
   return design;
 }

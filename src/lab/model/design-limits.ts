@@ -1,3 +1,4 @@
+import { sum } from '../../domain/sum.ts';
 import type { Design } from './design.ts';
 import { footprintOf } from './footprint.ts';
 import { formatNumber } from './format.ts';
@@ -41,7 +42,6 @@ export function findExcess(design: Design): string[] {
   const named = streams.filter(({ name }) => name !== undefined).length;
   if (named > designLimits.operations)
     return [`it has ${String(named)} operations: the maximum is ${String(designLimits.operations)}.`];
-  const sum = (values: Iterable<number>): number => [...values].reduce((all, value) => all + value, 0);
   const machines = Object.values(design.parts).map((component) => {
     if (component.kind === 'queue') return 1;
     return component.kind === 'service'

@@ -1,3 +1,4 @@
+import { sum } from '../../domain/sum.ts';
 import type { Design } from './design.ts';
 import type { Component } from './components.ts';
 import { machineCount } from './kinds.ts';
@@ -117,5 +118,3 @@ export function applyPrices(
   });
   return { parts: Object.fromEntries(parts), cost: sum(parts.map(([, { cost }]) => cost)) };
 }
-
-const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);

@@ -1,3 +1,4 @@
+import { sum } from '../../../domain/sum.ts';
 import { random } from '../../random.ts';
 import type { Cluster, SimNode } from '../node.ts';
 import type { RunCheck, Violation } from '../run.ts';
@@ -32,8 +33,6 @@ const costs = ({ schedule, steps }: FailingRun): number[] => {
   const durations = faults.map((fault) => fault.for ?? until);
   return [nodes.length, faults.length + requests.length, steps, sum(details), sum(durations)];
 };
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, n) => total + n, 0);
 
 const isCheaper = (one: FailingRun, other: FailingRun): boolean => {
   const [a, b] = [costs(one), costs(other)];
