@@ -1,3 +1,4 @@
+import { sum } from '../../../src/domain/sum.ts';
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, decades, evenly, numberKnob } from '../../../src/figures/parts/knobs.ts';
 
@@ -49,7 +50,7 @@ export function simulate(state: State): Simulation {
   let [connected, requests, last] = [0, clients, endS * ticksPerSecond];
   for (let now = 1; connected < clients - 0.5 && now < last + maxStallTicks; now += 1) {
     const due = retries.dueAt(now);
-    const sent = due.reduce((all, count) => all + count, 0);
+    const sent = sum(due);
     const accepted = now < outageS * ticksPerSecond ? 0 : acceptedRequests(sent);
     due.forEach((count, rejections) =>
       retries.schedule(now, rejections + 1, count * (1 - accepted / (sent || 1))),

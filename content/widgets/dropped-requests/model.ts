@@ -1,3 +1,4 @@
+import { sum } from '../../../src/domain/sum.ts';
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
@@ -70,7 +71,7 @@ export function simulate({ rate, servers, places, lastMs, policy }: State): Simu
 
 export function summarise({ served, dropped }: Simulation): string {
   const latencies = served.flat().map(({ arrival, end }) => end - arrival);
-  const mean = Math.round(latencies.reduce((sum, latency) => sum + latency, 0) / latencies.length);
+  const mean = Math.round(sum(latencies) / latencies.length);
   const lost = `${dropped.length || 'none'} ${dropped.length > 1 ? 'are' : 'is'} dropped`;
   return `Of ${latencies.length + dropped.length} requests, ${lost}. Latency is ${mean}\u00a0ms on average and ${Math.round(Math.max(...latencies))}\u00a0ms at most.`;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sum } from '../../../src/domain/sum.ts';
 import { simulatePolicy, policies, queuesAt, type Policy, type Settings } from './model.ts';
 import { summariseMoment, summarise } from './summary.ts';
 
@@ -26,9 +27,9 @@ test('round robin overloads a half-speed server, and least connections does not'
 
 test('each sample has one queue per server, and the mean length matches Little’s law', () => {
   const result = simulatePolicy('random', { ...initial, slow: 0, load: 80 });
-  const counts = result.queues.map((queue) => queue.reduce((sum, count) => sum + count, 0));
+  const counts = result.queues.map((queue) => sum(queue));
   expect(result.queues.every((queue) => queue.length === 10)).toBe(true);
-  const mean = counts.reduce((sum, count) => sum + count, 0) / counts.length;
+  const mean = sum(counts) / counts.length;
   // M/D/1 at 80 % utilisation: each server has 0.8 requests in service and 1.6 waiting.
   expect(mean / 24).toBeGreaterThan(0.85);
   expect(mean / 24).toBeLessThan(1.15);

@@ -1,3 +1,4 @@
+import { sum } from '../../../src/domain/sum.ts';
 import { seededRandom } from '../../../src/figures/parts/random.ts';
 
 export type KeyDistribution = 'uniform' | 'time' | 'names' | 'star';
@@ -19,7 +20,7 @@ export const keyGap = 100;
 const surnameFrequencies = [
   35, 88, 76, 48, 19, 35, 54, 75, 4, 31, 35, 48, 93, 19, 15, 50, 2, 57, 97, 36, 2, 17, 64, 0.2, 6, 7,
 ];
-const total = surnameFrequencies.reduce((sum, count) => sum + count, 0);
+const total = sum(surnameFrequencies);
 
 /**
  * The inverse distribution function of surnames: maps a quantile to a position in the alphabet, from 0 to 1.

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { sum } from '../../../src/domain/sum.ts';
 import { hash, partition, splitBoundaries, type State } from './model.ts';
 import { partitionLabel } from './summary.ts';
 
 const initial: State = { keys: 'uniform', scheme: 'range', n: 8, hot: 20, salt: 1 };
 const partitionWith = (overrides: Partial<State>) => partition({ ...initial, ...overrides });
-const sum = (shares: readonly number[]) => shares.reduce((total, share) => total + share, 0);
 
 test('new timestamps all go to the last range under both range schemes, and hashing spreads them', () => {
   for (const scheme of ['range', 'split'] as const) {

@@ -1,3 +1,4 @@
+import { sum } from '../../../src/domain/sum.ts';
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { choiceKnob, evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
 
@@ -87,8 +88,6 @@ export function recoveryTime(state: State, seconds: readonly SecondStats[]): num
   const waiting = seconds.at(-1)?.queue ?? 0;
   return drainRate > 0 ? seconds.length - spike.to + waiting / drainRate : Infinity;
 }
-
-const sum = (counts: readonly number[]): number => counts.reduce((all, count) => all + count, 0);
 
 function createServer(bound: number) {
   const queue: Batch[] = [];

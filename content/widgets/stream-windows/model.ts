@@ -1,3 +1,4 @@
+import { sum } from '../../../src/domain/sum.ts';
 import type { StateOf } from '../../../src/figures/parts/fragment.ts';
 import { evenly, numberKnob } from '../../../src/figures/parts/knobs.ts';
 
@@ -110,5 +111,5 @@ export function meanResultDelay(windows: readonly TumblingWindow[]): number | un
   const delays = windows.flatMap(({ from, closedAt }) =>
     closedAt === undefined ? [] : [closedAt - from - windowS],
   );
-  return delays.length > 0 ? delays.reduce((sum, delay) => sum + delay, 0) / delays.length : undefined;
+  return delays.length > 0 ? sum(delays) / delays.length : undefined;
 }
