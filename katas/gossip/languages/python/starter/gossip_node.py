@@ -44,7 +44,7 @@ class GossipNode:
                 pass  # TODO stage 3: merge the members, and note that the sender has responded.
 
     def timer(self, name: str) -> None:
-        """Called when a timer fires. You choose the names, and timers with different names are independent."""
+        """Called when a timer fires. You choose the names. Timers with different names are independent."""
         # TODO stage 2: on "round", send a random peer Ping(digest, self.members), and set the timer again.
         # TODO stage 3: suspect a peer that has not responded, and declare it dead after SUSPICION_MS.
 

@@ -1,0 +1,27 @@
+// Writes each kata's Python and Go programs as a learner's folder has them, to <folder>/<slug>/<language>/<part>/.
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { Files } from '../src/domain/files.ts';
+import { katasDir, listKatas, loadKata } from '../src/loaders/katas/katas.ts';
+import { kataLanguages, languageProject, languageSolution } from '../src/loaders/katas/languages.ts';
+
+const folder = process.argv[2];
+if (folder === undefined) throw new Error('Usage: node .ci/assemble-languages.ts <folder>');
+
+async function write(dir: string, files: Files): Promise<void> {
+  for (const [path, text] of Object.entries(files)) {
+    await mkdir(dirname(join(dir, path)), { recursive: true });
+    await writeFile(join(dir, path), text);
+  }
+}
+
+for (const slug of await listKatas()) {
+  for (const language of await kataLanguages(join(katasDir, slug))) {
+    const kata = await loadKata(join(katasDir, slug));
+    const { starter, library } = await languageProject(kata, language);
+    const reference = await languageSolution(kata, language);
+    const dir = join(folder, slug, language);
+    await write(join(dir, 'starter'), { ...starter, ...library });
+    if (reference) await write(join(dir, 'solution'), { ...starter, ...library, ...reference.solution });
+  }
+}
