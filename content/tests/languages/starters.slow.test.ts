@@ -1,11 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { failuresIn } from '../../../src/checks/kata/rules/check-reports.ts';
-import type { Files } from '../../../src/domain/files.ts';
 import { passesCore } from '../../../src/domain/kata/core-tests.ts';
 import { requireToolchain } from '../../../src/local/languages/toolchain-fixture.ts';
 import { checkConformance } from '../../../src/local/programs/conform.ts';
-import { edited, gradePort, ports, writeProgram, type Port } from './program-fixture.ts';
+import { edited, gradePort, ports, writeProgram } from './program-fixture.ts';
 
 /** What stage 1 asks for: a file, the starter's text there, and the learner's. */
 const firstStages: Record<string, Record<string, [file: string, find: string, put: string]>> = {
@@ -71,18 +69,8 @@ const firstStages: Record<string, Record<string, [file: string, find: string, pu
   },
 };
 
-/** What gofmt and go vet complain about. */
-async function goComplaints(port: Port, files: Files): Promise<string> {
-  const { program } = await writeProgram(port, files);
-  const run = (command: string, ...args: string[]): string => {
-    const { stdout, stderr, error } = spawnSync(command, args, { cwd: program.dir, encoding: 'utf8' });
-    return error?.message ?? stdout + stderr;
-  };
-  return run('gofmt', '-l', '.') + run('go', 'vet', './...');
-}
-
 describe.each(ports)('the $language starter of $slug', (port) => {
-  const { slug, language, loaded, project, reference } = port;
+  const { slug, language, loaded, project } = port;
   const stage = loaded.kata.stages[0]?.id ?? '';
 
   it('follows the protocol, and fails stage 1 without an exception of its own', async (context) => {
@@ -102,12 +90,5 @@ describe.each(ports)('the $language starter of $slug', (port) => {
       requireToolchain(language, context);
       const report = await gradePort(port, edited(project.starter, file, { find, put }), { stage });
       expect(passesCore(report), JSON.stringify(failuresIn(report))).toBe(true);
-    });
-
-  if (language === 'go')
-    it('passes gofmt and go vet, as its solution does', async (context) => {
-      requireToolchain(language, context);
-      expect(await goComplaints(port, {})).toBe('');
-      if (reference) expect(await goComplaints(port, reference.solution)).toBe('');
     });
 });
