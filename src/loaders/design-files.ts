@@ -28,7 +28,7 @@ async function readDesign(folder: string, slug: string): Promise<DesignFile> {
     throw problemListError(
       `\`${displayPath(folder)}\``,
       problems,
-      'src/lab/README.md describes every component.',
+      '“Lab reference” in Lockstep’s guide describes design files.',
     );
   file.steps.forEach((_, step) => designAt(file, step, displayPath(join(folder, name))));
   return file;

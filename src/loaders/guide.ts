@@ -19,6 +19,7 @@ const order = [
   'node-protocol',
   'figures-and-widgets',
   'challenges',
+  'lab-reference',
   'writing-lessons',
   'a-course-of-your-own',
   'publishing',

@@ -20,7 +20,7 @@ export function checkDesign(raw: unknown, source: string): Design {
     const list = problems.slice(0, maxListedProblems).map((text) => `  - ${text}`);
     return new CourseError(
       `\`${source}\` has ${count}:\n${list.join('\n')}`,
-      'src/lab/README.md lists every kind of component and its settings.',
+      '“Lab reference” in Lockstep’s guide describes each kind of component.',
     );
   };
   const oversized = findOversizedInput(raw);
