@@ -2,7 +2,7 @@
  * `lockstep/kit`: test utilities for katas. It provides stories that explain a failure, property-based tests,
  * seeded randomness, virtual time, a disk and a shared store with fault injection, checks for constant time
  * and memory leaks, and a deterministic cluster simulator. It needs no test runner and runs in browsers,
- * Workers and Node. The reference, with examples, is `content/guide/the-kit.md`.
+ * Workers and Node. `content/guide/the-kit.md` has examples.
  */
 export { passRealTime, virtualClock, type VirtualClock } from './clock.ts';
 export { growth, type GrowthSubject } from './growth.ts';
