@@ -3,7 +3,7 @@ import { plural } from '../text.ts';
 
 const mib = 1_048_576;
 
-/** The limits on what a learner imports or hands in. The guide lists them in “What browsers store”. */
+/** The limits on what a learner imports or hands in. The guide lists them in “Grade a class”. */
 export const inputLimits = {
   /** One source file: far more than any kata needs. */
   codeBytes: folderLimits.fileBytes,
