@@ -1,7 +1,11 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import GithubSlugger from 'github-slugger';
 import { expect, test } from 'vitest';
+import { componentSchemas } from '../lab/model/components.ts';
+import { faultEffects } from '../lab/model/fault.ts';
+import { objectiveSchema } from '../lab/model/operation.ts';
 import { readFiles } from '../loaders/files/folder.ts';
 import { root } from '../loaders/root.ts';
 import { siteHeaders } from '../integrations/site-headers.ts';
@@ -12,16 +16,39 @@ const pages = Object.entries({
   '../../README.md': await readFile(join(root, 'README.md'), 'utf8'),
 });
 
+const withoutCode = (text: string): string => text.replace(/^(`{3,})[\s\S]*?^\1$/gm, '');
+
 test.each(pages)('%s names only files that exist', (page, text) => {
   const links = [...text.replaceAll(/`[^`\n]+`/g, '').matchAll(/\]\((?!https?:|#|\/)([^)#\s]+)[^)]*\)/g)].map(
     ([, link = '']) => join('content/guide', page, '..', link),
   );
-  const prose = text.replace(/^```[\s\S]*?^```$/gm, '');
+  const prose = withoutCode(text);
   const paths = [...prose.matchAll(/`((?:src|content|e2e|bench|katas|public|bin|\.github)\/[\w./-]*)`/g)];
   const named = [...links, ...paths.map(([, path = '']) => path)];
   // The reader creates `katas/bounded-queue/`.
   const missing = named.filter((path) => !existsSync(join(root, path)) && !path.includes('bounded-queue'));
   expect(missing).toEqual([]);
+});
+
+function anchorsOf(text: string): string[] {
+  const slugger = new GithubSlugger();
+  const matches = [...withoutCode(text).matchAll(/^#+ (.+)$|<span id="(.+?)">/gm)];
+  return matches.map(([, heading = '', id]) => id ?? slugger.slug(heading));
+}
+
+test.each(pages)('%s links only to sections that exist', (_, text) => {
+  const prose = withoutCode(text).replaceAll(/`[^`\n]+`/g, '');
+  const links = [...prose.matchAll(/\]\((?:content\/guide\/)?([\w-]+\.md)?#([^)\s]+)\)/g)];
+  const broken = links.filter(
+    ([, page, id = '']) => !anchorsOf(page ? (guide[page] ?? '') : text).includes(id),
+  );
+  expect(broken.map(([link]) => link)).toEqual([]);
+});
+
+test('the lab reference names every kind of component, fault and objective', () => {
+  const { 'lab-reference.md': reference = '' } = guide;
+  const names = [componentSchemas, faultEffects, objectiveSchema.shape].flatMap((all) => Object.keys(all));
+  expect(names.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
 });
 
 test('each example server configuration sets all the headers of `_headers`', () => {
