@@ -2,8 +2,9 @@ import { expect, it } from 'vitest';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import { kataSchema } from '../../domain/kata/kata.ts';
 import { tinyJson } from '../../loaders/katas/kata-fixture.ts';
-import type { Job, Runtime } from '../../grading/core/runtime.ts';
-import { startTrials } from './trials.ts';
+import type { GradeRequest } from '../../grading/core/grade.ts';
+import { emptyReport } from '../../grading/core/reduce.ts';
+import { startTrials, type Grader } from './trials.ts';
 
 const kata: LoadedKata = {
   kata: kataSchema.parse(JSON.parse(tinyJson({}))),
@@ -17,7 +18,7 @@ const kata: LoadedKata = {
   impostors: [
     {
       name: 'one-up',
-      stage: 'up',
+      stage: 'down',
       test: '',
       kind: 'core',
       belief: '',
@@ -27,43 +28,42 @@ const kata: LoadedKata = {
 };
 const hidden = ['up', 'down'].map((id) => ({ id, path: `${id}.hidden.test.ts`, code: '' }));
 
-/** A runtime that records its jobs and the highest number that ran concurrently. */
-function spyRuntime(jobs: Job[]): Runtime & { maxConcurrent: number } {
-  let running = 0;
-  return {
-    name: 'node',
-    maxConcurrent: 0,
-    async run(job) {
-      jobs.push(job);
-      running += 1;
-      this.maxConcurrent = Math.max(this.maxConcurrent, running);
-      await new Promise((resolve) => setImmediate(resolve));
-      running -= 1;
-      return { how: 'finished' };
-    },
+/** A grader that records its requests. Every run passes, except those of the stage `dying`. */
+function spyGrader(requests: GradeRequest[], dying?: string): Grader {
+  return async (request) => {
+    requests.push(request);
+    const ids = request.stages.map(({ id }) => id);
+    const report = emptyReport('run', ids);
+    if (ids[0] !== dying) return { ...report, state: 'passed' };
+    return { ...report, state: 'failed', death: { kind: 'crash', message: 'died' } };
   };
 }
 
-it('gives each subject its own files, the planned stages and the planned order, two at a time', async () => {
-  const jobs: Job[] = [];
-  const runtime = spyRuntime(jobs);
-  const trialsOf = startTrials(kata, hidden, { fresh: runtime, shared: runtime });
-  const impostor = await trialsOf('impostors/one-up');
-  expect(impostor.map(({ report }) => report.stages.map(({ id }) => id))).toEqual([['up']]);
-  const jobsOf = (subject: string) =>
-    jobs.filter(({ modules }) => modules['counter.ts']?.includes(`"${subject}"`));
-  expect(jobsOf('one-up').map(({ stages }) => stages.map(({ id }) => id))).toEqual([['up']]);
-  expect(jobsOf('solution').map(({ shuffleSeed }) => shuffleSeed)).toEqual([undefined, 1, undefined]);
-  expect(jobsOf('starter').filter(({ stages }) => stages.length === 1)).toHaveLength(3);
-  expect(jobsOf('solution').map(({ stages }) => stages[0]?.code)).toContainEqual(
+it('gives each subject its own files, the planned stages and the planned order', () => {
+  const requests: GradeRequest[] = [];
+  startTrials(kata, hidden, { fresh: spyGrader(requests), shared: spyGrader([]) }, 'full');
+  const requestsOf = (subject: string) =>
+    requests.filter(({ files }) => files['counter.ts']?.includes(`"${subject}"`));
+  expect(requestsOf('solution').map(({ shuffleSeed }) => shuffleSeed)).toEqual([undefined, 1, undefined]);
+  expect(requestsOf('starter').filter(({ stages }) => stages.length === 1)).toHaveLength(3);
+  expect(requestsOf('solution').map(({ stages }) => stages[0]?.code)).toContainEqual(
     expect.stringMatching(/const shown *= true/),
   );
-  expect(jobs.every(({ stopAtFailure }) => !stopAtFailure)).toBe(true);
-  expect(runtime.maxConcurrent).toBe(2);
+  expect(requestsOf('one-up')).toEqual([]);
+  expect(requests.every(({ stopAtFailure }) => !stopAtFailure)).toBe(true);
 });
 
-it('uses the shared runtime only for impostors', async () => {
-  const jobs: Job[] = [];
-  await startTrials(kata, hidden, { fresh: spyRuntime([]), shared: spyRuntime(jobs) })('impostors/one-up');
-  expect(jobs.map(({ modules }) => modules['counter.ts'])).toEqual([expect.stringContaining('"one-up"')]);
-});
+it.each([undefined, 'up', 'down'])(
+  'grades an impostor stage by stage on the shared engines, and joins the reports (dying: %s)',
+  async (dying) => {
+    const requests: GradeRequest[] = [];
+    const graders = { fresh: spyGrader([]), shared: spyGrader(requests, dying) };
+    const [trial] = await startTrials(kata, hidden, graders, 'full')('impostors/one-up');
+    expect(requests.map(({ stages }) => stages.map(({ id }) => id))).toEqual([['up'], ['down']]);
+    expect(trial?.report).toMatchObject({
+      state: dying ? 'failed' : 'passed',
+      death: dying && { message: 'died' },
+      stages: [{ id: 'up' }, { id: 'down' }],
+    });
+  },
+);

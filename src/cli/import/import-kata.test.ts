@@ -1,15 +1,16 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
 import { writeFiles } from '../../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../../loaders/katas/katas.ts';
-import { checkKata } from '../../checks/kata/check-kata.ts';
+import { checkKatas, type KataResult } from '../../checks/kata/check-kata.ts';
 import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { importCommand } from './import-command.ts';
 import { importKata } from './import-kata.ts';
 
 const temp = tempFolderForFile();
+
+const checkKata = async (dir: string) => (await checkKatas([dir], 'full').next()).value as KataResult;
 
 test('imports an Exercism exercise as a draft that passes its check with reminders', async () => {
   await writeFiles(join(temp, 'word-tally'), {
@@ -35,8 +36,7 @@ describe('count', () => {
     '.docs/instructions.md': '# Instructions\n\nA tag is <b>, a set is {a}; `{b}` is code.\n',
   });
   await importKata(join(temp, 'katas'), join(temp, 'word-tally'));
-  const engine = await writeNodeEngine();
-  const { checks, tests } = await checkKata(join(temp, 'katas/word-tally'), engine, () => undefined);
+  const { checks, tests } = await checkKata(join(temp, 'katas/word-tally'));
   expect(checks.flatMap(({ problems }) => problems)).toEqual([]);
   expect(checks.flatMap(({ reminders = [] }) => reminders)).toEqual([
     expect.stringContaining('`impostors.yaml` is missing'),
@@ -113,7 +113,7 @@ test('imports a folder of exercises, in JavaScript too, and writes only the draf
   expect(output).toContain('Imported 1 of 3 exercises.');
   expect(await readdir(katas)).toEqual(['halve']);
 
-  const { checks, tests } = await checkKata(join(katas, 'halve'), await writeNodeEngine(), () => undefined);
+  const { checks, tests } = await checkKata(join(katas, 'halve'));
   expect(checks.flatMap(({ problems }) => problems)).toEqual([]);
   expect(tests).toHaveLength(2);
   expect(await readFile(join(katas, 'halve/hidden/halve.test.ts'), 'utf8')).toMatch(/\/\/ +test\.skip\(/);

@@ -1,0 +1,69 @@
+import { randomUUID } from 'node:crypto';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { courseRoot } from '../loaders/root.ts';
+import { tempFolderForTest } from '../testing/temp-folder.ts';
+import { codeVersion, openCache } from './cache.ts';
+
+function newCache() {
+  const name = `test-${randomUUID()}`;
+  const file = join(courseRoot, '.cache', `${name}.json`);
+  onTestFinished(() => rm(file, { force: true }));
+  /** One run of a check. Resolves to whether it had to do the work. */
+  const run = async (inputs: string, version = 'one'): Promise<boolean> => {
+    const cache = await openCache(name, version);
+    const work = vi.fn(() => inputs.toUpperCase());
+    expect(await cache.memoize(inputs, work)).toBe(inputs.toUpperCase());
+    await cache.save();
+    return work.mock.calls.length > 0;
+  };
+  return { name, file, run };
+}
+
+it('repeats work only for new inputs or new code, also after a run that did not need it', async () => {
+  const { run } = newCache();
+  expect([await run('a'), await run('a'), await run('b'), await run('a')]).toEqual([
+    true,
+    false,
+    true,
+    false,
+  ]);
+  expect(await run('a', 'two')).toBe(true);
+});
+
+it('does not keep a rejection', async () => {
+  const { name, run } = newCache();
+  const cache = await openCache(name, 'one');
+  await expect(cache.memoize('a', () => Promise.reject(new Error('busy')))).rejects.toThrow('busy');
+  await cache.save();
+  expect(await run('a')).toBe(true);
+});
+
+it.each(['', 'null', '{"version":"one","entries":3}'])(
+  'treats the damaged file `%s` as empty',
+  async (text) => {
+    const { file, run } = newCache();
+    await mkdir(dirname(file), { recursive: true });
+    await writeFile(file, text);
+    expect(await run('a')).toBe(true);
+  },
+);
+
+it.each([
+  ['src/loaders/lessons/run-snippet.ts', true],
+  ['src/grading/engine/runner.ts', true],
+  ['src/lab/engine/measure.ts', true],
+  ['src/a-new-layer/file.ts', true],
+  ['bin/strip-types.mjs', true],
+  ['package-lock.json', true],
+  ['src/kit/story.test.ts', false],
+  ['src/lab/ui/link.ts', false],
+])('whether a change to %s outdates the caches: %s', async (path, isOutdated) => {
+  const folder = tempFolderForTest();
+  await writeFiles(folder, { [path]: 'before' });
+  const before = codeVersion(folder);
+  await writeFiles(folder, { [path]: 'after' });
+  expect(codeVersion(folder) !== before).toBe(isOutdated);
+});
