@@ -144,11 +144,7 @@ const kataCommands: CommandTable = {
     description: 'measure the mutation score of the hidden suites (default: all katas)',
     arguments: '[slug...]',
     run: async (slugs, options) =>
-      (await import('../checks/kata/mutate/mutate.ts')).mutate(
-        await katasFolder(options),
-        slugs,
-        console.log,
-      ),
+      (await import('./mutate-command.ts')).mutateCommand(await katasFolder(options), slugs),
   },
   grade,
   merge: {
