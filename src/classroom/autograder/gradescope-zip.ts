@@ -19,6 +19,9 @@ cd "$(dirname "$0")"
 if [ -d source ]; then cd source; fi
 `;
 
+/** The version that Lockstep is tested on, whichever Node writes the zip. */
+const downloadedNode = '24.21.0';
+
 const setupScript = `${preamble}
 # Provides node/bin/node: the image's own Node if it is 20.7 or newer, and otherwise a download.
 rm -rf node
@@ -27,7 +30,7 @@ if node -e 'const [a, b] = process.versions.node.split("."); process.exit(a * 10
   ln -s "$(node -p process.execPath)" node/bin/node
 else
   command -v curl >/dev/null || { apt-get update && apt-get install -y curl ca-certificates; }
-  version=${process.version}
+  version=v${downloadedNode}
   name="node-$version-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')"
   curl --fail --silent --show-error --location --retry 3 "https://nodejs.org/dist/$version/$name.tar.gz" |
     tar -xz -C node --strip-components=1 "$name/bin/node"
