@@ -1,14 +1,16 @@
+import { exec } from 'node:child_process';
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { promisify } from 'node:util';
 import { readSourceFile } from '../loaders/files/read-source.ts';
 import { listFolder, readFiles } from '../loaders/files/folder.ts';
 import { isCourse, realPath, root } from '../loaders/root.ts';
 import { CourseError } from '../domain/course-error.ts';
-import { toPosixPath } from '../domain/text.ts';
 import { newKata } from './new-kata.ts';
 
 const templateDir = join(root, 'src/cli/templates/course');
 const firstKata = 'bounded-queue';
+const emptyLockFile = '{ "lockfileVersion": 3, "packages": { "": {} } }\n';
 
 /** The fields of `package.json` that this command uses. */
 interface Manifest {
@@ -27,11 +29,12 @@ export async function newCourse(folder: string): Promise<string> {
   if (isCourse(dir))
     throw new CourseError(`\`${folder}\` already contains a course`, 'Choose a new or empty folder.');
   const { 'package.json': manifest = '{}', ...files } = (await readFiles(templateDir)) ?? {};
+  // First, because it can fail: a folder that has the template's files counts as a course.
+  await writeManifest(dir, JSON.parse(manifest) as Manifest);
   for (const [path, text] of Object.entries(files)) {
     // npm leaves `.gitignore` out of a package, so the template stores it without the dot.
     await writeIfMissing(join(dir, path === 'gitignore' ? '.gitignore' : path), text);
   }
-  await writeManifest(dir, JSON.parse(manifest) as Manifest);
   await copyShared(dir);
   await createFirstKata(join(dir, 'katas'));
   return nextSteps(folder);
@@ -44,7 +47,7 @@ async function writeIfMissing(path: string, text: string): Promise<void> {
   });
 }
 
-/** Adds what the course needs to its `package.json`, keeping existing values. */
+/** Adds what the course needs to its `package.json`. Keeps existing values, except a path that a clone would lack. */
 async function writeManifest(dir: string, template: Manifest): Promise<void> {
   const path = join(dir, 'package.json');
   const existing = JSON.parse((await readSourceFile(path)) ?? '{}') as Manifest;
@@ -52,12 +55,40 @@ async function writeManifest(dir: string, template: Manifest): Promise<void> {
   const isReal = ([, script]: [string, string]): boolean => !script.includes('no test specified');
   const existingScripts = Object.fromEntries(Object.entries(existing.scripts ?? {}).filter(isReal));
   const manifest = { ...template, ...existing, scripts: { ...template.scripts, ...existingScripts } };
-  const isInstalled = 'lockstep' in { ...existing.dependencies, ...existing.devDependencies };
-  if (!isInstalled) {
-    const lockstepPath = toPosixPath(relative(dir, root));
-    manifest.dependencies = { ...existing.dependencies, lockstep: `file:${lockstepPath}` };
+  const group = existing.devDependencies?.['lockstep'] === undefined ? 'dependencies' : 'devDependencies';
+  const source = existing[group]?.['lockstep'];
+  if (source === undefined || !isPortable(source, dir)) {
+    manifest[group] = { ...existing[group], lockstep: `file:${await packInto(dir)}` };
   }
   await writeFile(path, `${JSON.stringify(manifest, null, 2)}\n`);
+  // Without a lock file, `npm install` would adopt the links of `linkPackages` and record their paths in one.
+  if (source === undefined) await writeIfMissing(join(dir, 'package-lock.json'), emptyLockFile);
+}
+
+/** Whether a clone of the course in `dir` can install a dependency from `source` on another machine. */
+function isPortable(source: string, dir: string): boolean {
+  if (source.startsWith('git+file:')) return false;
+  const [, path] = /^(?:file|link):(.*)/.exec(source) ?? [];
+  if (path === undefined) return true;
+  return !path.startsWith('~') && !isAbsolute(path) && resolve(dir, path).startsWith(dir + sep);
+}
+
+/** Packs the running Lockstep into the course's `vendor/`, and returns the tarball's path in the course. */
+async function packInto(dir: string): Promise<string> {
+  const vendor = join(dir, 'vendor');
+  await mkdir(vendor, { recursive: true });
+  // Windows starts npm only through a shell. A setting in the environment needs no quoting there.
+  const env = { ...process.env, npm_config_pack_destination: vendor };
+  const { stdout } = await promisify(exec)('npm pack --json=false --loglevel=error', {
+    cwd: root,
+    env,
+  }).catch((error: unknown) => {
+    throw new CourseError(
+      `Lockstep could not be packed into \`${vendor}\`: ${(error as Error).message.trim()}`,
+      `Check that \`npm pack\` works in \`${root}\`.`,
+    );
+  });
+  return `vendor/${stdout.trim()}`;
 }
 
 /** Copies what all courses share: the JSON Schemas and editor settings, icons and headers. */
@@ -91,4 +122,6 @@ To serve it and see your edits live:
   cd ${/\s/.test(folder) ? `"${folder}"` : folder}
   npm install
   npm run dev
+
+After that, commit the whole folder. Anyone can then install a clone of it with \`npm ci\`.
 `;

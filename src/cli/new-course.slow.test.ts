@@ -1,0 +1,23 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
+import { newCourse } from './new-course.ts';
+
+const dir = await mkdtemp(join(tmpdir(), 'lockstep new course '));
+afterAll(() => rm(dir, { recursive: true }));
+
+test('a new course contains the running Lockstep as a package, without the pinned Node', async () => {
+  await newCourse(dir);
+  const tarball = `vendor/lockstep-${manifest.version}.tgz`;
+  expect(await readFile(join(dir, 'package.json'), 'utf8')).toContain(`"lockstep": "file:${tarball}"`);
+  const paths = execFileSync('tar', ['-tzf', tarball], { cwd: dir, encoding: 'utf8' }).split(/\r?\n/);
+  expect(paths.filter((path) => path.startsWith('package/bin/')).sort()).toEqual([
+    'package/bin/lockstep.mjs',
+    'package/bin/node-version.mjs',
+    'package/bin/strip-types.mjs',
+  ]);
+  expect(paths).toContain('package/src/cli/templates/course/gitignore');
+});

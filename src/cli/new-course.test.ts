@@ -1,0 +1,72 @@
+import { exec } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { writeFiles } from '../loaders/katas/kata-fixture.ts';
+import { isCourse } from '../loaders/root.ts';
+import { newCourse } from './new-course.ts';
+
+// `npm pack` takes seconds. `new-course.slow.test.ts` runs the real one.
+vi.mock('node:child_process', () => ({ exec: vi.fn() }));
+const packResults = (error: Error | null): void => {
+  vi.mocked(exec).mockImplementation(((_: string, __: object, done: (...result: unknown[]) => void) => {
+    done(error, { stdout: 'lockstep-9.9.9.tgz\n' });
+  }) as unknown as typeof exec);
+};
+beforeEach(() => {
+  packResults(null);
+});
+
+const temp = await mkdtemp(join(tmpdir(), 'lockstep-new-course-'));
+afterAll(() => rm(temp, { recursive: true }));
+
+const packed = 'file:vendor/lockstep-9.9.9.tgz';
+
+/** Creates a course in a package with the given manifest, and returns the manifest that results. */
+async function createIn(manifest: object): Promise<Record<string, unknown>> {
+  const dir = await mkdtemp(join(temp, 'course-'));
+  await writeFiles(dir, { 'package.json': JSON.stringify(manifest) });
+  await newCourse(dir);
+  return JSON.parse(await readFile(join(dir, 'package.json'), 'utf8')) as Record<string, unknown>;
+}
+
+test.each([
+  'file:../lockstep/lockstep-1.0.0.tgz',
+  'file:../lockstep',
+  'file:/home/ada/lockstep',
+  'file:~/lockstep',
+  'git+file:///home/ada/lockstep',
+])('replaces `%s`, which a clone would lack, with a tarball in the course', async (lockstep) => {
+  const { dependencies } = await createIn({ dependencies: { lockstep, preact: '10' } });
+  expect(dependencies).toEqual({ lockstep: packed, preact: '10' });
+});
+
+test.each(['git+https://git.example/lockstep.git#96baf5d', 'file:tools/lockstep.tgz'])(
+  'keeps `%s`',
+  async (lockstep) => {
+    expect((await createIn({ dependencies: { lockstep } }))['dependencies']).toEqual({ lockstep });
+  },
+);
+
+test('leaves Lockstep in `devDependencies`', async () => {
+  const manifest = await createIn({ devDependencies: { lockstep: 'file:../lockstep' } });
+  expect([manifest['dependencies'], manifest['devDependencies']]).toEqual([undefined, { lockstep: packed }]);
+});
+
+test('a new course tests its lessons, katas and challenges, and has a lock file before any link', async () => {
+  const dir = join(temp, 'fresh');
+  await newCourse(dir);
+  expect(JSON.parse(await readFile(join(dir, 'package.json'), 'utf8'))).toMatchObject({
+    dependencies: { lockstep: packed },
+    scripts: { test: 'lockstep check && lockstep kata check && lockstep challenge check' },
+  });
+  expect(existsSync(join(dir, 'package-lock.json'))).toBe(true);
+});
+
+test('if packing fails, it says why and can be run again', async () => {
+  packResults(new Error('npm: not found'));
+  await expect(newCourse(join(temp, 'failed'))).rejects.toThrow('npm: not found');
+  expect(isCourse(join(temp, 'failed'))).toBe(false);
+});
