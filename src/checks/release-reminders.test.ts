@@ -48,3 +48,30 @@ test('a released stage ID that was removed must be listed in formerIds', async (
   );
   expect(await releaseReminders([{ ...rest, kata: { ...kata, stages: renamed(true) } }])).toEqual([]);
 });
+
+test('without tags, the last release is the last commit that changed the version of the course', async () => {
+  const commit = async (manifest: object, support: string): Promise<void> => {
+    await writeFiles(temp, { 'package.json': JSON.stringify(manifest, null, 2) });
+    await writeFile(join(dir, 'hidden/support.ts'), `export const start = ${support};\n`);
+    git('add', '.');
+    git('commit', '-qm', 'Change');
+  };
+  git('tag', '-d', 'v1');
+  await commit({ version: '1.0.0', name: 'a' }, '1');
+  await commit({ version: '1.0.0', name: 'b' }, '2');
+  expect(await reminders()).toEqual([]);
+  await commit({ version: '1.1.0', name: 'b' }, '3');
+  const release = git('rev-parse', '--short', 'HEAD').toString().trim();
+  expect(await reminders()).toEqual([]);
+  await commit({ version: '1.1.0', name: 'c' }, '4');
+  expect(await reminders()).toEqual([
+    expect.stringContaining(`support.ts\` has changed since \`${release}\``),
+  ]);
+
+  git('clone', '-q', '--depth=1', '--no-local', '.', 'shallow');
+  await writeFile(join(temp, 'shallow/katas/tiny/hidden/support.ts'), 'export const start = 5;\n');
+  expect(await releaseReminders([await loadKata(join(temp, 'shallow/katas/tiny'))])).toEqual([]);
+
+  git('tag', 'v2');
+  expect(await reminders()).toEqual([]);
+});
