@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import GithubSlugger from 'github-slugger';
@@ -56,4 +56,11 @@ test('each example server configuration sets all the headers of `_headers`', () 
   const documented = [...publishing.matchAll(/^ +(?:add_header )?(Cross-[\w-]+) ([\w-]+)/gm)];
   const all = Object.entries(siteHeaders).map(([name, value]) => `${name}: ${value}`);
   expect(documented.map(([, name = '', value = '']) => `${name}: ${value}`)).toEqual([...all, ...all]);
+});
+
+// The name `lockstep` on npm is not ours. Without the `--`, npx would take the next flag for its own.
+test('no page, message or template lets npx install Lockstep', () => {
+  const files = globSync(['*.md', '{content/guide,src}/**/*.{md,mdx,ts,tsx,astro,json}'], { cwd: root });
+  const unguarded = /\bnpx\s+(?!--no\s+--\s)(?:-\S*\s+)*lockstep\b/;
+  expect(files.filter((path) => unguarded.test(readFileSync(join(root, path), 'utf8')))).toEqual([]);
 });
