@@ -35,7 +35,12 @@ test('`engines`, the message for an old Node, the guide and the template state t
 });
 
 test('the message for an old Node offers the pinned Node only in a checkout', () => {
-  expect(nodeTooOld('20.20.2', false)).toContain('installs its own Node');
-  expect(nodeTooOld('20.20.2', true)).not.toContain('installs its own Node');
+  expect(nodeTooOld('20.20.2', false)).toContain('Lockstep’s own Node');
+  expect(nodeTooOld('20.20.2', true)).not.toContain('Lockstep’s own Node');
   expect(nodeTooOld('20.20.2', true)).toContain('run `npm ci` in your course');
+});
+
+test('the README’s two commands restore the link to the pinned Node, which npm 10 deletes', () => {
+  const link = 'node bin/pinned-node/link.mjs';
+  expect(manifest.scripts).toMatchObject({ prestart: link, pretest: link });
 });
