@@ -26,6 +26,7 @@ const diagramLanguages = ['dot', 'sequence'].map((name) => ({
   name,
   scopeName: `source.${name}`,
   patterns: [],
+  repository: {},
 }));
 
 /** The site's public URL, for canonical links and the sitemap: `https://course.example`. */

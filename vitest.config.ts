@@ -1,4 +1,4 @@
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { edgeTag } from './src/domain/kata/core-tests.ts';
 import { sourceEncoding } from './src/integrations/source-encoding.ts';
 import { kataTarget } from './src/integrations/kata-target.ts';
@@ -7,39 +7,46 @@ import { kataTarget } from './src/integrations/kata-target.ts';
 const testTimeout = 120_000;
 
 const folders = '{src,content,katas/*/figure}';
-const templates = 'src/cli/templates/kata/**';
-// Node loads the lab's engine itself: through Vitest's getters for imports it is several times slower.
-const server = { deps: { external: [/src\/lab\/engine\//] } };
+const slow = `${folders}/**/*.slow.test.ts`;
+/** These need Python or Go. */
+const languages = ['{src/local,content/tests}/languages/*.slow.test.ts', 'content/tests/run/python-*.slow.test.ts'];
+/** These replace globals or modules, keep state in modules, or measure their process. Other files share processes. */
+const isolated = [
+  'src/{client,figures,lab/ui,grading/runtimes/webcontainer}/**/*.test.ts',
+  'src/kit/{growth,retention}.test.ts',
+];
 
-/** `npm test` runs the project `unit`, and `npm run test:slow` all others. */
+const project = (
+  name: string,
+  include: string[],
+  exclude: string[],
+  isolate = true,
+): TestProjectInlineConfiguration => ({
+  test: {
+    name,
+    include,
+    exclude: ['src/cli/templates/kata/**', ...exclude],
+    isolate,
+    testTimeout,
+    // Node loads the lab's engine itself: through Vitest's getters for imports it is several times slower.
+    server: { deps: { external: [/src\/lab\/engine\//] } },
+  },
+});
+
 export default defineConfig({
   test: {
     // Vitest would leave one core idle, which is half of a small machine.
     maxWorkers: '100%',
     projects: [
-      {
-        test: {
-          name: 'unit',
-          testTimeout,
-          server,
-          include: [`${folders}/**/*.test.ts`],
-          exclude: [templates, '**/*.slow.test.ts'],
-        },
-      },
-      {
-        test: {
-          name: 'slow',
-          testTimeout,
-          server,
-          include: [`${folders}/**/*.slow.test.ts`],
-          exclude: [templates],
-        },
-      },
-      // The katas' suites under plain Vitest. In `npm test`, `kata check` runs them with Lockstep's engine.
+      project('unit', [`${folders}/**/*.test.ts`], [slow, ...isolated], false),
+      project('unit-isolated', isolated, [slow]),
+      project('integration', [slow], languages),
+      project('languages', languages, []),
+      // The katas' suites under plain Vitest. `kata check` runs them with Lockstep's engine.
       {
         plugins: [sourceEncoding(), kataTarget()],
         test: {
-          name: 'katas',
+          name: 'suites',
           testTimeout,
           tags: [{ name: edgeTag }],
           include: ['katas/*/{samples,hidden}/*.test.ts'],

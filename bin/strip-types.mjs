@@ -11,6 +11,7 @@ if (own.includes('/node_modules/')) {
     load(url, context, next) {
       const [file = ''] = url.split('?');
       if (!file.startsWith(own) || !file.endsWith('.ts')) return next(url, context);
+      /** @type {import('sucrase').Options} */
       const options = { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports: true };
       const { code } = transform(readFileSync(fileURLToPath(file), 'utf8'), options);
       return { format: 'module', source: code, shortCircuit: true };

@@ -2,7 +2,6 @@ import { mkdir, readFile, symlink } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
-import { root } from '../loaders/root.ts';
 import { runLockstep } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 

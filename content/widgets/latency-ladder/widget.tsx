@@ -116,7 +116,7 @@ function OperationRow({ operation: { name, in2012, in2025, note }, axis, ticks }
 
 /** Formats a range such as `50–100 µs`, giving the unit once if both ends share it. */
 function formatRange([min, max]: Operation['in2025']): string {
-  const [from = '', to = ''] = [duration(min, 2), duration(max, 2)];
+  const [from, to] = [duration(min, 2), duration(max, 2)];
   if (from === to) return from;
   const [number = '', unit = ''] = from.split('\u00a0');
   return to.endsWith(`\u00a0${unit}`) ? `${number}–${to}` : `${from} – ${to}`;

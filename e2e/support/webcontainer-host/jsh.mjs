@@ -5,11 +5,14 @@ import { basename } from 'node:path';
 import process from 'node:process';
 
 const folder = process.cwd();
-const print = (text) => process.stdout.write(text.toString().replace(/\r?\n/g, '\r\n'));
+/** @param {string} text */
+const print = (text) => process.stdout.write(text.replace(/\r?\n/g, '\r\n'));
 const prompt = () => print(`~/${basename(folder)} $ `);
 let line = '';
+/** @type {import('node:child_process').ChildProcessWithoutNullStreams | undefined} */
 let command;
 
+/** @param {string} text */
 function run(text) {
   if (text === 'exit') process.exit(0);
   command = spawn(text || ':', { shell: true, cwd: folder });
@@ -22,6 +25,7 @@ function run(text) {
   });
 }
 
+/** @type {Record<string, () => void>} */
 const keys = {
   '\r'() {
     print('\n');
@@ -44,8 +48,8 @@ const keys = {
 
 process.on('SIGINT', () => undefined);
 process.stdin.setEncoding('utf8').on('data', (text) => {
-  for (const character of text) {
-    if (character in keys) keys[character]();
+  for (const character of String(text)) {
+    if (character in keys) keys[character]?.();
     else if (character >= ' ') {
       line += character;
       print(character);

@@ -5,6 +5,7 @@ import type { ModuleEnvironment } from '../engine/modules.ts';
 
 function exportsOf(source: string): Record<string, unknown> {
   const compile: ModuleEnvironment['compile'] = (code, _, params) =>
+    // oxlint-disable-next-line typescript/no-implied-eval -- the test runs the compiled module
     new Function(...params, code) as () => unknown;
   const environment = { modules: {}, forSuite: {}, forCode: {}, compile };
   const namespace = evaluateModule(environment, 'code.ts', compileModule(source, 'code.ts'));

@@ -17,6 +17,7 @@ const scope = globalThis as unknown as Record<string, unknown> & {
 };
 
 // Captured before any learner code is loaded.
+// oxlint-disable-next-line no-eval -- running the learner's code is this Worker's job
 const evaluate = globalThis.eval;
 const post = MessagePort.prototype.postMessage;
 const now = performance.now.bind(performance);

@@ -1,0 +1,100 @@
+import { defineConfig, type OxlintOverride } from 'oxlint';
+import { layers } from './.ci/layers.ts';
+
+const nodeOnly = {
+  group: ['node:*', 'node:*/*', 'esbuild', 'typescript', 'yaml'],
+  message: 'This code runs in browsers. Code that needs Node belongs in a Node-only layer.',
+};
+const browserOnly = {
+  group: ['preact', 'preact/**', '@preact/**', 'monaco-editor', 'monaco-editor/**'],
+  message: 'This code runs without a page.',
+};
+const noVitestInternals = {
+  group: ['vitest/internal/*'],
+  message: 'Only grading/engine uses Vitest’s internals.',
+};
+/** The two lowest layers run in every runtime, next to the learner's code. */
+const pure = { group: ['astro:*', 'astro/*', ...browserOnly.group], message: 'domain/ and kit/ are pure.' };
+
+const tests = '**/*.test.ts';
+const courseFigures = ['content/widgets/**', 'katas/*/*.{ts,tsx}', 'katas/*/figure/**'];
+const packageBans = [
+  ...layers.map((layer) => ({
+    files: [`src/${layer.name}/**`],
+    ignores: [tests, 'src/grading/runtimes/node/**', 'src/grading/engine/**'],
+    patterns: [
+      noVitestInternals,
+      ...(['both', 'browser'].includes(layer.runs) ? [nodeOnly] : []),
+      ...(layer.runs === 'node' || layer.name === 'grading' ? [browserOnly] : []),
+      ...(['domain', 'kit'].includes(layer.name) ? [pure] : []),
+    ],
+  })),
+  { files: ['src/grading/runtimes/node/**'], patterns: [noVitestInternals] },
+  { files: courseFigures, ignores: [tests], patterns: [nodeOnly] },
+  { files: [`src/${tests}`], ignores: ['src/grading/engine/**'], patterns: [noVitestInternals] },
+];
+
+const storageGlobals = ['localStorage', 'sessionStorage', 'indexedDB'].map((name) => ({
+  name,
+  message: 'Only client/storage uses browser storage. Add a key to storage-names.ts and use `jsonItem`.',
+}));
+/** Their inline scripts run before the first paint, so they cannot import. They get their keys from `browserKey`. */
+const firstPaintScripts = [
+  'site/ThemeScript',
+  'learner/ContinueLearning',
+  'kata/WorkspaceFrame',
+  'kata/WorkspacePlaceholder',
+].map((name) => `src/components/${name}.astro`);
+
+/** typescript-eslint's `strict` preset, where Oxlint's `correctness` category lacks it, and a few more. */
+const strictRules = [
+  'eqeqeq',
+  'no-array-constructor',
+  'no-useless-constructor',
+  'no-var',
+  'prefer-const',
+  'prefer-rest-params',
+  'prefer-spread',
+  'typescript/ban-ts-comment',
+  'typescript/no-dynamic-delete',
+  'typescript/no-empty-object-type',
+  'typescript/no-explicit-any',
+  'typescript/no-extraneous-class',
+  'typescript/no-invalid-void-type',
+  'typescript/no-misused-promises',
+  'typescript/no-namespace',
+  'typescript/no-non-null-asserted-nullish-coalescing',
+  'typescript/no-non-null-assertion',
+  'typescript/no-require-imports',
+  'typescript/no-unnecessary-type-constraint',
+  'typescript/no-unsafe-function-type',
+  'typescript/switch-exhaustiveness-check',
+  'typescript/unified-signatures',
+];
+
+export default defineConfig({
+  plugins: ['typescript', 'import', 'oxc'],
+  jsPlugins: ['./.ci/layers.ts'],
+  options: { typeAware: true, typeCheck: true },
+  ignorePatterns: ['katas/*/impostors/**', 'katas/*/starter/**', '**/*.d.ts'],
+  categories: { correctness: 'error' },
+  rules: {
+    ...Object.fromEntries(strictRules.map((name) => [name, 'error'])),
+    'import/no-cycle': ['error', { ignoreTypes: false }],
+  },
+  overrides: [
+    { files: ['src/**'], excludeFiles: [tests], rules: { 'lockstep/layers': 'error' } },
+    { files: courseFigures, excludeFiles: [tests], rules: { 'lockstep/layers': ['error', 'figures'] } },
+    {
+      files: ['src/**', ...courseFigures],
+      excludeFiles: [tests, 'src/client/storage/**', ...firstPaintScripts],
+      env: { browser: true },
+      rules: { 'no-restricted-globals': ['error', { globals: storageGlobals, checkGlobalObject: true }] },
+    },
+    ...packageBans.map(({ files, ignores = [], patterns }): OxlintOverride => ({
+      files,
+      excludeFiles: ignores,
+      rules: { 'no-restricted-imports': ['error', { patterns }] },
+    })),
+  ],
+});
