@@ -2,7 +2,7 @@ import { defineConfig, type OxlintOverride } from 'oxlint';
 import { layers } from './.ci/layers.ts';
 
 const nodeOnly = {
-  group: ['node:*', 'node:*/*', 'esbuild', 'typescript', 'yaml'],
+  regex: '^(node:|(esbuild|typescript|yaml)$)',
   message: 'This code runs in browsers. Code that needs Node belongs in a Node-only layer.',
 };
 const browserOnly = {
@@ -29,7 +29,7 @@ const packageBans = [
       ...(['domain', 'kit'].includes(layer.name) ? [pure] : []),
     ],
   })),
-  { files: ['src/grading/runtimes/node/**'], patterns: [noVitestInternals] },
+  { files: ['src/grading/runtimes/node/**'], ignores: [], patterns: [noVitestInternals] },
   { files: courseFigures, ignores: [tests], patterns: [nodeOnly] },
   { files: [`src/${tests}`], ignores: ['src/grading/engine/**'], patterns: [noVitestInternals] },
 ];
@@ -72,6 +72,18 @@ const strictRules = [
   'typescript/unified-signatures',
 ];
 
+/** Rules of the `correctness` category that report only deliberate code here, or what the type checker also finds. */
+const unwantedRules = [
+  'import/default',
+  'import/namespace',
+  'no-control-regex',
+  'typescript/no-base-to-string',
+  'typescript/no-meaningless-void-operator',
+  'typescript/no-misused-spread',
+  'typescript/require-array-sort-compare',
+  'typescript/unbound-method',
+];
+
 export default defineConfig({
   plugins: ['typescript', 'import', 'oxc'],
   jsPlugins: ['./.ci/layers.ts'],
@@ -80,6 +92,7 @@ export default defineConfig({
   categories: { correctness: 'error' },
   rules: {
     ...Object.fromEntries(strictRules.map((name) => [name, 'error'])),
+    ...Object.fromEntries(unwantedRules.map((name) => [name, 'off'])),
     'import/no-cycle': ['error', { ignoreTypes: false }],
   },
   overrides: [
@@ -91,7 +104,7 @@ export default defineConfig({
       env: { browser: true },
       rules: { 'no-restricted-globals': ['error', { globals: storageGlobals, checkGlobalObject: true }] },
     },
-    ...packageBans.map(({ files, ignores = [], patterns }): OxlintOverride => ({
+    ...packageBans.map(({ files, ignores, patterns }): OxlintOverride => ({
       files,
       excludeFiles: ignores,
       rules: { 'no-restricted-imports': ['error', { patterns }] },

@@ -1,20 +1,32 @@
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './e2e/support/browser.ts';
 import { skipPrecacheCookie } from './e2e/support/serve.ts';
 
 const { executablePath, args, env } = await findBrowser();
-const port = Number(process.env['LOCKSTEP_TEST_PORT'] ?? 4391);
+// Playwright's workers load this file too, and inherit the variable.
+const port = Number((process.env['LOCKSTEP_TEST_PORT'] ??= String(await freePort())));
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, 'localhost');
+  await once(server, 'listening');
+  const { port: free } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return free;
+}
 
 /** Browser tests against the built site, as a learner gets it. */
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
-  // `npm run test:slow` runs the tests that have `@slow` in their title, and `npm test` all others.
+  // A tag in a test's title chooses its project. `npm test` runs the journeys.
   projects: [
-    { name: 'fast', grepInvert: /@slow/ },
+    { name: 'journeys', grep: /@journey/ },
+    { name: 'browser', grepInvert: /@journey|@slow/ },
     { name: 'slow', grep: /@slow/ },
-  ],
-  workers: 2,
+  ].map((project) => ({ ...project, outputDir: `.cache/e2e/${project.name}` })),
+  workers: '100%',
   fullyParallel: true,
   // These limits only catch what hangs: they leave room for a busy machine.
   timeout: 120_000,
@@ -23,9 +35,11 @@ export default defineConfig({
   retries: 0,
   forbidOnly: Boolean(process.env['CI']),
   reporter: [['list']],
-  outputDir: '.cache/e2e',
   use: {
     baseURL: `http://localhost:${String(port)}`,
+    screenshot: 'only-on-failure',
+    // Recording slows every test down, so it is on only where a failure cannot simply be run again.
+    trace: process.env['LOCKSTEP_TRACE'] ? 'retain-on-failure' : 'off',
     viewport: { width: 1280, height: 800 },
     // As on a published site. A test that blocks it says why.
     serviceWorkers: 'allow',

@@ -6,10 +6,13 @@ import { kataTarget } from './src/integrations/kata-target.ts';
 /** In ms. It only catches what hangs: it leaves room for a busy machine. */
 const testTimeout = 120_000;
 
-const folders = '{src,content,katas/*/figure}';
+const folders = '{.ci,src,content,katas/*/figure}';
 const slow = `${folders}/**/*.slow.test.ts`;
 /** These need Python or Go. */
-const languages = ['{src/local,content/tests}/languages/*.slow.test.ts', 'content/tests/run/python-*.slow.test.ts'];
+const languages = [
+  '{src/local,content/tests}/languages/*.slow.test.ts',
+  'content/tests/run/python-*.slow.test.ts',
+];
 /** These replace globals or modules, keep state in modules, or measure their process. Other files share processes. */
 const isolated = [
   'src/{client,figures,lab/ui,grading/runtimes/webcontainer}/**/*.test.ts',

@@ -1,15 +1,20 @@
-# Builds the site and publishes it on GitHub Pages: content/guide/publishing.md says how.
+# Runs the tests, then builds the site and publishes it on GitHub Pages: content/guide/publishing.md says how.
 name: Pages
 on:
   workflow_dispatch:
   # push: { branches: [main] }
 permissions:
   contents: read
-  pages: write
-  id-token: write
 concurrency: pages
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
   publish:
+    needs: test
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
     runs-on: ubuntu-latest
     environment:
       name: github-pages

@@ -1,13 +1,15 @@
+# Runs every part of `npm run test:all` (.ci/parts.ts), in parallel jobs.
 name: Tests
 on:
   push:
     branches: [main]
   pull_request:
   workflow_dispatch:
+  workflow_call:
 permissions:
   contents: read
 concurrency:
-  group: tests-${{ github.ref }}
+  group: tests-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 jobs:
   test:
@@ -15,30 +17,68 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
-        script: [test, 'test:slow']
+        os: [ubuntu-latest]
+        script:
+          - test
+          - check
+          - test:lint-languages
+          - test:integration
+          - test:languages
+          - test:suites
+          - test:challenges
+          - test:katas
+          - test:browser
+          - test:browser-slow
+        include:
+          - { os: macos-latest, script: test }
+          - { os: macos-latest, script: 'test:integration' }
+          - { os: macos-latest, script: 'test:languages' }
+          - { os: windows-latest, script: test }
+          - { os: windows-latest, script: 'test:integration' }
+          - { os: windows-latest, script: 'test:languages' }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    # Lockstep does not claim to work on these yet, so they do not hold up publishing.
+    continue-on-error: ${{ matrix.os != 'ubuntu-latest' }}
+    timeout-minutes: 45
+    env:
+      # One browser test needs Go.
+      TOOLCHAINS: ${{ endsWith(matrix.script, 'languages') || matrix.script == 'test:browser-slow' }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
         with:
           node-version: 24
           cache: npm
-      # `npm test` needs only Node.
-      - if: matrix.script == 'test:slow'
+      # The oldest versions that Lockstep supports.
+      - if: env.TOOLCHAINS == 'true'
         uses: actions/setup-python@v6
         with:
           python-version: '3.10'
-      - if: matrix.script == 'test:slow'
+      - if: env.TOOLCHAINS == 'true'
         uses: actions/setup-go@v6
         with:
-          go-version: stable
+          go-version: ${{ matrix.os == 'ubuntu-latest' && '1.19' || 'stable' }}
           cache: false
+      - if: matrix.script == 'test:lint-languages'
+        run: |
+          eval "$(grep '^[A-Z]*_VERSION=' .ci/toolchains)"
+          pipx install "ruff==$RUFF_VERSION"
+          pipx install "mypy==$MYPY_VERSION"
       - run: npm ci
-      # On Linux, Chromium comes with `npm ci`. The Firefox test uses the runner's Firefox, and is skipped without one.
-      - if: runner.os != 'Linux'
+      # On Linux, Chromium comes with `npm ci`. The Firefox test uses the runner's Firefox.
+      - if: runner.os != 'Linux' && matrix.script == 'test'
         run: npx playwright install chromium
       - run: npm run ${{ matrix.script }}
         env:
-          REQUIRE_TOOLCHAINS: ${{ matrix.script == 'test:slow' && '1' || '' }}
+          REQUIRE_TOOLCHAINS: ${{ env.TOOLCHAINS == 'true' && '1' || '' }}
+          LOCKSTEP_TRACE: '1'
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: failures-${{ strategy.job-index }}
+          path: |
+            .cache/e2e
+            .cache/logs
+          include-hidden-files: true
+          if-no-files-found: ignore
+          retention-days: 14

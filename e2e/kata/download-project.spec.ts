@@ -20,7 +20,7 @@ let temp: string;
 test.beforeAll(async () => void (temp = await mkdtemp(join(tmpdir(), 'lockstep-download-'))));
 test.afterAll(() => rm(temp, { recursive: true }));
 
-test('a downloaded folder has the learner’s work, and can be solved outside the checkout with plain Node', async ({
+test('a downloaded folder has the learner’s work, and can be solved outside the checkout with plain Node @journey', async ({
   page,
 }) => {
   await openKata(page);

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { fillEditor, submit } from '../support/kata-page.ts';
 
-test('the first kata’s instructions match the page, from its lesson to the mark “solved”', async ({
+test('the first kata’s instructions match the page, from its lesson to the mark “solved” @journey', async ({
   page,
 }) => {
   const { starter, solution } = await loadKata(`${katasDir}/percentiles`);

@@ -24,7 +24,7 @@ async function download(page: Page, start: () => Promise<void>): Promise<string>
   return file.path();
 }
 
-test('a challenge is failed, replayed and solved by keyboard, and survives a reload and an export', async ({
+test('a challenge is failed, replayed and solved by keyboard, and survives a reload and an export @journey', async ({
   page,
 }) => {
   await page.goto('/lessons/thinking/tiers/');

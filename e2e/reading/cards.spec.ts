@@ -5,7 +5,9 @@ import { axeViolations } from '../support/axe.ts';
 const lesson = '/lessons/caching/lru/';
 const cardsLeft = (page: Page) => page.locator('card-session').getByRole('status');
 
-test('the cards of a lesson marked as read can be reviewed to the end by keyboard', async ({ page }) => {
+test('the cards of a lesson marked as read can be reviewed to the end by keyboard @journey', async ({
+  page,
+}) => {
   await page.goto('/cards/');
   await expect(page.getByRole('heading', { name: 'You have no cards yet' })).toBeVisible();
   await page.goto(lesson);

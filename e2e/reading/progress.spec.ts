@@ -6,7 +6,7 @@ import { importFile } from '../support/stored-data.ts';
 
 const lesson = '/lessons/caching/lru/';
 
-test('progress is listed, exported to one file, erased and imported again', async ({ page }, {
+test('progress is listed, exported to one file, erased and imported again @journey', async ({ page }, {
   outputDir,
 }) => {
   await page.goto(lesson);

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 
 const lesson = '/lessons/caching/lru/';
 
-test('a lesson is complete and readable without JavaScript', async ({ browser }) => {
+test('a lesson is complete and readable without JavaScript @journey', async ({ browser }) => {
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto(lesson);

@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import sirv from 'sirv';
 import { courseRoot, root } from '../../src/loaders/root.ts';
 import { siteHeaders } from '../../src/integrations/site-headers.ts';
+import { withLock } from './lock.ts';
 
 /** Where the test site is built. */
 export const siteFolder = join(root, '.cache/site');
@@ -77,8 +78,8 @@ function updateTestSite(): void {
 }
 
 /** Serves the test site on `port` of localhost, after building it if necessary. */
-export function serveTestSite(port: number): Promise<Server> {
-  updateTestSite();
+export async function serveTestSite(port: number): Promise<Server> {
+  await withLock(`${siteFolder}.lock`, updateTestSite);
   return serveFolder(port, siteFolder, '/');
 }
 

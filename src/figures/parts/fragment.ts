@@ -7,7 +7,7 @@ export interface PartialKnob<T> extends Knob<T> {
 }
 
 /** Knobs of any kind, by name. */
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- a knob both takes and gives its values: nothing else fits all
+// oxlint-disable-next-line typescript/no-explicit-any -- a knob both takes and gives its values: nothing else fits all
 export type Knobs = Readonly<Record<string, PartialKnob<any>>>;
 
 /** A value for each knob. */

@@ -28,13 +28,24 @@ export function indexRuns(documents: readonly string[]): Buffer {
 
 /** The runs that a text shares with the indexed documents. Overlapping runs are merged. */
 export function sharedRuns(text: string, index: Buffer): string[] {
-  const known = new Set<string>();
-  const hex = index.toString('hex');
-  for (let at = 0; at < hex.length; at += hashBytes * 2) known.add(hex.slice(at, at + hashBytes * 2));
+  const words = wordsOf(text);
   return mergeRuns(
-    wordsOf(text),
-    runsOf(wordsOf(text)).flatMap(({ hash, at }) => (known.has(hash) ? [at] : [])),
+    words,
+    runsOf(words).flatMap(({ hash, at }) => (isIndexed(index, parseInt(hash, 16)) ? [at] : [])),
   );
+}
+
+/** A binary search. */
+function isIndexed(index: Buffer, hash: number): boolean {
+  let [low, high] = [0, index.length / hashBytes];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    const found = index.readUIntBE(middle * hashBytes, hashBytes);
+    if (found === hash) return true;
+    if (found < hash) low = middle + 1;
+    else high = middle;
+  }
+  return false;
 }
 
 function runsOf(words: readonly string[]): { hash: string; at: number }[] {

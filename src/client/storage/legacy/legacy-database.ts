@@ -2,13 +2,13 @@
  * Migrates the database from format 1, which all courses of an origin shared. As with the keys in
  * `src/client/storage/legacy/legacy-keys.ts`, records are copied, not moved, and every page load looks for changes.
  */
-import { wrap } from 'idb';
+import { wrap, type StoreNames } from 'idb';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { legacyName, migratedStore, workStores } from '../storage-names.ts';
 import { commit, readRecords, replaceRecords } from '../database/idb-store.ts';
 import { mergeRecords } from '../merge.ts';
 import type { WorkRecords } from '../records.ts';
-import type { Database, Transaction } from '../database/schema.ts';
+import type { Database, LockstepSchema, Transaction } from '../database/schema.ts';
 
 /** Runs `use` on the format 1 database, if there is one. */
 async function withLegacyDatabase<T>(use: (legacy: Database) => Promise<T>): Promise<T | undefined> {
@@ -43,7 +43,8 @@ export async function migrateDatabase(database: Database): Promise<void> {
   const legacy = await withLegacyDatabase((old) => readRecords(old.transaction(workStores)));
   if (!legacy) return;
   const ids = new Map(recordsOf(legacy).map((record) => [record, idOf(record)]));
-  const transaction = database.transaction([...workStores, migratedStore], 'readwrite');
+  const stores: StoreNames<LockstepSchema>[] = [...workStores, migratedStore];
+  const transaction = database.transaction(stores, 'readwrite');
   const copied = new Set(await transaction.objectStore(migratedStore).get(legacyName));
   const isNew = (record: object): boolean => !copied.has(ids.get(record) ?? '');
   if (!recordsOf(legacy).some(isNew)) return;

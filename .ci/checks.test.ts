@@ -1,0 +1,82 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { parse } from 'yaml';
+import { partsFor } from './changed.ts';
+import { groups, parts } from './parts.ts';
+import { countResults, failureExcerpt } from './read-log.ts';
+import { runParts } from './run-parts.ts';
+
+const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> };
+const namesOf = (some: readonly { name: string }[] = []) => some.map(({ name }) => name).sort();
+
+it('has a script for every part', () => {
+  for (const { name } of parts) expect(scripts[`test:${name}`]).toBe(`node .ci/test.ts ${name}`);
+});
+
+it('runs every part of `test:all` on GitHub', () => {
+  const { matrix } = parse(readFileSync('.github/workflows/test.yml', 'utf8')).jobs.test.strategy;
+  const run = (matrix.script as string[]).flatMap((script) => {
+    const name = scripts[script]?.split(' ').at(-1) ?? '';
+    return groups[name] ? namesOf(groups[name]) : [name];
+  });
+  expect([...new Set(run)].sort()).toEqual(namesOf(groups['all']));
+});
+
+it('runs the parts after one that fails, and shows only the failure’s output', async () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  onTestFinished(() => log.mockRestore());
+  const isOk = await runParts([
+    { name: 'example-failure', commands: ['echo the cause&& exit 1', 'echo never'] },
+    { name: 'example-pass', commands: ['echo noise'] },
+  ]);
+  const printed = log.mock.calls.join('\n');
+  expect(isOk).toBe(false);
+  expect(printed).toMatch(/example-failure: 1 failed[^]*the cause[^]*example-pass: 1 passed/);
+  expect(printed).toMatch(/Failed: example-failure\..*\n1 passed, 1 failed$/);
+  expect(printed).not.toMatch(/never|noise/);
+});
+
+it.each([
+  [
+    ' Test Files  1 failed | 3 passed (4)\n      Tests  2 failed | 30 passed | 1 skipped (33)',
+    false,
+    [30, 2, 1],
+  ],
+  ['  1 failed\n    [browser] › a.spec.ts:1:1 › 5 passed\n  12 passed (40.1s)', false, [12, 1, 0]],
+  ['  ✓ the solution passes\n\n90 passed, 0 failed', true, [90, 0, 0]],
+  ['      Tests  30 passed (30)\n     Errors  1 error', false, [30, 1, 0]],
+  ['', true, [1, 0, 0]],
+  ['Segmentation fault', false, [0, 1, 0]],
+])('reads the totals of %j', (log, isOk, [passed, failed, skipped]) => {
+  expect(countResults(log, isOk)).toEqual({ passed, failed, skipped });
+});
+
+it('leaves the katas and checks that pass out of a failure’s output', () => {
+  const log = 'good\n  ✓ loads\n\n\nbad\n  ✓ loads\n  ✗ compiles\n      line 3\n\n2 passed, 1 failed\n';
+  expect(failureExcerpt(log)).toBe('    bad\n      ✗ compiles\n          line 3\n\n    2 passed, 1 failed');
+});
+
+describe('the checks for a changed file', () => {
+  const checksFor = (file: string, exists = (path: string) => !path.includes('.slow.')) =>
+    Object.fromEntries(partsFor([file], exists).map(({ name, commands }) => [name, commands.join()]));
+
+  it.each([
+    ['content/lessons/caching/lru.mdx', 'format spelling course'],
+    ['katas/chat/brief.mdx', 'format spelling course katas'],
+    ['katas/chat/hidden/order.test.ts', 'format lint katas'],
+    ['content/challenges/photos/start.json', 'format course challenges'],
+    ['src/domain/text.ts', 'format lint tests'],
+  ])('%s gets %s', (file, names) => {
+    expect(Object.keys(checksFor(file)).join(' ')).toBe(names);
+  });
+
+  it('are limited to its own kata or tests', () => {
+    expect(checksFor('katas/chat/solution/chat.ts')['katas']).toMatch(/--quick "chat"$/);
+    expect(checksFor('src/domain/text.ts')['tests']).toBe('vitest run "src/domain/text.test.ts"');
+  });
+
+  it('check the kata of a deleted file, but not the file', () => {
+    const file = 'katas/chat/solution/chat.ts';
+    expect(Object.keys(checksFor(file, (path) => path !== file))).toEqual(['katas']);
+  });
+});

@@ -1,0 +1,64 @@
+// The parts of the checks. `npm run test:<name>` runs one, and package.json's other test scripts run a group.
+
+export interface Part {
+  name: string;
+  /** Shell commands. The first failure ends the part. */
+  commands: string[];
+  /** It keeps only one core busy, so it runs beside other such parts. Any other part has the machine to itself. */
+  isSingleThreaded?: boolean;
+  /** Programs without which it is skipped, unless `REQUIRE_TOOLCHAINS` is set. */
+  needs?: string[];
+}
+
+export const lockstep = 'node bin/lockstep.mjs';
+export const prettier = 'prettier --check --cache --cache-location .cache/prettier --ignore-unknown';
+export const cspell = 'cspell --config content/cspell.json --no-progress --no-summary';
+export const spelledFiles = [
+  'content/**/*.{md,mdx,yaml}',
+  'content/course.json',
+  'content/glossary/*.json',
+  'katas/*/*.mdx',
+];
+
+const part = (name: string, ...commands: string[]): Part => ({ name, commands });
+const small = (name: string, command: string): Part => ({ ...part(name, command), isSingleThreaded: true });
+
+// The type checker reads the types that `astro sync` generates.
+const lint = part('lint', 'astro sync', 'oxlint');
+const unit = part('unit', 'vitest run --project unit --project unit-isolated');
+const solutions = part('solutions', `${lockstep} kata check --smoke`);
+const journeys = part('journeys', 'playwright test --project journeys');
+
+const otherStaticChecks = [
+  small('astro', 'astro check --minimumSeverity warning'),
+  small('course', `${lockstep} course check`),
+  small('format', `${prettier} .`),
+  small('spelling', `${cspell} ${spelledFiles.map((pattern) => `"${pattern}"`).join(' ')}`),
+];
+const lintLanguages = {
+  ...small('lint-languages', 'bash .ci/lint-languages'),
+  needs: ['ruff', 'mypy', 'go'],
+};
+const integration = part('integration', 'vitest run --project integration');
+const languages = part('languages', 'vitest run --project languages');
+const suites = part('suites', 'vitest run --project suites');
+const katas = part('katas', `${lockstep} kata check`);
+const quickKatas = part('katas-quick', `${lockstep} kata check --quick`);
+const challenges = part('challenges', `${lockstep} challenge check`);
+const browser = part('browser', 'playwright test --project browser');
+const slowBrowser = part('browser-slow', 'playwright test --project slow');
+
+const basic = [unit, solutions, journeys, lint];
+const common = [...otherStaticChecks, lintLanguages, integration, languages, suites, challenges, browser];
+const rest = [...common, katas, slowBrowser];
+
+export const groups: Record<string, Part[]> = {
+  basic,
+  static: [lint, ...otherStaticChecks],
+  rest,
+  all: [...basic, ...rest],
+  /** What `.ci/run` has time for after `npm test`. */
+  ci: [...common, quickKatas, slowBrowser],
+};
+
+export const parts: Part[] = [...new Set(Object.values(groups).flat())];

@@ -1,0 +1,75 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { styleText } from 'node:util';
+import { createLimiter } from '../src/domain/limiter.ts';
+import { sum } from '../src/domain/sum.ts';
+import type { Part } from './parts.ts';
+import { countResults, failureExcerpt, type Counts } from './read-log.ts';
+
+const logFolder = join('.cache', 'logs');
+
+/** Runs a part's commands with their output going to `output`. Resolves to whether all of them succeed. */
+export async function runCommands({ commands }: Part, output: 'inherit' | number): Promise<boolean> {
+  const env = { ...process.env, ASTRO_TELEMETRY_DISABLED: '1' };
+  for (const command of commands) {
+    const child = spawn(command, { shell: true, env, stdio: ['ignore', output, output] });
+    const [code] = await once(child, 'close');
+    if (code !== 0) return false;
+  }
+  return true;
+}
+
+/**
+ * Runs all parts, also after one has failed. Prints when each starts and ends, the output of those that fail, and a
+ * summary. Resolves to whether all of them pass.
+ */
+export async function runParts(parts: readonly Part[]): Promise<boolean> {
+  const start = performance.now();
+  const limit = createLimiter(availableParallelism());
+  const run = async (part: Part): Promise<Counts & Part> => {
+    console.log(styleText('dim', `  ${part.name} (${parts.indexOf(part) + 1} of ${parts.length})…`));
+    return { ...part, ...(await runLogged(part)) };
+  };
+  const results: Promise<Counts & Part>[] = [];
+  for (const [index, part] of parts.entries()) {
+    // Tests have time limits, so nothing runs beside a part that uses every core.
+    if (!part.isSingleThreaded || !parts[index - 1]?.isSingleThreaded) await Promise.all(results);
+    results.push(limit(() => run(part)));
+  }
+  const all = await Promise.all(results);
+  const failures = all.filter(({ failed }) => failed > 0).map(({ name }) => name);
+  const outcome = failures.length === 0 ? 'Done' : `Failed: ${failures.join(', ')}. Done`;
+  console.log(`\n${outcome} in ${elapsed(start)}. The full output is in ${logFolder}.`);
+  console.log(
+    `${sum(all.map(({ passed }) => passed))} passed, ${sum(all.map(({ failed }) => failed))} failed`,
+  );
+  return failures.length === 0;
+}
+
+async function runLogged(part: Part): Promise<Counts> {
+  const missing = (part.needs ?? []).filter((program) => spawnSync(program, ['--help']).error);
+  if (missing.length > 0 && !process.env['REQUIRE_TOOLCHAINS']) {
+    console.log(`${styleText('yellow', '!')} ${part.name}: skipped, because it needs ${missing.join(', ')}`);
+    return { passed: 0, failed: 0, skipped: 1 };
+  }
+  const start = performance.now();
+  const file = join(logFolder, `${part.name}.log`);
+  mkdirSync(logFolder, { recursive: true });
+  const output = openSync(file, 'w');
+  const isOk = await runCommands(part, output).finally(() => closeSync(output));
+  const log = readFileSync(file, 'utf8');
+  const counts = countResults(log, isOk);
+  const text = Object.entries(counts).flatMap(([outcome, count]) => (count > 0 ? `${count} ${outcome}` : []));
+  const mark = counts.failed === 0 ? styleText('green', '✓') : styleText('red', '✗');
+  console.log(`${mark} ${part.name}: ${text.join(', ')} (${elapsed(start)})`);
+  if (counts.failed > 0) console.log(`${failureExcerpt(log)}\n    See ${file}.\n`);
+  return counts;
+}
+
+function elapsed(start: number): string {
+  const seconds = Math.round((performance.now() - start) / 1_000);
+  return seconds < 120 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+}
