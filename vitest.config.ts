@@ -16,7 +16,7 @@ const languages = [
 /** These replace globals or modules, keep state in modules, or measure their process. Other files share processes. */
 const isolated = [
   'src/{client,figures,lab/ui,grading/runtimes/webcontainer}/**/*.test.ts',
-  'src/kit/{growth,retention}.test.ts',
+  'src/kit/{frozen,growth,promises,retention}.test.ts',
 ];
 
 const project = (
