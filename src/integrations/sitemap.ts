@@ -1,15 +1,18 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import sitemap from '@astrojs/sitemap';
 import type { AstroIntegration } from 'astro';
+import { isRedirectPage } from '../domain/site/redirect-page.ts';
 
-/** Astro's sitemap integration, without the pages that the build omits. */
+/** Astro's sitemap integration, without redirects and the pages that the build omits. */
 export function siteMap(): AstroIntegration[] {
   let folder = '';
   let base = '/';
-  const wasBuilt = (page: string): boolean =>
-    existsSync(join(folder, decodeURI(new URL(page).pathname).slice(base.length), 'index.html'));
+  const hasContent = (page: string): boolean => {
+    const file = join(folder, decodeURI(new URL(page).pathname).slice(base.length), 'index.html');
+    return existsSync(file) && !isRedirectPage(readFileSync(file, 'utf8'));
+  };
   return [
     {
       name: 'lockstep:site-map',
@@ -20,6 +23,6 @@ export function siteMap(): AstroIntegration[] {
         },
       },
     },
-    sitemap({ filter: wasBuilt }),
+    sitemap({ filter: hasContent }),
   ];
 }

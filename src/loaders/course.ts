@@ -1,5 +1,6 @@
 import { getCollection, type CollectionEntry } from 'astro:content';
 import { checkChallengeLessons, type ChallengeSummary } from '../domain/course/challenge.ts';
+import { withCurrentLessons } from '../domain/course/former-lessons.ts';
 import { checkCourse } from '../domain/course/validate.ts';
 import { publicKata } from '../domain/kata/assignment.ts';
 import { kataSchema, type Kata } from '../domain/kata/kata.ts';
@@ -41,17 +42,19 @@ export const readKatas = (): Kata[] =>
  */
 export const loadCourse = cachedInBuild(async (): Promise<Course> => {
   const parts = await readPlan();
-  const katas = readKatas();
-  const places = orderLessons(parts, await readEntries());
+  const entries = await readLessonEntries();
+  const katas = readKatas().map((kata) => withCurrentLessons(kata, entries));
+  const places = orderLessons(parts, entries);
   checkCourse(places, { sections: await readOutline(), katas: katas.map(({ slug }) => slug) });
   const lessons = places.flatMap(({ written, part }) => (written ? [{ ...written, part }] : []));
-  const challenges = (await loadChallenges()).map(({ challenge }) => challenge);
+  const challenges = (await loadChallenges()).map(({ challenge }) => withCurrentLessons(challenge, entries));
   checkChallengeLessons(challenges, new Set(lessons.map(({ id }) => id)));
   const tracks = resolveTracks(await readTracks(), { places, katas, challenges });
   return { parts, places, lessons, katas, challenges, tracks };
 });
 
-const readEntries = async (): Promise<LessonEntry[]> =>
+/** The written lessons, unordered and without validating the course. */
+export const readLessonEntries = async (): Promise<LessonEntry[]> =>
   (await getCollection('lessons')).map((entry) => ({
     id: entry.id,
     file: entry.filePath ?? `content/lessons/${entry.id}.mdx`,

@@ -2,7 +2,9 @@ import rss from '@astrojs/rss';
 import type { APIRoute, GetStaticPaths } from 'astro';
 import { loadCourse } from '../loaders/course.ts';
 import { readSite } from '../loaders/course-files.ts';
+import { firstIdOf } from '../domain/course/former-lessons.ts';
 import { siteUrl } from '../domain/site/url.ts';
+import { escapeHtml } from '../domain/text.ts';
 
 /** A feed needs absolute URLs, so it is built only if the site's URL is known. */
 export const getStaticPaths = (() =>
@@ -12,6 +14,7 @@ export const getStaticPaths = (() =>
 export const GET: APIRoute = async ({ site }) => {
   const { lessons } = await loadCourse();
   const { name, tagline } = await readSite();
+  const urlOf = (id: string): string => escapeHtml(new URL(siteUrl(`/lessons/${id}/`), site).href);
   return rss({
     title: name,
     description: tagline,
@@ -20,6 +23,8 @@ export const GET: APIRoute = async ({ site }) => {
       title: data.title,
       description: data.promise,
       link: siteUrl(`/lessons/${id}/`),
+      // A new GUID would show the lesson as a new item.
+      customData: `<guid isPermaLink="true">${urlOf(firstIdOf({ id, data }))}</guid>`,
       ...(data.reviewed && { pubDate: new Date(`${data.reviewed}-01`) }),
     })),
   });

@@ -57,7 +57,7 @@ const validCourse = {
       id: 'basics',
       title: 'Basics',
       about: 'What a program remembers from one call to the next, and who may change it.',
-      lessons: [{ slug: 'state' }],
+      lessons: [{ slug: 'state' }, { slug: 'renamed' }],
     },
   ]),
   'content/outline.json': '[]',
@@ -69,11 +69,13 @@ const validCourse = {
     },
   ]),
   'content/lessons/basics/state.mdx': lesson,
+  'content/lessons/basics/renamed.mdx': `${frontMatter.replace('covers', 'formerIds: [old/name]\ncovers')}## Top\n\n[An old link](/lessons/old/name/#top)\n`,
   'content/lessons/basics/dial.tsx': 'export const Dial = () => <p />;',
   'content/lessons/basics/torn.tsx': 'export const Torn = ;',
   'content/lessons/basics/a dial.png': 'PNG\0',
   '.cache/course-check.json': '{"cut off',
   ...kata,
+  'katas/tiny/kata.json': tinyJson({ lessons: ['basics/state', 'old/name'] }),
 };
 
 /** Mistakes in lessons, each in its own file, with the expected message. */

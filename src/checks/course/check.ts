@@ -4,6 +4,7 @@ import { courseRoot, isCourse } from '../../loaders/root.ts';
 import { CourseError } from '../../domain/course-error.ts';
 import { checkChallengeLessons } from '../../domain/course/challenge.ts';
 import { checkCourse, checkKatas } from '../../domain/course/validate.ts';
+import { allIdsOf, withCurrentLessons } from '../../domain/course/former-lessons.ts';
 import { checkGlossary } from '../../domain/course/glossary.ts';
 import { orderLessons } from '../../domain/course/lesson-order.ts';
 import { resolveTracks } from '../../domain/course/track.ts';
@@ -87,14 +88,12 @@ function checkReferences({
     const places = orderLessons(plan, lessons);
     const ids = new Set(places.map(({ id }) => id));
     checkCourse(places, { sections: outline, katas: katas.map(({ kata }) => kata.slug) });
-    checkKatas(
-      katas.map(({ kata }) => kata),
-      new Set(lessons.map(({ id }) => id)),
-    );
+    const exercises = katas.map(({ kata }) => withCurrentLessons(kata, lessons));
+    checkKatas(exercises, allIdsOf(lessons));
     checkGlossary(terms, ids);
-    const summaries = challenges.map(({ challenge }) => challenge);
+    const summaries = challenges.map(({ challenge }) => withCurrentLessons(challenge, lessons));
     checkChallengeLessons(summaries, new Set(lessons.map(({ id }) => id)));
-    resolveTracks(tracks, { places, katas: katas.map(({ kata }) => kata), challenges: summaries });
+    resolveTracks(tracks, { places, katas: exercises, challenges: summaries });
   });
 }
 

@@ -38,7 +38,7 @@ export async function buildSiteMap(
     for (const former of Object.keys(text.formerAnchors ?? {})) anchors.add(former);
     for (const former of text.kata?.stages.flatMap(({ formerIds = [] }) => formerIds) ?? [])
       anchors.add(`stage-${former}`);
-    site.set(text.url, anchors);
+    for (const url of [text.url, ...(text.formerUrls ?? [])]) site.set(url, anchors);
   }
   if (tracks.length > 0) site.get('/')?.add('tracks');
   for (const url of unread) site.set(url, undefined);

@@ -5,6 +5,7 @@ import { contentDir } from '../../loaders/course-files.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { LessonFile } from '../../loaders/lessons/lesson-files.ts';
 import { displayPath } from '../../loaders/problems.ts';
+import { redirectsTo } from '../../domain/course/former-lessons.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
 
 /** An MDX file of the course, with the URL of its page. */
@@ -14,6 +15,8 @@ export interface CourseText {
   mdx: string;
   /** Set for a kata's brief, hints and solution notes. */
   kata?: Kata;
+  /** The URLs that redirect to its page. */
+  formerUrls?: string[];
   formerAnchors?: LessonFile['data']['formerAnchors'];
 }
 
@@ -27,6 +30,7 @@ export async function courseTexts(
     file,
     url: `/lessons/${id}/`,
     mdx,
+    formerUrls: redirectsTo({ id, data }).map((former) => `/lessons/${former}/`),
     formerAnchors: data.formerAnchors,
   }));
   const home = await readSourceFile(join(contentDir, 'home.mdx'));

@@ -1,4 +1,5 @@
 import { siteUrl, siteBase } from '../../domain/site/url.ts';
+import { isRedirectPage } from '../../domain/site/redirect-page.ts';
 import { fileListName, type SiteFile } from '../../domain/site/site-file.ts';
 import { cacheName } from '../storage/storage-names.ts';
 import { forEachLimit } from './for-each-limit.ts';
@@ -88,10 +89,12 @@ export async function cachedPages(): Promise<{ path: string; title: string }[]> 
   const cache = await caches.open(cacheName);
   const urls = (await cache.keys()).map(({ url }) => url).filter((url) => url.endsWith('/'));
   const pages = urls.map(async (url) => {
-    const [, title = url] = /<title>([^<]*)/.exec((await (await cache.match(url))?.text()) ?? '') ?? [];
+    const html = (await (await cache.match(url))?.text()) ?? '';
+    if (isRedirectPage(html)) return [];
+    const [, title = url] = /<title>([^<]*)/.exec(html) ?? [];
     return { path: new URL(url).pathname, title: title.replace(/ · [^·]*$/, '').replaceAll('&#39;', "'") };
   });
-  const found = await Promise.all(pages);
+  const found = (await Promise.all(pages)).flat();
   return found
     .filter(({ path }) => path.startsWith(siteBase))
     .toSorted((a, b) => a.title.localeCompare(b.title));

@@ -28,7 +28,7 @@ export const portablePrefix = 'lockstep:';
 
 /** Every Web Storage key, and whether it is in `localStorage` or `sessionStorage`. A key is `<name>` or `<name>:<id>`. */
 export const keyAreas = {
-  // Reading progress, which exports include.
+  // Reading progress, which exports include. <lesson> is the lesson's first ID.
   read: 'local', // <lesson>: when it was marked as read
   place: 'local', // <lesson>: the section being read
   quiz: 'local', // <lesson>/<question>: when it was answered, and in how many tries

@@ -16,7 +16,7 @@ export async function nextSteps(kata: Kata): Promise<NextSteps> {
     Math.max(...lessons.map((id) => places.findIndex((place) => place.id === id)));
   const inOrder = [...katas].sort((one, other) => lastLessonIndex(one) - lastLessonIndex(other));
   const position = inOrder.findIndex(({ slug }) => slug === kata.slug);
-  const lesson = neighbours(places, places[lastLessonIndex(kata)]?.id ?? '').after;
+  const lesson = neighbours(places, places[lastLessonIndex(inOrder[position] ?? kata)]?.id ?? '').after;
   const others = [...inOrder.slice(position + 1), ...inOrder.slice(0, position)];
   return {
     tracks: positionsOf(tracks, 'kata', kata.slug).map(({ track, after }) => ({

@@ -1,4 +1,4 @@
-/** A flashcard. Its review history is stored under `id`: the lesson's ID and that of the question or term. */
+/** A flashcard. Its review history is stored under `id`: the lesson's first ID and that of the question or term. */
 export interface Card {
   id: string;
   /** The question. Both `ask` and `answer` are HTML. */

@@ -34,6 +34,11 @@ export const lessonSchema = z.strictObject({
       }),
     )
     .default([]),
+  formerIds: z
+    .array(lessonId)
+    .min(1)
+    .optional()
+    .describe('the IDs under which the lesson was published before, oldest first'),
   formerAnchors: z
     .record(z.string(), z.string())
     .optional()

@@ -1,5 +1,6 @@
 import { checkAll, CourseError } from '../course-error.ts';
 import type { Kata } from '../kata/kata.ts';
+import { checkFormerIds } from './former-lessons.ts';
 import type { Section } from './lesson.ts';
 import type { OrderedLesson } from './lesson-order.ts';
 
@@ -10,9 +11,11 @@ export interface KnownIds {
 }
 
 /**
- * Throws a `CourseError` if a written or planned lesson has an unknown reference or requires a later lesson.
+ * Throws a `CourseError` if a written or planned lesson has an unknown reference, requires a later lesson or
+ * shares an ID with another.
  */
 export function checkCourse(places: readonly OrderedLesson[], known: KnownIds): void {
+  checkFormerIds(places);
   const sections = new Set(known.sections.map(({ id }) => id));
   const katas = new Set(known.katas);
   const ids = new Set(places.map(({ id }) => id));

@@ -33,6 +33,17 @@ test('a card has the question and choices on the front, and the explained answer
   });
 });
 
+test('a renamed lesson’s cards keep their IDs, and link to its current address', () => {
+  const mdx = question('As [above](#top)?');
+  const data = { topic: 'LRU caching', formerIds: ['caching/lru', 'caching/second'] } as never;
+  const { lesson, cards } = lessonCards({ id: 'memory/third', data, mdx }, [
+    term('eviction', 'memory/third'),
+  ]);
+  expect(lesson).toBe('memory/third');
+  expect(cards.map(({ id }) => id)).toEqual(cardsOf(mdx, [term('eviction')]).map(({ id }) => id));
+  expect(cards[0]?.ask).toContain('href="/lessons/memory/third/#top"');
+});
+
 test('a term’s card belongs to the lesson that teaches it', () => {
   expect(cardsOf('Text.', [term('quorum', 'consensus/raft'), term('eviction')])).toEqual([
     {

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { mdxToHast } from 'satteri';
 import { CourseError } from '../../domain/course-error.ts';
 import { chooseCards, type Card, type LessonCards } from '../../domain/course/card.ts';
+import { firstIdOf } from '../../domain/course/former-lessons.ts';
 import type { Term } from '../../domain/course/glossary.ts';
 import type { Part } from '../../domain/course/lesson.ts';
 import { escapeHtml } from '../../domain/text.ts';
@@ -37,15 +38,18 @@ export function lessonCards(
   terms: readonly Term[],
 ): LessonCards {
   const tree = mdxToHast(mdx, { features: { smartPunctuation: true }, position: false }) as LessonNode;
-  const questions = findComponents(tree, 'Question').flatMap((question) => questionCard(question, id));
+  const firstId = firstIdOf({ id, data });
+  const questions = findComponents(tree, 'Question').flatMap((question) =>
+    questionCard(question, firstId, `/lessons/${id}/`),
+  );
   const repeated = questions.find((card, index) => questions.findIndex(({ id }) => id === card.id) < index);
   // A question that is repeated word for word has always been allowed.
   if (repeated && repeated.ask !== questions.find((card) => card.id === repeated.id)?.ask)
     throw new CourseError(
-      `Lesson \`${id}\`: two questions have the ID \`${repeated.id.slice(`${id}/q-`.length)}\``,
+      `Lesson \`${id}\`: two questions have the ID \`${repeated.id.slice(`${firstId}/q-`.length)}\``,
       'Give each `<Question>` its own `id`.',
     );
-  const taught = terms.filter(({ lesson }) => lesson === id).map((term) => termCard(term, id));
+  const taught = terms.filter(({ lesson }) => lesson === id).map((term) => termCard(term, firstId));
   return { lesson: id, topic: data.topic, cards: chooseCards(questions, taught) };
 }
 
@@ -60,13 +64,12 @@ export const rebaseCards = (lesson: LessonCards, base: string): LessonCards => (
 });
 
 /** Returns no card if the question has no correct choice; `Question.astro` reports that error. */
-function questionCard(question: LessonNode, lesson: string): Card[] {
+function questionCard(question: LessonNode, lesson: string, page: string): Card[] {
   const parts = question.children ?? [];
   const text = parts.filter(({ name }) => name !== 'Choice');
   const choices = parts.filter(({ name }) => name === 'Choice');
   const right = choices.find(({ attributes }) => attributes?.some(({ name }) => name === 'right'));
   if (!right) return [];
-  const page = `/lessons/${lesson}/`;
   const answerOf = (choice: LessonNode): string => attributeOf(choice, 'answer') ?? '';
   return [
     {

@@ -1,4 +1,5 @@
 import type { APIRoute, GetStaticPaths } from 'astro';
+import { firstIdOf } from '../../domain/course/former-lessons.ts';
 import { loadCourse } from '../../loaders/course.ts';
 import { readSite } from '../../loaders/course-files.ts';
 import { previewImage } from '../../integrations/preview-image.ts';
@@ -13,9 +14,9 @@ export const getStaticPaths = (async () => {
       params: { page: 'site' },
       props: { title: tagline, section: name },
     },
-    ...lessons.map(({ id, data, part }) => ({
-      params: { page: `lessons/${id}` },
-      props: { title: data.title, section: part.title },
+    ...lessons.map((lesson) => ({
+      params: { page: `lessons/${firstIdOf(lesson)}` },
+      props: { title: lesson.data.title, section: lesson.part.title },
     })),
     ...katas.map(({ slug, title }) => ({
       params: { page: `katas/${slug}` },

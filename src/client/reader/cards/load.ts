@@ -22,7 +22,9 @@ export const loadIndex = (): Promise<CardIndex> => load('index');
 
 /** Rejects if the card does not exist. The caller should then load the index again. */
 export async function loadCard(id: string): Promise<LessonCard> {
-  const [part = ''] = id.split('/');
+  // The ID of a card names the part in which its lesson was first published, which may not be its current part.
+  const [owner = id] = Object.entries(await loadIndex()).find(([, cards]) => cards.includes(id)) ?? [];
+  const [part = ''] = owner.split('/');
   const lessons = await load<LessonCards[]>(part);
   const found = lessons
     .flatMap(({ lesson, topic, cards }) => cards.map((card) => ({ ...card, lesson, topic })))

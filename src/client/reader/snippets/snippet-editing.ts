@@ -2,6 +2,7 @@ import { leaveEditorHint } from '../../editor/tab-focus.ts';
 import type { SnippetEditor } from '../../editor/snippet-editor.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { openViewStateStore, type ViewStateStore } from '../../editor/view-state.ts';
+import { firstPathOf } from '../../storage/progress/former-lessons.ts';
 import { textItem } from '../../storage/stored-item.ts';
 import { queryRequired } from '../query-required.ts';
 import { isMac } from '../shortcuts.ts';
@@ -115,7 +116,7 @@ interface SnippetDraft {
 
 /** The key includes the original text, so a draft never appears in another snippet after the lesson changes. */
 function openDraft(original: string): SnippetDraft {
-  const id = `${location.pathname}:${original}`;
+  const id = `${firstPathOf(location.pathname)}:${original}`;
   const item = textItem('snippet', id);
   return {
     left: openViewStateStore(`snippet:${id}`),

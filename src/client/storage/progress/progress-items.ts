@@ -16,7 +16,8 @@ const timestampParsers: Readonly<Record<string, (value: string) => number | unde
   [portableKey('card', '')]: (value) => parseReview(value)?.last,
 };
 
-function timestampOf(key: string, value: string): number | undefined {
+/** When an item was written, as a Unix time in ms. Undefined if it is corrupt or is not reading progress. */
+export function timestampOf(key: string, value: string): number | undefined {
   const kind = Object.keys(timestampParsers).find((prefix) => key.startsWith(prefix));
   return kind === undefined ? undefined : timestampParsers[kind]?.(value);
 }

@@ -1,6 +1,7 @@
 import { localItems, sessionItems, tryStorage, type ItemStorage } from '../course-storage.ts';
 import { openJournal, type Journal } from '../journal.ts';
 import { retryLater, type Retry } from '../retry.ts';
+import { withFormerLessons } from './former-lessons.ts';
 import { mergeProgress, type ProgressItems } from './progress-items.ts';
 
 /** Stores reading progress. A failed write is journalled and retried; `setItem` throws only if the journal fails too. */
@@ -48,10 +49,8 @@ export function createProgressStorage(storage: ItemStorage, journal: Journal, re
 }
 
 /** Progress is in `localStorage`, so its journal is in `sessionStorage`, which has a separate quota. */
-export const progressStorage = createProgressStorage(
-  localItems,
-  openJournal(sessionItems, 'waiting-note'),
-  retryLater,
+export const progressStorage = withFormerLessons(
+  createProgressStorage(localItems, openJournal(sessionItems, 'waiting-note'), retryLater),
 );
 
 if (typeof document !== 'undefined') {

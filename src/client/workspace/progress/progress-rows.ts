@@ -1,6 +1,7 @@
 import { formatChallengeMarks } from '../../../domain/course/challenge.ts';
 import { plural } from '../../../domain/text.ts';
 import { kataProgress } from '../../storage/passes.ts';
+import { withFormerLessons } from '../../storage/progress/former-lessons.ts';
 import { answerDatesIn } from '../../storage/progress/quiz-answers.ts';
 import { queryRequired } from '../../reader/query-required.ts';
 import { readDateOf } from '../../storage/progress/read-marks.ts';
@@ -11,10 +12,11 @@ import { formatKataProgress, formatLessonProgress, formatStageProgress } from '.
 export async function fillProgress(host: HTMLElement, { store, local }: LearnerStorage): Promise<string> {
   const rows = (kind: string): HTMLElement[] => [...host.querySelectorAll<HTMLElement>(`[data-${kind}]`)];
   let [read, answered, questions, stages, solved, hardened] = [0, 0, 0, 0, 0, 0];
+  const reading = local && withFormerLessons(local);
   for (const row of rows('lesson')) {
     const { lesson = '', questions: questionCount } = row.dataset;
-    const answers = local ? answerDatesIn(local, lesson, Number(questionCount)) : [];
-    const date = local && readDateOf(local, lesson);
+    const answers = reading ? answerDatesIn(reading, lesson, Number(questionCount)) : [];
+    const date = reading && readDateOf(reading, lesson);
     setRowText(row, formatLessonProgress(date, answers, Number(questionCount)));
     questions += Number(questionCount);
     answered += answers.length;
