@@ -30,7 +30,7 @@ test('after a deployment an old tab keeps working, a new tab is all new, and vis
   host.deploy();
 
   const page = await context.newPage();
-  await page.goto(`${host.origin}/lessons/caching/gone-bad/`);
+  await page.goto(`${host.origin}/lessons/caching/invalidation/`);
   await expect(page.locator('html')).toHaveAttribute('data-new');
   const engine = page.waitForRequest(/engine/);
   await run(page);

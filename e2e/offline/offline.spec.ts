@@ -32,12 +32,12 @@ test('a visited lesson opens offline and runs its code, and other pages list wha
   await page.reload();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Caching');
   await runFirstSnippet(page);
-  await page.goto('/lessons/caching/gone-bad/');
+  await page.goto('/lessons/caching/invalidation/');
   await expect(page.getByText('This page is not saved on this device')).toBeVisible();
   await page.getByRole('link', { name: /Caching and the LRU policy/ }).click();
   await expect(page).toHaveURL(lesson);
   await context.setOffline(false);
-  await page.goto('/lessons/caching/gone-bad/');
+  await page.goto('/lessons/caching/invalidation/');
   await expect(page.locator('article.lesson')).toBeVisible();
 });
 

@@ -45,7 +45,7 @@ test('two courses on one origin both migrate an earlier release’s data, and sh
   const summary = page.locator('.progress-sum');
   await restoreStorage(page, '939ed66', outer);
 
-  await page.goto(`${inner}lessons/caching/gone-bad/`);
+  await page.goto(`${inner}lessons/caching/invalidation/`);
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await page.goto(`${inner}katas/lru-cache/`);
   await expect(code).toContainText('My cache, so far');

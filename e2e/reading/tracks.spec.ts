@@ -8,7 +8,7 @@ test('the next link follows the chosen track through a lesson and a kata, until 
 }) => {
   const lesson = '/lessons/caching/lru/';
   const next = page.locator('a[rel=next]');
-  const inCourseOrder = '/lessons/caching/never-sent/';
+  const inCourseOrder = '/lessons/caching/http-caching/';
   await page.goto(lesson);
   await expect(next).toHaveAttribute('href', inCourseOrder);
 

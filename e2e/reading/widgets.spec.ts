@@ -65,7 +65,7 @@ test.describe('without JavaScript', () => {
 
 test('the interview timer stays visible beside the question being practised', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto('/lessons/interview/the-hour/');
+  await page.goto('/lessons/interview/system-design-interview/');
   const start = page.getByRole('button', { name: 'Start the timer' });
   await start.scrollIntoViewIfNeeded();
   await expect(page.locator('astro-island', { has: start })).not.toHaveAttribute('ssr');

@@ -66,7 +66,7 @@ export async function wholeJourney(tab: JourneyPage, host: ChangingHost, solve: 
   await untilCached(tab, 'ts.worker');
 
   host.unreachable = everything;
-  await visit('/lessons/caching/gone-bad/');
+  await visit('/lessons/caching/invalidation/');
   await expectText(tab, '.keep-said', 'This page is not saved on this device');
   await visit(lesson);
   await scrollAndClick(tab, 'read-mark button');

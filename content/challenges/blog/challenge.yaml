@@ -3,7 +3,7 @@ summary: A link to your blog is about to reach the front page of a news site. Fi
 difficulty: easy
 minutes: 5
 concepts: [bottleneck, utilisation, cache-aside, read replicas, capacity planning]
-lessons: [thinking/tiers, scalability/up-or-out]
+lessons: [thinking/tiers, scalability/vertical-and-horizontal]
 version: 1
 
 budget: 600

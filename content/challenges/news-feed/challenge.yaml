@@ -3,7 +3,7 @@ summary: One post receives almost a third of all views and likes. Its shard is s
 difficulty: hard
 minutes: 30
 concepts: [hot keys, lock contention, sharded counters, write batching, request coalescing, in-process cache]
-lessons: [partitioning/range-or-hash, caching/gone-bad, designs/news-feed]
+lessons: [partitioning/range-or-hash, caching/invalidation, designs/news-feed]
 version: 1
 
 budget: 1800

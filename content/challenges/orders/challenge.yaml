@@ -3,7 +3,7 @@ summary: The orders database goes down for a minute during a sale. Keep acceptin
 difficulty: medium
 minutes: 20
 concepts: [message queues, durability, exponential backoff, dead-letter queue, fallback]
-lessons: [messaging/later, messaging/at-least-once]
+lessons: [messaging/task-queues, messaging/at-least-once]
 version: 1
 
 budget: 720

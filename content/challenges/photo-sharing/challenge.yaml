@@ -3,7 +3,7 @@ summary: A prototype keeps photos in its database and resizes them while the use
 difficulty: hard
 minutes: 30
 concepts: [object storage, pre-signed URLs, CDN, task queue, capacity planning]
-lessons: [front/cdn, messaging/later, stores/object-storage]
+lessons: [front/cdn, messaging/task-queues, stores/object-storage]
 version: 1
 
 budget: 13000

@@ -3,7 +3,7 @@ summary: Traffic rises and falls every day, and spikes without warning. A fleet 
 difficulty: hard
 minutes: 30
 concepts: [autoscaling, headroom, load shedding, cache-aside, capacity planning]
-lessons: [scalability/any-number, networks/backpressure, designs/ten-to-ten-million]
+lessons: [scalability/auto-scaling, networks/backpressure, designs/ten-to-ten-million]
 version: 1
 
 budget: 2600

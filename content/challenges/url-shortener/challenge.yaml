@@ -3,7 +3,7 @@ summary: The cache serves 95 % of the redirects, so the database is tiny. Keep t
 difficulty: easy
 minutes: 10
 concepts: [cache hit ratio, cache failure, hot keys, read replicas, request coalescing, capacity planning]
-lessons: [caching/gone-bad, designs/url-shortener]
+lessons: [caching/invalidation, designs/url-shortener]
 version: 1
 
 budget: 920
