@@ -1,5 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test as base, type Page } from '@playwright/test';
+import { withCurrentLessons } from '../../src/domain/course/former-lessons.ts';
+import { readLessons } from '../../src/loaders/lessons/lesson-files.ts';
+import { component } from '../support/design-editor.ts';
 import { chooseFromWorkMenu, fillEditor, openKata } from '../support/kata-page.ts';
 import {
   eraseEverything,
@@ -53,8 +56,12 @@ async function expectWork(page: Page, expected: ReturnType<typeof expectedStateO
     await page.goto('/lab/sheet/');
     await expect(page.getByLabel('Your designs')).toContainText(title);
   }
+  for (const { slug, component: title } of expected.challenges ?? []) {
+    await page.goto(`/challenges/${slug}/`);
+    await expect(component(page, title)).toBeVisible();
+  }
   await page.goto('/progress/');
-  for (const lesson of expected.lessonsRead)
+  for (const lesson of withCurrentLessons({ lessons: expected.lessonsRead }, await readLessons()).lessons)
     await expect(page.locator(`[data-lesson="${lesson}"]`)).toContainText('read Dec');
   if (expected.progress)
     await expect(page.locator('.progress-sum')).toContainText(summary(expected.progress));

@@ -29,6 +29,9 @@ test.beforeAll(async () => {
   const part = join(course, 'content/lessons/queues');
   await cp(join(course, 'public/icon-192.png'), join(part, 'mark.png'));
   await appendFile(join(part, 'bounds.mdx'), '\n![Our mark](./mark.png)\n');
+  const moved = join(part, 'waiting.mdx');
+  const lesson = await readFile(moved, 'utf8');
+  await writeFile(moved, lesson.replace('topic:', 'formerIds: [basics/delay, queues/delay]\ntopic:'));
   const kata = join(course, 'katas/bounded-queue/kata.json');
   const json = JSON.parse(await readFile(kata, 'utf8'));
   for (const stage of json.stages) stage.formerIds = ['all-in-one'];
@@ -80,6 +83,18 @@ test('a new course passes its check, and its pages work under a base path @slow'
   await expect(page.getByRole('log', { name: 'Output' })).toContainText('200 ms per request');
   await page.getByRole('slider', { name: 'Arrivals per second' }).press('ArrowRight');
   await expect(page.getByText('96', { exact: true })).toBeVisible();
+});
+
+test('a lesson that was moved to another part and renamed keeps both addresses and its cards @slow', async ({
+  page,
+}) => {
+  for (const former of ['basics/delay', 'queues/delay']) {
+    await page.goto(`${home}lessons/${former}/#top`);
+    await expect(page).toHaveURL(`${home}lessons/queues/waiting/#top`);
+  }
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await page.goto(`${home}cards/`);
+  await expect(page.locator('.card-from a')).toHaveAttribute('href', `${base}lessons/queues/waiting/`);
 });
 
 test('an image stored next to its lesson is shown @slow', async ({ page }) => {

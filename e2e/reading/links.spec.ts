@@ -3,14 +3,15 @@ import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { toPosixPath } from '../../src/domain/text.ts';
 import { siteFolder } from '../support/serve.ts';
-import firstRelease from '../support/stored/939ed66/anchors.json' with { type: 'json' };
-import secondRelease from '../support/stored/adc4c62/anchors.json' with { type: 'json' };
+import { anchorsOf, releases } from '../support/stored-data.ts';
 
 interface PageLinks {
   /** The page's path from the site root. */
   url: string;
   ids: ReadonlySet<string>;
   links: readonly string[];
+  /** The path to which the page redirects. */
+  redirect: string | undefined;
 }
 
 test('every internal link has a target, and every linked anchor exists', async () => {
@@ -24,6 +25,8 @@ test('every internal link has a target, and every linked anchor exists', async (
       const target = pages.get(pathname);
       const anchor = decodeURIComponent(hash.slice(1)).replace(/^(w-[^=]+)=.*/, '$1'); // A widget's anchor may carry its state.
       if (!target && !files.has(pathname)) broken.push(`${url} links to ${link}, which does not exist`);
+      else if (target?.redirect)
+        broken.push(`${url} links to ${link}, which has moved to ${target.redirect}`);
       else if (anchor && target && !target.ids.has(anchor))
         broken.push(`${url} links to ${link}: no such anchor`);
     }
@@ -37,17 +40,21 @@ test('every search result has a target', async () => {
   expect(records.length).toBeGreaterThan(pages.size);
   const broken = records.filter(({ url }) => {
     const [path = '', anchor] = url.split('#');
-    return anchor ? !pages.get(path)?.ids.has(anchor) : !pages.has(path);
+    const page = pages.get(path);
+    return !page || page.redirect !== undefined || (anchor !== undefined && !page.ids.has(anchor));
   });
   expect(broken).toEqual([]);
 });
 
-test('every released heading and term still has its anchor', async () => {
+test('every released address still leads to a page with its anchors', async () => {
   const pages = new Map((await readPages()).map((page) => [page.url, page]));
-  const released = [...Object.entries(firstRelease), ...Object.entries(secondRelease)];
-  const lost = released.flatMap(([url, anchors]) =>
-    anchors.filter((anchor) => !pages.get(url)?.ids.has(anchor)).map((anchor) => `${url}#${anchor}`),
-  );
+  const files = new Set(await listFiles());
+  const released = releases.flatMap((release) => Object.entries(anchorsOf(release)));
+  const lost = released.flatMap(([url, anchors]) => {
+    const page = pages.get(pages.get(url)?.redirect ?? url);
+    if (!page && !files.has(url)) return [url];
+    return anchors.filter((anchor) => !page?.ids.has(anchor)).map((anchor) => `${url}#${anchor}`);
+  });
   expect(lost).toEqual([]);
 });
 
@@ -70,6 +77,7 @@ async function readPages(): Promise<PageLinks[]> {
       return {
         url: file.replace(/index\.html$/, ''),
         ids: new Set(all(/\sid="([^"]+)"/g)),
+        redirect: all(/http-equiv="refresh" content="0; url=([^"]+)"/g)[0],
         links: hrefs.filter((href) => !/^[a-z]+:/.test(href)),
       };
     }),

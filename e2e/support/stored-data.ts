@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { databaseName } from '../../src/client/storage/storage-names.ts';
 
 /** The releases whose stored data and exports are in `stored/`. */
-export const releases = ['939ed66', 'adc4c62'] as const;
+export const releases = ['939ed66', 'adc4c62', '96baf5d'] as const;
 type Release = (typeof releases)[number];
 
 /** A dump of a browser's storage. */
@@ -15,7 +15,7 @@ interface StorageDump {
     version: number;
     stores: {
       name: string;
-      keyPath: string;
+      keyPath: string | null;
       autoIncrement: boolean;
       indexes: { name: string; keyPath: string; unique: boolean }[];
       records: { value: unknown }[];
@@ -38,6 +38,7 @@ interface ExpectedState {
   progress?: string;
   cardsRated?: string[];
   designs?: string[];
+  challenges?: { slug: string; component: string }[];
   handInName?: string;
   theme?: string;
 }
@@ -47,6 +48,9 @@ export const storedFile = (release: Release, name: string): string =>
 const read = <T>(release: Release, name: string): T =>
   JSON.parse(readFileSync(storedFile(release, name), 'utf8')) as T;
 export const expectedStateOf = (release: Release): ExpectedState => read(release, 'expected.json');
+
+/** The addresses that a release had, each with the anchors that a reader could link to. */
+export const anchorsOf = (release: Release): Record<string, string[]> => read(release, 'anchors.json');
 
 /** Restores a release's dump in the origin of `home`, from a file that runs none of the site's scripts. */
 export async function restoreStorage(page: Page, release: Release, home = '/'): Promise<void> {
