@@ -16,7 +16,7 @@ export type Survivor = z.infer<typeof survivorSchema>;
 
 /** The schema of `mutation.json`, the results of `npm run kata -- mutate`. */
 export const mutationSchema = z.strictObject({
-  fingerprint: z.string().describe('hash of the solution and suites that were measured'),
+  fingerprint: z.string().describe('hash of the code of the solution and suites that were measured'),
   mutants: z.number().int().min(1),
   killed: z.number().int().min(0),
   survivors: z.array(survivorSchema),

@@ -10,7 +10,8 @@ import { courseRoot, root } from '../../../loaders/root.ts';
 import { CourseError } from '../../../domain/course-error.ts';
 import { mutationScore, type MutationReport } from '../../../domain/kata/mutation.ts';
 import { chooseKatas } from '../../../loaders/katas/choose-katas.ts';
-import { fingerprint, checkMutationScore } from './strength.ts';
+import { fingerprint } from './fingerprint.ts';
+import { checkMutationScore } from './strength.ts';
 import { summariseMutants } from './survivors.ts';
 
 const concurrency = 2;
@@ -33,7 +34,7 @@ export async function mutate(
     const outcomes = await runStryker(kata);
     const measured = summariseMutants(outcomes, kata.solution, await fingerprint(kata), previous);
     await writeMutationFile(join(kata.dir, 'mutation.json'), measured);
-    const problems = checkMutationScore(slug, measured, measured.fingerprint);
+    const problems = checkMutationScore(measured);
     log(formatScore(measured, problems));
     ok &&= problems.length === 0;
   }

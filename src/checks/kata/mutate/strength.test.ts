@@ -5,10 +5,13 @@ import { afterAll, expect, test } from 'vitest';
 import { tinyKata, writeFiles } from '../../../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../../../loaders/katas/katas.ts';
 import type { MutationReport } from '../../../domain/kata/mutation.ts';
-import { fingerprint, checkMutationScore } from './strength.ts';
+import { fingerprint } from './fingerprint.ts';
+import { checkMutationReport } from './strength.ts';
 
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-strength-'));
 afterAll(() => rm(temp, { recursive: true }));
+await writeFiles(join(temp, 'tiny'), tinyKata);
+const kata = await loadKata(join(temp, 'tiny'));
 
 const survivor = {
   file: 'a.ts',
@@ -17,10 +20,15 @@ const survivor = {
   change: 'x → y',
   reason: 'Equivalent: nobody can see it.',
 };
-const measured: MutationReport = { fingerprint: 'now', mutants: 10, killed: 9, survivors: [survivor] };
+const measured: MutationReport = {
+  fingerprint: await fingerprint(kata),
+  mutants: 10,
+  killed: 9,
+  survivors: [survivor],
+};
 
-test('accepts a score of 90 % if the survivor is explained', () => {
-  expect(checkMutationScore('tiny', measured, 'now')).toEqual([]);
+test('accepts a score of 90 % if the survivor is explained', async () => {
+  expect(await checkMutationReport({ ...kata, mutation: measured })).toEqual([]);
 });
 
 test.each<[string, MutationReport | undefined, string]>([
@@ -41,15 +49,13 @@ test.each<[string, MutationReport | undefined, string]>([
     { ...measured, survivors: [{ ...survivor, reason: 'Equivalent: ' }] },
     'give the reason',
   ],
-])('%s is a problem', (_what, mutation, problem) => {
-  expect(checkMutationScore('tiny', mutation, 'now').join()).toContain(problem);
+])('%s is a problem', async (_what, mutation, problem) => {
+  expect((await checkMutationReport({ ...kata, mutation })).join()).toContain(problem);
 });
 
-test('a fingerprint changes with the code of the solution, and not with its comments', async () => {
-  await writeFiles(join(temp, 'tiny'), tinyKata);
-  const kata = await loadKata(join(temp, 'tiny'));
-  const code = kata.solution['counter.ts'] as string;
-  const fingerprintOf = (text: string) => fingerprint({ ...kata, solution: { 'counter.ts': text } });
-  expect(await fingerprintOf(`// One more.\n${code}`)).toBe(await fingerprintOf(code));
-  expect(await fingerprintOf(code.replace('+=', '-='))).not.toBe(await fingerprintOf(code));
+test('accepts the fingerprint that Lockstep 0.1 wrote, until the kata changes', async () => {
+  const released = { ...kata, mutation: { ...measured, fingerprint: 'a7aab86b608d32ec' } };
+  expect(await checkMutationReport(released)).toEqual([]);
+  const solution = { 'counter.ts': tinyKata['solution/counter.ts'].replace('+=', '-=') };
+  expect((await checkMutationReport({ ...released, solution })).join()).toContain('is out of date');
 });

@@ -1,0 +1,49 @@
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { transform } from 'esbuild';
+import type { Files } from '../../../domain/files.ts';
+import { suitesOf } from '../../../domain/kata/assignment.ts';
+import { bundleSuites } from '../../../loaders/bundles/suite-bundle.ts';
+import { readFiles } from '../../../loaders/files/folder.ts';
+import type { LoadedKata } from '../../../loaders/katas/katas.ts';
+import { codeTokens } from './code-tokens.ts';
+import { parse, parseSuites } from './prose.ts';
+
+/** A hash of what decides which mutants die: the code of the solution and of the suites, and the stages. */
+export async function fingerprint(kata: LoadedKata): Promise<string> {
+  return fingerprintOf(kata, (await readFiles(join(kata.dir, 'hidden'))) ?? {});
+}
+
+/** The fingerprint of a kata whose `hidden/` folder has the files `hidden`. */
+export function fingerprintOf(
+  { kata, starter, solution }: Pick<LoadedKata, 'kata' | 'starter' | 'solution'>,
+  hidden: Files,
+): string {
+  const codeOf = (path: string, text = ''): string => JSON.stringify(codeTokens(parse(path, text)));
+  const { trees, isProse } = parseSuites(hidden);
+  const lines = [
+    ...kata.stages.map((stage) => `stage ${suitesOf(stage).join(' ')}`),
+    ...Object.entries(solution).map(([path, text]) => {
+      const code = codeOf(path, text);
+      // A file that the starter provides is not mutated.
+      return `${code === codeOf(path, starter[path]) ? 'starter' : 'solution'}/${path} ${code}`;
+    }),
+    ...[...trees].map(([path, tree]) => `hidden/${path} ${JSON.stringify(codeTokens(tree, isProse))}`),
+  ];
+  return createHash('sha256').update(lines.sort().join('\n')).digest('hex').slice(0, 16);
+}
+
+/** Whether `stored` is the fingerprint of the kata as it is now, in either format. */
+export const isCurrentFingerprint = async (stored: string, kata: LoadedKata): Promise<boolean> =>
+  stored === (await fingerprint(kata)) || stored === (await legacyFingerprint(kata));
+
+/** The format that Lockstep 0.1 wrote: a hash of esbuild's output, which includes the suites' prose. */
+async function legacyFingerprint(kata: LoadedKata): Promise<string> {
+  const options = { loader: 'ts', minifyWhitespace: true, legalComments: 'none', charset: 'utf8' } as const;
+  const hash = createHash('sha256');
+  for (const [path, text] of Object.entries(kata.solution).sort()) {
+    hash.update(path).update((await transform(text, options)).code);
+  }
+  for (const { id, code } of await bundleSuites(kata)) hash.update(id).update(code);
+  return hash.digest('hex').slice(0, 16);
+}
