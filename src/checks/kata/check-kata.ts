@@ -14,7 +14,7 @@ import { grade } from '../../grading/core/grade.ts';
 import { withPool } from '../../grading/runtimes/node/pool.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import type { Runtime, StageSuite } from '../../grading/core/runtime.ts';
-import { fingerprint, checkMutationScore } from './mutate/strength.ts';
+import { checkMutationReport } from './mutate/strength.ts';
 import type { CatchTableRow } from './catch-table.ts';
 import { checkSequel } from './rules/check-sequel.ts';
 import { checkTexts } from './rules/check-texts.ts';
@@ -100,7 +100,7 @@ async function checkFiles(
   const suites = await attempt('the suites can be bundled', () => bundleSuites(kata));
   if (!suites || !compiles) return undefined;
   if (kata.mutation && depth !== 'smoke') {
-    const problems = checkMutationScore(kata.kata.slug, kata.mutation, await fingerprint(kata));
+    const problems = await checkMutationReport(kata);
     record('`mutation.json` is current, its score is high enough, and its survivors are explained', problems);
   }
   return { kata, hidden, suites, cache };
