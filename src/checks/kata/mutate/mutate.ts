@@ -1,4 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises';
+import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { LogLevel } from '@stryker-mutator/api/core';
@@ -13,8 +14,6 @@ import { chooseKatas } from '../../../loaders/katas/choose-katas.ts';
 import { fingerprint } from './fingerprint.ts';
 import { checkMutationScore } from './strength.ts';
 import { summariseMutants } from './survivors.ts';
-
-const concurrency = 2;
 
 /**
  * `kata mutate`: runs Stryker on each kata's solution and counts the mutants that the hidden suites kill.
@@ -59,7 +58,7 @@ async function runStryker({ dir, starter, solution }: LoadedKata) {
     coverageAnalysis: 'off',
     // The grader's own watchdog stops infinite loops, and can distinguish them from a slow machine.
     timeoutMS: 120_000,
-    concurrency,
+    concurrency: availableParallelism(),
     // The enum exists only as a type.
     logLevel: 'error' as LogLevel,
     reporters: process.stdout.isTTY ? ['progress'] : [],
