@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
 import { toPosixPath } from '../../src/domain/text.ts';
@@ -32,6 +33,15 @@ it('resolves an import within the solution to the impostor’s version of that f
   const fromEntry = (source: string) => resolve(impostor, 'solution/ot-editor.ts', source, 'ot-editor');
   expect(await fromEntry('./operation.ts')).toBe(`${impostor}/operation.ts`);
   expect(await fromEntry('./compose.ts')).toBe('solution/compose.ts');
+});
+
+it('loads the starter’s text for a file of the solution that re-exports it', async () => {
+  const { load } = kataTarget('solution') as unknown as {
+    load: { handler: (id: string) => Promise<string | undefined> };
+  };
+  const starter = await readFile(join(katas, 'hash-ring/starter/hash.ts'), 'utf8');
+  expect(await load.handler(join(katas, 'hash-ring/solution/hash.ts'))).toBe(starter);
+  expect(await load.handler(join(katas, 'hash-ring/solution/hash-ring.ts'))).toBeUndefined();
 });
 
 it('ignores files that exist, importers outside a kata, packages and missing files', async () => {

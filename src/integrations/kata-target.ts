@@ -5,7 +5,9 @@ import { CourseError } from '../domain/course-error.ts';
 import type { Files } from '../domain/files.ts';
 import { toPosixPath } from '../domain/text.ts';
 import { readFiles } from '../loaders/files/folder.ts';
+import { readSourceFile } from '../loaders/files/read-source.ts';
 import { readImpostors } from '../loaders/katas/impostors.ts';
+import { reExportsStarter, withProvidedFiles } from '../loaders/katas/provided-files.ts';
 import { problemListError, displayPath } from '../loaders/problems.ts';
 
 /** The folder of the kata, if `file` is in one of a kata's subfolders. */
@@ -26,12 +28,20 @@ const existingFile = (path: string): string | undefined =>
 /** The files in which the impostor `name` of the kata in `folder` differs from the solution, by absolute path. */
 async function impostorFiles(folder: string, name: string): Promise<Files | undefined> {
   const problems: string[] = [];
-  const solution = (await readFiles(join(folder, 'solution'))) ?? {};
+  const read = async (part: string): Promise<Files> => (await readFiles(join(folder, part))) ?? {};
+  const solution = withProvidedFiles(await read('solution'), await read('starter'), problems);
   const impostor = (await readImpostors(folder, solution, problems)).find((one) => one.name === name);
   if (problems.length > 0) throw problemListError(`\`${displayPath(folder)}\``, problems, 'Fix them first.');
   const withAbsolutePath = ([path, text]: [string, string]) =>
     [join(folder, 'impostors', name, path), text] as const;
   return impostor && Object.fromEntries(Object.entries(impostor.changed).map(withAbsolutePath));
+}
+
+/** The starter's text of a solution file that re-exports it, so that its imports reach an impostor's files. */
+async function providedText(folder: string, file: string): Promise<string | undefined> {
+  const [, path] = /^solution\/(.+\.ts)$/.exec(toPosixPath(relative(folder, file))) ?? [];
+  if (path === undefined || !reExportsStarter(path, (await readSourceFile(file)) ?? '')) return undefined;
+  return readSourceFile(join(folder, 'starter', path));
 }
 
 /**
@@ -79,9 +89,15 @@ export const kataTarget = (target = process.env['KATA_TARGET'] ?? 'solution'): P
       const fromSolution = target === 'starter' ? undefined : join(folder, 'solution', inWorkspace ?? source);
       return edited ?? existingFile(path) ?? (fromSolution && existingFile(fromSolution));
     },
-    async load(id) {
-      const folder = impostor === undefined ? undefined : kataFolder(root, id);
-      return folder && id.startsWith(join(folder, target)) ? (await changedIn(folder))[id] : undefined;
+    load: {
+      // Before the plugin that decodes course files.
+      order: 'pre',
+      async handler(id) {
+        const folder = kataFolder(root, id);
+        if (!folder) return undefined;
+        const isImpostors = impostor !== undefined && id.startsWith(join(folder, target));
+        return isImpostors ? (await changedIn(folder))[id] : providedText(folder, id);
+      },
     },
   };
 };

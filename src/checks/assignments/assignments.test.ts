@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { toPosixPath } from '../../domain/text.ts';
 import { grade } from '../../grading/core/grade.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
@@ -12,6 +13,7 @@ import { publishKata } from '../../loaders/katas/published-katas.ts';
 import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { findLeaks } from './find-leaks.ts';
 import { kataSecrets } from './secrets.ts';
+import { withholdSolutions } from './withhold-solutions.ts';
 
 const temp = tempFolderForFile();
 
@@ -32,6 +34,8 @@ async function load(name: string, json: object = { assignment: 'open', stages: [
     'kata.json': tinyJson(json),
     'solution/counter.ts': solution,
     'solution/hash.ts': helper,
+    'starter/step.ts': 'export const step = 1;\n',
+    'solution/step.ts': "export * from '../starter/step.ts';\n",
     'solution.mdx': commentary,
     'languages/python/starter/main.py': 'value_before_the_step = self.value\n',
     'languages/python/solution/main.py': python,
@@ -78,7 +82,7 @@ test('a sequel starts from the assignment’s starter, and its solution is withh
   for (const sequel of katas.slice(1)) {
     const { starter, solution: files, withheldBy } = publishKata(sequel, katas);
     expect(starter).toEqual({ ...loaded.starter, 'hash.ts': helper, 'own.ts': 'own' });
-    expect([Object.values(files), withheldBy?.slug]).toEqual([['', ''], 'tiny']);
+    expect([Object.values(files), withheldBy?.slug]).toEqual([['', '', ''], 'tiny']);
   }
 });
 
@@ -119,4 +123,16 @@ test('the search finds secrets in JSON, highlighted HTML, props and sealed suite
   expect(inFile('search.json')).toEqual([expect.stringContaining('impostors.yaml')]);
   for (const file of ['full.bin', 'project.json'])
     expect(inFile(file)).toContainEqual(expect.stringContaining('“counts up from a negative number”'));
+});
+
+test('browser code may import what the starter provides, but not the solution', async () => {
+  const generateBundle = withholdSolutions([published]).generateBundle as (this: object) => Promise<void>;
+  const bundle = (...paths: string[]): Promise<void> =>
+    generateBundle.call({
+      environment: { name: 'client' },
+      getModuleIds: () => paths.map((path) => toPosixPath(join(loaded.dir, path))),
+      getModuleInfo: () => null,
+    });
+  await expect(bundle('solution/step.ts', 'starter/step.ts')).resolves.toBeUndefined();
+  await expect(bundle('solution/counter.ts')).rejects.toThrow('which would publish it');
 });

@@ -3,6 +3,7 @@ import type { Plugin } from 'vite';
 import { CourseError } from '../../domain/course-error.ts';
 import { toPosixPath } from '../../domain/text.ts';
 import { readSourceFile } from '../../loaders/files/read-source.ts';
+import { reExportsStarter } from '../../loaders/katas/provided-files.ts';
 import type { PublishedKata } from '../../loaders/katas/published-katas.ts';
 import { displayPath } from '../../loaders/problems.ts';
 
@@ -54,7 +55,9 @@ export function withholdSolutions(katas: readonly PublishedKata[]): Plugin {
 async function isSecret({ dir, starter }: PublishedKata, path: string): Promise<boolean> {
   const [, name] =
     /^(?:solution|core-solution|starter|brought|hidden|impostors\/[^/]+)\/(.+)/.exec(path) ?? [];
-  return name !== undefined && starter[name] !== (await readSourceFile(`${dir}/${path}`));
+  if (name === undefined) return false;
+  const text = await readSourceFile(`${dir}/${path}`);
+  return text !== starter[name] && !reExportsStarter(name, text ?? '');
 }
 
 /** A module with the exports of `source`, each a component that explains why the figure is missing. */

@@ -14,6 +14,7 @@ import { listFolder, readFiles } from '../files/folder.ts';
 import { readJsonFile, readYamlFile } from '../files/data-file.ts';
 import { readImpostors } from './impostors.ts';
 import type { RawImpostor } from './impostors.ts';
+import { withProvidedFiles } from './provided-files.ts';
 import { collectProblems, displayPath } from '../problems.ts';
 
 /** The contents of a kata's folder. A part is `undefined` if it is missing or invalid. */
@@ -93,7 +94,8 @@ export async function readKataParts(dir: string, problems: string[]): Promise<Ka
   const kata = await readJsonFile(dir, 'kata.json', kataSchema, problems);
   if (kata) await checkLab(dir, kata, problems);
   const read = (part: string): Promise<Files | undefined> => readPart(dir, part, problems);
-  const [starter, samples, hidden, solution] = await Promise.all(folders.map(read));
+  const [starter, samples, hidden, written] = await Promise.all(folders.map(read));
+  const solution = written && withProvidedFiles(written, starter ?? {}, problems);
   const before = problems.length;
   const impostors = await readImpostors(dir, solution ?? {}, problems);
   if (impostors.length === 0 && problems.length === before && !kata?.draft)

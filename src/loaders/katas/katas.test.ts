@@ -50,6 +50,34 @@ it('overlays an impostor’s changed files on the solution', async () => {
   });
 });
 
+const step = 'export const step = 1;\n';
+const reExport = "export * from '../starter/step.ts';\n";
+
+it.each([
+  ['step.ts', reExport],
+  ['step.ts', 'export * from "../starter/step"'],
+  ['lib/step.ts', "export * from '../../starter/lib/step.ts';"],
+])('gives the solution the starter’s %s for %j', async (path, text) => {
+  const [kata] = await loadKatas(await course({ [`starter/${path}`]: step, [`solution/${path}`]: text }));
+  expect(kata?.solution[path]).toBe(step);
+  expect(kata?.impostors[0]?.files[path]).toBe(step);
+});
+
+it('keeps other re-exports, and adds no file that the solution omits', async () => {
+  const index = "export * from './counter.ts';\n";
+  const [kata] = await loadKatas(
+    await course({ 'starter/step.ts': step, 'starter/index.ts': step, 'solution/index.ts': index }),
+  );
+  expect(kata?.solution).toEqual({ 'counter.ts': tinyKata['solution/counter.ts'], 'index.ts': index });
+});
+
+it('rejects a re-export of a file that is missing, or that imports unsolved code', async () => {
+  expect(await loadError({ 'solution/step.ts': reExport })).toContain('`starter/step.ts` is missing');
+  expect(
+    await loadError({ 'solution/step.ts': reExport, 'starter/step.ts': "import './counter';" }),
+  ).toContain('imports `counter.ts`, which is not the same in the solution: copy `starter/step.ts` instead');
+});
+
 it('checks `lab.ts` against the components declared in `kata.json`', async () => {
   const lab = { 'lab.ts': 'export const ring = () => 1;' };
   expect(await loadError(lab)).toContain('name what it exports in `kata.json`');

@@ -152,7 +152,8 @@ function unusedSupport({ hidden = {} }: KataParts): string[] {
     .map((path) => `\`hidden/${path}\` is not imported by any suite: import it or remove it`);
 }
 
-const importsOf = (path: string, text: string): string[] =>
+/** The relative imports of the file at `path`, as paths from the same root, without extensions. */
+export const importsOf = (path: string, text: string): string[] =>
   [...text.matchAll(/(?:from|import)\s*\(?\s*['"](\.[^'"]+)['"]/g)].map(([, name = '']) =>
     posix.join(posix.dirname(path), name).replace(/\.[jt]s$/, ''),
   );

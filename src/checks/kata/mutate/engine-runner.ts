@@ -42,7 +42,12 @@ class EngineRunner implements TestRunner {
   async init(): Promise<void> {
     // Impostors are edits of the original solution and do not apply to the instrumented one.
     const original = await loadKata(join(courseRoot, this.#dir));
-    const solution = (await readFiles(join(process.cwd(), this.#dir, 'solution'))) ?? {};
+    const instrumented = await readFiles(join(process.cwd(), this.#dir, 'solution'));
+    // Files that the starter provides are not mutated, and may be only re-exports on disk.
+    const provided = Object.entries(original.solution).filter(
+      ([path, text]) => text === original.starter[path],
+    );
+    const solution = { ...instrumented, ...Object.fromEntries(provided) };
     const stages = await bundleSuites({ ...original, solution });
     const pool = createPool(await writeNodeEngine());
     const request = { files: withActiveMutant(solution, undefined), stages, limits: original.kata.limits };
