@@ -6,11 +6,11 @@ a-new-plan-beside-the-old:
   belief: 'Every daily request creates a new schedule.'
   edits:
     job-queue.ts:
-      - find: 'if (known) Object.assign(known[1], { time, job, seen });'
+      - find: 'if (existing) Object.assign(existing, { time, job, handledUntil });'
         put: ''
       - find: 'else schedules.push'
         put: 'schedules.push'
-      - find: 'const known = schedules.find(([other]) => other === name);'
+      - find: 'const existing = schedules.find((schedule) => schedule.name === name);'
         put: ''
 
 a-skipped-time-is-skipped:
@@ -30,12 +30,12 @@ all-missed-days:
   belief: 'Every missed day needs its own job.'
   edits:
     job-queue.ts:
-      - find: 'if (waiting) this.#remove(waiting);'
-        put: 'if (waiting && schedule.seen > at) this.#remove(waiting);'
-      - find: 'if (at <= schedule.seen) continue;'
+      - find: 'if (previous?.attempts.length === 0) this.#remove(previous);'
+        put: 'if (previous?.attempts.length === 0 && schedule.handledUntil > at) this.#remove(previous);'
+      - find: 'if (at <= schedule.handledUntil) continue;'
         put: |-
-          if (at <= schedule.seen) continue;
-          for (let day = at - 864e5; day > schedule.seen; day -= 864e5) this.#put({ job: schedule.job, at: day });
+          if (at <= schedule.handledUntil) continue;
+          for (let day = at - 864e5; day > schedule.handledUntil; day -= 864e5) this.#put({ job: schedule.job, at: day });
 
 answers-first:
   stage: asleep
@@ -47,9 +47,9 @@ answers-first:
       - find: |-
           this.#env.storage.set('state', this.#state);
           this.#env.storage.sync();
-          this.#env.reply(number, response);
+          this.#env.reply(requestId, response);
         put: |-
-          this.#env.reply(number, response);
+          this.#env.reply(requestId, response);
           this.#env.storage.set('state', this.#state);
           this.#env.storage.sync();
 
@@ -70,7 +70,7 @@ as-they-died:
   belief: 'Dead jobs are listed in the order they died.'
   edits:
     job-queue.ts:
-      - find: 'this.#state.dead.sort((a, b) => a.id - b.id);'
+      - find: 'this.#state.deadLetters.sort((a, b) => a.id - b.id);'
         put: ''
 
 begins-with-today:
@@ -80,8 +80,8 @@ begins-with-today:
   belief: 'A new schedule also runs for today.'
   edits:
     job-queue.ts:
-      - find: 'const seen = this.#env.now();'
-        put: 'const seen = this.#env.now() - 864e5;'
+      - find: 'const handledUntil = this.#env.now();'
+        put: 'const handledUntil = this.#env.now() - 864e5;'
 
 capped-after-the-draw:
   stage: again
@@ -90,10 +90,10 @@ capped-after-the-draw:
   belief: 'It makes no difference whether the cap or the jitter comes first.'
   edits:
     job-queue.ts:
-      - find: 'Math.min(HOUR, SECOND * 2 ** (entry.tries.length - 1))'
-        put: 'Math.min(4 * HOUR, SECOND * 2 ** (entry.tries.length - 1))'
+      - find: 'Math.min(MAX_BACKOFF, BASE_BACKOFF * 2 ** (entry.attempts.length - 1))'
+        put: 'Math.min(4 * MAX_BACKOFF, BASE_BACKOFF * 2 ** (entry.attempts.length - 1))'
       - find: 'this.#env.random.int(maxDelay / 2, maxDelay)'
-        put: 'Math.min(HOUR, this.#env.random.int(maxDelay / 2, maxDelay))'
+        put: 'Math.min(MAX_BACKOFF, this.#env.random.int(maxDelay / 2, maxDelay))'
 
 clocks-change-near-utc:
   stage: daily
@@ -102,8 +102,10 @@ clocks-change-near-utc:
   belief: 'Looking three hours either way is enough to find a daylight-saving change.'
   edits:
     daily.ts:
-      - find: '[zone(wall - DAY), zone(wall + DAY)]'
-        put: '[zone(wall - DAY / 8), zone(wall + DAY / 8)]'
+      - find: 'zone(wallTime - DAY)'
+        put: 'zone(wallTime - DAY / 8)'
+      - find: 'zone(wallTime + DAY)'
+        put: 'zone(wallTime + DAY / 8)'
 
 empty-key-is-none:
   stage: take
@@ -122,8 +124,8 @@ extends-the-old-end:
   belief: 'Extending adds leaseMs to the old expiry time.'
   edits:
     job-queue.ts:
-      - find: "if (request.op === 'extend') entry.until = now + this.#options.leaseMs;"
-        put: "if (request.op === 'extend') entry.until += this.#options.leaseMs;"
+      - find: 'entry.until = this.#env.now() + this.#options.leaseMs;'
+        put: 'entry.until += this.#options.leaseMs;'
 
 forgets-the-job-of-yesterday:
   stage: asleep
@@ -135,7 +137,7 @@ forgets-the-job-of-yesterday:
       - find: "this.#state = env.storage.get<State>('state') ?? empty;"
         put: |-
           this.#state = env.storage.get<State>('state') ?? empty;
-          for (const [, schedule] of this.#state.schedules) schedule.last = 0;
+          for (const schedule of this.#state.schedules) schedule.lastJobId = null;
 
 guard-compares-texts:
   stage: asleep
@@ -177,7 +179,7 @@ ids-from-what-is-left:
       - find: "this.#state = env.storage.get<State>('state') ?? empty;"
         put: |-
           this.#state = env.storage.get<State>('state') ?? empty;
-          this.#state.ids = Math.max(0, ...this.#state.jobs.map(({ id }) => id));
+          this.#state.lastId = Math.max(0, ...this.#state.jobs.map(({ id }) => id));
 
 ids-sorted-as-texts:
   stage: again
@@ -186,8 +188,8 @@ ids-sorted-as-texts:
   belief: 'The default order of `sort` will do for numbers.'
   edits:
     job-queue.ts:
-      - find: 'dead.sort((a, b) => a.id - b.id)'
-        put: 'dead.sort((a, b) => (`${a.id}` < `${b.id}` ? -1 : 1))'
+      - find: 'deadLetters.sort((a, b) => a.id - b.id)'
+        put: 'deadLetters.sort((a, b) => (`${a.id}` < `${b.id}` ? -1 : 1))'
 
 jitter-on-top:
   stage: again
@@ -206,8 +208,8 @@ jobs-without-a-key-are-one:
   belief: 'An undefined key is a key like any other.'
   edits:
     job-queue.ts:
-      - find: 'if (key !== undefined) this.#state.keys.push([key, id]);'
-        put: 'this.#state.keys.push([key as string, id]);'
+      - find: 'if (key !== undefined) this.#state.keys.push({ key, id });'
+        put: 'this.#state.keys.push({ key: key as string, id });'
 
 keys-of-what-waits:
   stage: take
@@ -216,8 +218,8 @@ keys-of-what-waits:
   belief: 'A key can be reused once its job is finished.'
   edits:
     job-queue.ts:
-      - find: 'const known = this.#state.keys.find(([other]) => other === key);'
-        put: 'const known = this.#state.keys.find(([other, id]) => other === key && this.#state.jobs.some((job) => job.id === id));'
+      - find: 'const duplicate = this.#state.keys.find((used) => used.key === key);'
+        put: 'const duplicate = this.#state.keys.find((used) => used.key === key && this.#state.jobs.some((job) => job.id === used.id));'
 
 lapsed-jobs-come-first:
   stage: lease
@@ -226,8 +228,8 @@ lapsed-jobs-come-first:
   belief: 'A job keeps its original due time after its lease expires.'
   edits:
     job-queue.ts:
-      - find: 'this.#release(entry, entry.until, EXPIRED)'
-        put: 'this.#release(entry, entry.due, EXPIRED)'
+      - find: 'this.#release(entry, entry.until, LEASE_EXPIRED)'
+        put: 'this.#release(entry, entry.due, LEASE_EXPIRED)'
 
 last-in-first-out:
   stage: take
@@ -246,8 +248,8 @@ lease-a-ms-longer:
   belief: 'A lease until 11:00 includes 11:00.'
   edits:
     job-queue.ts:
-      - find: 'entry.until <= this.#env.now()'
-        put: 'entry.until < this.#env.now()'
+      - find: 'until <= this.#env.now()'
+        put: 'until < this.#env.now()'
 
 lease-from-putting:
   stage: lease
@@ -256,8 +258,8 @@ lease-from-putting:
   belief: 'A lease starts when the job is due.'
   edits:
     job-queue.ts:
-      - find: 'const until = now + this.#options.leaseMs;'
-        put: 'const until = first.due + this.#options.leaseMs;'
+      - find: 'entry.until = now + this.#options.leaseMs;'
+        put: 'entry.until = entry.due + this.#options.leaseMs;'
 
 leases-end-with-the-queue:
   stage: asleep
@@ -288,8 +290,8 @@ no-backoff:
   belief: 'A second is long enough for anything to recover.'
   edits:
     job-queue.ts:
-      - find: 'const maxDelay = Math.min(HOUR, SECOND * 2 ** (entry.tries.length - 1));'
-        put: 'const maxDelay = SECOND;'
+      - find: 'const maxDelay = Math.min(MAX_BACKOFF, BASE_BACKOFF * 2 ** (entry.attempts.length - 1));'
+        put: 'const maxDelay = BASE_BACKOFF;'
 
 no-cap:
   stage: again
@@ -298,9 +300,9 @@ no-cap:
   belief: 'The delay can keep doubling.'
   edits:
     job-queue.ts:
-      - find: 'const maxDelay = Math.min(HOUR, SECOND * 2 ** (entry.tries.length - 1));'
-        put: 'const maxDelay = Math.min(2 ** 32, SECOND * 2 ** (entry.tries.length - 1));'
-      - find: 'const HOUR = 60 * MINUTE;'
+      - find: 'const maxDelay = Math.min(MAX_BACKOFF, BASE_BACKOFF * 2 ** (entry.attempts.length - 1));'
+        put: 'const maxDelay = Math.min(2 ** 32, BASE_BACKOFF * 2 ** (entry.attempts.length - 1));'
+      - find: 'const MAX_BACKOFF = 60 * MINUTE;'
         put: ''
 
 no-falsy-jobs:
@@ -310,8 +312,8 @@ no-falsy-jobs:
   belief: 'A falsy payload means that there is no job.'
   edits:
     job-queue.ts:
-      - find: 'if (!first) return null;'
-        put: 'if (!first?.job) return null;'
+      - find: 'if (!entry) return null;'
+        put: 'if (!entry?.job) return null;'
 
 no-jitter:
   stage: again
@@ -340,8 +342,8 @@ one-try-more:
   belief: 'The limit counts retries, not attempts.'
   edits:
     job-queue.ts:
-      - find: 'entry.tries.length < this.#options.tries'
-        put: 'entry.tries.length <= this.#options.tries'
+      - find: 'entry.attempts.length < this.#options.tries'
+        put: 'entry.attempts.length <= this.#options.tries'
 
 only-failures-count:
   stage: again
@@ -350,8 +352,8 @@ only-failures-count:
   belief: 'Only reported failures count as attempts.'
   edits:
     job-queue.ts:
-      - find: 'if (entry.tries.length < this.#options.tries) return;'
-        put: 'if (entry.tries.filter((one) => one.error !== EXPIRED).length < this.#options.tries) return;'
+      - find: 'if (entry.attempts.length < this.#options.tries) return;'
+        put: 'if (entry.attempts.filter((one) => one.error !== LEASE_EXPIRED).length < this.#options.tries) return;'
 
 priority-makes-due:
   stage: take
@@ -370,10 +372,10 @@ refusals-wake-the-job:
   belief: 'A duplicate put can make the job due sooner.'
   edits:
     job-queue.ts:
-      - find: 'if (known) return known[1];'
+      - find: 'if (duplicate) return duplicate.id;'
         put: |-
-          for (const job of this.#state.jobs) if (known && job.id === known[1]) job.due = Math.min(job.due, at);
-          if (known) return known[1];
+          for (const job of this.#state.jobs) if (duplicate && job.id === duplicate.id) job.due = Math.min(job.due, at);
+          if (duplicate) return duplicate.id;
 
 replaces-what-was-begun:
   stage: daily
@@ -382,8 +384,8 @@ replaces-what-was-begun:
   belief: 'Today’s job always replaces yesterday’s.'
   edits:
     job-queue.ts:
-      - find: 'id === schedule.last && tries.length === 0'
-        put: 'id === schedule.last && tries.length < 99'
+      - find: 'if (previous?.attempts.length === 0)'
+        put: 'if (previous)'
 
 retries-lose-their-priority:
   stage: again
@@ -392,10 +394,10 @@ retries-lose-their-priority:
   belief: 'A failed job is enqueued again with default settings.'
   edits:
     job-queue.ts:
-      - find: "if (request.op === 'fail') {"
+      - find: 'this.#release(entry, this.#env.now() + delay, request.error);'
         put: |-
-          if (request.op === 'fail') {
-            entry.priority = 0;
+          entry.priority = 0;
+          this.#release(entry, this.#env.now() + delay, request.error);
 
 strictly-by-priority:
   stage: take
@@ -414,10 +416,10 @@ taken-when-last-extended:
   belief: 'An attempt started `leaseMs` before its lease expires.'
   edits:
     job-queue.ts:
-      - find: 'last.error = error;'
+      - find: 'attempt.error = error;'
         put: |-
-          last.error = error;
-          last.at = entry.until - this.#options.leaseMs;
+          attempt.error = error;
+          attempt.at = entry.until - this.#options.leaseMs;
 
 the-date-of-utc:
   stage: daily
@@ -440,11 +442,11 @@ the-dead-free-their-keys:
     job-queue.ts:
       - find: |-
           this.#remove(entry);
-          this.#state.dead.push({ id: entry.id, job: entry.job, history: entry.tries });
+          this.#state.deadLetters.push({ id: entry.id, job: entry.job, history: entry.attempts });
         put: |-
           this.#remove(entry);
-          this.#state.keys = this.#state.keys.filter(([, id]) => id !== entry.id);
-          this.#state.dead.push({ id: entry.id, job: entry.job, history: entry.tries });
+          this.#state.keys = this.#state.keys.filter(({ id }) => id !== entry.id);
+          this.#state.deadLetters.push({ id: entry.id, job: entry.job, history: entry.attempts });
 
 the-dead-in-a-second-write:
   stage: asleep
@@ -456,11 +458,11 @@ the-dead-in-a-second-write:
       - find: "this.#state = env.storage.get<State>('state') ?? empty;"
         put: |-
           this.#state = env.storage.get<State>('state') ?? empty;
-          this.#state.dead = env.storage.get<Dead[]>('dead') ?? [];
+          this.#state.deadLetters = env.storage.get<DeadLetter[]>('dead') ?? [];
       - find: "this.#env.storage.set('state', this.#state);"
         put: |-
           this.#env.storage.set('state', this.#state);
-          this.#env.storage.set('dead', this.#state.dead);
+          this.#env.storage.set('dead', this.#state.deadLetters);
 
 the-late-may-finish:
   stage: lease
@@ -483,8 +485,8 @@ the-offset-of-today:
   belief: 'The current UTC offset applies to every day.'
   edits:
     daily.ts:
-      - find: 'momentOf(today + day * DAY + (hours * 60 + minutes) * MINUTE, zone)'
-        put: 'momentOf(today + day * DAY + (hours * 60 + minutes) * MINUTE, () => zone(now))'
+      - find: 'toInstant(today + day * DAY + timeOfDay, zone)'
+        put: 'toInstant(today + day * DAY + timeOfDay, () => zone(now))'
 
 the-second-counts:
   stage: daily
@@ -503,8 +505,8 @@ tokens-for-each-job:
   belief: 'The attempt number can serve as the token.'
   edits:
     job-queue.ts:
-      - find: 'const token = ++this.#state.tokens;'
-        put: 'const token = first.tries.length + 1;'
+      - find: 'entry.token = ++this.#state.lastToken;'
+        put: 'entry.token = entry.attempts.length + 1;'
 
 tokens-from-1-again:
   stage: asleep
@@ -514,7 +516,7 @@ tokens-from-1-again:
   edits:
     job-queue.ts:
       - find: "this.#state = env.storage.get<State>('state') ?? empty;"
-        put: "this.#state = { ...(env.storage.get<State>('state') ?? empty), tokens: 0 };"
+        put: "this.#state = { ...(env.storage.get<State>('state') ?? empty), lastToken: 0 };"
 
 utc-is-enough:
   stage: daily
@@ -525,8 +527,8 @@ utc-is-enough:
     daily.ts:
       - find: 'const today = Math.floor((now + zone(now) * MINUTE) / DAY) * DAY;'
         put: 'const today = Math.floor(now / DAY) * DAY;'
-      - find: 'momentOf(today + day * DAY + (hours * 60 + minutes) * MINUTE, zone)'
-        put: 'momentOf(today + day * DAY + (hours * 60 + minutes) * MINUTE, (ms) => 0 * zone(ms))'
+      - find: 'toInstant(today + day * DAY + timeOfDay, zone)'
+        put: 'toInstant(today + day * DAY + timeOfDay, (ms) => 0 * zone(ms))'
 
 waits-double-too-soon:
   stage: again
@@ -535,8 +537,8 @@ waits-double-too-soon:
   belief: 'The exponent starts at 1.'
   edits:
     job-queue.ts:
-      - find: '2 ** (entry.tries.length - 1)'
-        put: '2 ** entry.tries.length'
+      - find: '2 ** (entry.attempts.length - 1)'
+        put: '2 ** entry.attempts.length'
 
 waits-drawn-again:
   stage: asleep
@@ -549,7 +551,7 @@ waits-drawn-again:
         put: |-
           this.#state = env.storage.get<State>('state') ?? empty;
           for (const entry of this.#state.jobs)
-            if (entry.token === null && entry.tries.length === 1) entry.due = env.now() + env.random.int(500, 1_000);
+            if (entry.token === null && entry.attempts.length === 1) entry.due = env.now() + env.random.int(500, 1_000);
 
 whole-hours:
   stage: daily
@@ -558,8 +560,8 @@ whole-hours:
   belief: 'UTC offsets are whole hours.'
   edits:
     daily.ts:
-      - find: 'wall - minutes * MINUTE'
-        put: 'wall - Math.round(minutes / 60) * 60 * MINUTE'
+      - find: 'wallTime - minutes * MINUTE'
+        put: 'wallTime - Math.round(minutes / 60) * 60 * MINUTE'
 
 writes-nothing-down:
   stage: asleep
@@ -578,8 +580,8 @@ same-time-keeps-old-job:
   belief: A schedule with the same name and time is a duplicate.
   edits:
     job-queue.ts:
-      - find: if (known) Object.assign(known[1], { time, job, seen });
-        put: 'if (known) Object.assign(known[1], known[1].time === time ? {} : { time, job, seen });'
+      - find: if (existing) Object.assign(existing, { time, job, handledUntil });
+        put: 'if (existing) Object.assign(existing, existing.time === time ? {} : { time, job, handledUntil });'
 
 compares-jobs-as-strings:
   stage: daily
@@ -588,10 +590,10 @@ compares-jobs-as-strings:
   belief: Two jobs are equal if they convert to the same string.
   edits:
     job-queue.ts:
-      - find: if (known) Object.assign(known[1], { time, job, seen });
+      - find: if (existing) Object.assign(existing, { time, job, handledUntil });
         put: |-
-          if (known && known[1].time === time && String(known[1].job) === String(job)) return true;
-          if (known) Object.assign(known[1], { time, job, seen });
+          if (existing && existing.time === time && String(existing.job) === String(job)) return true;
+          if (existing) Object.assign(existing, { time, job, handledUntil });
 
 merges-old-and-new-job:
   stage: daily
@@ -600,12 +602,12 @@ merges-old-and-new-job:
   belief: Updating a schedule merges the new payload into the old one.
   edits:
     job-queue.ts:
-      - find: if (known) Object.assign(known[1], { time, job, seen });
+      - find: if (existing) Object.assign(existing, { time, job, handledUntil });
         put: |-
-          const old = known?.[1].job;
+          const old = existing?.job;
           if (old?.constructor === Object && job?.constructor === Object)
             job = Object.assign({}, old, job);
-          if (known) Object.assign(known[1], { time, job, seen });
+          if (existing) Object.assign(existing, { time, job, handledUntil });
 
 null-keeps-old-job:
   stage: daily
@@ -614,8 +616,8 @@ null-keeps-old-job:
   belief: A job of null means that the job does not change.
   edits:
     job-queue.ts:
-      - find: if (known) Object.assign(known[1], { time, job, seen });
-        put: 'if (known) Object.assign(known[1], { time, job: job ?? known[1].job, seen });'
+      - find: if (existing) Object.assign(existing, { time, job, handledUntil });
+        put: 'if (existing) Object.assign(existing, { time, job: job ?? existing.job, handledUntil });'
 
 keys-ignore-case:
   stage: take
@@ -624,8 +626,8 @@ keys-ignore-case:
   belief: Case does not matter in a key.
   edits:
     job-queue.ts:
-      - find: this.#state.keys.find(([other]) => other === key)
-        put: this.#state.keys.find(([other]) => other.toLowerCase() === key?.toLowerCase())
+      - find: this.#state.keys.find((used) => used.key === key)
+        put: this.#state.keys.find((used) => used.key.toLowerCase() === key?.toLowerCase())
 
 names-ignore-case:
   stage: daily
@@ -634,8 +636,8 @@ names-ignore-case:
   belief: Case does not matter in a name.
   edits:
     job-queue.ts:
-      - find: schedules.find(([other]) => other === name)
-        put: schedules.find(([other]) => other.toLowerCase() === name.toLowerCase())
+      - find: schedules.find((schedule) => schedule.name === name)
+        put: schedules.find((schedule) => schedule.name.toLowerCase() === name.toLowerCase())
 
 keys-are-trimmed:
   stage: take
@@ -644,8 +646,8 @@ keys-are-trimmed:
   belief: Spaces around a key are a typing mistake.
   edits:
     job-queue.ts:
-      - find: this.#state.keys.find(([other]) => other === key)
-        put: this.#state.keys.find(([other]) => other.trim() === key?.trim())
+      - find: this.#state.keys.find((used) => used.key === key)
+        put: this.#state.keys.find((used) => used.key.trim() === key?.trim())
 
 names-are-trimmed:
   stage: daily
@@ -654,8 +656,8 @@ names-are-trimmed:
   belief: Spaces around a name are a typing mistake.
   edits:
     job-queue.ts:
-      - find: schedules.find(([other]) => other === name)
-        put: schedules.find(([other]) => other.trim() === name.trim())
+      - find: schedules.find((schedule) => schedule.name === name)
+        put: schedules.find((schedule) => schedule.name.trim() === name.trim())
 
 keys-are-normalized:
   stage: take
@@ -664,8 +666,8 @@ keys-are-normalized:
   belief: Two keys that look the same are the same.
   edits:
     job-queue.ts:
-      - find: this.#state.keys.find(([other]) => other === key)
-        put: this.#state.keys.find(([other]) => other.normalize() === key?.normalize())
+      - find: this.#state.keys.find((used) => used.key === key)
+        put: this.#state.keys.find((used) => used.key.normalize() === key?.normalize())
 
 names-are-normalized:
   stage: daily
@@ -674,8 +676,8 @@ names-are-normalized:
   belief: Two names that look the same are the same.
   edits:
     job-queue.ts:
-      - find: schedules.find(([other]) => other === name)
-        put: schedules.find(([other]) => other.normalize() === name.normalize())
+      - find: schedules.find((schedule) => schedule.name === name)
+        put: schedules.find((schedule) => schedule.name.normalize() === name.normalize())
 
 daily-shares-keys-with-put:
   stage: daily
@@ -684,10 +686,8 @@ daily-shares-keys-with-put:
   belief: The name and the due time make a key that no client uses.
   edits:
     job-queue.ts:
-      - find: for (const [, schedule] of
-        put: for (const [name, schedule] of
       - find: 'this.#put({ job: schedule.job, at })'
-        put: 'this.#put({ job: schedule.job, at, key: `${name}:${at}` })'
+        put: 'this.#put({ job: schedule.job, at, key: `${schedule.name}:${at}` })'
 
 replaces-any-equal-job:
   stage: daily
@@ -696,10 +696,8 @@ replaces-any-equal-job:
   belief: The job of an earlier day can be found by its payload.
   edits:
     job-queue.ts:
-      - find: id === schedule.last && tries
-        put: JSON.stringify(job) === JSON.stringify(schedule.job) && tries
-      - find: find(({ id, tries })
-        put: find(({ job, tries })
+      - find: ({ id }) => id === schedule.lastJobId
+        put: ({ job, attempts }) => JSON.stringify(job) === JSON.stringify(schedule.job) && attempts.length === 0
 
 keys-expire:
   stage: take
@@ -708,11 +706,11 @@ keys-expire:
   belief: No client retries after a month.
   edits:
     job-queue.ts:
-      - find: const known = this.#state.keys
+      - find: const duplicate = this.#state.keys
         put: |-
-          if (this.#env.now() > 30 * 24 * HOUR)
-            this.#state.keys = this.#state.keys.filter(([, id]) => this.#state.jobs.some((entry) => entry.id === id));
-          const known = this.#state.keys
+          if (this.#env.now() > 30 * 24 * 60 * MINUTE)
+            this.#state.keys = this.#state.keys.filter(({ id }) => this.#state.jobs.some((entry) => entry.id === id));
+          const duplicate = this.#state.keys
 
 keeps-100-keys:
   stage: take
@@ -721,8 +719,8 @@ keeps-100-keys:
   belief: Only recent keys are retried.
   edits:
     job-queue.ts:
-      - find: this.#state.keys.push([key, id]);
-        put: this.#state.keys = [...this.#state.keys.slice(-99), [key, id]];
+      - find: this.#state.keys.push({ key, id });
+        put: this.#state.keys = [...this.#state.keys.slice(-99), { key, id }];
 
 finish-removes-equal-jobs:
   stage: take
@@ -760,11 +758,11 @@ ids-in-a-second-write:
       - find: this.#env.storage.set('state', this.#state);
         put: |-
           this.#env.storage.set('state', this.#state);
-          this.#env.storage.set('ids', this.#state.ids);
+          this.#env.storage.set('lastId', this.#state.lastId);
       - find: ?? empty;
         put: |-
           ?? empty;
-          this.#state.ids = env.storage.get<State['ids']>('ids') ?? empty.ids;
+          this.#state.lastId = env.storage.get<State['lastId']>('lastId') ?? empty.lastId;
 
 priority-rounded:
   stage: take
@@ -783,10 +781,10 @@ dead-daily-ends-schedule:
   belief: A daily job that is dead would only fail again tomorrow.
   edits:
     job-queue.ts:
-      - find: this.#state.dead.sort(
+      - find: this.#state.deadLetters.sort(
         put: |-
-          this.#state.schedules = this.#state.schedules.filter(([, schedule]) => schedule.last !== entry.id);
-          this.#state.dead.sort(
+          this.#state.schedules = this.#state.schedules.filter((schedule) => schedule.lastJobId !== entry.id);
+          this.#state.deadLetters.sort(
 
 daily-jobs-share-tries:
   stage: daily
@@ -795,11 +793,11 @@ daily-jobs-share-tries:
   belief: A daily job is one job, so its tries add up.
   edits:
     job-queue.ts:
-      - find: 'schedule.last = this.#put({ job: schedule.job, at });'
+      - find: 'schedule.lastJobId = this.#put({ job: schedule.job, at });'
         put: |-
-          const before = this.#state.dead.find(({ id }) => id === schedule.last);
-          schedule.last = this.#put({ job: schedule.job, at });
-          if (before) this.#state.jobs.at(-1)?.tries.push(...before.history);
+          const before = this.#state.deadLetters.find(({ id }) => id === schedule.lastJobId);
+          schedule.lastJobId = this.#put({ job: schedule.job, at });
+          if (before) this.#state.jobs.at(-1)?.attempts.push(...before.history);
 
 guard-skips-the-same-value:
   stage: asleep
@@ -843,7 +841,7 @@ restart-loses-history-times:
   edits:
     job-queue.ts:
       - find: ?? empty;
-        put: ?? empty; for (const e of this.#state.jobs) for (const t of e.tries) t.at = Math.floor(t.at/1000)*1000;
+        put: ?? empty; for (const e of this.#state.jobs) for (const t of e.attempts) t.at = Math.floor(t.at/1000)*1000;
 
 restart-drops-dead-keys:
   stage: asleep
@@ -853,4 +851,4 @@ restart-drops-dead-keys:
   edits:
     job-queue.ts:
       - find: ?? empty;
-        put: ?? empty; this.#state.keys = this.#state.keys.filter(([, id]) => !this.#state.dead.some((dead) => dead.id === id));
+        put: ?? empty; this.#state.keys = this.#state.keys.filter(({ id }) => !this.#state.deadLetters.some((dead) => dead.id === id));

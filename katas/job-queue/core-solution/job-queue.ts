@@ -1,8 +1,11 @@
 import type { Env } from 'lockstep/kit';
-import type { Daily, Dead, Fail, Hold, Job, Put, QueueOptions, Request, Task, Try } from './api';
+import type { Daily, Fail, Job, Put, QueueOptions, Request, Task } from './api';
+import type { Dead as DeadLetter, Hold as FinishOrExtend, Try as Attempt } from './api';
 
 const MINUTE = 60_000;
 const DAY = 24 * 60 * MINUTE;
+const BASE_BACKOFF = 1_000;
+const MAX_BACKOFF = 60 * MINUTE;
 
 interface Entry {
   id: number;
@@ -11,16 +14,16 @@ interface Entry {
   priority: number;
   token: number | null;
   until: number;
-  history: Try[];
+  history: Attempt[];
 }
 
 interface State {
   lastId: number;
   lastToken: number;
   jobs: Entry[];
-  dead: Dead[];
+  deadLetters: DeadLetter[];
   keys: Record<string, number>;
-  schedules: Record<string, { job: Job; next: number; lastId: number }>;
+  schedules: Record<string, { job: Job; nextRun: number; lastJobId: number }>;
 }
 
 export class JobQueue {
@@ -31,7 +34,7 @@ export class JobQueue {
   constructor(env: Env, options: QueueOptions) {
     this.#env = env;
     this.#options = options;
-    const empty = { lastId: 0, lastToken: 0, jobs: [], dead: [], keys: {}, schedules: {} };
+    const empty = { lastId: 0, lastToken: 0, jobs: [], deadLetters: [], keys: {}, schedules: {} };
     this.#state = env.storage.get<State>('state') ?? empty;
   }
 
@@ -50,9 +53,9 @@ export class JobQueue {
   #handle(request: Request): unknown {
     if (request.op === 'put') return this.#put(request);
     if (request.op === 'take') return this.#take(request.worker);
-    if (request.op === 'dead') return this.#state.dead;
-    if (request.op === 'daily') return this.#daily(request);
-    return this.#update(request);
+    if (request.op === 'dead') return this.#state.deadLetters;
+    if (request.op === 'daily') return this.#setSchedule(request);
+    return this.#updateLeased(request);
   }
 
   #put({ job, key, at = this.#env.now(), priority = 0 }: Put): number {
@@ -77,13 +80,13 @@ export class JobQueue {
     return { id: entry.id, job: entry.job, token: entry.token, until: entry.until };
   }
 
-  #update(request: Hold | Fail): boolean {
+  #updateLeased(request: FinishOrExtend | Fail): boolean {
     const entry = this.#state.jobs.find(({ id, token }) => id === request.id && token === request.token);
     if (!entry) return false;
     if (request.op === 'fail') {
       const attempt = entry.history.at(-1);
       if (attempt) attempt.error = request.error;
-      const maxDelay = Math.min(60 * MINUTE, 1_000 * 2 ** (entry.history.length - 1));
+      const maxDelay = Math.min(MAX_BACKOFF, BASE_BACKOFF * 2 ** (entry.history.length - 1));
       entry.due = this.#env.now() + this.#env.random.int(maxDelay / 2, maxDelay);
       this.#release(entry);
     } else if (request.op === 'extend') entry.until = this.#env.now() + this.#options.leaseMs;
@@ -95,24 +98,24 @@ export class JobQueue {
     entry.token = null;
     if (entry.history.length < this.#options.tries) return;
     this.#state.jobs = this.#state.jobs.filter((other) => other !== entry);
-    this.#state.dead.push({ id: entry.id, job: entry.job, history: entry.history });
+    this.#state.deadLetters.push({ id: entry.id, job: entry.job, history: entry.history });
   }
 
-  #daily({ name, time, job }: Daily): true {
+  #setSchedule({ name, time, job }: Daily): true {
     const now = this.#env.now();
     const [hours = 0, minutes = 0] = time.split(':').map(Number);
     const today = now - (now % DAY) + (hours * 60 + minutes) * MINUTE;
-    this.#state.schedules[name] = { job, next: today > now ? today : today + DAY, lastId: 0 };
+    this.#state.schedules[name] = { job, nextRun: today > now ? today : today + DAY, lastJobId: 0 };
     return true;
   }
 
   #enqueueDailyJobs(): void {
     for (const schedule of Object.values(this.#state.schedules))
-      for (; schedule.next <= this.#env.now(); schedule.next += DAY) {
+      for (; schedule.nextRun <= this.#env.now(); schedule.nextRun += DAY) {
         this.#state.jobs = this.#state.jobs.filter(
-          ({ id, history }) => id !== schedule.lastId || history.length > 0,
+          ({ id, history }) => id !== schedule.lastJobId || history.length > 0,
         );
-        schedule.lastId = this.#put({ op: 'put', job: schedule.job, at: schedule.next });
+        schedule.lastJobId = this.#put({ op: 'put', job: schedule.job, at: schedule.nextRun });
       }
   }
 }
