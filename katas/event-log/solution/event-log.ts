@@ -5,7 +5,7 @@ import { Journal } from './journal';
 import { Partition } from './partition';
 
 /** A producer's last sequence number and the position that was acknowledged for it. */
-interface Sent {
+interface ProducerState {
   number: number;
   place: Place;
 }
@@ -22,7 +22,7 @@ interface RecordEntry {
 type Entry =
   | RecordEntry
   | { kind: 'bounds'; partition: number; begin: number; end: number }
-  | { kind: 'producer'; producer: string | undefined; sent: Sent }
+  | { kind: 'producer'; producer: string | undefined; sent: ProducerState }
   | { kind: 'group'; name: string; group: Group };
 
 /** Opens the log stored in the files, or an empty log if they are new. */
@@ -32,7 +32,7 @@ class Log implements EventLog {
   readonly #now: () => number;
   readonly #tombstoneMs: number;
   readonly #partitions: readonly Partition[];
-  readonly #producers = new Map<string | undefined, Sent>();
+  readonly #producers = new Map<string | undefined, ProducerState>();
   readonly #groups = new Map<string, Group>();
   readonly #journal: Journal<Entry>;
   /** The round-robin counter for records without a key. */
@@ -119,6 +119,7 @@ class Log implements EventLog {
     return this.#groups.get(name) ?? emptyGroup(this.#partitions.length);
   }
 
+  /** Rebalances the group's partitions across `members`, and starts a new generation. */
   #share(name: string, members: readonly string[]): void {
     const group = this.#group(name);
     const owners = rebalance(group.owners, members);

@@ -26,6 +26,7 @@ export const readFrames = (bytes: Uint8Array): unknown[] => {
   return entries;
 };
 
+/** The CRC of each byte value. 0xedb88320 is the CRC-32 polynomial, with its bits reversed. */
 const table = Uint32Array.from({ length: 256 }, (_, byte) => {
   for (let bit = 0; bit < 8; bit++) byte = (byte >>> 1) ^ (byte & 1 ? 0xedb88320 : 0);
   return byte;

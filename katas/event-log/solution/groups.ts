@@ -23,6 +23,7 @@ export const rebalance = (owners: Group['owners'], members: readonly string[]): 
     counts.set(member, (counts.get(member) ?? 0) + 1);
     return member;
   };
+  // First each owner keeps as many partitions as it may. Then the rest go to the least loaded members.
   const kept = owners.map((owner) => (mayKeep(counts.get(owner)) ? give(owner) : null));
   return kept.map((owner) => owner ?? (members.length === 0 ? null : give(leastLoaded(counts))));
 };

@@ -8,18 +8,18 @@ interface Snapshot<Entry> {
 }
 
 /** Any later frame. Its version distinguishes it from a stale frame left by an earlier use of the file. */
-interface Addition<Entry> {
+interface AppendedEntry<Entry> {
   version: number;
   entry: Entry;
 }
 
 /** The valid part of a file. Its version is 0 if there is none. */
-interface Found<Entry> extends Snapshot<Entry> {
+interface RecoveredFile<Entry> extends Snapshot<Entry> {
   file: LogFile;
 }
 
-const recover = <Entry>(file: LogFile): Found<Entry> => {
-  const [snapshot, ...later] = readFrames(file.read()) as [Snapshot<Entry>?, ...Addition<Entry>[]];
+const recover = <Entry>(file: LogFile): RecoveredFile<Entry> => {
+  const [snapshot, ...later] = readFrames(file.read()) as [Snapshot<Entry>?, ...AppendedEntry<Entry>[]];
   const { version, entries } = snapshot ?? { version: 0, entries: [] };
   const current = later.filter((addition) => addition.version === version);
   return { file, version, entries: [...entries, ...current.map(({ entry }) => entry)] };
@@ -37,7 +37,10 @@ export class Journal<Entry> {
   /** Replays the stored entries through `apply`. */
   constructor(file: (name: string) => LogFile, apply: (entry: Entry) => void) {
     const found = ['log-a', 'log-b'].map((name) => recover<Entry>(file(name)));
-    const [newest, other] = found.sort((a, b) => b.version - a.version) as [Found<Entry>, Found<Entry>];
+    const [newest, other] = found.sort((a, b) => b.version - a.version) as [
+      RecoveredFile<Entry>,
+      RecoveredFile<Entry>,
+    ];
     this.#file = newest.file;
     this.#spare = other.file;
     this.#version = newest.version;
