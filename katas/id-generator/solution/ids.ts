@@ -12,9 +12,10 @@ export interface Ids {
 const epoch = Date.UTC(2020, 0, 1);
 /** The first time that no longer fits into 41 bits: in September 2089. */
 const end = epoch + 2 ** 41;
+/** How many IDs fit into one millisecond. */
 const sequences = 2 ** 12;
 
-/** Generates IDs in time order. It uses the clock only if that is not behind the last ID. */
+/** Generates IDs in time order. While the clock is behind the last ID, `next` returns how long to wait. */
 export function createIds({ machine, now, from = epoch, until = end }: IdOptions): Ids {
   const limit = Math.min(until, end);
   // The timestamp and sequence number of the next ID, if the clock does not advance.
@@ -26,6 +27,7 @@ export function createIds({ machine, now, from = epoch, until = end }: IdOptions
       else if (sequence === sequences) [time, sequence] = [time + 1, 0];
       if (time >= limit) return { waitMs: Infinity };
       if (clock < time) return { waitMs: time - clock };
+      // The Snowflake layout: 41 bits of time, 10 of machine number and 12 of sequence number.
       return (BigInt(time - epoch) << 22n) | (BigInt(machine) << 12n) | BigInt(sequence++);
     },
   };

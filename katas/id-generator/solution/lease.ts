@@ -9,11 +9,12 @@ export interface Lease {
   until: number;
 }
 
+/** One value holds the end time of every machine number's last lease, so one compare-and-set is enough. */
 const key = 'ends of leases, by machine';
 
 /**
- * Takes the number whose last lease ends first. The new lease starts when that one ends, or now if that is later, so
- * not even a paused machine or one with a slow clock shares a timestamp with another.
+ * Leases the machine number whose last lease ends first. The new lease starts when that one ends, or now if that is
+ * later. So two holders of a number never share a timestamp, even if one was paused or has a slow clock.
  */
 export async function lease(
   store: Store,
