@@ -16,7 +16,7 @@ export const decided = (id: string, commit: boolean, services: Services): Order 
   awaited: services,
 });
 
-/** A saga at one service. Past the last or before the first there is none, and the saga is finished. */
+/** A saga that waits for one service. Past either end of the list, `service` is undefined and the saga is over. */
 const saga = (type: 'step' | 'undo', id: string, service: string | undefined): Order => ({
   message: { type, id },
   awaited: service === undefined ? [] : [service],

@@ -53,7 +53,7 @@ export class Service {
     }
   }
 
-  /** Whether the order has a unit. Only a new order can get one. */
+  /** Gives a new order a unit if one is free, and returns whether the order has one. It is idempotent. */
   #claim(id: string, reservation: Reservation): boolean {
     if (!this.#reservations.has(id)) this.#record(id, this.#units().free > 0 ? reservation : 'none');
     return this.#reservations.get(id) !== 'none';
