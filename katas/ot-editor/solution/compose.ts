@@ -17,7 +17,7 @@ export function compose(first: Operation, second: Operation): Operation {
   const [earlier, later] = [new Reader(one), new Reader(other)];
   const result = new Builder();
   while (earlier.next !== undefined || later.next !== undefined) {
-    // The first's deletes and the second's inserts do not touch the intermediate text.
+    // What `first` deletes and what `second` inserts is not in the text between the two, so it is copied.
     if (typeof earlier.next === 'object') result.add(earlier.take());
     else if (typeof later.next === 'string') result.add(later.take());
     else overlap(earlier, later, result);
@@ -25,7 +25,7 @@ export function compose(first: Operation, second: Operation): Operation {
   return result.finish();
 }
 
-/** Characters of the intermediate text: retained or inserted by the first, retained or deleted by the second. */
+/** Composes a run of characters that `earlier` retains or inserts, and that `later` then retains or deletes. */
 const overlap = (earlier: Reader, later: Reader, result: Builder): void => {
   const size = Math.min(sizeOf(earlier.next ?? 0), sizeOf(later.next ?? 0));
   const [before, after] = [earlier.take(size), later.take(size)];

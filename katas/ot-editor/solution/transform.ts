@@ -26,14 +26,14 @@ export function transform(a: Operation, b: Operation): [Operation, Operation] {
   return [afterTheirs.finish(), afterOurs.finish()];
 }
 
-/** The other side retains the inserted text. */
+/** Transforms an insert: its own side still inserts the text, and the other side retains it. */
 const insert = (from: Reader, same: Builder, opposite: Builder): void => {
   const text = from.take() as string;
   same.insert(text);
   opposite.retain(lengthOf(text));
 };
 
-/** Characters of the original text. If one side deletes them, the other has nothing to do. */
+/** Transforms a run of the original characters. If one side deletes them, the other has nothing left to do. */
 const walk = (ours: Reader, theirs: Reader, afterTheirs: Builder, afterOurs: Builder): void => {
   // Neither reader is at its end, because both operations span the same length.
   const size = Math.min(sizeOf(ours.next ?? 0), sizeOf(theirs.next ?? 0));
