@@ -1,4 +1,4 @@
-/** Counts elapsed ms. A step back of `now` counts as no time, and counting continues from the new reading. */
+/** A clock of elapsed ms that never goes back. If `now` is set back, it continues from the new reading. */
 export function monotonicClock(now: () => number): () => number {
   let [last, passed] = [now(), 0];
   return () => {

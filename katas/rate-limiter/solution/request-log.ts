@@ -26,7 +26,10 @@ export class RequestLog {
     }
   }
 
-  /** The time of the request at which the total cost, from the oldest, reaches `place`; Infinity if it never does. */
+  /**
+   * Adds up the costs from the oldest request on, and returns the time of the request at which the sum reaches
+   * `place`. Returns Infinity if it never does.
+   */
   timeOf(place: number): number {
     let [entry, left] = [this.#oldest, place];
     while (entry && left > entry.cost) {
