@@ -6,8 +6,8 @@ a-failure-waits-until-it-is-late:
   belief: A failed shard may recover before the timeout.
   edits:
     search-all.ts:
-      - find: answers.set(shard, await ask(shard));
-        put: answers.set(shard, await ask(shard).catch(() => new Promise<never>(() => {})));
+      - find: responses.set(shard, await request(shard));
+        put: responses.set(shard, await request(shard).catch(() => new Promise<never>(() => {})));
 
 a-hyphen-makes-two-terms:
   stage: find
@@ -55,8 +55,8 @@ a-phrase-is-its-pairs:
   belief: If each adjacent pair occurs somewhere, the phrase occurs.
   edits:
     index-of-texts.ts:
-      - find: return first.some((position) => all.every((positions, i) => positions.includes(position + i)));
-        put: return first.length > 0 && all.slice(1).every((positions, i) => positions.some((position) => all[i]?.includes(position - 1)));
+      - find: return starts.some((start) => positionsByWord.every((positions, i) => positions.includes(start + i)));
+        put: return starts.length > 0 && positionsByWord.slice(1).every((positions, i) => positions.some((position) => positionsByWord[i]?.includes(position - 1)));
 
 a-phrase-is-its-words:
   stage: find
@@ -65,7 +65,7 @@ a-phrase-is-its-words:
   belief: A document with all the words contains the phrase.
   edits:
     index-of-texts.ts:
-      - find: positions.includes(position + i)
+      - find: positions.includes(start + i)
         put: positions.length > 0
 
 a-text-for-each-mention:
@@ -75,8 +75,8 @@ a-text-for-each-mention:
   belief: Each occurrence of a word is a hit.
   edits:
     index-of-texts.ts:
-      - find: const found = new Set(alternatives.flatMap((terms) => this.#find(terms)));
-        put: const found = alternatives.flatMap((terms) => this.#find(terms)).flatMap((doc) => wanted.flatMap((word) => this.#positionsOf(word, doc)).map(() => doc));
+      - find: const matches = new Set(alternatives.flatMap((terms) => this.#match(terms)));
+        put: const matches = alternatives.flatMap((terms) => this.#match(terms)).flatMap((doc) => words.flatMap((word) => this.#positionsOf(word, doc)).map(() => doc));
 
 a-word-has-one-place:
   stage: find
@@ -85,8 +85,8 @@ a-word-has-one-place:
   belief: Only a word’s first position matters.
   edits:
     index-of-texts.ts:
-      - find: positions.includes(position + i)
-        put: positions[0] === position + i
+      - find: positions.includes(start + i)
+        put: positions[0] === start + i
 
 adds-up-in-a-plain-object:
   stage: shards
@@ -108,9 +108,9 @@ all-texts-are-as-long:
   test: scores a document with BM25
   belief: A document’s length does not affect its score.
   edits:
-    index-of-texts.ts:
-      - find: const relative = (doc.length * docs) / length;
-        put: 'const relative = docs > length ? 0 : 1;'
+    bm25.ts:
+      - find: const B = 0.75;
+        put: const B = 0;
 
 an-alternative-without-wishes-ends-the-query:
   stage: find
@@ -119,10 +119,10 @@ an-alternative-without-wishes-ends-the-query:
   belief: An alternative with only excluded terms ends the query.
   edits:
     index-of-texts.ts:
-      - find: const found = new Set(alternatives.flatMap((terms) => this.#find(terms)));
+      - find: const matches = new Set(alternatives.flatMap((terms) => this.#match(terms)));
         put: |-
           const end = alternatives.findIndex((terms) => terms.length > 0 && terms.every(({ isExcluded }) => isExcluded));
-          const found = new Set(alternatives.slice(0, end < 0 ? undefined : end).flatMap((terms) => this.#find(terms)));
+          const matches = new Set(alternatives.slice(0, end < 0 ? undefined : end).flatMap((terms) => this.#match(terms)));
 
 asks-again-who-was-late:
   stage: shards
@@ -131,7 +131,7 @@ asks-again-who-was-late:
   belief: A shard that missed the first round can join the second.
   edits:
     search-all.ts:
-      - find: await gather([...counted.keys()], (shard)
+      - find: await gather(responsive, (shard)
         put: await gather(shards, (shard)
 
 begins-with-the-first-word:
@@ -153,8 +153,8 @@ counts-a-word-as-often-as-it-is-asked-for:
   belief: A word that is typed twice counts twice.
   edits:
     query.ts:
-      - find: return [...new Set(wanted.flatMap(({ words }) => words))];
-        put: return wanted.flatMap(({ words }) => words);
+      - find: return [...new Set(included.flatMap(({ words }) => words))];
+        put: return included.flatMap(({ words }) => words);
 
 counts-mentions:
   stage: rank
@@ -162,9 +162,9 @@ counts-mentions:
   test: scores a document with BM25
   belief: The score grows linearly with the term frequency.
   edits:
-    index-of-texts.ts:
-      - find: score += (idf * 2.2 * tf) / (tf + 0.3 + 0.9 * relative);
-        put: score += idf * tf;
+    bm25.ts:
+      - find: return (idf * termFrequency * (K1 + 1)) / (termFrequency + K1 * lengthNorm);
+        put: return idf * termFrequency;
 
 counts-who-answers-after-all:
   stage: shards
@@ -173,12 +173,12 @@ counts-who-answers-after-all:
   belief: No response can arrive after its round has ended.
   edits:
     search-all.ts:
-      - find: '  const found ='
+      - find: '  const hitsByShard ='
         put: |2-
-            const asked = counted.size;
-            const found =
-      - find: found.size < shards.length
-        put: counted.size < shards.length || found.size < asked
+            const asked = statsByShard.size;
+            const hitsByShard =
+      - find: hitsByShard.size < shards.length
+        put: statsByShard.size < shards.length || hitsByShard.size < asked
 
 crossed-out-for-ever:
   stage: change
@@ -189,10 +189,10 @@ crossed-out-for-ever:
     index-of-texts.ts:
       - find: return this.#docs.get(doc.id) === doc;
         put: return this.#docs.get(doc.id) === doc && !this.#gone.has(doc.id);
-      - find: '  #length = 0;'
+      - find: '  #totalLength = 0;'
         put: |-
           readonly #gone = new Set<string>();
-          #length = 0;
+          #totalLength = 0;
       - find: '    if (!doc) return false;'
         put: |-
           if (!doc) return false;
@@ -225,10 +225,10 @@ excluded-for-all:
   belief: An exclusion applies to the whole query.
   edits:
     index-of-texts.ts:
-      - find: const found = new Set(alternatives.flatMap((terms) => this.#find(terms)));
+      - find: const matches = new Set(alternatives.flatMap((terms) => this.#match(terms)));
         put: |-
           const banned = alternatives.flat().filter(({ isExcluded }) => isExcluded);
-          const found = new Set(alternatives.flatMap((terms) => this.#find(terms)).filter((doc) => !banned.some(({ words }) => this.#has(doc, words))));
+          const matches = new Set(alternatives.flatMap((terms) => this.#match(terms)).filter((doc) => !banned.some(({ words }) => this.#hasPhrase(doc, words))));
 
 excluded-words-are-wanted:
   stage: rank
@@ -237,8 +237,8 @@ excluded-words-are-wanted:
   belief: Every word in the query contributes to the score.
   edits:
     query.ts:
-      - find: const wanted = query.flat().filter(({ isExcluded }) => !isExcluded);
-        put: const wanted = query.flat();
+      - find: const included = query.flat().filter(({ isExcluded }) => !isExcluded);
+        put: const included = query.flat();
 
 excludes-each-word-of-a-phrase:
   stage: find
@@ -269,8 +269,8 @@ half-an-answer-passes-for-a-whole:
   belief: The caller need not know that a shard is missing.
   edits:
     search-all.ts:
-      - find: 'partial: found.size < shards.length'
-        put: 'partial: found.size < counted.size && found.size === 0'
+      - find: 'partial: hitsByShard.size < shards.length'
+        put: 'partial: hitsByShard.size < statsByShard.size && hitsByShard.size === 0'
 
 ids-as-a-dictionary-has-them:
   stage: rank
@@ -333,9 +333,9 @@ keeps-the-numbers-that-it-was-given:
   belief: Global statistics can be reused for the next search.
   edits:
     index-of-texts.ts:
-      - find: '#next = 0;'
+      - find: '#nextDocNumber = 0;'
         put: |-
-          #next = 0;
+          #nextDocNumber = 0;
             #given: Stats | undefined;
       - find: stats ?? this
         put: (this.#given ??= stats) ?? this
@@ -347,8 +347,8 @@ knows-better-than-who-asks:
   belief: Local statistics are always right.
   edits:
     index-of-texts.ts:
-      - find: const known = stats ?? this.stats(wanted);
-        put: 'const known = stats === undefined ? this.stats(wanted) : this.stats(wanted);'
+      - find: const corpusStats = stats ?? this.stats(words);
+        put: 'const corpusStats = stats === undefined ? this.stats(words) : this.stats(words);'
 
 knows-only-english:
   stage: words
@@ -409,8 +409,8 @@ never-tidies-up:
     index-of-texts.ts:
       - find: |-
           for (const word of [...this.#postings.keys()]) {
-            const left = this.#postings.get(word)?.filter(({ doc }) => this.#isLive(doc)) ?? [];
-            if (left.length > 0) this.#postings.set(word, left);
+            const live = this.#postings.get(word)?.filter(({ doc }) => this.#isLive(doc)) ?? [];
+            if (live.length > 0) this.#postings.set(word, live);
             else this.#postings.delete(word);
             await Promise.resolve();
           }
@@ -424,13 +424,13 @@ one-after-the-other:
   edits:
     search-all.ts:
       - find: |-
-          const asked = shards.map(async (shard) => {
-            answers.set(shard, await ask(shard));
+          const requests = shards.map(async (shard) => {
+            responses.set(shard, await request(shard));
           });
         put: |-
           let before: Promise<unknown> = Promise.resolve();
-          const asked = shards.map((shard) => {
-            before = before.then(async () => void answers.set(shard, await ask(shard)));
+          const requests = shards.map((shard) => {
+            before = before.then(async () => void responses.set(shard, await request(shard)));
             return before;
           });
 
@@ -441,8 +441,8 @@ one-failure-is-a-failure:
   belief: A partial result is useless.
   edits:
     search-all.ts:
-      - find: Promise.allSettled(asked)
-        put: Promise.all(asked)
+      - find: Promise.allSettled(requests)
+        put: Promise.all(requests)
 
 only-the-second-round-counts:
   stage: shards
@@ -451,8 +451,8 @@ only-the-second-round-counts:
   belief: Only a shard that misses the second round makes the result partial.
   edits:
     search-all.ts:
-      - find: 'partial: found.size < shards.length'
-        put: 'partial: found.size < counted.size'
+      - find: 'partial: hitsByShard.size < shards.length'
+        put: 'partial: hitsByShard.size < statsByShard.size'
 
 or-binds-more-than-and:
   stage: find
@@ -491,10 +491,10 @@ pauses-between-reading-and-writing:
   belief: It makes no difference where a merge pauses.
   edits:
     index-of-texts.ts:
-      - find: if (left.length > 0)
+      - find: if (live.length > 0)
         put: |-
           await Promise.resolve();
-                if (left.length > 0)
+                if (live.length > 0)
 
 punctuation-belongs-to-the-script:
   stage: words
@@ -547,9 +547,9 @@ takes-k-and-then-sorts:
   belief: Any k matches can be taken before sorting.
   edits:
     index-of-texts.ts:
-      - find: '    return [...found]'
+      - find: '    return [...matches]'
         put: |-
-          return [...found]
+          return [...matches]
             .slice(0, k)
 
 the-deleted-count-until-the-merge:
@@ -559,8 +559,8 @@ the-deleted-count-until-the-merge:
   belief: A few deleted documents do not affect the ranking.
   edits:
     index-of-texts.ts:
-      - find: for (const word of doc.words) this.#count(word, -1);
-        put: if (doc.words.size < 0) this.#count('', -1);
+      - find: for (const word of doc.words) this.#adjustDocFrequency(word, -1);
+        put: if (doc.words.size < 0) this.#adjustDocFrequency('', -1);
 
 the-length-of-the-deleted-stays:
   stage: change
@@ -569,8 +569,8 @@ the-length-of-the-deleted-stays:
   belief: The mean length hardly changes.
   edits:
     index-of-texts.ts:
-      - find: this.#length -= doc.length;
-        put: this.#length -= 0;
+      - find: this.#totalLength -= doc.length;
+        put: this.#totalLength -= 0;
 
 tidies-up-only-what-was-removed:
   stage: change
@@ -579,9 +579,9 @@ tidies-up-only-what-was-removed:
   belief: Only `remove` leaves dead postings.
   edits:
     index-of-texts.ts:
-      - find: '#next = 0;'
+      - find: '#nextDocNumber = 0;'
         put: |-
-          #next = 0;
+          #nextDocNumber = 0;
             readonly #untidy = new Set<string>();
       - find: this.remove(id);
         put: this.remove(id, true);
@@ -601,8 +601,8 @@ waits-for-all:
   belief: Every shard responds eventually.
   edits:
     search-all.ts:
-      - find: await Promise.race([Promise.allSettled(asked), late]);
-        put: await Promise.race([Promise.allSettled(asked), late.then(() => new Promise(() => {}))]);
+      - find: await Promise.race([Promise.allSettled(requests), timeout]);
+        put: await Promise.race([Promise.allSettled(requests), timeout.then(() => new Promise(() => {}))]);
 
 shard-ids-ignore-case:
   stage: shards
@@ -611,8 +611,8 @@ shard-ids-ignore-case:
   belief: Case does not matter in an id.
   edits:
     search-all.ts:
-      - find: '[...found.values()].flat()'
-        put: '[...new Map([...found.values()].flat().map((hit) => [hit.id.toLowerCase(), hit])).values()]'
+      - find: '[...hitsByShard.values()].flat()'
+        put: '[...new Map([...hitsByShard.values()].flat().map((hit) => [hit.id.toLowerCase(), hit])).values()]'
 
 ids-are-trimmed:
   stage: words
@@ -637,8 +637,8 @@ shard-ids-are-trimmed:
   belief: Spaces around an id are a typing mistake.
   edits:
     search-all.ts:
-      - find: '[...found.values()].flat()'
-        put: '[...new Map([...found.values()].flat().map((hit) => [hit.id.trim(), hit])).values()]'
+      - find: '[...hitsByShard.values()].flat()'
+        put: '[...new Map([...hitsByShard.values()].flat().map((hit) => [hit.id.trim(), hit])).values()]'
 
 ids-are-normalized:
   stage: words
@@ -663,8 +663,8 @@ shard-ids-are-normalized:
   belief: Two ids that look the same are the same.
   edits:
     search-all.ts:
-      - find: '[...found.values()].flat()'
-        put: '[...new Map([...found.values()].flat().map((hit) => [hit.id.normalize(), hit])).values()]'
+      - find: '[...hitsByShard.values()].flat()'
+        put: '[...new Map([...hitsByShard.values()].flat().map((hit) => [hit.id.normalize(), hit])).values()]'
 
 same-words-are-no-change:
   stage: change
@@ -746,11 +746,11 @@ failed-shard-is-never-asked-again:
   belief: A shard that has failed once is down.
   edits:
     search-all.ts:
-      - find: '    answers.set(shard, await ask(shard));'
+      - find: '    responses.set(shard, await request(shard));'
         put: |2-
               if (down.has(shard)) return;
               try {
-                answers.set(shard, await ask(shard));
+                responses.set(shard, await request(shard));
               } catch {
                 down.add(shard);
               }
@@ -801,16 +801,16 @@ deletes-in-place-with-empty-merge:
     index-of-texts.ts:
       - find: |-
           for (const word of [...this.#postings.keys()]) {
-            const left = this.#postings.get(word)?.filter(({ doc }) => this.#isLive(doc)) ?? [];
-            if (left.length > 0) this.#postings.set(word, left);
+            const live = this.#postings.get(word)?.filter(({ doc }) => this.#isLive(doc)) ?? [];
+            if (live.length > 0) this.#postings.set(word, live);
             else this.#postings.delete(word);
             await Promise.resolve();
           }
         put: ''
-      - find: for (const word of doc.words) this.#count(word, -1);
+      - find: for (const word of doc.words) this.#adjustDocFrequency(word, -1);
         put: |-
           for (const word of doc.words) {
-            this.#count(word, -1);
+            this.#adjustDocFrequency(word, -1);
             const postings = this.#postings.get(word) ?? [];
             postings.splice(postings.findIndex((posting) => posting.doc === doc), 1);
           }

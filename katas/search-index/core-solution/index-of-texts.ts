@@ -27,6 +27,10 @@ interface Term {
   isExcluded: boolean;
 }
 
+/** BM25's term-frequency saturation and length normalisation. */
+const K1 = 1.2;
+const B = 0.75;
+
 const parse = (query: string): Term[][] =>
   query.split(' OR ').map((alternative) =>
     (alternative.match(/-?"[^"]*"|\S+/g) ?? []).map((term) => ({
@@ -35,10 +39,10 @@ const parse = (query: string): Term[][] =>
     })),
   );
 
-const wanted = (terms: Term[]): string[] =>
+const includedWords = (terms: Term[]): string[] =>
   terms.flatMap(({ words, isExcluded }) => (isExcluded ? [] : words));
 
-export const queryWords = (query: string): string[] => [...new Set(wanted(parse(query).flat()))];
+export const queryWords = (query: string): string[] => [...new Set(includedWords(parse(query).flat()))];
 
 export const byRank = (a: Hit, b: Hit): number => b.score - a.score || a.id.localeCompare(b.id);
 
@@ -47,13 +51,13 @@ export class Index {
   readonly #docs = new Map<string, Doc>();
   /** The inverted index: for each word, the documents that contain it and its positions in each. */
   readonly #postings = new Map<string, Map<Doc, number[]>>();
-  #length = 0;
+  #totalLength = 0;
 
   add(id: string, text: string): void {
     this.remove(id);
     const doc: Doc = { id, words: wordsOf(text) };
     this.#docs.set(id, doc);
-    this.#length += doc.words.length;
+    this.#totalLength += doc.words.length;
     for (const [position, word] of doc.words.entries()) {
       const postings = this.#postings.get(word) ?? new Map<Doc, number[]>();
       const positions = postings.get(doc) ?? [];
@@ -66,7 +70,7 @@ export class Index {
   /** The `k` best hits, best first. */
   search(query: string, k: number, stats = this.stats(queryWords(query))): Hit[] {
     const matches = parse(query).flatMap((terms) =>
-      this.#liveDocs(wanted(terms)[0] ?? '').filter((doc) =>
+      this.#liveDocs(includedWords(terms)[0] ?? '').filter((doc) =>
         terms.every(({ words, isExcluded }) => this.#hasPhrase(doc, words) !== isExcluded),
       ),
     );
@@ -80,11 +84,11 @@ export class Index {
 
   stats(words: readonly string[]): Stats {
     const counts = Object.fromEntries(words.map((word) => [word, this.#liveDocs(word).length]));
-    return { docs: this.#docs.size, length: this.#length, counts };
+    return { docs: this.#docs.size, length: this.#totalLength, counts };
   }
 
   remove(id: string): boolean {
-    this.#length -= this.#docs.get(id)?.words.length ?? 0;
+    this.#totalLength -= this.#docs.get(id)?.words.length ?? 0;
     return this.#docs.delete(id);
   }
 
@@ -120,8 +124,11 @@ export class Index {
   }
 
   #bm25(doc: Doc, word: string, { docs, length, counts }: Stats): number {
-    const [f, n] = [this.#positions(doc, word).length, counts[word] ?? 0];
-    const idf = Math.log(1 + (docs - n + 0.5) / (n + 0.5));
-    return (idf * 2.2 * f) / (f + 0.3 + (0.9 * doc.words.length * docs) / length);
+    const termFrequency = this.#positions(doc, word).length;
+    const docFrequency = counts[word] ?? 0;
+    const idf = Math.log(1 + (docs - docFrequency + 0.5) / (docFrequency + 0.5));
+    const meanLength = length / docs;
+    const lengthNorm = 1 - B + (B * doc.words.length) / meanLength;
+    return (idf * termFrequency * (K1 + 1)) / (termFrequency + K1 * lengthNorm);
   }
 }

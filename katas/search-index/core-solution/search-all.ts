@@ -19,22 +19,25 @@ export async function searchAll(
   k: number,
   late: () => Promise<unknown>,
 ): Promise<Answer> {
-  const gather = async <T>(targets: readonly Shard[], ask: (shard: Shard) => Promise<T>) => {
+  const gather = async <T>(targets: readonly Shard[], request: (shard: Shard) => Promise<T>) => {
     const responses = new Map<Shard, T>();
     await Promise.race([
-      Promise.allSettled(targets.map(async (shard) => responses.set(shard, await ask(shard)))),
+      Promise.allSettled(targets.map(async (shard) => responses.set(shard, await request(shard)))),
       late(),
     ]);
     return new Map(responses);
   };
-  const counted = await gather(shards, (shard) => shard.stats(queryWords(query)));
+  const statsByShard = await gather(shards, (shard) => shard.stats(queryWords(query)));
   const total: Stats = { docs: 0, length: 0, counts: {} };
-  for (const { docs, length, counts } of counted.values()) {
+  for (const { docs, length, counts } of statsByShard.values()) {
     total.docs += docs;
     total.length += length;
     for (const [word, count] of Object.entries(counts))
       total.counts[word] = (total.counts[word] ?? 0) + count;
   }
-  const found = await gather([...counted.keys()], (shard) => shard.search(query, k, total));
-  return { hits: [...found.values()].flat().sort(byRank).slice(0, k), partial: found.size < shards.length };
+  const hitsByShard = await gather([...statsByShard.keys()], (shard) => shard.search(query, k, total));
+  return {
+    hits: [...hitsByShard.values()].flat().sort(byRank).slice(0, k),
+    partial: hitsByShard.size < shards.length,
+  };
 }
