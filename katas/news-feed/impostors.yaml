@@ -5,7 +5,7 @@ one-post-a-millisecond:
   test: 'orders posts from the same millisecond by ID, highest first'
   belief: 'Two posts never have the same time.'
   edits:
-    layout.ts:
+    schema.ts:
       - find: 'descending(time) + descending(id)'
         put: 'descending(time)'
 
@@ -15,7 +15,7 @@ sorted-by-id:
   test: 'sorts by time before ID, even if the clock goes back'
   belief: 'IDs increase with time, so the ID is enough.'
   edits:
-    layout.ts:
+    schema.ts:
       - find: 'descending(time) + descending(id)'
         put: 'descending(id)'
 
@@ -25,7 +25,7 @@ ann-is-anna:
   test: 'separates users when one name is a prefix of another'
   belief: 'Every key that starts with a name belongs to that user.'
   edits:
-    layout.ts:
+    schema.ts:
       - find: '`inbox/${user}/`'
         put: '`inbox/${user}`'
 
@@ -46,12 +46,12 @@ counts-ids-in-memory:
   belief: 'The ID counter can be a variable in memory.'
   edits:
     news-feed.ts:
-      - find: '(await readNumber(store, keys.lastId)) + 1'
-        put: '++lastId'
-      - find: 'const isFamous ='
+      - find: '(await readCounter(store, keys.lastPostId)) + 1'
+        put: '++lastPostId'
+      - find: 'const isCelebrity ='
         put: |-
-          let lastId = 0;
-          const isFamous =
+          let lastPostId = 0;
+          const isCelebrity =
 
 fetches-everything:
   stage: push
@@ -60,8 +60,8 @@ fetches-everything:
   belief: 'Fan-out on read is correct, so it is good enough.'
   edits:
     news-feed.ts:
-      - find: 'famous = Infinity'
-        put: 'famous = 0'
+      - find: 'famous: celebrityThreshold = Infinity'
+        put: 'famous: celebrityThreshold = 0'
 
 one-job-in-one-go:
   stage: push
@@ -70,8 +70,8 @@ one-job-in-one-go:
   belief: 'In the background, a job may take as long as it likes.'
   edits:
     jobs.ts:
-      - find: 'BATCH = 80'
-        put: 'BATCH = 1_000_000'
+      - find: 'BATCH_SIZE = 80'
+        put: 'BATCH_SIZE = 1_000_000'
 
 only-the-first-batch:
   stage: push
@@ -80,7 +80,7 @@ only-the-first-batch:
   belief: 'No user scrolls back that far.'
   edits:
     jobs.ts:
-      - find: 'return progressOf(posts);'
+      - find: 'return checkpointAfter(posts);'
         put: 'return undefined;'
 
 skips-longer-names:
@@ -89,7 +89,7 @@ skips-longer-names:
   test: 'fans a post out to 210 followers in batches'
   belief: 'The next key after a name is the end of its prefix.'
   edits:
-    layout.ts:
+    schema.ts:
       - find: '`${list}${after}\0`'
         put: 'after ? endOf(list + after) : list'
 
@@ -102,7 +102,7 @@ takes-the-job-first:
     queue.ts:
       - find: 'const after = await run(job);'
         put: |-
-          await store.delete([lists.jobs + number]);
+          await store.delete([lists.jobs + sequence]);
           const after = await run(job);
 
 stores-then-queues:
@@ -124,7 +124,7 @@ copies-for-the-famous-too:
   belief: 'The merge removes duplicates, so fanning out a celebrity’s posts does no harm.'
   edits:
     news-feed.ts:
-      - find: 'if (isFamous(await readNumber(store, keys.count(author))))'
+      - find: 'if (isCelebrity(await readCounter(store, keys.followerCount(author))))'
         put: 'if (false)'
 
 famous-above-the-line:
@@ -134,11 +134,11 @@ famous-above-the-line:
   belief: 'A celebrity has more followers than the threshold.'
   edits:
     news-feed.ts:
-      - find: 'followers >= famous'
-        put: 'followers > famous'
+      - find: 'followers >= celebrityThreshold'
+        put: 'followers > celebrityThreshold'
     jobs.ts:
-      - find: '>= famous'
-        put: '> famous'
+      - find: '>= celebrityThreshold'
+        put: '> celebrityThreshold'
 
 the-famous-twice:
   stage: famous
@@ -157,8 +157,8 @@ forgets-early-followers:
   belief: 'The kind of fan-out is decided once, at the follow.'
   edits:
     news-feed.ts:
-      - find: 'isFamous(before) !== isFamous(count)'
-        put: 'isFamous(before) && !isFamous(count)'
+      - find: 'isCelebrity(before) !== isCelebrity(count)'
+        put: 'isCelebrity(before) && !isCelebrity(count)'
 
 counts-calls-of-follow:
   stage: famous
@@ -167,8 +167,8 @@ counts-calls-of-follow:
   belief: 'Writing the same key again changes nothing.'
   edits:
     news-feed.ts:
-      - find: 'followed === follows'
-        put: '!followed && !follows'
+      - find: 'wasFollowing === follows'
+        put: '!wasFollowing && !follows'
 
 offset-paging:
   stage: pages
@@ -179,7 +179,7 @@ offset-paging:
     page.ts:
       - find: 'await findPosts(store, user, limit + 1, cursor)'
         put: '(await findPosts(store, user, Number(cursor ?? 0) + limit + 1)).slice(Number(cursor ?? 0))'
-      - find: 'placeOf(posts.at(-1) as Post)'
+      - find: 'sortKeyOf(posts.at(-1) as Post)'
         put: 'String(Number(cursor ?? 0) + limit)'
 
 a-cursor-of-time-alone:
@@ -189,8 +189,8 @@ a-cursor-of-time-alone:
   belief: 'A timestamp is enough for a cursor.'
   edits:
     page.ts:
-      - find: 'placeOf(posts.at(-1) as Post)'
-        put: 'placeOf({ ...(posts.at(-1) as Post), id: 0 })'
+      - find: 'sortKeyOf(posts.at(-1) as Post)'
+        put: 'sortKeyOf({ ...(posts.at(-1) as Post), id: 0 })'
 
 the-last-post-again:
   stage: pages
@@ -198,7 +198,7 @@ the-last-post-again:
   test: 'pages through a feed, showing each post once'
   belief: 'A range excludes its start key.'
   edits:
-    layout.ts:
+    schema.ts:
       - find: '${after}\0`'
         put: '${after}`'
 
@@ -239,7 +239,7 @@ never-cleans-up:
   belief: 'Entries that are filtered out cost nothing.'
   edits:
     jobs.ts:
-      - find: 'else await store.delete(posts.map(([place]) => lists.inbox(user) + place));'
+      - find: 'else await store.delete(posts.map(([sortKey]) => lists.inbox(user) + sortKey));'
         put: ''
 
 caches-posts:
@@ -253,13 +253,13 @@ caches-posts:
         put: |-
           const cache = caches.get(store) ?? new Map<number, unknown>();
           caches.set(store, cache);
-          items.forEach(([, id], i) => cache.set(id, cache.get(id) ?? stored[i]));
-          const posts = items.map(([, id]) => cache.get(id)).filter(Boolean) as Post[];
-      - find: 'type Item ='
+          candidates.forEach(([, id], i) => cache.set(id, cache.get(id) ?? stored[i]));
+          const posts = candidates.map(([, id]) => cache.get(id)).filter(Boolean) as Post[];
+      - find: 'type Candidate ='
         put: |-
           const caches = new WeakMap<Store, Map<number, unknown>>();
 
-          type Item =
+          type Candidate =
 
 stops-fetching-too-soon:
   stage: undo
@@ -268,7 +268,7 @@ stops-fetching-too-soon:
   belief: 'Pages can stop reading the outbox as soon as the backfill starts.'
   edits:
     jobs.ts:
-      - find: 'if (posts.length < BATCH) await'
+      - find: 'if (posts.length < BATCH_SIZE) await'
         put: 'await'
 
 unfollow-drops-own-posts:
@@ -278,12 +278,12 @@ unfollow-drops-own-posts:
   belief: A user’s own posts are never in their inbox, so deleting them there is harmless.
   edits:
     jobs.ts:
-      - find: else await store.delete(posts.map(([place]) => lists.inbox(user) + place));
+      - find: else await store.delete(posts.map(([sortKey]) => lists.inbox(user) + sortKey));
         put: |-
-          else await store.delete(posts.map(([place]) => lists.inbox(user) + place));
+          else await store.delete(posts.map(([sortKey]) => lists.inbox(user) + sortKey));
           if (!follows) {
             const own = await readList(store, lists.outbox(user), 10);
-            await store.delete(own.map(([place]) => lists.inbox(user) + place));
+            await store.delete(own.map(([sortKey]) => lists.inbox(user) + sortKey));
           }
 
 mute-key-without-separator:
@@ -292,7 +292,7 @@ mute-key-without-separator:
   test: 'separates pairs of names that are equal when concatenated'
   belief: Two names in a row identify a pair of users.
   edits:
-    layout.ts:
+    schema.ts:
       - find: '`mutes/${user}/${author}`'
         put: '`mutes/${user}${author}`'
 
@@ -331,8 +331,8 @@ drops-job-after-10-tries:
         put: |-
           const after = await run(job).catch(async (error: unknown) => {
             const { tries = 1 } = job as { tries?: number };
-            if (tries >= 10) await store.delete([lists.jobs + number]);
-            else await store.put([[lists.jobs + number, { ...job, tries: tries + 1 }]]);
+            if (tries >= 10) await store.delete([lists.jobs + sequence]);
+            else await store.put([[lists.jobs + sequence, { ...job, tries: tries + 1 }]]);
             throw error;
           });
 
@@ -343,8 +343,12 @@ fame-job-one-batch:
   belief: One batch covers all followers of an author.
   edits:
     jobs.ts:
-      - find: return progressOf(followers);
-        put: return undefined;
+      - find: |-
+          await commitWithJobs(store, [], jobs);
+          return checkpointAfter(followers);
+        put: |-
+          await commitWithJobs(store, [], jobs);
+          return undefined;
 
 server-remembers-failed-follow:
   stage: push
@@ -393,7 +397,7 @@ numeric-names-are-numbers:
   test: 'separates names that are equal as numbers'
   belief: A name of digits can be stored as a number.
   edits:
-    layout.ts:
+    schema.ts:
       - find: '`inbox/${user}/`'
         put: '`inbox/${Number(user) || user}/`'
       - find: '`follows/${user}/${author}`'
@@ -406,5 +410,5 @@ backfill-drops-same-ms:
   belief: The time of the last post is enough to resume a job.
   edits:
     jobs.ts:
-      - find: lists.outbox(author), BATCH, after);
-        put: lists.outbox(author), BATCH, after && after.slice(0,16)+'~');
+      - find: lists.outbox(author), BATCH_SIZE, after);
+        put: lists.outbox(author), BATCH_SIZE, after && after.slice(0,16)+'~');

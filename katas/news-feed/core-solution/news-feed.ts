@@ -2,16 +2,17 @@ import { ascending, descending, endOf } from './keys';
 import type { Entry, Feed, FeedOptions, Post } from './types';
 
 type Job = { author: string; after?: string } & (
-  { kind: 'fan-out'; key: string; id: number } | { kind: 'sync'; user: string } | { kind: 'promote' }
+  { kind: 'fan-out'; key: string; id: number } | { kind: 'reconcile'; user: string } | { kind: 'promote' }
 );
 
-const BATCH = 80;
+/** Each item costs one read and one write, and a call of `work` has a budget of 200. */
+const BATCH_SIZE = 80;
 
 /** A post's sort key: keys sort like a feed, newest first. */
 const sortKey = ({ time, id }: Post): string => descending(time) + descending(id);
 
 /** One stateless server of a news feed. All state is in the store. */
-export function createFeed({ store, now, famous = Infinity }: FeedOptions): Feed {
+export function createFeed({ store, now, famous: celebrityThreshold = Infinity }: FeedOptions): Feed {
   /** Up to `limit` entries under `prefix`, starting after `after`. The keys come without the prefix. */
   async function list(prefix: string, limit = Infinity, after = ''): Promise<Entry[]> {
     const entries = await store.range(`${prefix}${after}\0`, endOf(prefix), limit);
@@ -19,35 +20,37 @@ export function createFeed({ store, now, famous = Infinity }: FeedOptions): Feed
   }
 
   const get = async (key: string): Promise<unknown> => (await store.get([key]))[0];
-  const count = async (key: string): Promise<number> => Number((await get(key)) ?? 0);
+  const readCounter = async (key: string): Promise<number> => Number((await get(key)) ?? 0);
 
-  async function commit(entries: Entry[], jobs: Job[]): Promise<void> {
-    let last = await count('last-job');
+  async function commitWithJobs(entries: Entry[], jobs: Job[]): Promise<void> {
+    let last = await readCounter('last-job');
     const queued = jobs.map((job): Entry => [`jobs/${ascending(++last)}`, job]);
     await store.put([...entries, ...queued, ['last-job', last]]);
   }
 
   /** Runs one batch of a job, and returns the entries that it scanned. */
-  async function run(job: Job): Promise<Entry[]> {
+  async function runBatch(job: Job): Promise<Entry[]> {
     const { author, after } = job;
-    if (job.kind !== 'sync') {
-      const followers = await list(`followers/${author}/`, BATCH, after);
+    if (job.kind !== 'reconcile') {
+      const followers = await list(`followers/${author}/`, BATCH_SIZE, after);
       await store.put(
         followers.map(([user]) =>
-          job.kind === 'promote' ? [`pull/${user}/${author}`, true] : [`inbox/${user}/${job.key}`, job.id],
+          job.kind === 'promote'
+            ? [`celebrities/${user}/${author}`, true]
+            : [`inbox/${user}/${job.key}`, job.id],
         ),
       );
       return followers;
     }
     const follows = await get(`follows/${job.user}/${author}`);
     if (follows && (await get(`celebrity/${author}`))) {
-      await store.put([[`pull/${job.user}/${author}`, true]]);
+      await store.put([[`celebrities/${job.user}/${author}`, true]]);
       return [];
     }
-    const posts = await list(`outbox/${author}/`, BATCH, after);
+    const posts = await list(`outbox/${author}/`, BATCH_SIZE, after);
     const inbox = posts.map(([key, id]): Entry => [`inbox/${job.user}/${key}`, id]);
     if (follows) await store.put(inbox);
-    else await store.delete([`pull/${job.user}/${author}`, ...inbox.map(([key]) => key)]);
+    else await store.delete([`celebrities/${job.user}/${author}`, ...inbox.map(([key]) => key)]);
     return posts;
   }
 
@@ -55,18 +58,18 @@ export function createFeed({ store, now, famous = Infinity }: FeedOptions): Feed
     if (Boolean(await get(`follows/${user}/${author}`)) === follows) return;
     if (follows) await store.put([[`followers/${author}/${user}`, true]]);
     else await store.delete([`followers/${author}/${user}`]);
-    const followers = (await count(`count/${author}`)) + (follows ? 1 : -1);
+    const followers = (await readCounter(`follower-count/${author}`)) + (follows ? 1 : -1);
     const entries: Entry[] = [
       [`follows/${user}/${author}`, follows],
-      [`count/${author}`, followers],
+      [`follower-count/${author}`, followers],
     ];
-    const jobs: Job[] = [{ kind: 'sync', user, author }];
+    const jobs: Job[] = [{ kind: 'reconcile', user, author }];
     // A celebrity stays a celebrity.
-    if (followers >= famous && !(await get(`celebrity/${author}`))) {
+    if (followers >= celebrityThreshold && !(await get(`celebrity/${author}`))) {
       entries.push([`celebrity/${author}`, true]);
       jobs.push({ kind: 'promote', author });
     }
-    await commit(entries, jobs);
+    await commitWithJobs(entries, jobs);
   }
 
   async function isVisible(user: string, { author, removed }: Post & { removed?: true }): Promise<boolean> {
@@ -76,7 +79,7 @@ export function createFeed({ store, now, famous = Infinity }: FeedOptions): Feed
 
   return {
     async page(user, { limit = 20, cursor } = {}) {
-      const celebrities = await list(`pull/${user}/`);
+      const celebrities = await list(`celebrities/${user}/`);
       const sources = [`inbox/${user}/`, ...celebrities.map(([author]) => `outbox/${author}/`)];
       const found: Post[] = [];
       let after = cursor;
@@ -91,11 +94,11 @@ export function createFeed({ store, now, famous = Infinity }: FeedOptions): Feed
     },
 
     async post(author, text) {
-      const id = (await count('last-id')) + 1;
+      const id = (await readCounter('last-id')) + 1;
       const post: Post = { id, author, text, time: now() };
       const key = sortKey(post);
       const jobs: Job[] = (await get(`celebrity/${author}`)) ? [] : [{ kind: 'fan-out', author, key, id }];
-      await commit(
+      await commitWithJobs(
         [
           ['last-id', id],
           [`post/${id}`, post],
@@ -110,7 +113,7 @@ export function createFeed({ store, now, famous = Infinity }: FeedOptions): Feed
       const [oldest] = await list('jobs/', 1);
       if (!oldest) return false;
       const [key, job] = oldest as [string, Job];
-      const after = (await run(job))[BATCH - 1]?.[0];
+      const after = (await runBatch(job))[BATCH_SIZE - 1]?.[0];
       if (after === undefined) await store.delete([`jobs/${key}`]);
       else await store.put([[`jobs/${key}`, { ...job, after }]]);
       return true;

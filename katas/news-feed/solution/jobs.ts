@@ -1,62 +1,63 @@
-import { keys, lists, member, readList, readNumber } from './layout';
-import { commit, type Job } from './queue';
+import { commitWithJobs, type Job } from './queue';
+import { keys, lists, memberEntry, readCounter, readList } from './schema';
 import type { Store } from './types';
 
 type JobOf<Kind> = Job & { kind: Kind };
-/** The item after which a job resumes, or undefined if it is done. */
-type Progress = string | undefined;
+/** The key after which a job resumes, or undefined if the job is done. */
+type Checkpoint = string | undefined;
 
-/** Each item costs a read and a write, so a batch stays well below 200. */
-const BATCH = 80;
+/** Each item costs one read and one write, and a call of `work` has a budget of 200. */
+const BATCH_SIZE = 80;
 
-/** More items can follow only a full batch. */
-const progressOf = (batch: [string, unknown][]): Progress => batch[BATCH - 1]?.[0];
+/** The last key of a full batch. A shorter batch has reached the end of its list. */
+const checkpointAfter = (batch: [string, unknown][]): Checkpoint => batch[BATCH_SIZE - 1]?.[0];
 
-/** Runs one batch of a job. It is idempotent. */
-export function runBatch(store: Store, famous: number, job: Job): Promise<Progress> {
+/** Runs one batch of a job. A batch is idempotent, because it runs again after a failure. */
+export function runBatch(store: Store, celebrityThreshold: number, job: Job): Promise<Checkpoint> {
   switch (job.kind) {
-    case 'deliver':
-      return deliver(store, job);
+    case 'fan-out':
+      return fanOut(store, job);
     case 'reconcile':
-      return reconcile(store, famous, job);
+      return reconcile(store, celebrityThreshold, job);
     case 'reconcile-all':
       return reconcileAll(store, job);
   }
 }
 
-/** Fans a post out to its author's followers. */
-async function deliver(store: Store, { author, place, id, after }: JobOf<'deliver'>): Promise<Progress> {
-  const readers = await readList(store, lists.followers(author), BATCH, after);
-  await store.put(readers.map(([user]) => [lists.inbox(user) + place, id]));
-  return progressOf(readers);
+/** Fan-out on write: adds a post to the inbox of each of its author's followers. */
+async function fanOut(store: Store, { author, sortKey, id, after }: JobOf<'fan-out'>): Promise<Checkpoint> {
+  const followers = await readList(store, lists.followers(author), BATCH_SIZE, after);
+  await store.put(followers.map(([user]) => [lists.inbox(user) + sortKey, id]));
+  return checkpointAfter(followers);
 }
 
 /**
- * Updates a user's lists to match the current relation between user and author. If that changes during the job,
- * the change has queued another job, which starts from the beginning.
+ * Brings a user's lists up to date for one author. A followed celebrity is listed for fan-out on read. Any other
+ * followed author's posts are backfilled into the inbox, and an unfollowed author's posts are deleted from it.
+ * A change between two batches is safe, because it queues another job that starts from the beginning.
  */
 async function reconcile(
   store: Store,
-  famous: number,
+  celebrityThreshold: number,
   { user, author, after }: JobOf<'reconcile'>,
-): Promise<Progress> {
+): Promise<Checkpoint> {
   const [follows] = await store.get([keys.follows(user, author)]);
-  if (follows && (await readNumber(store, keys.count(author))) >= famous) {
-    await store.put([member(lists.pulled(user), author)]);
+  if (follows && (await readCounter(store, keys.followerCount(author))) >= celebrityThreshold) {
+    await store.put([memberEntry(lists.celebrities(user), author)]);
     return undefined;
   }
-  const posts = await readList(store, lists.outbox(author), BATCH, after);
-  if (follows) await store.put(posts.map(([place, id]) => [lists.inbox(user) + place, id]));
-  else await store.delete(posts.map(([place]) => lists.inbox(user) + place));
+  const posts = await readList(store, lists.outbox(author), BATCH_SIZE, after);
+  if (follows) await store.put(posts.map(([sortKey, id]) => [lists.inbox(user) + sortKey, id]));
+  else await store.delete(posts.map(([sortKey]) => lists.inbox(user) + sortKey));
   // Pages read the outbox until the backfill is complete, so that no post is missing in between.
-  if (posts.length < BATCH) await store.delete([lists.pulled(user) + author]);
-  return progressOf(posts);
+  if (posts.length < BATCH_SIZE) await store.delete([lists.celebrities(user) + author]);
+  return checkpointAfter(posts);
 }
 
 /** Queues a job for each follower of an author who has crossed the celebrity threshold. */
-async function reconcileAll(store: Store, { author, after }: Job): Promise<Progress> {
-  const followers = await readList(store, lists.followers(author), BATCH, after);
+async function reconcileAll(store: Store, { author, after }: Job): Promise<Checkpoint> {
+  const followers = await readList(store, lists.followers(author), BATCH_SIZE, after);
   const jobs = followers.map(([user]): Job => ({ kind: 'reconcile', user, author }));
-  await commit(store, [], jobs);
-  return progressOf(followers);
+  await commitWithJobs(store, [], jobs);
+  return checkpointAfter(followers);
 }

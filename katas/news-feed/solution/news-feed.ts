@@ -1,43 +1,44 @@
 import { runBatch } from './jobs';
-import { keys, lists, member, placeOf, readNumber } from './layout';
 import { readPage } from './page';
-import { commit, runOldest, type Job } from './queue';
+import { commitWithJobs, runOldestJob, type Job } from './queue';
+import { keys, lists, memberEntry, readCounter, sortKeyOf } from './schema';
 import type { Entry, Feed, FeedOptions, Post } from './types';
 
 /** One stateless server of a news feed. All state is in the store. */
-export function createFeed({ store, now, famous = Infinity }: FeedOptions): Feed {
-  const isFamous = (followers: number): boolean => followers >= famous;
+export function createFeed({ store, now, famous: celebrityThreshold = Infinity }: FeedOptions): Feed {
+  const isCelebrity = (followers: number): boolean => followers >= celebrityThreshold;
 
   async function publish(author: string, text: string): Promise<number> {
-    const id = (await readNumber(store, keys.lastId)) + 1;
+    const id = (await readCounter(store, keys.lastPostId)) + 1;
     const post: Post = { id, author, text, time: now() };
-    const place = placeOf(post);
+    const sortKey = sortKeyOf(post);
     const entries: Entry[] = [
-      [keys.lastId, id],
+      [keys.lastPostId, id],
       [keys.post(id), post],
-      [lists.outbox(author) + place, id],
+      [lists.outbox(author) + sortKey, id],
     ];
-    if (isFamous(await readNumber(store, keys.count(author)))) await store.put(entries);
-    else await commit(store, entries, [{ kind: 'deliver', author, place, id }]);
+    // A celebrity's post is not fanned out: pages read it from the outbox.
+    if (isCelebrity(await readCounter(store, keys.followerCount(author)))) await store.put(entries);
+    else await commitWithJobs(store, entries, [{ kind: 'fan-out', author, sortKey, id }]);
     return id;
   }
 
   async function setFollows(user: string, author: string, follows: boolean): Promise<void> {
-    const [followed = false] = await store.get([keys.follows(user, author)]);
-    if (followed === follows) return;
-    // This write is idempotent, so it comes first. The commit comes last, because a retry skips everything after it succeeds.
-    if (follows) await store.put([member(lists.followers(author), user)]);
+    const [wasFollowing = false] = await store.get([keys.follows(user, author)]);
+    if (wasFollowing === follows) return;
+    // Once the commit below has succeeded, a retry returns early. So this idempotent write must come before it.
+    if (follows) await store.put([memberEntry(lists.followers(author), user)]);
     else await store.delete([lists.followers(author) + user]);
 
-    const before = await readNumber(store, keys.count(author));
+    const before = await readCounter(store, keys.followerCount(author));
     const count = before + (follows ? 1 : -1);
     const jobs: Job[] = [{ kind: 'reconcile', user, author }];
-    if (isFamous(before) !== isFamous(count)) jobs.push({ kind: 'reconcile-all', author });
+    if (isCelebrity(before) !== isCelebrity(count)) jobs.push({ kind: 'reconcile-all', author });
     const changes: Entry[] = [
       [keys.follows(user, author), follows],
-      [keys.count(author), count],
+      [keys.followerCount(author), count],
     ];
-    await commit(store, changes, jobs);
+    await commitWithJobs(store, changes, jobs);
   }
 
   return {
@@ -49,6 +50,6 @@ export function createFeed({ store, now, famous = Infinity }: FeedOptions): Feed
     mute: (user, author) => store.put([[keys.mutes(user, author), true]]),
     unmute: (user, author) => store.delete([keys.mutes(user, author)]),
     page: (user, options) => readPage(store, user, options),
-    work: () => runOldest(store, (job) => runBatch(store, famous, job)),
+    work: () => runOldestJob(store, (job) => runBatch(store, celebrityThreshold, job)),
   };
 }

@@ -3,12 +3,12 @@ import type { Entry, Post, Store } from './types';
 
 /** The keys of single entries. */
 export const keys = {
-  lastId: 'last-id',
-  lastJob: 'last-job',
+  lastPostId: 'last-post-id',
+  lastJobSequence: 'last-job-sequence',
   /** The post itself: the only entry that has its text. */
   post: (id: number): string => `post/${id}`,
   /** How many followers the author has. */
-  count: (author: string): string => `count/${author}`,
+  followerCount: (author: string): string => `follower-count/${author}`,
   follows: (user: string, author: string): string => `follows/${user}/${author}`,
   mutes: (user: string, author: string): string => `mutes/${user}/${author}`,
 };
@@ -21,17 +21,17 @@ export const lists = {
   inbox: (user: string): string => `inbox/${user}/`,
   /** The names of the author's followers. */
   followers: (author: string): string => `followers/${author}/`,
-  /** The names of the authors whose outbox is read for each page of the user. */
-  pulled: (user: string): string => `pulled/${user}/`,
+  /** The names of the celebrities that the user follows. Each page reads their outboxes. */
+  celebrities: (user: string): string => `celebrities/${user}/`,
   /** Sequence number → job, oldest first. */
   jobs: 'jobs/',
 };
 
-/** A post's sort key, which is the same in every list. */
-export const placeOf = ({ time, id }: Post): string => descending(time) + descending(id);
+/** A post's sort key: newest first, with ties broken by ID. It is the same in every list. */
+export const sortKeyOf = ({ time, id }: Post): string => descending(time) + descending(id);
 
-/** The entry that puts a name into a list of names. */
-export const member = (list: string, name: string): Entry => [list + name, null];
+/** The entry that adds a name to a list of names. Only its key matters. */
+export const memberEntry = (list: string, name: string): Entry => [list + name, null];
 
 /** Up to `limit` items of a list, starting after `after`, with the prefix removed from their keys. */
 export async function readList<T>(
@@ -40,13 +40,13 @@ export async function readList<T>(
   limit: number,
   after = '',
 ): Promise<[string, T][]> {
-  // No string lies between `key` and `key + '\0'`.
+  // `range` includes its start, so start at the smallest key after `after`, which is `after + '\0'`.
   const entries = await store.range(`${list}${after}\0`, endOf(list), limit);
   return entries.map(([key, value]) => [key.slice(list.length), value as T]);
 }
 
-/** A counter: 0 if it was never written. */
-export async function readNumber(store: Store, key: string): Promise<number> {
+/** Reads a counter, which is 0 if it was never written. */
+export async function readCounter(store: Store, key: string): Promise<number> {
   const [value = 0] = await store.get([key]);
   return value as number;
 }
