@@ -31,9 +31,9 @@ accepts-any-scheme:
   test: 'rejects a javascript: URL on POST and PATCH with 422 invalid-url'
   belief: 'Any URL that can be parsed is valid.'
   edits:
-    checks.ts:
-      - find: if (typeof url !== 'string' || url.length > 2_048 || !/^https?:\/\/[!-~]+$/i.test(url)) {
-        put: if (typeof url !== 'string' || url.length > 2_048 || !/^[a-z]+:[!-~]+$/i.test(url)) {
+    validation.ts:
+      - find: if (typeof url !== 'string' || url.length > MAX_URL_LENGTH || !/^https?:\/\/[!-~]+$/i.test(url)) {
+        put: if (typeof url !== 'string' || url.length > MAX_URL_LENGTH || !/^[a-z]+:[!-~]+$/i.test(url)) {
 
 accepts-line-breaks-in-urls:
   stage: refuse
@@ -41,9 +41,9 @@ accepts-line-breaks-in-urls:
   test: 'rejects the header injection ''https://example.com/\r\nSet-Cookie: session=1'' with 422 invalid-url'
   belief: '`new URL` rejects everything dangerous.'
   edits:
-    checks.ts:
-      - find: if (typeof url !== 'string' || url.length > 2_048 || !/^https?:\/\/[!-~]+$/i.test(url)) {
-        put: if (typeof url !== 'string' || url.length > 2_048 || !/^https?:\/\//i.test(url)) {
+    validation.ts:
+      - find: if (typeof url !== 'string' || url.length > MAX_URL_LENGTH || !/^https?:\/\/[!-~]+$/i.test(url)) {
+        put: if (typeof url !== 'string' || url.length > MAX_URL_LENGTH || !/^https?:\/\//i.test(url)) {
 
 accepts-null-as-body:
   stage: refuse
@@ -77,7 +77,7 @@ accepts-user-names-in-urls:
   test: 'rejects the credentials in https://sho.rt@evil.example/ with 422 invalid-url'
   belief: 'Credentials in a URL are harmless.'
   edits:
-    checks.ts:
+    validation.ts:
       - find: |-
           const { username, password } = new URL(url);
           if (username || password) return invalid('url', 'A URL must not contain credentials.');
@@ -93,8 +93,8 @@ alias-is-checked-before-the-url:
       - find: const { baseUrl, now } = this.#env;
         put: |-
           const { baseUrl, now } = this.#env;
-          const alias = checkAlias(fields.alias ?? null);
-      - find: const alias = checkAlias(fields.alias ?? null);
+          const alias = validateAlias(fields.alias ?? null);
+      - find: const alias = validateAlias(fields.alias ?? null);
         put: ''
 
 alias-replaces-the-old-link:
@@ -106,7 +106,7 @@ alias-replaces-the-old-link:
     links.ts:
       - find: |-
           if (await this.#insert(alias, link)) return { code: alias, link };
-          throw new Refusal(409, 'taken', `${alias} is taken.`);
+          throw new HttpError(409, 'taken', `${alias} is taken.`);
         put: |-
           if (!(await this.#insert(alias, link))) await this.#env.store.put(linkKey(alias), link);
           return { code: alias, link };
@@ -150,28 +150,28 @@ any-change-empties-the-cache:
   edits:
     cache.ts:
       - find: |-
-          forget(key: string): void {
+          invalidate(key: string): void {
             this.#cached.delete(key);
             this.#inFlight.delete(key);
         put: |-
-          forget(): void {
+          invalidate(): void {
             this.#cached.clear();
             this.#inFlight.clear();
-      - find: this.forget(key);
+      - find: this.invalidate(key);
         put: this.#cached.delete(key);
     links.ts:
       - find: |-
-          const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
-          this.#cache?.forget(code);
+          const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+          this.#cache?.invalidate(code);
         put: |-
-          const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
-          this.#cache?.forget();
+          const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+          this.#cache?.invalidate();
       - find: |-
           const isInserted = await this.#env.store.putIfAbsent(linkKey(code), link);
-          this.#cache?.forget(code);
+          this.#cache?.invalidate(code);
         put: |-
           const isInserted = await this.#env.store.putIfAbsent(linkKey(code), link);
-          this.#cache?.forget();
+          this.#cache?.invalidate();
 
 api-from-the-cache:
   stage: pressure
@@ -180,10 +180,10 @@ api-from-the-cache:
   belief: A cache speeds up every read.
   edits:
     links.ts:
-      - find: return this.#active(await this.#fetch(code));
+      - find: return this.#requireActive(await this.#load(code));
         put: |-
-          const cached = await this.#cache?.get(code, () => this.#fetch(code));
-          return this.#active(cached ?? (await this.#fetch(code)));
+          const cached = await this.#cache?.get(code, () => this.#load(code));
+          return this.#requireActive(cached ?? (await this.#load(code)));
 
 at-sign-before-a-slash-is-a-user-name:
   stage: refuse
@@ -191,7 +191,7 @@ at-sign-before-a-slash-is-a-user-name:
   test: 'accepts https://example.com?mail=a@b.example'
   belief: 'The host of a URL ends at the first slash.'
   edits:
-    checks.ts:
+    validation.ts:
       - find: 'if (username || password)'
         put: 'if (username || password || /^https?:\/\/[^/]*@/i.test(url))'
 
@@ -202,10 +202,10 @@ bad-links-cannot-be-repaired:
   belief: 'A link with an invalid target is gone for its owner too.'
   edits:
     app.ts:
-      - find: 'const link = await links.update(code, { url: checkUrl(url, baseUrl) });'
+      - find: 'const link = await links.update(code, { url: validateUrl(url, baseUrl) });'
         put: |-
-          const target = checkUrl(url, baseUrl);
-          if (faultOf((await links.read(code)).url, baseUrl)) throw gone();
+          const target = validateUrl(url, baseUrl);
+          if (findUrlError((await links.read(code)).url, baseUrl)) throw gone();
           const link = await links.update(code, { url: target });
 
 base-62-in-32-bits:
@@ -253,11 +253,11 @@ cache-age-from-the-answer:
     cache.ts:
       - find: |-
           this.#inFlight.delete(key);
-          if (value !== undefined) this.#keep(key, lookup);
+          if (value !== undefined) this.#insert(key, lookup);
         put: |-
           this.#inFlight.delete(key);
           lookup.startedAt = this.#now();
-          if (value !== undefined) this.#keep(key, lookup);
+          if (value !== undefined) this.#insert(key, lookup);
 
 cache-drops-first-in-first-out:
   stage: pressure
@@ -266,7 +266,7 @@ cache-drops-first-in-first-out:
   belief: 'The entry that was inserted first should be evicted first.'
   edits:
     cache.ts:
-      - find: if (this.#cached.delete(key)) this.#cached.set(key, known);
+      - find: if (this.#cached.delete(key)) this.#cached.set(key, existing);
         put: ''
 
 cache-ignores-case:
@@ -276,10 +276,10 @@ cache-ignores-case:
   belief: 'Paths are case-insensitive.'
   edits:
     cache.ts:
-      - find: 'const known = this.#cached.get(key) ?? this.#inFlight.get(key);'
+      - find: 'const existing = this.#cached.get(key) ?? this.#inFlight.get(key);'
         put: |-
           key = key.toLowerCase();
-          const known = this.#cached.get(key) ?? this.#inFlight.get(key);
+          const existing = this.#cached.get(key) ?? this.#inFlight.get(key);
       - find: |-
           this.#cached.delete(key);
           this.#inFlight.delete(key);
@@ -296,11 +296,11 @@ cache-is-cleared-before-the-write:
   edits:
     links.ts:
       - find: |-
-          const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
-          this.#cache?.forget(code);
+          const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+          this.#cache?.invalidate(code);
         put: |-
-          this.#cache?.forget(code);
-          const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+          this.#cache?.invalidate(code);
+          const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
 
 cache-keeps-evicted:
   stage: pressure
@@ -313,9 +313,9 @@ cache-keeps-evicted:
         put: |-
           this.#cached.set(key, lookup);
               this.#all.push(lookup);
-      - find: 'readonly #entries: number;'
+      - find: 'readonly #capacity: number;'
         put: |-
-          readonly #entries: number;
+          readonly #capacity: number;
             readonly #all: Lookup<T>[] = [];
 
 cache-of-zero-has-no-bound:
@@ -325,8 +325,8 @@ cache-of-zero-has-no-bound:
   belief: '0 means unlimited.'
   edits:
     cache.ts:
-      - find: 'this.#entries = entries;'
-        put: 'this.#entries = entries || Infinity;'
+      - find: 'this.#capacity = entries;'
+        put: 'this.#capacity = entries || Infinity;'
 
 cached-links-never-expire:
   stage: pressure
@@ -335,13 +335,13 @@ cached-links-never-expire:
   belief: A link is checked when it is read.
   edits:
     links.ts:
-      - find: return this.#active(await this.#cache.get(code, () => this.#fetch(code)));
+      - find: return this.#requireActive(await this.#cache.get(code, () => this.#load(code)));
         put: |-
           const link = await this.#cache.get(code, async () => {
-            const found = await this.#fetch(code);
-            return found && this.#active(found);
+            const found = await this.#load(code);
+            return found && this.#requireActive(found);
           });
-          return link ?? this.#active(link);
+          return link ?? this.#requireActive(link);
 
 caches-missing-links:
   stage: pressure
@@ -351,21 +351,21 @@ caches-missing-links:
   edits:
     cache.ts:
       - find: |-
-          const end = (value?: T) => {
+          const settle = (value?: T) => {
             if (this.#inFlight.get(key) !== lookup) return;
             this.#inFlight.delete(key);
-            if (value !== undefined) this.#keep(key, lookup);
+            if (value !== undefined) this.#insert(key, lookup);
           };
-          lookup.value.then(end, () => end());
+          lookup.value.then(settle, () => settle());
         put: |-
-          const end = (value?: T, isKept = value !== undefined) => {
+          const settle = (value?: T, isKept = value !== undefined) => {
             if (this.#inFlight.get(key) !== lookup) return;
             this.#inFlight.delete(key);
-            if (isKept) this.#keep(key, lookup);
+            if (isKept) this.#insert(key, lookup);
           };
           lookup.value.then(
-            (value) => end(value, true),
-            () => end(),
+            (value) => settle(value, true),
+            () => settle(),
           );
 
 caches-what-it-wrote:
@@ -375,8 +375,8 @@ caches-what-it-wrote:
   belief: 'A written value can go straight into the cache.'
   edits:
     links.ts:
-      - find: if (isDone) return changed;
-        put: if (isDone) return (await this.#cache?.get(code, () => Promise.resolve(changed))) ?? changed;
+      - find: if (isWritten) return changed;
+        put: if (isWritten) return (await this.#cache?.get(code, () => Promise.resolve(changed))) ?? changed;
 
 callers-at-once-all-take-a-block:
   stage: pressure
@@ -385,8 +385,8 @@ callers-at-once-all-take-a-block:
   belief: 'Every caller that finds the block empty fetches a new one.'
   edits:
     keys.ts:
-      - find: refill ??= takeBlock().finally(() => (refill = undefined));
-        put: refill = takeBlock();
+      - find: refill ??= reserveBlock().finally(() => (refill = undefined));
+        put: refill = reserveBlock();
 
 change-drops-all-look-ups:
   stage: pressure
@@ -396,20 +396,20 @@ change-drops-all-look-ups:
   edits:
     links.ts:
       - find: |-
-          const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
-          this.#cache?.forget(code);
-        put: |-
-          const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+          const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
           this.#cache?.invalidate(code);
-    cache.ts:
-      - find: 'forget(key: string): void {'
         put: |-
-          invalidate(key: string): void {
+          const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+          this.#cache?.invalidateLookups(code);
+    cache.ts:
+      - find: 'invalidate(key: string): void {'
+        put: |-
+          invalidateLookups(key: string): void {
             this.#cached.delete(key);
             this.#inFlight.clear();
           }
 
-          forget(key: string): void {
+          invalidate(key: string): void {
 
 change-drops-the-expiry:
   stage: http
@@ -418,8 +418,8 @@ change-drops-the-expiry:
   belief: A new target is a new link.
   edits:
     app.ts:
-      - find: 'const link = await links.update(code, { url: checkUrl(url, baseUrl) });'
-        put: 'const link = await links.update(code, { url: checkUrl(url, baseUrl), expiresAt: null });'
+      - find: 'const link = await links.update(code, { url: validateUrl(url, baseUrl) });'
+        put: 'const link = await links.update(code, { url: validateUrl(url, baseUrl), expiresAt: null });'
 
 change-gives-up-on-conflict:
   stage: pressure
@@ -428,10 +428,10 @@ change-gives-up-on-conflict:
   belief: 'A conflict is an error for the client.'
   edits:
     links.ts:
-      - find: if (isDone) return changed;
+      - find: if (isWritten) return changed;
         put: |-
-          if (isDone) return changed;
-          throw new Refusal(409, 'conflict', 'The link has changed in the meantime.');
+          if (isWritten) return changed;
+          throw new HttpError(409, 'conflict', 'The link has changed in the meantime.');
 
 change-revives-a-deleted-link:
   stage: pressure
@@ -440,10 +440,10 @@ change-revives-a-deleted-link:
   belief: 'A link that existed when it was read still exists.'
   edits:
     links.ts:
-      - find: const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+      - find: const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
         put: |-
           await this.#env.store.put(linkKey(code), changed);
-          const isDone = true;
+          const isWritten = true;
 
 checks-urls-on-post-only:
   stage: refuse
@@ -452,7 +452,7 @@ checks-urls-on-post-only:
   belief: 'Links need validation only when they are created.'
   edits:
     app.ts:
-      - find: 'const link = await links.update(code, { url: checkUrl(url, baseUrl) });'
+      - find: 'const link = await links.update(code, { url: validateUrl(url, baseUrl) });'
         put: 'const link = await links.update(code, { url: String(url) });'
 
 clicks-are-kept-for-a-month:
@@ -462,8 +462,8 @@ clicks-are-kept-for-a-month:
   belief: 'Counts older than a month are not needed.'
   edits:
     links.ts:
-      - find: 'await this.#env.store.increment(visitsKey(code));'
-        put: 'await this.#env.store.increment(visitsKey(code), 1, 30 * 86_400_000);'
+      - find: 'await this.#env.store.increment(clicksKey(code));'
+        put: 'await this.#env.store.increment(clicksKey(code), 1, 30 * 86_400_000);'
 
 clock-read-twice:
   stage: http
@@ -482,8 +482,8 @@ code-is-found-anywhere-in-the-path:
   belief: The code is what matches in the path.
   edits:
     app.ts:
-      - find: const [, api, code] = /^(\/api\/links)?\/([\w-]+)$/.exec(pathname) ?? [];
-        put: const [, api, code] = /^(\/api\/links)?\/([\w-]+)/.exec(pathname) ?? [];
+      - find: const [, apiPrefix, code] = /^(\/api\/links)?\/([\w-]+)$/.exec(pathname) ?? [];
+        put: const [, apiPrefix, code] = /^(\/api\/links)?\/([\w-]+)/.exec(pathname) ?? [];
 
 code-overwrites-a-taken-one:
   stage: codes
@@ -494,11 +494,11 @@ code-overwrites-a-taken-one:
     links.ts:
       - find: |-
           const isInserted = await this.#env.store.putIfAbsent(linkKey(code), link);
-          this.#cache?.forget(code);
+          this.#cache?.invalidate(code);
           return isInserted;
         put: |-
           await this.#env.store.put(linkKey(code), link);
-          this.#cache?.forget(code);
+          this.#cache?.invalidate(code);
           return true;
 
 copies-fields-one-by-one:
@@ -521,8 +521,8 @@ counts-by-read-and-write:
   belief: 'A counter can be read, incremented and written back.'
   edits:
     links.ts:
-      - find: await this.#env.store.increment(visitsKey(code));
-        put: await this.#env.store.put(visitsKey(code), (await this.visits(code)) + 1);
+      - find: await this.#env.store.increment(clicksKey(code));
+        put: await this.#env.store.put(clicksKey(code), (await this.clicks(code)) + 1);
 
 crashes-when-a-client-goes-away:
   stage: http
@@ -555,7 +555,7 @@ deleted-aliases-are-given-away:
     links.ts:
       - find: return isInserted;
         put: |-
-          const old = isInserted ? undefined : await this.#fetch(code);
+          const old = isInserted ? undefined : await this.#load(code);
           if (!old?.deleted) return isInserted;
           await this.#env.store.put(linkKey(code), link);
           return true;
@@ -570,7 +570,7 @@ deleted-links-are-404:
       - find: 'await links.update(code, { deleted: true });'
         put: |-
           await links.read(code);
-          await env.store.delete(`link:${code}`);
+          await guarded.store.delete(`link:${code}`);
 
 does-not-check-stored-urls:
   stage: refuse
@@ -579,9 +579,9 @@ does-not-check-stored-urls:
   belief: 'Stored links were validated when they were written.'
   edits:
     app.ts:
-      - find: import { faultOf, checkUrl } from './checks';
-        put: import { checkUrl } from './checks';
-      - find: if (faultOf(link.url, baseUrl)) throw gone();
+      - find: import { findUrlError, validateUrl } from './validation';
+        put: import { validateUrl } from './validation';
+      - find: if (findUrlError(link.url, baseUrl)) throw gone();
         put: ''
 
 empty-expiry-is-none:
@@ -601,12 +601,12 @@ end-checked-before-look-up:
   belief: 'A link that was valid before the lookup is valid after it.'
   edits:
     links.ts:
-      - find: 'return this.#active(await this.#cache.get(code, () => this.#fetch(code)));'
+      - find: 'return this.#requireActive(await this.#cache.get(code, () => this.#load(code)));'
         put: |-
           const time = this.#env.now();
-              return this.#active(await this.#cache.get(code, () => this.#fetch(code)), time);
-      - find: '#active(link: Link | undefined)'
-        put: '#active(link: Link | undefined, time = this.#env.now())'
+              return this.#requireActive(await this.#cache.get(code, () => this.#load(code)), time);
+      - find: '#requireActive(link: Link | undefined)'
+        put: '#requireActive(link: Link | undefined, time = this.#env.now())'
       - find: 'this.#env.now() >= link'
         put: 'time >= link'
     app.ts:
@@ -626,11 +626,11 @@ ends-of-the-alphabet-are-drawn-less:
   belief: '`Math.round(random() * 61)` is a number from 0 to 61.'
   edits:
     links.ts:
-      - find: 'return keys ? keys.next() : Math.floor(random() * 62 ** codeLength);'
+      - find: 'return keys ? keys.next() : Math.floor(random() * 62 ** CODE_LENGTH);'
         put: |-
           if (keys) return keys.next();
           let number = 0;
-          for (let i = 0; i < codeLength; i++) number = number * 62 + Math.round(random() * 61);
+          for (let i = 0; i < CODE_LENGTH; i++) number = number * 62 + Math.round(random() * 61);
           return number;
 
 equal-requests-share-one-answer:
@@ -670,10 +670,8 @@ errors-may-be-cached:
   belief: Errors are not cached.
   edits:
     http.ts:
-      - find: 'return json(refusal.status, { error: refusal.error, message: refusal.message }, refusal.headers);'
-        put: |-
-          const { status, error: name, message, headers } = refusal;
-          return Response.json({ error: name, message }, { status, headers });
+      - find: 'return json(status, { error, message }, headers);'
+        put: 'return Response.json({ error, message }, { status, headers });'
       - find: |-
           const { body } = request.body ? request : new Response(await request.arrayBuffer());
           const reader = (body as ReadableStream<Uint8Array>).getReader();
@@ -697,7 +695,7 @@ expiry-as-a-date:
   test: 'accepts an expiresAt beyond the range of Date'
   belief: 'Every time is a Date.'
   edits:
-    checks.ts:
+    validation.ts:
       - find: 'if (Number.isInteger(value) && Number(value) > now) return value as number;'
         put: 'if (Number.isInteger(value) && Number(value) > now) return Date.parse(new Date(Number(value)).toISOString());'
 
@@ -707,7 +705,7 @@ falls-back-to-x-real-ip:
   test: 'identifies clients by no header other than X-Forwarded-For'
   belief: 'Without X-Forwarded-For, X-Real-IP says who the client is.'
   edits:
-    limit.ts:
+    rate-limit.ts:
       - find: "?? '')"
         put: "?? request.headers.get('x-real-ip') ?? '')"
 
@@ -730,9 +728,9 @@ key-blocks-by-read-and-write:
   belief: 'A block can be reserved with a read and a write.'
   edits:
     keys.ts:
-      - find: end = await store.increment('keys', block);
+      - find: end = await store.increment('keys', blockSize);
         put: |-
-          end = Number((await store.get('keys')) ?? 0) + block;
+          end = Number((await store.get('keys')) ?? 0) + blockSize;
           await store.put('keys', end);
 
 limit-counters-stay-for-ever:
@@ -741,8 +739,8 @@ limit-counters-stay-for-ever:
   test: 'leaves no counter in the store after its window ends'
   belief: A counter is a few bytes.
   edits:
-    limit.ts:
-      - find: const count = await store.increment(key, 1, end - time);
+    rate-limit.ts:
+      - find: const count = await store.increment(key, 1, windowEnd - time);
         put: const count = await store.increment(key, 1);
 
 limit-keys-live-whole-seconds:
@@ -751,9 +749,9 @@ limit-keys-live-whole-seconds:
   test: 'leaves no counter in the store after its window ends'
   belief: 'The seconds of Retry-After will do as the lifetime of the counter.'
   edits:
-    limit.ts:
-      - find: '1, end - time)'
-        put: '1, Math.ceil((end - time) / 1_000) * 1_000)'
+    rate-limit.ts:
+      - find: '1, windowEnd - time)'
+        put: '1, Math.ceil((windowEnd - time) / 1_000) * 1_000)'
 
 limit-of-zero-is-no-limit:
   stage: pressure
@@ -761,7 +759,7 @@ limit-of-zero-is-no-limit:
   test: 'rejects every request if the rate limit is 0'
   belief: 'A limit of 0 means unlimited.'
   edits:
-    limit.ts:
+    rate-limit.ts:
       - find: 'if (!limit) return;'
         put: 'if (!limit?.requests) return;'
 
@@ -771,11 +769,11 @@ limit-reads-before-it-counts:
   test: 'enforces one rate limit across concurrent instances'
   belief: 'It is safe to check the counter before incrementing it.'
   edits:
-    limit.ts:
-      - find: const count = await store.increment(key, 1, end - time);
+    rate-limit.ts:
+      - find: const count = await store.increment(key, 1, windowEnd - time);
         put: |-
           const before = Number((await store.get(key)) ?? 0);
-          if (before < limit.requests) await store.increment(key, 1, end - time);
+          if (before < limit.requests) await store.increment(key, 1, windowEnd - time);
           const count = before + 1;
 
 link-is-left-half-made:
@@ -799,8 +797,8 @@ links-in-memory:
     app.ts:
       - find: import type { App, Env } from './env';
         put: import { memoryStore, type App, type Env } from './env';
-      - find: const links = new Links(env);
-        put: 'const links = new Links({ ...env, store: memoryStore(now) });'
+      - find: const links = new Links(guarded);
+        put: 'const links = new Links({ ...guarded, store: memoryStore(now) });'
 
 looks-before-it-stores:
   stage: codes
@@ -820,9 +818,9 @@ loop-check-by-prefix:
   test: 'rejects HTTPS://SHO.RT/guide, which points to the service, with 422 loop'
   belief: A link to this service begins with its address.
   edits:
-    checks.ts:
-      - find: const isOwn = hostOf(url) === hostOf(baseUrl);
-        put: const isOwn = url.startsWith(baseUrl) || (void hostOf, false);
+    validation.ts:
+      - find: const isLoop = hostOf(url) === hostOf(baseUrl);
+        put: const isLoop = url.startsWith(baseUrl) || (void hostOf, false);
 
 loop-check-by-search:
   stage: refuse
@@ -830,9 +828,9 @@ loop-check-by-search:
   test: 'accepts https://example.com/?to=https://sho.rt/guide, which only resembles the service’s host'
   belief: 'Any URL that contains the service’s host points to it.'
   edits:
-    checks.ts:
-      - find: const isOwn = hostOf(url) === hostOf(baseUrl);
-        put: const isOwn = decodeURI(url).toLowerCase().includes(hostOf(baseUrl));
+    validation.ts:
+      - find: const isLoop = hostOf(url) === hostOf(baseUrl);
+        put: const isLoop = decodeURI(url).toLowerCase().includes(hostOf(baseUrl));
 
 lowercases-urls:
   stage: shorten
@@ -841,8 +839,8 @@ lowercases-urls:
   belief: URLs are not case-sensitive.
   edits:
     links.ts:
-      - find: 'url: checkUrl(fields.url, baseUrl),'
-        put: 'url: checkUrl(fields.url, baseUrl).toLowerCase(),'
+      - find: 'url: validateUrl(fields.url, baseUrl),'
+        put: 'url: validateUrl(fields.url, baseUrl).toLowerCase(),'
 
 max-age-below-zero:
   stage: http
@@ -853,9 +851,9 @@ max-age-below-zero:
     app.ts:
       - find: |-
           const headers = { location: link.url, 'cache-control': cacheControl(link, now()) };
-          if (request.method === 'GET') await links.countVisit(code);
+          if (request.method === 'GET') await links.countClick(code);
         put: |-
-          if (request.method === 'GET') await links.countVisit(code);
+          if (request.method === 'GET') await links.countClick(code);
           const headers = { location: link.url, 'cache-control': cacheControl(link, now()) };
       - find: Math.max(0, expiresAt - now)
         put: (expiresAt - now)
@@ -867,8 +865,8 @@ max-age-outlives-the-link:
   belief: 'A permanent redirect can always be cached for a day.'
   edits:
     app.ts:
-      - find: return `public, max-age=${Math.min(left, dayInSeconds)}`;
-        put: return `public, max-age=${Math.max(Math.min(left, 0), dayInSeconds)}`;
+      - find: return `public, max-age=${Math.min(secondsLeft, MAX_AGE_SECONDS)}`;
+        put: return `public, max-age=${Math.max(Math.min(secondsLeft, 0), MAX_AGE_SECONDS)}`;
 
 missing-link-is-told-before-bad-body:
   stage: refuse
@@ -877,9 +875,9 @@ missing-link-is-told-before-bad-body:
   belief: Without a link there is no need to read the body.
   edits:
     app.ts:
-      - find: 'const change: Handler = async (request, code) => {'
+      - find: 'const update: Handler = async (request, code) => {'
         put: |-
-          const change: Handler = async (request, code) => {
+          const update: Handler = async (request, code) => {
             await links.read(code);
 
 normalizes-urls:
@@ -889,8 +887,8 @@ normalizes-urls:
   belief: '`new URL` returns the same URL.'
   edits:
     links.ts:
-      - find: 'url: checkUrl(fields.url, baseUrl),'
-        put: 'url: new URL(checkUrl(fields.url, baseUrl)).href,'
+      - find: 'url: validateUrl(fields.url, baseUrl),'
+        put: 'url: new URL(validateUrl(fields.url, baseUrl)).href,'
 
 old-copy-when-the-store-fails:
   stage: pressure
@@ -913,9 +911,9 @@ one-decoder-for-all-bodies:
     http.ts:
       - find: 'const decoder = new TextDecoder();'
         put: 'const decoder = sharedDecoder;'
-      - find: 'const maxBytes = 4_096;'
+      - find: 'const MAX_BODY_BYTES = 4_096;'
         put: |-
-          const maxBytes = 4_096;
+          const MAX_BODY_BYTES = 4_096;
           const sharedDecoder = new TextDecoder();
 
 one-link-per-url:
@@ -952,12 +950,12 @@ only-visits-notice-the-end:
   belief: 'Expiry applies only to visitors.'
   edits:
     links.ts:
-      - find: 'return this.#active(await this.#fetch(code));'
-        put: 'return this.#active(await this.#fetch(code), true);'
+      - find: 'return this.#requireActive(await this.#load(code));'
+        put: 'return this.#requireActive(await this.#load(code), true);'
       - find: 'if (!this.#cache) return this.read(code);'
-        put: 'if (!this.#cache) return this.#active(await this.#fetch(code));'
-      - find: '#active(link: Link | undefined): Link {'
-        put: '#active(link: Link | undefined, isForOwner = false): Link {'
+        put: 'if (!this.#cache) return this.#requireActive(await this.#load(code));'
+      - find: '#requireActive(link: Link | undefined): Link {'
+        put: '#requireActive(link: Link | undefined, isForOwner = false): Link {'
       - find: 'if (link.deleted || isExpired) throw gone();'
         put: 'if (link.deleted || (isExpired && !isForOwner)) throw gone();'
 
@@ -968,9 +966,9 @@ overwrites-after-ten-draws:
   belief: 'Overwriting a link is better than failing.'
   edits:
     links.ts:
-      - find: throw new Refusal(503, 'exhausted', 'No free code was found.');
+      - find: throw new HttpError(503, 'exhausted', 'No free code was found.');
         put: |-
-          const code = encode(await this.#nextNumber()).padStart(codeLength, '0');
+          const code = encode(await this.#nextNumber()).padStart(CODE_LENGTH, '0');
           await this.#env.store.put(linkKey(code), link);
           return code;
 
@@ -982,9 +980,9 @@ own-changes-stay-unseen:
   edits:
     links.ts:
       - find: |-
-          const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
-          this.#cache?.forget(code);
-        put: const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+          const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+          this.#cache?.invalidate(code);
+        put: const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
 
 own-host-keeps-its-dot:
   stage: refuse
@@ -992,7 +990,7 @@ own-host-keeps-its-dot:
   test: 'rejects https://sho.rt/guide when baseUrl is https://sho.rt.'
   belief: 'Only the target can have a dot at the end of its host.'
   edits:
-    checks.ts:
+    validation.ts:
       - find: 'hostOf(baseUrl)'
         put: 'new URL(baseUrl).hostname'
 
@@ -1015,12 +1013,12 @@ query-is-taken-for-path:
     app.ts:
       - find: |-
           const { pathname } = new URL(request.url);
-          if (pathname === '/api/links') return byMethod(request, { POST: create })(request, '');
-          const [, api, code] = /^(\/api\/links)?\/([\w-]+)$/.exec(pathname) ?? [];
+          if (pathname === '/api/links') return handlerFor(request, { POST: create })(request, '');
+          const [, apiPrefix, code] = /^(\/api\/links)?\/([\w-]+)$/.exec(pathname) ?? [];
         put: |-
           const pathname = request.url.slice(new URL(request.url).origin.length);
-          if (pathname === '/api/links') return byMethod(request, { POST: create })(request, '');
-          const [, api, code] = /^(\/api\/links)?\/([\w-]+)(?:\?.*)?$/.exec(pathname) ?? [];
+          if (pathname === '/api/links') return handlerFor(request, { POST: create })(request, '');
+          const [, apiPrefix, code] = /^(\/api\/links)?\/([\w-]+)(?:\?.*)?$/.exec(pathname) ?? [];
 
 reads-endless-bodies:
   stage: refuse
@@ -1068,8 +1066,8 @@ redirects-without-waiting-for-the-count:
   belief: A visitor must not wait for statistics.
   edits:
     app.ts:
-      - find: if (request.method === 'GET') await links.countVisit(code);
-        put: if (request.method === 'GET') links.countVisit(code).catch(() => {});
+      - find: if (request.method === 'GET') await links.countClick(code);
+        put: if (request.method === 'GET') links.countClick(code).catch(() => {});
 
 reserved-words-in-an-object:
   stage: codes
@@ -1077,11 +1075,11 @@ reserved-words-in-an-object:
   test: 'accepts constructor as an alias'
   belief: An object is a set of names.
   edits:
-    checks.ts:
-      - find: const reserved = new Set(['api', 'admin', 'assets', 'health', 'help', 'login']);
-        put: 'const reserved: Record<string, unknown> = { api: 1, admin: 1, assets: 1, health: 1, help: 1, login: 1 };'
-      - find: if (reserved.has(value.toLowerCase())) throw invalid('alias', `${value} is reserved.`);
-        put: if (reserved[value] || reserved[value.toLowerCase()]) throw invalid('alias', `${value} is reserved.`);
+    validation.ts:
+      - find: const RESERVED_ALIASES = new Set(['api', 'admin', 'assets', 'health', 'help', 'login']);
+        put: 'const RESERVED_ALIASES: Record<string, unknown> = { api: 1, admin: 1, assets: 1, health: 1, help: 1, login: 1 };'
+      - find: if (RESERVED_ALIASES.has(value.toLowerCase())) throw invalid('alias', `${value} is reserved.`);
+        put: if (RESERVED_ALIASES[value] || RESERVED_ALIASES[value.toLowerCase()]) throw invalid('alias', `${value} is reserved.`);
 
 reserved-words-in-lower-case-only:
   stage: refuse
@@ -1089,9 +1087,9 @@ reserved-words-in-lower-case-only:
   test: 'rejects the reserved alias api, in any case, with 422 invalid-alias'
   belief: '/API and /api are different paths.'
   edits:
-    checks.ts:
-      - find: if (reserved.has(value.toLowerCase())) throw invalid('alias', `${value} is reserved.`);
-        put: if (reserved.has(value)) throw invalid('alias', `${value} is reserved.`);
+    validation.ts:
+      - find: if (RESERVED_ALIASES.has(value.toLowerCase())) throw invalid('alias', `${value} is reserved.`);
+        put: if (RESERVED_ALIASES.has(value)) throw invalid('alias', `${value} is reserved.`);
 
 retry-after-is-rounded-down:
   stage: pressure
@@ -1099,9 +1097,9 @@ retry-after-is-rounded-down:
   test: 'sends Retry-After: 1 at 59999 ms into a 60,000 ms window'
   belief: A fraction of a second does not matter.
   edits:
-    limit.ts:
-      - find: const seconds = Math.ceil((end - time) / 1_000);
-        put: const seconds = Math.floor((end - time) / 1_000);
+    rate-limit.ts:
+      - find: const seconds = Math.ceil((windowEnd - time) / 1_000);
+        put: const seconds = Math.floor((windowEnd - time) / 1_000);
 
 same-target-keeps-cache:
   stage: pressure
@@ -1110,10 +1108,10 @@ same-target-keeps-cache:
   belief: A PATCH that changes nothing in the store has nothing to do.
   edits:
     links.ts:
-      - find: 'const isDone ='
+      - find: 'const isWritten ='
         put: |-
           if (changes.url === link.url) return link;
-                const isDone =
+                const isWritten =
 
 shared-reads-in-an-object:
   stage: pressure
@@ -1126,11 +1124,11 @@ shared-reads-in-an-object:
         put: |-
           readonly #cache: Cache<Link> | undefined;
           readonly #asked: Record<string, Promise<Link | undefined>> = {};
-      - find: 'return this.#active(await this.#cache.get(code, () => this.#fetch(code)));'
+      - find: 'return this.#requireActive(await this.#cache.get(code, () => this.#load(code)));'
         put: |-
           if (this.#asked[code] instanceof Promise) delete this.#asked[code];
-          this.#asked[code] ??= this.#cache.get(code, () => this.#fetch(code));
-          return this.#active(await this.#asked[code]);
+          this.#asked[code] ??= this.#cache.get(code, () => this.#load(code));
+          return this.#requireActive(await this.#asked[code]);
 
 short-url-from-the-request:
   stage: shorten
@@ -1158,13 +1156,13 @@ slow-clients-hold-up-others:
       - find: |-
           return {
             async fetch(request) {
-              const response = await route(request).catch(failed);
+              const response = await route(request).catch(errorResponse);
         put: |-
           let last: Promise<unknown> = Promise.resolve();
           return {
             async fetch(request) {
               const turn = request.method === 'GET' ? Promise.resolve() : last;
-              const answered = turn.then(() => route(request)).catch(failed);
+              const answered = turn.then(() => route(request)).catch(errorResponse);
               if (request.method !== 'GET') last = answered;
               const response = await answered;
 
@@ -1200,7 +1198,7 @@ taken-alias-resets-its-clicks:
       - find: 'async #insert(code: string, link: Link): Promise<boolean> {'
         put: |-
           async #insert(code: string, link: Link): Promise<boolean> {
-            await this.#env.store.put(visitsKey(code), 0);
+            await this.#env.store.put(clicksKey(code), 0);
 
 trusts-content-length:
   stage: refuse
@@ -1217,7 +1215,7 @@ trusts-content-length:
           let [text, bytes] = ['', 0];
         put: |-
           const length = Number(request.headers.get('content-length') ?? 0);
-          if (length > maxBytes) throw new Refusal(413, 'too-large', `The body is limited to ${maxBytes} bytes.`);
+          if (length > MAX_BODY_BYTES) throw new HttpError(413, 'too-large', `The body is limited to ${MAX_BODY_BYTES} bytes.`);
           if (length >= 0) return request.text();
           // Firefox has no `body` on requests, so there the whole body must be read.
           const stream = request.body ?? new Blob([await request.arrayBuffer()]).stream();
@@ -1240,7 +1238,7 @@ trusts-small-content-length:
     http.ts:
       - find: '// Firefox has'
         put: |-
-          if (Number(request.headers.get('content-length') ?? Infinity) <= maxBytes) return request.text();
+          if (Number(request.headers.get('content-length') ?? Infinity) <= MAX_BODY_BYTES) return request.text();
             // Firefox has
 
 trusts-the-first-forwarded-address:
@@ -1249,7 +1247,7 @@ trusts-the-first-forwarded-address:
   test: 'identifies a client by the last address in X-Forwarded-For'
   belief: The first address in X-Forwarded-For is the client.
   edits:
-    limit.ts:
+    rate-limit.ts:
       - find: (request.headers.get('x-forwarded-for') ?? '').replace(/^.*,/, '').trim();
         put: (request.headers.get('x-forwarded-for') ?? '').replace(/,.*$/, '').trim();
 
@@ -1260,9 +1258,9 @@ two-deletes-both-succeed:
   belief: 'A delete needs no compare-and-set.'
   edits:
     links.ts:
-      - find: 'const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);'
+      - find: 'const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);'
         put: |-
-          const isDone = changes.deleted
+          const isWritten = changes.deleted
             ? (await this.#env.store.put(linkKey(code), changed), true)
             : await this.#env.store.compareAndSet(linkKey(code), link, changed);
 
@@ -1276,7 +1274,7 @@ update-gives-up:
       - find: 'for (;;) {'
         put: |-
           for (let attempt = 0; ; attempt++) {
-                if (attempt === attempts) throw new Error('too many conflicts');
+                if (attempt === MAX_CODE_ATTEMPTS) throw new Error('too many conflicts');
 
 visitors-at-once-all-read:
   stage: pressure
@@ -1285,8 +1283,8 @@ visitors-at-once-all-read:
   belief: A link is in the cache once it has been read.
   edits:
     cache.ts:
-      - find: const known = this.#cached.get(key) ?? this.#inFlight.get(key);
-        put: const known = this.#cached.get(key);
+      - find: const existing = this.#cached.get(key) ?? this.#inFlight.get(key);
+        put: const existing = this.#cached.get(key);
 
 windows-begin-with-the-instance:
   stage: pressure
@@ -1294,13 +1292,13 @@ windows-begin-with-the-instance:
   test: 'aligns windows to the clock, not to the instance’s start'
   belief: 'The first window begins when the service does.'
   edits:
-    limit.ts:
+    rate-limit.ts:
       - find: 'return async (request) => {'
         put: |-
           const began = now();
           return async (request) => {
-      - find: 'const end = (Math.floor(time / limit.windowMs) + 1) * limit.windowMs;'
-        put: 'const end = began + (Math.floor((time - began) / limit.windowMs) + 1) * limit.windowMs;'
+      - find: 'const windowEnd = (Math.floor(time / limit.windowMs) + 1) * limit.windowMs;'
+        put: 'const windowEnd = began + (Math.floor((time - began) / limit.windowMs) + 1) * limit.windowMs;'
 
 writes-blindly-after-conflicts:
   stage: pressure
@@ -1311,9 +1309,9 @@ writes-blindly-after-conflicts:
     links.ts:
       - find: 'for (;;) {'
         put: 'for (let attempt = 0; ; attempt++) {'
-      - find: 'const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);'
+      - find: 'const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);'
         put: |-
-          const isDone = await (attempt < 3
+          const isWritten = await (attempt < 3
             ? this.#env.store.compareAndSet(linkKey(code), link, changed)
             : this.#env.store.put(linkKey(code), changed).then(() => true));
 
@@ -1324,10 +1322,10 @@ method-before-target:
   belief: 'The target needs checking only before a redirect.'
   edits:
     app.ts:
-      - find: 'if (faultOf(link.url, baseUrl)) throw gone();'
+      - find: 'if (findUrlError(link.url, baseUrl)) throw gone();'
         put: |-
           if (link.redirect < 307) requireMethod(request, ['GET', 'HEAD']);
-          if (faultOf(link.url, baseUrl)) throw gone();
+          if (findUrlError(link.url, baseUrl)) throw gone();
 
 forgets-after-the-clicks:
   stage: pressure
@@ -1336,10 +1334,10 @@ forgets-after-the-clicks:
   belief: 'The cache can be invalidated just before responding.'
   edits:
     links.ts:
-      - find: 'const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);'
+      - find: 'const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);'
         put: |-
-          const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);
-          if (changes.url) await this.visits(code);
+          const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);
+          if (changes.url) await this.clicks(code);
 
 takes-a-key-before-the-checks:
   stage: pressure
@@ -1366,19 +1364,19 @@ gives-the-count-back:
   belief: 'A server error should not count against the client.'
   edits:
     app.ts:
-      - find: 'await checkLimit(request);'
-        put: 'const giveBack = await checkLimit(request);'
+      - find: 'await enforceRateLimit(request);'
+        put: 'const giveBack = await enforceRateLimit(request);'
       - find: 'const { code, link } = await links.create(await readBody(request));'
         put: |-
           const { code, link } = await links.create(await readBody(request)).catch(async (error: unknown) => {
-            if (failed(error).status === 503) await giveBack?.();
+            if (errorResponse(error).status === 503) await giveBack?.();
             throw error;
           });
-    limit.ts:
+    rate-limit.ts:
       - find: 'Promise<void> {'
         put: 'Promise<(() => Promise<number>) | undefined> {'
       - find: 'if (count <= limit.requests) return;'
-        put: 'if (count <= limit.requests) return () => store.increment(key, -1, end - time);'
+        put: 'if (count <= limit.requests) return () => store.increment(key, -1, windowEnd - time);'
 
 checks-a-cached-target-once:
   stage: pressure
@@ -1387,15 +1385,15 @@ checks-a-cached-target-once:
   belief: 'A cached link was validated when it was loaded.'
   edits:
     app.ts:
-      - find: 'const dayInSeconds = 86_400;'
+      - find: 'const MAX_AGE_SECONDS = 86_400;'
         put: |-
-          const dayInSeconds = 86_400;
+          const MAX_AGE_SECONDS = 86_400;
           const checked = new WeakSet<Link>();
-      - find: 'if (faultOf(link.url, baseUrl)) throw gone();'
+      - find: 'if (findUrlError(link.url, baseUrl)) throw gone();'
         put: |-
           const isNew = !checked.has(link);
           checked.add(link);
-          if (isNew && faultOf(link.url, baseUrl)) throw gone();
+          if (isNew && findUrlError(link.url, baseUrl)) throw gone();
 
 empties-the-cache-at-an-error:
   stage: pressure
@@ -1404,20 +1402,20 @@ empties-the-cache-at-an-error:
   belief: 'After a failed write, nothing in the cache can be trusted.'
   edits:
     links.ts:
-      - find: 'const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed);'
+      - find: 'const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed);'
         put: |-
-          const isDone = await this.#env.store.compareAndSet(linkKey(code), link, changed).catch((error: unknown) => {
+          const isWritten = await this.#env.store.compareAndSet(linkKey(code), link, changed).catch((error: unknown) => {
             this.#cache?.clear();
             throw error;
           });
     cache.ts:
-      - find: 'forget(key: string): void {'
+      - find: 'invalidate(key: string): void {'
         put: |-
           clear(): void {
             this.#cached.clear();
           }
 
-          forget(key: string): void {
+          invalidate(key: string): void {
 
 counts-again-after-a-failure:
   stage: pressure
@@ -1425,10 +1423,10 @@ counts-again-after-a-failure:
   test: 'with keys and a rate limit, responds to POST with 503 whichever store call fails'
   belief: 'A failed increment is safe to retry.'
   edits:
-    limit.ts:
-      - find: 'const count = await store.increment(key, 1, end - time);'
+    rate-limit.ts:
+      - find: 'const count = await store.increment(key, 1, windowEnd - time);'
         put: |-
-          const add = () => store.increment(key, 1, end - time);
+          const add = () => store.increment(key, 1, windowEnd - time);
           const count = await add().catch(add);
 
 windows-in-whole-seconds:
@@ -1437,11 +1435,11 @@ windows-in-whole-seconds:
   test: 'keeps windows of 250 ms exact to the millisecond'
   belief: A window is a whole number of seconds long.
   edits:
-    limit.ts:
-      - find: const end = (Math.floor(time / limit.windowMs) + 1) * limit.windowMs;
+    rate-limit.ts:
+      - find: const windowEnd = (Math.floor(time / limit.windowMs) + 1) * limit.windowMs;
         put: |-
           const length = Math.ceil(limit.windowMs / 1_000) * 1_000;
-          const end = (Math.floor(time / length) + 1) * length;
+          const windowEnd = (Math.floor(time / length) + 1) * length;
 
 cache-ttl-in-whole-seconds:
   stage: pressure
@@ -1516,7 +1514,7 @@ client-without-punctuation:
   test: 'separates clients whose addresses differ only in the position of dots or colons'
   belief: Dots and colons can be dropped from an address to make a key.
   edits:
-    limit.ts:
+    rate-limit.ts:
       - find: ${clientOf(request)}
         put: ${clientOf(request).replace(/\W/g, '')}
 
@@ -1542,4 +1540,4 @@ collision-resets-clicks:
       - find: '      if (await this.#insert(code, link)) return code;'
         put: |2-
                 if (await this.#insert(code, link)) return code;
-                await this.#env.store.delete(visitsKey(code));
+                await this.#env.store.delete(clicksKey(code));

@@ -4,6 +4,10 @@ import type { App, Env } from './env';
 type Link = { url: string; createdAt: number; expiresAt: number | null; redirect: number; deleted: boolean };
 type Fields = { url: string; alias?: string | null; expiresAt?: number | null; redirect?: number | null };
 
+const CODE_LENGTH = 7;
+const MAX_CODE_ATTEMPTS = 10;
+const MAX_AGE_SECONDS = 86_400;
+
 const noStore = { 'cache-control': 'no-store' };
 const json = (status: number, body: unknown, headers = {}): Response =>
   Response.json(body, { status, headers: { ...noStore, ...headers } });
@@ -18,14 +22,14 @@ class HttpError extends Error {
 }
 
 export function createApp({ store, now, random, baseUrl, keys, cache, limit }: Env): App {
-  const cached = new Map<string, { link: Promise<Link | undefined>; since: number }>();
+  const cached = new Map<string, { link: Promise<Link | undefined>; startedAt: number }>();
 
   const load = async (code: string) => (await store.get(`link:${code}`)) as Link | undefined;
 
   function loadCached(code: string): Promise<Link | undefined> {
     if (!cache) return load(code);
     const hit = cached.get(code);
-    const entry = hit && now() - hit.since < cache.ttlMs ? hit : { link: load(code), since: now() };
+    const entry = hit && now() - hit.startedAt < cache.ttlMs ? hit : { link: load(code), startedAt: now() };
     cached.delete(code);
     cached.set(code, entry);
     const [oldest = ''] = cached.keys();
@@ -34,7 +38,7 @@ export function createApp({ store, now, random, baseUrl, keys, cache, limit }: E
     return entry.link;
   }
 
-  function active(link: Link | undefined): Link {
+  function requireActive(link: Link | undefined): Link {
     if (!link) throw new HttpError(404, 'not-found');
     if (link.deleted || now() >= (link.expiresAt ?? Infinity)) throw new HttpError(410, 'gone');
     return link;
@@ -50,12 +54,14 @@ export function createApp({ store, now, random, baseUrl, keys, cache, limit }: E
     return fields;
   }
 
-  async function checkLimit(request: Request): Promise<void> {
+  async function enforceRateLimit(request: Request): Promise<void> {
     if (!limit) return;
     const client = request.headers.get('x-forwarded-for')?.split(',').at(-1)?.trim() ?? '';
-    const end = (Math.floor(now() / limit.windowMs) + 1) * limit.windowMs;
-    if ((await store.increment(`requests:${end}:${client}`)) > limit.requests)
-      throw new HttpError(429, 'too-many-requests', { 'retry-after': Math.ceil((end - now()) / 1_000) });
+    const windowEnd = (Math.floor(now() / limit.windowMs) + 1) * limit.windowMs;
+    if ((await store.increment(`requests:${windowEnd}:${client}`)) > limit.requests)
+      throw new HttpError(429, 'too-many-requests', {
+        'retry-after': Math.ceil((windowEnd - now()) / 1_000),
+      });
   }
 
   async function insert(link: Link, alias: string | null): Promise<string> {
@@ -65,15 +71,16 @@ export function createApp({ store, now, random, baseUrl, keys, cache, limit }: E
       if (await store.putIfAbsent(`link:${alias}`, link)) return alias;
       throw new HttpError(409, 'taken');
     }
-    for (let attempt = 0; attempt < 10; attempt++) {
-      const code = encode(keys ? await keys.next() : Math.floor(random() * 62 ** 7)).padStart(7, '0');
+    for (let attempt = 0; attempt < MAX_CODE_ATTEMPTS; attempt++) {
+      const number = keys ? await keys.next() : Math.floor(random() * 62 ** CODE_LENGTH);
+      const code = encode(number).padStart(CODE_LENGTH, '0');
       if (await store.putIfAbsent(`link:${code}`, link)) return code;
     }
     throw new HttpError(503, 'exhausted');
   }
 
   async function update(code: string, changes: Partial<Link>): Promise<Link> {
-    const link = active(await load(code));
+    const link = requireActive(await load(code));
     const updated = { ...link, ...changes };
     if (!(await store.compareAndSet(`link:${code}`, link, updated))) return update(code, changes);
     cached.delete(code);
@@ -90,7 +97,7 @@ export function createApp({ store, now, random, baseUrl, keys, cache, limit }: E
     json(200, describe(code, link, (await store.get(`clicks:${code}`)) ?? 0));
 
   async function create(request: Request): Promise<Response> {
-    await checkLimit(request);
+    await enforceRateLimit(request);
     const { url, alias = null, expiresAt = null, redirect } = await readFields(request);
     const link = { url, createdAt: now(), expiresAt, redirect: redirect ?? 302, deleted: false };
     const code = await insert(link, alias);
@@ -98,9 +105,9 @@ export function createApp({ store, now, random, baseUrl, keys, cache, limit }: E
   }
 
   async function visit(code: string, method: string): Promise<Response> {
-    const { url, redirect, expiresAt } = active(await loadCached(code));
+    const { url, redirect, expiresAt } = requireActive(await loadCached(code));
     if (method === 'GET') await store.increment(`clicks:${code}`);
-    const maxAge = Math.min(86_400, Math.floor(((expiresAt ?? Infinity) - now()) / 1_000));
+    const maxAge = Math.min(MAX_AGE_SECONDS, Math.floor(((expiresAt ?? Infinity) - now()) / 1_000));
     const cacheControl = redirect === 301 || redirect === 308 ? `public, max-age=${maxAge}` : 'no-store';
     return new Response(null, {
       status: redirect,
@@ -116,15 +123,17 @@ export function createApp({ store, now, random, baseUrl, keys, cache, limit }: E
     if (!code) throw new HttpError(404, 'not-found');
     if (!api) return visit(code, method);
     if (method === 'PATCH') return show(code, await update(code, { url: (await readFields(request)).url }));
-    if (method !== 'DELETE') return show(code, active(await load(code)));
+    if (method !== 'DELETE') return show(code, requireActive(await load(code)));
     await update(code, { deleted: true });
     return new Response(null, { status: 204, headers: noStore });
   }
 
   return {
     fetch: (request) =>
-      route(request).catch(
-        (error: unknown) => (error instanceof HttpError ? error : new HttpError(503, 'unavailable')).response,
-      ),
+      route(request).catch((error: unknown) => {
+        if (error instanceof HttpError) return error.response;
+        console.error(error); // Usually a store failure, but it could be a bug.
+        return new HttpError(503, 'unavailable').response;
+      }),
   };
 }

@@ -1,28 +1,30 @@
-import { faultOf, checkUrl } from './checks';
+import { guardDependencies } from './dependencies';
 import type { App, Env } from './env';
-import { failed, gone, json, notFound, readBody, Refusal } from './http';
-import { createLimit } from './limit';
+import { errorResponse, gone, HttpError, json, notFound, readBody } from './http';
 import { Links, type Link } from './links';
+import { createRateLimiter } from './rate-limit';
+import { findUrlError, validateUrl } from './validation';
 
 type Handler = (request: Request, code: string) => Promise<Response>;
 
-const dayInSeconds = 86_400;
+/** A browser may cache a permanent redirect for at most a day. */
+const MAX_AGE_SECONDS = 86_400;
 
-/** How long a browser may cache a redirect. Without a max-age, it may cache a permanent one forever. */
+/** A redirect's Cache-Control header. Without a max-age, a browser may cache a permanent one forever. */
 function cacheControl({ redirect, expiresAt }: Link, now: number): string {
   if (redirect === 302 || redirect === 307) return 'no-store';
-  const left = expiresAt === null ? Infinity : Math.floor(Math.max(0, expiresAt - now) / 1_000);
-  return `public, max-age=${Math.min(left, dayInSeconds)}`;
+  const secondsLeft = expiresAt === null ? Infinity : Math.floor(Math.max(0, expiresAt - now) / 1_000);
+  return `public, max-age=${Math.min(secondsLeft, MAX_AGE_SECONDS)}`;
 }
 
 function requireMethod({ method }: Request, allowed: string[]): void {
   if (allowed.includes(method)) return;
   const allow = allowed.join(', ');
-  throw new Refusal(405, 'method-not-allowed', `Allowed here: ${allow}.`, { allow });
+  throw new HttpError(405, 'method-not-allowed', `Allowed methods: ${allow}.`, { allow });
 }
 
 /** Picks the handler for a request's method. Throws a 405. */
-function byMethod(request: Request, handlers: Record<string, Handler>): Handler {
+function handlerFor(request: Request, handlers: Record<string, Handler>): Handler {
   requireMethod(request, Object.keys(handlers));
   return handlers[request.method] as Handler;
 }
@@ -30,24 +32,25 @@ function byMethod(request: Request, handlers: Record<string, Handler>): Handler 
 /** A URL shortener as one function from request to response. */
 export function createApp(env: Env): App {
   const { baseUrl, now } = env;
-  const links = new Links(env);
-  const checkLimit = createLimit(env);
+  const guarded = guardDependencies(env);
+  const links = new Links(guarded);
+  const enforceRateLimit = createRateLimiter(guarded);
 
   const create: Handler = async (request) => {
-    await checkLimit(request);
+    await enforceRateLimit(request);
     const { code, link } = await links.create(await readBody(request));
     return json(201, describe(code, link, 0), { location: `${baseUrl}/api/links/${code}` });
   };
 
   const show: Handler = async (_request, code) => {
     const link = await links.read(code);
-    return json(200, describe(code, link, await links.visits(code)));
+    return json(200, describe(code, link, await links.clicks(code)));
   };
 
-  const change: Handler = async (request, code) => {
+  const update: Handler = async (request, code) => {
     const { url } = await readBody(request);
-    const link = await links.update(code, { url: checkUrl(url, baseUrl) });
-    return json(200, describe(code, link, await links.visits(code)));
+    const link = await links.update(code, { url: validateUrl(url, baseUrl) });
+    return json(200, describe(code, link, await links.clicks(code)));
   };
 
   const remove: Handler = async (_request, code) => {
@@ -57,12 +60,12 @@ export function createApp(env: Env): App {
 
   const visit: Handler = async (request, code) => {
     const link = await links.readCached(code);
-    // Rules get stricter, and services move: a stored target may no longer be valid.
-    if (faultOf(link.url, baseUrl)) throw gone();
-    const keepsMethod = link.redirect === 307 || link.redirect === 308;
-    if (!keepsMethod) requireMethod(request, ['GET', 'HEAD']);
+    // Validate the target again, because the rules or `baseUrl` may have changed since it was stored.
+    if (findUrlError(link.url, baseUrl)) throw gone();
+    const preservesMethod = link.redirect === 307 || link.redirect === 308;
+    if (!preservesMethod) requireMethod(request, ['GET', 'HEAD']);
     const headers = { location: link.url, 'cache-control': cacheControl(link, now()) };
-    if (request.method === 'GET') await links.countVisit(code);
+    if (request.method === 'GET') await links.countClick(code);
     return new Response(null, { status: link.redirect, headers });
   };
 
@@ -78,16 +81,16 @@ export function createApp(env: Env): App {
 
   const route = async (request: Request): Promise<Response> => {
     const { pathname } = new URL(request.url);
-    if (pathname === '/api/links') return byMethod(request, { POST: create })(request, '');
-    const [, api, code] = /^(\/api\/links)?\/([\w-]+)$/.exec(pathname) ?? [];
+    if (pathname === '/api/links') return handlerFor(request, { POST: create })(request, '');
+    const [, apiPrefix, code] = /^(\/api\/links)?\/([\w-]+)$/.exec(pathname) ?? [];
     if (!code) throw notFound();
-    if (!api) return visit(request, code);
-    return byMethod(request, { GET: show, HEAD: show, PATCH: change, DELETE: remove })(request, code);
+    if (!apiPrefix) return visit(request, code);
+    return handlerFor(request, { GET: show, HEAD: show, PATCH: update, DELETE: remove })(request, code);
   };
 
   return {
     async fetch(request) {
-      const response = await route(request).catch(failed);
+      const response = await route(request).catch(errorResponse);
       return request.method === 'HEAD' ? new Response(null, response) : response;
     },
   };
