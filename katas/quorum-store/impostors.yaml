@@ -6,8 +6,8 @@ counts-an-owner-twice:
   belief: Two responses mean two replicas.
   edits:
     coordinator.ts:
-      - find: open.answers.set(owner,
-        put: 'open.answers.set(open.answers.has(owner) ? `${owner} again` : owner,'
+      - find: pending.responses.set(replica,
+        put: 'pending.responses.set(pending.responses.has(replica) ? `${replica} again` : replica,'
 
 waits-for-a-majority:
   stage: quorum
@@ -16,7 +16,7 @@ waits-for-a-majority:
   belief: A quorum is a majority, whatever r and w say.
   edits:
     coordinator.ts:
-      - find: 'open.isRead ? this.#options.r : this.#options.w'
+      - find: 'pending.isRead ? this.#options.r : this.#options.w'
         put: Math.floor(this.#options.n / 2) + 1
 
 sends-to-w-only:
@@ -26,8 +26,8 @@ sends-to-w-only:
   belief: If w replicas are enough, writing to more is a waste.
   edits:
     coordinator.ts:
-      - find: for (const owner of owners) if (owner !==
-        put: 'for (const owner of isRead ? owners : owners.slice(0, this.#options.w)) if (owner !=='
+      - find: for (const replica of replicas) if (replica !==
+        put: 'for (const replica of isRead ? replicas : replicas.slice(0, this.#options.w)) if (replica !=='
 
 never-syncs:
   stage: quorum
@@ -35,7 +35,7 @@ never-syncs:
   test: has an acknowledged write on w disks after a crash at any point
   belief: '`set` makes data durable.'
   edits:
-    copies.ts:
+    local-store.ts:
       - find: this.#storage.sync();
         put: ''
 
@@ -46,8 +46,8 @@ reads-its-own-copy:
   belief: Once r replicas have responded, the coordinator’s own value is current.
   edits:
     coordinator.ts:
-      - find: const merged = mergedOf(open);
-        put: const merged = this.#copies.get(open.key);
+      - find: const merged = mergeResponses(pending);
+        put: const merged = this.#store.get(pending.key);
 
 keys-as-names:
   stage: quorum
@@ -55,7 +55,7 @@ keys-as-names:
   test: accepts any string as a key or value, and keeps it through a restart
   belief: No client will call its key “keys”.
   edits:
-    copies.ts:
+    local-store.ts:
       - find: '`copy of ${key}`'
         put: key
 
@@ -70,8 +70,8 @@ numbers-from-memory:
         put: 'this.#coordinator = new Coordinator({ ...env, reply: (id, answer) => env.reply(this.#numbers[id], answer) },'
       - find: 'readonly #hints: Hints;'
         put: 'readonly #hints: Hints; readonly #numbers: number[] = [];'
-      - find: begin(request, number)
-        put: begin(request, this.#numbers.push(number) - 1)
+      - find: onRequest(request, requestId)
+        put: onRequest(request, this.#numbers.push(requestId) - 1)
 
 last-writer-wins:
   stage: versions
@@ -109,8 +109,8 @@ keeps-what-was-seen:
   belief: Only a delete removes anything.
   edits:
     coordinator.ts:
-      - find: withValue(rest,
-        put: withValue(own,
+      - find: addSibling(remaining,
+        put: addSibling(local,
 
 delete-takes-all:
   stage: versions
@@ -119,8 +119,8 @@ delete-takes-all:
   belief: A delete removes the key, whatever it holds by now.
   edits:
     coordinator.ts:
-      - find: without(own, request.context)
-        put: "without(own, request.op === 'delete' ? own.seen : request.context)"
+      - find: discard(local, request.context)
+        put: "discard(local, request.op === 'delete' ? local.seen : request.context)"
 
 no-tombstones:
   stage: versions
@@ -128,9 +128,9 @@ no-tombstones:
   test: does not resurrect a value from a replica that missed the delete
   belief: A deleted key needs no space on disk.
   edits:
-    copies.ts:
-      - find: set(nameOf(key), copy)
-        put: 'set(nameOf(key), copy.siblings.length > 0 ? copy : EMPTY)'
+    local-store.ts:
+      - find: set(storageName(key), copy)
+        put: 'set(storageName(key), copy.siblings.length > 0 ? copy : EMPTY)'
 
 context-only-filters:
   stage: versions
@@ -149,10 +149,10 @@ sends-then-stores:
   belief: The write can be sent before the local sync, as long as the response waits for it.
   edits:
     coordinator.ts:
-      - find: this.#copies.take(key, this.#copyAfter(request))
-        put: this.#copyAfter(request)
-      - find: this.hear(this.#env.id, id, copy)
-        put: this.hear(this.#env.id, id, this.#copies.take(key, copy))
+      - find: this.#store.merge(key, this.#applyRequest(request))
+        put: this.#applyRequest(request)
+      - find: this.onResponse(this.#env.id, id, copy)
+        put: this.onResponse(this.#env.id, id, this.#store.merge(key, copy))
 
 siblings-by-text:
   stage: versions
@@ -171,8 +171,8 @@ stops-at-the-quorum:
   belief: A request is over once the client has its response.
   edits:
     coordinator.ts:
-      - find: if (!open) return;
-        put: if (!open || open.hasReplied) return;
+      - find: if (!pending) return;
+        put: if (!pending || pending.hasReplied) return;
 
 repairs-others-only:
   stage: repair
@@ -182,7 +182,7 @@ repairs-others-only:
   edits:
     coordinator.ts:
       - find: if (versionOf(theirs) !==
-        put: if (owner !== this.#env.id && versionOf(theirs) !==
+        put: if (replica !== this.#env.id && versionOf(theirs) !==
 
 repairs-by-values:
   stage: repair
@@ -211,8 +211,8 @@ hints-count:
   belief: Counting its hints, the write is on enough nodes.
   edits:
     coordinator.ts:
-      - find: 'if (!open.hasReplied) this.#env.reply(id, { ok: false });'
-        put: 'if (!open.hasReplied) this.#env.reply(id, { ok: !open.isRead && this.#options.handoffMs !== undefined });'
+      - find: 'if (!pending.hasReplied) this.#env.reply(id, { ok: false });'
+        put: 'if (!pending.hasReplied) this.#env.reply(id, { ok: !pending.isRead && this.#options.handoffMs !== undefined });'
 
 hints-in-memory:
   stage: handoff
@@ -231,7 +231,7 @@ last-hint-wins:
   belief: The later hint for a key contains the earlier.
   edits:
     hints.ts:
-      - find: 'held ? merge(held.copy, hint.copy) : hint.copy'
+      - find: 'existing ? merge(existing.copy, hint.copy) : hint.copy'
         put: hint.copy
 
 confirmed-by-key:
@@ -241,8 +241,8 @@ confirmed-by-key:
   belief: An ack for a key covers every hint for that key.
   edits:
     hints.ts:
-      - find: held && versionOf(held.copy) === versionOf(hint.copy)
-        put: held
+      - find: existing && versionOf(existing.copy) === versionOf(hint.copy)
+        put: existing
 
 each-hint-moves-the-timer:
   stage: handoff
@@ -251,8 +251,8 @@ each-hint-moves-the-timer:
   belief: The handoff timer starts when a hint arrives.
   edits:
     replica.ts:
-      - find: return this.#hints.keep(
-        put: this.#env.setTimer('handoff', this.#options.handoffMs ?? 0); return this.#hints.keep(
+      - find: return this.#hints.add(
+        put: this.#env.setTimer('handoff', this.#options.handoffMs ?? 0); return this.#hints.add(
 
 tree-without-versions:
   stage: trees
@@ -280,8 +280,8 @@ trees-empty-after-restart:
   test: compares the keys that it stored before a restart
   belief: Each write updates the trees, so they are always up to date.
   edits:
-    copies.ts:
-      - find: this.#remember(key, this.#storage.get
+    local-store.ts:
+      - find: this.#index(key, this.#storage.get
         put: this.#copies.set(key, this.#storage.get
 
 repair-shortens-version:
@@ -291,8 +291,8 @@ repair-shortens-version:
   belief: A repair needs only the counters of nodes that still have a value.
   edits:
     coordinator.ts:
-      - find: "this.#env.send(owner, { type: 'repair', key: open.key, copy });"
-        put: "this.#env.send(owner, { type: 'repair', key: open.key, copy: { ...copy, seen: Object.fromEntries(Object.entries(copy.seen).filter(([node]) => copy.siblings.length === 0 || copy.siblings.some((sibling) => sibling.node === node))) } });"
+      - find: "this.#env.send(replica, { type: 'repair', key: pending.key, copy });"
+        put: "this.#env.send(replica, { type: 'repair', key: pending.key, copy: { ...copy, seen: Object.fromEntries(Object.entries(copy.seen).filter(([node]) => copy.siblings.length === 0 || copy.siblings.some((sibling) => sibling.node === node))) } });"
 
 handoff-shortens-version:
   stage: handoff
@@ -301,8 +301,8 @@ handoff-shortens-version:
   belief: A handoff needs only the counters of nodes that still have a value.
   edits:
     replica.ts:
-      - find: this.#copies.take(message.hint.key, message.hint.copy);
-        put: 'this.#copies.take(message.hint.key, { ...message.hint.copy, seen: Object.fromEntries(Object.entries(message.hint.copy.seen).filter(([node]) => message.hint.copy.siblings.length === 0 || message.hint.copy.siblings.some((sibling) => sibling.node === node))) });'
+      - find: this.#store.merge(message.hint.key, message.hint.copy);
+        put: 'this.#store.merge(message.hint.key, { ...message.hint.copy, seen: Object.fromEntries(Object.entries(message.hint.copy.seen).filter(([node]) => message.hint.copy.siblings.length === 0 || message.hint.copy.siblings.some((sibling) => sibling.node === node))) });'
 
 repairs-each-version-once:
   stage: repair
@@ -311,17 +311,17 @@ repairs-each-version-once:
   belief: A repair that was sent need not be sent again.
   edits:
     coordinator.ts:
-      - find: 'readonly #open = new Map<number, Open>();'
+      - find: 'readonly #pending = new Map<number, Pending>();'
         put: |-
-          readonly #open = new Map<number, Open>();
+          readonly #pending = new Map<number, Pending>();
           readonly #repaired = new Set<string>();
       - find: |-
           if (versionOf(theirs) !== versionOf(copy))
-            this.#env.send(owner, { type: 'repair', key: open.key, copy });
+            this.#env.send(replica, { type: 'repair', key: pending.key, copy });
         put: |-
           if (versionOf(theirs) !== versionOf(copy)) {
-            const id = JSON.stringify([owner, open.key, versionOf(copy)]);
-            if (!this.#repaired.has(id)) this.#env.send(owner, { type: 'repair', key: open.key, copy });
+            const id = JSON.stringify([replica, pending.key, versionOf(copy)]);
+            if (!this.#repaired.has(id)) this.#env.send(replica, { type: 'repair', key: pending.key, copy });
             this.#repaired.add(id);
           }
 
@@ -336,13 +336,13 @@ handoff-gives-up:
         put: |-
           readonly #hints: Hints;
           readonly #attempts = new Map<object, number>();
-      - find: "for (const hint of this.#hints.all) this.#send(hint.owner, { type: 'handoff', hint });"
+      - find: "for (const hint of this.#hints.all) this.#send(hint.replica, { type: 'handoff', hint });"
         put: |-
           for (const hint of this.#hints.all) {
             const attempts = (this.#attempts.get(hint) ?? 0) + 1;
             this.#attempts.set(hint, attempts);
-            if (attempts > 100) this.#hints.forget(hint);
-            else this.#send(hint.owner, { type: 'handoff', hint });
+            if (attempts > 100) this.#hints.acknowledge(hint);
+            else this.#send(hint.replica, { type: 'handoff', hint });
           }
 
 keeps-32-hints:
@@ -352,8 +352,8 @@ keeps-32-hints:
   belief: The oldest hints can be dropped when there are many.
   edits:
     hints.ts:
-      - find: this.#save([...this.#except(held), { ...hint, copy }]);
-        put: this.#save([...this.#except(held), { ...hint, copy }].slice(-32));
+      - find: this.#save([...this.#except(existing), { ...hint, copy }]);
+        put: this.#save([...this.#except(existing), { ...hint, copy }].slice(-32));
 
 stops-comparing-with-silent-peers:
   stage: trees
@@ -387,8 +387,8 @@ get-reuses-open-answers:
   belief: A get can use the responses that an open get of the same key has collected.
   edits:
     coordinator.ts:
-      - find: 'answers: new Map(), hasReplied: false });'
-        put: 'answers: new Map(isRead ? [...this.#open.values()].findLast((open) => open.isRead && open.key === key && !open.hasReplied)?.answers : []), hasReplied: false });'
+      - find: 'responses: new Map(), hasReplied: false });'
+        put: 'responses: new Map(isRead ? [...this.#pending.values()].findLast((pending) => pending.isRead && pending.key === key && !pending.hasReplied)?.responses : []), hasReplied: false });'
 
 same-text-keeps-its-version:
   stage: versions
@@ -397,10 +397,10 @@ same-text-keeps-its-version:
   belief: Replacing a value with an equal one changes nothing.
   edits:
     coordinator.ts:
-      - find: const rest = without(own, request.context);
+      - find: const remaining = discard(local, request.context);
         put: |-
-          const rest = without(own, request.context);
-          if (request.op === 'put' && rest.siblings.length === 0 && own.siblings.length === 1 && own.siblings[0]?.value === request.value) return own;
+          const remaining = discard(local, request.context);
+          if (request.op === 'put' && remaining.siblings.length === 0 && local.siblings.length === 1 && local.siblings[0]?.value === request.value) return local;
 
 saves-only-new-values:
   stage: versions
@@ -408,11 +408,11 @@ saves-only-new-values:
   test: creates a new version for every put, even with the same value and context
   belief: If the values are the same, the disk is up to date.
   edits:
-    copies.ts:
-      - find: this.#storage.set(nameOf(key), copy);
+    local-store.ts:
+      - find: this.#storage.set(storageName(key), copy);
         put: |-
           const values = ({ siblings }: Copy) => JSON.stringify(siblings.map(({ value }) => value));
-          if (copy.siblings.length === 0 || values(copy) !== values(this.get(key))) this.#storage.set(nameOf(key), copy);
+          if (copy.siblings.length === 0 || values(copy) !== values(this.get(key))) this.#storage.set(storageName(key), copy);
 
 confirms-hints-by-value:
   stage: handoff
@@ -421,8 +421,8 @@ confirms-hints-by-value:
   belief: An ack of the same values covers the hint.
   edits:
     hints.ts:
-      - find: versionOf(held.copy) === versionOf(hint.copy)
-        put: JSON.stringify(valuesOf(held.copy)) === JSON.stringify(valuesOf(hint.copy))
+      - find: versionOf(existing.copy) === versionOf(hint.copy)
+        put: JSON.stringify(valuesOf(existing.copy)) === JSON.stringify(valuesOf(hint.copy))
       - find: '{ merge, versionOf }'
         put: '{ merge, valuesOf }'
 
@@ -433,10 +433,10 @@ deletes-then-puts:
   belief: A put is a delete of what was seen, followed by an insert.
   edits:
     coordinator.ts:
-      - find: const copy = this.#copies.take(key, this.#copyAfter(request));
+      - find: const copy = this.#store.merge(key, this.#applyRequest(request));
         put: |-
-          if (request.op === 'put') this.#copies.take(key, without(this.#copies.get(key), request.context));
-          const copy = this.#copies.take(key, this.#copyAfter(request));
+          if (request.op === 'put') this.#store.merge(key, discard(this.#store.get(key), request.context));
+          const copy = this.#store.merge(key, this.#applyRequest(request));
 
 saves-vector-before-values:
   stage: versions
@@ -444,11 +444,11 @@ saves-vector-before-values:
   test: has the old value or the new one after a crash at any point of a put
   belief: The version vector and the values can be written one after the other.
   edits:
-    copies.ts:
-      - find: this.#storage.set(nameOf(key), copy);
+    local-store.ts:
+      - find: this.#storage.set(storageName(key), copy);
         put: |-
-          this.#storage.set(nameOf(key), { ...this.get(key), seen: copy.seen });
-          this.#storage.set(nameOf(key), copy);
+          this.#storage.set(storageName(key), { ...this.get(key), seen: copy.seen });
+          this.#storage.set(storageName(key), copy);
 
 replaces-a-hint-in-two-writes:
   stage: handoff
@@ -457,9 +457,9 @@ replaces-a-hint-in-two-writes:
   belief: To replace a hint, remove it and add the merged one.
   edits:
     hints.ts:
-      - find: this.#save([...this.#except(held), { ...hint, copy }]);
+      - find: this.#save([...this.#except(existing), { ...hint, copy }]);
         put: |-
-          if (held) this.#save(this.#except(held));
+          if (existing) this.#save(this.#except(existing));
           this.#save([...this.all, { ...hint, copy }]);
 
 disk-names-normalised:
@@ -468,7 +468,7 @@ disk-names-normalised:
   test: keeps similar keys apart, and their values unchanged, through a restart
   belief: Names on a disk are stored in one Unicode normal form.
   edits:
-    copies.ts:
+    local-store.ts:
       - find: '`copy of ${key}`'
         put: '`copy of ${key.normalize()}`'
 

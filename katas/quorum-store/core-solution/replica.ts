@@ -2,7 +2,7 @@ import type { Env } from 'lockstep/kit';
 import { Tree, type TreeNode } from './tree';
 import { TIMEOUT_MS, type Options, type Request } from './types';
 
-type Vector = Record<string, number>;
+type VersionVector = Record<string, number>;
 
 interface Sibling {
   node: string;
@@ -11,7 +11,7 @@ interface Sibling {
 }
 
 interface Copy {
-  seen: Vector;
+  seen: VersionVector;
   siblings: Sibling[];
 }
 
@@ -42,7 +42,7 @@ function merge(ours: Copy, theirs: Copy): Copy {
   return { seen, siblings: [...kept, ...theirs.siblings.filter((sibling) => !covers(ours, sibling))] };
 }
 
-function applyWrite(copy: Copy, request: Exclude<Request<Vector>, { op: 'get' }>, node: string): Copy {
+function applyWrite(copy: Copy, request: Exclude<Request<VersionVector>, { op: 'get' }>, node: string): Copy {
   const { seen, siblings } = merge(copy, { seen: request.context ?? {}, siblings: [] });
   if (request.op === 'delete') return { seen, siblings };
   const count = (seen[node] ?? 0) + 1;
@@ -55,7 +55,7 @@ export type Message =
   | { type: 'read'; id: number; key: string }
   | { type: 'answer'; id: number; copy: Copy }
   | { type: 'repair'; key: string; copy: Copy }
-  | { type: 'hint' | 'handoff' | 'ack'; hint: Hint }
+  | { type: 'hint' | 'handoff' | 'handoff-ack'; hint: Hint }
   | { type: 'compare'; path: number[]; node: TreeNode };
 
 /** A request that this node coordinates. It is kept until its timeout. */
@@ -79,13 +79,13 @@ export class Replica {
   }
 
   start(): void {
-    for (const key of this.#keys) this.#index(key);
+    for (const key of this.#keys) this.#updateTrees(key);
     this.timer('handoff');
     this.timer('compare');
   }
 
   /** Coordinates a client's request. */
-  request(request: Request<Vector>, id: number): void {
+  request(request: Request<VersionVector>, id: number): void {
     const { key } = request;
     const replicas = this.#options.ring.getN(key, this.#options.n);
     if (!replicas.includes(this.#env.id)) return this.#env.reply(id, { ok: false });
@@ -119,8 +119,8 @@ export class Replica {
         return this.#save('hints', [...this.#hints, message.hint]);
       case 'handoff':
         this.#store(message.hint.key, message.hint.copy);
-        return this.#send(from, { type: 'ack', hint: message.hint });
-      case 'ack':
+        return this.#send(from, { type: 'handoff-ack', hint: message.hint });
+      case 'handoff-ack':
         return this.#save(
           'hints',
           this.#hints.filter((hint) => JSON.stringify(hint) !== JSON.stringify(message.hint)),
@@ -139,10 +139,10 @@ export class Replica {
       for (const [peer, tree] of this.#trees)
         this.#send(peer, { type: 'compare', path: [], node: tree.node([]) });
       this.#env.setTimer(name, compareMs);
-    } else this.#timeOut(Number(name));
+    } else this.#onTimeout(Number(name));
   }
 
-  #timeOut(id: number): void {
+  #onTimeout(id: number): void {
     const pending = this.#pending.get(id);
     if (!pending) return;
     this.#pending.delete(id);
@@ -190,7 +190,7 @@ export class Replica {
     const merged = merge(this.#load(key), copy);
     if (!this.#keys.includes(key)) this.#save('keys', [...this.#keys, key]);
     this.#save(`copy:${key}`, merged);
-    this.#index(key);
+    this.#updateTrees(key);
     return merged;
   }
 
@@ -207,7 +207,7 @@ export class Replica {
     return this.#env.storage.get<Hint[]>('hints') ?? [];
   }
 
-  #index(key: string): void {
+  #updateTrees(key: string): void {
     const version = versionOf(this.#load(key));
     for (const replica of this.#options.ring.getN(key, this.#options.n))
       this.#trees.get(replica)?.set(key, version);

@@ -4,16 +4,21 @@ import { hash32 } from './hash';
 export type TreeNode = Record<string, number>;
 
 const DEPTH = 3;
+const BITS_PER_LEVEL = 4;
+const FANOUT = 2 ** BITS_PER_LEVEL;
 
 export class Tree {
   readonly #nodes = new Map<string, TreeNode>();
 
   set(key: string, version: string): void {
-    const path = Array.from({ length: DEPTH }, (_, level) => (hash32(key) >>> (4 * level)) & 15);
-    const change = hash32(key + version) ^ (this.node(path)[key] ?? 0);
+    const path = Array.from(
+      { length: DEPTH },
+      (_, level) => (hash32(key) >>> (level * BITS_PER_LEVEL)) % FANOUT,
+    );
+    const delta = hash32(key + version) ^ (this.node(path)[key] ?? 0);
     for (const [level, name] of [...path, key].entries()) {
       const node = this.node(path.slice(0, level));
-      this.#nodes.set(path.slice(0, level).join(), { ...node, [name]: (node[name] ?? 0) ^ change });
+      this.#nodes.set(path.slice(0, level).join(), { ...node, [name]: (node[name] ?? 0) ^ delta });
     }
   }
 
@@ -31,9 +36,9 @@ export class Tree {
 }
 
 export function difference(tree: Tree, ask: (path: readonly number[]) => TreeNode): string[] {
-  const below = (path: readonly number[]): string[] => {
+  const descend = (path: readonly number[]): string[] => {
     const { keys, paths } = tree.compare(path, ask(path));
-    return [...keys, ...paths.flatMap(below)];
+    return [...keys, ...paths.flatMap(descend)];
   };
-  return below([]);
+  return descend([]);
 }

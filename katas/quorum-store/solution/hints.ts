@@ -4,7 +4,7 @@ import { merge, versionOf } from './versions';
 
 const HINTS = 'hints';
 
-/** The writes that this node keeps for others, merged into one hint for each owner and key. */
+/** The writes that this node keeps for unreachable replicas, merged into one hint per replica and key. */
 export class Hints {
   all: readonly Hint[];
   readonly #storage: NodeStorage;
@@ -14,24 +14,24 @@ export class Hints {
     this.all = storage.get<Hint[]>(HINTS) ?? [];
   }
 
-  keep(hint: Hint): void {
-    const held = this.#find(hint);
-    const copy = held ? merge(held.copy, hint.copy) : hint.copy;
-    this.#save([...this.#except(held), { ...hint, copy }]);
+  add(hint: Hint): void {
+    const existing = this.#find(hint);
+    const copy = existing ? merge(existing.copy, hint.copy) : hint.copy;
+    this.#save([...this.#except(existing), { ...hint, copy }]);
   }
 
   /** Deletes an acknowledged hint, unless a newer write has been merged into it since. */
-  forget(hint: Hint): void {
-    const held = this.#find(hint);
-    if (held && versionOf(held.copy) === versionOf(hint.copy)) this.#save(this.#except(held));
+  acknowledge(hint: Hint): void {
+    const existing = this.#find(hint);
+    if (existing && versionOf(existing.copy) === versionOf(hint.copy)) this.#save(this.#except(existing));
   }
 
-  #find({ owner, key }: Hint): Hint | undefined {
-    return this.all.find((hint) => hint.owner === owner && hint.key === key);
+  #find({ replica, key }: Hint): Hint | undefined {
+    return this.all.find((hint) => hint.replica === replica && hint.key === key);
   }
 
-  #except(held: Hint | undefined): Hint[] {
-    return this.all.filter((hint) => hint !== held);
+  #except(excluded: Hint | undefined): Hint[] {
+    return this.all.filter((hint) => hint !== excluded);
   }
 
   #save(hints: readonly Hint[]): void {

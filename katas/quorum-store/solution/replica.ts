@@ -1,41 +1,41 @@
 import type { Env } from 'lockstep/kit';
 import { Coordinator } from './coordinator';
-import { Copies } from './copies';
 import { Hints } from './hints';
+import { LocalStore } from './local-store';
 import type { Message } from './messages';
 import { Tree, type TreeNode } from './tree';
 import type { Options, Request } from './types';
-import { valuesOf, type Vector } from './versions';
+import { valuesOf, type VersionVector } from './versions';
 
 /** One node of a leaderless key-value store. */
 export class Replica {
   readonly #env: Env;
   readonly #options: Options;
-  readonly #copies: Copies;
+  readonly #store: LocalStore;
   readonly #hints: Hints;
   readonly #coordinator: Coordinator;
-  /** For each peer, a tree of the keys that both replicate. Trees of all their keys would never match. */
+  /** For each peer, a Merkle tree of the keys that both nodes replicate. Trees of all keys would never match. */
   readonly #trees: ReadonlyMap<string, Tree>;
 
   constructor(env: Env, options: Options) {
     this.#env = env;
     this.#options = options;
     this.#trees = new Map(env.peers.map((peer) => [peer, new Tree()]));
-    this.#copies = new Copies(env.storage, (key, version) => {
-      for (const owner of options.ring.getN(key, options.n)) this.#trees.get(owner)?.set(key, version);
+    this.#store = new LocalStore(env.storage, (key, version) => {
+      for (const replica of options.ring.getN(key, options.n)) this.#trees.get(replica)?.set(key, version);
     });
     this.#hints = new Hints(env.storage);
-    this.#coordinator = new Coordinator(env, options, this.#copies);
+    this.#coordinator = new Coordinator(env, options, this.#store);
   }
 
   start(): void {
-    this.#copies.load();
+    this.#store.load();
     this.#handOff();
-    this.#beginComparisons();
+    this.#startAntiEntropy();
   }
 
-  request(request: Request<Vector>, number: number): void {
-    this.#coordinator.begin(request, number);
+  request(request: Request<VersionVector>, requestId: number): void {
+    this.#coordinator.onRequest(request, requestId);
   }
 
   receive(from: string, message: Message): void {
@@ -44,21 +44,21 @@ export class Replica {
         return this.#send(from, {
           type: 'answer',
           id: message.id,
-          copy: this.#copies.take(message.key, message.copy),
+          copy: this.#store.merge(message.key, message.copy),
         });
       case 'read':
-        return this.#send(from, { type: 'answer', id: message.id, copy: this.#copies.get(message.key) });
+        return this.#send(from, { type: 'answer', id: message.id, copy: this.#store.get(message.key) });
       case 'answer':
-        return this.#coordinator.hear(from, message.id, message.copy);
+        return this.#coordinator.onResponse(from, message.id, message.copy);
       case 'repair':
-        return void this.#copies.take(message.key, message.copy);
+        return void this.#store.merge(message.key, message.copy);
       case 'hint':
-        return this.#hints.keep(message.hint);
+        return this.#hints.add(message.hint);
       case 'handoff':
-        this.#copies.take(message.hint.key, message.hint.copy);
-        return this.#send(from, { type: 'taken', hint: message.hint });
-      case 'taken':
-        return this.#hints.forget(message.hint);
+        this.#store.merge(message.hint.key, message.hint.copy);
+        return this.#send(from, { type: 'handoff-ack', hint: message.hint });
+      case 'handoff-ack':
+        return this.#hints.acknowledge(message.hint);
       case 'compare':
         return this.#compare(from, message.path, message.node);
     }
@@ -66,37 +66,40 @@ export class Replica {
 
   timer(name: string): void {
     if (name === 'handoff') this.#handOff();
-    else if (name === 'compare') this.#beginComparisons();
-    else this.#coordinator.close(Number(name));
+    else if (name === 'compare') this.#startAntiEntropy();
+    else this.#coordinator.onTimeout(Number(name));
   }
 
   stored(key: string): string[] {
-    return valuesOf(this.#copies.get(key));
+    return valuesOf(this.#store.get(key));
   }
 
   hinted(key: string): string[] {
-    return this.#hints.all.filter((hint) => hint.key === key).map(({ owner }) => owner);
+    return this.#hints.all.filter((hint) => hint.key === key).map(({ replica }) => replica);
   }
 
   #handOff(): void {
     if (this.#options.handoffMs === undefined) return;
-    for (const hint of this.#hints.all) this.#send(hint.owner, { type: 'handoff', hint });
+    for (const hint of this.#hints.all) this.#send(hint.replica, { type: 'handoff', hint });
     this.#env.setTimer('handoff', this.#options.handoffMs);
   }
 
-  #beginComparisons(): void {
+  #startAntiEntropy(): void {
     if (this.#options.compareMs === undefined) return;
     for (const [peer, tree] of this.#trees)
       this.#send(peer, { type: 'compare', path: [], node: tree.node([]) });
     this.#env.setTimer('compare', this.#options.compareMs);
   }
 
-  /** Two nodes alternate on the way down. The one that receives a leaf pushes its copies; the next round in the other direction does the rest. */
-  #compare(peer: string, at: readonly number[], node: TreeNode): void {
+  /**
+   * One step of anti-entropy. The two nodes take turns to descend one level, and the one that receives a leaf
+   * sends its copies of the keys that differ. The comparison that the other node starts covers the other direction.
+   */
+  #compare(peer: string, path: readonly number[], node: TreeNode): void {
     const tree = this.#trees.get(peer) as Tree;
-    const { keys, paths } = tree.compare(at, node);
-    for (const path of paths) this.#send(peer, { type: 'compare', path, node: tree.node(path) });
-    for (const key of keys) this.#send(peer, { type: 'repair', key, copy: this.#copies.get(key) });
+    const { keys, paths } = tree.compare(path, node);
+    for (const child of paths) this.#send(peer, { type: 'compare', path: child, node: tree.node(child) });
+    for (const key of keys) this.#send(peer, { type: 'repair', key, copy: this.#store.get(key) });
   }
 
   #send(to: string, message: Message): void {

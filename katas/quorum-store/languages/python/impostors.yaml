@@ -4,7 +4,7 @@ no-tombstones:
   test: does not resurrect a value from a replica that missed the delete
   belief: A deleted key needs no space on disk.
   edits:
-    copies.py:
+    local_store.py:
       - find: set(PREFIX + key, merged)
         put: set(PREFIX + key, merged if merged.siblings else Copy())
 

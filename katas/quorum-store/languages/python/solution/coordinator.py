@@ -2,7 +2,7 @@ from dataclasses import dataclass, field
 from functools import reduce
 
 from api import TIMEOUT_MS, Answer, Delete, Get, Options, Put, Request
-from copies import Copies
+from local_store import LocalStore
 from lockstep import Env
 from messages import Hint, Read, Repair, Write
 from versions import Copy
@@ -10,7 +10,7 @@ from versions import Copy
 
 @dataclass
 class Pending:
-    """A request stays open for all of its 100 ms: responses after the quorum determine repairs and hints."""
+    """A request that this node coordinates. It is kept until its timeout, for read repair and hints."""
 
     key: str
     is_read: bool
@@ -25,13 +25,13 @@ class Pending:
 class Coordinator:
     """Coordinates client requests. Each request has a timer, named after its ID."""
 
-    def __init__(self, env: Env, options: Options, copies: Copies) -> None:
+    def __init__(self, env: Env, options: Options, store: LocalStore) -> None:
         self._env = env
         self._options = options
-        self._copies = copies
+        self._store = store
         self._pending: dict[int, Pending] = {}
 
-    def begin(self, request: Request, request_id: int) -> None:
+    def on_request(self, request: Request, request_id: int) -> None:
         key = request.key
         replicas = self._options.ring.get_n(key, self._options.n)
         if self._env.id not in replicas:
@@ -47,7 +47,7 @@ class Coordinator:
                 self._env.send(replica, message)
         self._pending[request_id] = Pending(key, isinstance(request, Get), replicas)
         self._env.set_timer(str(request_id), TIMEOUT_MS)
-        self.on_response(self._env.id, request_id, self._copies.get(key))
+        self.on_response(self._env.id, request_id, self._store.get(key))
 
     def on_response(self, replica: str, request_id: int, copy: Copy) -> None:
         """A replica has responded, and has `copy` on disk."""
@@ -70,28 +70,28 @@ class Coordinator:
         if not pending.has_replied:
             self._env.reply(request_id, Answer(ok=False))
         if pending.is_read:
-            self._repair(pending)
+            self._read_repair(pending)
         elif self._options.handoff_ms is not None:
-            self._leave_hints(pending)
+            self._send_hints(pending)
 
     def _write(self, request: Put | Delete) -> Copy:
         """Syncs the write before it is sent, or this node could reuse the dot after a crash."""
-        copy = self._copies.get(request.key).without(request.context or {})
+        copy = self._store.get(request.key).discard(request.context or {})
         if isinstance(request, Put):
-            copy = copy.with_value(self._env.id, request.value)
-        return self._copies.merge(request.key, copy)
+            copy = copy.add_sibling(self._env.id, request.value)
+        return self._store.merge(request.key, copy)
 
-    def _repair(self, pending: Pending) -> None:
+    def _read_repair(self, pending: Pending) -> None:
         merged = pending.merged()
         for replica, copy in pending.responses.items():
             if copy != merged:
                 self._env.send(replica, Repair(pending.key, merged))
 
-    def _leave_hints(self, pending: Pending) -> None:
+    def _send_hints(self, pending: Pending) -> None:
         missing = [replica for replica in pending.replicas if replica not in pending.responses]
         for replica in missing:
             self._env.send(
-                self._fallback(pending.key), Hint(replica, pending.key, self._copies.get(pending.key))
+                self._fallback(pending.key), Hint(replica, pending.key, self._store.get(pending.key))
             )
 
     def _fallback(self, key: str) -> str:

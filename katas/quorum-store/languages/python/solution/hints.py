@@ -6,7 +6,7 @@ from messages import Hint
 
 
 class Hints:
-    """The writes that this node keeps for others, merged into one hint for each replica and key."""
+    """The writes that this node keeps for unreachable replicas, merged into one hint per replica and key."""
 
     def __init__(self, storage: Storage) -> None:
         self._storage = storage
@@ -15,13 +15,13 @@ class Hints:
     def __iter__(self) -> Iterator[Hint]:
         return iter(self._hints.values())
 
-    def keep(self, hint: Hint) -> None:
-        if held := self._hints.get((hint.replica, hint.key)):
-            hint = replace(hint, copy=held.copy.merge(hint.copy))
+    def add(self, hint: Hint) -> None:
+        if existing := self._hints.get((hint.replica, hint.key)):
+            hint = replace(hint, copy=existing.copy.merge(hint.copy))
         self._hints[hint.replica, hint.key] = hint
         self._persist()
 
-    def forget(self, hint: Hint) -> None:
+    def acknowledge(self, hint: Hint) -> None:
         """Deletes an acknowledged hint, unless a newer write has been merged into it since."""
         if self._hints.get((hint.replica, hint.key)) == hint:
             del self._hints[hint.replica, hint.key]

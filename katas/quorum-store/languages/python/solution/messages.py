@@ -1,4 +1,4 @@
-"""The messages between nodes. `id` is the number of the client's request."""
+"""The messages between nodes. `id` is the client's request ID."""
 
 from dataclasses import dataclass
 from typing import ClassVar

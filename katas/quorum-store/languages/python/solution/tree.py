@@ -5,7 +5,9 @@ from hashing import hash32
 # An inner node has the hash of each child, by its index as text. A leaf has the version of each key.
 TreeNode = dict[str, int | str]
 
-DEPTH = 4  # Four levels of 16 children: 65,536 leaves, with 15 keys each when there are a million.
+DEPTH = 4  # Four levels of 16 children: 65,536 leaves, with 15 keys each for a million keys.
+BITS_PER_LEVEL = 4
+FANOUT = 2**BITS_PER_LEVEL
 
 
 class Tree:
@@ -23,11 +25,11 @@ class Tree:
         """Adds a key, or changes its version."""
         path = _path_of(key)
         leaf = self._leaves.setdefault(path, {})
-        change = _hash_of(key, version) ^ (_hash_of(key, leaf[key]) if key in leaf else 0)
+        delta = _hash_of(key, version) ^ (_hash_of(key, leaf[key]) if key in leaf else 0)
         leaf[key] = version
         for depth, child in enumerate(path):
             hashes = self._inner.setdefault(path[:depth], {})
-            hashes[child] = hashes.get(child, 0) ^ change
+            hashes[child] = hashes.get(child, 0) ^ delta
 
     def node(self, path: list[int]) -> TreeNode:
         """The node at `path`; `[]` is the root."""
@@ -59,7 +61,7 @@ def difference(tree: Tree, ask: Callable[[list[int]], TreeNode]) -> list[str]:
 def _path_of(key: str) -> tuple[int, ...]:
     """The path depends only on the key, so it is the same in every tree."""
     bits = hash32(key)
-    return tuple(bits >> 4 * level & 15 for level in range(DEPTH))
+    return tuple((bits >> (level * BITS_PER_LEVEL)) % FANOUT for level in range(DEPTH))
 
 
 def _hash_of(key: str, version: str) -> int:

@@ -3,12 +3,12 @@
 from dataclasses import dataclass, field
 
 # For each coordinator, how many of its puts to one key are known. Clients get it as their context.
-Vector = dict[str, int]
+VersionVector = dict[str, int]
 
 
 @dataclass(frozen=True, order=True)
 class Sibling:
-    """A value with its dot: it was put number `count` to this key through `node`. Dots are unique."""
+    """A value and its dot, which identifies the put: the coordinator and its count of puts to this key."""
 
     node: str
     count: int
@@ -17,12 +17,12 @@ class Sibling:
 
 @dataclass(frozen=True)
 class Copy:
-    """A replica's state for one key. A dot in `seen` without a sibling was replaced.
+    """A replica's state for one key. If `seen` covers a dot that no sibling has, that value was replaced.
 
     A copy without siblings is a tombstone. Siblings are sorted, so that `==` compares copies.
     """
 
-    seen: Vector = field(default_factory=dict)
+    seen: VersionVector = field(default_factory=dict)
     siblings: list[Sibling] = field(default_factory=list)
 
     @property
@@ -44,11 +44,11 @@ class Copy:
         added = [each for each in other.siblings if not self.covers(each)]
         return Copy(seen, sorted(kept + added))
 
-    def without(self, context: Vector) -> "Copy":
-        """Removes what `context` covers, including values that arrive later."""
+    def discard(self, context: VersionVector) -> "Copy":
+        """Removes the siblings that `context` covers, and records it so that they cannot arrive later."""
         return self.merge(Copy(seen=context))
 
-    def with_value(self, node: str, value: str) -> "Copy":
+    def add_sibling(self, node: str, value: str) -> "Copy":
         """Adds a value with the next dot of `node`."""
         count = self.seen.get(node, 0) + 1
         return Copy(self.seen | {node: count}, sorted([*self.siblings, Sibling(node, count, value)]))
