@@ -6,7 +6,7 @@ answers-every-answer:
   belief: 'The sooner a follower learns the commit index, the better.'
   edits:
     raft-log.ts:
-      - find: 'if (hasMoved && this.#followers.of(peer).after < this.#log.lastIndex) this.#replicate(peer);'
+      - find: 'if (hasMoved && this.#followers.of(peer).prevIndex < this.#log.lastIndex) this.#replicate(peer);'
         put: 'this.#replicate(peer);'
 
 answers-when-written:
@@ -38,11 +38,11 @@ appends-what-it-has-already:
   belief: 'What the leader sends is new: it knows what I have.'
   edits:
     log.ts:
-      - find: 'const fresh = entries.findIndex(({ term }, i) => !this.agrees(prevIndex + 1 + i, term));'
-        put: 'const fresh = entries.length - 1;'
-      - find: 'const kept = this.after(this.snapshot.lastIndex, prevIndex + fresh);'
+      - find: 'const firstNew = entries.findIndex(({ term }, i) => !this.matches(prevIndex + 1 + i, term));'
+        put: 'const firstNew = entries.length - 1;'
+      - find: 'const kept = this.after(this.snapshot.lastIndex, prevIndex + firstNew);'
         put: 'const kept = this.entries;'
-      - find: 'this.entries = [...kept, ...entries.slice(fresh)];'
+      - find: 'this.entries = [...kept, ...entries.slice(firstNew)];'
         put: 'this.entries = [...kept, ...entries];'
 
 appends-with-a-gap:
@@ -52,8 +52,8 @@ appends-with-a-gap:
   belief: 'Entries that arrive early can be stored already, because the missing ones will follow.'
   edits:
     raft-log.ts:
-      - find: 'const success = isCurrent && this.#log.agrees(prevIndex, prevTerm);'
-        put: 'const success = isCurrent && (prevIndex > this.#log.lastIndex || this.#log.agrees(prevIndex, prevTerm));'
+      - find: 'const success = isCurrent && this.#log.matches(prevIndex, prevTerm);'
+        put: 'const success = isCurrent && (prevIndex > this.#log.lastIndex || this.#log.matches(prevIndex, prevTerm));'
 
 begins-without-an-entry:
   stage: commit
@@ -64,8 +64,8 @@ begins-without-an-entry:
     raft-log.ts:
       - find: |-
           this.#append(null);
-          this.#advance();
-        put: 'this.#advance();'
+          this.#advanceCommit();
+        put: 'this.#advanceCommit();'
 
 commits-earlier-terms-by-counting:
   stage: commit
@@ -96,8 +96,8 @@ compares-only-the-index:
     log.ts:
       - find: 'return index <= this.snapshot.lastIndex || this.termOf(index) === term;'
         put: 'return index <= this.lastIndex;'
-      - find: 'const fresh = entries.findIndex(({ term }, i) => !this.agrees(prevIndex + 1 + i, term));'
-        put: 'const fresh = entries.findIndex(({ term }, i) => this.termOf(prevIndex + 1 + i) !== term);'
+      - find: 'const firstNew = entries.findIndex(({ term }, i) => !this.matches(prevIndex + 1 + i, term));'
+        put: 'const firstNew = entries.findIndex(({ term }, i) => this.termOf(prevIndex + 1 + i) !== term);'
 
 confirms-its-whole-log:
   stage: follow
@@ -160,10 +160,10 @@ counts-what-was-sent:
   belief: 'A successful response acknowledges everything that I have sent.'
   edits:
     raft-log.ts:
-      - find: 'const hasMoved = this.#followers.hear(peer, reply);'
+      - find: 'const hasMoved = this.#followers.record(peer, reply);'
         put: |-
           const index = reply.success ? this.#log.lastIndex : reply.index;
-          const hasMoved = this.#followers.hear(peer, { ...reply, index });
+          const hasMoved = this.#followers.record(peer, { ...reply, index });
 
 cuts-on-every-append:
   stage: follow
@@ -172,9 +172,9 @@ cuts-on-every-append:
   belief: 'After an append, the log ends with the last entry sent.'
   edits:
     log.ts:
-      - find: 'if (fresh < 0) return false;'
+      - find: 'if (firstNew < 0) return false;'
         put: |-
-          if (fresh < 0) {
+          if (firstNew < 0) {
             this.entries = this.after(this.snapshot.lastIndex, prevIndex + entries.length);
             return true;
           }
@@ -226,8 +226,8 @@ follows-deposed-leaders:
   belief: 'The consistency check is what decides whether entries fit.'
   edits:
     raft-log.ts:
-      - find: 'const success = isCurrent && this.#log.agrees(prevIndex, prevTerm);'
-        put: 'const success = this.#log.agrees(prevIndex, prevTerm);'
+      - find: 'const success = isCurrent && this.#log.matches(prevIndex, prevTerm);'
+        put: 'const success = this.#log.matches(prevIndex, prevTerm);'
 
 forgets-clients-in-snapshots:
   stage: snapshot
@@ -288,8 +288,8 @@ keeps-the-tail-of-a-conflict:
   belief: 'Only the entry that differs is wrong: the leader will send the others if they differ, too.'
   edits:
     log.ts:
-      - find: 'this.entries = [...kept, ...entries.slice(fresh)];'
-        put: 'this.entries = [...kept, ...entries.slice(fresh), ...this.entries.slice(kept.length + entries.length - fresh)];'
+      - find: 'this.entries = [...kept, ...entries.slice(firstNew)];'
+        put: 'this.entries = [...kept, ...entries.slice(firstNew), ...this.entries.slice(kept.length + entries.length - firstNew)];'
 
 knows-followers-for-ever:
   stage: commit
@@ -350,8 +350,8 @@ never-sends-its-snapshot:
   belief: 'A follower that is behind gets the entries that are left.'
   edits:
     raft-log.ts:
-      - find: 'const { after } = this.#followers.of(peer);'
-        put: 'const after = Math.max(this.snapshot.lastIndex, this.#followers.of(peer).after);'
+      - find: 'const { prevIndex } = this.#followers.of(peer);'
+        put: 'const prevIndex = Math.max(this.snapshot.lastIndex, this.#followers.of(peer).prevIndex);'
 
 never-syncs:
   stage: follow
@@ -384,14 +384,14 @@ reads-by-its-clock:
         put: |-
           #round = 0;
           #heardAt = -1_000;
-      - find: 'const hasMoved = this.#followers.hear(peer, reply);'
+      - find: 'const hasMoved = this.#followers.record(peer, reply);'
         put: |-
           this.#heardAt = this.#env.now();
-          const hasMoved = this.#followers.hear(peer, reply);
-      - find: "const confirmed = this.#followers.reached('round', this.#round);"
+          const hasMoved = this.#followers.record(peer, reply);
+      - find: "const confirmed = this.#followers.reachedByMajority('round', this.#round);"
         put: |-
           const isSafe = this.#env.now() - this.#heardAt < 150;
-          const confirmed = isSafe ? this.#round : this.#followers.reached('round', this.#round);
+          const confirmed = isSafe ? this.#round : this.#followers.reachedByMajority('round', this.#round);
 
 reads-from-memory:
   stage: read
@@ -400,7 +400,7 @@ reads-from-memory:
   belief: 'I am the leader, so no write can happen without me.'
   edits:
     raft-log.ts:
-      - find: "const confirmed = this.#followers.reached('round', this.#round);"
+      - find: "const confirmed = this.#followers.reachedByMajority('round', this.#round);"
         put: 'const confirmed = this.#round;'
 
 reads-on-any-node:
@@ -502,8 +502,8 @@ sends-everything-at-once:
   belief: 'One long message is faster than ten short ones.'
   edits:
     raft-log.ts:
-      - find: 'this.#log.after(after, after + MAX_ENTRIES)'
-        put: 'this.#log.after(after)'
+      - find: 'this.#log.after(prevIndex, prevIndex + MAX_ENTRIES)'
+        put: 'this.#log.after(prevIndex)'
 
 sends-then-saves:
   stage: commit
@@ -527,8 +527,8 @@ sets-whatever-it-holds:
   belief: 'The client has just read the value, so it is still the same.'
   edits:
     register.ts:
-      - find: 'return now === expected ? [true, value] : [false, now];'
-        put: 'return [now === expected, value];'
+      - find: 'return current === expected ? [true, value] : [false, current];'
+        put: 'return [current === expected, value];'
 
 takes-every-snapshot:
   stage: snapshot
@@ -577,7 +577,7 @@ writes-log-and-snapshot-apart:
   belief: 'The snapshot and the entries can be stored under separate keys.'
   edits:
     raft-log.ts:
-      - find: "this.#log = new Log(this.#env.storage.get<Kept>('log'));"
+      - find: "this.#log = new Log(this.#env.storage.get<PersistentLog>('log'));"
         put: |-
           const entries = this.#env.storage.get<Entry[]>('entries') ?? [];
           const snapshot = this.#env.storage.get<Snapshot>('snapshot') ?? this.snapshot;
@@ -687,12 +687,12 @@ gives-up-on-silent-followers:
         put: |-
           #round = 0;
           readonly #missed = new Map<string, number>();
-      - find: const { after } = this.#followers.of(peer);
+      - find: const { prevIndex } = this.#followers.of(peer);
         put: |-
           const missed = (this.#missed.get(peer) ?? 0) + 1;
           this.#missed.set(peer, missed);
           if (missed > 100) return;
-          const { after } = this.#followers.of(peer);
+          const { prevIndex } = this.#followers.of(peer);
       - find: const hasMoved =
         put: |-
           this.#missed.delete(peer);
@@ -710,10 +710,10 @@ gives-up-on-snapshots:
           #round = 0;
           readonly #attempts = new Map<string, number>();
       - find: |-
-          if (after < snapshot.lastIndex)
+          if (prevIndex < snapshot.lastIndex)
             return this.#env.send(peer, { type: 'snapshot', term, round, ...snapshot });
         put: |-
-          if (after < snapshot.lastIndex) {
+          if (prevIndex < snapshot.lastIndex) {
             const id = `${peer} ${term} ${snapshot.lastIndex}`;
             const attempts = (this.#attempts.get(id) ?? 0) + 1;
             this.#attempts.set(id, attempts);
@@ -734,10 +734,10 @@ one-snapshot-per-follower:
           readonly #served = new Set<string>();
           readonly #sent = new Set<string>();
       - find: |-
-          if (after < snapshot.lastIndex)
+          if (prevIndex < snapshot.lastIndex)
             return this.#env.send(peer, { type: 'snapshot', term, round, ...snapshot });
         put: |-
-          if (after < snapshot.lastIndex) {
+          if (prevIndex < snapshot.lastIndex) {
             if (this.#served.has(`${peer} ${term}`)) return;
             this.#sent.add(`${peer} ${term}`);
             return this.#env.send(peer, { type: 'snapshot', term, round, ...snapshot });
@@ -776,11 +776,11 @@ compares-entries-by-request:
   belief: Two entries with the same request are the same entry.
   edits:
     log.ts:
-      - find: entries.findIndex(({ term }, i) => !this.agrees(prevIndex + 1 + i, term));
+      - find: entries.findIndex(({ term }, i) => !this.matches(prevIndex + 1 + i, term));
         put: |-
           entries.findIndex(({ term, request }, i) => {
             const own = this.entries[prevIndex + i - this.snapshot.lastIndex]?.request;
-            return !this.agrees(prevIndex + 1 + i, term) && !(own && JSON.stringify(own) === JSON.stringify(request));
+            return !this.matches(prevIndex + 1 + i, term) && !(own && JSON.stringify(own) === JSON.stringify(request));
           });
 
 cas-compares-strings:
@@ -790,8 +790,8 @@ cas-compares-strings:
   belief: Values are equal if they print the same.
   edits:
     register.ts:
-      - find: now === expected
-        put: String(now) === String(expected)
+      - find: current === expected
+        put: String(current) === String(expected)
 
 cas-normalises:
   stage: commit
@@ -800,8 +800,8 @@ cas-normalises:
   belief: Texts that look the same are equal.
   edits:
     register.ts:
-      - find: now === expected
-        put: JSON.stringify(now).normalize() === JSON.stringify(expected).normalize()
+      - find: current === expected
+        put: JSON.stringify(current).normalize() === JSON.stringify(expected).normalize()
 
 client-names-ignore-case:
   stage: once

@@ -1,7 +1,7 @@
 import type { Env } from 'lockstep/kit';
 import { Election } from './election';
 import { Followers } from './followers';
-import { Log, type Kept } from './log';
+import { Log, type PersistentLog } from './log';
 import type {
   Answer,
   Append,
@@ -18,7 +18,7 @@ import { apply } from './register';
 const MAX_ENTRIES = 20;
 
 /** A pending request. A read is served once a majority has acknowledged its `round` or a later one. */
-interface Waiting {
+interface PendingRequest {
   readonly request: Request;
   readonly number: number;
   readonly round: number;
@@ -33,14 +33,14 @@ export class RaftLog {
   /** The state after applying all entries up to `commit`. */
   #state = this.#log.snapshot.state;
   #followers = new Followers([], 0);
-  #waiting: readonly Waiting[] = [];
+  #waiting: readonly PendingRequest[] = [];
   #round = 0;
 
   constructor(env: Env) {
     this.#env = env;
     this.#election = new Election(env, {
       logEnd: () => this.#log.end,
-      lead: () => this.#lead(),
+      lead: () => this.#becomeLeader(),
       beat: (peer) => this.#replicate(peer),
     });
   }
@@ -66,7 +66,7 @@ export class RaftLog {
   }
 
   restart(): void {
-    this.#log = new Log(this.#env.storage.get<Kept>('log'));
+    this.#log = new Log(this.#env.storage.get<PersistentLog>('log'));
     this.#state = this.snapshot.state;
     this.commit = this.snapshot.lastIndex;
     this.#election.restart();
@@ -91,7 +91,7 @@ export class RaftLog {
     if (this.role !== 'leader') return this.#rejectWaiting();
     if (request.op !== 'read') this.#append(request);
     for (const peer of this.#env.peers) this.#replicate(peer);
-    this.#advance();
+    this.#advanceCommit();
   }
 
   #handleAppend(
@@ -99,7 +99,7 @@ export class RaftLog {
     { prevIndex, prevTerm, entries, commit, round }: Append,
     isCurrent: boolean,
   ): void {
-    const success = isCurrent && this.#log.agrees(prevIndex, prevTerm);
+    const success = isCurrent && this.#log.matches(prevIndex, prevTerm);
     if (success && this.#log.merge(prevIndex, entries)) this.#save();
     // Later entries were not compared, and may come from an old leader.
     const index = success ? prevIndex + entries.length : Math.min(this.#log.lastIndex, prevIndex - 1);
@@ -128,10 +128,10 @@ export class RaftLog {
   }
 
   /** A leader can commit entries from earlier terms only together with one of its own (§5.4.2). */
-  #lead(): void {
+  #becomeLeader(): void {
     this.#followers = new Followers(this.#env.peers, this.#log.lastIndex);
     this.#append(null);
-    this.#advance();
+    this.#advanceCommit();
   }
 
   #append(request: Request | null): void {
@@ -140,27 +140,27 @@ export class RaftLog {
   }
 
   #replicate(peer: string): void {
-    const { after } = this.#followers.of(peer);
+    const { prevIndex } = this.#followers.of(peer);
     const [{ term, commit, snapshot }, round] = [this, this.#round];
-    if (after < snapshot.lastIndex)
+    if (prevIndex < snapshot.lastIndex)
       return this.#env.send(peer, { type: 'snapshot', term, round, ...snapshot });
-    const previous = { prevIndex: after, prevTerm: this.#log.termOf(after) };
-    const entries = this.#log.after(after, after + MAX_ENTRIES);
+    const previous = { prevIndex, prevTerm: this.#log.termOf(prevIndex) };
+    const entries = this.#log.after(prevIndex, prevIndex + MAX_ENTRIES);
     this.#env.send(peer, { type: 'append', term, round, ...previous, entries, commit });
   }
 
   #handleAppendReply(peer: string, reply: AppendReply): void {
-    const hasMoved = this.#followers.hear(peer, reply);
-    this.#advance();
-    if (hasMoved && this.#followers.of(peer).after < this.#log.lastIndex) this.#replicate(peer);
+    const hasMoved = this.#followers.record(peer, reply);
+    this.#advanceCommit();
+    if (hasMoved && this.#followers.of(peer).prevIndex < this.#log.lastIndex) this.#replicate(peer);
   }
 
   /** Advances the commit index, and serves the reads that a majority has confirmed. */
-  #advance(): void {
-    const index = this.#followers.reached('match', this.#log.lastIndex);
+  #advanceCommit(): void {
+    const index = this.#followers.reachedByMajority('matchIndex', this.#log.lastIndex);
     if (this.#log.termOf(index) === this.term) this.#commitTo(index);
     if (this.#log.termOf(this.commit) !== this.term) return;
-    const confirmed = this.#followers.reached('round', this.#round);
+    const confirmed = this.#followers.reachedByMajority('round', this.#round);
     this.#answer(({ request, round }) => request.op === 'read' && round <= confirmed, this.#state.value);
   }
 
@@ -179,12 +179,12 @@ export class RaftLog {
     this.#state = apply(this.#state, request);
     const answered = this.#state.answered[client];
     if (answered?.serial !== serial) return;
-    const isSameRequest = ({ request: asked }: Waiting): boolean =>
+    const isSameRequest = ({ request: asked }: PendingRequest): boolean =>
       asked.op !== 'read' && asked.client === client && asked.serial === serial;
     this.#answer(isSameRequest, answered.value);
   }
 
-  #answer(isDone: (waiting: Waiting) => boolean, value: Answer['value']): void {
+  #answer(isDone: (waiting: PendingRequest) => boolean, value: Answer['value']): void {
     const done = this.#waiting.filter(isDone);
     this.#waiting = this.#waiting.filter((waiting) => !done.includes(waiting));
     for (const { number } of done) this.#env.reply(number, { ok: true, value, leader: this.#env.id });
