@@ -6,9 +6,9 @@ a-deleted-letter-takes-along-what-hangs-on-it:
   belief: 'Deleting a node deletes its subtree.'
   edits:
     shared-text.ts:
-      - find: if (isNext) items.push(node);
+      - find: if (isExpanded) items.push(node);
         put: |-
-          if (isNext) items.push(node);
+          if (isExpanded) items.push(node);
           else if (node !== this.#root && node.char === null && node.before.length > 0) items.push(node);
 
 adds-fractions:
@@ -59,12 +59,12 @@ calls-itself-for-each-letter:
   edits:
     shared-text.ts:
       - find: |-
-          const todo = [{ node: this.#root, isNext: false }];
-          const open = (nodes: readonly Node[]) => nodes.map((node) => ({ node, isNext: false }));
-          for (let item = todo.pop(); item; item = todo.pop()) {
-            const { node, isNext } = item;
-            if (isNext) items.push(node);
-            else todo.push(...open(node.after), { node, isNext: true }, ...open(node.before));
+          const stack = [{ node: this.#root, isExpanded: false }];
+          const unexpanded = (nodes: readonly Node[]) => nodes.map((node) => ({ node, isExpanded: false }));
+          for (let item = stack.pop(); item; item = stack.pop()) {
+            const { node, isExpanded } = item;
+            if (isExpanded) items.push(node);
+            else stack.push(...unexpanded(node.after), { node, isExpanded: true }, ...unexpanded(node.before));
           }
         put: |-
           const read = (node: Node): void => {
@@ -81,15 +81,19 @@ counts-from-0-after-a-restart:
   belief: 'A replica’s own count can live in a separate field that merge ignores.'
   edits:
     counter.ts:
-      - find: const { added, taken } = this.#countOf(this.#replica);
-        put: const { added, taken } = this.#own;
+      - find: const { added, subtracted } = this.#countOf(this.#replica);
+        put: const { added, subtracted } = this.#own;
       - find: 'readonly #replica: string;'
         put: |-
-          #own = { added: 0, taken: 0 };
+          #own = { added: 0, subtracted: 0 };
           readonly #replica: string;
-      - find: 'this.#counts.set(this.#replica, { added: added + Math.max(n, 0), taken: taken + Math.max(-n, 0) });'
+      - find: |-
+          this.#counts.set(this.#replica, {
+            added: added + Math.max(n, 0),
+            subtracted: subtracted + Math.max(-n, 0),
+          });
         put: |-
-          this.#own = { added: added + Math.max(n, 0), taken: taken + Math.max(-n, 0) };
+          this.#own = { added: added + Math.max(n, 0), subtracted: subtracted + Math.max(-n, 0) };
           this.#counts.set(this.#replica, this.#own);
 
 counts-its-own-writes:
@@ -164,12 +168,12 @@ forgets-who-has-nothing-left:
   belief: 'After a hundred edits, every replica has seen the first.'
   edits:
     live-edits.ts:
-      - find: const fresh = live.filter((edit) => !has(this.#seen, edit));
+      - find: const fresh = live.filter((edit) => !covers(this.#seen, edit));
         put: |-
           for (const [replica, count] of this.#seen) {
             if (count >= 100 && replica !== this.#replica && !this.#live.some((edit) => edit.replica === replica)) this.#seen.delete(replica);
           }
-          const fresh = live.filter((edit) => !has(this.#seen, edit));
+          const fresh = live.filter((edit) => !covers(this.#seen, edit));
 
 forgets-whom-it-has-nothing-of:
   stage: collect
@@ -214,8 +218,12 @@ greatest-total-wins:
   belief: 'A replica’s total only grows.'
   edits:
     counter.ts:
-      - find: 'this.#counts.set(this.#replica, { added: added + Math.max(n, 0), taken: taken + Math.max(-n, 0) });'
-        put: 'this.#counts.set(this.#replica, { added: added + n, taken });'
+      - find: |-
+          this.#counts.set(this.#replica, {
+            added: added + Math.max(n, 0),
+            subtracted: subtracted + Math.max(-n, 0),
+          });
+        put: 'this.#counts.set(this.#replica, { added: added + n, subtracted });'
 
 half-an-emoji:
   stage: write
@@ -276,8 +284,8 @@ in-on-both-sides-is-in:
   belief: 'A value that one side lacks was removed there.'
   edits:
     live-edits.ts:
-      - find: theirIds.has(idOf(edit)) || !has(theirs, edit)
-        put: theirIds.has(idOf(edit)) && has(theirs, edit)
+      - find: theirIds.has(idOf(edit)) || !covers(theirs, edit)
+        put: theirIds.has(idOf(edit)) && covers(theirs, edit)
 
 in-on-either-side-is-in:
   stage: collect
@@ -286,7 +294,7 @@ in-on-either-side-is-in:
   belief: 'Merging two sets means taking their union.'
   edits:
     live-edits.ts:
-      - find: const kept = this.#live.filter((edit) => theirIds.has(idOf(edit)) || !has(theirs, edit));
+      - find: const kept = this.#live.filter((edit) => theirIds.has(idOf(edit)) || !covers(theirs, edit));
         put: const kept = this.#live.filter((edit) => theirIds.has(idOf(edit)) || theirs.size >= 0);
 
 inserts-nothing-anywhere:
@@ -320,9 +328,9 @@ joins-name-and-number:
         put: |-
           #live: readonly Edit[] = [];
             readonly #names = new Set<string>();
-      - find: const fresh = live.filter((edit) => !has(this.#seen, edit));
+      - find: const fresh = live.filter((edit) => !covers(this.#seen, edit));
         put: |-
-          const fresh = live.filter((edit) => !has(this.#seen, edit) && !this.#names.has(edit.replica + edit.number));
+          const fresh = live.filter((edit) => !covers(this.#seen, edit) && !this.#names.has(edit.replica + edit.number));
           for (const edit of live) this.#names.add(edit.replica + edit.number);
 
 joins-name-and-number-of-what-it-has:
@@ -364,12 +372,12 @@ keeps-counts-in-a-plain-object:
   belief: 'A plain object works as a map for any key.'
   edits:
     counter.ts:
-      - find: 'readonly #counts = new Map<string, { added: number; taken: number }>();'
+      - find: 'readonly #counts = new Map<string, { added: number; subtracted: number }>();'
         put: |-
-          readonly #table: Record<string, { added: number; taken: number }> = {};
+          readonly #table: Record<string, { added: number; subtracted: number }> = {};
             readonly #counts = {
               get: (id: string) => this.#table[id],
-              set: (id: string, count: { added: number; taken: number }) => (this.#table[id] = count),
+              set: (id: string, count: { added: number; subtracted: number }) => (this.#table[id] = count),
               values: () => Object.values(this.#table),
               [Symbol.iterator]: () => Object.entries(this.#table)[Symbol.iterator](),
             };
@@ -549,9 +557,9 @@ returns-what-it-works-with:
         put: |-
           readonly #told: CounterState = [];
             readonly #counts = new Map
-      - find: return [...this.#counts].map(([replica, { added, taken }]) => [replica, added, taken]);
+      - find: return [...this.#counts].map(([replica, { added, subtracted }]) => [replica, added, subtracted]);
         put: |-
-          for (const [i, [replica, { added, taken }]] of [...this.#counts].entries()) this.#told[i] = [replica, added, taken];
+          for (const [i, [replica, { added, subtracted }]] of [...this.#counts].entries()) this.#told[i] = [replica, added, subtracted];
           return this.#told;
 
 says-only-that-it-is-wrong:
@@ -571,10 +579,10 @@ sends-a-map:
   belief: 'A Map can be sent as JSON.'
   edits:
     counter.ts:
-      - find: return [...this.#counts].map(([replica, { added, taken }]) => [replica, added, taken]);
-        put: return new Map([...this.#counts].map(([replica, { added, taken }]) => [replica, [added, taken]])) as never;
-      - find: for (const [replica, added, taken] of state) {
-        put: for (const [replica, [added, taken]] of state as unknown as Map<string, [number, number]>) {
+      - find: return [...this.#counts].map(([replica, { added, subtracted }]) => [replica, added, subtracted]);
+        put: return new Map([...this.#counts].map(([replica, { added, subtracted }]) => [replica, [added, subtracted]])) as never;
+      - find: for (const [replica, added, subtracted] of state) {
+        put: for (const [replica, [added, subtracted]] of state as unknown as Map<string, [number, number]>) {
 
 settles-ties-as-a-dictionary-does:
   stage: look-up
@@ -653,8 +661,8 @@ tells-only-its-own-count:
   belief: 'A replica needs to send only its own edits.'
   edits:
     counter.ts:
-      - find: return [...this.#counts].map(([replica, { added, taken }]) => [replica, added, taken]);
-        put: return [...this.#counts].filter(([replica]) => replica === this.#replica).map(([replica, { added, taken }]) => [replica, added, taken]);
+      - find: return [...this.#counts].map(([replica, { added, subtracted }]) => [replica, added, subtracted]);
+        put: return [...this.#counts].filter(([replica]) => replica === this.#replica).map(([replica, { added, subtracted }]) => [replica, added, subtracted]);
 
 tells-only-its-own-edits:
   stage: collect

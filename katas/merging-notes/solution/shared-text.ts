@@ -90,12 +90,13 @@ export class SharedText {
   /** All nodes in order, including tombstones. Iterative, because a long paste would overflow the call stack. */
   #traverse(): Node[] {
     const items: Node[] = [];
-    const todo = [{ node: this.#root, isNext: false }];
-    const open = (nodes: readonly Node[]) => nodes.map((node) => ({ node, isNext: false }));
-    for (let item = todo.pop(); item; item = todo.pop()) {
-      const { node, isNext } = item;
-      if (isNext) items.push(node);
-      else todo.push(...open(node.after), { node, isNext: true }, ...open(node.before));
+    // A node is popped twice: first to push its children around it, and then, expanded, to be output.
+    const stack = [{ node: this.#root, isExpanded: false }];
+    const unexpanded = (nodes: readonly Node[]) => nodes.map((node) => ({ node, isExpanded: false }));
+    for (let item = stack.pop(); item; item = stack.pop()) {
+      const { node, isExpanded } = item;
+      if (isExpanded) items.push(node);
+      else stack.push(...unexpanded(node.after), { node, isExpanded: true }, ...unexpanded(node.before));
     }
     return items;
   }
