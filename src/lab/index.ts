@@ -3,6 +3,7 @@ export * from './model/design.ts';
 export * from './model/change.ts';
 export * from './model/components.ts';
 export * from './model/kinds.ts';
+export * from './model/setting-values.ts';
 export * from './model/machines.ts';
 export { faultEffects } from './model/fault.ts';
 export { operationSchema, operationObjectiveSchema, type Operation } from './model/operation.ts';

@@ -1,23 +1,19 @@
 /** The simulations whose results are part of a page's HTML. */
 import { draftAt } from '../lab/model/change.ts';
 import type { DesignFile } from '../lab/model/design.ts';
-import { resolveDesign, measureRun, measureForPage, type Measurement } from '../lab/engine/figure-api.ts';
+import {
+  resolveDesign,
+  measureRun,
+  measureForPage,
+  type Measurement,
+  type LatencyTable,
+  type LabRuns,
+} from '../lab/engine/figure-api.ts';
 import { hasCores } from '../lab/model/kinds.ts';
 import { backgroundResult } from './background/jobs.ts';
 
 /** The loads in the table that replaces a lab figure for readers without JavaScript. */
 export const tableLoads = [1, 10, 100, 1_000, 10_000] as const;
-
-/** The p99 latency in ms, by step and then by `tableLoads`; `undefined` above the load at which the step saturates. */
-export type LatencyTable = (number | undefined)[][];
-
-/** What a lab figure shows before its script has loaded, or without it. */
-export interface LabRuns {
-  first: Measurement;
-  latencies: LatencyTable;
-  /** By step: whether the diagram gives its bottleneck away, as the component with the highest utilisation. */
-  evident: boolean[];
-}
 
 /** The runs of a figure that opens on `step` at `load`. A build simulates those of the default opening in the background. */
 export async function labRuns(slug: string, file: DesignFile, step: number, load: number): Promise<LabRuns> {

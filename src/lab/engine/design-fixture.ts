@@ -3,8 +3,9 @@ import { z } from '../../domain/zod.ts';
 import { callSchema } from '../model/call.ts';
 import { faultSchema, objectiveSchema, type Fault } from '../model/design.ts';
 import { operationSchema } from '../model/operation.ts';
-import { balancerPolicies, isProxy } from '../model/kinds.ts';
+import { isProxy } from '../model/kinds.ts';
 import { componentSchemas, type ComponentKind } from '../model/components.ts';
+import { balancerPolicies } from '../model/setting-values.ts';
 
 type Settings = Record<string, unknown>;
 type Schema = z.core.JSONSchema.BaseSchema;

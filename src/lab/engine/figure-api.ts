@@ -22,3 +22,14 @@ export function measureForPage(run: RunConfig): Measurement {
   const measured = measureRun(run);
   return run.design.faults.length > 0 ? measured : { ...measured, moments: [] };
 }
+
+/** The p99 latency in ms, by step and then by load; `undefined` above the load at which the step saturates. */
+export type LatencyTable = (number | undefined)[][];
+
+/** What a lab figure shows before its script has loaded, or without it. */
+export interface LabRuns {
+  first: Measurement;
+  latencies: LatencyTable;
+  /** By step: whether the diagram gives its bottleneck away, as the component with the highest utilisation. */
+  evident: boolean[];
+}

@@ -1,6 +1,6 @@
 import { z } from '../../domain/zod.ts';
 import { callSchema, clientCallSchema, componentId } from './call.ts';
-import { balancerPolicies, zoneNames } from './kinds.ts';
+import { balancerPolicies, zoneNames } from './setting-values.ts';
 import { largestMachine } from './machines.ts';
 import { operationSchema } from './operation.ts';
 import { amount, choice, count, flag, optionalAmount, share } from './setting.ts';

@@ -1,6 +1,7 @@
 import type { Component } from './components.ts';
 import type { Design, Fault } from './design.ts';
-import { machineCount, zoneNames } from './kinds.ts';
+import { machineCount } from './kinds.ts';
+import { zoneNames } from './setting-values.ts';
 
 /** Whether a fault changes what clients send, as opposed to breaking a component. */
 export const changesTraffic = ({ does }: Pick<Fault, 'does'>): boolean =>

@@ -1,7 +1,8 @@
 import { z } from '../../domain/zod.ts';
 import { componentId } from './call.ts';
-import { kindNames, zoneNames } from './kinds.ts';
+import { kindNames } from './kinds.ts';
 import type { ComponentKind } from './components.ts';
+import { zoneNames } from './setting-values.ts';
 
 /** What each type of fault does. */
 export const faultEffects = {

@@ -1,5 +1,3 @@
-import type { LatencySummary, TimelineEntry } from './result.ts';
-
 /** What happened to the data of the requests sent in the measurement window. All but the last are counts. */
 export interface DataResult {
   /** Writes for which the client received a success: `stored` + `pending` + `deadLetters` + `lost`. */
@@ -105,4 +103,20 @@ export interface Explanation {
   stories: WriteStory[];
   /** The component to blame, and why. Set if the objective is missed. */
   blame?: { part: string; how: string };
+}
+
+/** A summary of durations in ms, accurate to 0.4 % (1.6 % per component). All 0 if there are no samples. */
+export interface LatencySummary {
+  p50: number;
+  p95: number;
+  p99: number;
+  mean: number;
+  max: number;
+}
+
+/** A timeline entry. `part` is the ID of the affected component. */
+export interface TimelineEntry {
+  atMs: number;
+  part: string;
+  text: string;
 }

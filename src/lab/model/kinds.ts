@@ -5,12 +5,6 @@ import type { ComponentKind, Component } from './components.ts';
  * that a widget can simulate a design without bundling those.
  */
 
-/** Load-balancing policies. `engine/core/routing.ts` relies on their order. */
-export const balancerPolicies = ['round-robin', 'random', 'two-choices', 'least-busy'] as const;
-
-/** Availability zones. A component with `zones: 2` uses the first two. */
-export const zoneNames = ['a', 'b', 'c'] as const;
-
 /** The number of machines that share a component's work. For a queue, these are its workers. */
 export function machineCount(component: Component): number {
   if (component.kind === 'service') return component.instances;

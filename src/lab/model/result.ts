@@ -1,4 +1,11 @@
-import type { DataResult, Explanation, Stability, Violation } from './findings.ts';
+import type {
+  DataResult,
+  Explanation,
+  Stability,
+  Violation,
+  LatencySummary,
+  TimelineEntry,
+} from './findings.ts';
 
 /** Why a request failed, at the component where the failure started. */
 export type FailureCause =
@@ -17,15 +24,6 @@ export interface Failure {
   part: string;
   count: number;
   share: number;
-}
-
-/** A summary of durations in ms, accurate to 0.4 % (1.6 % per component). All 0 if there are no samples. */
-export interface LatencySummary {
-  p50: number;
-  p95: number;
-  p99: number;
-  mean: number;
-  max: number;
 }
 
 /**
@@ -135,13 +133,6 @@ export interface OperationResult {
   latencyMs: LatencySummary;
   data: DataResult;
   stability: Stability;
-}
-
-/** A timeline entry. `part` is the ID of the affected component. */
-export interface TimelineEntry {
-  atMs: number;
-  part: string;
-  text: string;
 }
 
 /**

@@ -2,7 +2,7 @@ import type { LearnerCode } from '../../model/learner-code.ts';
 import { guard } from './guard.ts';
 import { circuitBreaker, providerQuota, rateLimiter } from './admission-control.ts';
 import { LruStore, learnerStore } from './cache-store.ts';
-import type { ComponentState } from './component-state.ts';
+import type { ComponentState } from '../core/state.ts';
 import { LearnerBalancerAdapter } from './learner-balancer.ts';
 import { learnerBreaker } from './learner-breaker.ts';
 

@@ -1,6 +1,6 @@
 import type { Simulation } from '../core/simulation.ts';
-import { updateMembership, type ComponentState } from './component-state.ts';
-import type { Instance } from './instance.ts';
+import { updateMembership } from './component-state.ts';
+import type { ComponentState, Instance } from '../core/state.ts';
 
 /** Utilisation is evaluated once per second, or less often in a run of more than this many seconds. */
 const maxEvaluations = 2_000;

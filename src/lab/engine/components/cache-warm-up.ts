@@ -3,7 +3,7 @@ import type { ComponentOf } from '../../model/components.ts';
 import type { Simulation } from '../core/simulation.ts';
 import { gamma, sample } from '../random/gamma.ts';
 import type { Rng } from '../random/rng.ts';
-import type { ComponentState } from './component-state.ts';
+import type { ComponentState } from '../core/state.ts';
 import { guard } from './guard.ts';
 
 const exponential = gamma(1);

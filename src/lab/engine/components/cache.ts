@@ -1,13 +1,14 @@
 import { encodeFailure } from '../core/failure.ts';
-import { cacheMiss, read, sameKey, strongRead, type Request } from '../core/request.ts';
+import { cacheMiss, read, sameKey, strongRead, needsOwnWrite } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
-import { degraded, usableGrants, versioned } from '../data/obligations.ts';
+import { degraded, versioned } from '../data/obligations.ts';
 import { encodeSource } from '../data/stores.ts';
-import { needsOwnWrite, type Table } from '../data/versions.ts';
-import { onMiss, type CallState } from './call-state.ts';
-import type { ComponentState } from './component-state.ts';
+import type { Table } from '../data/versions.ts';
+import { onMiss } from './call-state.ts';
 import { recordThrow } from './guard.ts';
 import { LocalCache } from './local-cache.ts';
+import type { Request, ComponentState, CallState } from '../core/state.ts';
+import { usableGrants } from '../data/grants.ts';
 
 /**
  * Handles a request at a cache, a CDN or a service with an in-process cache. Returns true if no downstream call

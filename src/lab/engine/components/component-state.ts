@@ -1,103 +1,11 @@
 import { hasCores, isProxy } from '../../model/kinds.ts';
 import type { Component } from '../../model/components.ts';
-import type { AdmissionControl } from './admission-control.ts';
 import type { Traffic } from '../../model/traffic.ts';
 import { Table } from '../data/versions.ts';
-import type { CallState } from './call-state.ts';
-import type { Rng } from '../random/rng.ts';
-import type { Instance } from './instance.ts';
-import type { CacheStore } from './cache-store.ts';
 import { ComponentMetrics } from '../metrics/component-metrics.ts';
-import { sample, gamma, type QuantileTable } from '../random/gamma.ts';
-import { replicaWrite, type Request } from '../core/request.ts';
-
-/** A state change of a component, recorded for the timeline. */
-export interface LogEntry {
-  at: number;
-  event: 'opens' | 'closes' | 'promotes' | 'detected' | { scaledTo: number } | { threw: string };
-}
-
-/** The runtime state of a component. */
-export interface ComponentState {
-  index: number;
-  id: string;
-  config: Component;
-  calls: CallState[];
-  instances: Instance[];
-  /** The instances that autoscaling has not stopped, and those of them that pass their health check. */
-  running: Instance[];
-  healthy: Instance[];
-  /** Whether it can saturate. Others, such as a balancer or a CDN, have the same latency at any load. */
-  hasCores: boolean;
-  isClient: boolean;
-  isQueue: boolean;
-  /** Forwards requests without using a core. */
-  isProxy: boolean;
-  /** May respond without a downstream call: from its `store` or, if it has none, with probability `hitRatio`. */
-  isCache: boolean;
-  hitRatio: number;
-  /** Whether it stores the responses of its own calls, as an in-process cache or a CDN does. */
-  cachesResponses: boolean;
-  hasLocalCache: boolean;
-  writesThrough: boolean;
-  /** Whether a write takes effect here: a database, an object store or an external service. */
-  isStore: boolean;
-  /** By copy of a shard: the version of each key that it holds. */
-  versions: Table[];
-  /** By operation and type of request: the obligations that serving it meets. */
-  grants: Int32Array;
-  /** By operation: the factor on its service time. */
-  work: Float64Array;
-  /** Whether `adjustServiceMs` applies. */
-  adjustsServiceMs: boolean;
-  scatters: boolean;
-  primaryReads: boolean;
-  stripes: number;
-  isSync: boolean;
-  /** Whether writes go to replicas, which receive them after `lagMs`. */
-  replicated: boolean;
-  lagMs: number;
-  /** Writes that cannot reach a replica while their primary is unavailable. */
-  stalled: Request[];
-  /** A queue's waiting messages that later writes can merge into. */
-  batches: Map<number, Request>;
-  /** Mean service time, indexed by type: read, write, replica write, connect. */
-  serviceMs: readonly [number, number, number, number];
-  /** Undefined if service times are constant. */
-  distribution: QuantileTable | undefined;
-  /** The share of requests whose mean service time is `rareMs`. */
-  rareShare: number;
-  rareMs: number;
-  /** The share of requests with no service time, such as cached DNS lookups. */
-  freeShare: number;
-  rng: Rng;
-  /** A separate stream for load balancing, so that every policy sees the same requests. */
-  routingRng: Rng;
-  /** The simulation clock, in ms. */
-  now: () => number;
-  metrics: ComponentMetrics;
-  /** Whether any instance may fail, slow down or lose a response. */
-  unreliable: boolean;
-  /** The round-robin position. */
-  cursor: number;
-  /**
-   * 0 if any instance can serve any key. Otherwise `shardOf` maps a key to its shard or node, or to -1 on an
-   * error.
-   */
-  shards: number;
-  shardOf: (key: number) => number;
-  /** The instances of each shard. */
-  copies: number;
-  /** Per shard: the offset of its primary among its instances, and its round-robin position. */
-  primary: Int32Array;
-  cursors: Int32Array;
-  store: CacheStore | undefined;
-  /** Set for rate limiters and circuit breakers. */
-  admission: AdmissionControl | undefined;
-  /** The first error that the learner's code threw. */
-  threw: string | undefined;
-  log: LogEntry[];
-}
+import { sample, gamma } from '../random/gamma.ts';
+import { replicaWrite } from '../core/request.ts';
+import type { ComponentState } from '../core/state.ts';
 
 /** Creates the state that follows from a component's own settings. Instances and calls are added later. */
 export function createComponent(

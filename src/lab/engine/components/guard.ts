@@ -1,4 +1,4 @@
-import type { ComponentState } from './component-state.ts';
+import type { ComponentState } from '../core/state.ts';
 
 /** Runs code that may be the learner's. If it throws, records the error and returns undefined. */
 export function guard<T>(component: ComponentState, action: () => T): T | undefined {

@@ -2,7 +2,7 @@ import type { EventQueue } from '../core/event-queue.ts';
 import { encodeFailure } from '../core/failure.ts';
 import { Fifo } from '../core/fifo.ts';
 import type { ComponentMetrics } from '../metrics/component-metrics.ts';
-import { activities, spend } from '../metrics/trace.ts';
+import { activities } from '../metrics/trace.ts';
 import type { LearnerQueueAdapter } from './learner-queue.ts';
 import type { LocalCache } from './local-cache.ts';
 import { RowLocks } from './row-locks.ts';
@@ -14,24 +14,19 @@ import {
   waitingForCore,
   waitingForSlot,
   write,
-  type Request,
   type RequestPool,
 } from '../core/request.ts';
+import type { Request, Instance, InstanceCapacity } from '../core/state.ts';
+import { spend } from '../metrics/tracing.ts';
 
 /** What all instances of a component share. */
-export interface InstanceSpec {
+export interface InstanceSpec extends InstanceCapacity {
   events: EventQueue;
   requests: RequestPool;
   metrics: ComponentMetrics;
-  cores: number;
-  slots: number;
-  maxBacklog: number;
-  mbps: number;
   /** The instances per shard, and the zones that they are spread across, or 0. */
   copies: number;
   zones: number;
-  /** The share of requests that fail without any fault. */
-  errorRate: number;
   locksRows: boolean;
   learnerQueue: LearnerQueueAdapter | undefined;
 }
@@ -41,36 +36,26 @@ export interface InstanceSpec {
  * responds. Without a free slot it joins the backlog, and it is rejected if that is full. A write to a database
  * also holds the lock of its row while it waits for a core and is served.
  */
-export class Instance {
-  /** Its position in the component's `instances`, its shard, and its position among the copies of that shard. */
+export class QueueingInstance implements Instance {
   readonly index: number = 0;
   readonly shard: number = 0;
   readonly copy: number = 0;
-  /** -1 if it is in none. */
   readonly zone: number = 0;
   readonly spec: InstanceSpec;
-  /** False while autoscaling has it stopped. */
   running = true;
-  /** The effects of faults. `healthy` is what health checks have found, so it follows the others with a delay. */
   up = true;
   cutOff = false;
   healthy = true;
   slowdown = 1;
   errorRate = 0;
   lossRate = 0;
-  /** Requests at this instance, queued or not, and those that the network dropped and whose callers still wait. */
   inFlight = 0;
   unanswered = 0;
-  /** Messages that wait for a delayed retry. They use the queue's capacity. */
   delayed = 0;
-  /** The calls that were sent to it since the start of the run. */
   received = 0;
-  /** The total service time of the admitted requests. */
   admittedMs = 0;
-  /** The total time of its transfers, and the time at which its network link is next idle. */
   transferMs = 0;
   linkFreeAt = 0;
-  /** Open client connections, idle or not. */
   connections = 0;
   localCache: LocalCache | undefined;
   /**
@@ -100,12 +85,10 @@ export class Instance {
     return this.up && !this.cutOff;
   }
 
-  /** Core time used since the start of the run. */
   get busyMs(): number {
     return this.#busyMs + this.#busyCores * this.spec.events.now;
   }
 
-  /** Returns false if the request is rejected. */
   admit(request: Request): boolean {
     const { events, metrics, slots, maxBacklog, learnerQueue } = this.spec;
     if (this.inFlight + this.delayed >= slots + maxBacklog) return false;
@@ -124,7 +107,6 @@ export class Instance {
     return true;
   }
 
-  /** Starts serving a request that has a slot or needs none, or queues it for a core. */
   acquireCore(request: Request): void {
     const { spec } = this;
     if (this.#busyCores < spec.cores) {
@@ -137,7 +119,6 @@ export class Instance {
     }
   }
 
-  /** Frees the core, and the row lock, of a request that has been served. */
   finishService(request: Request): void {
     const { events, metrics } = this.spec;
     this.#busyMs += events.now;
@@ -156,13 +137,11 @@ export class Instance {
     if (--this.inFlight > --this.#usedSlots) this.#fillSlots();
   }
 
-  /** Takes some of a queue's workers out of service, once they have finished their messages. */
   loseSlots(count: number): void {
     this.#slots = Math.max(0, this.spec.slots - count);
     this.#fillSlots();
   }
 
-  /** Empties the instance after a crash. The caller must fail the requests that were in it. */
   clear(): void {
     const { events, metrics } = this.spec;
     const { now } = events;
@@ -190,13 +169,13 @@ export class Instance {
   }
 
   #takeSlot(request: Request): void {
-    const { events, metrics, locksRows } = this.spec;
+    const { events, requests, metrics, slots, locksRows } = this.spec;
     this.#usedSlots++;
     metrics.slots.increment(events.now);
     if (
       locksRows &&
       request.op === write &&
-      !(this.#locks ??= new RowLocks(this.spec)).acquire(request, events.now)
+      !(this.#locks ??= new RowLocks(requests.all, metrics, slots)).acquire(request, events.now)
     )
       return;
     this.acquireCore(request);

@@ -1,14 +1,12 @@
 import { print } from '../../../kit/print.ts';
 import type { LearnerBalancer, LearnerBalancerOptions } from '../../model/learner-code.ts';
-import type { Request } from '../core/request.ts';
-import type { CallState } from './call-state.ts';
+import type { Request, CallState, Instance, InstancePicker } from '../core/state.ts';
 import { guard } from './guard.ts';
-import type { Instance } from './instance.ts';
 
 const nameOf = ({ index }: Instance): string => String(index);
 
 /** Lets the learner's code choose the instance for one of a load balancer's calls. */
-export class LearnerBalancerAdapter {
+export class LearnerBalancerAdapter implements InstancePicker {
   readonly #call: CallState;
   readonly #balancer: LearnerBalancer | undefined;
   /** The instances that the learner's code knows, by name, and those that it was told are unhealthy. */
@@ -29,7 +27,6 @@ export class LearnerBalancerAdapter {
     this.#balancer = guard(from, () => make({ policy, random: () => to.routingRng.fraction() }));
   }
 
-  /** Returns undefined if the learner's code throws or names no running instance. */
   pick(request: Request): Instance | undefined {
     const balancer = this.#balancer;
     if (!balancer) return undefined;
@@ -45,7 +42,6 @@ export class LearnerBalancerAdapter {
     return (this.#picks[request.id] = instance);
   }
 
-  /** Ends an attempt, which may have timed out before it was sent. */
   release({ id }: Request): void {
     const instance = this.#picks[id];
     if (!instance) return;

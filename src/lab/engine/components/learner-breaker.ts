@@ -1,7 +1,7 @@
 import { print } from '../../../kit/print.ts';
 import type { LearnerBreaker } from '../../model/learner-code.ts';
 import type { AdmissionControl } from './admission-control.ts';
-import type { ComponentState } from './component-state.ts';
+import type { ComponentState } from '../core/state.ts';
 import { guard } from './guard.ts';
 
 type Report = (succeeded: boolean) => void;

@@ -2,8 +2,7 @@ import type { LearnerQueue } from '../../model/learner-code.ts';
 import { guard } from './guard.ts';
 import { encodeFailure } from '../core/failure.ts';
 import type { Fifo } from '../core/fifo.ts';
-import type { ComponentState } from './component-state.ts';
-import type { Request } from '../core/request.ts';
+import type { Request, ComponentState } from '../core/state.ts';
 
 /**
  * The learner's queue holds at most this many messages, so that even a linear scan copes with a backlog of a

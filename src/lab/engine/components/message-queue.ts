@@ -7,13 +7,12 @@ import {
   retried,
   waitingForSlot,
   write,
-  type Request,
 } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 import { sampleKey } from '../workload/key-distribution.ts';
 import type { OperationState } from '../workload/operation-state.ts';
-import { sampleServiceMs, type ComponentState } from './component-state.ts';
-import type { Instance } from './instance.ts';
+import { sampleServiceMs } from './component-state.ts';
+import type { Request, ComponentState, Instance } from '../core/state.ts';
 
 /** Caps the request records of a burst, to bound memory. Above it, one record stands for several messages. */
 const maxRecords = 1_000_000;

@@ -1,7 +1,9 @@
 import { objectStoreMbps } from '../../model/machines.ts';
-import { cacheMiss, hasPayload, lacksPayload, read, transferring, type Request } from '../core/request.ts';
+import { cacheMiss, hasPayload, lacksPayload, read, transferring } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
-import { activities, spend } from '../metrics/trace.ts';
+import { activities } from '../metrics/trace.ts';
+import type { Request } from '../core/state.ts';
+import { spend } from '../metrics/tracing.ts';
 
 /** 1 kB takes 8 ms at 1 Mbit/s. */
 const transferMs = (kb: number, mbps: number): number => (kb * 8) / mbps;

@@ -1,17 +1,10 @@
-import {
-  awaitingReplicas,
-  leaveWrite,
-  replicaWrite,
-  replicating,
-  sameKey,
-  zombie,
-  type Request,
-} from '../core/request.ts';
+import { awaitingReplicas, leaveWrite, replicaWrite, replicating, sameKey, zombie } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 import { storeVersion } from '../data/stores.ts';
-import { activities, spend } from '../metrics/trace.ts';
-import { sampleServiceMs, type ComponentState } from './component-state.ts';
-import type { Instance } from './instance.ts';
+import { activities } from '../metrics/trace.ts';
+import { sampleServiceMs } from './component-state.ts';
+import type { Request, ComponentState, Instance } from '../core/state.ts';
+import { spend } from '../metrics/tracing.ts';
 
 /** The primary of the shard that an instance belongs to. */
 export function primaryOf(component: ComponentState, instance: Instance): Instance {

@@ -1,7 +1,8 @@
-import { waitingForLock, type Request } from '../core/request.ts';
+import { waitingForLock } from '../core/request.ts';
 import type { ComponentMetrics } from '../metrics/component-metrics.ts';
-import { activities, spend } from '../metrics/trace.ts';
-import type { InstanceSpec } from './instance.ts';
+import { activities } from '../metrics/trace.ts';
+import type { Request } from '../core/state.ts';
+import { spend } from '../metrics/tracing.ts';
 
 const maxBuckets = 4_096;
 const none = -1;
@@ -16,9 +17,9 @@ export class RowLocks {
   readonly #metrics: ComponentMetrics;
   #waiting = 0;
 
-  constructor({ metrics, requests, slots }: InstanceSpec) {
+  constructor(requests: readonly Request[], metrics: ComponentMetrics, slots: number) {
     this.#metrics = metrics;
-    this.#requests = requests.all;
+    this.#requests = requests;
     this.#buckets = new Int32Array(Math.min(maxBuckets, 1 << (32 - Math.clz32(slots)))).fill(none);
   }
 

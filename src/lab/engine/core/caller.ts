@@ -1,6 +1,6 @@
 import { fillCaches } from '../components/cache.ts';
-import { onMiss, type CallState } from '../components/call-state.ts';
-import { downstream, takeTrace, type Trace } from '../metrics/trace.ts';
+import { onMiss } from '../components/call-state.ts';
+import { downstream, type Trace } from '../metrics/trace.ts';
 import {
   blockedOn,
   callCount,
@@ -11,7 +11,6 @@ import {
   scheduleHedge,
 } from './calls.ts';
 import { joinSharedCall, shareOutcome } from './coalescing.ts';
-import type { Dispatcher } from './dispatcher.ts';
 import { encodeFailure } from './failure.ts';
 import {
   awaitingResponses,
@@ -22,18 +21,25 @@ import {
   read,
   waitingForConnection,
   zombie,
-  type Request,
 } from './request.ts';
 import type { Simulation } from './simulation.ts';
+import type { Request, CallState } from './state.ts';
+import { takeTrace } from '../metrics/tracing.ts';
+
+/** Takes over a call when it arrives at the callee, and a request when its calls have returned. */
+interface CallHandler {
+  arrive(request: Request, call: CallState): void;
+  proceed(request: Request): void;
+}
 
 /** The caller's side of a call: sending, connection pools, timeouts, retries, hedging and coalescing. */
 export class Caller {
   readonly #sim: Simulation;
-  readonly #dispatcher: Dispatcher;
+  readonly #handler: CallHandler;
 
-  constructor(sim: Simulation, dispatcher: Dispatcher) {
+  constructor(sim: Simulation, handler: CallHandler) {
     this.#sim = sim;
-    this.#dispatcher = dispatcher;
+    this.#handler = handler;
   }
 
   /** Makes a request's next call, or a batch of parallel calls. Returns false if none is left. */
@@ -54,7 +60,7 @@ export class Caller {
       request.pendingCalls = 1;
       const child = firstAttempt(this.#sim, request, call);
       this.#sim.timeouts.start(call.timeoutList, child);
-      this.#dispatcher.arrive(child, call);
+      this.#handler.arrive(child, call);
     } else this.#sendGroup(request, call, callsLeft);
     return true;
   }
@@ -155,7 +161,7 @@ export class Caller {
       parent.served &= ~parent.withheld;
       parent.withheld = 0;
     }
-    this.#dispatcher.proceed(parent);
+    this.#handler.proceed(parent);
   }
 
   #transmit(request: Request, call: CallState): void {
@@ -163,7 +169,7 @@ export class Caller {
       request.pool = call.pools[request.parent?.instance?.index ?? 0];
       if (request.pool?.acquire(request, this.#sim.events.now) === false) return;
     }
-    this.#dispatcher.arrive(request, call);
+    this.#handler.arrive(request, call);
   }
 
   /** Frees the timeout and the connection of an attempt, and tells a learner's balancer. */
@@ -175,7 +181,7 @@ export class Caller {
     call.learnerBalancer?.release(request);
     if (request.pool === undefined) return;
     const next = request.pool.release(requests, events.now);
-    if (next !== undefined) this.#dispatcher.arrive(next, call);
+    if (next !== undefined) this.#handler.arrive(next, call);
   }
 
   /** The first success of a hedged call wins. Returns false if the caller keeps waiting for the other request. */

@@ -1,8 +1,7 @@
-import { always, onFailure, onMiss, type CallState } from '../components/call-state.ts';
-import type { ComponentState } from '../components/component-state.ts';
+import { always, onFailure, onMiss } from '../components/call-state.ts';
 import { degraded, stored, versioned } from '../data/obligations.ts';
 import type { Write } from '../data/write.ts';
-import { activities, spend, spendAt, takeTrace, Trace } from '../metrics/trace.ts';
+import { activities, Trace } from '../metrics/trace.ts';
 import { sampleKey } from '../workload/key-distribution.ts';
 import { componentIndexOf } from './failure.ts';
 import {
@@ -15,9 +14,10 @@ import {
   read,
   retried,
   sameKey,
-  type Request,
 } from './request.ts';
 import type { Simulation } from './simulation.ts';
+import type { Request, ComponentState, CallState } from './state.ts';
+import { spend, spendAt, takeTrace } from '../metrics/tracing.ts';
 
 /** Retry and hedging budgets can save up this many tokens. */
 const maxTokens = 100;

@@ -1,15 +1,8 @@
-import { activities, spend } from '../metrics/trace.ts';
-import type { CallState } from '../components/call-state.ts';
-import { needsOwnWrite } from '../data/versions.ts';
-import { cacheMiss, following, read, sharing, strongRead, zombie, type Request } from './request.ts';
+import { activities } from '../metrics/trace.ts';
+import { cacheMiss, following, read, sharing, strongRead, zombie, needsOwnWrite } from './request.ts';
 import type { Simulation } from './simulation.ts';
-
-/** A read in flight, and the identical reads that wait for its response. */
-export interface SharedCall {
-  index: Map<number, SharedCall>;
-  id: number;
-  followers: Request[];
-}
+import type { Request, CallState, SharedCall } from './state.ts';
+import { spend } from '../metrics/tracing.ts';
 
 /** Returns true if the request joins a call in flight. Otherwise later requests can join this one. */
 export function joinSharedCall(

@@ -1,10 +1,11 @@
-import { spendAt, activities } from '../metrics/trace.ts';
-import type { ComponentState } from '../components/component-state.ts';
+import { activities } from '../metrics/trace.ts';
 import { Fifo } from './fifo.ts';
-import { zombie, waitingForConnection, type Request, type RequestPool } from './request.ts';
+import { zombie, waitingForConnection, type RequestPool } from './request.ts';
+import type { Request, ComponentState, ConnectionPool } from './state.ts';
+import { spendAt } from '../metrics/tracing.ts';
 
-/** One instance's connections to one callee. A call holds a connection until it ends. */
-export class ConnectionPool {
+/** Gives out connections in the order in which they were asked for. */
+export class FifoConnectionPool implements ConnectionPool {
   #free = 0;
   readonly #waiting = new Fifo();
 
@@ -16,7 +17,6 @@ export class ConnectionPool {
     this.#caller = caller;
   }
 
-  /** Returns false if the request has to wait for a connection. */
   acquire(request: Request, now: number): boolean {
     if (this.#free > 0) {
       this.#free--;
@@ -29,13 +29,11 @@ export class ConnectionPool {
     return false;
   }
 
-  /** A waiting request gives up. Its record is released when its turn comes. */
   leave(request: Request, now: number): void {
     request.state = zombie;
     this.#addWaiting(-1, now);
   }
 
-  /** Returns the waiting request that receives the connection, if any. */
   release(requests: RequestPool, now: number): Request | undefined {
     let next = this.#waiting.shift();
     for (; next?.state === zombie; next = this.#waiting.shift()) requests.release(next);

@@ -2,25 +2,27 @@ import type { Random } from '../../../kit/random.ts';
 import type { Call } from '../../model/call.ts';
 import type { Component } from '../../model/components.ts';
 import type { Design } from '../../model/design.ts';
-import { balancerPolicies, machineCount } from '../../model/kinds.ts';
+import { machineCount } from '../../model/kinds.ts';
 import type { LearnerCode } from '../../model/learner-code.ts';
 import { bandwidthMbps } from '../../model/machines.ts';
 import { isRouted, keyCount } from '../../model/traffic.ts';
 import { attachBehaviour } from '../components/attach-behaviour.ts';
-import { always, onFailure, onMiss, type CallState } from '../components/call-state.ts';
-import { createComponent, updateMembership, type ComponentState } from '../components/component-state.ts';
-import { Instance, type InstanceSpec } from '../components/instance.ts';
+import { always, onFailure, onMiss } from '../components/call-state.ts';
+import { createComponent, updateMembership } from '../components/component-state.ts';
+import { QueueingInstance, type InstanceSpec } from '../components/instance.ts';
 import { LearnerQueueAdapter } from '../components/learner-queue.ts';
-import { assignGrants } from '../data/obligations.ts';
+import { assignGrants } from '../data/grants.ts';
 import { Versions } from '../data/versions.ts';
 import { Rng } from '../random/rng.ts';
 import { createOperations } from '../workload/operation-state.ts';
 import { ActionQueue } from './action-queue.ts';
-import { ConnectionPool } from './connection-pool.ts';
 import { EventQueue } from './event-queue.ts';
 import { cancellable, read, readYourWrites, RequestPool, strongRead, write } from './request.ts';
 import type { Simulation } from './simulation.ts';
 import { Timeouts } from './timeouts.ts';
+import type { ComponentState, CallState } from './state.ts';
+import { FifoConnectionPool } from './connection-pool.ts';
+import { balancerPolicies } from '../../model/setting-values.ts';
 
 /** Retry and hedging budgets start with this many tokens. */
 const initialTokens = 10;
@@ -89,7 +91,7 @@ function addInstances({ events, requests }: Simulation, component: ComponentStat
     locksRows: config.kind === 'database',
     learnerQueue: makeQueue && new LearnerQueueAdapter(component, () => makeQueue({ now })),
   };
-  for (let index = 0; index < count; index += 1) component.instances.push(new Instance(index, spec));
+  for (let index = 0; index < count; index += 1) component.instances.push(new QueueingInstance(index, spec));
   updateMembership(component);
 }
 
@@ -168,7 +170,7 @@ function createCall(
     hedgeBudget: call.hedgeBudget ?? 1,
     coalesces: call.coalesce,
     sharedCalls: [],
-    pools: pool === undefined ? undefined : from.instances.map(() => new ConnectionPool(pool, from)),
+    pools: pool === undefined ? undefined : from.instances.map(() => new FifoConnectionPool(pool, from)),
     policy: balancerPolicies.indexOf(from.config.kind === 'balancer' ? from.config.policy : 'round-robin'),
     learnerBalancer: undefined,
     checksHealth,

@@ -1,15 +1,13 @@
 import type { FailureCause } from '../../model/result.ts';
 import { answerFromCache, cacheResponse } from '../components/cache.ts';
-import type { CallState } from '../components/call-state.ts';
 import { sampleServiceMs } from '../components/component-state.ts';
 import { recordThrow } from '../components/guard.ts';
-import type { Instance } from '../components/instance.ts';
 import { discardMessage, enqueueMessage, finishMessage, redeliver } from '../components/message-queue.ts';
 import { adjustServiceMs, startTransfer } from '../components/payload.ts';
 import { arriveAtReplica, finishReplicaWrite, replicate } from '../components/replication.ts';
-import { grant } from '../data/obligations.ts';
+import { grant } from '../data/grants.ts';
 import { readStore, writeStore } from '../data/stores.ts';
-import { activities, spend } from '../metrics/trace.ts';
+import { activities } from '../metrics/trace.ts';
 import { Caller } from './caller.ts';
 import { encodeFailure } from './failure.ts';
 import { route } from './routing.ts';
@@ -34,9 +32,10 @@ import {
   waitingForCore,
   write,
   zombie,
-  type Request,
 } from './request.ts';
 import type { Simulation } from './simulation.ts';
+import type { Request, CallState, Instance } from './state.ts';
+import { spend } from '../metrics/tracing.ts';
 
 /** A `slow` fault treats a component without a service time as if it took this long. */
 const nominalServiceMs = 1;

@@ -1,6 +1,5 @@
 import { random } from '../../../kit/random.ts';
-import type { Design, Fault } from '../../model/design.ts';
-import type { LearnerCode } from '../../model/learner-code.ts';
+import type { Design } from '../../model/design.ts';
 import { callsPerRequest, ratePerSecond } from '../../model/run-length.ts';
 import { startAutoscaling } from '../components/autoscaler.ts';
 import { warmCaches } from '../components/cache-warm-up.ts';
@@ -10,24 +9,9 @@ import { Rng } from '../random/rng.ts';
 import { Clients } from '../workload/clients.ts';
 import { createSimulation } from './create-simulation.ts';
 import { Dispatcher } from './dispatcher.ts';
-import type { Request } from './request.ts';
+import type { Request } from './state.ts';
 import type { Simulation } from './simulation.ts';
-
-export interface RunSettings {
-  load: number;
-  seed: number;
-  /** The length of the measurement window and of the warm-up before it. */
-  ms: number;
-  warmUpMs: number;
-  faults: readonly Fault[];
-  own: Readonly<Record<string, LearnerCode>>;
-  /** The number of intervals in the time series, and the component whose instances are sampled individually. */
-  moments: number;
-  watch: string | undefined;
-  maxEvents?: number;
-  stopOnMiss?: boolean;
-  onProgress?: (share: number) => void;
-}
+import type { RunSettings } from './run-settings.ts';
 
 /** These limit a run to about 10 s and about 400 MB in a browser. */
 const defaultMaxEvents = 30_000_000;

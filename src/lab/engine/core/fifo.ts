@@ -1,4 +1,4 @@
-import type { Request } from './request.ts';
+import type { Request } from './state.ts';
 
 /** An intrusive FIFO queue. Requests are linked through `next`, so each can be in at most one queue. */
 export class Fifo {

@@ -1,11 +1,5 @@
-import type { Instance } from '../components/instance.ts';
-import type { CallState } from '../components/call-state.ts';
-import type { ComponentState } from '../components/component-state.ts';
-import type { Write } from '../data/write.ts';
-import type { Trace } from '../metrics/trace.ts';
 import type { OperationState } from '../workload/operation-state.ts';
-import type { SharedCall } from './coalescing.ts';
-import type { ConnectionPool } from './connection-pool.ts';
+import type { Request, ComponentState } from './state.ts';
 
 /** Request states. `Dispatcher.abort` relies on their order. */
 export const free = 0; // the record is unused
@@ -47,79 +41,6 @@ export const notJudged = 128;
 export const retried = 256; // it, or a call above it, is not the first attempt
 /** Not inherited: a cache did not have the key. */
 export const cacheMiss = 512;
-
-/** A request at one component. Each downstream call creates a child request. */
-export interface Request {
-  /** Its index in `RequestPool.all`. */
-  readonly id: number;
-  state: number;
-  component: ComponentState;
-  /** The instance at which it holds or awaits a slot, or by which it was dropped. */
-  instance: Instance | undefined;
-  /** The call that created it. Queued messages and clients' root requests have none. */
-  call: CallState | undefined;
-  /** The pool from which it holds or awaits a connection, if the call has one. */
-  pool: ConnectionPool | undefined;
-  /** The request that waits for this one. When that gives up, `parent` is cleared and `abandoned` is set. */
-  parent: Request | undefined;
-  abandoned: boolean;
-  /** Its most recent downstream call. */
-  child: Request | undefined;
-  /** The other request of a hedged call. */
-  twin: Request | undefined;
-  /** Set if other requests may share its response. */
-  shared: SharedCall | undefined;
-  operation: OperationState;
-  op: number;
-  key: number;
-  flags: number;
-  tenant: number;
-  /** The shard that a scatter-gather read asks, or -1 if the key decides. */
-  shard: number;
-  /** The index of the component's next call, and the remaining repeats of the current one. */
-  callIndex: number;
-  callsLeft: number;
-  pendingCalls: number;
-  attempt: number;
-  /** A code from `encodeFailure`, or 0. */
-  failure: number;
-  /** The number of keys that the last call missed in a cache, or -1 if that call failed. */
-  cacheMisses: number;
-  /** A bit for each of its cache lookups that missed, by the index of the call. */
-  missedCalls: number;
-  /** The obligations that it and its completed calls have met, as bits. */
-  served: number;
-  /** Bits that its current calls do not earn, because some of them have failed. */
-  withheld: number;
-  /** The version that a write stores or, for a read, the latest that was acknowledged when the client sent it. */
-  version: number;
-  /** The version that a read has found, or -1, and where, as `encodeSource` returns it. */
-  found: number;
-  foundAt: number;
-  /** The client's write that it is part of. The next three fields are valid only with one. */
-  write: Write | undefined;
-  /** A hash of the calls that led here. Retries have the same path. 0 below a fallback, which replaces any path. */
-  path: number;
-  /** The idempotency key that it received, and the one that it created for its own calls. 0 means none. */
-  idempotencyKey: number;
-  createdKey: number;
-  /** The row that a database write locks. */
-  row: number;
-  /** The number of messages that a message stands for. */
-  batched: number;
-  /** Set for the sample of requests whose time is broken down. */
-  trace: Trace | undefined;
-  arrivedAt: number;
-  serviceMs: number;
-  /** The link in a `Fifo` or in the free list. */
-  next: Request | undefined;
-  /** The links in `RowLocks`: the next write for the same row, and the ID of the next entry in its bucket. */
-  nextForRow: Request | undefined;
-  nextInBucket: number;
-  /** The links in its `TimeoutList`. */
-  previousTimeout: Request | undefined;
-  nextTimeout: Request | undefined;
-}
 
 /** An object pool of request records, so that a request creates no garbage. */
 export class RequestPool {
@@ -237,3 +158,7 @@ export function isOrphaned(request: Request): boolean {
   while (first.parent !== undefined) first = first.parent;
   return first.abandoned;
 }
+
+/** Whether a read must return at least `request.version`, which its user wrote. */
+export const needsOwnWrite = ({ flags }: Request): boolean =>
+  (flags & (ownRead | readYourWrites)) === (ownRead | readYourWrites);

@@ -1,11 +1,8 @@
-import { balancerPolicies } from '../../model/kinds.ts';
-import type { Instance } from '../components/instance.ts';
-import type { CallState } from '../components/call-state.ts';
-import type { ComponentState } from '../components/component-state.ts';
+import { balancerPolicies } from '../../model/setting-values.ts';
 import { versionAt } from '../data/stores.ts';
-import { needsOwnWrite } from '../data/versions.ts';
-import { strongRead, write, type Request } from './request.ts';
+import { strongRead, write, needsOwnWrite } from './request.ts';
 import type { Simulation } from './simulation.ts';
+import type { Request, ComponentState, CallState, Instance } from './state.ts';
 
 const [roundRobin, random, twoChoices] = balancerPolicies.keys();
 

@@ -1,10 +1,10 @@
 import type { EventQueue } from './event-queue.ts';
 import type { Timeouts } from './timeouts.ts';
-import type { ComponentState } from '../components/component-state.ts';
 import type { Versions } from '../data/versions.ts';
 import type { OperationState } from '../workload/operation-state.ts';
 import type { ActionQueue } from './action-queue.ts';
-import type { Request, RequestPool } from './request.ts';
+import type { RequestPool } from './request.ts';
+import type { Request, ComponentState } from './state.ts';
 
 /** The state that all components of a run share. */
 export interface Simulation {

@@ -1,14 +1,4 @@
-import type { Request } from './request.ts';
-
-/**
- * The pending calls that share one timeout duration. They expire in the order of sending, so a linked list needs
- * no heap.
- */
-export interface TimeoutList {
-  readonly ms: number;
-  first: Request | undefined;
-  last: Request | undefined;
-}
+import type { Request, TimeoutList } from './state.ts';
 
 const nextDeadline = ({ first, ms }: TimeoutList): number =>
   first === undefined ? Infinity : first.arrivedAt + ms;

@@ -1,9 +1,10 @@
 import { encodeFailure } from '../core/failure.ts';
-import { ownRead, write as writeOp, type Request } from '../core/request.ts';
+import { ownRead, write as writeOp } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 import type { OperationMetrics } from '../metrics/operation-metrics.ts';
 import type { OperationState } from '../workload/operation-state.ts';
 import { WritePool, type Write } from './write.ts';
+import type { Request } from '../core/state.ts';
 
 /** Follows what clients write and read, and counts what was lost, stale or duplicated. */
 export class DataTracker {

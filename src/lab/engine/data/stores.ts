@@ -1,9 +1,8 @@
-import type { ComponentState } from '../components/component-state.ts';
-import type { Instance } from '../components/instance.ts';
-import { sameKey, type Request } from '../core/request.ts';
+import { sameKey } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 import { versioned } from './obligations.ts';
 import type { Table } from './versions.ts';
+import type { Request, ComponentState, Instance } from '../core/state.ts';
 
 /** Packs where a read found its value into one number. */
 export const encodeSource = ({ index }: ComponentState, isReplica: boolean): number =>

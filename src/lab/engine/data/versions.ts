@@ -1,5 +1,3 @@
-import { ownRead, readYourWrites, type Request } from '../core/request.ts';
-
 /** Integers or times by index, 0 by default. It grows with the highest index that was set. */
 export class Table {
   #integers = new Int32Array(0);
@@ -31,10 +29,6 @@ export class Table {
     this.#times = new Float32Array(grown.buffer);
   }
 }
-
-/** Whether a read must return at least `request.version`, which its user wrote. */
-export const needsOwnWrite = ({ flags }: Request): boolean =>
-  (flags & (ownRead | readYourWrites)) === (ownRead | readYourWrites);
 
 /** The number of recent writes for which the time of their replacement is known exactly. */
 const historySize = 1 << 18;

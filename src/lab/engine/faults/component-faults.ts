@@ -1,10 +1,19 @@
-import type { Fault } from '../../model/design.ts';
-import { updateMembership, type ComponentState } from '../components/component-state.ts';
+import type { Fault, Design } from '../../model/design.ts';
+import { updateMembership } from '../components/component-state.ts';
 import { guard } from '../components/guard.ts';
-import type { Instance } from '../components/instance.ts';
 import { catchUp, primaryOf, promote, resumeReplication } from '../components/replication.ts';
 import { dropped } from '../core/request.ts';
-import type { FaultContext } from './faults.ts';
+import type { ComponentState, Instance } from '../core/state.ts';
+import type { Dispatcher } from '../core/dispatcher.ts';
+import type { Simulation } from '../core/simulation.ts';
+import type { Clients } from '../workload/clients.ts';
+
+export interface FaultContext {
+  design: Design;
+  sim: Simulation;
+  dispatcher: Dispatcher;
+  sources: readonly Clients[];
+}
 
 /** Two failed health checks, a second apart. The crash of a named process refuses connections immediately. */
 const detectionMs = ({ detectMs, does, part }: Fault): number =>

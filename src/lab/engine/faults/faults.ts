@@ -1,18 +1,9 @@
-import type { Design, Fault } from '../../model/design.ts';
+import type { Fault } from '../../model/design.ts';
 import { changesTraffic, targetsOf } from '../../model/fault-targets.ts';
 import { enqueueBurst } from '../components/message-queue.ts';
-import type { Dispatcher } from '../core/dispatcher.ts';
-import type { Simulation } from '../core/simulation.ts';
 import type { Clients } from '../workload/clients.ts';
-import { ComponentFaults } from './component-faults.ts';
+import { ComponentFaults, type FaultContext } from './component-faults.ts';
 import { chooseVictims } from './victims.ts';
-
-export interface FaultContext {
-  design: Design;
-  sim: Simulation;
-  dispatcher: Dispatcher;
-  sources: readonly Clients[];
-}
 
 /** Schedules the start and the end of each fault. `from` is the start of the measurement window. */
 export function scheduleFaults(context: FaultContext, faults: readonly Fault[], from: number): void {

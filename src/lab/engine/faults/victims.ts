@@ -1,8 +1,7 @@
 import type { Design, Fault } from '../../model/design.ts';
 import { targetsOf } from '../../model/fault-targets.ts';
-import { zoneNames } from '../../model/kinds.ts';
-import type { ComponentState } from '../components/component-state.ts';
-import type { Instance } from '../components/instance.ts';
+import { zoneNames } from '../../model/setting-values.ts';
+import type { ComponentState, Instance } from '../core/state.ts';
 import { primaryOf } from '../components/replication.ts';
 import type { Simulation } from '../core/simulation.ts';
 

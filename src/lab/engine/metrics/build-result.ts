@@ -6,7 +6,7 @@ import { formatDuration } from '../../model/format.ts';
 import { findComponentViolations } from '../../model/objective.ts';
 import { applyPrices, type Prices } from '../../model/prices.ts';
 import type { Failure, IntervalResult, SimulationResult } from '../../model/result.ts';
-import type { LogEntry } from '../components/component-state.ts';
+import type { LogEntry } from '../core/state.ts';
 import { causeOf, componentIndexOf } from '../core/failure.ts';
 import { ratio } from './component-result.ts';
 import { sumOf, type OperationMetrics, type Tally } from './operation-metrics.ts';

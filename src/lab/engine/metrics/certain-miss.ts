@@ -1,5 +1,5 @@
 import type { Design } from '../../model/design.ts';
-import type { RunSettings } from '../core/event-loop.ts';
+import type { RunSettings } from '../core/run-settings.ts';
 import { sumOf, type OperationMetrics, type Tally } from './operation-metrics.ts';
 import { faultChanges, slowShare, suspendedIntervals } from './stability.ts';
 

@@ -1,5 +1,5 @@
 import type { ComponentResult } from '../../model/result.ts';
-import type { ComponentState } from '../components/component-state.ts';
+import type { ComponentState } from '../core/state.ts';
 
 interface MeasurementWindow {
   from: number;

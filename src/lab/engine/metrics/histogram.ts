@@ -1,4 +1,4 @@
-import type { LatencySummary } from '../../model/result.ts';
+import type { LatencySummary } from '../../model/findings.ts';
 
 const float = new Float32Array(1);
 const bits = new Uint32Array(float.buffer);

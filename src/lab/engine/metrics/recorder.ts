@@ -1,15 +1,17 @@
 import type { Design } from '../../model/design.ts';
 import type { ComponentResult } from '../../model/result.ts';
-import type { RunSettings } from '../core/event-loop.ts';
+import type { RunSettings } from '../core/run-settings.ts';
 import { failureCodeCount } from '../core/failure.ts';
-import { delayed, free, notJudged, replicating, type Request } from '../core/request.ts';
+import { delayed, free, notJudged, replicating } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 import { DataTracker } from '../data/data-tracker.ts';
 import { degraded } from '../data/obligations.ts';
 import { componentResult } from './component-result.ts';
 import { watchForMiss } from './certain-miss.ts';
 import { OperationMetrics } from './operation-metrics.ts';
-import { takeTrace, Trace } from './trace.ts';
+import { Trace } from './trace.ts';
+import type { Request } from '../core/state.ts';
+import { takeTrace } from './tracing.ts';
 
 type RecorderOptions = RunSettings & {
   /** One request in this many is traced. */

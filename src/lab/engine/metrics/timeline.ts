@@ -4,9 +4,10 @@ import type { Design, Fault } from '../../model/design.ts';
 import type { Component } from '../../model/components.ts';
 import { machineCount } from '../../model/kinds.ts';
 import { saturatedUtilisation } from '../../model/objective.ts';
-import type { LogEntry } from '../components/component-state.ts';
-import type { TimelineEntry, SimulationResult } from '../../model/result.ts';
+import type { LogEntry } from '../core/state.ts';
+import type { SimulationResult } from '../../model/result.ts';
 import { formatCount, formatNumber, formatPercent, displayName } from '../../model/format.ts';
+import type { TimelineEntry } from '../../model/findings.ts';
 
 /** Utilisation thresholds with hysteresis: a component saturates at the first and recovers below the second. */
 const [saturated, recovered] = [saturatedUtilisation, 0.85];

@@ -1,5 +1,4 @@
 import type { Activity } from '../../model/findings.ts';
-import type { Request } from '../core/request.ts';
 
 /** The code of each activity. A place is an activity at a component. */
 export const activities = {
@@ -17,6 +16,8 @@ export const activities = {
 
 const perComponent = 16;
 const activityNames = Object.keys(activities) as Activity[];
+export const encodePlace = (componentIndex: number, activity: number): number =>
+  componentIndex * perComponent + activity;
 export const decodePlace = (place: number): { componentIndex: number; activity: Activity } => ({
   componentIndex: Math.floor(place / perComponent),
   activity: activityNames[place % perComponent] ?? 'service',
@@ -55,29 +56,4 @@ export class Trace {
   absorb({ places, ms }: Trace): void {
     places.forEach((place, index) => this.add(place, ms[index] as number));
   }
-}
-
-/** Notes what a traced request does from now on, at its own component. */
-export function spend(request: Request, activity: number, now: number): void {
-  if (request.trace !== undefined) spendAt(request, request.component.index, activity, now);
-}
-
-export function spendAt({ trace }: Request, componentIndex: number, activity: number, now: number): void {
-  trace?.enter(componentIndex * perComponent + activity, now);
-}
-
-/** Ends a request's trace and detaches it. If the request is unfinished, adds the calls that it still waits for. */
-export function takeTrace(request: Request, now: number): Trace | undefined {
-  const { trace, child } = request;
-  if (trace === undefined) return undefined;
-  request.trace = undefined;
-  if (trace.place === downstream && request.pendingCalls > 0) {
-    const inner = child?.parent === request && child.call !== undefined ? takeTrace(child, now) : undefined;
-    // Of parallel calls only the last is known. If that one has finished, the time goes to the callee as a whole.
-    const callee = request.component.calls[request.callIndex - 1]?.to ?? request.component;
-    if (inner) trace.absorb(inner);
-    else trace.add(callee.index * perComponent + activities.service, now - trace.since);
-  }
-  trace.enter(downstream, now);
-  return trace;
 }

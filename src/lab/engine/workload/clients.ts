@@ -3,14 +3,13 @@ import type { ComponentOf } from '../../model/components.ts';
 import { PersistentConnections, firstService } from './persistent-connections.ts';
 import { encodeFailure } from '../core/failure.ts';
 import { Rng } from '../random/rng.ts';
-import type { ComponentState } from '../components/component-state.ts';
 import { sample, gamma } from '../random/gamma.ts';
-import { hasPayload, notJudged, ownRead, sameKey, thinking, type Request } from '../core/request.ts';
+import { hasPayload, notJudged, ownRead, sameKey, thinking } from '../core/request.ts';
 import type { Dispatcher } from '../core/dispatcher.ts';
-import type { Instance } from '../components/instance.ts';
 import type { OperationState } from './operation-state.ts';
 import { Workload } from './workload.ts';
 import type { Simulation } from '../core/simulation.ts';
+import type { Request, ComponentState, Instance } from '../core/state.ts';
 
 const exponential = gamma(1);
 

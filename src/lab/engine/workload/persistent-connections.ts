@@ -1,11 +1,10 @@
 import { machineCount } from '../../model/kinds.ts';
 import type { Rng } from '../random/rng.ts';
-import type { Instance } from '../components/instance.ts';
-import type { ComponentState } from '../components/component-state.ts';
 import { nextInRotation } from '../core/routing.ts';
-import { connect, reconnecting, type Request } from '../core/request.ts';
+import { connect, reconnecting } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 import type { OperationState } from './operation-state.ts';
+import type { Request, ComponentState, Instance } from '../core/state.ts';
 
 /** Caps the request records of a reconnect storm. Above it, one record stands for several clients. */
 const maxRecords = 200_000;

@@ -1,6 +1,7 @@
 import type { Rng } from '../random/rng.ts';
 import { sampleKey, type KeyDistribution } from './key-distribution.ts';
-import { read, write, type Request } from '../core/request.ts';
+import { read, write } from '../core/request.ts';
+import type { Request } from '../core/state.ts';
 
 const batchSize = 256;
 

@@ -11,7 +11,7 @@ import {
   withKinds,
 } from '../../challenge/rules.ts';
 import type { Challenge, Choice, Parts } from '../../challenge/schema.ts';
-import type { Restriction, SettingRule } from '../editor/editor-props.ts';
+import type { Restriction, SettingRule } from '../editor/restriction.ts';
 import { firstProblem } from '../editor/sheet/inspect.ts';
 import type { Positions, Sheet } from '../editor/sheet/sheet-link.ts';
 

@@ -1,11 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import { downloadFile } from '../../../client/storage/export/download.ts';
 import { openStore } from '../../../client/storage/open-store.ts';
-import { snapshotReasons, type Snapshot } from '../../../client/storage/records.ts';
+import type { Snapshot } from '../../../client/storage/records.ts';
 import { challengeId, designFileName, formatChallengeMarks } from '../../../domain/course/challenge.ts';
 import type { Challenge } from '../../challenge/schema.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import { parseDesign } from './challenge-sheet.ts';
+import { snapshotReasons } from '../../../client/storage/snapshot-reasons.ts';
 
 interface DesignHistoryProps {
   challenge: Challenge;

@@ -1,35 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import type { Measurement } from '../../engine/figure-api.ts';
-import type { Component, ComponentKind } from '../../model/components.ts';
+import type { Component } from '../../model/components.ts';
 import type { Design } from '../../model/design.ts';
 import type { Sheet } from './sheet/sheet-link.ts';
-import type { Editing } from './use-editing.ts';
-
-export interface PaletteItem {
-  kind: ComponentKind;
-  /** The ID of the new component, which gets a suffix if it is taken. By default, the kind. */
-  id?: string;
-  title?: string;
-  /** Written into the new component. */
-  settings?: Record<string, unknown>;
-}
-
-/** Whether a setting can be edited, or the values that it can have. */
-export type SettingRule =
-  boolean | { choices: readonly (string | number | boolean)[] } | { min: number; max: number };
-
-/** Limits what the learner can change. An omitted field allows everything. */
-export interface Restriction {
-  palette?: readonly PaletteItem[];
-  /** A fixed component cannot be removed or renamed. */
-  isFixed?: (id: string) => boolean;
-  setting?: (id: string, name: string) => SettingRule;
-  callSetting?: (from: string, name: string, to: string) => SettingRule;
-  /** Whether the component's calls can be added, removed and reordered. */
-  canEditCalls?: (id: string) => boolean;
-  /** Rejects an edit by returning the reason as a sentence. */
-  check?: (sheet: Sheet) => string | undefined;
-}
+import type { Editing } from './editing.ts';
+import type { Restriction } from './restriction.ts';
 
 /** The run whose result the editor shows. */
 export interface ShownRun {

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { kindNames } from '../../model/kinds.ts';
 import { Icon } from './controls.tsx';
-import type { PaletteItem } from './editor-props.ts';
+import type { PaletteItem } from './restriction.ts';
 import { kindIcons } from './icons.ts';
 
 /** In px. A shorter movement is a click. */

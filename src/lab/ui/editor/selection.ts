@@ -1,3 +1,5 @@
+import type { Position } from './sheet/sheet-link.ts';
+
 /** A component or, with `to`, the connection that stands for all its calls to another component. */
 export interface Selection {
   id: string;
@@ -5,3 +7,9 @@ export interface Selection {
 }
 
 export const keyOf = ({ id, to }: Selection): string => (to === undefined ? id : `${id}>${to}`);
+
+/** A point of the diagram, and what is there. */
+export interface DropTarget {
+  position: Position;
+  over?: Selection | undefined;
+}

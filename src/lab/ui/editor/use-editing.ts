@@ -1,40 +1,14 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { Design } from '../../model/design.ts';
 import { titleOf } from '../results/labels.ts';
-import type { DropTarget } from './canvas/diagram-paper.ts';
 import { placeBetween } from './canvas/placement.ts';
-import type { DesignEditorProps, PaletteItem, Restriction } from './editor-props.ts';
+import type { DesignEditorProps } from './editor-props.ts';
 import { keyOf, type Selection } from './selection.ts';
 import { callsOf, createComponent, disconnect, removeFromSheet } from './sheet/edit.ts';
-import { inspectSheet, problemOf, type Inspection } from './sheet/inspect.ts';
+import { inspectSheet, problemOf } from './sheet/inspect.ts';
 import type { Positions, Sheet } from './sheet/sheet-link.ts';
 import { attach, connect, insert } from './sheet/wiring.ts';
-
-export interface Message {
-  text: string;
-  isRejection?: boolean;
-}
-
-/** The design, the selection, and every change that the learner can make. */
-export interface Editing extends Inspection {
-  sheet: Sheet;
-  isEditable: boolean;
-  restriction: Required<Omit<Restriction, 'palette'>>;
-  selection: Selection | undefined;
-  /** What the last change did, or why it was rejected. */
-  message: Message | undefined;
-  announce: (message: Message | undefined) => void;
-  select: (selection: Selection | undefined) => void;
-  /** Applies a change and announces it, unless the design would be invalid. Returns whether it did. */
-  apply: (change: Partial<Sheet>, describe?: (design: Design) => string) => boolean;
-  /** Adds a component where it was dropped or, without a target, to the selection. */
-  add: (item: PaletteItem, target?: DropTarget) => void;
-  /** The components that the restriction lets `from` call. */
-  possibleCallees: (from: string) => string[];
-  connect: (from: string, to: string) => void;
-  move: (id: string, target: DropTarget) => void;
-  remove: (selection: Selection) => void;
-}
+import type { Message, Editing } from './editing.ts';
 
 interface View {
   /** The current centres of the components. */

@@ -1,8 +1,8 @@
 import { counted, exact } from '../../../figures/parts/quantity.ts';
 import { describeActivity } from '../../model/blame.ts';
 import type { Design } from '../../model/design.ts';
-import type { DataResult, TimeBreakdown, WriteStory } from '../../model/findings.ts';
-import type { SimulationResult, TimelineEntry } from '../../model/result.ts';
+import type { DataResult, TimeBreakdown, WriteStory, TimelineEntry } from '../../model/findings.ts';
+import type { SimulationResult } from '../../model/result.ts';
 import { formatMs, formatShare, summaryRows } from './labels.ts';
 import { MetricsTable } from './metrics-table.tsx';
 import './run-views.css';

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { loadWithRetry } from '../../../../client/loading/load-with-retry.ts';
 import { IconButton } from '../controls.tsx';
 import { keyOf, type Selection } from '../selection.ts';
-import type { Editing } from '../use-editing.ts';
+import type { Editing } from '../editing.ts';
 import type { DiagramPaper } from './diagram-paper.ts';
 import type { Drawing } from './drawing.ts';
 import './canvas.css';

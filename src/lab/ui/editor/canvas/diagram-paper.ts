@@ -1,17 +1,10 @@
 /** The entry to JointJS, which is large: only `canvas.tsx` imports this module, and lazily. */
 import { dia } from '@joint/core';
-import type { Position } from '../sheet/sheet-link.ts';
-import { keyOf, type Selection } from '../selection.ts';
+import { keyOf, type Selection, type DropTarget } from '../selection.ts';
 import type { Drawing } from './drawing.ts';
 import { exportSvg } from './export-svg.ts';
 import { arrowLabels, boxAttributes, createArrow, createBox, facingSide, smoothSteps } from './shapes.ts';
 import { createViewport, type Viewport } from './viewport.ts';
-
-/** A point of the diagram, and what is there. */
-export interface DropTarget {
-  position: Position;
-  over?: Selection | undefined;
-}
 
 /** The learner's gestures. The paper changes nothing itself: it shows the next drawing. */
 export interface Gestures {

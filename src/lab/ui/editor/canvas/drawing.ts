@@ -8,7 +8,7 @@ import { formatRate, titleOf } from '../../results/labels.ts';
 import { blameLabel } from '../../results/verdict.ts';
 import { conditionLabels } from '../../settings.ts';
 import type { Positions } from '../sheet/sheet-link.ts';
-import type { Editing } from '../use-editing.ts';
+import type { Editing } from '../editing.ts';
 import { boxSize, place, type Flow, type Point, type Route } from './placement.ts';
 
 interface PlacedComponent extends Point {

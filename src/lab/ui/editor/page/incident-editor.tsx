@@ -1,6 +1,6 @@
 import { Button, Controls } from '../../../../figures/parts/button.tsx';
 import type { Fault } from '../../../model/design.ts';
-import { kindNames, zoneNames } from '../../../model/kinds.ts';
+import { kindNames } from '../../../model/kinds.ts';
 import { Field, NameField } from '../../field.tsx';
 import { titleOf } from '../../results/labels.ts';
 import { faultSettings, type Setting } from '../../settings.ts';
@@ -8,7 +8,8 @@ import { IconButton } from '../controls.tsx';
 import { SettingFields } from '../panel/setting-fields.tsx';
 import { incidentsOf, patched, type Written, type WrittenIncident } from '../sheet/edit.ts';
 import { firstProblem } from '../sheet/inspect.ts';
-import type { Editing } from '../use-editing.ts';
+import type { Editing } from '../editing.ts';
+import { zoneNames } from '../../../model/setting-values.ts';
 
 interface IncidentEditorProps {
   editing: Editing;

@@ -19,7 +19,7 @@ import { SettingFields } from '../panel/setting-fields.tsx';
 import { patched } from '../sheet/edit.ts';
 import { inspectSheet } from '../sheet/inspect.ts';
 import { emptySheet } from '../sheet/sheet.ts';
-import type { Editing } from '../use-editing.ts';
+import type { Editing } from '../editing.ts';
 import { IncidentEditor } from './incident-editor.tsx';
 import { LimitSearch } from './limit-search.tsx';
 import { SheetText } from './sheet-text.tsx';

@@ -6,7 +6,7 @@ import { callSettings } from '../../settings.ts';
 import { describeCall } from '../canvas/drawing.ts';
 import { IconButton, Menu } from '../controls.tsx';
 import { callsOf, moveCall, patched, reroute, withCalls, withoutCalls, type Written } from '../sheet/edit.ts';
-import type { Editing } from '../use-editing.ts';
+import type { Editing } from '../editing.ts';
 import { Checklist, SettingFields } from './setting-fields.tsx';
 
 interface CallListProps {

@@ -15,7 +15,7 @@ import {
   updateComponent,
   type Written,
 } from '../sheet/edit.ts';
-import type { Editing } from '../use-editing.ts';
+import type { Editing } from '../editing.ts';
 import { Checklist, SettingFields } from './setting-fields.tsx';
 
 interface OperationListProps {

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { exact, percent } from '../../../../figures/parts/quantity.ts';
 import { Field } from '../../field.tsx';
 import type { Setting, SettingValue } from '../../settings.ts';
-import type { SettingRule } from '../editor-props.ts';
+import type { SettingRule } from '../restriction.ts';
 import type { Written } from '../sheet/edit.ts';
 
 /** If a restriction leaves no more editable settings than this, none of them is folded. */

@@ -10,7 +10,7 @@ import type { ShownRun } from '../editor-props.ts';
 import { kindIcons } from '../icons.ts';
 import { keyOf } from '../selection.ts';
 import { updateComponent, type Written } from '../sheet/edit.ts';
-import type { Editing } from '../use-editing.ts';
+import type { Editing } from '../editing.ts';
 import { CallList } from './call-list.tsx';
 import { OperationList } from './operation-list.tsx';
 import { SettingFields } from './setting-fields.tsx';

@@ -1,6 +1,6 @@
 import type { ComponentKind } from '../../../model/components.ts';
 import { isProxy, kindNames } from '../../../model/kinds.ts';
-import type { PaletteItem } from '../editor-props.ts';
+import type { PaletteItem } from '../restriction.ts';
 import type { Sheet } from './sheet-link.ts';
 
 /* Changes to a design as it is written, without defaults. Each returns a new value, which may be invalid. */

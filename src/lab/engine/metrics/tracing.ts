@@ -1,0 +1,27 @@
+import type { Request } from '../core/state.ts';
+import { activities, encodePlace, downstream, Trace } from './trace.ts';
+
+/** Notes what a traced request does from now on, at its own component. */
+export function spend(request: Request, activity: number, now: number): void {
+  if (request.trace !== undefined) spendAt(request, request.component.index, activity, now);
+}
+
+export function spendAt({ trace }: Request, componentIndex: number, activity: number, now: number): void {
+  trace?.enter(encodePlace(componentIndex, activity), now);
+}
+
+/** Ends a request's trace and detaches it. If the request is unfinished, adds the calls that it still waits for. */
+export function takeTrace(request: Request, now: number): Trace | undefined {
+  const { trace, child } = request;
+  if (trace === undefined) return undefined;
+  request.trace = undefined;
+  if (trace.place === downstream && request.pendingCalls > 0) {
+    const inner = child?.parent === request && child.call !== undefined ? takeTrace(child, now) : undefined;
+    // Of parallel calls only the last is known. If that one has finished, the time goes to the callee as a whole.
+    const callee = request.component.calls[request.callIndex - 1]?.to ?? request.component;
+    if (inner) trace.absorb(inner);
+    else trace.add(encodePlace(callee.index, activities.service), now - trace.since);
+  }
+  trace.enter(downstream, now);
+  return trace;
+}
