@@ -7,7 +7,23 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { root } from '../root.ts';
-import type { JobMessage, JobName, JobResult } from './worker.ts';
+import type { LabRuns } from '../../lab/engine/figure-api.ts';
+import type { SealedSuites } from '../bundles/seal.ts';
+
+/** What each job returns. Maps are by slug. */
+export interface JobResults {
+  editorTypes: Record<string, string>;
+  workerEngine: string;
+  nodeEngine: string;
+  labScene: string;
+  runnerScripts: Record<'runner' | 'engine' | 'node' | 'kit' | 'licences', string>;
+  sealedSuites: Map<string, SealedSuites>;
+  labRuns: Map<string, LabRuns>;
+}
+export type JobName = keyof JobResults;
+
+/** Cloning an error drops its own fields, such as a `CourseError`'s name and hint, so they are sent separately. */
+export type JobMessage = { name: JobName } & ({ result: unknown } | { error: Error; errorFields: object });
 
 /** A build loads this module twice: with its configuration, and bundled with its pages. */
 const shared = globalThis as { lockstepJobMessage?: (name: JobName) => Promise<JobMessage> };
@@ -34,8 +50,8 @@ export function startBackgroundJobs(): void {
 /** Waits for a job and returns its result, or throws its error. Outside a build there are no jobs: `undefined`. */
 export async function backgroundResult<Name extends JobName>(
   name: Name,
-): Promise<JobResult<Name> | undefined> {
+): Promise<JobResults[Name] | undefined> {
   const message = await shared.lockstepJobMessage?.(name);
   if (message && 'error' in message) throw Object.assign(message.error, message.errorFields);
-  return message?.result as JobResult<Name> | undefined;
+  return message?.result as JobResults[Name] | undefined;
 }

@@ -11,9 +11,10 @@ import { checkImpostorNames } from '../katas/impostor-names.ts';
 import { loadKatas } from '../katas/katas.ts';
 import { loadPublishedKatas } from '../katas/published-katas.ts';
 import { simulateLabRuns } from '../lab-runs.ts';
+import type { JobMessage, JobName, JobResults } from './jobs.ts';
 
 /** In the order in which a build needs them. They run one at a time: a blocked thread would trip the grader's watchdog. */
-const jobs = {
+const jobs: { [Name in JobName]: () => Promise<JobResults[Name]> } = {
   editorTypes: generateEditorTypes,
   workerEngine: () => bundleEngine('worker'),
   nodeEngine: () => bundleEngine('node'),
@@ -30,12 +31,6 @@ const jobs = {
     return new Map([...(await readDesigns())].map(([slug, file]) => [slug, simulateLabRuns(file)]));
   },
 };
-
-export type JobName = keyof typeof jobs;
-export type JobResult<Name extends JobName> = Awaited<ReturnType<(typeof jobs)[Name]>>;
-
-/** Cloning an error drops its own fields, such as a `CourseError`'s name and hint, so they are sent separately. */
-export type JobMessage = { name: JobName } & ({ result: unknown } | { error: Error; errorFields: object });
 
 for (const name of Object.keys(jobs) as JobName[]) {
   const message: JobMessage = await jobs[name]().then(
