@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { root } from '../src/loaders/root.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 
 const outDir = '.cache/bench-build';
 

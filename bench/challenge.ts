@@ -9,7 +9,7 @@ import { openDesignFile, submitButton, verdictTitle } from '../e2e/support/chall
 import { serveTestSite } from '../e2e/support/serve.ts';
 import type { Parts } from '../src/lab/challenge/schema.ts';
 import { loadChallenges } from '../src/loaders/challenges/challenges.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 
 export default async function benchChallenges(rounds = 3): Promise<Row[]> {
   const server = await serveTestSite(0);

@@ -13,7 +13,7 @@ import { plainInputEnv } from '../src/grading/runtimes/stdio-protocol.ts';
 import { writeNodeEngine } from '../src/loaders/bundles/engine-bundle.ts';
 import { bundleSuites } from '../src/loaders/bundles/suite-bundle.ts';
 import { katasDir, loadKata } from '../src/loaders/katas/katas.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 
 const workloads = [
   ['lru-cache', 'starter'],

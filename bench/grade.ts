@@ -21,7 +21,7 @@ import { katasDir, loadKata } from '../src/loaders/katas/katas.ts';
 import type { LoadedKata } from '../src/loaders/katas/katas.ts';
 import { root } from '../src/loaders/root.ts';
 import { createNodeRuntime } from '../src/grading/runtimes/node/runtime.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 import { generateSubmissions, writeClass } from './synthetic-class.ts';
 import type { SyntheticSubmission } from './synthetic-class.ts';
 

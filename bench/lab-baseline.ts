@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import type * as lab from '../src/lab/index.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 
 type Engine = Pick<typeof lab, 'checkDesign' | 'simulate'>;
 

@@ -2,7 +2,7 @@
 import type { Files } from '../src/domain/files.ts';
 import { runInSandbox } from '../src/lab/ui/runner/sandbox-runner.ts';
 import type { RunConfig } from '../src/lab/engine/figure-api.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 
 declare global {
   interface Window {

@@ -14,7 +14,7 @@ import { sandboxPage } from '../src/loaders/bundles/sandbox-page.ts';
 import { siteHeaders } from '../src/integrations/site-headers.ts';
 import { checkDesign } from '../src/lab/index.ts';
 import type { RunConfig } from '../src/lab/engine/figure-api.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 
 const slug = 'lru-cache';
 /** Nothing listens here: Playwright fulfils the page's requests. */

@@ -17,7 +17,7 @@ import type { LoadedKata } from '../src/loaders/katas/katas.ts';
 import { kataLanguages, languageProject, languageSolution } from '../src/loaders/katas/languages.ts';
 import { gradeProgram } from '../src/local/programs/grade-program.ts';
 import { prepareProgram } from '../src/local/programs/prepare-program.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 
 interface Variant {
   language: string;

@@ -5,7 +5,7 @@
 import { chromium, type Browser } from '@playwright/test';
 import { findBrowser } from '../e2e/support/browser.ts';
 import { serveTestSite, siteFolder } from '../e2e/support/serve.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 import { serveThrottled, type ThrottledHost } from './page-host.ts';
 import { buildStarlight, starlightVersion } from './page-starlight.ts';
 

@@ -5,7 +5,7 @@
 import { performance } from 'node:perf_hooks';
 import { raft } from '../src/kit/sim/examples/raft.ts';
 import { electionSafety, nodeNames, schedules, simulate } from '../src/kit/sim/index.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 
 const runs = 250;
 

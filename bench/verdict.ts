@@ -18,7 +18,7 @@ import { grade } from '../src/grading/core/grade.ts';
 import { createNodeRuntime } from '../src/grading/runtimes/node/runtime.ts';
 import { startWebContainerHost } from '../e2e/support/webcontainer-host/host.ts';
 import { routeToStandIn } from '../e2e/support/webcontainer-host/stand-in.ts';
-import type { Row } from './main.ts';
+import type { Row } from './table.ts';
 
 const slug = 'lru-cache';
 const port = 4392;

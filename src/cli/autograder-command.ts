@@ -4,7 +4,7 @@ import { classroomWorkflow } from '../classroom/autograder/classroom-workflow.ts
 import { gradescopeZip } from '../classroom/autograder/gradescope-zip.ts';
 import { loadExercises } from '../classroom/load-exercises.ts';
 import { UsageError } from '../local/local-error.ts';
-import type { CommandOptions } from './commands.ts';
+import type { CommandOptions } from './command-options.ts';
 import { startCommand } from './folder-commands.ts';
 import { readWeights } from './result-options.ts';
 

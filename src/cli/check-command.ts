@@ -4,7 +4,7 @@ import { chooseKatas } from '../loaders/katas/choose-katas.ts';
 import { checkKatas } from '../checks/kata/check-kata.ts';
 import type { KataResult } from '../checks/kata/check-kata.ts';
 import { formatCheck, formatCatchTable, tally, toJsonReport } from '../checks/kata/format.ts';
-import type { CommandOptions } from './commands.ts';
+import type { CommandOptions } from './command-options.ts';
 
 /**
  * `kata check`: checks the katas in `slugs`, or all of them. Prints each kata's results when they are complete or, with

@@ -3,7 +3,7 @@ import { readRoster } from '../classroom/students/read-roster.ts';
 import type { Roster } from '../classroom/students/roster.ts';
 import type { AttemptPolicy } from '../classroom/students/student.ts';
 import { CourseError } from '../domain/course-error.ts';
-import type { CommandOptions } from './commands.ts';
+import type { CommandOptions } from './command-options.ts';
 
 /** Reads `--roster` and `--attempt`, which `grade` and `merge` share. */
 export async function readStudentOptions({

@@ -4,33 +4,7 @@
  */
 import type * as commandLine from '../local/command-line.ts';
 import { folderCommands } from '../local/commands.ts';
-
-/** The parsed options. A command receives only those that it or its group declares. */
-export interface CommandOptions {
-  json?: boolean;
-  katas?: string;
-  lang?: string;
-  quick?: boolean;
-  smoke?: boolean;
-  whole?: boolean;
-  kata?: string;
-  challenge?: string;
-  runs?: string;
-  seed?: string;
-  scenario?: string;
-  out?: string;
-  points?: boolean;
-  shard?: string;
-  roster?: string;
-  attempt?: string;
-  runPrograms?: boolean;
-  jobs?: string;
-  partial?: boolean;
-  weights?: string;
-  revealPrivate?: boolean;
-  column?: string;
-  separator?: string;
-}
+import type { CommandOptions } from './command-options.ts';
 
 type OptionSpec = commandLine.OptionSpec;
 type CommandSpec = commandLine.CommandSpec<CommandOptions>;

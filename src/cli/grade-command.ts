@@ -16,7 +16,7 @@ import { writeReports } from '../classroom/reports/write-reports.ts';
 import { openGradebook } from '../classroom/students/gradebook.ts';
 import { checkRoster } from '../classroom/students/roster-check.ts';
 import { printRosterCheck, readStudentOptions, warnAboutBroken } from './class-options.ts';
-import type { CommandOptions } from './commands.ts';
+import type { CommandOptions } from './command-options.ts';
 import { printLmsNotes, readJobs, readReportOptions, readWeights } from './result-options.ts';
 
 /**

@@ -12,7 +12,7 @@ import { openGradebook } from '../classroom/students/gradebook.ts';
 import { checkRoster } from '../classroom/students/roster-check.ts';
 import { plural } from '../domain/text.ts';
 import { printRosterCheck, readStudentOptions, warnAboutBroken } from './class-options.ts';
-import type { CommandOptions } from './commands.ts';
+import type { CommandOptions } from './command-options.ts';
 import { printLmsNotes, readReportOptions, readWeights } from './result-options.ts';
 
 /**

@@ -7,7 +7,7 @@ import type { ReportOptions } from '../classroom/reports/write-reports.ts';
 import type { Roster } from '../classroom/students/roster.ts';
 import { UsageError } from '../local/local-error.ts';
 import { plainLine } from '../local/terminal.ts';
-import type { CommandOptions } from './commands.ts';
+import type { CommandOptions } from './command-options.ts';
 
 /** Reads `--partial` and `--weights`. Undefined if a stage earns all its points or none. */
 export function readWeights({ partial, weights }: CommandOptions): Weights | undefined {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it, vi } from 'vitest';
 import { failure, stage } from '../../checks/kata/trial-fixture.ts';
-import type { CommandOptions } from '../../cli/commands.ts';
+import type { CommandOptions } from '../../cli/command-options.ts';
 import { gradeCommand } from '../../cli/grade-command.ts';
 import { writeFiles } from '../../loaders/katas/kata-fixture.ts';
 import { tempFolderForFile } from '../../testing/temp-folder.ts';

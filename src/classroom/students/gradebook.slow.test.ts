@@ -1,7 +1,7 @@
 import { readFile, readdir } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import type { CommandOptions } from '../../cli/commands.ts';
+import type { CommandOptions } from '../../cli/command-options.ts';
 import { gradeCommand } from '../../cli/grade-command.ts';
 import { mergeCommand } from '../../cli/merge-command.ts';
 import { toPosixPath } from '../../domain/text.ts';

@@ -6,7 +6,7 @@ import { formatCheck } from '../../checks/kata/format.ts';
 import type { RunConfig } from '../../lab/engine/measure.ts';
 import { chooseChallenges, loadChallenge } from '../../loaders/challenges/challenges.ts';
 import { collectProblems } from '../../loaders/problems.ts';
-import type { CommandOptions } from '../commands.ts';
+import type { CommandOptions } from '../command-options.ts';
 
 const hasPassed = ({ problems }: CheckResult): boolean => problems.length === 0;
 

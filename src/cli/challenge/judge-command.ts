@@ -6,7 +6,7 @@ import { judge, judgeScenario, normalScenario, type ScenarioVerdict } from '../.
 import type { Measurement } from '../../lab/engine/measure.ts';
 import { formatDuration, formatNumber, formatPercent } from '../../lab/model/format.ts';
 import { chooseChallenges, loadChallenge } from '../../loaders/challenges/challenges.ts';
-import type { CommandOptions } from '../commands.ts';
+import type { CommandOptions } from '../command-options.ts';
 import { findDesign, positiveInteger, withoutControls } from './find-design.ts';
 
 /** `challenge judge`: prints the verdict on one design, with the metrics that an author tunes. Resolves to whether it passes. */

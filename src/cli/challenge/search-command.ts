@@ -5,7 +5,7 @@ import { dollars } from '../../lab/challenge/describe.ts';
 import type { NamedDesign, Parts } from '../../lab/challenge/schema.ts';
 import { searchCheapest, type SearchResult } from '../../lab/challenge/search.ts';
 import { chooseChallenges, loadChallenge } from '../../loaders/challenges/challenges.ts';
-import type { CommandOptions } from '../commands.ts';
+import type { CommandOptions } from '../command-options.ts';
 import { findDesign, positiveInteger } from './find-design.ts';
 
 /**

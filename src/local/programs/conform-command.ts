@@ -1,5 +1,5 @@
 import { protocolVersion } from '../../grading/programs/protocol.ts';
-import type { LocalOptions, OpenFolder } from '../commands.ts';
+import type { LocalOptions, OpenFolder } from '../command-input.ts';
 import { LocalError } from '../local-error.ts';
 import { indent, jsonLine, style } from '../terminal.ts';
 import { formatFailure } from '../test/format-failure.ts';

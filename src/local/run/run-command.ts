@@ -3,7 +3,7 @@ import { folderPaths } from '../../domain/kata/folder.ts';
 import type { ProgramInterface } from '../../domain/kata/program-interface.ts';
 import { compileFiles } from '../../grading/compile/compile.ts';
 import { standInFiles } from '../../grading/programs/stand-in-files.ts';
-import type { LocalOptions, OpenFolder } from '../commands.ts';
+import type { LocalOptions, OpenFolder } from '../command-input.ts';
 import { LocalError, UsageError } from '../local-error.ts';
 import { programOf } from '../programs/folder-program.ts';
 import type { ProgramSubmission } from '../programs/grade-program.ts';

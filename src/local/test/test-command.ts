@@ -5,7 +5,7 @@ import { emptyReport, reduce } from '../../grading/core/reduce.ts';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import { stageSummary } from '../../grading/verdict/format.ts';
 import { printError } from '../command-line.ts';
-import type { LocalOptions, OpenFolder } from '../commands.ts';
+import type { LocalOptions, OpenFolder } from '../command-input.ts';
 import type { LearnerFolder } from '../folder.ts';
 import { UsageError } from '../local-error.ts';
 import { indent, jsonLine, plainLine, style } from '../terminal.ts';

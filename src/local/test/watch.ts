@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { OpenFolder } from '../commands.ts';
+import type { OpenFolder } from '../command-input.ts';
 import type { LearnerFolder } from '../folder.ts';
 
 /**

@@ -1,0 +1,26 @@
+/** The parsed options. A command receives only those that it or its group declares. */
+export interface CommandOptions {
+  json?: boolean;
+  katas?: string;
+  lang?: string;
+  quick?: boolean;
+  smoke?: boolean;
+  whole?: boolean;
+  kata?: string;
+  challenge?: string;
+  runs?: string;
+  seed?: string;
+  scenario?: string;
+  out?: string;
+  points?: boolean;
+  shard?: string;
+  roster?: string;
+  attempt?: string;
+  runPrograms?: boolean;
+  jobs?: string;
+  partial?: boolean;
+  weights?: string;
+  revealPrivate?: boolean;
+  column?: string;
+  separator?: string;
+}
