@@ -12,7 +12,7 @@ import {
   verdictOf,
 } from '../support/webcontainer-host/fixture/submissions.ts';
 import { test } from '../support/webcontainer-host/fixture/test.ts';
-import type { HostOptions } from '../support/webcontainer-host/host.ts';
+import type { HostOptions } from '../support/webcontainer-host/options.ts';
 
 declare const fixture: Fixture;
 

@@ -1,7 +1,6 @@
 import { challengeId } from '../domain/course/challenge.ts';
 import type { Files } from '../domain/files.ts';
-import type { TestKind } from '../domain/kata/core-tests.ts';
-import type { Stage } from '../domain/kata/kata.ts';
+import type { Stage, TestKind } from '../domain/kata/kata.ts';
 import type { LoadedChallenge } from '../loaders/challenges/challenges.ts';
 import type { PublicTests } from './feedback/private-tests.ts';
 

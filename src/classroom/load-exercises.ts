@@ -6,7 +6,7 @@ import { readFiles } from '../loaders/files/folder.ts';
 import { chooseKatas } from '../loaders/katas/choose-katas.ts';
 import { listKatas, loadKata } from '../loaders/katas/katas.ts';
 import type { LoadedKata } from '../loaders/katas/katas.ts';
-import type { KataFiles } from './submissions/match-kata.ts';
+import type { KataFiles } from './submissions/submission.ts';
 
 /** A kata or challenge that does not load. Its starter still tells which submissions are for it. */
 export interface BrokenExercise extends KataFiles {

@@ -7,7 +7,7 @@ import { createPorts } from './ports.ts';
 import { createProcesses } from './processes.ts';
 import type { RunRequest, TerminalSize } from './processes.ts';
 import { streamFileEvents } from './file-events.ts';
-import type { HostOptions } from './host.ts';
+import type { HostOptions } from './options.ts';
 
 /** One container: a folder and its processes. */
 export interface HostedContainer {

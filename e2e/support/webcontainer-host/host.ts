@@ -13,19 +13,7 @@ import { build } from 'esbuild';
 import { createContainer } from './container.ts';
 import type { HostedContainer } from './container.ts';
 import type { TerminalSize } from './processes.ts';
-
-export interface HostOptions {
-  /** `silent` serves a page that never responds; `rejecting` responds but fails to create a container. */
-  behaviour?: 'normal' | 'silent' | 'rejecting';
-  /** Emulates a terminal: input is echoed, lines end in CRLF, and output arrives in small chunks. */
-  terminal?: boolean;
-  /** Ignores `kill`, as WebContainers do while a process is in an endless loop. */
-  ignoresKill?: boolean;
-  /** Makes writes to descriptors 1 and 2 fail with `EBADF`, as has been reported of WebContainers. */
-  badDescriptors?: boolean;
-  /** The `node` executable to run. Defaults to this process's. */
-  node?: string;
-}
+import type { HostOptions } from './options.ts';
 
 export interface WebContainerHost {
   origin: string;

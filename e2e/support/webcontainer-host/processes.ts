@@ -7,7 +7,7 @@ import type { ServerResponse } from 'node:http';
 import { constants } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { HostOptions } from './host.ts';
+import type { HostOptions } from './options.ts';
 import type { createPorts } from './ports.ts';
 
 /** The client's request to spawn a process. */

@@ -1,14 +1,8 @@
-import type { Files } from '../../domain/files.ts';
 import { folderPaths } from '../../domain/kata/folder.ts';
 import type { FileEntry } from './file-entries.ts';
 import { withoutCopyNumber } from './learner-names.ts';
 import { findPrograms } from './read-program.ts';
-
-/** What identifies a kata's files. A `LoadedKata` is one. */
-export interface KataFiles {
-  kata: { slug: string; entry: string };
-  starter: Files;
-}
+import type { KataFiles } from './submission.ts';
 
 /** A folder that holds a learner's files for a kata. */
 export interface KataMatch {

@@ -9,13 +9,12 @@ import type { FileEntry } from './file-entries.ts';
 import { acceptJavaScript, isUntouchedStarter } from './javascript.ts';
 import { copyNumber, folderOf, spareFolder, splitPath, stem, withoutCopyNumber } from './learner-names.ts';
 import { enclosingFolder, filesByFolder, isCode, isProjectFile, locateWork } from './match-kata.ts';
-import type { KataFiles } from './match-kata.ts';
 import { readDesign } from './read-design.ts';
 import { readExport } from './read-export.ts';
 import { readMatch } from './read-match.ts';
 import type { CodeWork } from './read-match.ts';
 import { readProgram } from './read-program.ts';
-import { cannotRead, formatPaths, unreadable } from './submission.ts';
+import { cannotRead, formatPaths, unreadable, type KataFiles } from './submission.ts';
 import type { SearchOptions, Work } from './submission.ts';
 import { LimitError } from './unpack.ts';
 

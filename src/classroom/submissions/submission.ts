@@ -2,7 +2,12 @@ import type { Files } from '../../domain/files.ts';
 import type { Program } from '../../domain/kata/folder-schemas.ts';
 import type { Attempt, Student } from '../students/student.ts';
 import type { FileEntry } from './file-entries.ts';
-import type { KataFiles } from './match-kata.ts';
+
+/** What identifies a kata's files. A `LoadedKata` is one. */
+export interface KataFiles {
+  kata: { slug: string; entry: string };
+  starter: Files;
+}
 
 /** `katas` are those that a submission can match; `slugs` has every kata and challenge of the course. */
 export interface SearchOptions {

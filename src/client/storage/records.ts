@@ -18,21 +18,6 @@ export type Snapshot = z.infer<typeof snapshotSchema>;
 export type WorkRecords = z.infer<typeof workRecordsSchema>;
 export type ExportData = z.infer<typeof exportSchema>;
 
-/** Why a snapshot was taken, as the history shows it. */
-export const snapshotReasons = {
-  submit: 'submitted',
-  reset: 'before a reset to the starter',
-  delete: 'before a file was deleted',
-  restore: 'before an earlier version was restored',
-  import: 'the older version, replaced in an import',
-  'this-tab': 'this tab’s version, replaced by another tab’s',
-  'other-tab': 'another tab’s version, replaced by this tab’s',
-  'before-terminal': 'before a change in the terminal',
-  terminal: 'the terminal’s version, replaced by the editor’s',
-  unsaved: 'recovered after a tab was closed',
-} as const;
-export type SnapshotReason = keyof typeof snapshotReasons;
-
 /** Lab designs are stored as the files of one workspace, so that every export includes them. */
 export const designsSlug = 'lab/designs';
 

@@ -1,11 +1,8 @@
 import type { Report, StageReport, TestRef } from '../report.ts';
+import type { TestKind } from './kata.ts';
 
 /** The Vitest tag of an edge test: `it('…', { tags: ['edge'] }, …)`. A `describe` passes it on to its tests. */
 export const edgeTag = 'edge';
-
-/** A core test checks a stage's idea. An edge test checks an edge case, and does not block the next stage. */
-export const testKinds = ['core', 'edge'] as const;
-export type TestKind = (typeof testKinds)[number];
 
 export const kindOf = ({ edge }: Pick<TestRef, 'edge'>): TestKind => (edge ? 'edge' : 'core');
 

@@ -1,11 +1,14 @@
 import { CourseError } from '../course-error.ts';
 import { z } from '../zod.ts';
-import { testKinds } from './core-tests.ts';
 import { programInterfaceSchema } from './program-interface.ts';
 
 /** Where a submission can run. */
 export const runtimeNames = ['worker', 'webcontainer', 'node'] as const;
 export type RuntimeName = (typeof runtimeNames)[number];
+
+/** A core test checks a stage's idea. An edge test checks an edge case, and does not block the next stage. */
+export const testKinds = ['core', 'edge'] as const;
+export type TestKind = (typeof testKinds)[number];
 
 /** The levels of a kata, easiest first. */
 export const difficulties = ['easy', 'medium', 'hard'] as const;

@@ -3,10 +3,7 @@ import type { ServerRuntime } from '../core/serve-protocol.ts';
 import { gradingUrls, workerRuntime } from './site.ts';
 import { createWebContainerBoot } from './webcontainer/boot-status.ts';
 import type { BootStatus, WebContainerBoot } from './webcontainer/boot-status.ts';
-import { shouldBoot } from './webcontainer/permission.ts';
-
-/** The learner's setting. `auto` uses a WebContainer once one has booted and until a shell runs in it, and a Worker otherwise. */
-export type RuntimePreference = 'auto' | 'worker' | 'webcontainer';
+import { shouldBoot, type RuntimePreference } from './webcontainer/permission.ts';
 
 /** The state of the runtimes. `reason` tells the learner why a WebContainer did not boot. */
 export interface RuntimeStatus {

@@ -1,5 +1,5 @@
 import type { Files } from '../../../domain/files.ts';
-import type { SnapshotReason, WorkspaceRecord } from '../../storage/records.ts';
+import type { WorkspaceRecord } from '../../storage/records.ts';
 import type { WorkspaceStore } from '../../storage/database/store.ts';
 import { storageProblemOf } from '../../storage/storage-problem.ts';
 import type { TabJournal, UnsavedCode } from '../../storage/journal.ts';
@@ -17,6 +17,7 @@ import {
   takeTheirs,
   type Session,
 } from './session.ts';
+import type { SnapshotReason } from '../../storage/snapshot-reasons.ts';
 
 interface AutosaveOptions {
   store: WorkspaceStore;

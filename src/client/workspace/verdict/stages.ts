@@ -1,5 +1,5 @@
-import { coreState, kindOf, type TestKind } from '../../../domain/kata/core-tests.ts';
-import type { Kata, Stage } from '../../../domain/kata/kata.ts';
+import { coreState, kindOf } from '../../../domain/kata/core-tests.ts';
+import type { Kata, Stage, TestKind } from '../../../domain/kata/kata.ts';
 import type { Report, StageReport } from '../../../domain/report.ts';
 import { plural } from '../../../domain/text.ts';
 import type { FailureMark } from '../../editor/failure-marks.ts';

@@ -1,4 +1,5 @@
-import type { RuntimePreference } from '../choose.ts';
+/** The learner's setting. `auto` uses a WebContainer once one has booted and until a shell runs in it, and a Worker otherwise. */
+export type RuntimePreference = 'auto' | 'worker' | 'webcontainer';
 
 /** The site's key for WebContainers, given to the build as `PUBLIC_WEBCONTAINER_KEY`. */
 export const apiKey = import.meta.env['PUBLIC_WEBCONTAINER_KEY'] as string | undefined;

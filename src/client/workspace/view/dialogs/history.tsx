@@ -1,11 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Workspace } from '../../state/workspace.ts';
 import { kataProgress } from '../../../storage/passes.ts';
-import { snapshotReasons, type Snapshot } from '../../../storage/records.ts';
+import type { Snapshot } from '../../../storage/records.ts';
 import { changedFiles } from '../../verdict/changed-files.ts';
 import { formatTime } from '../../../../grading/verdict/format.ts';
 import { stageIds } from '../../verdict/stages.ts';
 import { FileComparison } from './file-comparison.tsx';
+import { snapshotReasons } from '../../../storage/snapshot-reasons.ts';
 
 type HistoryState = readonly Snapshot[] | Error | undefined;
 

@@ -1,4 +1,4 @@
-import { coreState, type TestKind } from '../../../../domain/kata/core-tests.ts';
+import { coreState } from '../../../../domain/kata/core-tests.ts';
 import type { StageReport, TestReport } from '../../../../domain/report.ts';
 import { plural } from '../../../../domain/text.ts';
 import { sectionOf, showInBrief } from '../../page/current-stage.ts';
@@ -15,6 +15,7 @@ import { FailureView } from './failure-view.tsx';
 import { StageHelp } from './stage-help.tsx';
 import { StatusIcon } from './status-icon.tsx';
 import { TestsView } from './tests-view.tsx';
+import type { TestKind } from '../../../../domain/kata/kata.ts';
 
 interface StageProps {
   workspace: Workspace;

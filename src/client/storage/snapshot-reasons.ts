@@ -1,0 +1,15 @@
+/** Why a snapshot was taken, as the history shows it. */
+export const snapshotReasons = {
+  submit: 'submitted',
+  reset: 'before a reset to the starter',
+  delete: 'before a file was deleted',
+  restore: 'before an earlier version was restored',
+  import: 'the older version, replaced in an import',
+  'this-tab': 'this tab’s version, replaced by another tab’s',
+  'other-tab': 'another tab’s version, replaced by this tab’s',
+  'before-terminal': 'before a change in the terminal',
+  terminal: 'the terminal’s version, replaced by the editor’s',
+  unsaved: 'recovered after a tab was closed',
+} as const;
+
+export type SnapshotReason = keyof typeof snapshotReasons;
