@@ -1,3 +1,4 @@
+import { showReloadBanner } from '../../client/loading/reload-banner.ts';
 import { siteUrl } from '../../domain/site/url.ts';
 import { createWorkerRuntime } from './worker/runtime.ts';
 import type { WorkerRuntime } from './worker/runtime.ts';
@@ -13,6 +14,6 @@ let worker: WorkerRuntime | undefined;
 
 /** The page's single Worker runtime. Snippets and katas share its spare Worker. */
 export function workerRuntime(): WorkerRuntime {
-  worker ??= createWorkerRuntime(gradingUrls);
+  worker ??= createWorkerRuntime({ ...gradingUrls, onSiteUpdated: showReloadBanner });
   return worker;
 }

@@ -1,5 +1,4 @@
-import { isNotFound } from '../../../client/loading/fetch-file.ts';
-import { showReloadBanner } from '../../../client/loading/reload-banner.ts';
+import { FetchError, isNotFound } from '../../../client/loading/fetch-file.ts';
 import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { FromSandbox, ToSandbox } from './protocol.ts';
 
@@ -19,17 +18,16 @@ export interface SandboxFrame {
 }
 
 /**
- * Opens a sandbox frame with the engine in it. Rejects when the page or the engine cannot be loaded, with a
- * message for the learner.
+ * Opens a sandbox frame with the engine in it. If the page or the engine cannot be loaded, it leaves no frame behind
+ * and rejects with a message for the learner: a `FetchError` that `isGone` if a deployment has removed the file.
  */
 export async function openFrame(sandboxUrl: string, engineUrl: string): Promise<SandboxFrame> {
-  const [frame, code] = await Promise.all([loadFrame(sandboxUrl), fetchText(engineUrl)]).catch(
-    async (cause: unknown) => {
-      if (!(await Promise.all([sandboxUrl, engineUrl].map(isGone))).includes(true)) throw cause;
-      showReloadBanner();
-      throw new Error('The site has been updated. Reload the page to continue.', { cause });
-    },
-  );
+  const loading = loadFrame(sandboxUrl);
+  const [frame, code] = await Promise.all([loading, fetchText(engineUrl)]).catch(async (cause: unknown) => {
+    loading.then((unused) => unused.remove()).catch(() => undefined);
+    if (!(await Promise.all([sandboxUrl, engineUrl].map(isGone))).includes(true)) throw cause;
+    throw new FetchError('The site has been updated. Reload the page to continue.', true);
+  });
   frame.send({ type: 'engine', code });
   return frame;
 }

@@ -1,3 +1,4 @@
+import { FetchError } from '../../../client/loading/fetch-file.ts';
 import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
 import type { ServeJob, ServerRuntime } from '../../core/serve-protocol.ts';
@@ -10,9 +11,11 @@ const responseTimeoutMs = 2_000;
 /** The nominal address of a server in a Worker, which is reachable only through messages. */
 const baseUrl = 'http://localhost:3000';
 
-interface WorkerUrls {
+interface WorkerOptions {
   sandboxUrl: string;
   engineUrl: string;
+  /** Called when a deployment has removed one of those files. */
+  onSiteUpdated?: () => void;
 }
 
 /** `warm` preloads the frame and the engine. */
@@ -25,20 +28,21 @@ export interface WorkerRuntime extends Runtime, ServerRuntime {
  * Runs jobs in Workers with an opaque origin, which have no network and no access to the site's cookies,
  * storage or DOM. Each attempt gets its own Worker. A frame whose process died is replaced.
  */
-export function createWorkerRuntime({ sandboxUrl, engineUrl }: WorkerUrls): WorkerRuntime {
+export function createWorkerRuntime({ sandboxUrl, engineUrl, onSiteUpdated }: WorkerOptions): WorkerRuntime {
   let frame: Promise<SandboxFrame> | undefined;
   let attempts = 0;
 
   const open = (): Promise<SandboxFrame> => {
     frame ??= openFrame(sandboxUrl, engineUrl).catch((error: unknown) => {
       frame = undefined;
+      if (error instanceof FetchError && error.isGone) onSiteUpdated?.();
       throw error;
     });
     return frame;
   };
   const replace = async (dead: SandboxFrame): Promise<void> => {
-    if ((await frame) === dead) frame = undefined;
     dead.remove();
+    if ((await frame) === dead) frame = undefined;
   };
 
   const run = async <Event>(
