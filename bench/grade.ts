@@ -11,7 +11,7 @@ import { basename, join, relative } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { gradeClass } from '../src/classroom/grade-class.ts';
 import { createKataGrader } from '../src/classroom/kata-grader.ts';
-import { runInPool } from '../src/classroom/worker-pool.ts';
+import { forEachLimit } from '../src/domain/for-each-limit.ts';
 import { openLedger } from '../src/classroom/ledger.ts';
 import { toRow } from '../src/classroom/row.ts';
 import type { GradeRow as Verdict } from '../src/classroom/row.ts';
@@ -96,17 +96,13 @@ async function gradeAll(kata: LoadedKata, folder: string, onRow: (row: Verdict) 
 
 /** Runs the hidden suites on each submission, as a kata author would. */
 function runVitest(folder: string, sample: readonly SyntheticSubmission[]): Promise<void> {
-  const run = ({ name }: SyntheticSubmission): Promise<boolean> =>
+  const run = ({ name }: SyntheticSubmission): Promise<void> =>
     new Promise((resolve) => {
       const env = { ...process.env, KATA_TARGET: relative(join(katasDir, slug), join(folder, name)) };
       const args = ['run', '--project', 'katas', `katas/${slug}/hidden`];
-      execFile('vitest', args, { cwd: root, env }, () => resolve(true)); // A failing test is not an error here.
+      execFile('vitest', args, { cwd: root, env }, () => resolve()); // A failing test is not an error here.
     });
-  return runInPool(toAsyncIterable(sample), concurrency, run);
-}
-
-async function* toAsyncIterable<T>(items: readonly T[]): AsyncGenerator<T> {
-  yield* items;
+  return forEachLimit(sample, concurrency, run);
 }
 
 /** Grades each submission in isolation, and counts the verdicts that differ from those in the class run. */

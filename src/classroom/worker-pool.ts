@@ -1,3 +1,5 @@
+import { forEachLimit } from '../domain/for-each-limit.ts';
+
 /**
  * Runs one task. Resolves to `false` to postpone it, which it should do only while `othersWaiting` is true.
  */
@@ -8,24 +10,18 @@ export type Work<Task> = (task: Task, othersWaiting: () => boolean) => Promise<b
  * time as they need, so a slow task does not delay the rest.
  */
 export async function runInPool<Task>(
-  tasks: AsyncIterator<Task>,
+  tasks: AsyncIterable<Task>,
   concurrency: number,
   work: Work<Task>,
 ): Promise<void> {
   const postponed: Task[] = [];
   let isDrained = false;
-  const firstPass = async (): Promise<void> => {
-    for (let next = await tasks.next(); next.done !== true; next = await tasks.next()) {
-      if (!(await work(next.value, () => !isDrained))) postponed.push(next.value);
-    }
+  const untilDrained = async function* (): AsyncGenerator<Task> {
+    yield* tasks;
     isDrained = true;
   };
-  const secondPass = async (): Promise<void> => {
-    for (let task = postponed.shift(); task !== undefined; task = postponed.shift())
-      await work(task, () => false);
-  };
-  const inParallel = (run: () => Promise<void>): Promise<unknown> =>
-    Promise.all(Array.from({ length: concurrency }, run));
-  await inParallel(firstPass);
-  await inParallel(secondPass);
+  await forEachLimit(untilDrained(), concurrency, async (task) => {
+    if (!(await work(task, () => !isDrained))) postponed.push(task);
+  });
+  await forEachLimit(postponed, concurrency, (task) => work(task, () => false));
 }

@@ -2,7 +2,8 @@ import { siteUrl, siteBase } from '../../domain/site/url.ts';
 import { isRedirectPage } from '../../domain/site/redirect-page.ts';
 import { fileListName, type SiteFile } from '../../domain/site/site-file.ts';
 import { cacheName } from '../storage/storage-names.ts';
-import { forEachLimit } from './for-each-limit.ts';
+import { forEachLimit } from '../../domain/for-each-limit.ts';
+import { downloadSlots } from './download-slots.ts';
 import { isHashed } from './sweep.ts';
 
 /** The cached file list of the last complete download. It marks the course as downloaded and records each file's revision. */
@@ -53,13 +54,13 @@ export async function downloadCourse(
     const { list, files } = await findOutdated(cache);
     const total = files.reduce((sum, { bytes }) => sum + bytes, 0);
     let done = 0;
-    await forEachLimit(files, async (file) => {
+    await forEachLimit(files, downloadSlots, async (file) => {
       await stage(file, staging, signal);
       onProgress((done += file.bytes) / total);
     });
     // Scripts go before the pages that refer to them, because the tab may close at any time.
     const inOrder = files.toSorted((a, b) => Number(isHashed(b.url)) - Number(isHashed(a.url)));
-    await forEachLimit(inOrder, async (file) => {
+    await forEachLimit(inOrder, downloadSlots, async (file) => {
       const staged = await staging.match(stagingKey(file));
       if (staged) await cache.put(file.url, staged);
     });

@@ -9,7 +9,8 @@ import { registerRoute, setCatchHandler } from 'workbox-routing';
 import { CacheFirst, NetworkFirst } from 'workbox-strategies';
 import { siteBase } from '../../domain/site/url.ts';
 import { cacheName } from '../storage/storage-names.ts';
-import { forEachLimit } from './for-each-limit.ts';
+import { forEachLimit } from '../../domain/for-each-limit.ts';
+import { downloadSlots } from './download-slots.ts';
 import { legacyEntries, migrateCache } from './legacy-cache.ts';
 import { isHashed, sweep } from './sweep.ts';
 
@@ -70,6 +71,7 @@ async function precacheHashedFiles(): Promise<void> {
   const cached = new Set((await cache.keys()).map(({ url }) => url));
   await forEachLimit(
     hashedUrls.filter((url) => !cached.has(url)),
+    downloadSlots,
     (url) => cache.add(url),
   );
 }
