@@ -1,3 +1,6 @@
+// Through the package's index, Vite would bundle the other kinds of diff too.
+import { diffArrays } from 'diff/lib/diff/array.js';
+
 /** Part of a line. `differs` is true if the other side has something else there. */
 interface DiffSegment {
   text: string;
@@ -10,8 +13,8 @@ export interface DiffLine {
   segments: DiffSegment[];
 }
 
-/** Longer inputs, in lines or words, skip the longest common subsequence, whose table grows quadratically. */
-const maxLcsLength = 400;
+/** Sides that differ in more lines or words are not aligned, because the time grows with the square of that number. */
+const maxEditLength = 800;
 
 /** Compares two formatted values line by line, and paired lines word by word. */
 export function diffLines(expected: string, received: string): DiffLine[] {
@@ -22,7 +25,7 @@ export function diffLines(expected: string, received: string): DiffLine[] {
     lines.push(...pairLines(onlyLeft, onlyRight));
     [onlyLeft, onlyRight] = [[], []];
   };
-  for (const step of lcsSteps(left, right)) {
+  for (const step of align(left, right)) {
     if (step.side === 'expected') onlyLeft.push(step.text);
     else if (step.side === 'received') onlyRight.push(step.text);
     else {
@@ -37,45 +40,13 @@ export function diffLines(expected: string, received: string): DiffLine[] {
 type Step = { side: DiffLine['side']; text: string };
 
 /** Merges both sides into one sequence, aligned on a longest common subsequence. */
-function lcsSteps(left: readonly string[], right: readonly string[]): Step[] {
-  const all = (side: Step['side'], texts: readonly string[]) => texts.map((text) => ({ side, text }));
-  if (left.length > maxLcsLength || right.length > maxLcsLength)
-    return [...all('expected', left), ...all('received', right)];
-  const lengths = lcsTable(left, right);
-  const steps: Step[] = [];
-  let [i, j] = [0, 0];
-  while (i < left.length && j < right.length) {
-    const [a, b] = [left[i] as string, right[j] as string];
-    if (a === b) {
-      steps.push({ side: 'both', text: a });
-      i += 1;
-      j += 1;
-    } else if (at(lengths, i + 1, j) >= at(lengths, i, j + 1)) {
-      steps.push({ side: 'expected', text: a });
-      i += 1;
-    } else {
-      steps.push({ side: 'received', text: b });
-      j += 1;
-    }
-  }
-  return [...steps, ...all('expected', left.slice(i)), ...all('received', right.slice(j))];
-}
-
-const at = (table: readonly number[][], i: number, j: number): number => table[i]?.[j] ?? 0;
-
-/** `table[i][j]` is the length of the longest common subsequence of `left` from `i` and `right` from `j`. */
-function lcsTable(left: readonly string[], right: readonly string[]): number[][] {
-  const table = Array.from({ length: left.length + 1 }, () => new Array<number>(right.length + 1).fill(0));
-  for (let i = left.length - 1; i >= 0; i -= 1) {
-    for (let j = right.length - 1; j >= 0; j -= 1) {
-      const row = table[i] as number[];
-      row[j] =
-        left[i] === right[j]
-          ? at(table, i + 1, j + 1) + 1
-          : Math.max(at(table, i + 1, j), at(table, i, j + 1));
-    }
-  }
-  return table;
+function align(left: string[], right: string[]): Step[] {
+  const all = (side: Step['side'], texts: readonly string[]): Step[] => texts.map((text) => ({ side, text }));
+  const changes = diffArrays(left, right, { maxEditLength });
+  if (!changes) return [...all('expected', left), ...all('received', right)];
+  return changes.flatMap(({ added, removed, value }) =>
+    all(added ? 'received' : removed ? 'expected' : 'both', value),
+  );
 }
 
 /** Pairs up the unmatched lines of both sides, as far as possible. */
@@ -102,7 +73,7 @@ function trimEdges(segment: DiffSegment): DiffSegment[] {
 /** Compares two lines word by word, and marks the words that the other line lacks. */
 function compareLines(expected: string, received: string | undefined): [DiffSegment[], DiffSegment[]] {
   if (received === undefined) return [[{ text: expected, differs: true }], []];
-  const steps = lcsSteps(expected.match(tokenPattern) ?? [], received.match(tokenPattern) ?? []);
+  const steps = align(expected.match(tokenPattern) ?? [], received.match(tokenPattern) ?? []);
   // If the lines share no word, highlighting everything would not help.
   if (!steps.some(({ side, text }) => side === 'both' && /[\p{L}\p{N}]/u.test(text)))
     return [[{ text: expected, differs: false }], [{ text: received, differs: false }]];

@@ -188,7 +188,8 @@ it('shows a common line once', () => {
   ]);
 });
 
-it('compares long values without a quadratic table', () => {
+it('aligns long values that are similar, and gives up on those that are not', () => {
   const long = Array.from({ length: 5_000 }, (_, line) => `line ${line}`).join('\n');
-  expect(diffLines(long, `${long}!`)).toHaveLength(10_000);
+  expect(diffLines(long, `${long}!`)).toHaveLength(5_001);
+  expect(diffLines(long, long.replaceAll('0\n', '0!\n'))).toHaveLength(10_000);
 });
