@@ -1,6 +1,6 @@
-import { graphlib, layout } from '@dagrejs/dagre';
 import type { Design } from '../../model/design.ts';
 import { boxSize } from './box-size.ts';
+import { layOutGraph, type Point } from './graph-layout.ts';
 
 /** The centres of a design's boxes and the SVG paths of its calls, in px. */
 export interface Layout {
@@ -12,19 +12,19 @@ export interface Layout {
 
 /** Lays a design out from top to bottom, in the order of its calls. */
 export function layOut({ parts }: Pick<Design, 'parts'>): Layout {
-  const graph = new graphlib.Graph();
-  graph.setGraph({ rankdir: 'TB', nodesep: 10, edgesep: 8, ranksep: 28 });
-  for (const id of Object.keys(parts)) graph.setNode(id, { ...boxSize });
-  for (const [from, { calls }] of Object.entries(parts)) {
-    for (const { to } of calls) if (Object.hasOwn(parts, to)) graph.setEdge(from, to, {});
-  }
-  layout(graph);
-  const nodes = graph.nodes().map((id) => ({ id, ...graph.node(id) }));
-  const edges = graph.edges().map(({ v, w }) => ({ from: v, to: w, points: graph.edge(v, w).points }));
+  const boxes = Object.keys(parts).map((id) => ({ id, ...boxSize }));
+  const calls = Object.entries(parts).flatMap(([from, { calls }]) =>
+    [...new Set(calls.map(({ to }) => to))]
+      .filter((to) => Object.hasOwn(parts, to))
+      .map((to) => ({ from, to })),
+  );
+  const graph = layOutGraph(boxes, calls, { rankdir: 'TB', nodesep: 10, edgesep: 8, ranksep: 28 });
+  const nodes = boxes.map(({ id }) => ({ id, ...graph.centreOf(id) }));
+  const edges = calls.map(({ from, to }) => ({ from, to, points: graph.edgeOf(from, to).points }));
   // An edge can run outside the boxes.
   const xs = [
     ...nodes.flatMap(({ x }) => [x - boxSize.width / 2, x + boxSize.width / 2]),
-    ...edges.flatMap(({ points }) => points.map((point: Point) => point.x)),
+    ...edges.flatMap(({ points }) => points.map((point) => point.x)),
   ];
   const left = Math.min(...xs);
   return {
@@ -34,14 +34,9 @@ export function layOut({ parts }: Pick<Design, 'parts'>): Layout {
     edges: edges.map(({ from, to, points }) => ({
       from,
       to,
-      path: curve(points.map((point: Point) => ({ ...point, x: point.x - left }))),
+      path: curve(points.map((point) => ({ ...point, x: point.x - left }))),
     })),
   };
-}
-
-interface Point {
-  x: number;
-  y: number;
 }
 
 /** An SVG path with rounded corners, through the midpoints of the segments. */

@@ -9,7 +9,8 @@ import { blameLabel } from '../../results/verdict.ts';
 import { conditionLabels } from '../../settings.ts';
 import type { Positions } from '../sheet/sheet-link.ts';
 import type { Editing } from '../editing.ts';
-import { boxSize, place, type Flow, type Point, type Route } from './placement.ts';
+import { boxSize, place, type Flow, type Route } from './placement.ts';
+import type { Point } from '../../diagram/graph-layout.ts';
 
 interface PlacedComponent extends Point {
   id: string;

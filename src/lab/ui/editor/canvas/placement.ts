@@ -1,18 +1,8 @@
-import { graphlib, layout } from '@dagrejs/dagre';
 import type { Position, Positions } from '../sheet/sheet-link.ts';
+import { layOutGraph, type Point, type Size } from '../../diagram/graph-layout.ts';
 
 /** The direction of the calls in an automatic layout: from left to right, or from top to bottom. */
 export type Flow = 'LR' | 'TB';
-
-export interface Point {
-  x: number;
-  y: number;
-}
-
-interface Size {
-  width: number;
-  height: number;
-}
 
 /** Where a connection bends, and where its label is. Without them it is drawn directly. */
 export interface Route {
@@ -54,19 +44,18 @@ export function place<B extends Box, A extends Arrow>(
   flow: Flow,
   chosen: Positions | undefined,
 ): { components: (B & Point)[]; connections: (A & Route)[] } {
-  const graph = new graphlib.Graph();
-  graph.setGraph({
+  // In reverse, because dagre then puts a component's first callee first.
+  const edges = arrows.toReversed().map(({ id, to, lines }) => ({ from: id, to, label: labelSize(lines) }));
+  const graph = layOutGraph(boxes, edges, {
     rankdir: flow,
     nodesep: flow === 'LR' ? 34 : 16,
     edgesep: 14,
     ranksep: flow === 'LR' ? 24 : 30,
   });
-  for (const { id, width, height } of boxes) graph.setNode(id, { width, height });
-  // In reverse, because dagre then puts a component's first callee first.
-  for (const { id, to, lines } of arrows.toReversed())
-    graph.setEdge(id, to, { ...labelSize(lines), labelpos: 'c' });
-  if (boxes.length > 0) layout(graph);
-  const automatic = (id: string): Position => [Math.round(graph.node(id).x), Math.round(graph.node(id).y)];
+  const automatic = (id: string): Position => [
+    Math.round(graph.centreOf(id).x),
+    Math.round(graph.centreOf(id).y),
+  ];
 
   const centres = new Map<string, Position>();
   for (const { id } of boxes) {
@@ -88,7 +77,7 @@ export function place<B extends Box, A extends Arrow>(
     }),
     connections: arrows.map((arrow) => {
       if (!isUnmoved(arrow.id) || !isUnmoved(arrow.to)) return { ...arrow, route: [] };
-      const { points, x, y } = graph.edge(arrow.id, arrow.to) as Point & { points: Point[] };
+      const { points, x, y } = graph.edgeOf(arrow.id, arrow.to);
       return { ...arrow, route: points.slice(1, -1), labelAt: { x, y } };
     }),
   };
