@@ -7,7 +7,7 @@ import { assignments } from './src/checks/assignments/integration.ts';
 import { toPosixPath } from './src/domain/text.ts';
 import { sourceEncoding } from './src/integrations/source-encoding.ts';
 import { buildProgress } from './src/integrations/build-progress.ts';
-import { courseImports } from './src/integrations/course-imports.ts';
+import { componentsOutsideCourse, courseImports } from './src/integrations/course-imports.ts';
 import { monacoBundle } from './src/integrations/monaco-bundle.mjs';
 import { formulaStyles } from './src/integrations/formula-styles.mjs';
 import { guideLinks } from './src/integrations/guide-links.ts';
@@ -77,7 +77,14 @@ export default defineConfig({
   },
   vite: {
     cacheDir: '.cache/vite',
-    plugins: [sourceEncoding(), courseImports(), monacoBundle(), formulaStyles(), prebuiltTypeChecker()],
+    plugins: [
+      sourceEncoding(),
+      courseImports(),
+      componentsOutsideCourse(),
+      monacoBundle(),
+      formulaStyles(),
+      prebuiltTypeChecker(),
+    ],
     oxc: { jsx },
     server: { fs: { allow: [courseRoot, root] } },
     build: {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { build, type Rolldown } from 'vite';
+import { build, resolveConfig, type Plugin, type Rolldown } from 'vite';
 import { expect, test } from 'vitest';
-import { courseImports } from './course-imports.ts';
+import { componentsOutsideCourse, courseImports } from './course-imports.ts';
 import { root } from '../loaders/root.ts';
 
 test('a lesson can import widgets from their former path', async () => {
@@ -24,4 +24,12 @@ test('a lesson can import widgets from their former path', async () => {
     output.flatMap((part) => ('moduleIds' in part ? part.moduleIds : [])),
   );
   expect(moduleIds).toContain(join(root, 'content/widgets/scaling-laws/model.ts'));
+});
+
+test.for<Plugin>([
+  { name: 'renamed', load: { handler: () => null } },
+  { name: 'astro:build', load: () => null },
+])('fails if Astro’s build plugin has changed: $name', async (astro) => {
+  const config = resolveConfig({ configFile: false, plugins: [astro, componentsOutsideCourse()] }, 'build');
+  await expect(config).rejects.toThrow('adapt `componentsOutsideCourse`');
 });

@@ -30,10 +30,20 @@ export const courseImports = (): Plugin => ({
   },
   // Astro detects these packages itself only if the course's `package.json` depends on Lockstep.
   configEnvironment: (name) => (name === 'client' ? undefined : { resolve: { noExternal: bundled } }),
+});
+
+/**
+ * Astro treats a path that shares no folder with the course as relative to it, unless it starts with `/@fs`. It has no
+ * option for that, so this wraps the hook that loads the styles and scripts of Lockstep's components.
+ */
+export const componentsOutsideCourse = (): Plugin => ({
+  name: 'lockstep:components-outside-course',
   configResolved: ({ plugins }) => {
-    // Astro treats a path that shares no folder with the course as relative to it, unless it starts with `/@fs`.
     const load = plugins.find(({ name }) => name === 'astro:build')?.load;
-    if (typeof load !== 'object') return;
+    if (typeof load !== 'object')
+      throw new Error(
+        'Astro’s plugin `astro:build` no longer has `load.handler`: adapt `componentsOutsideCourse`.',
+      );
     const { handler } = load;
     load.handler = function (id, ...rest) {
       return handler.call(this, id.startsWith(`${root}/`) ? `/@fs${id}` : id, ...rest);
