@@ -24,3 +24,10 @@ export const toPosixPath = (path: string): string => path.replaceAll('\\', '/');
 /** An estimated time: `45 min` or, rounded to half hours, `2.5 h`. */
 export const formatMinutes = (minutes: number): string =>
   minutes < 90 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} h`;
+
+/** Indents by two columns. */
+export const indent = (lines: readonly string[]): string[] => lines.map((line) => line && `  ${line}`);
+
+/** Joins the paragraphs that have lines, with an empty line between them. */
+export const paragraphs = (...all: readonly (readonly string[])[]): string[] =>
+  all.filter((lines) => lines.length > 0).flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));

@@ -54,6 +54,3 @@ export function wrap(text: string, indent: number): string[] {
     return lines;
   });
 }
-
-/** Indents by two columns. */
-export const indent = (lines: readonly string[]): string[] => lines.map((line) => line && `  ${line}`);

@@ -1,9 +1,9 @@
 import { stripVTControlCharacters } from 'node:util';
 import { titleOf } from '../../checks/kata/rules/check-reports.ts';
 import type { Failure, TestReport } from '../../domain/report.ts';
-import { plural } from '../../domain/text.ts';
-import { formatFailure, paragraphs } from '../../local/test/format-failure.ts';
-import { indent, plainLine } from '../../local/terminal.ts';
+import { plural, indent, paragraphs } from '../../domain/text.ts';
+import { formatFailure } from '../../local/test/format-failure.ts';
+import { plainLine } from '../../local/terminal.ts';
 import { verdicts } from '../reports/pages/report-page.ts';
 import { formatScore } from './feedback.ts';
 import type { Feedback, StageFeedback } from './feedback.ts';

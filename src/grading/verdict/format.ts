@@ -1,4 +1,4 @@
-import type { Failure, Report, StageReport, TestReport } from '../../domain/report.ts';
+import type { Report, StageReport, TestReport } from '../../domain/report.ts';
 import { coreState, passesCore } from '../../domain/kata/core-tests.ts';
 import type { RuntimeName } from '../../domain/kata/kata.ts';
 import { plural } from '../../domain/text.ts';
@@ -63,19 +63,6 @@ export function stageSummary(stage: StageReport): string {
   const failed = tests.filter(isFailed).length;
   if (failed > 0) return `${failed} of ${all} failed`;
   return passed === tests.length ? `${all} passed` : `${passed} of ${all} passed`;
-}
-
-/** A failure as plain text, for the clipboard. */
-export function failureText({ message, story = [], expected, received, why, location }: Failure): string {
-  const parts = [
-    message,
-    story.length > 0 && `What the test did:\n${story.map((step) => `  ${step}`).join('\n')}`,
-    expected !== undefined && `Expected: ${expected}`,
-    received !== undefined && `Received: ${received}`,
-    why,
-    location && `${location.file}, line ${location.line}`,
-  ];
-  return parts.filter(Boolean).join('\n');
 }
 
 /** A one-sentence summary, for the results pane and for screen readers. */

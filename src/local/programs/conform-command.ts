@@ -1,10 +1,11 @@
 import { protocolVersion } from '../../grading/programs/protocol.ts';
 import type { LocalOptions, OpenFolder } from '../command-input.ts';
 import { LocalError } from '../local-error.ts';
-import { indent, jsonLine, style } from '../terminal.ts';
+import { jsonLine, style } from '../terminal.ts';
 import { formatFailure } from '../test/format-failure.ts';
 import { checkConformance } from './conform.ts';
 import { programOf } from './folder-program.ts';
+import { indent } from '../../domain/text.ts';
 
 /** `conform`: checks the folder's program against the node protocol. Resolves to whether it conforms. */
 export async function conformCommand(open: OpenFolder, { json }: LocalOptions): Promise<boolean> {

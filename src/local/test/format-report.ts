@@ -2,12 +2,12 @@ import { coreState } from '../../domain/kata/core-tests.ts';
 import type { ReportFile } from '../../domain/kata/folder-schemas.ts';
 import { folderPaths } from '../../domain/kata/folder.ts';
 import type { StageReport, TestReport } from '../../domain/report.ts';
-import { plural } from '../../domain/text.ts';
+import { plural, indent, paragraphs } from '../../domain/text.ts';
 import { isFailed, leadingFailure } from '../../grading/verdict/failure-groups.ts';
 import { decidingTests, formatDuration, openEdgeTests, outcomeLabels } from '../../grading/verdict/format.ts';
 import { reportSummary, stageSummary } from '../../grading/verdict/format.ts';
-import { indent, plainLine, style, wrap } from '../terminal.ts';
-import { formatConsole, formatFailure, paragraphs } from './format-failure.ts';
+import { plainLine, style, wrap } from '../terminal.ts';
+import { formatConsole, formatFailure } from './format-failure.ts';
 import { hasPassed } from './grade-folder.ts';
 import { testNumber, type NumberedStage } from './selection.ts';
 

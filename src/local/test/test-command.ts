@@ -8,12 +8,13 @@ import { printError } from '../command-line.ts';
 import type { LocalOptions, OpenFolder } from '../command-input.ts';
 import type { LearnerFolder } from '../folder.ts';
 import { UsageError } from '../local-error.ts';
-import { indent, jsonLine, plainLine, style } from '../terminal.ts';
+import { jsonLine, plainLine, style } from '../terminal.ts';
 import { formatConsoleLine } from './format-failure.ts';
 import { formatStage, formatVerdict, formatWaitingStage } from './format-report.ts';
 import { gradeFolder, hasPassed, type TestOptions } from './grade-folder.ts';
 import { stagesOf } from './selection.ts';
 import { watchFolder } from './watch.ts';
+import { indent } from '../../domain/text.ts';
 
 const defaultDebugPort = 9229;
 

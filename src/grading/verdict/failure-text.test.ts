@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { failureText } from './failure-text.ts';
+
+it('copies a failure with the steps that the page folds away', () => {
+  const text = failureText({
+    kind: 'assertion',
+    message: 'expected 1, received 2',
+    story: ['a()', '… 1 more step …', 'c()'],
+    fullStory: ['a()', 'b()', 'c()'],
+    expected: '1',
+    received: '2',
+    why: 'It counts twice.',
+    location: { file: 'counter.ts', line: 3, column: 5 },
+  });
+  expect(text.split('\n\n')).toEqual([
+    'expected 1, received 2',
+    'What the test did\n  a()\n  b()\n  c()',
+    'expected  1\nreceived  2',
+    'Why it matters\n  It counts twice.',
+    'at counter.ts:3:5',
+  ]);
+});

@@ -1,0 +1,72 @@
+import type { Failure } from '../../domain/report.ts';
+import { indent, paragraphs } from '../../domain/text.ts';
+import { diffLines } from './diff.ts';
+
+type Transform = (text: string) => string;
+
+/** How a medium, such as a terminal, shows text. */
+export interface TextStyle extends Record<'dim' | 'inverse' | 'red' | 'green' | 'cyan', Transform> {
+  /** These make a learner's text safe to show. The second also puts it on one line. */
+  plain: Transform;
+  plainLine: Transform;
+  /** Breaks prose into lines that will be indented by `margin` columns. */
+  wrap(text: string, margin: number): string[];
+}
+
+const same: Transform = (text) => text;
+
+const unstyled: TextStyle = {
+  dim: same,
+  inverse: same,
+  red: same,
+  green: same,
+  cyan: same,
+  plain: same,
+  plainLine: same,
+  wrap: (text) => text.split('\n'),
+};
+
+/** The columns before a failure's text. */
+const margin = 4;
+
+/** A failure with all its steps, for the clipboard. */
+export const failureText = (failure: Failure): string => failureLines(failure, unstyled, true).join('\n');
+
+/** A failure as the page shows it: the calls made, the expected and received values, why it matters, and where. */
+export function failureLines(failure: Failure, style: TextStyle, verbose: boolean): string[] {
+  const { message, story = [], fullStory, why, location } = failure;
+  const { plain, plainLine, wrap } = style;
+  const place = location && `${plainLine(location.file)}:${String(location.line)}:${String(location.column)}`;
+  const method = location?.method === undefined ? '' : ` (${plainLine(location.method)}, the last call)`;
+  return paragraphs(
+    wrap(plain(message), margin).map(style.red),
+    labelled(
+      'What the test did',
+      ((verbose && fullStory) || story).flatMap((step) => linesOf(step, style)),
+      style,
+    ),
+    formatValues(failure, style),
+    labelled('Why it matters', why ? wrap(plain(why), margin + 2) : [], style),
+    place ? [`${style.dim('at')} ${style.cyan(place)}${style.dim(method)}`] : [],
+  );
+}
+
+const linesOf = (text: string | undefined, { plain }: TextStyle): string[] =>
+  text === undefined ? [] : plain(text).split('\n');
+
+export const labelled = (label: string, lines: readonly string[], { dim }: TextStyle): string[] =>
+  lines.length === 0 ? [] : [dim(label), ...indent(lines)];
+
+/** Every line that differs has a label, so the diff can be read without colour. */
+function formatValues({ expected, received }: Failure, style: TextStyle): string[] {
+  if (expected === undefined || received === undefined)
+    return [
+      ...labelled('Expected', linesOf(expected, style), style),
+      ...labelled('Received', linesOf(received, style), style),
+    ];
+  const colours = { both: same, expected: style.green, received: style.red };
+  return diffLines(style.plain(expected), style.plain(received)).map(({ side, segments }) => {
+    const text = segments.map((part) => (part.differs ? style.inverse(part.text) : part.text)).join('');
+    return `${style.dim((side === 'both' ? '' : side).padEnd(8))}  ${colours[side](text)}`;
+  });
+}
