@@ -35,9 +35,9 @@ test('a Raft bug is located with the replay, and copied as a test that fails unt
   await expect(narration).not.toContainText('changes:');
   await page.keyboard.press('Escape');
 
-  await page.getByRole('button', { name: 'Copy as test' }).first().click();
+  await page.getByRole('button', { name: 'Copy as test' }).first().click({ timeout: 90_000 });
   const copy = page.getByRole('dialog', { name: 'Copy as test' });
-  await expect(copy).toContainText('fails with your code and passes with our solution', { timeout: 90_000 });
+  await expect(copy).toContainText('fails with your code and passes with our solution');
   await copy.getByRole('button', { name: 'Add to my tests' }).click();
   await expect(page.getByRole('tab', { name: 'copied.test.ts' })).toHaveAttribute('aria-selected', 'true');
   const copied = page.locator('.stage-result', { hasText: 'copied.test.ts' });

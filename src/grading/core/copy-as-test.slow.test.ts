@@ -1,10 +1,10 @@
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it, vi } from 'vitest';
 import type { Failure } from '../../domain/report.ts';
 import { readTrace } from '../../figures/timeline/read-trace.ts';
 import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
 import { compileModule } from '../compile/compile.ts';
 import { createNodeRuntime } from '../runtimes/node/runtime.ts';
-import { copyAsTest, type CopiedTest } from './copy-as-test.ts';
+import { copyAsTest, type CopiedTest, type CopyRequest } from './copy-as-test.ts';
 import { grade } from './grade.ts';
 import type { Runtime } from './runtime.ts';
 
@@ -55,7 +55,7 @@ const faulty = solution
   .replace('#seen.add(from)', '#seen.add(this.#seen.size)');
 
 const limits = { testMs: 10_000, suiteMs: 20_000, memoryMb: 256 };
-const test = { id: 'stage › a', stage: 'stage', path: ['a'] };
+const test = { id: 'stage › a', stage: 'stage' };
 
 const suiteOf = (body: string) => {
   const source = `import { expect, it } from 'vitest';
@@ -66,13 +66,12 @@ const suiteOf = (body: string) => {
   return [{ id: 'stage', path: 'stage.hidden.test.ts', code: compileModule(source, 'suite.ts') }];
 };
 
-const copy = (body: string, code = faulty): Promise<CopiedTest> =>
-  copyAsTest(
-    { test, files: { 'code.ts': code }, solution: { 'code.ts': solution }, suites: suiteOf(body), limits },
-    runtime,
-  );
+const withSolution = async () => ({ 'code.ts': solution });
 
-const sourceOf = (copied: CopiedTest): string => ('source' in copied ? copied.source : '');
+const copy = (body: string, code = faulty, loadSolution: CopyRequest['loadSolution'] = withSolution) =>
+  copyAsTest({ test, files: { 'code.ts': code }, loadSolution, suites: suiteOf(body), limits }, runtime);
+
+const sourceOf = (copied: CopiedTest | undefined): string => copied?.source ?? '';
 
 const expiry = `property({ why: '', seed: 1, runs: 50, of: fc.constantFrom(5, 100, 200) }, (secretWait, s) => {
   let time = 0;
@@ -101,25 +100,25 @@ it('copies calls through a namespace import, and writes a large array of zeros b
     time = 100;
     expect(cache.get('k')).toBe(undefined);
   }`);
-  expect(copied.kind).toBe('verified');
+  expect(copied?.kind).toBe('verified');
   expect(sourceOf(copied)).toContain('slots: [new Uint32Array(1000), new Uint8Array([0, 7])]');
 });
 
 it('copies nothing once the test passes', async () => {
-  expect(await copy(expiry, solution)).toEqual({ kind: 'passes' });
+  expect(await copy(expiry, solution)).toBeUndefined();
 });
 
-it('says so if the check or the steps cannot be expressed, and never writes a test that passes', async () => {
-  const unchecked = await copy(
-    `() => { new Cache({ now: () => 0 }).set('k', 1); throw new Error('too\\nslow'); }`,
-  );
-  expect(unchecked.kind).toBe('unchecked');
-  expect(sourceOf(unchecked)).toMatch(/it\.todo\([^]*cache\.set\('k', 1\)[^]*failed with: too\n\/\/ slow/);
-  const outline = await copy(
-    `story('', (s) => { s.say('a symbol'); expect(new Cache({ now: () => 0 }).get(Symbol())).toBe(1); })`,
-  );
-  expect(outline.kind).toBe('outline');
-  expect(sourceOf(outline)).toMatch(/\/\/ a symbol[^]*it\.todo\("a"\);/);
+it('copies nothing, and loads no solution, if the check or the steps cannot be expressed', async () => {
+  const ownCheck = `() => { new Cache({ now: () => 0 }).set('k', 1); throw new Error('too slow'); }`;
+  const symbol = `() => { expect(new Cache({ now: () => 0 }).get(Symbol())).toBe(1); }`;
+  const loadSolution = vi.fn(withSolution);
+  for (const body of [ownCheck, symbol]) expect(await copy(body, faulty, loadSolution)).toBeUndefined();
+  expect(loadSolution).not.toHaveBeenCalled();
+});
+
+it('drops a copy that the solution fails too, and marks one that had no solution to run with', async () => {
+  expect(await copy(expiry, faulty, async () => ({ 'code.ts': faulty }))).toBeUndefined();
+  expect(await copy(expiry, faulty, async () => undefined)).toMatchObject({ kind: 'reproduced' });
 });
 
 /** The suite steers its own node from outside, and the cluster has no `observe` and no trace. */
@@ -142,7 +141,7 @@ it('copies a scripted cluster test, with puppets for the suite’s own nodes', a
 /** Copies a test that fails after one edit to the solution, and returns the verified copy. */
 async function verifiedCopy(body: string, right: string, wrong: string): Promise<string> {
   const copied = await copy(body, solution.replace(right, wrong));
-  expect(copied.kind, sourceOf(copied)).toBe('verified');
+  expect(copied?.kind, sourceOf(copied)).toBe('verified');
   return sourceOf(copied);
 }
 
@@ -186,14 +185,14 @@ it('copies HTTP requests, with the workspace’s fake for the suite’s store an
     expect({ status, location: headers.get('location') }).toEqual({ status: 302, location: '/a12' });`);
   // The wrong code also uses another key, so a table of the store's results would fail the solution.
   const copied = await copy(body, solution.replaceAll("'url'", "'key'").replace('{ location:', '{ link:'));
-  expect(copied.kind).toBe('verified');
+  expect(copied?.kind).toBe('verified');
   expect(sourceOf(copied)).toContain('const store = new MemoryStore();');
   expect(sourceOf(copied)).toContain("expect(response.headers.get('location')).toEqual('/a12');");
 });
 
 it('writes no code for a test whose store fails, because the fake would not', async () => {
   const body = withApp('await post();', `async () => { throw new Error('down'); }`);
-  expect((await copy(body)).kind).toBe('outline');
+  expect(await copy(body)).toBeUndefined();
 });
 
 it('loops where the test repeated a call until false, and compares the IDs in descriptions', async () => {

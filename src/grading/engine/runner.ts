@@ -18,7 +18,7 @@ export interface StageRun {
   host: EngineHost;
   detailsOf: (error: unknown) => FailureDetails;
   /** Set if the suite is recorded. Its result becomes the value of a failed test. */
-  draftTests: ((id: string, title: string) => object) | undefined;
+  draftTests: ((id: string, title: string) => string[]) | undefined;
   /** Set if the code under test is a program. Returns the failures that the test itself cannot see. */
   finishTest: (() => Failure[]) | undefined;
   /** The ID of the running test. */

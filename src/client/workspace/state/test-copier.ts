@@ -6,11 +6,15 @@ import { workerRuntime } from '../../../grading/runtimes/site.ts';
 import { fetchFile } from '../../loading/fetch-file.ts';
 import type { PageData } from '../page-data.ts';
 import type { CodeState } from './code.ts';
+import { createLimiter } from '../../../domain/limiter.ts';
 
 /** Turns failed hidden tests into tests of the learner's own. */
 export interface TestCopier {
-  /** Rejects if the hidden suites or the solution, which checks the copy, cannot be fetched. */
-  copy(test: CopyRequest['test'], signal: AbortSignal): Promise<CopiedTest>;
+  /**
+   * Resolves to undefined if the test cannot be copied. Rejects if the hidden suites or the solution, which checks the
+   * copy, cannot be fetched.
+   */
+  copy(test: CopyRequest['test'], signal: AbortSignal): Promise<CopiedTest | undefined>;
   /** Adds a test file under a new name, and returns that name. */
   add(source: string): string;
 }
@@ -20,15 +24,19 @@ export function createTestCopier(
   { autosave }: CodeState,
   hiddenSuites: () => Promise<StageSuite[]>,
 ): TestCopier {
-  const fetchSolution = once(
+  const loadSolution = once(
     async () => data.solution && (JSON.parse(await (await fetchFile(data.solution.url)).text()) as Files),
   );
+  // The learner can open many failures at once.
+  const limit = createLimiter(1);
   return {
-    async copy(test, signal) {
-      const [suites, solution] = await Promise.all([hiddenSuites(), fetchSolution()]);
-      const request = { test, files: autosave.session.files, solution, suites, limits: data.kata.limits };
-      return copyAsTest(request, workerRuntime(), signal);
-    },
+    copy: (test, signal) =>
+      limit(async () => {
+        if (signal.aborted) return undefined;
+        const { files } = autosave.session;
+        const request = { test, files, loadSolution, suites: await hiddenSuites(), limits: data.kata.limits };
+        return copyAsTest(request, workerRuntime(), signal);
+      }),
     add(source) {
       const { files } = autosave.session;
       const taken = new Set(Object.keys(files).map((path) => path.toLowerCase()));

@@ -1,7 +1,6 @@
 import { literal } from '../../../kit/literal.ts';
 import { traceOf } from '../../../kit/sim/replay-trace.ts';
 import { testCase } from '../../../kit/test-case.ts';
-import type { TestDrafts } from '../../core/copy-as-test.ts';
 import { assertionScripts, type Observation } from './assertions.ts';
 import { httpObservations } from './http.ts';
 import { currentRecording, maxSteps, type Recording } from './recording.ts';
@@ -9,11 +8,8 @@ import { expressionOf, fileOf, imported, scriptOf, settling } from './script.ts'
 import { hasInjectedFault } from './workspace-fakes.ts';
 import { worldScript } from './world-script.ts';
 
-/** The bodies of tests that may reproduce a failure, and one that takes the same steps but asserts nothing. */
-interface Scripts {
-  candidates: (string | undefined)[];
-  plain: string | undefined;
-}
+/** The bodies of tests that may reproduce a failure. One that cannot be expressed as code is undefined. */
+type Scripts = (string | undefined)[];
 
 /** An assertion is rarely about a result that is older than this many steps. */
 const recentSteps = 40;
@@ -22,8 +18,7 @@ const recentSteps = 40;
 function callScripts(recording: Recording): Scripts {
   const { steps, callbacks, assertion } = recording;
   const last = steps.findLast(({ code }) => code !== settling);
-  if (!last || steps.length >= maxSteps || hasInjectedFault(recording))
-    return { candidates: [], plain: undefined };
+  if (!last || steps.length >= maxSteps || hasInjectedFault(recording)) return [];
   const results = steps.map((step, index): Observation[] => {
     if (step.code === undefined || index < steps.length - recentSteps) return [];
     const code = expressionOf(step);
@@ -48,15 +43,12 @@ function callScripts(recording: Recording): Scripts {
     ? `${assertion.matcher}(${args})`
     : `toThrow(${/\b[A-Z]\w+Error\b/.exec(args)?.[0] ?? ''})`;
   const throws = `${imported('expect', 'vitest')}(() => ${last.code ?? ''}).${throwing};`;
-  return {
-    candidates: [
-      // Without a failed assertion, the steps alone may fail, as with an unhandled rejection.
-      ...(!assertion || (last.outcome && 'error' in last.outcome) ? [plain] : []),
-      ...assertionScripts(recording, [...results.reverse().flat(), ...calls]),
-      ...(isAboutFunction || args.includes('Error') ? [endingWith(throws)] : []),
-    ],
-    plain,
-  };
+  return [
+    // Without a failed assertion, the steps alone may fail, as with an unhandled rejection.
+    ...(!assertion || (last.outcome && 'error' in last.outcome) ? [plain] : []),
+    ...assertionScripts(recording, [...results.reverse().flat(), ...calls]),
+    ...(isAboutFunction || args.includes('Error') ? [endingWith(throws)] : []),
+  ];
 }
 
 function scriptsOf(recording: Recording): Scripts {
@@ -70,47 +62,31 @@ function scriptsOf(recording: Recording): Scripts {
     simulation.sim.cluster,
     trace,
   );
-  return {
-    candidates: simulation.run().failure
-      ? [plain]
-      : [...messageChecks, ...assertionScripts(recording, observations)],
-    plain,
-  };
+  return simulation.run().failure
+    ? [plain]
+    : [...messageChecks, ...assertionScripts(recording, observations)];
 }
 
-/** Sample tests that may reproduce the failure of the test that has just run with recording. */
-export function draftTests(id: string, title: string): TestDrafts {
+/** Sample tests that may reproduce the failure of the test that has just run with recording, the most likely first. */
+export function draftTests(id: string, title: string): string[] {
   const recording = currentRecording();
-  const { candidates, plain } = scriptsOf(recording);
   const name = literal(title) ?? '';
-  const test = (it: string, body: string): string =>
-    `${it}(${name}, ${body.includes('await ') ? 'async ' : ''}() => {\n${body.replaceAll(/^/gm, '  ')}\n});`;
+  const test = (body: string): string =>
+    `it(${name}, ${body.includes('await ') ? 'async ' : ''}() => {\n${body.replaceAll(/^/gm, '  ')}\n});`;
   const note = (body: string): string[] => [
     `The steps of a hidden test that failed.${body.includes('// →') ? ' An arrow shows what your code returned.' : ''}`,
   ];
-  const files = candidates
+  const files = scriptsOf(recording)
     .filter((body) => body !== undefined)
-    .map((body) => fileOf(recording, note(body), test('it', body)));
+    .map((body) => fileOf(recording, note(body), test(body)));
   const schedule = testCase.current.simulation?.run().schedule;
   const scheduleCode =
     schedule && literal(schedule, { width: 150, maxValues: 10_000 })?.replaceAll('\n', '\n  ');
   const simulation = `it(\n  ${name},\n  ${imported('hiddenSimulation', 'lockstep/kit')}(${literal(id) ?? ''}, ${scheduleCode ?? ''}),\n);`;
-  return {
-    candidates: [
-      ...files,
-      ...(scheduleCode === undefined ? [] : [fileOf(recording, simulationNote, simulation)]),
-    ],
-    ...(plain !== undefined && {
-      unchecked: fileOf(recording, [...note(plain), ...uncheckedNote], test('it.todo', plain)),
-    }),
-  };
+  return [...files, ...(scheduleCode === undefined ? [] : [fileOf(recording, simulationNote, simulation)])];
 }
 
 const simulationNote = [
   'Runs the cluster and the checks of a hidden test on the schedule below. You can change its seed, nodes,',
   'faults and requests. It needs the hidden tests, so it runs only in the workspace.',
-];
-
-const uncheckedNote = [
-  'The check that failed cannot be expressed as code. Add your own assertion at the end, and remove `.todo`.',
 ];

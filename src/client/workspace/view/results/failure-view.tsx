@@ -1,24 +1,23 @@
+import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { isTestFile } from '../../../../domain/files.ts';
-import type { Failure, SourceLocation, TestReport } from '../../../../domain/report.ts';
-import { failureText } from '../../../../grading/verdict/format.ts';
+import type { Failure, SourceLocation } from '../../../../domain/report.ts';
+import { failureText } from '../../../../grading/verdict/failure-text.ts';
 import { diffLines, type DiffLine } from '../../../../grading/verdict/diff.ts';
 import { CopyButton } from '../copy-button.tsx';
-import { testToCopy } from '../dialogs/copy-test-view.tsx';
 import { dialogs, openDialog } from '../dialogs/dialogs.tsx';
 import { replayedFailure } from '../dialogs/replay-view.tsx';
 import { InlineCode } from '../inline-code.tsx';
 
 interface FailureProps {
   failure: Failure;
-  /** The test that failed, if the failure belongs to one. */
-  test?: TestReport;
-  /** Undefined if the failure is not in the editor's code. Its location is then only text, and it cannot be copied. */
+  /** Undefined if the failure is not in the editor's code. Its location is then only text. */
   onReveal?: ((location: SourceLocation) => void) | undefined;
+  /** Further actions. */
+  children?: ComponentChildren;
 }
 
 /** A failure: the calls made, the expected and received values, why it matters, and its location. */
-export function FailureView({ failure, test, onReveal }: FailureProps) {
+export function FailureView({ failure, onReveal, children }: FailureProps) {
   const { message, story, expected, received, why, location, trace } = failure;
   return (
     <div class="failure">
@@ -55,12 +54,11 @@ export function FailureView({ failure, test, onReveal }: FailureProps) {
             {location.file}, line {location.line}
           </button>
         )}
-        <CopyButton text={() => failureText(failure)} what="message" />
-        {onReveal && test?.outcome === 'failed' && !isTestFile(test.stage) && (
-          <button type="button" class="link" onClick={() => openCopy(test)}>
-            Copy as test
-          </button>
-        )}
+        <CopyButton
+          text={() => failureText(failure)}
+          what={story?.length ? 'message and steps' : 'message'}
+        />
+        {children}
       </p>
     </div>
   );
@@ -117,11 +115,6 @@ const maxUnfoldedSteps = 12;
 function openReplay(failure: Failure): void {
   replayedFailure.value = failure;
   openDialog(dialogs.replay);
-}
-
-function openCopy(test: TestReport): void {
-  testToCopy.value = test;
-  openDialog(dialogs.copyTest);
 }
 
 function Value({ label, text }: { label: string; text: string }) {

@@ -16,6 +16,7 @@ import { StageHelp } from './stage-help.tsx';
 import { StatusIcon } from './status-icon.tsx';
 import { TestsView } from './tests-view.tsx';
 import type { TestKind } from '../../../../domain/kata/kata.ts';
+import { CopyTestButton } from './copy-test-button.tsx';
 
 interface StageProps {
   workspace: Workspace;
@@ -84,7 +85,7 @@ function foldOf({ workspace, id, isFromFile }: StageProps, kind: TestKind) {
 
 type ResultsProps = StageProps & { report: StageReport };
 
-/** The kata's stages offer hints, and the learner's own tests can be run alone. A report from a file has no actions. */
+/** The kata's stages offer hints and copies of tests, and the learner's own tests can be run alone. A report from a file has no actions. */
 function testActions({ workspace, id, access, isFromFile }: StageProps) {
   if (isFromFile) return { onReveal: undefined };
   const onReveal = workspace.reveal;
@@ -92,6 +93,7 @@ function testActions({ workspace, id, access, isFromFile }: StageProps) {
     ? {
         onReveal,
         help: (test?: TestReport) => <StageHelp workspace={workspace} stage={id} test={test} />,
+        action: (test: TestReport) => <CopyTestButton workspace={workspace} test={test} />,
       }
     : { onReveal, onRunOnly: (test: TestReport) => void workspace.grade('run', test) };
 }

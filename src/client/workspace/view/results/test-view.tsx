@@ -14,12 +14,14 @@ interface TestProps {
   onReveal?: ((location: SourceLocation) => void) | undefined;
   /** Only the learner's own tests can be run alone. */
   onRunOnly?: ((test: TestReport) => void) | undefined;
+  /** Shown among the actions of the first failure. */
+  action?: ComponentChildren;
   /** Shown below the failures. */
   help?: ComponentChildren;
 }
 
 /** A test's line, which expands to its failures and output. A failed test is a heading. */
-export function TestView({ test, open = false, onReveal, onRunOnly, help }: TestProps) {
+export function TestView({ test, open = false, onReveal, onRunOnly, action, help }: TestProps) {
   const { outcome, failures, console } = test;
   const [isOpen, setOpen] = useState(open);
   const line = isFailed(test) ? (
@@ -38,7 +40,9 @@ export function TestView({ test, open = false, onReveal, onRunOnly, help }: Test
           <summary>{line}</summary>
           {isOpen &&
             failures.map((failure, index) => (
-              <FailureView key={index} failure={failure} test={test} onReveal={onReveal} />
+              <FailureView key={index} failure={failure} onReveal={onReveal}>
+                {index === 0 && action}
+              </FailureView>
             ))}
           {isOpen && help}
           {isOpen && <ConsoleLines lines={console} />}

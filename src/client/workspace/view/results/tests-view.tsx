@@ -9,6 +9,8 @@ interface TestsProps {
   onReveal?: ((location: SourceLocation) => void) | undefined;
   /** Help with a failed test or, without one, with the stage. */
   help?: (test?: TestReport) => ComponentChildren;
+  /** An action on a test that ran to its end and failed. */
+  action?: (test: TestReport) => ComponentChildren;
   onRunOnly?: ((test: TestReport) => void) | undefined;
 }
 
@@ -16,7 +18,7 @@ interface TestsProps {
  * A stage's tests. While it runs, they are in run order with the first failure expanded. Once it has failed, the
  * leading failure comes first, expanded, followed by similar failures, the other failures, and the remaining tests.
  */
-export function TestsView({ state, tests, onReveal, help, onRunOnly }: TestsProps) {
+export function TestsView({ state, tests, onReveal, help, action, onRunOnly }: TestsProps) {
   const list = (some: readonly TestReport[], open?: TestReport) =>
     some.map((test) => (
       <TestView
@@ -25,6 +27,7 @@ export function TestsView({ state, tests, onReveal, help, onRunOnly }: TestsProp
         open={test === open}
         onReveal={onReveal}
         onRunOnly={onRunOnly}
+        action={test.outcome === 'failed' && action?.(test)}
         help={state === 'failed' && isFailed(test) && help?.(test)}
       />
     ));
