@@ -1,0 +1,1 @@
+export { plural } from '../../domain/text.ts';
