@@ -13,6 +13,10 @@ const noVitestInternals = {
   group: ['vitest/internal/*'],
   message: 'Only grading/engine uses Vitest’s internals.',
 };
+const publicOnly = {
+  regex: '^(\\.\\./)+src/',
+  message: 'Import `lockstep/figures/…` or `lockstep/kit`, as the author of any other course does.',
+};
 /** The two lowest layers run in every runtime, next to the learner's code. */
 const pure = { group: ['astro:*', 'astro/*', ...browserOnly.group], message: 'domain/ and kit/ are pure.' };
 
@@ -30,7 +34,7 @@ const packageBans = [
     ],
   })),
   { files: ['src/grading/runtimes/node/**'], ignores: [], patterns: [noVitestInternals] },
-  { files: courseFigures, ignores: [tests], patterns: [nodeOnly] },
+  { files: courseFigures, ignores: [tests], patterns: [nodeOnly, publicOnly] },
   { files: [`src/${tests}`], ignores: ['src/grading/engine/**'], patterns: [noVitestInternals] },
 ];
 
@@ -97,7 +101,6 @@ export default defineConfig({
   },
   overrides: [
     { files: ['src/**'], excludeFiles: [tests], rules: { 'lockstep/layers': 'error' } },
-    { files: courseFigures, excludeFiles: [tests], rules: { 'lockstep/layers': ['error', 'figures'] } },
     {
       files: ['src/**', ...courseFigures],
       excludeFiles: [tests, 'src/client/storage/**', ...firstPaintScripts],

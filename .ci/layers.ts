@@ -49,16 +49,14 @@ function mayImport(from: Layer, to: Layer): boolean {
 /** The parts of ESLint's rule API, which Oxlint implements, that the rule uses. */
 interface RuleContext {
   filename: string;
-  options: readonly unknown[];
   report: (problem: { node: unknown; message: string }) => void;
 }
 
-/** Checks relative imports against `layers`. The option names the layer of files outside `src`. */
+/** Checks relative imports against `layers`. */
 const layerRule = {
-  meta: { schema: [{ type: 'string' }] },
   create(context: RuleContext) {
-    const { filename, options } = context;
-    const from = layers.find(({ name }) => name === options[0]) ?? layerOf(filename);
+    const { filename } = context;
+    const from = layerOf(filename);
     const check = ({ source }: { source?: { value?: unknown } | null }): void => {
       if (!from || typeof source?.value !== 'string' || !source.value.startsWith('.')) return;
       const to = layerOf(resolve(dirname(filename), source.value));

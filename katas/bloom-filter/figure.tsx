@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import type { Source } from '../../src/figures/live/source.ts';
-import { useScene } from '../../src/figures/live/use-scene.ts';
-import { Waiting } from '../../src/figures/live/waiting.tsx';
-import { Controls } from '../../src/figures/parts/button.tsx';
-import { Slider } from '../../src/figures/parts/fields.tsx';
-import { counted, percent } from '../../src/figures/parts/quantity.ts';
-import { FigureSummary, Readouts } from '../../src/figures/parts/readouts.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { useScene } from 'lockstep/figures/live/use-scene.ts';
+import { Waiting } from 'lockstep/figures/live/waiting.tsx';
+import { Controls } from 'lockstep/figures/parts/button.tsx';
+import { Slider } from 'lockstep/figures/parts/fields.tsx';
+import { counted, percent } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary, Readouts } from 'lockstep/figures/parts/readouts.tsx';
 import { mistakesIn, predictedRate } from './figure/mistakes.ts';
 import { HASHES, PROBES, SLOTS, WORDS, type Input, type Trace } from './figure/trace.ts';
 import '../../content/widgets/bloom-filter/widget.css';

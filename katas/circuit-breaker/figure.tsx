@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import type { Source } from '../../src/figures/live/source.ts';
-import { useScene } from '../../src/figures/live/use-scene.ts';
-import { Waiting } from '../../src/figures/live/waiting.tsx';
-import { Controls } from '../../src/figures/parts/button.tsx';
-import { Select } from '../../src/figures/parts/fields.tsx';
-import { Lanes, type Lane, type Moment } from '../../src/figures/parts/lanes.tsx';
-import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { useScene } from 'lockstep/figures/live/use-scene.ts';
+import { Waiting } from 'lockstep/figures/live/waiting.tsx';
+import { Controls } from 'lockstep/figures/parts/button.tsx';
+import { Select } from 'lockstep/figures/parts/fields.tsx';
+import { Lanes, type Lane, type Moment } from 'lockstep/figures/parts/lanes.tsx';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
 import { durationMs, outage, type Input, type Trace } from './figure/trace.ts';
 
 export const caption =

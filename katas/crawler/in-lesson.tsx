@@ -1,4 +1,4 @@
-import { asyncLocalSource } from '../../src/figures/live/source.ts';
+import { asyncLocalSource } from 'lockstep/figures/live/source.ts';
 import { Figure, type Start } from './figure.tsx';
 import { play } from './scene.ts';
 

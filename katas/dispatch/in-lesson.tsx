@@ -1,4 +1,4 @@
-import { asyncLocalSource } from '../../src/figures/live/source.ts';
+import { asyncLocalSource } from 'lockstep/figures/live/source.ts';
 import { Figure } from './figure.tsx';
 import { start, type Trace } from './figure/model.ts';
 import { play } from './scene.ts';

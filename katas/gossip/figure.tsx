@@ -1,7 +1,7 @@
-import { ClusterFigure } from '../../src/figures/cluster/cluster-figure.tsx';
-import type { ClusterAppearance } from '../../src/figures/cluster/picture.tsx';
-import type { Source } from '../../src/figures/live/source.ts';
-import type { NodeSnapshot } from '../../src/figures/timeline/snapshot.ts';
+import { ClusterFigure } from 'lockstep/figures/cluster/cluster-figure.tsx';
+import type { ClusterAppearance } from 'lockstep/figures/cluster/picture.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import type { NodeSnapshot } from 'lockstep/figures/timeline/snapshot.ts';
 import { findViolations, recordAt } from './figure/invariants.ts';
 import { broadcast, situations } from './figure/situations.ts';
 import type { Input, Outcome } from './scene.ts';

@@ -1,10 +1,10 @@
 import { useMemo } from 'preact/hooks';
-import type { Source } from '../../src/figures/live/source.ts';
-import { useScene } from '../../src/figures/live/use-scene.ts';
-import { Waiting } from '../../src/figures/live/waiting.tsx';
-import { Button, Controls } from '../../src/figures/parts/button.tsx';
-import { Select, Slider } from '../../src/figures/parts/fields.tsx';
-import { Readouts, FigureSummary, ShareTable } from '../../src/figures/parts/readouts.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { useScene } from 'lockstep/figures/live/use-scene.ts';
+import { Waiting } from 'lockstep/figures/live/waiting.tsx';
+import { Button, Controls } from 'lockstep/figures/parts/button.tsx';
+import { Select, Slider } from 'lockstep/figures/parts/fields.tsx';
+import { Readouts, FigureSummary, ShareTable } from 'lockstep/figures/parts/readouts.tsx';
 import { createModel, type FigureModel, type Start } from './figure/model.ts';
 import { count, classifyMoves, loadsOf, movedByModulo, peakToMean } from './figure/moves.ts';
 import { NodeTable } from './figure/node-table.tsx';

@@ -1,9 +1,9 @@
 import { useSignal } from '@preact/signals';
-import type { Source } from '../../src/figures/live/source.ts';
-import { useScene } from '../../src/figures/live/use-scene.ts';
-import { Waiting } from '../../src/figures/live/waiting.tsx';
-import { Button, Controls } from '../../src/figures/parts/button.tsx';
-import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { useScene } from 'lockstep/figures/live/use-scene.ts';
+import { Waiting } from 'lockstep/figures/live/waiting.tsx';
+import { Button, Controls } from 'lockstep/figures/parts/button.tsx';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
 import { describeStep, describeWait } from './figure/describe.ts';
 import type { Action, Input, Step, Trace } from './figure/trace.ts';
 import './figure/figure.css';

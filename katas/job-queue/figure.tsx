@@ -1,7 +1,7 @@
-import { ClusterFigure, type ClusterStart } from '../../src/figures/cluster/cluster-figure.tsx';
-import type { ClusterAppearance } from '../../src/figures/cluster/picture.tsx';
-import type { Source } from '../../src/figures/live/source.ts';
-import type { NodeSnapshot } from '../../src/figures/timeline/snapshot.ts';
+import { ClusterFigure, type ClusterStart } from 'lockstep/figures/cluster/cluster-figure.tsx';
+import type { ClusterAppearance } from 'lockstep/figures/cluster/picture.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import type { NodeSnapshot } from 'lockstep/figures/timeline/snapshot.ts';
 import { findViolations } from './figure/check.ts';
 import { pausedWorker, situations } from './figure/situations.ts';
 import type { Input, Played } from './scene.ts';

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import type { Source } from '../../src/figures/live/source.ts';
-import { useScene } from '../../src/figures/live/use-scene.ts';
-import { Waiting } from '../../src/figures/live/waiting.tsx';
-import { BarTable, type BarRow } from '../../src/figures/parts/bar-table.tsx';
-import { Controls } from '../../src/figures/parts/button.tsx';
-import { Select, Slider } from '../../src/figures/parts/fields.tsx';
-import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { useScene } from 'lockstep/figures/live/use-scene.ts';
+import { Waiting } from 'lockstep/figures/live/waiting.tsx';
+import { BarTable, type BarRow } from 'lockstep/figures/parts/bar-table.tsx';
+import { Controls } from 'lockstep/figures/parts/button.tsx';
+import { Select, Slider } from 'lockstep/figures/parts/fields.tsx';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
 import { mistakesIn, shardOf, TOP, updates, type Trace, type Input } from './figure/model.ts';
 
 export const caption =

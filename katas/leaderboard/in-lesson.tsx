@@ -1,4 +1,4 @@
-import { localSource } from '../../src/figures/live/source.ts';
+import { localSource } from 'lockstep/figures/live/source.ts';
 import { Figure } from './figure.tsx';
 import type { Input } from './figure/model.ts';
 import { play } from './scene.ts';

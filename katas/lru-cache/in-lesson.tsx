@@ -1,4 +1,4 @@
-import { localSource } from '../../src/figures/live/source.ts';
+import { localSource } from 'lockstep/figures/live/source.ts';
 import { Figure, type Start } from './figure.tsx';
 import { play } from './scene.ts';
 

@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { ClusterFigure } from '../../src/figures/cluster/cluster-figure.tsx';
-import type { ClusterInput } from '../../src/figures/cluster/input.ts';
-import type { ClusterAppearance } from '../../src/figures/cluster/picture.tsx';
-import type { Source } from '../../src/figures/live/source.ts';
-import { Controls } from '../../src/figures/parts/button.tsx';
-import { Select } from '../../src/figures/parts/fields.tsx';
-import { statesIn } from '../../src/figures/parts/fragment.ts';
+import { ClusterFigure } from 'lockstep/figures/cluster/cluster-figure.tsx';
+import type { ClusterInput } from 'lockstep/figures/cluster/input.ts';
+import type { ClusterAppearance } from 'lockstep/figures/cluster/picture.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { Controls } from 'lockstep/figures/parts/button.tsx';
+import { Select } from 'lockstep/figures/parts/fields.tsx';
+import { statesIn } from 'lockstep/figures/parts/fragment.ts';
 import { findViolations } from './figure/invariants.ts';
 import { Inventory } from './figure/inventory.tsx';
 import { situations } from './figure/situations.ts';

@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
-import type { Source } from '../../src/figures/live/source.ts';
-import { useScene } from '../../src/figures/live/use-scene.ts';
-import { Waiting } from '../../src/figures/live/waiting.tsx';
-import { BarTable } from '../../src/figures/parts/bar-table.tsx';
-import { Controls } from '../../src/figures/parts/button.tsx';
-import { Slider } from '../../src/figures/parts/fields.tsx';
-import { Plot, type Mark } from '../../src/figures/parts/plot.tsx';
-import { exact } from '../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { useScene } from 'lockstep/figures/live/use-scene.ts';
+import { Waiting } from 'lockstep/figures/live/waiting.tsx';
+import { BarTable } from 'lockstep/figures/parts/bar-table.tsx';
+import { Controls } from 'lockstep/figures/parts/button.tsx';
+import { Slider } from 'lockstep/figures/parts/fields.tsx';
+import { Plot, type Mark } from 'lockstep/figures/parts/plot.tsx';
+import { exact } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
 import { averagedPercentile, compare, REQUESTS, serversWith } from './figure/model.ts';
 import { BOUNDS, histogramOf, type Input, type Trace } from './figure/trace.ts';
 

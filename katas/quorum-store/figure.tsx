@@ -1,6 +1,6 @@
-import { ClusterFigure, type ClusterStart } from '../../src/figures/cluster/cluster-figure.tsx';
-import type { ClusterAppearance } from '../../src/figures/cluster/picture.tsx';
-import type { Source } from '../../src/figures/live/source.ts';
+import { ClusterFigure, type ClusterStart } from 'lockstep/figures/cluster/cluster-figure.tsx';
+import type { ClusterAppearance } from 'lockstep/figures/cluster/picture.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
 import { Replicas } from './figure/replicas.tsx';
 import { findViolations } from './figure/invariants.ts';
 import { ownerPartitioned, situations } from './figure/situations.ts';

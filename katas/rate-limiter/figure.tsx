@@ -1,11 +1,11 @@
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import type { Source } from '../../src/figures/live/source.ts';
-import { useScene } from '../../src/figures/live/use-scene.ts';
-import { Waiting } from '../../src/figures/live/waiting.tsx';
-import { Controls } from '../../src/figures/parts/button.tsx';
-import { Select, Slider } from '../../src/figures/parts/fields.tsx';
-import { Readouts, FigureSummary } from '../../src/figures/parts/readouts.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { useScene } from 'lockstep/figures/live/use-scene.ts';
+import { Waiting } from 'lockstep/figures/live/waiting.tsx';
+import { Controls } from 'lockstep/figures/parts/button.tsx';
+import { Select, Slider } from 'lockstep/figures/parts/fields.tsx';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
 import { Chart } from './figure/chart.tsx';
 import { fixedWindowDecisions, firstWrongDecision, peakPerSecond, maxPerSecond } from './figure/limits.ts';
 import { describeWrongDecision, algorithmNames, describeFrame } from './figure/descriptions.ts';

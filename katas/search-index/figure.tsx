@@ -1,11 +1,11 @@
 import { useSignal } from '@preact/signals';
-import type { Source } from '../../src/figures/live/source.ts';
-import { useScene } from '../../src/figures/live/use-scene.ts';
-import { Waiting } from '../../src/figures/live/waiting.tsx';
-import { Controls } from '../../src/figures/parts/button.tsx';
-import { Entry, Select } from '../../src/figures/parts/fields.tsx';
-import { counted } from '../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { useScene } from 'lockstep/figures/live/use-scene.ts';
+import { Waiting } from 'lockstep/figures/live/waiting.tsx';
+import { Controls } from 'lockstep/figures/parts/button.tsx';
+import { Entry, Select } from 'lockstep/figures/parts/fields.tsx';
+import { counted } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
 import { Shards } from './figure/shards.tsx';
 import type { Input, Trace } from './figure/trace.ts';
 import './figure/figure.css';

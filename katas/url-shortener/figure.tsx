@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Source } from '../../src/figures/live/source.ts';
-import { useScene } from '../../src/figures/live/use-scene.ts';
-import { Waiting } from '../../src/figures/live/waiting.tsx';
-import { Button, Controls } from '../../src/figures/parts/button.tsx';
-import { Slider } from '../../src/figures/parts/fields.tsx';
-import { usePlayer } from '../../src/figures/parts/player.ts';
-import { FigureSummary } from '../../src/figures/parts/readouts.tsx';
+import type { Source } from 'lockstep/figures/live/source.ts';
+import { useScene } from 'lockstep/figures/live/use-scene.ts';
+import { Waiting } from 'lockstep/figures/live/waiting.tsx';
+import { Button, Controls } from 'lockstep/figures/parts/button.tsx';
+import { Slider } from 'lockstep/figures/parts/fields.tsx';
+import { usePlayer } from 'lockstep/figures/parts/player.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
 import { BirthdayTable } from './figure/birthday-table.tsx';
 import { LinksTable } from './figure/links-table.tsx';
 import { Participants, Messages } from './figure/messages.tsx';

@@ -1,6 +1,6 @@
-import type { Axis } from '../../../src/figures/parts/axis.ts';
-import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx';
-import { exact } from '../../../src/figures/parts/quantity.ts';
+import type { Axis } from 'lockstep/figures/parts/axis.ts';
+import { Plot, type Mark, type Point } from 'lockstep/figures/parts/plot.tsx';
+import { exact } from 'lockstep/figures/parts/quantity.ts';
 import { serverCapacity, fixedFleet, type Sample, type State } from './model.ts';
 import { summarise } from './summary.ts';
 

@@ -1,4 +1,4 @@
-import { counted, duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
+import { counted, duration, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
 import { steadyLoad } from './load-patterns.ts';
 import {
   serverCapacity,

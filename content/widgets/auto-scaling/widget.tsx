@@ -1,9 +1,9 @@
 import { useMemo } from 'preact/hooks';
-import { BarTable, type BarRow } from '../../../src/figures/parts/bar-table.tsx';
-import { duration, exact, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { BarTable, type BarRow } from 'lockstep/figures/parts/bar-table.tsx';
+import { duration, exact, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { dollarsPerHour, fixedFleet, simulate, knobs, totals, type Sample, type State } from './model.ts';
 import { CapacityPlot } from './capacity-plot.tsx';
 import { summarise } from './summary.ts';

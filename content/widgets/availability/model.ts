@@ -1,4 +1,4 @@
-import { numberKnob, type Knob } from '../../../src/figures/parts/knobs.ts';
+import { numberKnob, type Knob } from 'lockstep/figures/parts/knobs.ts';
 
 /** A component that every request passes through, with one or more replicas. */
 export interface Component {

@@ -1,5 +1,5 @@
-import { formatList } from '../../../src/figures/parts/format-list.ts';
-import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
+import { formatList } from 'lockstep/figures/parts/format-list.ts';
+import { percent, rounded } from 'lockstep/figures/parts/quantity.ts';
 import { componentAvailability, type Component } from './model.ts';
 
 /** Says whether the downtime meets the target and, if not, by how much it misses it. */

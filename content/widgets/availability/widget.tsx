@@ -1,9 +1,9 @@
-import { plural } from '../../../src/domain/text.ts';
-import { BarTable, type BarRow } from '../../../src/figures/parts/bar-table.tsx';
-import { duration, percent } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { plural } from 'lockstep/figures/parts/plural.ts';
+import { BarTable, type BarRow } from 'lockstep/figures/parts/bar-table.tsx';
+import { duration, percent } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import {
   downtime,
   seriesAvailability,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { random } from '../../../src/kit/random.ts';
+import { random } from 'lockstep/kit';
 import {
   capacity,
   simulate,

@@ -1,4 +1,4 @@
-import { duration, exact, percent } from '../../../src/figures/parts/quantity.ts';
+import { duration, exact, percent } from 'lockstep/figures/parts/quantity.ts';
 import { timeline, type SecondStats, type State } from './model.ts';
 
 export const total = (seconds: readonly SecondStats[], of: (second: SecondStats) => number): number =>

@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { decades, numberKnob, wholeKnob, type Knob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { decades, numberKnob, wholeKnob, type Knob } from 'lockstep/figures/parts/knobs.ts';
 import { buildFilter, mightContain } from './filter.ts';
 
 /** The keys, in insertion order. */

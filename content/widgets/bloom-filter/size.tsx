@@ -1,9 +1,9 @@
-import type { Axis } from '../../../src/figures/parts/axis.ts';
-import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
-import { bytes, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import type { Axis } from 'lockstep/figures/parts/axis.ts';
+import { Plot, type Point } from 'lockstep/figures/parts/plot.tsx';
+import { bytes, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { optimalHashCount, bitsPerKey, falsePositiveRate } from './filter.ts';
 import { sizeKnobs } from './model.ts';
 

@@ -1,11 +1,11 @@
 import { useMemo } from 'preact/hooks';
-import { Controls } from '../../../src/figures/parts/button.tsx';
-import { Entry } from '../../../src/figures/parts/fields.tsx';
-import { formatList } from '../../../src/figures/parts/format-list.ts';
-import { percent } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { Controls } from 'lockstep/figures/parts/button.tsx';
+import { Entry } from 'lockstep/figures/parts/fields.tsx';
+import { formatList } from 'lockstep/figures/parts/format-list.ts';
+import { percent } from 'lockstep/figures/parts/quantity.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { optimalHashCount, falsePositiveRate, buildFilter, bitPositions, type Filter } from './filter.ts';
 import { addedKeys, knobs, measureFalsePositiveRate, type State } from './model.ts';
 import './widget.css';

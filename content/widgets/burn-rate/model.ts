@@ -1,6 +1,6 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { numberKnob } from '../../../src/figures/parts/knobs.ts';
-import { duration, percent } from '../../../src/figures/parts/quantity.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { numberKnob } from 'lockstep/figures/parts/knobs.ts';
+import { duration, percent } from 'lockstep/figures/parts/quantity.ts';
 
 export const knobs = {
   /** The error rate during the incident, in percent. It is zero before and after. */

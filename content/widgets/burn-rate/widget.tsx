@@ -1,9 +1,9 @@
-import { roundUp } from '../../../src/figures/parts/axis.ts';
-import { evenly } from '../../../src/figures/parts/knobs.ts';
-import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { roundUp } from 'lockstep/figures/parts/axis.ts';
+import { evenly } from 'lockstep/figures/parts/knobs.ts';
+import { Plot, type Mark, type Point } from 'lockstep/figures/parts/plot.tsx';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { alertInterval, windowAverage, knobs, summarise, threshold, type State } from './model.ts';
 
 const plotMinutes = 120;

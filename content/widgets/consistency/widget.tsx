@@ -1,8 +1,8 @@
-import type { Axis } from '../../../src/figures/parts/axis.ts';
-import { Lanes, type Lane, type Moment } from '../../../src/figures/parts/lanes.tsx';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import type { Axis } from 'lockstep/figures/parts/axis.ts';
+import { Lanes, type Lane, type Moment } from 'lockstep/figures/parts/lanes.tsx';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { modelsAllowing, findViolation, knobs, models, type ConsistencyModel, type State } from './model.ts';
 import './widget.css';
 

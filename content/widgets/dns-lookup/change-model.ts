@@ -1,6 +1,6 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { numberKnob } from '../../../src/figures/parts/knobs.ts';
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { numberKnob } from 'lockstep/figures/parts/knobs.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 
 const day = 86_400;
 const minuteSteps = [

@@ -1,7 +1,7 @@
-import { duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { duration, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { knobs, effectiveTtl, countStale, expiryTimes, resolvers, type State } from './change-model.ts';
 import { PropagationPlot } from './propagation-plot.tsx';
 import './widget.css';

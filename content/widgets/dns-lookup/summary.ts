@@ -1,4 +1,4 @@
-import { duration } from '../../../src/figures/parts/quantity.ts';
+import { duration } from 'lockstep/figures/parts/quantity.ts';
 import { elapsedMs, type Lookup, type DnsMessage, type State, type Participant } from './model.ts';
 
 export const formatMs = (value: number): string => duration(value / 1000, 3);

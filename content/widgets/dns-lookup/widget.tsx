@@ -1,8 +1,8 @@
-import { Button, Controls } from '../../../src/figures/parts/button.tsx';
-import { Exchange, type Message, type Party } from '../../../src/figures/parts/exchange.tsx';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { Button, Controls } from 'lockstep/figures/parts/button.tsx';
+import { Exchange, type Message, type Party } from 'lockstep/figures/parts/exchange.tsx';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import {
   cachedAddresses,
   knobs,

@@ -1,7 +1,7 @@
-import { Lanes, type Lane } from '../../../src/figures/parts/lanes.tsx';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { Lanes, type Lane } from 'lockstep/figures/parts/lanes.tsx';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { knobs, simulate, summarise, durationMs, type Simulation } from './model.ts';
 
 const formatMs = (value: number): string => `${value}\u00a0ms`;

@@ -1,4 +1,4 @@
-import { bytes, rounded } from '../../../src/figures/parts/quantity.ts';
+import { bytes, rounded } from 'lockstep/figures/parts/quantity.ts';
 
 /**
  * Uses words and two significant digits from a billion upwards: long numbers are hard to read and overflow on

@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, decades, evenly, numberKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, decades, evenly, numberKnob } from 'lockstep/figures/parts/knobs.ts';
 
 const fineDigits = [1, 1.5, 2, 3, 4, 5, 6, 8];
 

@@ -1,7 +1,7 @@
-import { bytes, exact, percent } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { bytes, exact, percent } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { estimate, knobs, nearestPowerOfTwo, periodSeconds, type State } from './model.ts';
 import { formatLarge, formatBytes } from './format.ts';
 import './widget.css';

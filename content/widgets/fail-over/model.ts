@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, decades, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, decades, numberKnob, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
 
 const lags = decades(5, 500, [1, 1.2, 1.5, 2, 3, 5, 7]);
 

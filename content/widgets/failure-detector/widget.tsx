@@ -1,10 +1,10 @@
 import { useMemo } from 'preact/hooks';
-import type { Axis } from '../../../src/figures/parts/axis.ts';
-import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
-import { counted, duration } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import type { Axis } from 'lockstep/figures/parts/axis.ts';
+import { Plot, type Point } from 'lockstep/figures/parts/plot.tsx';
+import { counted, duration } from 'lockstep/figures/parts/quantity.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { durationMinutes } from './heartbeat-gaps.ts';
 import { countFalseAlarms, knobs, detectionTime, downsample, monitor, type Heartbeat } from './model.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LIMITS } from '../../../src/figures/cluster/input.ts';
+import { LIMITS } from 'lockstep/figures/cluster/input.ts';
 import { openDemo, summarise } from './model.ts';
 
 test('the cluster survives two crashes, has no leader after a third, and recovers when the nodes restart', () => {

@@ -1,10 +1,10 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { play } from '../../../katas/raft-election/scene.ts';
-import { openChoices } from '../../../src/figures/cluster/choices.ts';
-import { LIMITS } from '../../../src/figures/cluster/input.ts';
-import { roleOf, termOf } from '../../../src/figures/timeline/ballot.ts';
-import { lastEventIndexOf, modelOf, stepAt, type TraceModel } from '../../../src/figures/timeline/model.ts';
-import { snapshot, type NodeSnapshot } from '../../../src/figures/timeline/snapshot.ts';
+import { openChoices } from 'lockstep/figures/cluster/choices.ts';
+import { LIMITS } from 'lockstep/figures/cluster/input.ts';
+import { roleOf, termOf } from 'lockstep/figures/timeline/ballot.ts';
+import { lastEventIndexOf, modelOf, stepAt, type TraceModel } from 'lockstep/figures/timeline/model.ts';
+import { snapshot, type NodeSnapshot } from 'lockstep/figures/timeline/snapshot.ts';
 
 /** Five healthy nodes, after their first election. */
 const start = { nodes: 5, seed: 30, at: 424, faults: [] };

@@ -1,12 +1,12 @@
 import { useEffect, useMemo } from 'preact/hooks';
-import { Picture } from '../../../src/figures/cluster/picture.tsx';
-import { Button, Controls } from '../../../src/figures/parts/button.tsx';
-import { useFrames, wantsLessMotion } from '../../../src/figures/parts/player.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useInSight } from '../../../src/figures/parts/use-in-sight.ts';
+import { Picture } from 'lockstep/figures/cluster/picture.tsx';
+import { Button, Controls } from 'lockstep/figures/parts/button.tsx';
+import { useFrames, wantsLessMotion } from 'lockstep/figures/parts/player.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useInSight } from 'lockstep/figures/parts/use-in-sight.ts';
 import { openDemo, summarise } from './model.ts';
-import '../../../src/figures/timeline/timeline.css';
-import '../../../src/figures/cluster/cluster.css';
+import 'lockstep/figures/timeline/timeline.css';
+import 'lockstep/figures/cluster/cluster.css';
 import './frontispiece.css';
 
 /** Playback is this many times slower than real time, so that an election takes about two seconds. */

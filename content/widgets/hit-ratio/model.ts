@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { evenly, numberKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { evenly, numberKnob } from 'lockstep/figures/parts/knobs.ts';
 
 const ratios = [...evenly(0, 95, 1), ...evenly(95.5, 99, 0.5), ...evenly(99.1, 100, 0.1)];
 

@@ -1,4 +1,4 @@
-import { duration, percent } from '../../../src/figures/parts/quantity.ts';
+import { duration, percent } from 'lockstep/figures/parts/quantity.ts';
 import { localMean, sharedMean, breakEvenRatio, type State } from './model.ts';
 
 /** The latency of an in-process cache that always hits is shown as 0 ms. */

@@ -1,9 +1,9 @@
-import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
-import { Plot } from '../../../src/figures/parts/plot.tsx';
-import { duration, percent } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { roundUp, type Axis } from 'lockstep/figures/parts/axis.ts';
+import { Plot } from 'lockstep/figures/parts/plot.tsx';
+import { duration, percent } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { knobs, localMean, meanLatency, sharedMean, type State } from './model.ts';
 import { formatMean, summarise } from './summary.ts';
 

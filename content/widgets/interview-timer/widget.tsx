@@ -1,11 +1,11 @@
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
-import { Button, Controls } from '../../../src/figures/parts/button.tsx';
-import { usePlayer } from '../../../src/figures/parts/player.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { BarTable } from 'lockstep/figures/parts/bar-table.tsx';
+import { Button, Controls } from 'lockstep/figures/parts/button.tsx';
+import { usePlayer } from 'lockstep/figures/parts/player.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { formatClock, knobs, stepAt, scheduleSteps, type State } from './model.ts';
 import './timer.css';
 

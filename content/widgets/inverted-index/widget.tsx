@@ -1,10 +1,10 @@
-import { Controls } from '../../../src/figures/parts/button.tsx';
-import { Entry } from '../../../src/figures/parts/fields.tsx';
-import { formatList } from '../../../src/figures/parts/format-list.ts';
-import { counted } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { Controls } from 'lockstep/figures/parts/button.tsx';
+import { Entry } from 'lockstep/figures/parts/fields.tsx';
+import { formatList } from 'lockstep/figures/parts/format-list.ts';
+import { counted } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { documents, knobs, search, type SearchResult } from './model.ts';
 import './widget.css';
 

@@ -1,8 +1,8 @@
-import { Button, Controls } from '../../../src/figures/parts/button.tsx';
-import { Exchange, type Message } from '../../../src/figures/parts/exchange.tsx';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { Button, Controls } from 'lockstep/figures/parts/button.tsx';
+import { Exchange, type Message } from 'lockstep/figures/parts/exchange.tsx';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { knobs, otherTransaction, simulate, type Database, type State } from './model.ts';
 import { scenarios, type Table, type TransactionId } from './scenarios.ts';
 import './widget.css';

@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, decades, wholeKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, decades, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
 import { operations, type Operation } from './latencies.ts';
 
 export const knobs = {

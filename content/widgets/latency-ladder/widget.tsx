@@ -1,8 +1,8 @@
-import { placeOn, ticksOf, type Axis } from '../../../src/figures/parts/axis.ts';
-import { duration, rounded } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { placeOn, ticksOf, type Axis } from 'lockstep/figures/parts/axis.ts';
+import { duration, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { speedupSince2012, knobs, selectOperations, geometricMean, type State } from './model.ts';
 import type { Operation } from './latencies.ts';
 import './widget.css';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 import { erlangC, steadyState, type State } from './model.ts';
 import { describeCurve, explainUnboundedQueue } from './summary.ts';
 

@@ -1,5 +1,5 @@
-import { choiceKnob, decades, evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
+import { choiceKnob, decades, evenly, numberKnob, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
 
 export const knobs = {
   /** Arrivals per second. */

@@ -1,4 +1,4 @@
-import { duration, exact, rounded } from '../../../src/figures/parts/quantity.ts';
+import { duration, exact, rounded } from 'lockstep/figures/parts/quantity.ts';
 import { maxThroughput, type State } from './model.ts';
 
 /** Explains why the queue is unbounded: arrivals exceed the capacity, or equal it but are random. */

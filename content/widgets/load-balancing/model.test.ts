@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sum } from '../../../src/domain/sum.ts';
+import { sum } from 'lockstep/figures/parts/sum.ts';
 import { simulatePolicy, policies, queuesAt, type Policy, type Settings } from './model.ts';
 import { summariseMoment, summarise } from './summary.ts';
 

@@ -1,7 +1,6 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import type { Design } from '../../../src/lab/model/design.ts';
-import { simulate } from '../../../src/lab/engine/simulate.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { evenly, numberKnob, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
+import { simulate, type Design } from 'lockstep/figures/parts/simulate.ts';
 
 /** Few enough to simulate again on every slider step. */
 const requests = 8000;

@@ -1,5 +1,5 @@
-import { formatList } from '../../../src/figures/parts/format-list.ts';
-import { counted, duration } from '../../../src/figures/parts/quantity.ts';
+import { formatList } from 'lockstep/figures/parts/format-list.ts';
+import { counted, duration } from 'lockstep/figures/parts/quantity.ts';
 import type { Policy } from './model.ts';
 
 const formatSeconds = (value: number): string => duration(value, 2);

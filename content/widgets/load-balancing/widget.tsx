@@ -1,11 +1,11 @@
 import { useMemo } from 'preact/hooks';
-import { Button, Controls } from '../../../src/figures/parts/button.tsx';
-import { usePlayer } from '../../../src/figures/parts/player.ts';
-import { duration, percent } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useInSight } from '../../../src/figures/parts/use-in-sight.ts';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { Button, Controls } from 'lockstep/figures/parts/button.tsx';
+import { usePlayer } from 'lockstep/figures/parts/player.ts';
+import { duration, percent } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useInSight } from 'lockstep/figures/parts/use-in-sight.ts';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { knobs, simulatePolicy, policies, queuesAt, type PolicyResult, type Policy } from './model.ts';
 import { summariseMoment, summarise } from './summary.ts';
 import './widget.css';

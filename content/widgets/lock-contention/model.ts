@@ -1,6 +1,6 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, decades, evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, decades, evenly, numberKnob, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 
 export const knobs = {
   mode: choiceKnob('lock', ['lock', 'optimistic']),

@@ -1,12 +1,12 @@
 import { useMemo } from 'preact/hooks';
-import { plural } from '../../../src/domain/text.ts';
-import type { Axis } from '../../../src/figures/parts/axis.ts';
-import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
-import { Lanes, type Span } from '../../../src/figures/parts/lanes.tsx';
-import { counted, duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { plural } from 'lockstep/figures/parts/plural.ts';
+import type { Axis } from 'lockstep/figures/parts/axis.ts';
+import { BarTable } from 'lockstep/figures/parts/bar-table.tsx';
+import { Lanes, type Span } from 'lockstep/figures/parts/lanes.tsx';
+import { counted, duration, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import {
   uncontendedRate,
   knobs,

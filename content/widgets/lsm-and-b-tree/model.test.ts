@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 import { pageSize } from './b-tree.ts';
 import { filesNewestFirst } from './lsm-tree.ts';
 import {

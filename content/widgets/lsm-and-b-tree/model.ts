@@ -1,6 +1,6 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, wholeKnob, type Knob } from '../../../src/figures/parts/knobs.ts';
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, wholeKnob, type Knob } from 'lockstep/figures/parts/knobs.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 import { emptyTree, pageSize, readTree, writeTree, type BTree, type BTreeIo } from './b-tree.ts';
 import { emptyLsm, filesNewestFirst, readLsm, writeLsm, type LsmTree, type LsmIo } from './lsm-tree.ts';
 

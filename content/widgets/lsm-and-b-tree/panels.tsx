@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { useGlide } from '../../../src/figures/parts/glide.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
+import { useGlide } from 'lockstep/figures/parts/glide.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
 import { pageSize, type Page } from './b-tree.ts';
 import { filesNewestFirst, memtableSize, type SortedFile, type Entry } from './lsm-tree.ts';
 import type { Snapshot } from './model.ts';

@@ -1,5 +1,5 @@
-import { formatList } from '../../../src/figures/parts/format-list.ts';
-import { counted, rounded } from '../../../src/figures/parts/quantity.ts';
+import { formatList } from 'lockstep/figures/parts/format-list.ts';
+import { counted, rounded } from 'lockstep/figures/parts/quantity.ts';
 import { amplifications, type Snapshot } from './model.ts';
 
 /** Describes what the B-tree did in the last operation. */

@@ -1,11 +1,11 @@
 import { useMemo } from 'preact/hooks';
-import { Button, Controls } from '../../../src/figures/parts/button.tsx';
-import { Entry } from '../../../src/figures/parts/fields.tsx';
-import { usePlayer } from '../../../src/figures/parts/player.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useInSight } from '../../../src/figures/parts/use-in-sight.ts';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { Button, Controls } from 'lockstep/figures/parts/button.tsx';
+import { Entry } from 'lockstep/figures/parts/fields.tsx';
+import { usePlayer } from 'lockstep/figures/parts/player.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useInSight } from 'lockstep/figures/parts/use-in-sight.ts';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import {
   amplifications,
   knobs,

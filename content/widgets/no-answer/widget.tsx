@@ -1,4 +1,4 @@
-import { Lanes, type Arrow, type Lane, type Moment } from '../../../src/figures/parts/lanes.tsx';
+import { Lanes, type Arrow, type Lane, type Moment } from 'lockstep/figures/parts/lanes.tsx';
 import './widget.css';
 
 interface Cause {

@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { evenly, numberKnob, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
 import { steadyState } from '../littles-law/model.ts';
 
 export const knobs = {

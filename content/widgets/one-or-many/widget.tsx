@@ -1,9 +1,9 @@
-import type { Axis } from '../../../src/figures/parts/axis.ts';
-import { Plot, type Mark, type Point } from '../../../src/figures/parts/plot.tsx';
-import { duration, rounded } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import type { Axis } from 'lockstep/figures/parts/axis.ts';
+import { Plot, type Mark, type Point } from 'lockstep/figures/parts/plot.tsx';
+import { duration, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { knobs, maxThroughput, peakRate, responseTime, type State } from './model.ts';
 
 /** Starts slightly below zero, so that the dot at zero does not cover the y-axis labels. */

@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
 
 export const partitionCount = 4;
 /** Messages per partition. All of them exist from the start. */

@@ -1,5 +1,5 @@
-import { sum } from '../../../src/domain/sum.ts';
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import { sum } from 'lockstep/figures/parts/sum.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 
 export type KeyDistribution = 'uniform' | 'time' | 'names' | 'star';
 

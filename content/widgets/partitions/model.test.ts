@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sum } from '../../../src/domain/sum.ts';
+import { sum } from 'lockstep/figures/parts/sum.ts';
 import { hash, partition, splitBoundaries, type State } from './model.ts';
 import { partitionLabel } from './summary.ts';
 

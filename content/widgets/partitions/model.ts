@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, evenly, wholeKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, evenly, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
 import { recordCount, keySpace, hotKey, generateKeys, type KeyDistribution } from './keys.ts';
 
 export const knobs = {

@@ -1,5 +1,5 @@
-import { plural } from '../../../src/domain/text.ts';
-import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
+import { plural } from 'lockstep/figures/parts/plural.ts';
+import { percent, rounded } from 'lockstep/figures/parts/quantity.ts';
 import { keyGap, keySpace, hotKey } from './keys.ts';
 import { rangeQuerySize, type Partitioning, type State } from './model.ts';
 

@@ -1,10 +1,10 @@
 import { useMemo } from 'preact/hooks';
-import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
-import { Plot, type Mark } from '../../../src/figures/parts/plot.tsx';
-import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { roundUp, type Axis } from 'lockstep/figures/parts/axis.ts';
+import { Plot, type Mark } from 'lockstep/figures/parts/plot.tsx';
+import { percent, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { knobs, rangeQuerySize, partition, type Partitioning, type State } from './model.ts';
 import { partitionLabel, formatPartitions, summarise, formatFactor } from './summary.ts';
 

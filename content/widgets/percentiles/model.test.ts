@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 import { bins, mean, slowPageShare, pageCdf, percentile, axisRange, type State } from './model.ts';
 
 const initial: State = { typicalMs: 80, slow: 1, slowMs: 10_000, fanOut: 1 };

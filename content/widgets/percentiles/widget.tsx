@@ -1,9 +1,9 @@
-import { roundUp, type Axis } from '../../../src/figures/parts/axis.ts';
-import { Plot, type Mark } from '../../../src/figures/parts/plot.tsx';
-import { duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { roundUp, type Axis } from 'lockstep/figures/parts/axis.ts';
+import { Plot, type Mark } from 'lockstep/figures/parts/plot.tsx';
+import { duration, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { bins, knobs, mean, slowPageShare, pageCdf, percentile, axisRange, type State } from './model.ts';
 
 const formatMs = (value: number) => duration(value / 1000, 2);

@@ -1,4 +1,4 @@
-import { counted, duration, exact, rounded } from '../../../src/figures/parts/quantity.ts';
+import { counted, duration, exact, rounded } from 'lockstep/figures/parts/quantity.ts';
 import type { PoolUsage, State } from './model.ts';
 
 /** Says which pool is the bottleneck, and what happens in the other. */

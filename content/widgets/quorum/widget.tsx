@@ -1,8 +1,8 @@
-import { formatList } from '../../../src/figures/parts/format-list.ts';
-import { counted, percent } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { formatList } from 'lockstep/figures/parts/format-list.ts';
+import { counted, percent } from 'lockstep/figures/parts/quantity.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import {
   quorumAvailability,
   knobs,

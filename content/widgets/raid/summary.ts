@@ -1,5 +1,5 @@
-import { formatList } from '../../../src/figures/parts/format-list.ts';
-import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
+import { formatList } from 'lockstep/figures/parts/format-list.ts';
+import { percent, rounded } from 'lockstep/figures/parts/quantity.ts';
 import { dataBlocks, diskCount, buildStripes, type Chunk, type RaidLevel } from './layout.ts';
 import { rebuildRisk, countDamage, planRead, rebuildSeconds, type State } from './model.ts';
 

@@ -1,9 +1,9 @@
-import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
-import { evenly } from '../../../src/figures/parts/knobs.ts';
-import { exact, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { BarTable } from 'lockstep/figures/parts/bar-table.tsx';
+import { evenly } from 'lockstep/figures/parts/knobs.ts';
+import { exact, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import {
   rebuildRisk,
   knobs,

@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { numberKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { numberKnob } from 'lockstep/figures/parts/knobs.ts';
 
 const minuteSteps = [1, 2, 3, 5, 7, 10, 15, 20, 30, 45, 60];
 

@@ -1,8 +1,8 @@
-import { placeOn, ticksOf, type Axis } from '../../../src/figures/parts/axis.ts';
-import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { placeOn, ticksOf, type Axis } from 'lockstep/figures/parts/axis.ts';
+import { percent, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import {
   blueGreen,
   canary,
@@ -13,7 +13,7 @@ import {
   type ServerSpan,
   type State,
 } from './model.ts';
-import '../../../src/figures/parts/plot.css';
+import 'lockstep/figures/parts/plot.css';
 import './widget.css';
 
 const formatMinutes = (value: number) => `${value}\u00a0min`;

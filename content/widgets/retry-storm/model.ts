@@ -1,6 +1,6 @@
-import { sum } from '../../../src/domain/sum.ts';
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, evenly, numberKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
+import { sum } from 'lockstep/figures/parts/sum.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, evenly, numberKnob, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
 
 export const knobs = {
   /** Requests per second outside the spike. */

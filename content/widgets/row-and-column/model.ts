@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, decades, numberKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, decades, numberKnob } from 'lockstep/figures/parts/knobs.ts';
 import { columns, newTicketIndex, ticketsBy, type Column, type SortOrder } from './tickets.ts';
 
 export const knobs = {

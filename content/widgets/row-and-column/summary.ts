@@ -1,4 +1,4 @@
-import { bytes, duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
+import { bytes, duration, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
 import {
   queriedCity,
   queriedTicket,

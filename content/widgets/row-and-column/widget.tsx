@@ -1,9 +1,9 @@
-import { plural } from '../../../src/domain/text.ts';
-import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
-import { bytes, exact, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { plural } from 'lockstep/figures/parts/plural.ts';
+import { BarTable } from 'lockstep/figures/parts/bar-table.tsx';
+import { bytes, exact, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import {
   dictionaryBits,
   queryBytes,

@@ -1,4 +1,4 @@
-import { exact, percent, rounded } from '../../../src/figures/parts/quantity.ts';
+import { exact, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
 import { amdahlLimit, speedup, optimalProcessors, type State } from './model.ts';
 
 /** Gives the speedup to three digits. With two, 256 processors would appear to do the work of 260. */

@@ -1,6 +1,6 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { numberKnob } from '../../../src/figures/parts/knobs.ts';
-import { percent, rounded } from '../../../src/figures/parts/quantity.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { numberKnob } from 'lockstep/figures/parts/knobs.ts';
+import { percent, rounded } from 'lockstep/figures/parts/quantity.ts';
 
 export const knobs = {
   /** Percentage of queries without a partition key, which go to every node. */

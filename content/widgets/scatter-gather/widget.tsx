@@ -1,9 +1,9 @@
-import { evenly } from '../../../src/figures/parts/knobs.ts';
-import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
-import { exact } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { evenly } from 'lockstep/figures/parts/knobs.ts';
+import { Plot, type Point } from 'lockstep/figures/parts/plot.tsx';
+import { exact } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { capacity, knobs, summarise } from './model.ts';
 
 const curve = (keyless: number): Point[] =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { random } from '../../../src/kit/random.ts';
+import { random } from 'lockstep/kit';
 import { timeToConsistency, replicas, staleShare, type State } from './model.ts';
 
 const initial: State = { w: 1, r: 1, delayMs: 10 };

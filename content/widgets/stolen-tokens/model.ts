@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, numberKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, numberKnob } from 'lockstep/figures/parts/knobs.ts';
 
 /**
  * The absolute lifetime of a session, and the lifetime of a refresh token that is not renewed, in minutes.

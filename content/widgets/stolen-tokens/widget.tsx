@@ -1,8 +1,8 @@
-import { BarTable } from '../../../src/figures/parts/bar-table.tsx';
-import { duration } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import { BarTable } from 'lockstep/figures/parts/bar-table.tsx';
+import { duration } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { knobs, exposuresByCredential, type Credential, type State, type Exposure } from './model.ts';
 
 const formatMinutes = (minutes: number) => duration(minutes * 60, 3);

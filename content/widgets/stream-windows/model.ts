@@ -1,6 +1,6 @@
-import { sum } from '../../../src/domain/sum.ts';
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { evenly, numberKnob } from '../../../src/figures/parts/knobs.ts';
+import { sum } from 'lockstep/figures/parts/sum.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { evenly, numberKnob } from 'lockstep/figures/parts/knobs.ts';
 
 export const windowS = 60;
 export const endS = 300;

@@ -1,10 +1,10 @@
-import type { Axis } from '../../../src/figures/parts/axis.ts';
-import { BarTable, type BarRow } from '../../../src/figures/parts/bar-table.tsx';
-import { Plot, type Mark } from '../../../src/figures/parts/plot.tsx';
-import { counted, duration } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import type { Axis } from 'lockstep/figures/parts/axis.ts';
+import { BarTable, type BarRow } from 'lockstep/figures/parts/bar-table.tsx';
+import { Plot, type Mark } from 'lockstep/figures/parts/plot.tsx';
+import { counted, duration } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { meanResultDelay, endS, knobs, simulate, windowS } from './model.ts';
 import type { EventStatus, Simulation, State, TumblingWindow } from './model.ts';
 

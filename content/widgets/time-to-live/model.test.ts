@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 import { stampedeSize, hitRatio, staleShare, unchangedReloadShare } from './model.ts';
 
 test('ten reads per second with a TTL of one minute give a hit ratio of 99.8 %', () => {

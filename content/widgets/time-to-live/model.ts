@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { decades, numberKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { decades, numberKnob } from 'lockstep/figures/parts/knobs.ts';
 
 const durationSteps = [
   0, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14_400, 28_800, 86_400,

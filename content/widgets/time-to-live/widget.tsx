@@ -1,9 +1,9 @@
-import type { Axis } from '../../../src/figures/parts/axis.ts';
-import { Plot, type Point } from '../../../src/figures/parts/plot.tsx';
-import { duration, percent, rounded } from '../../../src/figures/parts/quantity.ts';
-import { FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import type { Axis } from 'lockstep/figures/parts/axis.ts';
+import { Plot, type Point } from 'lockstep/figures/parts/plot.tsx';
+import { duration, percent, rounded } from 'lockstep/figures/parts/quantity.ts';
+import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import { stampedeSize, hitRatio, knobs, staleShare, unchangedReloadShare, type State } from './model.ts';
 
 const formatTime = (value: number) => (value === 0 ? 'none' : duration(value, 2));

@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, evenly, numberKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, evenly, numberKnob } from 'lockstep/figures/parts/knobs.ts';
 
 export const knobs = {
   /** The node that crashes. */

@@ -1,8 +1,8 @@
-import type { Axis } from '../../../src/figures/parts/axis.ts';
-import { Lanes, type Arrow, type Lane, type Moment, type Span } from '../../../src/figures/parts/lanes.tsx';
-import { Readouts, FigureSummary } from '../../../src/figures/parts/readouts.tsx';
-import { useWidget, type Start } from '../../../src/figures/parts/use-widget.ts';
-import { Choice, Knob, Knobs, WidgetFrame } from '../../../src/figures/parts/widget.tsx';
+import type { Axis } from 'lockstep/figures/parts/axis.ts';
+import { Lanes, type Arrow, type Lane, type Moment, type Span } from 'lockstep/figures/parts/lanes.tsx';
+import { Readouts, FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
+import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
+import { Choice, Knob, Knobs, WidgetFrame } from 'lockstep/figures/parts/widget.tsx';
 import {
   knobs,
   participants,

@@ -1,5 +1,5 @@
-import type { StateOf } from '../../../src/figures/parts/fragment.ts';
-import { choiceKnob, wholeKnob } from '../../../src/figures/parts/knobs.ts';
+import type { StateOf } from 'lockstep/figures/parts/fragment.ts';
+import { choiceKnob, wholeKnob } from 'lockstep/figures/parts/knobs.ts';
 import { scenarios, type Action, type ScenarioName, type Strategy, type Actor } from './scenarios.ts';
 
 export const knobs = {

@@ -1,5 +1,5 @@
 import { bitsPerKey } from '../../../content/widgets/bloom-filter/filter.ts';
-import { formatList } from '../../../src/figures/parts/format-list.ts';
+import { formatList } from 'lockstep/figures/parts/format-list.ts';
 import { HASHES, PROBES, SLOTS, type Trace } from './trace.ts';
 
 /** The false positive rate of independent hashes: the chance that each of them hits a non-zero slot. */

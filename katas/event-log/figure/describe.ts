@@ -1,4 +1,4 @@
-import { counted } from '../../../src/figures/parts/quantity.ts';
+import { counted } from 'lockstep/figures/parts/quantity.ts';
 import type { CheckResult } from './check.ts';
 import type { Step } from './trace.ts';
 

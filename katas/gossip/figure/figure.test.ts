@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { snapshot } from '../../../src/figures/timeline/snapshot.ts';
-import { nodeNames } from '../../../src/kit/sim/schedule.ts';
-import { schedules } from '../../../src/kit/sim/schedules.ts';
+import { snapshot } from 'lockstep/figures/timeline/snapshot.ts';
+import { nodeNames, schedules } from 'lockstep/kit';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
 import { play, playWith, type Input } from '../scene.ts';
 import type { GossipNode } from '../solution/gossip-node.ts';

@@ -1,6 +1,6 @@
-import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
-import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import type { Violation } from 'lockstep/figures/cluster/scene-result.ts';
+import { isRecord } from 'lockstep/figures/timeline/checks.ts';
+import type { Trace, TraceEvent } from 'lockstep/kit';
 
 const STATUSES = ['alive', 'suspect', 'dead'];
 

@@ -1,5 +1,5 @@
-import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
-import type { Situation } from '../../../src/figures/cluster/situations.tsx';
+import type { ClusterState } from 'lockstep/figures/cluster/cluster-knobs.ts';
+import type { Situation } from 'lockstep/figures/cluster/situations.tsx';
 
 export const broadcast: ClusterState = { nodes: 7, seed: 1, at: 18, faults: [] };
 

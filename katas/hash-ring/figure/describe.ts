@@ -1,4 +1,4 @@
-import { plural } from '../../../src/domain/text.ts';
+import { plural } from 'lockstep/figures/parts/plural.ts';
 import { RING_SIZE } from './circle.ts';
 import { count, classifyMoves, misplacedKeys } from './moves.ts';
 import { keyAt, type Change, type Trace } from './trace.ts';

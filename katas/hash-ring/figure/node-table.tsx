@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks';
-import { Button } from '../../../src/figures/parts/button.tsx';
+import { Button } from 'lockstep/figures/parts/button.tsx';
 import { cssColour } from './colours.ts';
 import type { FigureModel } from './model.ts';
 import type { Trace } from './trace.ts';

@@ -1,5 +1,5 @@
-import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
-import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import type { Violation } from 'lockstep/figures/cluster/scene-result.ts';
+import type { Trace, TraceEvent } from 'lockstep/kit';
 import type { Message } from './messages.ts';
 import { leaseMs, saleTimer } from './queue-node.ts';
 

@@ -1,9 +1,8 @@
 import { expect, it, test } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
-import { parseClusterResult } from '../../../src/figures/cluster/scene-result.ts';
-import { faultActions, faultsOf } from '../../../src/figures/cluster/input.ts';
-import { random } from '../../../src/kit/random.ts';
-import { nodeNames } from '../../../src/kit/sim/schedule.ts';
+import { parseClusterResult } from 'lockstep/figures/cluster/scene-result.ts';
+import { faultActions, faultsOf } from 'lockstep/figures/cluster/input.ts';
+import { nodeNames, random } from 'lockstep/kit';
 import { Guard } from '../solution/guard.ts';
 import { JobQueue } from '../solution/job-queue.ts';
 import { play, playWith, type Input } from '../scene.ts';

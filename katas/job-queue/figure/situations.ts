@@ -1,5 +1,5 @@
-import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
-import type { Situation } from '../../../src/figures/cluster/situations.tsx';
+import type { ClusterState } from 'lockstep/figures/cluster/cluster-knobs.ts';
+import type { Situation } from 'lockstep/figures/cluster/situations.tsx';
 
 /** A worker pauses in the middle of a job for longer than its lease. */
 export const pausedWorker: ClusterState = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 import { play } from '../scene.ts';
 import { optimalHits } from './optimum.ts';
 import { makeFifo, makeRandom } from './policies.ts';

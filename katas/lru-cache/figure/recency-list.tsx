@@ -1,4 +1,4 @@
-import { useGlide } from '../../../src/figures/parts/glide.ts';
+import { useGlide } from 'lockstep/figures/parts/glide.ts';
 import type { Step } from './trace.ts';
 
 interface Props {

@@ -1,4 +1,4 @@
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 
 /** A sequence of requests: `A` gets A, and `A=` sets it. */
 interface Stream {

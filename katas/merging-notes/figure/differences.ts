@@ -1,4 +1,4 @@
-import { replacementBetween } from '../../../src/figures/parts/change.ts';
+import { replacementBetween } from 'lockstep/figures/parts/change.ts';
 import type { CrdtKind } from './input.ts';
 import type { Phone, DisplayedValues } from './trace.ts';
 

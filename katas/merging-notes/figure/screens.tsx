@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
-import { Button } from '../../../src/figures/parts/button.tsx';
-import { Entry } from '../../../src/figures/parts/fields.tsx';
-import { TextBox } from '../../../src/figures/parts/text-box.tsx';
+import { Button } from 'lockstep/figures/parts/button.tsx';
+import { Entry } from 'lockstep/figures/parts/fields.tsx';
+import { TextBox } from 'lockstep/figures/parts/text-box.tsx';
 import type { Edit, CrdtKind } from './input.ts';
 import type { DisplayedValues } from './trace.ts';
 

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
-import { random } from '../../../src/kit/random.ts';
+import { random } from 'lockstep/kit';
 import { play } from '../scene.ts';
 import { createFeed } from '../solution/news-feed.ts';
 import type { Feed } from '../solution/types.ts';

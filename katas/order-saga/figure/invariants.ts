@@ -1,6 +1,5 @@
-import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
-import { quietAt } from '../../../src/kit/sim/schedule.ts';
-import { sendEventOf, type NodeEvent, type Trace } from '../../../src/kit/sim/trace.ts';
+import type { Violation } from 'lockstep/figures/cluster/scene-result.ts';
+import { quietAt, sendEventOf, type NodeEvent, type Trace } from 'lockstep/kit';
 import { fieldOf, serviceConfig, SHOP, unitsIn } from './setup.ts';
 
 type UnitStatus = 'held' | 'taken' | 'none';

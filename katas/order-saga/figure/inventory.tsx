@@ -1,4 +1,4 @@
-import type { NodeSnapshot } from '../../../src/figures/timeline/snapshot.ts';
+import type { NodeSnapshot } from 'lockstep/figures/timeline/snapshot.ts';
 import { fieldOf, serviceConfig, unitsIn } from './setup.ts';
 import './inventory.css';
 

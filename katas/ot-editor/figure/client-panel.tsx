@@ -1,6 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
-import { Slider } from '../../../src/figures/parts/fields.tsx';
-import { TextBox } from '../../../src/figures/parts/text-box.tsx';
+import { Slider } from 'lockstep/figures/parts/fields.tsx';
+import { TextBox } from 'lockstep/figures/parts/text-box.tsx';
 import type { FigureModel } from './model.ts';
 import type { ClientState, MessageRecord } from './trace.ts';
 import { Wire } from './wire.tsx';

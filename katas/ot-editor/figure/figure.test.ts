@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { caretAfter, replacementBetween } from '../../../src/figures/parts/change.ts';
+import { caretAfter, replacementBetween } from 'lockstep/figures/parts/change.ts';
 import { play } from '../scene.ts';
 import { Client, Server } from '../solution/ot-editor.ts';
 import { createModel } from './model.ts';

@@ -1,4 +1,4 @@
-import { useFrames, usePlayer, wantsLessMotion } from '../../../src/figures/parts/player.ts';
+import { useFrames, usePlayer, wantsLessMotion } from 'lockstep/figures/parts/player.ts';
 import type { FigureModel } from './model.ts';
 import type { Trace } from './trace.ts';
 

@@ -1,4 +1,4 @@
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 import { boundOf, type Input, type Trace } from './trace.ts';
 
 /** Odd, so that every definition of the median agrees. */

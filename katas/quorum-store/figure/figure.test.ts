@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
-import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
-import { parseClusterResult } from '../../../src/figures/cluster/scene-result.ts';
-import { snapshot } from '../../../src/figures/timeline/snapshot.ts';
-import { nodeNames } from '../../../src/kit/sim/schedule.ts';
-import { schedules } from '../../../src/kit/sim/schedules.ts';
+import type { ClusterState } from 'lockstep/figures/cluster/cluster-knobs.ts';
+import { parseClusterResult } from 'lockstep/figures/cluster/scene-result.ts';
+import { snapshot } from 'lockstep/figures/timeline/snapshot.ts';
+import { nodeNames, schedules } from 'lockstep/kit';
 import { play, playWith } from '../scene.ts';
 import type { Replica } from '../solution/replica.ts';
 import { findViolations } from './invariants.ts';

@@ -1,5 +1,5 @@
-import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
-import type { Trace } from '../../../src/kit/sim/trace.ts';
+import type { Violation } from 'lockstep/figures/cluster/scene-result.ts';
+import type { Trace } from 'lockstep/kit';
 import { fieldOf, formatValues, isOk, stringsOf } from './values.ts';
 
 /** The history so far. Both lists hold requests. */

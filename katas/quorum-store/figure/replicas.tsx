@@ -1,5 +1,5 @@
-import { hueOf } from '../../../src/figures/timeline/ballot.ts';
-import type { NodeSnapshot } from '../../../src/figures/timeline/snapshot.ts';
+import { hueOf } from 'lockstep/figures/timeline/ballot.ts';
+import type { NodeSnapshot } from 'lockstep/figures/timeline/snapshot.ts';
 import { CLIENTS, OWNERS, workload } from './clients.ts';
 import { fieldOf, formatValues, stringsOf } from './values.ts';
 import './replicas.css';

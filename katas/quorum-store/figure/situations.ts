@@ -1,7 +1,6 @@
-import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
-import type { Situation } from '../../../src/figures/cluster/situations.tsx';
-import type { Fault } from '../../../src/kit/sim/fault.ts';
-import { nodeNames } from '../../../src/kit/sim/schedule.ts';
+import type { ClusterState } from 'lockstep/figures/cluster/cluster-knobs.ts';
+import type { Situation } from 'lockstep/figures/cluster/situations.tsx';
+import { nodeNames, type Fault } from 'lockstep/kit';
 
 const startAt = (at: number, ...faults: Fault[]): ClusterState => ({ nodes: 4, seed: 1, at, faults });
 

@@ -1,7 +1,6 @@
-import { termOf } from '../../../src/figures/timeline/ballot.ts';
-import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { PlainData } from '../../../src/kit/sim/plain.ts';
-import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import { termOf } from 'lockstep/figures/timeline/ballot.ts';
+import { isRecord } from 'lockstep/figures/timeline/checks.ts';
+import type { PlainData, Trace, TraceEvent } from 'lockstep/kit';
 
 /** A description of a violated invariant, and the nodes involved. */
 export interface Violation {

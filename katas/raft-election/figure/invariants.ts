@@ -1,5 +1,5 @@
-import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
-import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import type { Violation } from 'lockstep/figures/cluster/scene-result.ts';
+import type { Trace, TraceEvent } from 'lockstep/kit';
 import { restartsAsFollower, leaderHasMajority, electionSafety, majorityElectsLeader } from './leaders.ts';
 import { timeoutsRandomised, timeoutsRespected } from './timeouts.ts';
 import type { Invariant } from './events.ts';

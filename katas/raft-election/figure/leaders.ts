@@ -1,5 +1,5 @@
-import { roleOf, termOf } from '../../../src/figures/timeline/ballot.ts';
-import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import { roleOf, termOf } from 'lockstep/figures/timeline/ballot.ts';
+import type { Trace, TraceEvent } from 'lockstep/kit';
 import { grantedVoteTerm, sendEventOf, messageTerm, type Invariant } from './events.ts';
 
 /** The term in which a state event shows its node as leader. */

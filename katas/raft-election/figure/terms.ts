@@ -1,5 +1,5 @@
-import { termOf } from '../../../src/figures/timeline/ballot.ts';
-import type { Trace } from '../../../src/kit/sim/trace.ts';
+import { termOf } from 'lockstep/figures/timeline/ballot.ts';
+import type { Trace } from 'lockstep/kit';
 import { sendEventOf, type Invariant } from './events.ts';
 
 /** A node's term never decreases, even across crashes. */

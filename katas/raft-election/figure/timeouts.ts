@@ -1,5 +1,5 @@
-import { roleOf, termOf } from '../../../src/figures/timeline/ballot.ts';
-import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import { roleOf, termOf } from 'lockstep/figures/timeline/ballot.ts';
+import type { Trace, TraceEvent } from 'lockstep/kit';
 import { grantedVoteTerm, sendEventOf, messageTerm, type Violation, type Invariant } from './events.ts';
 
 /** The range of the election timeout, and the heartbeat interval, in ms. */

@@ -1,5 +1,5 @@
-import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { NodeSnapshot } from '../../../src/figures/timeline/snapshot.ts';
+import { isRecord } from 'lockstep/figures/timeline/checks.ts';
+import type { NodeSnapshot } from 'lockstep/figures/timeline/snapshot.ts';
 
 /** A short label for a node's vote in its current term. */
 export const voteLabel = ({ state }: NodeSnapshot): string | undefined => {

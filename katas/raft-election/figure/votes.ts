@@ -1,6 +1,6 @@
-import { termOf } from '../../../src/figures/timeline/ballot.ts';
-import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import { termOf } from 'lockstep/figures/timeline/ballot.ts';
+import { isRecord } from 'lockstep/figures/timeline/checks.ts';
+import type { Trace, TraceEvent } from 'lockstep/kit';
 import { grantedVoteTerm, sendEventOf, messageTerm, type Invariant } from './events.ts';
 
 /** The vote that a message or state reveals. `candidate` is null if the state shows that the node has not voted. */

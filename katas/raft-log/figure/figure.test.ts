@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
 import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
-import type { ClusterState } from '../../../src/figures/cluster/cluster-knobs.ts';
-import { faultActions, faultsOf } from '../../../src/figures/cluster/input.ts';
-import { parseClusterResult } from '../../../src/figures/cluster/scene-result.ts';
-import { random } from '../../../src/kit/random.ts';
-import type { Fault } from '../../../src/kit/sim/fault.ts';
-import { nodeNames } from '../../../src/kit/sim/schedule.ts';
+import type { ClusterState } from 'lockstep/figures/cluster/cluster-knobs.ts';
+import { faultActions, faultsOf } from 'lockstep/figures/cluster/input.ts';
+import { parseClusterResult } from 'lockstep/figures/cluster/scene-result.ts';
+import { nodeNames, random, type Fault } from 'lockstep/kit';
 import { play, playWith, type Input } from '../scene.ts';
 import type { RaftLog } from '../solution/raft-log.ts';
 import { findViolations } from './invariants.ts';

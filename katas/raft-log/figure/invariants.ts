@@ -1,7 +1,6 @@
-import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { Violation } from '../../../src/figures/cluster/scene-result.ts';
-import type { PlainData } from '../../../src/kit/sim/plain.ts';
-import type { Trace, TraceEvent } from '../../../src/kit/sim/trace.ts';
+import { isRecord } from 'lockstep/figures/timeline/checks.ts';
+import type { Violation } from 'lockstep/figures/cluster/scene-result.ts';
+import type { PlainData, Trace, TraceEvent } from 'lockstep/kit';
 import { lastIndexOf, parseLogState, termAt, type LogState } from './log-state.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { isRecord } from '../../../src/figures/timeline/checks.ts';
-import type { PlainData } from '../../../src/kit/sim/plain.ts';
+import { isRecord } from 'lockstep/figures/timeline/checks.ts';
+import type { PlainData } from 'lockstep/kit';
 
 /** The observed state of a node's log. */
 export interface LogState {

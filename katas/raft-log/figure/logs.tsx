@@ -1,5 +1,5 @@
-import { hueOf } from '../../../src/figures/timeline/ballot.ts';
-import type { NodeSnapshot } from '../../../src/figures/timeline/snapshot.ts';
+import { hueOf } from 'lockstep/figures/timeline/ballot.ts';
+import type { NodeSnapshot } from 'lockstep/figures/timeline/snapshot.ts';
 import { lastIndexOf, parseLogState, termAt, type LogState } from './log-state.ts';
 import './logs.css';
 

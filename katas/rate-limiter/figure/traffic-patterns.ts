@@ -1,4 +1,4 @@
-import { seededRandom } from '../../../src/figures/parts/random.ts';
+import { seededRandom } from 'lockstep/figures/parts/random.ts';
 
 /** The time span of the chart, in ms. */
 export const DURATION_MS = 3_000;

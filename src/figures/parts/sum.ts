@@ -1,0 +1,1 @@
+export { sum } from '../../domain/sum.ts';
