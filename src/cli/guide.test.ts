@@ -1,5 +1,4 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { expect, test } from 'vitest';
@@ -13,7 +12,9 @@ import { siteHeaders } from '../integrations/site-headers.ts';
 const guide = (await readFiles(join(root, 'content/guide'))) ?? {};
 const pages = Object.entries({
   ...guide,
-  '../../README.md': await readFile(join(root, 'README.md'), 'utf8'),
+  ...Object.fromEntries(
+    globSync('*.md', { cwd: root }).map((name) => [`../../${name}`, readFileSync(join(root, name), 'utf8')]),
+  ),
 });
 
 const withoutCode = (text: string): string => text.replace(/^(`{3,})[\s\S]*?^\1$/gm, '');
