@@ -33,3 +33,8 @@ test.for<Plugin>([
   const config = resolveConfig({ configFile: false, plugins: [astro, componentsOutsideCourse()] }, 'build');
   await expect(config).rejects.toThrow('adapt `componentsOutsideCourse`');
 });
+
+test('the development server does not pre-bundle a second copy of Lockstep’s modules', async () => {
+  const { environments } = await resolveConfig({ configFile: false, plugins: [courseImports()] }, 'serve');
+  expect(environments['client']?.optimizeDeps.exclude).toContain('lockstep');
+});

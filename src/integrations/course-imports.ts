@@ -28,8 +28,12 @@ export const courseImports = (): Plugin => ({
         : null;
     },
   },
-  // Astro detects these packages itself only if the course's `package.json` depends on Lockstep.
-  configEnvironment: (name) => (name === 'client' ? undefined : { resolve: { noExternal: bundled } }),
+  configEnvironment: (name) =>
+    name === 'client'
+      ? // The development server would pre-bundle a course's `lockstep/…` imports, and so load those modules twice.
+        { optimizeDeps: { exclude: ['lockstep'] } }
+      : // Astro detects these packages itself only if the course's `package.json` depends on Lockstep.
+        { resolve: { noExternal: bundled } },
 });
 
 /**
