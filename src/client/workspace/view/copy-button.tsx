@@ -12,7 +12,7 @@ export function CopyButton({ text, what }: CopyButtonProps) {
   const copy = (): void => void copyText(text()).then((isCopied) => setState(isCopied ? 'done' : 'failed'));
   return (
     <button type="button" class="link copy" onClick={copy} onBlur={() => setState('ready')}>
-      <span role="status">{labels[state]}</span>
+      <span aria-live="polite">{labels[state]}</span>
       <span class="visually-hidden"> the {what}</span>
     </button>
   );
