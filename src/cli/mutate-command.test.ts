@@ -1,18 +1,13 @@
 import { globSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { toPosixPath } from '../domain/text.ts';
 import { root } from '../loaders/root.ts';
 import { mutateCommand } from './mutate-command.ts';
 
-vi.mock(import('../loaders/root.ts'), async (original) => ({
-  ...(await original()),
-  findPackage: () => undefined,
-}));
-
 test('without Stryker, `kata mutate` prints the command that installs the tested version', async () => {
-  await expect(mutateCommand('katas', [])).rejects.toThrow(
+  await expect(mutateCommand('katas', [], () => undefined)).rejects.toThrow(
     /`npm install --save-dev --save-exact @stryker-mutator\/api@([\d.]+) @stryker-mutator\/core@\1`/,
   );
 });

@@ -4,12 +4,16 @@ import { CourseError } from '../domain/course-error.ts';
 import { findPackage, root } from '../loaders/root.ts';
 
 /** `kata mutate`, the only command that needs the optional peer dependencies, which are Stryker's packages. */
-export async function mutateCommand(katas: string, slugs: readonly string[]): Promise<boolean> {
+export async function mutateCommand(
+  katas: string,
+  slugs: readonly string[],
+  find = findPackage,
+): Promise<boolean> {
   const { peerDependencies, devDependencies } = JSON.parse(
     await readFile(join(root, 'package.json'), 'utf8'),
   ) as Record<'peerDependencies' | 'devDependencies', Record<string, string>>;
   const names = Object.keys(peerDependencies);
-  if (names.some((name) => findPackage(name) === undefined)) {
+  if (names.some((name) => find(name) === undefined)) {
     const tested = names.map((name) => `${name}@${devDependencies[name] ?? ''}`);
     throw new CourseError(
       '`kata mutate` needs Stryker, which is not installed',

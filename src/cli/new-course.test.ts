@@ -1,26 +1,16 @@
-import { exec } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdtemp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { isCourse } from '../loaders/root.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { newCourse } from './new-course.ts';
 
 // `npm pack` takes seconds. `new-course.slow.test.ts` runs the real one.
-vi.mock('node:child_process', () => ({ exec: vi.fn() }));
-const packResults = (error: Error | null): void => {
-  vi.mocked(exec).mockImplementation(((_: string, __: object, done: (...result: unknown[]) => void) => {
-    done(error, { stdout: 'lockstep-9.9.9.tgz\n' });
-  }) as unknown as typeof exec);
-};
-beforeEach(() => {
-  packResults(null);
-});
+const pack = (): Promise<string> => Promise.resolve('vendor/lockstep-9.9.9.tgz');
 
-const temp = await mkdtemp(join(tmpdir(), 'lockstep-new-course-'));
-afterAll(() => rm(temp, { recursive: true }));
+const temp = tempFolderForFile();
 
 const packed = 'file:vendor/lockstep-9.9.9.tgz';
 
@@ -28,7 +18,7 @@ const packed = 'file:vendor/lockstep-9.9.9.tgz';
 async function createIn(manifest: object): Promise<Record<string, unknown>> {
   const dir = await mkdtemp(join(temp, 'course-'));
   await writeFiles(dir, { 'package.json': JSON.stringify(manifest) });
-  await newCourse(dir);
+  await newCourse(dir, pack);
   return JSON.parse(await readFile(join(dir, 'package.json'), 'utf8')) as Record<string, unknown>;
 }
 
@@ -56,8 +46,8 @@ test('leaves Lockstep in `devDependencies`', async () => {
 });
 
 test('a new course tests its lessons, katas and challenges, and has a lock file before any link', async () => {
-  const dir = join(temp, 'fresh');
-  await newCourse(dir);
+  const dir = await mkdtemp(join(temp, 'fresh-'));
+  await newCourse(dir, pack);
   expect(JSON.parse(await readFile(join(dir, 'package.json'), 'utf8'))).toMatchObject({
     dependencies: { lockstep: packed },
     scripts: { test: 'lockstep check && lockstep kata check && lockstep challenge check' },
@@ -65,8 +55,8 @@ test('a new course tests its lessons, katas and challenges, and has a lock file 
   expect(existsSync(join(dir, 'package-lock.json'))).toBe(true);
 });
 
-test('if packing fails, it says why and can be run again', async () => {
-  packResults(new Error('npm: not found'));
-  await expect(newCourse(join(temp, 'failed'))).rejects.toThrow('npm: not found');
+test('if packing fails, the command can be run again', async () => {
+  const fail = (): Promise<string> => Promise.reject(new Error('npm: not found'));
+  await expect(newCourse(join(temp, 'failed'), fail)).rejects.toThrow('npm: not found');
   expect(isCourse(join(temp, 'failed'))).toBe(false);
 });

@@ -24,13 +24,13 @@ interface Manifest {
  * package that already has Lockstep installed; its text files are kept. Throws a `CourseError` if it already
  * holds a course.
  */
-export async function newCourse(folder: string): Promise<string> {
+export async function newCourse(folder: string, pack = packInto): Promise<string> {
   const dir = realPath(folder);
   if (isCourse(dir))
     throw new CourseError(`\`${folder}\` already contains a course`, 'Choose a new or empty folder.');
   const { 'package.json': manifest = '{}', ...files } = (await readFiles(templateDir)) ?? {};
   // First, because it can fail: a folder that has the template's files counts as a course.
-  await writeManifest(dir, JSON.parse(manifest) as Manifest);
+  await writeManifest(dir, JSON.parse(manifest) as Manifest, pack);
   for (const [path, text] of Object.entries(files)) {
     // npm leaves `.gitignore` out of a package, so the template stores it without the dot.
     await writeIfMissing(join(dir, path === 'gitignore' ? '.gitignore' : path), text);
@@ -48,7 +48,7 @@ async function writeIfMissing(path: string, text: string): Promise<void> {
 }
 
 /** Adds what the course needs to its `package.json`. Keeps existing values, except a path that a clone would lack. */
-async function writeManifest(dir: string, template: Manifest): Promise<void> {
+async function writeManifest(dir: string, template: Manifest, pack: typeof packInto): Promise<void> {
   const path = join(dir, 'package.json');
   const existing = JSON.parse((await readSourceFile(path)) ?? '{}') as Manifest;
   // Replace the placeholder test script of `npm init`.
@@ -58,7 +58,7 @@ async function writeManifest(dir: string, template: Manifest): Promise<void> {
   const group = existing.devDependencies?.['lockstep'] === undefined ? 'dependencies' : 'devDependencies';
   const source = existing[group]?.['lockstep'];
   if (source === undefined || !isPortable(source, dir)) {
-    manifest[group] = { ...existing[group], lockstep: `file:${await packInto(dir)}` };
+    manifest[group] = { ...existing[group], lockstep: `file:${await pack(dir)}` };
   }
   await writeFile(path, `${JSON.stringify(manifest, null, 2)}\n`);
   // Without a lock file, `npm install` would adopt the links of `linkPackages` and record their paths in one.

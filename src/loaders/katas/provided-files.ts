@@ -6,7 +6,12 @@
 import { posix } from 'node:path';
 import type { Files } from '../../domain/files.ts';
 import { importCandidates } from '../../grading/compile/import-paths.ts';
-import { importsOf } from './validate-kata.ts';
+
+/** The relative imports of the file at `path`, as paths from the same root, without extensions. */
+export const importsOf = (path: string, text: string): string[] =>
+  [...text.matchAll(/(?:from|import)\s*\(?\s*['"](\.[^'"]+)['"]/g)].map(([, name = '']) =>
+    posix.join(posix.dirname(path), name).replace(/\.[jt]s$/, ''),
+  );
 
 /** Whether `text`, the solution's file at `path`, only re-exports the starter's file at that path. */
 export function reExportsStarter(path: string, text: string): boolean {

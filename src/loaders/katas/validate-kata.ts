@@ -1,7 +1,7 @@
-import { posix } from 'node:path';
 import { isTestFile } from '../../domain/files.ts';
 import type { Files } from '../../domain/files.ts';
 import { privateSuites, suitesOf } from '../../domain/kata/assignment.ts';
+import { importsOf } from './provided-files.ts';
 import type { KataParts } from './kata-parts.ts';
 
 /**
@@ -151,12 +151,6 @@ function unusedSupport({ hidden = {} }: KataParts): string[] {
     .filter((path) => !imported.has(path.replace(/\.ts$/, '')))
     .map((path) => `\`hidden/${path}\` is not imported by any suite: import it or remove it`);
 }
-
-/** The relative imports of the file at `path`, as paths from the same root, without extensions. */
-export const importsOf = (path: string, text: string): string[] =>
-  [...text.matchAll(/(?:from|import)\s*\(?\s*['"](\.[^'"]+)['"]/g)].map(([, name = '']) =>
-    posix.join(posix.dirname(path), name).replace(/\.[jt]s$/, ''),
-  );
 
 function impostorProblems({ kata, solution, impostors }: KataParts): string[] {
   return impostors.flatMap(({ name, where, json, changed }) => {

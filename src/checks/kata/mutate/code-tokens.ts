@@ -55,16 +55,9 @@ function significantChildren(node: ts.Node): ts.Node[] {
   return children.filter((child, index) => {
     if (type && (child === type || children[index + 1] === type)) return false;
     if ([index, index - 1, index - 2].some(opensTypes)) return false;
-    switch (child.kind) {
-      case ts.SyntaxKind.SemicolonToken:
-        return ts.isForStatement(node);
-      case ts.SyntaxKind.CommaToken:
-        return node.kind !== ts.SyntaxKind.SyntaxList;
-      case ts.SyntaxKind.OpenParenToken:
-      case ts.SyntaxKind.CloseParenToken:
-        return !ts.isArrowFunction(node);
-      default:
-        return true;
-    }
+    if (is(index, ts.SyntaxKind.SemicolonToken)) return ts.isForStatement(node);
+    if (is(index, ts.SyntaxKind.CommaToken)) return node.kind !== ts.SyntaxKind.SyntaxList;
+    const isParenthesis = is(index, ts.SyntaxKind.OpenParenToken) || is(index, ts.SyntaxKind.CloseParenToken);
+    return !(isParenthesis && ts.isArrowFunction(node));
   });
 }
