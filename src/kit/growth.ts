@@ -72,6 +72,9 @@ const ATTEMPTS = 3;
 const growthMessage = ([small, large]: readonly [number, number]): string =>
   `over ${MAX_RATIO} times slower with ${large.toLocaleString('en')} entries than with ${small.toLocaleString('en')}`;
 
+/** Whether a text contains a verdict of `growth` other than `'flat'`. Such a verdict rests on measured time. */
+export const reportsGrowth = (text: string): boolean => text.includes('times slower with');
+
 /** In ms: 1 in Firefox, 0.1 in Chromium's Workers, far less in Node. */
 const clockResolution = (): number => {
   let best = Infinity;

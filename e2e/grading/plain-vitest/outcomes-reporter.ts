@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
+import { reportsGrowth } from '../../../src/kit/growth.ts';
 
 /** `grew` is a failure of a measured growth check (`src/kit/growth.ts`). */
 export type TestResult = 'passed' | 'failed' | 'grew';
@@ -13,11 +14,7 @@ export type PlainOutcomes = Record<string, TestResults>;
 
 /** Distinguishes a growth failure from others by the value that the assertion received. */
 export const resultOf = (passed: boolean, received: readonly unknown[]): TestResult =>
-  passed
-    ? 'passed'
-    : received.some((value) => String(value).includes('times slower with'))
-      ? 'grew'
-      : 'failed';
+  passed ? 'passed' : received.some((value) => reportsGrowth(String(value))) ? 'grew' : 'failed';
 
 /** Writes every test's outcome to the file named in `PLAIN_OUTPUT`. */
 export default class OutcomesReporter implements Reporter {

@@ -27,6 +27,14 @@ it('does not compare error messages, since the depth of a stack overflow varies'
   expect(checkDeterminism([run(error('depth 9')), run(error('depth 8'), 1)])).toEqual([]);
 });
 
+it('does not compare the message of a failure that rests on measured time, but still its outcome', () => {
+  const failedWith = (received: string) =>
+    ({ outcome: 'failed', failures: [failure({ received })] }) as const;
+  const grew = failedWith('over 15 times slower with 40,000 entries than with 100');
+  expect(checkDeterminism([run(failedWith('40001')), run(grew, 1)])).toEqual([]);
+  expect(checkDeterminism([run('passed'), run(grew, 1)])).toHaveLength(1);
+});
+
 it('treats a failure and a timeout as equal, and any two timeouts', () => {
   expect(checkDeterminism([run('failed'), run('timeout', 1)])).toEqual([]);
   const timeout = (ms: number) =>

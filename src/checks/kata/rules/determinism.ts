@@ -1,4 +1,5 @@
 import type { StageReport, TestReport } from '../../../domain/report.ts';
+import { reportsGrowth } from '../../../kit/growth.ts';
 import { catchesImpostor } from './check-impostor.ts';
 import { describeTest, testsIn } from './check-reports.ts';
 import type { PlannedRun } from '../plan.ts';
@@ -41,7 +42,9 @@ function describeChange(before: TestReport, after: TestReport): string | undefin
   // Whether a slow submission fails or times out depends on the machine. Either way it is caught.
   if (catchesImpostor(before) && catchesImpostor(after) && before.outcome !== after.outcome) return undefined;
   if (before.outcome !== after.outcome) return `is first ${before.outcome}, then ${after.outcome}`;
-  if (assertionText(before) === assertionText(after)) return undefined;
+  const texts = [before, after].map(assertionText);
+  // Which of several failing steps `growth` reports first depends on the machine's load.
+  if (texts[0] === texts[1] || texts.some(reportsGrowth)) return undefined;
   return 'fails with a different message each time: is a seed missing?';
 }
 
