@@ -43,7 +43,9 @@ function layerOf(file: string): Layer | undefined {
 
 function mayImport(from: Layer, to: Layer): boolean {
   const places = [from.runs, to.runs];
-  return layers.indexOf(to) <= layers.indexOf(from) && !(places.includes('browser') && places.includes('node'));
+  return (
+    layers.indexOf(to) <= layers.indexOf(from) && !(places.includes('browser') && places.includes('node'))
+  );
 }
 
 /** The parts of ESLint's rule API, which Oxlint implements, that the rule uses. */
@@ -61,7 +63,10 @@ const layerRule = {
       if (!from || typeof source?.value !== 'string' || !source.value.startsWith('.')) return;
       const to = layerOf(resolve(dirname(filename), source.value));
       if (to && !mayImport(from, to))
-        context.report({ node: source, message: `${from.name}/ may not import ${to.name}/: see .ci/layers.ts.` });
+        context.report({
+          node: source,
+          message: `${from.name}/ may not import ${to.name}/: see .ci/layers.ts.`,
+        });
     };
     return { 'ImportDeclaration, ImportExpression, ExportNamedDeclaration, ExportAllDeclaration': check };
   },

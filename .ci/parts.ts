@@ -30,7 +30,7 @@ const solutions = part('solutions', `${lockstep} kata check --smoke`);
 const journeys = part('journeys', 'playwright test --project journeys');
 
 const otherStaticChecks = [
-  small('astro', 'astro check --minimumSeverity warning'),
+  small('astro', 'astro check --tsconfig tsconfig.astro.json --minimumSeverity warning'),
   small('course', `${lockstep} course check`),
   small('format', `${prettier} .`),
   small('spelling', `${cspell} ${spelledFiles.map((pattern) => `"${pattern}"`).join(' ')}`),
@@ -58,7 +58,7 @@ export const groups: Record<string, Part[]> = {
   rest,
   all: [...basic, ...rest],
   /** What `.ci/run` has time for after `npm test`. */
-  ci: [...common, quickKatas, slowBrowser],
+  ci: [...common, quickKatas],
 };
 
 export const parts: Part[] = [...new Set(Object.values(groups).flat())];

@@ -54,10 +54,13 @@ test('the editing and language features work, without errors from Monaco', async
     await keyboard.press('F8');
     await expect(page.locator('.marker-widget')).toContainText("'flor' does not exist");
     await keyboard.press('Escape');
-    await keyboard.press(`${modifier}+.`);
-    await page.locator('.action-widget').getByText('Change spelling').first().waitFor();
-    await keyboard.press('Enter');
-    await expect(lines).toContainText('Math.floor');
+    // Monaco closes the menu when new diagnostics arrive, and Enter would then break the line.
+    await expect(async () => {
+      await keyboard.press(`${modifier}+.`);
+      const fix = page.locator('.action-widget').getByText('Change spelling').first();
+      await fix.dispatchEvent('click', {}, { timeout: 5_000 });
+      await expect(lines).toContainText('Math.floor', { timeout: 5_000 });
+    }).toPass({ timeout: 60_000 });
   });
 
   await test.step('hover, references, definition and rename', async () => {

@@ -77,7 +77,7 @@ const summary = (sentence: string): RegExp => new RegExp(sentence.replaceAll(/of
 for (const release of releases) {
   const expected = expectedStateOf(release);
 
-  test(`data stored by ${release} survives the service worker’s start and a browser restart @slow`, async ({
+  test(`data stored by ${release} survives the service worker’s start and a browser restart`, async ({
     restart,
   }) => {
     let page = await restart();

@@ -5,6 +5,7 @@ import { fillEditor } from '../support/kata-page.ts';
 import { startPagesHost } from '../support/pages-host.ts';
 import { buildSite, siteFolder } from '../support/serve.ts';
 import { eraseEverything, restoreStorage } from '../support/stored-data.ts';
+import { untilCached } from '../support/whole-journey.ts';
 
 const base = '/my-course/';
 const folder = join(root, '.cache/site-with-base-path');
@@ -60,6 +61,8 @@ test('two courses on one origin both migrate an earlier release’s data, and sh
   await expect(page.getByText('A copy saved by an earlier version remains')).toBeVisible();
   await page.reload();
   await expect(summary).toContainText('Nothing yet');
+  // Until the outer course has cached a page, it has nothing to remove.
+  await untilCached(page, `${outer}progress/`);
 
   await page.goto(`${inner}progress/`);
   await expect(summary).toContainText(/^4 of .* 2 of \d+ stages/);
