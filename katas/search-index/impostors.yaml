@@ -788,9 +788,10 @@ merges-by-rounded-scores:
   test: merges the hits of shards by their exact scores
   belief: Scores that agree to six decimals are a tie.
   edits:
-    index-of-texts.ts:
-      - find: b.score - a.score ||
-        put: +b.score.toFixed(6) - +a.score.toFixed(6) ||
+    # Scores that differ only by floating-point error keep their order, or a core test would catch it too.
+    search-all.ts:
+      - find: .sort(byRank)
+        put: '.sort((a, b) => Math.abs(a.score - b.score) < 1e-12 ? byRank(a, b) : byRank({ ...a, score: +a.score.toFixed(6) }, { ...b, score: +b.score.toFixed(6) }))'
 
 deletes-in-place-with-empty-merge:
   stage: change
