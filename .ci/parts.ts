@@ -25,9 +25,9 @@ const small = (name: string, command: string): Part => ({ ...part(name, command)
 
 // The type checker reads the types that `astro sync` generates.
 const lint = part('lint', 'astro sync', 'oxlint');
-const unit = part('unit', 'vitest run --project unit --project unit-isolated');
+const unit = part('unit', 'vitest run --project=unit --project=unit-isolated');
 const solutions = part('solutions', `${lockstep} kata check --smoke`);
-const journeys = part('journeys', 'playwright test --project journeys');
+const journeys = part('journeys', 'playwright test --project=journeys');
 
 const otherStaticChecks = [
   small('astro', 'astro check --tsconfig tsconfig.astro.json --minimumSeverity warning'),
@@ -39,14 +39,14 @@ const lintLanguages = {
   ...small('lint-languages', 'bash .ci/lint-languages'),
   needs: ['ruff', 'mypy', 'go'],
 };
-const integration = part('integration', 'vitest run --project integration');
-const languages = part('languages', 'vitest run --project languages');
-const suites = part('suites', 'vitest run --project suites');
+const integration = part('integration', 'vitest run --project=integration');
+const languages = part('languages', 'vitest run --project=languages');
+const suites = part('suites', 'vitest run --project=suites');
 const katas = part('katas', `${lockstep} kata check`);
 const quickKatas = part('katas-quick', `${lockstep} kata check --quick`);
 const challenges = part('challenges', `${lockstep} challenge check`);
-const browser = part('browser', 'playwright test --project browser');
-const slowBrowser = part('browser-slow', 'playwright test --project slow');
+const browser = part('browser', 'playwright test --project=browser');
+const slowBrowser = part('browser-slow', 'playwright test --project=slow');
 
 const basic = [unit, solutions, journeys, lint];
 const common = [...otherStaticChecks, lintLanguages, integration, languages, suites, challenges, browser];
