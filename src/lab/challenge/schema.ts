@@ -1,4 +1,5 @@
 /** The files of a challenge. `content/guide/challenges.md` explains them. */
+import { isRecord } from '../../domain/is-record.ts';
 import { z } from '../../domain/zod.ts';
 import { componentId } from '../model/call.ts';
 import { changeSchema, faultSchema, objectiveSchema } from '../model/design.ts';
@@ -126,11 +127,20 @@ const scenarioSchema = z.strictObject({
   load: z.number().min(0.01).max(10_000).default(1),
   seconds,
   faults: z.array(faultSchema).default([]),
+  explore: z
+    .strictObject({ pauseMs: z.number().min(10).max(5_000).describe('how long a pause or an outage lasts') })
+    .optional()
+    .describe('tries every fault at every call of the workload’s stories, instead of running traffic'),
   why: sentence.describe('shown after a failure: what happened, and where to look'),
 });
 
+/** A search lasts as long as its stories, so it needs no `seconds`. */
+function withSearchLength(written: unknown): unknown {
+  return isRecord(written) && written['explore'] ? { seconds: 1, ...written } : written;
+}
+
 /** The schema of `scenarios.yaml`: the hidden scenarios by ID. */
-export const scenariosSchema = z.record(slugSchema, scenarioSchema);
+export const scenariosSchema = z.record(slugSchema, z.preprocess(withSearchLength, scenarioSchema));
 export type Scenario = z.infer<typeof scenarioSchema> & { id: string };
 
 const handlerEditSchema = z.strictObject({ replace: z.string().min(1), with: z.string() });

@@ -84,7 +84,12 @@ export function tellStory(title: string, evidence: readonly Trail[], line?: numb
   });
   const start = trails[0]?.sentAt ?? 0;
   const inOrder = steps.sort((a, b) => a.atMs - b.atMs).map((step) => ({ ...step, atMs: step.atMs - start }));
-  return { title, line, steps: inOrder };
+  const requests = trails.map((trail, index) => ({
+    label: String.fromCharCode(65 + index),
+    name: trail.steps[0]?.call ?? '',
+    isJob: false,
+  }));
+  return { title, line, requests, steps: inOrder, decisive: Math.max(0, inOrder.length - 1) };
 }
 
 function describe({ at, handler, line, call, args = [], result, note }: Step, request: string): StoryStep {

@@ -1,19 +1,46 @@
 /** What a run with handlers reports about them. Lines are those of `handlers.ts`. */
 
-/** One thing that happened on behalf of a request. */
+/** A row, a cache entry or an object, as short texts by column. Any other value has the one column `value`. */
+export type StoryValue = Record<string, string>;
+
+/** A row, a cache entry or an object that a step read or wrote. */
+export interface StoryRow {
+  /** Such as `seats A1, 4`. It is the same in every step. */
+  name: string;
+  /** Absent if it did not exist. For a read, both are what the read saw. */
+  before?: StoryValue;
+  after?: StoryValue;
+  isWrite: boolean;
+}
+
+/** One thing that happened on behalf of a request, or to a component. */
 export interface StoryStep {
   /** From the first step of the story. */
   atMs: number;
-  /** The label of the request: `A`, `B`, … */
+  /** The label of the request: `A`, `B`, … It is empty for what happens to a component, such as a restart. */
   request: string;
   /** The handler that made the call. The client's steps have none. */
   handler?: string;
   line?: number;
+  /** The ID of the component that a call goes to, or that the step happens to. */
+  component?: string;
   /** Such as `db.seats.get({ seat: 4 })`, and what it returned. */
   code?: string;
   result?: string;
   /** In words, such as `from a replica that is behind`. */
   note?: string;
+  /** Set if `note` describes a fault: something that a design must survive, and that is no mistake of its line. */
+  isFault?: boolean;
+  /** At most a few, with only the columns that matter. */
+  rows?: StoryRow[];
+}
+
+/** A client's request with all that was done for it, or one run of a scheduled job. */
+export interface StoryRequest {
+  label: string;
+  /** The name of the operation, or of the job's queue. */
+  name: string;
+  isJob: boolean;
 }
 
 /** The requests that show a failure, with their interleaved calls. */
@@ -21,7 +48,20 @@ export interface HandlerStory {
   title: string;
   /** The line at fault, if an exception names one. */
   line?: number;
+  requests: StoryRequest[];
   steps: StoryStep[];
+  /** The index of the step that best explains the failure. */
+  decisive: number;
+}
+
+/** What a search for faults has tried. */
+export interface SearchSummary {
+  stories: number;
+  histories: number;
+  /** How many histories it left out, because the design makes too many calls. */
+  skipped: number;
+  /** The title of the story whose history failed. */
+  failedIn?: string;
 }
 
 /** One call in a handler, over a whole run. */
@@ -49,4 +89,6 @@ export interface HandlerFindings {
   advice?: { text: string; line?: number };
   /** The first lines that handlers printed. */
   log: string[];
+  /** Set if the scenario is a search. Its result then has no traffic and no measurements. */
+  search?: SearchSummary;
 }
