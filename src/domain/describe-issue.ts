@@ -11,13 +11,22 @@ export function describeIssue(issue: Issue, raw: unknown): string {
     return `${keys.join(', ')} ${keys.length === 1 ? 'is not a field' : 'are not fields'} of this file: remove or rename`;
   }
   const name = path === '' ? 'the file' : `\`${path}\``;
+  if (issue.code === 'invalid_key')
+    return `${name} has an invalid name: it ${demand(issue.issues[0] ?? issue)}`;
   const found = issue.path.reduce<unknown>((value, key) => (value as Record<PropertyKey, unknown>)[key], raw);
-  if (found === undefined) return `${name} is missing: it must be ${allowed(issue)}`;
-  return `${name} is \`${clip(JSON.stringify(found))}\`: it must be ${allowed(issue)}`;
+  if (found === undefined) return `${name} is missing: it ${demand(issue)}`;
+  return `${name} is \`${clip(JSON.stringify(found))}\`: it ${demand(issue)}`;
 }
 
 const appendKey = (path: string, key: PropertyKey): string =>
   typeof key === 'number' ? `${path}[${String(key)}]` : `${path}${path === '' ? '' : '.'}${String(key)}`;
+
+/** A schema's own message is either what is allowed, or a clause such as "must end with a full stop". */
+const demand = (issue: Issue): string =>
+  /^(must|has|is) /.test(issue.message) && !isBuiltIn(issue) ? issue.message : `must be ${allowed(issue)}`;
+
+const isBuiltIn = ({ code }: Issue): boolean =>
+  ['invalid_type', 'invalid_value', 'too_small', 'too_big'].includes(code);
 
 function allowed(issue: Issue): string {
   if (issue.code === 'invalid_type')
@@ -26,7 +35,7 @@ function allowed(issue: Issue): string {
     return `one of ${issue.values.map((value) => `\`${String(value)}\``).join(', ')}`;
   if (issue.code === 'too_small') return `at least ${bound(issue.minimum, issue.origin)}`;
   if (issue.code === 'too_big') return `at most ${bound(issue.maximum, issue.origin)}`;
-  return issue.message.replace(/^must be /, '');
+  return issue.message;
 }
 
 function bound(limit: number | bigint, origin: string): string {

@@ -1,13 +1,29 @@
+import { isRecord } from '../../domain/is-record.ts';
 import { z } from '../../domain/zod.ts';
 
-const name = z
+const spelling = 'must be a lower-case letter followed by at most 23 letters, digits or underscores';
+const isReserved = (text: string): boolean =>
+  text in Object.prototype || ['transaction', 'then'].includes(text);
+
+/** The name of a table or a column. */
+export const nameSchema = z
   .string()
-  .regex(
-    /^[a-z][a-zA-Z0-9_]{0,23}$/,
-    'must start with a lower-case letter and have at most 24 letters and digits',
-  )
-  .refine((text) => !(text in Object.prototype || ['transaction', 'then'].includes(text)), 'is reserved');
-const columnList = z.array(name).max(4);
+  .regex(/^[a-z][a-zA-Z0-9_]{0,23}$/, spelling)
+  .refine((text) => !isReserved(text), 'must be a name that is not reserved');
+
+/** Values by name. Zod skips the key `__proto__`, so a table or a column of that name would silently vanish. */
+function byName<Value extends z.ZodType>(value: Value): z.ZodType<Record<string, z.output<Value>>> {
+  const refuseProto = (input: unknown, context: z.RefinementCtx): unknown => {
+    if (isRecord(input) && Object.hasOwn(input, '__proto__')) {
+      const issues = nameSchema.safeParse('__proto__').error?.issues ?? [];
+      context.addIssue({ code: 'invalid_key', origin: 'record', issues, path: ['__proto__'] });
+    }
+    return input;
+  };
+  return z.preprocess(refuseProto, z.record(nameSchema, value));
+}
+
+const columnList = z.array(nameSchema).max(4);
 
 /** With `?`, a column may be null. `json` holds any value, and cannot be part of a key or an index. */
 export const columnTypes = ['string', 'number', 'boolean', 'json', 'string?', 'number?', 'boolean?'] as const;
@@ -17,7 +33,7 @@ export const tableLimits = { tables: 12, columns: 16, indexes: 4 } as const;
 
 /** The primary key is the partition key followed by the sort key. An index is local to each shard. */
 export const tableSchema = z.strictObject({
-  columns: z.record(name, z.enum(columnTypes)).default({}),
+  columns: byName(z.enum(columnTypes)).default({}),
   partitionKey: columnList.default([]),
   sortKey: columnList.default([]),
   indexes: z
@@ -27,7 +43,7 @@ export const tableSchema = z.strictObject({
 });
 export type TableDefinition = z.infer<typeof tableSchema>;
 
-export const tablesSchema = z.record(name, tableSchema);
+export const tablesSchema = byName(tableSchema);
 export type Tables = z.infer<typeof tablesSchema>;
 
 /** Why the tables of a database cannot be created, as sentences. A table that is being edited may be incomplete. */

@@ -1,4 +1,4 @@
-import { tablesSchema, type TableDefinition } from '../../model/tables.ts';
+import { nameSchema, type TableDefinition } from '../../model/tables.ts';
 
 /** Renames an entry in its place or, without `to`, removes it. */
 export function renameKey<Value>(record: Record<string, Value>, from: string, to = ''): typeof record {
@@ -22,6 +22,6 @@ export function renameColumn(table: TableDefinition, from: string, to?: string):
 /** Why a table or a column cannot have this name. Empty if it can. */
 export function nameProblem(name: string, taken: object): string {
   if (Object.hasOwn(taken, name)) return `“${name}” is taken.`;
-  const { error } = tablesSchema.keyType.safeParse(name);
+  const { error } = nameSchema.safeParse(name);
   return error ? `“${name}” ${error.issues[0]?.message ?? ''}.` : '';
 }
