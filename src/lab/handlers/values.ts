@@ -5,6 +5,9 @@ import type { MediaFile } from './handler-api.ts';
 /** A handler has used the API wrongly. Like any `TypeError`, it ends the run. */
 export class UsageError extends TypeError {}
 
+/** A value or a batch is too large. That depends on the data, so a handler may catch it and do without the call. */
+export class LimitError extends UsageError {}
+
 const files = new WeakSet<object>();
 
 export function createFile(kb: number): MediaFile {
@@ -26,6 +29,7 @@ export interface SizeLimit {
 }
 
 const maxDepth = 16;
+const ordinaryProperty = { configurable: true, enumerable: true, writable: true };
 let [bytes, fileBytes] = [0, 0];
 
 /** Copies a value from a handler and measures it. Throws a `UsageError` if JSON could not hold it, or it is too large. */
@@ -41,7 +45,7 @@ function copyChecked(value: unknown, limit: SizeLimit, depth: number): unknown {
   else bytes += typeof value === 'string' ? value.length + 2 : isFile ? (value as MediaFile).kb * 1_000 : 8;
   if (bytes > limit.maxKb * 1_000) {
     const size = limit.maxKb < 1_000 ? `${limit.maxKb} kB` : `${limit.maxKb / 1_000} MB`;
-    throw new UsageError(`${limit.what} is larger than the limit of ${size}.`);
+    throw new LimitError(`${limit.what} is larger than the limit of ${size}.`);
   }
   if (value === null || isFile || ['string', 'number', 'boolean', 'undefined'].includes(typeof value))
     return value;
@@ -62,7 +66,10 @@ function copyChecked(value: unknown, limit: SizeLimit, depth: number): unknown {
   for (const key of Object.keys(value)) {
     const inner: unknown = (value as typeof object)[key];
     if (key.length > 24) bytes += key.length;
-    if (inner !== undefined && key !== '__proto__') object[key] = copyChecked(inner, limit, depth + 1);
+    if (inner === undefined) continue;
+    // Assigning to this key would replace the prototype, unless the object has such a property of its own.
+    if (key === '__proto__') Object.defineProperty(object, key, ordinaryProperty);
+    object[key] = copyChecked(inner, limit, depth + 1);
   }
   return object;
 }
@@ -75,6 +82,21 @@ export function copy<Value>(value: Value): Value {
   for (const key in object) if (typeof object[key] === 'object') object[key] = copy(object[key]);
   return object;
 }
+
+/** Compares values that have been through `measure`. The order of an object's keys does not matter. */
+export function areEqual(a: unknown, b: unknown): boolean {
+  if (a === b || Object.is(a, b)) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  const entries = Object.entries(a);
+  if (Array.isArray(a) !== Array.isArray(b) || entries.length !== Object.keys(b).length) return false;
+  return entries.every(([key, inner]) => Object.hasOwn(b, key) && areEqual(inner, Reflect.get(b, key)));
+}
+
+/** When a TTL ends. It starts at the handler's `Date.now()`, so that `expiresAt - Date.now()` ends at `expiresAt`. */
+export const endOf = (ttlMs: number | undefined, now: number): number =>
+  Math.floor(now) + (ttlMs ?? Infinity);
+
+export const listOf = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
 /** FNV-1a with MurmurHash3's finaliser, so that similar keys land on unrelated shards. */
 export function hashText(text: string): number {
@@ -97,22 +119,25 @@ export function freezeClasses(...classes: readonly { prototype: object }[]): voi
   }
 }
 
-freezeClasses(UsageError);
+freezeClasses(UsageError, LimitError);
 
 export function expectKey(key: unknown): string {
   if (typeof key === 'string' && key.length <= 1_000) return key;
-  throw new UsageError(`A key must be a string of at most 1,000 characters, but it is ${print(key)}.`);
+  const problem = `A key must be a string of at most 1,000 characters, but it is ${print(key)}.`;
+  throw typeof key === 'string' ? new LimitError(problem) : new UsageError(problem);
 }
 
 /** A prototype that supplies any missing member, which throws when it is used. A handler may ask for more than it uses. */
 export function explainMissing(describe: (name: string) => string): object {
-  const trap = (get: (name: string) => unknown): object =>
-    new Proxy(Object.freeze({}), {
+  const trap = (target: object, get: (name: string) => unknown): object =>
+    new Proxy(Object.freeze(target), {
       get: (_, name) => (typeof name === 'symbol' || name === 'then' ? undefined : get(name)),
     });
-  return trap((name) =>
-    trap(() => {
+  return trap({}, (name) => {
+    const refuse = (): never => {
       throw new UsageError(describe(name));
-    }),
-  );
+    };
+    // The member may be called, or asked for members of its own.
+    return trap(refuse, refuse);
+  });
 }

@@ -1,59 +1,41 @@
 /** A cache with real values. `handler-api.ts` documents what a handler can call. */
 import { print } from '../../../kit/print.ts';
-import type { ComponentState, Contents, Instance } from '../../engine/core/state.ts';
-import type { ComponentOf } from '../../model/components.ts';
 import type { Call, Invocation } from '../invocation.ts';
 import type { Reply } from '../task.ts';
-import type { Trail } from '../trail.ts';
-import { codeName, expectKey, freezeClasses, hashText, measure, UsageError, type Sized } from '../values.ts';
+import { codeName, expectKey, LimitError, measure, UsageError, type Sized } from '../values.ts';
+import type { CacheNodes, Entry } from './cache-nodes.ts';
+import { conditionOf, limit, listIn, numberIn, sortedSetIn, valueIn } from './cache-values.ts';
+import { checkOptions, expectType, sealClient, types } from './options.ts';
+import { bytesOf, expectMember, expectScored, SortedSet } from './sorted-set.ts';
 
-interface Entry extends Sized {
-  expiresAt: number;
-  writer: readonly Trail[];
-}
+export { CacheNodes } from './cache-nodes.ts';
 
-/** In units of the service time: each key of a batch after the first. */
+/** In units of the service time: each key of a batch after the first, and each member of a sorted set after the first. */
 export const keyCost = 0.1;
-const limit = { what: 'A cached value', maxKb: 1_000 };
+const memberCost = 0.01;
 const maxKeys = 10_000;
 
-export class CacheNodes implements Contents {
-  readonly component: ComponentState;
-  /** In the order of use, the oldest first. */
-  readonly #nodes: Map<string, Entry>[];
+const ttlOptions = { ttlMs: types.duration };
+const deleteOptions = { ifEquals: types.anything };
+const setOptions = { ...ttlOptions, ifAbsent: types.boolean, ...deleteOptions };
+const addOptions = { max: types.capacity, ifPresent: types.boolean, ...ttlOptions };
+const rangeOptions = { offset: types.count, limit: types.count, descending: types.boolean };
 
-  constructor(component: ComponentState) {
-    this.component = component;
-    this.#nodes = component.instances.map(() => new Map());
-  }
+const readMethods = ['get', 'getMany', 'sortedRange', 'sortedScore'];
 
-  crashed({ index }: Instance): void {
-    this.#nodes[index]?.clear();
-  }
+const expectAmount = (given: unknown = 1): number => expectType('The amount to add', given, types.finite);
+const costOfMembers = (count: number): number => memberCost * Math.max(0, count - 1);
 
-  nodeOf(key: string): number {
-    return hashText(key) % this.#nodes.length;
-  }
-
-  get(key: string, now: number): Entry | undefined {
-    const entry = this.#nodes[this.nodeOf(key)]?.get(key);
-    const live = entry && entry.expiresAt > now ? entry : undefined;
-    if (entry) this.set(key, live);
-    return live;
-  }
-
-  set(key: string, entry: Entry | undefined): void {
-    const node = this.#nodes[this.nodeOf(key)] as Map<string, Entry>;
-    node.delete(key);
-    if (entry) node.set(key, entry);
-    if (node.size > (this.component.config as ComponentOf<'cache'>).entries)
-      node.delete(node.keys().next().value as string);
-  }
-}
+/** What a call does at each of its keys. The `size` of the reply is what that adds to the service time of a read. */
+type Use = (key: string, entry: Entry | undefined, call: Call) => Reply;
 
 export class CacheClient {
   readonly #cache: CacheNodes;
   readonly #invocation: Invocation;
+
+  static {
+    sealClient(this, 'A cache', (client) => client.#invocation);
+  }
 
   constructor(cache: CacheNodes, invocation: Invocation) {
     this.#cache = cache;
@@ -61,78 +43,169 @@ export class CacheClient {
   }
 
   get(key: unknown): Promise<unknown> {
-    return this.#call('get', [key], [key], 0, (each, entry) => this.#lookUp(each, entry));
+    return this.#call('get', [key], [key], (each, entry) => this.#lookUp(each, entry));
   }
 
   getMany(keys: unknown): Promise<unknown[]> {
     if (!Array.isArray(keys))
       throw new UsageError(`\`getMany\` needs an array of keys, but got ${print(keys)}.`);
-    return this.#call('getMany', [[...keys]], keys, 0, (each, entry) => this.#lookUp(each, entry));
+    return this.#call('getMany', [[...keys]], keys, (each, entry) => this.#lookUp(each, entry));
   }
 
-  set(key: unknown, given: unknown, options?: { ttlMs?: number; ifAbsent?: boolean }): Promise<boolean> {
+  set(key: unknown, given: unknown, options: unknown): Promise<boolean> {
     const sized = measure(given, limit);
-    const settings = measure(options, limit).value;
-    return this.#call('set', [key, sized.value, settings], [key], sized.kb, (each, entry, { step }) => {
-      if (entry && settings?.ifAbsent) return { value: false };
-      this.#invocation.checkRace(this.#cache.component.id + each, entry?.value, entry?.writer, step);
-      this.#store(each, sized, this.#invocation.run.now() + Number(settings?.ttlMs ?? Infinity));
+    const settings = checkOptions('set', options, setOptions);
+    const isExpected = conditionOf(settings);
+    const use: Use = (each, entry, { step }) => {
+      if ((entry && settings?.ifAbsent) || !isExpected(entry)) return { value: false };
+      const isBlind = settings?.ifEquals === undefined;
+      const id = this.#cache.component.id + each;
+      if (isBlind) this.#invocation.checkRace(id, entry?.value, entry?.writer, step);
+      this.#store(each, sized, undefined, settings?.ttlMs);
       return { value: true };
+    };
+    return this.#call('set', [key, sized.value, measure(settings, limit).value], [key], use, sized.kb);
+  }
+
+  delete(key: unknown, options: unknown): Promise<boolean | undefined> {
+    const settings = checkOptions('delete', options, deleteOptions);
+    const isExpected = conditionOf(settings);
+    return this.#call('delete', [key, measure(settings, limit).value], [key], (each, entry) => {
+      const isDeleted = entry !== undefined && isExpected(entry);
+      if (isDeleted) this.#cache.set(each, undefined);
+      return settings ? { value: isDeleted } : {};
     });
   }
 
-  delete(key: unknown): Promise<void> {
-    return this.#call('delete', [key], [key], 0, (each) => (this.#cache.set(each, undefined), {}));
-  }
-
-  increment(key: unknown, amount: unknown = 1): Promise<number> {
-    const added = Number(amount);
-    return this.#call('increment', [key, added], [key], 0, (each, entry) => {
-      const value = Number(entry?.value ?? 0) + added;
-      this.#store(each, { value, kb: 0.008 }, entry?.expiresAt);
+  increment(key: unknown, given: unknown, options: unknown): Promise<number> {
+    const amount = expectAmount(given);
+    const settings = checkOptions('increment', options, ttlOptions);
+    return this.#call('increment', [key, amount, settings], [key], (each, entry) => {
+      const value = numberIn(each, entry) + amount;
+      this.#store(each, { value, kb: 0.008 }, entry, settings?.ttlMs);
       return { value };
     });
   }
 
-  prepend(keys: unknown, given: unknown, options?: { max?: number; ifPresent?: boolean }): Promise<void> {
+  prepend(keys: unknown, given: unknown, options: unknown): Promise<void> {
     const { value, kb } = measure(given, limit);
-    const [all, settings] = [[keys].flat(), measure(options, limit).value];
-    const max = Number(settings?.max);
-    if (!(max >= 1 && max * kb <= limit.maxKb))
-      throw new UsageError('`prepend` needs a `max` that keeps the list within 1 MB.');
-    return this.#call('prepend', [all, value, settings], all, kb, (each, entry) => {
+    const settings = checkOptions('prepend', options, addOptions);
+    const max = settings?.max ?? Infinity;
+    const problem = '`prepend` needs a `max` that keeps the list within 1 MB.';
+    if (max === Infinity) throw new UsageError(problem);
+    if (max * kb > limit.maxKb) throw new LimitError(problem);
+    const all = [keys].flat();
+    const use: Use = (each, entry) => {
       if (!entry && settings?.ifPresent) return {};
-      const list = [value, ...(Array.isArray(entry?.value) ? entry.value.slice(0, max - 1) : [])];
-      this.#store(each, { value: list, kb: list.length * kb }, entry?.expiresAt);
+      const list = [value, ...listIn(each, entry).slice(0, max - 1)];
+      this.#store(each, { value: list, kb: list.length * kb }, entry, settings?.ttlMs);
+      return {};
+    };
+    return this.#call('prepend', [all, value, settings], all, use, kb);
+  }
+
+  sortedAdd(keys: unknown, members: unknown, options: unknown): Promise<void> {
+    const { value: items, kb } = measure([members].flat().map(expectScored), limit);
+    const settings = checkOptions('sortedAdd', options, addOptions);
+    const all = [keys].flat();
+    const use: Use = (each, entry) => {
+      if (!entry && settings?.ifPresent) return {};
+      const set = sortedSetIn(each, entry) ?? new SortedSet();
+      for (const item of items) set.add(item);
+      set.trim(settings?.max ?? Infinity);
+      this.#invocation.run.work += items.length / 20;
+      this.#storeSorted(each, set, entry, settings?.ttlMs);
+      return {};
+    };
+    return this.#call('sortedAdd', [all, items, settings], all, use, kb, costOfMembers(items.length));
+  }
+
+  sortedIncrement(key: unknown, name: unknown, given: unknown, options: unknown): Promise<number> {
+    const member = expectMember(name);
+    const amount = expectAmount(given);
+    const settings = checkOptions('sortedIncrement', options, ttlOptions);
+    return this.#call('sortedIncrement', [key, member, amount, settings], [key], (each, entry) => {
+      const set = sortedSetIn(each, entry) ?? new SortedSet();
+      const score = (set.scoreOf(member) ?? 0) + amount;
+      set.add({ member, score });
+      this.#storeSorted(each, set, entry, settings?.ttlMs);
+      return { value: score };
+    });
+  }
+
+  sortedRemove(keys: unknown, name: unknown): Promise<void> {
+    const member = expectMember(name);
+    const all = [keys].flat();
+    return this.#call('sortedRemove', [all, member], all, (each, entry) => {
+      const set = sortedSetIn(each, entry);
+      set?.remove(member);
+      if (set) this.#storeSorted(each, set, entry, undefined);
       return {};
     });
   }
 
+  sortedRange(key: unknown, options: unknown): Promise<unknown> {
+    const settings = checkOptions('sortedRange', options, rangeOptions);
+    const { offset = 0, limit: count = Infinity, descending = false } = settings ?? {};
+    return this.#call('sortedRange', [key, settings], [key], (each, entry) => {
+      this.#countLookUp(entry);
+      const items = sortedSetIn(each, entry)?.range(offset, count, descending);
+      if (!items) return {};
+      const bytes = items.reduce((sum, { member }) => sum + bytesOf(member), 0);
+      this.#invocation.run.work += items.length / 20;
+      return { value: items, kb: bytes / 1_000, size: costOfMembers(items.length) };
+    });
+  }
+
+  sortedScore(key: unknown, name: unknown): Promise<number | undefined> {
+    const member = expectMember(name);
+    return this.#call('sortedScore', [key, member], [key], (each, entry) => {
+      this.#countLookUp(entry);
+      return { value: sortedSetIn(each, entry)?.scoreOf(member) };
+    });
+  }
+
+  #countLookUp(entry: Entry | undefined): void {
+    this.#cache.component.metrics[entry ? 'hits' : 'misses'] += 1;
+  }
+
   #lookUp(key: string, entry: Entry | undefined): Reply {
-    const { id, metrics } = this.#cache.component;
-    if (entry) metrics.hits += 1;
-    else metrics.misses += 1;
-    this.#invocation.seen.set(id + key, entry?.value);
+    const value = valueIn(key, entry);
+    this.#countLookUp(entry);
+    this.#invocation.seen.set(this.#cache.component.id + key, value);
     this.#invocation.run.work += (entry?.kb ?? 0) / 4;
     return entry ?? {};
   }
 
-  #store(key: string, sized: Sized, expiresAt = Infinity): void {
-    this.#invocation.seen.delete(this.#cache.component.id + key);
-    this.#cache.set(key, { ...sized, expiresAt, writer: this.#invocation.causes });
+  /** A change to an entry keeps its expiry, so `ttlMs` applies only if there is no `changed` entry. */
+  #store(key: string, sized: Sized, changed: Entry | undefined, ttlMs: number | undefined): void {
+    const { run, seen, causes } = this.#invocation;
+    const expiresAt = changed?.expiresAt ?? run.now() + (ttlMs ?? Infinity);
+    seen.delete(this.#cache.component.id + key);
+    this.#cache.set(key, expiresAt > run.now() ? { ...sized, expiresAt, writer: causes } : undefined);
   }
 
-  /** Sends one task to each node that has some of the keys. */
+  #storeSorted(key: string, set: SortedSet, changed: Entry | undefined, ttlMs: number | undefined): void {
+    if (set.kb > limit.maxKb)
+      throw new UsageError(
+        `The sorted set at ${print(key)} is larger than 1 MB: give \`sortedAdd\` a \`max\`.`,
+      );
+    this.#store(key, { value: set, kb: set.kb }, changed, ttlMs);
+  }
+
+  /** Sends one task to each node that has some of the keys. `sizeOfEach` is what a write adds to the service time at each key. */
   #call(
     method: string,
     args: unknown[],
     given: readonly unknown[],
-    kb: number,
-    use: (key: string, entry: Entry | undefined, call: Call) => Reply,
+    use: Use,
+    kb = 0,
+    sizeOfEach = 0,
   ): Promise<never> {
-    const [cache, { run }] = [this.#cache, this.#invocation];
+    const cache = this.#cache;
+    const { run } = this.#invocation;
     const to = cache.component;
-    if (given.length > maxKeys) throw new UsageError('A call to a cache takes at most 10,000 keys.');
+    if (given.length > maxKeys) throw new LimitError('A call to a cache takes at most 10,000 keys.');
     const keys = given.map(expectKey);
     const byNode = new Map<number, number[]>();
     keys.forEach((key, at) => byNode.get(cache.nodeOf(key))?.push(at) ?? byNode.set(cache.nodeOf(key), [at]));
@@ -141,15 +214,19 @@ export class CacheClient {
       const values = new Array<unknown>(keys.length);
       if (call.site) call.site.keys += keys.length;
       const sent = [...byNode].map(async ([shard, positions]) => {
+        // What a range costs is known only when it has been read.
+        const isSized = method !== 'sortedRange';
+        const size = 1 + keyCost * (positions.length - 1) + sizeOfEach * positions.length;
         const serve = (): Reply => {
           const replies = positions.map((at) =>
             use(keys[at] as string, cache.get(keys[at] as string, run.now()), call),
           );
-          return { value: replies, kb: replies.reduce((sum, reply) => sum + (reply.kb ?? 0), 0) };
+          const replyKb = replies.reduce((sum, reply) => sum + (reply.kb ?? 0), 0);
+          return { value: replies, kb: replyKb, size: size + (replies[0]?.size ?? 0) };
         };
-        const size = 1 + keyCost * (positions.length - 1);
-        const isWrite = !method.startsWith('get');
-        const { value } = await call.send({ kind: 'store', to, shard, kb, isWrite, size, run: serve });
+        const isWrite = !readMethods.includes(method);
+        const task = { to, shard, kb, isWrite, size: isSized ? size : undefined, run: serve };
+        const { value = [] } = await call.send({ kind: 'store', ...task });
         positions.forEach((at, index) => (values[at] = (value as Reply[])[index]?.value));
       });
       await Promise.all(sent);
@@ -157,4 +234,3 @@ export class CacheClient {
     });
   }
 }
-freezeClasses(CacheClient);

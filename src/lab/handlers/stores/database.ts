@@ -2,10 +2,10 @@
 import { print } from '../../../kit/print.ts';
 import type { ComponentState, Contents, Instance } from '../../engine/core/state.ts';
 import type { Tables } from '../../model/tables.ts';
-import type { Invocation } from '../invocation.ts';
+import type { Invocation, RunState } from '../invocation.ts';
 import { relevance, type Step } from '../trail.ts';
 import { measure } from '../values.ts';
-import { Shard, type Change } from './shard.ts';
+import { expiryOf, Shard, type Change } from './shard.ts';
 import type { Row } from './sorted-rows.ts';
 import { TableShape } from './table-shape.ts';
 
@@ -42,6 +42,16 @@ export class Database implements Contents {
   readonly shards: readonly Shard[];
   readonly #history = new Map<string, RowHistory>();
   readonly #writers = new WeakMap<Change, Invocation>();
+  /** Counts the changes of the primaries, so that a transaction checks only what may have changed. */
+  version = 0;
+  /** The version of each table's last commit, by shard. */
+  readonly #committedAt = new Map<TableShape, number[]>();
+  /** The version at which rows last vanished without a commit. */
+  #vanishedAt = 0;
+  /** The time of the current statement. */
+  #now = 0;
+  /** Set once a row has a TTL. Its clock tells which rows are left in the end. */
+  #runWithTtls: RunState | undefined;
 
   constructor(component: ComponentState, tables: Tables) {
     this.component = component;
@@ -55,6 +65,17 @@ export class Database implements Contents {
     return this.shards[table.shardOf(key)] as Shard;
   }
 
+  /** Must precede every statement: deletes the expired rows of the primaries. */
+  advanceTo(now: number): void {
+    this.#now = now;
+    if (!this.#runWithTtls) return;
+    for (const { primary } of this.shards) if (primary.expire(now)) this.#noteVanishedRows();
+  }
+
+  hasChangedSince(version: number, table: TableShape, shard: number): boolean {
+    return Math.max(this.#vanishedAt, this.#committedAt.get(table)?.[shard] ?? 0) > version;
+  }
+
   /** Gives the replicas the initial data. */
   start(): void {
     for (const shard of this.shards) shard.follow(0, this.component.copies);
@@ -66,6 +87,7 @@ export class Database implements Contents {
 
   promoted({ shard, copy }: Instance): void {
     const lost = this.shards[shard]?.follow(copy, this.component.copies) ?? [];
+    this.#noteVanishedRows();
     for (const writer of new Set(lost.map((change) => this.#writers.get(change))))
       writer?.note(`${this.component.id} fails over to a replica that lacks this write`, relevance.lost);
   }
@@ -74,8 +96,9 @@ export class Database implements Contents {
   apply(write: Write): WriteResult {
     const { primary } = this.shardOf(write);
     const before = primary.get(write.table, write.key);
-    const after = write.change(before);
-    if (after === false) return 'unchanged';
+    const row = write.change(before);
+    if (row === false) return 'unchanged';
+    const after = expiryOf(row) > this.#now ? row : undefined;
     const change = { table: write.table, before, after };
     if (primary.violatesUnique(change)) return 'taken';
     primary.apply(change);
@@ -91,11 +114,17 @@ export class Database implements Contents {
     if (typeof result === 'string') return;
     const id = this.component.id + write.table.idOf(write.key);
     const history = this.#historyOf(write);
-    if (write.isBlind) writer.checkRace(id, result.before, history.writer?.causes, step);
+    const sawExpiredRow = expiryOf(writer.seen.get(id) as Row | undefined) <= this.#now;
+    if (write.isBlind && !sawExpiredRow) writer.checkRace(id, result.before, history.writer?.causes, step);
     writer.seen.delete(id);
     history.writer = writer;
     if (writer.run.isLive) this.#writers.set(result, writer);
+    if (expiryOf(result.after) !== Infinity) this.#runWithTtls = writer.run;
     this.shardOf(write).commit(result);
+    this.version += 1;
+    const versions = this.#committedAt.get(write.table) ?? [];
+    versions[write.table.shardOf(write.key)] = this.version;
+    this.#committedAt.set(write.table, versions);
   }
 
   /** The row that a request with these writes locks. Of several, the one that is written most often stands for all. */
@@ -107,11 +136,17 @@ export class Database implements Contents {
 
   /** Without replicas. */
   get storedKb(): number {
+    if (this.#runWithTtls) this.advanceTo(this.#runWithTtls.now());
     let kb = 0;
     const add = (row: Row): boolean => ((kb += measure(row, { what: 'A row', maxKb: Infinity }).kb), true);
     for (const { primary } of this.shards)
       for (const table of this.tables) primary.indexesOf(table)[0]?.scan(() => 0, false, add);
     return kb;
+  }
+
+  #noteVanishedRows(): void {
+    this.version += 1;
+    this.#vanishedAt = this.version;
   }
 
   #historyOf({ table, key }: Write): RowHistory {

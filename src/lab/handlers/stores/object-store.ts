@@ -4,17 +4,25 @@ import type { Call, Invocation, RunState } from '../invocation.ts';
 import { destinationsOf } from '../routes.ts';
 import type { HandlerTask, Reply, StoreTask } from '../task.ts';
 import type { Trail } from '../trail.ts';
-import { codeName, expectKey, freezeClasses, hashText, measure, type Sized } from '../values.ts';
+import { codeName, endOf, expectKey, hashText, measure, type Sized } from '../values.ts';
+import { checkOptions, sealClient, types } from './options.ts';
 
 export const objectLimit = { what: 'An object', maxKb: 10_000, takesFiles: true };
 
 /** How long a CDN keeps an object. */
 const maxAgeMs = 86_400_000;
 
+interface StoredObject extends Sized {
+  expiresAt: number;
+  writer: readonly Trail[];
+}
+
+const putOptions = { ttlMs: types.duration };
+
 export class Objects {
   readonly component: ComponentState;
   readonly #run: RunState;
-  readonly #objects = new Map<string, Sized & { writer: readonly Trail[] }>();
+  readonly #objects = new Map<string, StoredObject>();
 
   constructor(component: ComponentState, run: RunState) {
     this.component = component;
@@ -22,7 +30,7 @@ export class Objects {
   }
 
   get storedKb(): number {
-    return [...this.#objects.values()].reduce((sum, { kb }) => sum + kb, 0);
+    return [...this.#objects.keys()].reduce((sum, key) => sum + (this.#get(key)?.kb ?? 0), 0);
   }
 
   urlOf(method: 'GET' | 'PUT', key: string): string {
@@ -37,14 +45,23 @@ export class Objects {
 
   getTask(key: string): StoreTask {
     const run = (): Reply => {
-      const object = this.#objects.get(key);
-      return { value: object?.value, kb: object?.kb, size: 1, maxAgeMs: object ? maxAgeMs : 0 };
+      const object = this.#get(key);
+      const remainingMs = (): number => (object ? object.expiresAt - this.#run.now() : 0);
+      return {
+        value: object?.value,
+        kb: object?.kb,
+        size: 1,
+        // A CDN asks later, when the reply reaches it, and must not keep the object beyond its TTL.
+        get maxAgeMs() {
+          return Math.min(maxAgeMs, remainingMs());
+        },
+      };
     };
     return { ...this.#task(false, run), size: undefined, cacheKey: this.urlOf('GET', key) };
   }
 
   hasTask(key: string): StoreTask {
-    return this.#task(false, () => ({ value: this.#objects.has(key) }));
+    return this.#task(false, () => ({ value: this.#get(key) !== undefined }));
   }
 
   deleteTask(key: string): StoreTask {
@@ -53,14 +70,14 @@ export class Objects {
 
   putTask(
     key: string,
-    object: Sized,
+    object: Sized & { expiresAt?: number },
     causes: readonly Trail[],
     onWrite?: (replaced: { value: unknown; writer: readonly Trail[] } | undefined) => void,
   ): StoreTask {
     const { component } = this;
     const run = (): Reply => {
-      onWrite?.(this.#objects.get(key));
-      this.#objects.set(key, { ...object, writer: causes });
+      onWrite?.(this.#get(key));
+      this.#objects.set(key, { expiresAt: Infinity, ...object, writer: causes });
       for (const queue of destinationsOf(component)) {
         const task = messageTask(queue, { value: { key }, kb: 0.1 }, causes);
         this.#run.network.send({ component, operation: 0 }, task, () => undefined);
@@ -68,6 +85,11 @@ export class Objects {
       return {};
     };
     return { ...this.#task(true, run), kb: object.kb };
+  }
+
+  #get(key: string): StoredObject | undefined {
+    const object = this.#objects.get(key);
+    return object && object.expiresAt > this.#run.now() ? object : undefined;
   }
 
   #task(isWrite: boolean, run: StoreTask['run']): StoreTask {
@@ -96,15 +118,24 @@ export class ObjectClient {
   readonly #store: Objects;
   readonly #invocation: Invocation;
 
+  static {
+    sealClient(this, 'An object store', (client) => client.#invocation);
+  }
+
   constructor(store: Objects, invocation: Invocation) {
     this.#store = store;
     this.#invocation = invocation;
   }
 
-  put(key: unknown, given: unknown): Promise<void> {
-    const [object, invocation] = [measure(given, objectLimit), this.#invocation];
+  put(key: unknown, given: unknown, options: unknown): Promise<void> {
+    const invocation = this.#invocation;
+    const settings = checkOptions('put', options, putOptions);
+    const object = {
+      ...measure(given, objectLimit),
+      expiresAt: endOf(settings?.ttlMs, invocation.run.now()),
+    };
     const id = this.#store.urlOf('GET', expectKey(key));
-    return this.#call('put', [key, object.value], async ({ send, step }) => {
+    return this.#call('put', [key, object.value, settings], async ({ send, step }) => {
       await send(
         this.#store.putTask(key as string, object, invocation.causes, (old) =>
           invocation.checkRace(id, old?.value, old?.writer, step),
@@ -146,4 +177,3 @@ export class ObjectClient {
     return this.#invocation.call(component, `${codeName(component.id)}.${method}`, args, work);
   }
 }
-freezeClasses(ObjectClient);

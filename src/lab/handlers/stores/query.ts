@@ -1,7 +1,9 @@
 /** Plans and runs a query. What it costs follows from the plan: its shards, its seeks and the rows that it examines. */
+import { isRecord } from '../../../domain/is-record.ts';
 import { print } from '../../../kit/print.ts';
-import { UsageError } from '../values.ts';
+import { LimitError, listOf, UsageError } from '../values.ts';
 import { compareRows, compareValues, type Row, type SortedRows } from './sorted-rows.ts';
+import { suggest } from './spellings.ts';
 import type { TableShape } from './table-shape.ts';
 
 export const maxRows = 10_000;
@@ -9,27 +11,41 @@ export const maxRows = 10_000;
 /** The conditions on one column. `in` has the values that it may equal. */
 export type Filter = { column: string; in?: ReadonlySet<unknown> } & Partial<Record<Comparison, unknown>>;
 type Comparison = 'ne' | 'lt' | 'lte' | 'gt' | 'gte';
-const comparisons = ['ne', 'lt', 'lte', 'gt', 'gte'];
+const operators = ['in', 'ne', 'lt', 'lte', 'gt', 'gte'];
 
 export function parseWhere(table: TableShape, where: unknown): Filter[] {
-  return Object.entries(table.expectObject(where)).map(([column, condition]) => {
-    if (table.typeOf(column) === 'json')
-      throw new UsageError(`A condition cannot use the JSON column \`${column}\`.`);
-    const checked = (value: unknown): unknown => (table.checkValue(column, value), value);
-    if (typeof condition !== 'object' || condition === null)
-      return { column, in: new Set([checked(condition)]) };
-    const filter: Filter = { column };
-    for (const [name, value] of Object.entries(condition)) {
-      if (name === 'in' && Array.isArray(value)) filter.in = new Set(value.map(checked));
-      else if (comparisons.includes(name))
-        filter[name as Comparison] = value === undefined ? value : checked(value);
-      else
-        throw new UsageError(
-          `${print(condition)} is not a condition: use a value, or in, ${comparisons.join(', ')}.`,
-        );
+  return Object.entries(table.expectObject(where)).map(([column, condition]) =>
+    parseCondition(table, column, condition),
+  );
+}
+
+/** Undefined is no column's value, so it is an error. To ignore it would make the condition match every row. */
+function parseCondition(table: TableShape, column: string, condition: unknown): Filter {
+  if (table.typeOf(column) === 'json')
+    throw new UsageError(`A condition cannot use the JSON column \`${column}\`.`);
+  const checked = (value: unknown): unknown => {
+    table.checkValue(column, value);
+    return value;
+  };
+  if (Array.isArray(condition))
+    throw new UsageError(`${print(condition)} is not a condition: write \`{ in: ${print(condition)} }\`.`);
+  if (!isRecord(condition)) return { column, in: new Set([checked(condition)]) };
+  const filter: Filter = { column };
+  for (const [name, value] of Object.entries(condition)) {
+    if (!operators.includes(name)) {
+      const meant = suggest(name, operators);
+      const advice = meant ? `\`${meant}\`` : `a value, or ${listOf(operators)}`;
+      throw new UsageError(`${print(condition)} is not a condition: use ${advice}.`);
     }
-    return filter;
-  });
+    if (value === undefined)
+      throw new UsageError(
+        `\`${name}\` is undefined in the condition on \`${column}\`: give it a value, or leave it out.`,
+      );
+    if (name !== 'in') filter[name as Comparison] = checked(value);
+    else if (Array.isArray(value)) filter.in = new Set(value.map(checked));
+    else throw new UsageError(`\`in\` must be an array, but it is ${print(value)}.`);
+  }
+  return filter;
 }
 
 /** Negative if a value is below the filter's range, and positive if it is above. Null is in no range. */
@@ -76,9 +92,9 @@ export interface Plan {
 }
 
 export interface QuerySettings {
-  orderBy?: unknown;
-  descending?: unknown;
-  limit?: unknown;
+  orderBy?: string | readonly string[];
+  descending?: boolean;
+  limit?: number;
 }
 
 /** Chooses the index that fixes the most columns, then one with a range, then one with the wanted order. */
@@ -89,9 +105,7 @@ export function planQuery(
   shards: number,
 ): Plan {
   const { orderBy = [], limit = Infinity } = settings;
-  if (typeof limit !== 'number' || !(limit >= 0))
-    throw new UsageError(`\`limit\` cannot be ${print(limit)}.`);
-  const wanted = [orderBy].flat().map(String);
+  const wanted = [orderBy].flat();
   for (const column of wanted) table.typeOf(column);
   const filterOn = (column: string | undefined): Filter | undefined =>
     filters.find((each) => each.column === column);
@@ -139,7 +153,7 @@ export function planQuery(
 /** Every combination of the values of some columns. */
 function combine(filters: readonly Filter[]): Row[] {
   if (filters.reduce((product, filter) => product * (filter.in?.size ?? 0), 1) > maxRows)
-    throw new UsageError('A query can look up at most 10,000 keys.');
+    throw new LimitError('A query can look up at most 10,000 keys.');
   return filters.reduce<Row[]>(
     (rows, { column, in: values = [] }) =>
       rows.flatMap((row) => [...values].map((value) => ({ ...row, [column]: value }))),

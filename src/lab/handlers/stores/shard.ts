@@ -9,15 +9,33 @@ export interface Change {
   after: Row | undefined;
 }
 
+/** The end of a row's TTL. `serial` orders those that end together. */
+type Expiry = { at: number; serial: number; table: TableShape; row: Row };
+
+/** Apart from the rows, because handlers get copies of those. */
+const expiries = new WeakMap<Row, Expiry>();
+let lastSerial = 0;
+
+/** Gives a row that has not been stored yet the time at which it expires. */
+export function expiring(table: TableShape, row: Row, at: number): Row {
+  lastSerial += 1;
+  if (at !== Infinity) expiries.set(row, { at, serial: lastSerial, table, row });
+  return row;
+}
+
+export const expiryOf = (row: Row | undefined): number => (row && expiries.get(row)?.at) ?? Infinity;
+
 /** One server's rows. */
 export class Copy {
   /** How many changes of its shard's log it has. */
   applied = 0;
   readonly #tables = new Map<TableShape, SortedRows[]>();
+  #expiries = new SortedRows(['at', 'serial']);
 
   clone(): Copy {
     const clone = new Copy();
     clone.applied = this.applied;
+    clone.#expiries = this.#expiries.clone();
     for (const [table, indexes] of this.#tables)
       clone.#tables.set(
         table,
@@ -48,6 +66,22 @@ export class Copy {
 
   apply({ table, before, after }: Change): void {
     for (const index of this.indexesOf(table)) index.replace(before, after);
+    this.#expiries.replace(before && expiries.get(before), after && expiries.get(after));
+  }
+
+  /** Applies a change from the log. Each copy expires rows by itself, so it may differ from the primary in those. */
+  replay({ table, before, after }: Change): void {
+    const key = after ?? before;
+    if (key) this.apply({ table, before: this.get(table, key), after });
+  }
+
+  /** Deletes the rows whose TTL has ended. Returns whether there were any. */
+  expire(now: number): boolean {
+    for (let count = 0; ; count += 1) {
+      const next = this.#expiries.first as Expiry | undefined;
+      if (!next || next.at > now) return count > 0;
+      this.apply({ table: next.table, before: next.row, after: undefined });
+    }
   }
 }
 
@@ -74,7 +108,7 @@ export class Shard {
   /** A replica applies the log in order, up to `end` or else all of it. */
   replay(position: number, end = Infinity): void {
     const copy = this.copy(position);
-    while (copy.applied < Math.min(end, this.#log.length)) copy.apply(this.#log[copy.applied++] as Change);
+    while (copy.applied < Math.min(end, this.#log.length)) copy.replay(this.#log[copy.applied++] as Change);
   }
 
   /** Makes one copy the primary, and all others equal to it. Returns the changes that it lacks, which are lost. */

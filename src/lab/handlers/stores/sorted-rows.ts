@@ -20,7 +20,7 @@ export function compareRows(columns: readonly string[], a: Row, b: Row, count = 
 const pageSize = 128;
 
 /** The first position in `items` at which `isBefore` is false. */
-function partitionPoint<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
+export function partitionPoint<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
@@ -46,6 +46,10 @@ export class SortedRows {
       this.#columns,
       this.#pages.map((page) => page.slice()),
     );
+  }
+
+  get first(): Row | undefined {
+    return this.#pages[0]?.[0];
   }
 
   /** The first row that equals `probe` in the first `count` columns. */

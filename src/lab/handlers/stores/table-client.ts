@@ -1,72 +1,90 @@
 /** A table as a handler sees it. `handler-api.ts` documents the methods. */
-import type { ReadOptions } from '../handler-api.ts';
+import { isRecord } from '../../../domain/is-record.ts';
+import { print } from '../../../kit/print.ts';
 import { CallError, type Call } from '../invocation.ts';
-import { codeName, explainMissing, freezeClasses, measure, UsageError } from '../values.ts';
+import { codeName, endOf, explainMissing, LimitError, listOf, measure, UsageError } from '../values.ts';
 import type { Write, WriteResult } from './database.ts';
-import {
-  matches,
-  maxRows,
-  parseWhere,
-  planQuery,
-  runPlan,
-  sortAndLimit,
-  type Plan,
-  type QuerySettings,
-} from './query.ts';
-import { Transaction, type Read, type Session } from './session.ts';
-import type { Copy } from './shard.ts';
+import { checkOptions, refuseSurplus, sealClient, stopOnMistake, types } from './options.ts';
+import { matches, maxRows, parseWhere, planQuery, runPlan, sortAndLimit, type Plan } from './query.ts';
+import type { Read, Session } from './session.ts';
+import { expiring, expiryOf, type Copy } from './shard.ts';
 import type { Row } from './sorted-rows.ts';
-import { listOf, type TableShape } from './table-shape.ts';
+import type { TableShape } from './table-shape.ts';
+import { Transaction } from './transaction.ts';
 
 const snapshot = <Value>(value: Value): Value => measure(value, { what: 'An argument', maxKb: 1_000 }).value;
+
+const readOptions = { consistency: types.consistency };
+const queryOptions = {
+  orderBy: types.columns,
+  descending: types.boolean,
+  limit: types.count,
+  ...readOptions,
+};
+const ttlOptions = { ttlMs: types.duration };
+const deleteOptions = { if: types.anything };
+const updateOptions = { ...deleteOptions, ...ttlOptions };
+
+const adviseConditionalWrite = (name: string): string | undefined =>
+  /^(if|where|cond|nx|xx)/i.test(name)
+    ? 'Use `update` with `if` to change a row conditionally, and `insert` to add one only if it is absent.'
+    : undefined;
+const adviseCondition = (): string => 'A condition is written as `{ if: { column: value } }`.';
 
 class TableClient {
   readonly #session: Session;
   readonly #table: TableShape;
+
+  static {
+    sealClient(this, 'A table', (client) => client.#session.invocation);
+  }
 
   constructor(session: Session, table: TableShape) {
     this.#session = session;
     this.#table = table;
   }
 
-  get(given: unknown, options?: ReadOptions): Promise<Row | undefined> {
+  get(given: unknown, options: unknown): Promise<Row | undefined> {
     const table = this.#table;
     const key = table.check(given, table.key).value;
-    const [isStrong, { db, invocation }] = [options?.consistency === 'strong', this.#session];
+    const isStrong = checkOptions('get', options, readOptions)?.consistency === 'strong';
+    const { db, invocation } = this.#session;
     return this.#call('get', [key], async (call) => {
       const run = (copy: Copy): ReturnType<Read['run']> => {
         const row = copy.get(table, key);
         return { rows: row ? [row] : [], examined: 1 };
       };
-      const [row] = await this.#session.read(call, { shard: table.shardOf(key), seeks: 1, run }, isStrong);
+      const [row] = await this.#session.read(
+        call,
+        { table, shard: table.shardOf(key), seeks: 1, run },
+        isStrong,
+      );
       invocation.seen.set(db.component.id + table.idOf(key), row);
       return row;
     });
   }
 
-  query(given: unknown, options?: QuerySettings & ReadOptions): Promise<Row[]> {
+  query(given: unknown, options: unknown): Promise<Row[]> {
     const table = this.#table;
-    const [where, settings] = [snapshot(given), snapshot(options)];
+    const where = snapshot(given);
+    const settings = snapshot(checkOptions('query', options, queryOptions));
     const plan = planQuery(table, parseWhere(table, given), settings ?? {}, this.#session.db.shards.length);
     plan.limit = Math.min(plan.limit, maxRows + 1);
     const work = async (call: Call): Promise<Row[]> => {
       const reads = [...plan.seeks].map(([shard, { length: seeks }]) =>
         this.#session.read(
           call,
-          { shard, seeks, run: (copy) => runPlan(plan, shard, copy.indexesOf(table)) },
+          { table, shard, seeks, run: (copy) => runPlan(plan, shard, copy.indexesOf(table)) },
           settings?.consistency === 'strong',
         ),
       );
       if (call.site?.calls === 1)
-        this.#explain(call, plan, [
-          ...Object.keys(where as object),
-          ...[settings?.orderBy ?? []].flat().map(String),
-        ]);
+        this.#explain(call, plan, [...Object.keys(where as object), ...[settings?.orderBy ?? []].flat()]);
       if (call.site && plan.isRouted) for (const { length } of plan.seeks.values()) call.site.keys += length;
       const found = await Promise.all(reads);
       const rows = found.length === 1 ? (found[0] as Row[]) : sortAndLimit(plan, found.flat());
       if (rows.length > maxRows)
-        throw new UsageError('A query returns at most 10,000 rows: narrow it, or give it a `limit`.');
+        throw new LimitError('A query returns at most 10,000 rows: narrow it, or give it a `limit`.');
       this.#session.invocation.run.work += rows.length / 20;
       call.site?.addQuery(call.examined, rows.length);
       return rows;
@@ -74,85 +92,87 @@ class TableClient {
     return this.#call('query', [where, settings], work);
   }
 
-  insert(given: unknown): Promise<boolean> {
-    const { value, kb } = this.#table.check(given);
-    const row = this.#table.complete(value);
-    return this.#write('insert', [row], { key: row, kb, change: (before) => !before && row });
+  insert(given: unknown, options: unknown): Promise<boolean> {
+    const table = this.#table;
+    const settings = checkOptions('insert', options, ttlOptions, adviseConditionalWrite);
+    const { value, kb } = table.check(given);
+    const row = expiring(table, table.complete(value), this.#endOf(settings?.ttlMs));
+    return this.#write('insert', [row, settings], { key: row, kb, change: (before) => !before && row });
   }
 
-  put(given: unknown): Promise<void> {
+  put(given: unknown, options: unknown): Promise<void> {
     const table = this.#table;
+    const settings = checkOptions('put', options, ttlOptions, adviseConditionalWrite);
+    const expiresAt = this.#endOf(settings?.ttlMs);
     const all = Array.isArray(given) ? given : [given];
-    if (all.length > maxRows) throw new UsageError('`put` takes at most 10,000 rows.');
+    if (all.length > maxRows) throw new LimitError('`put` takes at most 10,000 rows.');
     const writes = all.map((each): Write => {
       const { value, kb } = table.check(each);
-      const row = table.complete(value);
+      const row = expiring(table, table.complete(value), expiresAt);
       return { table, key: row, kb, change: () => row, isBlind: true };
     });
     const rows = writes.map(({ key }) => key);
-    return this.#call('put', [Array.isArray(given) ? rows : rows[0]], async (call) => {
+    return this.#call('put', [Array.isArray(given) ? rows : rows[0], settings], async (call) => {
       this.#unlessTaken(await this.#send(call, writes, false));
     });
   }
 
-  update(given: unknown, changes: unknown, options?: { if?: unknown }): Promise<boolean> {
+  update(given: unknown, changes: unknown, options: unknown): Promise<boolean> {
     const table = this.#table;
     const key = table.check(given, table.key).value;
     const { value, kb } = table.check(changes);
     const moved = table.key.find((column) => column in value && value[column] !== key[column]);
     if (moved) throw new UsageError(`\`update\` cannot change \`${moved}\`, which is part of the key.`);
-    const [condition, holds] = this.#condition(options);
-    const change = (before: Row | undefined): Row | false => holds(before) && { ...before, ...value };
-    return this.#write('update', [key, value, condition], {
-      key,
-      kb,
-      change,
-      isBlind: condition === undefined,
-    });
+    const settings = checkOptions('update', options, updateOptions, adviseCondition);
+    const holds = this.#condition(settings);
+    const expiresAt = settings?.ttlMs === undefined ? undefined : this.#endOf(settings.ttlMs);
+    const change = (before: Row | undefined): Row | false =>
+      holds(before) && expiring(table, { ...before, ...value }, expiresAt ?? expiryOf(before));
+    const isBlind = settings?.if === undefined;
+    return this.#write('update', [key, value, snapshot(settings)], { key, kb, change, isBlind });
   }
 
-  increment(given: unknown, added: unknown): Promise<Row | undefined> {
+  increment(given: unknown, added: unknown, options: unknown): Promise<Row | undefined> {
+    const settings = checkOptions('increment', options, ttlOptions, adviseConditionalWrite);
+    const expiresAt = this.#endOf(settings?.ttlMs);
     const table = this.#table;
     const { value: key, kb } = table.check(given, table.key);
-    const amounts = table.check(added).value;
-    for (const column in amounts) {
-      if (
-        typeof amounts[column] !== 'number' ||
-        table.typeOf(column) === 'json' ||
-        table.key.includes(column)
-      )
-        throw new UsageError(
-          `\`increment\` adds to number columns outside the key, which \`${column}\` is not.`,
-        );
-    }
+    const amounts = table.checkAmounts(added);
+    let latest: Row | undefined;
     const change = (before: Row | undefined): Row => {
       const row = { ...(before ?? table.complete(key, 0)) };
       for (const column in amounts) row[column] = Number(row[column]) + (amounts[column] as number);
-      return row;
+      latest = row;
+      return expiring(table, row, before ? expiryOf(before) : expiresAt);
     };
-    return this.#call('increment', [key, amounts], async (call) => {
+    return this.#call('increment', [key, amounts, settings], async (call) => {
       const result = this.#unlessTaken(await this.#send(call, [{ table, key, kb, change }], false));
-      return typeof result === 'object' ? result.after : undefined;
+      // A row that expires at once is not stored.
+      return typeof result === 'object' ? (result.after ?? latest) : undefined;
     });
   }
 
-  delete(given: unknown, options?: { if?: unknown }): Promise<boolean> {
+  delete(given: unknown, options: unknown): Promise<boolean> {
     const key = this.#table.check(given, this.#table.key).value;
-    const [condition, holds] = this.#condition(options);
-    return this.#write('delete', [key, condition], {
+    const settings = checkOptions('delete', options, deleteOptions, adviseCondition);
+    const holds = this.#condition(settings);
+    return this.#write('delete', [key, snapshot(settings)], {
       key,
       kb: 0,
       change: (before) => holds(before) && undefined,
     });
   }
 
-  #condition(options: { if?: unknown } | undefined): [unknown, (row: Row | undefined) => boolean] {
-    const given = snapshot(options);
-    // A mistyped option would silently make the write unconditional.
-    if (given !== undefined && Object.keys(given).some((name) => name !== 'if'))
-      throw new UsageError('A condition is written as `{ if: { column: value } }`.');
-    const filters = parseWhere(this.#table, options?.if ?? {});
-    return [given, (row) => row !== undefined && matches(filters, row)];
+  #endOf(ttlMs: number | undefined): number {
+    return endOf(ttlMs, this.#session.invocation.run.now());
+  }
+
+  #condition(settings: { if?: unknown } | undefined): (row: Row | undefined) => boolean {
+    // An `if` that is undefined is an error, because it would silently make the write unconditional.
+    const where = settings && 'if' in settings ? settings.if : {};
+    if (!isRecord(where)) throw new UsageError(`\`if\` is ${print(where)}. ${adviseCondition()}`);
+    const filters = parseWhere(this.#table, where);
+    return (row) => row !== undefined && matches(filters, row);
   }
 
   /** A write that resolves to whether it has changed its row. */
@@ -199,19 +219,34 @@ class TableClient {
       : `, because no key or index of \`${table.name}\` serves ${listOf([...new Set(columns)])}`;
   }
 }
-freezeClasses(TableClient);
 
-const missingTable = explainMissing(
-  (name) => `The database has no table \`${name}\`: add it in the database’s settings.`,
-);
+function describeMissing(name: string): string {
+  if (['transaction', 'begin', 'commit', 'rollback', 'abort'].includes(name))
+    return `\`${name}\` does not exist here: the database’s \`transaction(work)\` commits when \`work\` returns, rolls back if it throws, and cannot be nested.`;
+  if (name in TableClient.prototype)
+    return `\`${name}\` is a method of each table: write the table’s name before it.`;
+  return `The database has no table \`${name}\`: add it in the database’s settings.`;
+}
+
+const missingTable = explainMissing(describeMissing);
 
 /** The tables of a database by name. Outside a transaction, it also has `transaction`. */
 export function createDatabaseClient(session: Session): object {
   const client: Record<string, unknown> = {};
   for (const table of session.db.tables) client[table.name] = new TableClient(session, table);
-  if (session instanceof Transaction) return Object.setPrototypeOf(client, missingTable) as object;
-  const name = `${codeName(session.db.component.id)}.transaction`;
-  client['transaction'] = (work: (tables: object) => unknown) =>
-    Transaction.run(session, name, (transaction) => work(createDatabaseClient(transaction)));
+  if (!(session instanceof Transaction))
+    client['transaction'] = (...args: unknown[]) =>
+      stopOnMistake(session.invocation, () => transact(session, args));
   return Object.setPrototypeOf(client, missingTable) as object;
+}
+
+function transact(session: Session, args: readonly unknown[]): Promise<unknown> {
+  const [work] = args;
+  if (typeof work !== 'function')
+    throw new UsageError(
+      `\`transaction\` needs a function such as \`async (tx) => …\`, but got ${print(work)}.`,
+    );
+  refuseSurplus('transaction', args, 1);
+  const name = `${codeName(session.db.component.id)}.transaction`;
+  return Transaction.run(session, name, (transaction) => work(createDatabaseClient(transaction)));
 }

@@ -1,6 +1,8 @@
+import { isRecord } from '../../../domain/is-record.ts';
 import { print } from '../../../kit/print.ts';
 import type { TableDefinition } from '../../model/tables.ts';
-import { hashText, measure, UsageError, type Sized } from '../values.ts';
+import { hashText, listOf, measure, UsageError, type Sized } from '../values.ts';
+import { expectType, types } from './options.ts';
 import type { Row } from './sorted-rows.ts';
 
 export interface IndexShape {
@@ -65,6 +67,19 @@ export class TableShape {
     return sized;
   }
 
+  /** A copy of what `increment` adds to each column. */
+  checkAmounts(given: unknown): Row {
+    const amounts = this.check(given).value;
+    for (const [column, amount] of Object.entries(amounts)) {
+      if (!this.typeOf(column).startsWith('number') || this.key.includes(column))
+        throw new UsageError(
+          `\`increment\` adds to number columns outside the key, which \`${column}\` is not.`,
+        );
+      expectType(`The amount to add to \`${column}\``, amount, types.finite);
+    }
+    return amounts;
+  }
+
   /** A whole row, with null in the nullable columns that it leaves out, and `blank` in missing number columns. */
   complete(given: Row, blank?: number): Row {
     const row: Record<string, unknown> = {};
@@ -94,15 +109,12 @@ export class TableShape {
   }
 
   expectObject(given: unknown): Row {
-    if (typeof given === 'object' && given !== null && !Array.isArray(given)) return given as Row;
+    if (isRecord(given)) return given;
     throw new UsageError(
       `\`${this.name}\` needs an object such as { ${this.key.join(', ')} }, but got ${print(given)}.`,
     );
   }
 }
-
-export const listOf = (columns: readonly string[]): string =>
-  columns.map((column) => `\`${column}\``).join(', ');
 
 function join(columns: readonly string[], row: Row): string {
   let text = '';

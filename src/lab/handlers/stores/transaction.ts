@@ -1,0 +1,238 @@
+import { CallError, type Call } from '../invocation.ts';
+import type { Reply } from '../task.ts';
+import { areEqual, LimitError, UsageError } from '../values.ts';
+import type { Write, WriteResult } from './database.ts';
+import { Session, type Read } from './session.ts';
+import type { Copy, Shard } from './shard.ts';
+import type { Row } from './sorted-rows.ts';
+
+/** A statement of a transaction, and what the handler saw of it. A write without `saw` has no result. */
+type Statement = Pick<Read, 'table' | 'shard'> &
+  ({ read: Read; saw: unknown } | { write: Write; saw?: string });
+
+type Outcome = 'committed' | 'conflict' | 'taken';
+
+/** How a run of `work` has ended. It has neither a result nor an error if it was abandoned. */
+type Ending = { result?: unknown } | { error: unknown };
+
+const maxStatements = 500;
+const maxAttempts = 10;
+
+const summarise = (result: WriteResult): string => (typeof result === 'string' ? result : 'changed');
+
+/**
+ * Optimistic concurrency control. Writes are kept back, and a statement sees them by applying and undoing them. The
+ * commit runs all statements again at one instant, and succeeds if each gives what the handler saw. The same check
+ * precedes each result, so that the handler sees only states that have existed (opacity).
+ */
+export class Transaction extends Session {
+  readonly #statements: Statement[] = [];
+  #writeCount = 0;
+  /** A version of the database in which all statements give what the handler saw, once it has seen anything. */
+  #consistentAt: number | undefined;
+  #state: 'open' | 'abandoned' | 'ended' = 'open';
+  #onAbandon: () => void = () => undefined;
+
+  /** Runs `work` until its transaction commits. */
+  static async run(
+    { db, invocation }: Session,
+    name: string,
+    work: (transaction: Transaction) => unknown,
+  ): Promise<unknown> {
+    const { line } = invocation.run;
+    for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
+      const transaction = new Transaction(db, invocation);
+      const ending = await transaction.#attempt(work);
+      if ('error' in ending) throw ending.error;
+      if (await invocation.call(db.component, name, [], (call) => transaction.#commit(call), line))
+        return ending.result;
+    }
+    throw new CallError(`\`${name}\` conflicted with other requests ${maxAttempts} times`);
+  }
+
+  override read(call: Call, read: Read): Promise<Row[]> {
+    const { table, shard } = read;
+    const evaluate = (): Reply => this.reply(read, this.#primary(shard));
+    return this.#observe(call, shard, evaluate, (saw) => ({ table, shard, read, saw }));
+  }
+
+  /** A write whose result the handler does not get needs no call until the commit. */
+  override async write(
+    call: Call,
+    writes: readonly Write[],
+    hasResult = false,
+  ): Promise<WriteResult | undefined> {
+    const [write] = writes;
+    if (!hasResult || !write) {
+      if (this.#state === 'abandoned') return new Promise(() => undefined);
+      for (const each of writes) this.#add(statementOf(each));
+      return undefined;
+    }
+    const statement = statementOf(write);
+    const evaluate = (): Reply => {
+      const value = this.db.apply(write);
+      this.db.undo(write, value);
+      return { value, size: 1 };
+    };
+    const describe = (result: WriteResult): Statement => ({ ...statement, saw: summarise(result) });
+    return this.#observe(call, statement.shard, evaluate, describe);
+  }
+
+  /** Resolves when `work` has ended or has been abandoned. An error that may stem from a conflict abandons it too. */
+  #attempt(work: (transaction: Transaction) => unknown): Promise<Ending> {
+    return new Promise((resolve) => {
+      this.#onAbandon = () => resolve({});
+      const end = (ending: Ending): void => {
+        if (this.#state !== 'open') return;
+        if ('error' in ending && !this.#isCurrent()) return this.#abandon();
+        this.#state = 'ended';
+        resolve(ending);
+      };
+      const start = async (): Promise<void> => {
+        try {
+          end({ result: await work(this) });
+        } catch (error) {
+          end({ error });
+        }
+      };
+      void start();
+    });
+  }
+
+  /** The calls of this attempt never return: an exception could be caught, and taken for a failed call. */
+  #abandon(): void {
+    this.#state = 'abandoned';
+    this.#onAbandon();
+  }
+
+  /** Runs a statement whose result the handler gets, unless that contradicts what the handler has seen. */
+  async #observe<Value>(
+    call: Call,
+    shard: number,
+    evaluate: () => Reply,
+    describe: (value: Value) => Statement,
+  ): Promise<Value> {
+    const run = (): Reply & { version: number; writeCount: number } => {
+      const reply = this.#withOwnWrites(evaluate);
+      return { ...reply, version: this.db.version, writeCount: this.#writeCount };
+    };
+    if (this.#state === 'abandoned') return new Promise(() => undefined);
+    let reply = (await call.send({ ...this.task(shard), isStrong: true, run })) as ReturnType<typeof run>;
+    // A parallel statement of this transaction has written meanwhile, and the commit will run that one first.
+    if (reply.writeCount !== this.#writeCount) reply = run();
+    call.examined += reply.examined ?? 0;
+    if (this.#accept(describe(reply.value as Value), reply.version)) return reply.value as Value;
+    call.step.note = 'does not return, because another request has changed what the transaction read';
+    return new Promise(() => undefined);
+  }
+
+  /** Adds a statement that ran on a version of the database. Returns false if the attempt is abandoned. */
+  #accept(statement: Statement, version: number): boolean {
+    if (this.#state === 'abandoned') return false;
+    this.#add(statement);
+    const earlier = this.#consistentAt ?? version;
+    // Of parallel statements, the one that ran first may return last.
+    this.#consistentAt = Math.min(earlier, version);
+    if (earlier === version || this.#isCurrent()) return true;
+    this.#abandon();
+    return false;
+  }
+
+  /** Whether the statements would still give what the handler saw. Only those of changed tables and shards run again. */
+  #isCurrent(): boolean {
+    const { db } = this;
+    this.advance();
+    const since = this.#consistentAt ?? db.version;
+    const doubtful = this.#statements.filter(({ table, shard }) => db.hasChangedSince(since, table, shard));
+    if (this.#replay(doubtful) === 'conflict') return false;
+    this.#consistentAt = db.version;
+    return true;
+  }
+
+  #add(statement: Statement): void {
+    if (this.#state === 'ended')
+      throw new UsageError('The transaction has ended: `await` each of its calls.');
+    if (this.#statements.length === maxStatements)
+      throw new LimitError(`A transaction has at most ${maxStatements} reads and written rows.`);
+    this.#statements.push(statement);
+    if ('write' in statement) this.#writeCount += 1;
+  }
+
+  #primary(shard: number): Copy {
+    return (this.db.shards[shard] as Shard).primary;
+  }
+
+  #withOwnWrites<Result>(run: () => Result): Result {
+    const applied: [Write, WriteResult][] = [];
+    this.advance();
+    try {
+      for (const each of this.#statements)
+        if ('write' in each) applied.push([each.write, this.db.apply(each.write)]);
+      this.invocation.run.work += applied.length / 4;
+      return run();
+    } finally {
+      for (const [write, result] of applied.reverse()) this.db.undo(write, result);
+    }
+  }
+
+  /** Resolves to false after a conflict. */
+  async #commit(call: Call): Promise<boolean> {
+    const outcome = this.#state === 'abandoned' ? 'conflict' : await this.#sendCommit(call);
+    if (outcome === 'taken') throw new CallError('The transaction would repeat a value of a unique index');
+    call.step.note =
+      outcome === 'committed' ? 'commits' : 'another request has changed what it read, so it runs again';
+    if (call.site && outcome === 'conflict') call.site.conflicts += 1;
+    return outcome === 'committed';
+  }
+
+  /** The first shard to commit decides for all. */
+  async #sendCommit(call: Call): Promise<Outcome> {
+    const writes = this.#statements.flatMap((each) =>
+      'write' in each && (each.saw ?? 'changed') === 'changed' ? [each.write] : [],
+    );
+    let outcome: Outcome | undefined;
+    const decide = (): Outcome => (outcome ??= this.#replay(this.#statements, call));
+    const refuse = (): Reply | undefined => {
+      if (outcome === undefined && !this.#isCurrent()) outcome = 'conflict';
+      return outcome === 'conflict' ? {} : undefined;
+    };
+    if (new Set(writes.map((write) => this.db.shardOf(write))).size > 1) {
+      call.site?.reasons.add('writes to several shards, so it commits in two rounds');
+      await this.sendWrites(call, writes, () => undefined, refuse);
+    }
+    if (call.site) call.site.written += writes.length;
+    if (call.site) call.site.whySkew ||= writes[0]?.table.partitioning ?? '';
+    if (outcome === undefined) await this.sendWrites(call, writes, decide, refuse);
+    return decide();
+  }
+
+  /** Runs statements again. Without a `call`, it only tells what a commit would do. */
+  #replay(statements: readonly Statement[], call?: Call): Outcome {
+    const { db } = this;
+    const applied: [Write, WriteResult][] = [];
+    let isTaken = false;
+    const givesTheSame = (statement: Statement): boolean => {
+      if ('read' in statement)
+        return areEqual(statement.saw, statement.read.run(this.#primary(statement.shard)).rows);
+      const result = db.apply(statement.write);
+      applied.push([statement.write, result]);
+      if (statement.saw !== undefined) return statement.saw === summarise(result);
+      isTaken ||= result === 'taken';
+      return true;
+    };
+    this.advance();
+    try {
+      if (!statements.every(givesTheSame)) return 'conflict';
+      if (isTaken) return 'taken';
+      if (call)
+        for (const [write, result] of applied.splice(0)) db.commit(write, result, this.invocation, call.step);
+      return 'committed';
+    } finally {
+      for (const [write, result] of applied.reverse()) db.undo(write, result);
+    }
+  }
+}
+
+function statementOf(write: Write): Statement & { write: Write } {
+  return { table: write.table, shard: write.table.shardOf(write.key), write };
+}
