@@ -1,0 +1,123 @@
+/** Parses a design's handlers with their types, which tell a call to a store from `map.get` under any name. */
+import { join } from 'node:path';
+import ts from 'typescript';
+import { toPosixPath } from '../../../domain/text.ts';
+import { root } from '../../../loaders/root.ts';
+
+/** The sources of `handlers.ts`, of the challenge's `api.ts` and of the generated `design.ts`. */
+export interface HandlerFiles {
+  handlers: string;
+  api: string;
+  design: string;
+}
+
+export interface HandlerSource {
+  file: ts.SourceFile;
+  checker: ts.TypeChecker;
+  /** The calls that can fail or be slow, and what each one calls. `own` is a function that makes such calls. */
+  calls: ReadonlyMap<ts.CallExpression, 'store' | 'third party' | 'own'>;
+}
+
+const libraryDir = toPosixPath(join(root, 'src/lab/handlers'));
+const virtualDir = `${libraryDir}/virtual`;
+
+const options: ts.CompilerOptions = {
+  target: ts.ScriptTarget.ES2023,
+  lib: ['lib.es2023.d.ts'],
+  module: ts.ModuleKind.ESNext,
+  moduleResolution: ts.ModuleResolutionKind.Bundler,
+  paths: { 'lockstep/lab': [`${libraryDir}/handler-api.ts`] },
+  types: [],
+  strict: true,
+  allowImportingTsExtensions: true,
+  noEmit: true,
+};
+
+export function parseHandlers(files: HandlerFiles): HandlerSource {
+  const path = `${virtualDir}/handlers.ts`;
+  const program = ts.createProgram([path], options, createHost(files));
+  const file = program.getSourceFile(path) as ts.SourceFile;
+  const checker = program.getTypeChecker();
+  return { file, checker, calls: findCalls(file, checker) };
+}
+
+/** So that the standard library is parsed once for all references. */
+const parsed = new Map<string, ts.SourceFile | undefined>();
+
+function createHost(files: HandlerFiles): ts.CompilerHost {
+  const texts = new Map(Object.entries(files).map(([name, text]) => [`${virtualDir}/${name}.ts`, text]));
+  const disk = ts.createCompilerHost(options);
+  return {
+    ...disk,
+    directoryExists: (path) => path === virtualDir || ts.sys.directoryExists(path),
+    fileExists: (path) => texts.has(path) || disk.fileExists(path),
+    getSourceFile: (path, version) => {
+      const text = texts.get(path);
+      if (text !== undefined) return ts.createSourceFile(path, text, version, true);
+      if (!parsed.has(path)) parsed.set(path, disk.getSourceFile(path, version));
+      return parsed.get(path);
+    },
+  };
+}
+
+function findCalls(file: ts.SourceFile, checker: ts.TypeChecker): HandlerSource['calls'] {
+  const calls = new Map<ts.CallExpression, 'store' | 'third party' | 'own'>();
+  const ownFunctions = new Map<ts.CallExpression, ts.Node>();
+  for (const call of nodesIn(file).filter(ts.isCallExpression)) {
+    const callee = checker.getResolvedSignature(call)?.declaration;
+    const isAsync = checker.getTypeAtLocation(call).getProperty('then') !== undefined;
+    if (!callee || !isAsync) continue;
+    const declaredIn = callee.getSourceFile();
+    if (declaredIn === file) ownFunctions.set(call, callee);
+    else if (declaredIn.fileName === `${virtualDir}/api.ts`) calls.set(call, 'third party');
+    else if (declaredIn.fileName.endsWith('/handler-api.ts')) calls.set(call, 'store');
+  }
+  // A function may make its calls through other functions.
+  let known: number;
+  do {
+    known = calls.size;
+    for (const [call, callee] of ownFunctions) if (callsIn(callee, calls).length > 0) calls.set(call, 'own');
+  } while (calls.size > known);
+  return calls;
+}
+
+/** `node` and all nodes below it, in the order of the source. */
+export function nodesIn(node: ts.Node): ts.Node[] {
+  const nodes = [node];
+  node.forEachChild((child) => {
+    nodes.push(...nodesIn(child));
+  });
+  return nodes;
+}
+
+export const callsIn = (node: ts.Node, calls: HandlerSource['calls']): ts.CallExpression[] =>
+  nodesIn(node)
+    .filter(ts.isCallExpression)
+    .filter((call) => calls.has(call));
+
+/** `query` for `db.seats.query(…)`. Empty for the call of a plain function. */
+export const methodOf = ({ expression }: ts.CallExpression): string =>
+  ts.isPropertyAccessExpression(expression) ? expression.name.text : '';
+
+/** The expression inside parentheses, `as` and `satisfies`. */
+export function unwrap(node: ts.Expression): ts.Expression {
+  const isWrapper =
+    ts.isParenthesizedExpression(node) || ts.isAsExpression(node) || ts.isSatisfiesExpression(node);
+  return isWrapper ? unwrap(node.expression) : node;
+}
+
+/** A short name for an expression: the callee of its first call of `calls`, or else its first variable or property. */
+export function nameOf(node: ts.Node, { calls }: HandlerSource): string {
+  const [call] = callsIn(node, calls);
+  const names = nodesIn(call?.expression ?? node).map((each) => each.getText().replace(/[\s?!]/g, ''));
+  return names.find((name) => /^[\p{L}_][\p{L}\d_.]*$/u.test(name)) ?? 'an expression';
+}
+
+/** The name of the innermost named function around `node`. */
+export function functionAround(node: ts.Node): string | undefined {
+  for (let outer = node.parent; !ts.isSourceFile(outer); outer = outer.parent) {
+    const name = ts.isFunctionLike(outer) ? ts.getNameOfDeclaration(outer) : undefined;
+    if (name) return ts.isStringLiteral(name) ? name.text : name.getText();
+  }
+  return undefined;
+}

@@ -1,0 +1,34 @@
+import type ts from 'typescript';
+
+/** Replaces the text from `start` to `end`. */
+export interface Edit {
+  start: number;
+  end: number;
+  text: string;
+}
+
+/** One small mistake, as an operator describes it. */
+export interface Mutation {
+  /** What changes, such as `swallow db.pending.delete`. */
+  what: string;
+  node: ts.Node;
+  edits: Edit[];
+}
+
+export const replace = (node: ts.Node, text: string): Edit => ({
+  start: node.getStart(),
+  end: node.end,
+  text,
+});
+
+export const insert = (position: number, text: string): Edit => ({ start: position, end: position, text });
+
+/** Keeps the line breaks of what is replaced, so that a story's line numbers are those of the original. */
+export function applyEdits(source: string, edits: readonly Edit[]): string {
+  let result = source;
+  for (const { start, end, text } of edits.toSorted((a, b) => b.start - a.start)) {
+    const lostLines = result.slice(start, end).split('\n').length - text.split('\n').length;
+    result = result.slice(0, start) + text + '\n'.repeat(lostLines) + result.slice(end);
+  }
+  return result;
+}
