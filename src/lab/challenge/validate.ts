@@ -33,6 +33,7 @@ export function findRuleProblems(challenge: Challenge): string[] {
       ...(rules.kind === 'clients' && rules.max > 1
         ? [`\`components.${key}.max\` must be 1 for clients.`]
         : []),
+      ...findRateProblems(challenge, key, rules),
       ...Object.values(operationsOf(rules))
         .flatMap(({ work = {}, needs = [], eventually = [], wants = [] }) =>
           [Object.keys(work), needs, eventually, wants].flat(),
@@ -44,9 +45,20 @@ export function findRuleProblems(challenge: Challenge): string[] {
   return [...new Set(problems)];
 }
 
-type WrittenOperation = { work?: object } & Partial<Record<'needs' | 'eventually' | 'wants', string[]>>;
+type WrittenOperation = { work?: object; perSecond?: number } & Partial<
+  Record<'needs' | 'eventually' | 'wants', string[]>
+>;
 const operationsOf = ({ settings }: ComponentRules): Record<string, WrittenOperation> =>
   (settings.operations ?? {}) as Record<string, WrittenOperation>;
+
+/** Only a workload can send an operation that has no arrivals of its own. */
+function findRateProblems({ handlers }: Challenge, key: string, rules: ComponentRules): string[] {
+  const operations = Object.entries(operationsOf(rules));
+  const idle = operations.filter(([, { perSecond }]) => perSecond === 0).map(([name]) => name);
+  if (!handlers) return idle.map((name) => `nothing sends \`${name}\`: raise its \`perSecond\` above 0.`);
+  const hasNoTraffic = idle.length > 0 && idle.length === operations.length;
+  return hasNoTraffic ? [`\`${key}\` has no traffic: raise the \`perSecond\` of an operation above 0.`] : [];
+}
 
 /** Work, obligations and faults find a component by its ID, so a second copy would escape them. */
 function findNameProblems({ components }: Challenge, subject: string, id: string): string[] {
@@ -109,24 +121,43 @@ export function findStageProblems({ handlers }: Challenge, scenarios: readonly S
 export function findScenarioProblems(challenge: Challenge, scenarios: readonly Scenario[]): string[] {
   const known = Object.values(challenge.components).flatMap((rules) => Object.keys(operationsOf(rules)));
   if (scenarios.length === 0) return ['there is no scenario: add one.'];
-  return scenarios.flatMap(({ id, load, seconds, faults, operations, private: isPrivate }) => [
-    ...(isPrivate && !challenge.assignment
-      ? [`\`${id}\` is private: set \`assignment\` in \`challenge.yaml\`.`]
-      : []),
-    ...(['normal', 'budget'].includes(id) ? [`the ID \`${id}\` is reserved: rename the scenario.`] : []),
-    ...(load === 1 && faults.length === 0 && !challenge.handlers
-      ? [`\`${id}\` is the normal load: give it \`load\` or \`faults\`.`]
-      : []),
-    ...[...Object.keys(operations), ...faults.flatMap(({ operation }) => operation ?? [])]
-      .filter((name) => !known.includes(name))
-      .map((name) => `\`${id}\` names the operation \`${name}\`, which no clients have.`),
-    ...faults.flatMap(({ part }) =>
-      part === undefined ? [] : findNameProblems(challenge, `a fault of \`${id}\``, part),
-    ),
-    ...faults
-      .filter(({ atMs }) => atMs >= seconds * 1_000)
-      .map(({ atMs }) => `a fault of \`${id}\` starts at ${atMs} ms, after the run: raise \`seconds\`.`),
-  ]);
+  const problems = scenarios.flatMap(
+    ({ id, load, seconds, faults, operations, explore, private: isPrivate }) => [
+      ...(isPrivate && !challenge.assignment
+        ? [`\`${id}\` is private: set \`assignment\` in \`challenge.yaml\`.`]
+        : []),
+      ...(['normal', 'budget'].includes(id) ? [`the ID \`${id}\` is reserved: rename the scenario.`] : []),
+      ...(load === 1 && faults.length === 0 && !challenge.handlers && !explore
+        ? [`\`${id}\` is the normal load: give it \`load\` or \`faults\`.`]
+        : []),
+      ...[...Object.keys(operations), ...faults.flatMap(({ operation }) => operation ?? [])]
+        .filter((name) => !known.includes(name))
+        .map((name) => `\`${id}\` names the operation \`${name}\`, which no clients have.`),
+      ...faults.flatMap(({ part }) =>
+        part === undefined ? [] : findNameProblems(challenge, `a fault of \`${id}\``, part),
+      ),
+      ...faults
+        .filter(({ atMs }) => atMs >= seconds * 1_000)
+        .map(({ atMs }) => `a fault of \`${id}\` starts at ${atMs} ms, after the run: raise \`seconds\`.`),
+    ],
+  );
+  return [...scenarios.flatMap((scenario) => findSearchProblems(challenge, scenario)), ...problems];
+}
+
+/** A search runs stories with faults of its own, and judges only invariants. It would ignore these fields. */
+function findSearchProblems({ handlers }: Challenge, scenario: Scenario): string[] {
+  const { id, explore, load, faults, objective, operations } = scenario;
+  if (!explore) return [];
+  if (!handlers) return [`\`${id}\` has \`explore\`, which needs a challenge with handlers: remove it.`];
+  const isSet = {
+    load: load !== 1,
+    faults: faults.length > 0,
+    objective: Object.keys(objective).length > 0,
+    operations: Object.keys(operations).length > 0,
+  };
+  return Object.entries(isSet)
+    .filter(([, value]) => value)
+    .map(([field]) => `\`${id}\` has \`explore\`, so \`${field}\` has no effect: remove it.`);
 }
 
 /** An author's design must keep the rules. Unlike a learner's, it must not set what the challenge would overwrite. */

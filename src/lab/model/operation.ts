@@ -65,7 +65,13 @@ const dependencies = z
 /** One type of request, such as `upload` or `view`, with its traffic and the work that it must cause. */
 export const operationSchema = z.strictObject({
   type: z.enum(['read', 'write']).default('read'),
-  perSecond: z.number().min(0.01).max(10_000_000).describe('at a load of ×1'),
+  // At 0, only the workload of a challenge with handlers sends it: in `setup`, or after another operation.
+  perSecond: z
+    .number()
+    .min(0)
+    .max(10_000_000)
+    .refine((rate) => rate === 0 || rate >= 0.01, 'must be 0 or at least 0.01')
+    .describe('at a load of ×1'),
   kb: z.number().min(0).max(1e9).default(0).describe('the payload, which uses bandwidth, memory and disk'),
   retentionDays: z.number().min(0).max(36_500).default(30).describe('how long written payloads are kept'),
   dataset: componentId.default('items').describe('operations on the same dataset share their keys'),

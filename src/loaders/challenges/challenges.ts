@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { z } from 'zod';
 import { awaitAll, CourseError } from '../../domain/course-error.ts';
 import { compareEffort } from '../../domain/kata/next-kata.ts';
 import { findBrokenRules } from '../../lab/challenge/admit.ts';
@@ -34,9 +35,11 @@ import { contentDir } from '../course-files.ts';
 import { readDataFile } from '../files/data-file.ts';
 import { listFolder } from '../files/folder.ts';
 import { readSourceFile } from '../files/read-source.ts';
-import { folderError } from '../problems.ts';
+import { displayPath, folderError } from '../problems.ts';
+import { root } from '../root.ts';
 import { splitHints } from './challenge-texts.ts';
 import { deriveHandlers, readHandlerCode } from './handler-files.ts';
+import { findMutantListProblems, harmlessMutantsSchema, type HarmlessMutants } from './harmless-mutants.ts';
 
 export const challengesDir = join(contentDir, 'challenges');
 
@@ -50,12 +53,15 @@ export interface LoadedChallenge {
   impostors: Impostor[];
   /** Undefined without `tricks.yaml`. */
   soundTricks?: Record<string, string> | undefined;
+  /** Undefined without `mutants.yaml`. */
+  harmlessMutants?: HarmlessMutants | undefined;
   brief: string;
   hints: string;
   commentary: string;
 }
 
-const schemaFile = 'src/lab/challenge/schema.ts';
+/** A page of the guide, as a path that also exists in a course that has Lockstep under `node_modules`. */
+const guidePage = (name: string): string => displayPath(join(root, 'content/guide', name));
 
 export const listChallenges = async (): Promise<string[]> => (await listFolder(challengesDir))?.folders ?? [];
 
@@ -82,7 +88,16 @@ export async function chooseChallenges(slugs: readonly string[]): Promise<readon
 /** Reads and validates one challenge, without simulating it. Throws a `CourseError` that lists the problems. */
 export async function loadChallenge(slug: string, dir = join(challengesDir, slug)): Promise<LoadedChallenge> {
   const problems: string[] = [];
-  const error = (): CourseError => folderError(dir, problems, `\`${schemaFile}\` defines every field.`);
+  const guide = guidePage('challenges.md');
+  const handlersGuide = guidePage('challenges-with-handlers.md');
+  const hint = existsSync(join(dir, 'workload.ts'))
+    ? `\`${handlersGuide}\` and \`${guide}\` explain these files.`
+    : `\`${guide}\` explains these files.`;
+  const error = (): CourseError => folderError(dir, problems, hint);
+  const readYaml = <T>(name: string, schema: z.ZodType<T>): Promise<T | undefined> =>
+    readDataFile(dir, name, schema, problems, guide);
+  const readOptionalYaml = async <T>(name: string, schema: z.ZodType<T>): Promise<T | undefined> =>
+    existsSync(join(dir, name)) ? readYaml(name, schema) : undefined;
   const report = (place: string, found: readonly string[]): void =>
     void problems.push(...found.map((text) => `${place}: ${text}`));
   const readText = async (name: string): Promise<string> => {
@@ -92,13 +107,12 @@ export async function loadChallenge(slug: string, dir = join(challengesDir, slug
   };
   if (!slugSchema.safeParse(slug).success)
     problems.push('the folder’s name must be lower-case words joined by hyphens.');
-  const file = await readDataFile(dir, 'challenge.yaml', challengeFileSchema, problems, schemaFile);
-  const hidden = await readDataFile(dir, 'scenarios.yaml', scenariosSchema, problems, schemaFile);
-  const passing = await readDataFile(dir, 'references.yaml', referencesSchema, problems, schemaFile);
-  const failing = await readDataFile(dir, 'impostors.yaml', impostorsSchema, problems, schemaFile);
-  const soundTricks = existsSync(join(dir, 'tricks.yaml'))
-    ? await readDataFile(dir, 'tricks.yaml', soundTricksSchema, problems, schemaFile)
-    : undefined;
+  const file = await readYaml('challenge.yaml', challengeFileSchema);
+  const hidden = await readYaml('scenarios.yaml', scenariosSchema);
+  const passing = await readYaml('references.yaml', referencesSchema);
+  const failing = await readYaml('impostors.yaml', impostorsSchema);
+  const soundTricks = await readOptionalYaml('tricks.yaml', soundTricksSchema);
+  const harmlessMutants = await readOptionalYaml('mutants.yaml', harmlessMutantsSchema);
   const texts = {
     brief: await readText('brief.mdx'),
     hints: await readText('hints.md'),
@@ -123,6 +137,8 @@ export async function loadChallenge(slug: string, dir = join(challengesDir, slug
   report('`challenge.yaml`', [...findRuleProblems(challenge), ...findStageProblems(challenge, scenarios)]);
   if (problems.length > 0) throw error();
   report('`scenarios.yaml`', findScenarioProblems(challenge, scenarios));
+  if (harmlessMutants)
+    report('`mutants.yaml`', findMutantListProblems(challenge, Object.keys(passing), harmlessMutants));
   report(
     '`challenge.yaml`, `start`',
     (handlers ? findBrokenRules : findDesignProblems)(challenge, challenge.start),
@@ -171,5 +187,5 @@ export async function loadChallenge(slug: string, dir = join(challengesDir, slug
     impostors.push({ ...(await derive('impostors', name, { from, parts, handlers: edits })), ...claim });
   }
   if (problems.length > 0) throw error();
-  return { dir, challenge, scenarios, references, impostors, soundTricks, ...texts };
+  return { dir, challenge, scenarios, references, impostors, soundTricks, harmlessMutants, ...texts };
 }
