@@ -43,6 +43,10 @@ it.each<[string, Partial<LoadedChallenge>]>([
   ['it passes that scenario', { impostors: [{ ...impostor, parts: first.parts }] }],
   ['but not `lost`', { impostors: [{ ...impostor, rule: 'lost' }] }],
   ['it costs only', { impostors: [{ ...impostor, scenario: 'budget' }] }],
+  [
+    'catches an impostor: no impostor that names `crash`',
+    { impostors: [{ ...impostor, parts: first.parts }] },
+  ],
   ['no impostor names `crash`', { impostors: [] }],
 ])('reports “%s”', async (problem, change) => {
   expect(await problemsOf(change)).toContain(problem);

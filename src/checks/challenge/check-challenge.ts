@@ -14,6 +14,7 @@ import type { Challenge, Impostor, Parts, Reference, Scenario } from '../../lab/
 import type { Design } from '../../lab/model/design.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import type { CheckResult } from '../check-results.ts';
+import { checkMutants } from './check-mutants.ts';
 import { checkVariants } from './check-variants.ts';
 
 interface Proof extends LoadedChallenge {
@@ -32,33 +33,42 @@ export async function checkChallenge(
   quick: boolean,
 ): Promise<CheckResult[]> {
   const proof = { ...loaded, simulate, quick };
-  const [references, failing, variants] = await Promise.all([
+  const [references, failing, impostors, variants] = await Promise.all([
     Promise.all(loaded.references.map((reference) => checkReference(proof, reference))),
-    Promise.all([
-      ...(loaded.challenge.handlers
+    Promise.all(
+      loaded.challenge.handlers
         ? [checkFails(proof, 'the starting handlers fail', loaded.references[0]?.parts ?? {})]
-        : [checkFails(proof, 'the starting design fails', loaded.challenge.start), checkBuyMore(proof)]),
-      ...loaded.impostors.map((impostor) => checkImpostor(proof, impostor)),
-    ]),
+        : [checkFails(proof, 'the starting design fails', loaded.challenge.start), checkBuyMore(proof)],
+    ),
+    Promise.all(loaded.impostors.map((impostor) => checkImpostor(proof, impostor))),
     // Handlers would only throw without a component, and they decide the order of the calls themselves.
     quick || loaded.challenge.handlers ? [] : checkVariants(loaded, simulate),
   ]);
-  const uncovered = loaded.scenarios.filter(
-    ({ id }) => !loaded.impostors.some(({ scenario }) => scenario === id),
-  );
+  const passing = loaded.references.filter((_, index) => references[index]?.check.problems.length === 0);
+  const mutants = quick ? [] : await checkMutants(loaded, passing, simulate);
   return [
     checkDifferent(proof),
     ...references.map(({ check }) => check),
     checkBestCost(proof, references),
     ...failing,
+    ...impostors,
     ...variants,
-    {
-      title: 'every scenario catches an impostor',
-      problems: uncovered.map(
-        ({ id }) => `no impostor names \`${id}\`: add the design that it is meant to catch`,
-      ),
-    },
+    ...mutants,
+    checkCoverage(proof, impostors),
   ];
+}
+
+/** `checks` are those of the impostors, in their order. */
+function checkCoverage({ scenarios, impostors }: Proof, checks: readonly CheckResult[]): CheckResult {
+  const caught = impostors.filter((_, index) => checks[index]?.problems.length === 0);
+  const problems = scenarios
+    .filter(({ id }) => !caught.some(({ scenario }) => scenario === id))
+    .map(({ id }) =>
+      impostors.some(({ scenario }) => scenario === id)
+        ? `no impostor that names \`${id}\` fails it as stated: see above`
+        : `no impostor names \`${id}\`: add the design that it is meant to catch`,
+    );
+  return { title: 'every scenario catches an impostor', problems };
 }
 
 function designOf({ challenge }: Proof, parts: Parts): Design {
@@ -123,13 +133,14 @@ async function checkReference(
   for (const seed of isFull ? seedsOf(challenge) : []) {
     if (problems.length > 0) break;
     const all = [normalScenario(challenge), ...scenarios];
-    const harder = await Promise.all(
-      all.map((each) => run(proof, parts, each, { seed, headroom, handlers, stopOnMiss: true })),
-    );
-    const failed = harder.filter(({ state }) => state !== 'passed');
-    problems.push(
-      ...failed.map((verdict) => `with seed ${seed} and 10 % more traffic, ${describeMiss(verdict)}`),
-    );
+    const misses = all.map(async (scenario) => {
+      // A search has stories instead of traffic.
+      const options = { seed, handlers, stopOnMiss: true, ...(!scenario.explore && { headroom }) };
+      const verdict = await run(proof, parts, scenario, options);
+      const change = scenario.explore ? `seed ${seed}` : `seed ${seed} and 10 % more traffic`;
+      return verdict.state === 'passed' ? [] : [`with ${change}, ${describeMiss(verdict)}`];
+    });
+    problems.push(...(await Promise.all(misses)).flat());
   }
   const seeds = challenge.handlers ? 'another seed' : 'five seeds';
   const title = `reference \`${name}\` passes${isFull ? ` on ${seeds} with 10 % more traffic` : ''}`;
@@ -148,11 +159,16 @@ function checkBestCost({ challenge }: Proof, references: readonly { cost?: numbe
   return { title: 'the best known cost is that of the cheapest reference', problems };
 }
 
-/** Stops at the first failure. The scenarios come first, because the normal load rarely catches a design. */
+/**
+ * Stops at the first failure. The scenarios with traffic come first, because the normal load rarely catches a design.
+ * A search is many runs, so it comes last.
+ */
 async function checkFails(proof: Proof, title: string, parts: Parts): Promise<CheckResult> {
   const { challenge, scenarios } = proof;
   const unjudged: string[] = [];
-  for (const scenario of [...scenarios, normalScenario(challenge)]) {
+  const withTraffic = scenarios.filter(({ explore }) => !explore);
+  const searches = scenarios.filter(({ explore }) => explore);
+  for (const scenario of [...withTraffic, normalScenario(challenge), ...searches]) {
     const verdict = await run(proof, parts, scenario, { stopOnMiss: true });
     if (verdict.state === 'failed') return { title, about: scenario.id, problems: [] };
     if (verdict.state === 'not-judged') unjudged.push(describeMiss(verdict));

@@ -7,14 +7,15 @@ import { readSourceFile } from '../../loaders/files/read-source.ts';
 import { problemListError } from '../../loaders/problems.ts';
 import { plainLine } from '../../local/terminal.ts';
 
-/** The design that an argument names: `start`, a reference, an impostor or a file. Throws a `CourseError`. */
+/** The design that an argument names: `start`, a reference, an impostor, a mutant or a file. Throws a `CourseError`. */
 export async function findDesign(
-  { challenge, references, impostors }: LoadedChallenge,
+  loaded: LoadedChallenge,
   name: string,
 ): Promise<{ parts: Parts; design: Design; handlers: string | undefined }> {
+  const { challenge, references, impostors } = loaded;
   const named: NamedDesign[] = [{ name: 'start', parts: challenge.start }, ...references, ...impostors];
   let { parts, handlers }: { parts?: Parts | string; handlers?: string } =
-    named.find((each) => each.name === name) ?? {};
+    named.find((each) => each.name === name) ?? (await findMutant(loaded, name)) ?? {};
   const others = named.flatMap((each) => (each.name === name ? [] : `\`${each.name}\``));
   const choose = `Name a JSON file or one of ${others.join(', ')}.`;
   if (!parts) {
@@ -27,6 +28,25 @@ export async function findDesign(
   if (design) return { parts: parts as Parts, design, handlers };
   const advice = name === 'start' ? `The learner completes it. ${choose}` : 'The design was not judged.';
   throw problemListError(`\`${name}\``, problems.map(plainLine), advice);
+}
+
+/** Undefined unless `name` has the form `<reference>: <mutant>`. Throws a `CourseError` for an unknown mutant. */
+async function findMutant(
+  { challenge, references }: LoadedChallenge,
+  name: string,
+): Promise<NamedDesign | undefined> {
+  const reference = references.find((each) => name.startsWith(`${each.name}:`));
+  if (!reference || !challenge.handlers) return undefined;
+  const wanted = name.slice(reference.name.length + 1).trim();
+  const { mutantsOf } = await import('../../checks/challenge/mutants/mutants.ts');
+  const mutants = mutantsOf(challenge, reference);
+  const mutant = mutants.find((each) => each.name === wanted);
+  if (mutant) return { name, parts: reference.parts, handlers: mutant.handlers };
+  const names = mutants.map((each) => `\n  ${reference.name}: ${each.name}`);
+  throw new CourseError(
+    `There is no mutant \`${name}\``,
+    names.length > 0 ? `Available:${names.join('')}` : 'That reference has no mutants.',
+  );
 }
 
 /** The value of an option that must be a positive integer. Throws a `CourseError`. */
