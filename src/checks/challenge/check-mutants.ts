@@ -76,7 +76,7 @@ async function tryMutants(
     .filter((name) => !mutants.some((mutant) => mutant.name === name))
     .map((name) => `\`mutants.yaml\` lists \`${name}\`, which is no mutant of this reference: remove it`);
   return {
-    about: `${mutants.length} tried, ${listed.length - unknown.length} of them listed as harmless`,
+    about: `${mutants.length} in all, ${listed.length - unknown.length} listed as harmless`,
     problems: [...unknown, ...(await Promise.all(findings)).flat()],
   };
 }

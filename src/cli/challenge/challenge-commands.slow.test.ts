@@ -97,6 +97,14 @@ describe('with handlers', () => {
     expect(searched).toEqual({ ok: false, output: expect.stringContaining('has handlers') });
   });
 
+  it('`judge` tells the story of a mutant, and lists the mutants after an unknown name', async () => {
+    const mutant = 'counter: drop guard on db.likes.insert in like';
+    const judged = await lockstep('challenge', 'judge', 'likes', mutant, '--scenario', 'launch');
+    expect(judged).toEqual({ ok: false, output: expect.stringContaining('line 5: db.posts.increment') });
+    const unknown = await lockstep('challenge', 'judge', 'likes', 'counter: other');
+    expect(unknown).toEqual({ ok: false, output: expect.stringContaining(mutant) });
+  });
+
   it('`grade` runs the handlers, and tells the story of a public scenario only', async () => {
     const rules = await readFile(join(dir, 'challenge.yaml'), 'utf8');
     await writeFile(
