@@ -173,7 +173,7 @@ const challengeCommands: CommandTable = {
       (await import('./challenge/check-command.ts')).checkCommand(slugs, options),
   },
   judge: {
-    description: 'print the verdict on a design: `start`, a reference, an impostor or a JSON file',
+    description: 'print the verdict on a design: `start`, a reference, an impostor, a mutant or a JSON file',
     arguments: '<slug> [design]',
     options: [
       option('--scenario <id>', 'run only this scenario; `normal` is the normal load'),

@@ -17,6 +17,7 @@ export function challengeSecrets(loaded: LoadedChallenge): Secret[] {
     .map(({ id, about, why }) => secret(`the scenario \`${id}\` of `, 'scenarios.yaml', [about, why]));
   if (challenge.assignment !== 'open') return secrets;
   const beliefs = impostors.map(({ belief }) => belief);
+  const reasons = Object.values(loaded.harmlessMutants ?? {}).flatMap((byName) => Object.values(byName));
   return [
     ...secrets,
     ...references.flatMap(({ name, about, parts, handlers = '' }) => [
@@ -25,5 +26,6 @@ export function challengeSecrets(loaded: LoadedChallenge): Secret[] {
     ]),
     secret('', 'solution.md', sentencesOf(commentary)),
     secret('', 'impostors.yaml', beliefs),
+    secret('', 'mutants.yaml', reasons),
   ];
 }

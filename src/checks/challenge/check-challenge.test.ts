@@ -115,12 +115,13 @@ it('treats private scenarios as secrets, and the answers while an assignment is 
     challengeSecrets({
       ...example,
       challenge: { ...challenge, assignment },
+      harmlessMutants: { retries: { 'a mutant': 'The next request repairs what this one loses.' } },
       scenarios: scenarios.map((scenario) => ({ ...scenario, private: true })),
     }).flatMap(({ name, fragments }) => (fragments.length > 0 ? (/\w+\.\w+(?=`$)/.exec(name) ?? []) : []));
   expect(challengeSecrets(example)).toEqual([]);
   expect(namesFor('released')).toEqual(['scenarios.yaml']);
   expect(new Set(namesFor('open'))).toEqual(
-    new Set(['scenarios.yaml', 'references.yaml', 'solution.md', 'impostors.yaml']),
+    new Set(['scenarios.yaml', 'references.yaml', 'solution.md', 'impostors.yaml', 'mutants.yaml']),
   );
 });
 

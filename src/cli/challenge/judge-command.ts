@@ -4,8 +4,9 @@ import { CourseError } from '../../domain/course-error.ts';
 import { describeCost, dollars } from '../../lab/challenge/describe.ts';
 import { judge, judgeScenario, normalScenario, type ScenarioVerdict } from '../../lab/challenge/judge.ts';
 import type { Measurement } from '../../lab/engine/measure.ts';
-import { formatStory } from '../../lab/handlers/trail.ts';
+import { formatStory } from '../../lab/handlers/story/story-text.ts';
 import { formatDuration, formatNumber, formatPercent } from '../../lab/model/format.ts';
+import { describeSearch } from '../../lab/model/search-summary.ts';
 import { chooseChallenges, loadChallenge } from '../../loaders/challenges/challenges.ts';
 import { plainLine } from '../../local/terminal.ts';
 import type { CommandOptions } from '../command-options.ts';
@@ -54,15 +55,15 @@ const headings = {
 
 function formatScenario({ id, missed, result }: ScenarioVerdict<Measurement>): string {
   const blame = result?.gives ? [`Blame: ${result.gives.part}. ${result.gives.how}`] : [];
+  const search = result?.handlers?.search;
   const check = formatCheck({
     title: id,
-    about: result && `${formatNumber(result.sent)} requests`,
+    about: search ? describeSearch(search) : result && `${formatNumber(result.sent)} requests`,
     problems: [...missed, ...blame].map(plainLine),
   });
-  const details = result
-    ? [...formatHandlers(result).map(plainLine), ...formatMetrics(result, id === 'normal')]
-    : [];
-  return [check, ...details].join('\n        ');
+  const findings = result ? formatHandlers(result).map(plainLine) : [];
+  const metrics = result && !search ? formatMetrics(result, id === 'normal') : [];
+  return [check, ...findings, ...metrics].join('\n        ');
 }
 
 function formatHandlers({ handlers }: Measurement): string[] {

@@ -1,4 +1,5 @@
 /** The part of a brief that is rendered from the challenge's data. */
+import { faultRules, graceMsFor } from '../handlers/search/faults.ts';
 import { codeName } from '../handlers/values.ts';
 import {
   componentSchemas,
@@ -13,6 +14,7 @@ import {
   describeObligations,
   describeTrouble,
   describeValue,
+  duration,
   exactNumber,
   listOf,
   settingLabel,
@@ -32,6 +34,8 @@ export interface BriefFacts {
   objectives: string[];
   scenarios: FactItem[];
   components: FactItem[];
+  /** What a design must survive, if a scenario is a search. */
+  faultModel: { faults: string[]; rules: string[] } | undefined;
 }
 
 export function briefFacts(challenge: Challenge, scenarios: readonly Scenario[]): BriefFacts {
@@ -68,6 +72,21 @@ export function briefFacts(challenge: Challenge, scenarios: readonly Scenario[])
     components: Object.entries(challenge.components).map(([key, rules]) =>
       componentFacts(challenge, key, rules),
     ),
+    faultModel: describeFaultModel(scenarios),
+  };
+}
+
+function describeFaultModel(scenarios: readonly Scenario[]): BriefFacts['faultModel'] {
+  const pauses = scenarios.flatMap(({ explore }) => explore?.pauseMs ?? []);
+  if (pauses.length === 0) return undefined;
+  const pauseMs = Math.max(...pauses);
+  return {
+    faults: Object.values(faultRules).map(({ describe }) => describe(duration(pauseMs))),
+    rules: [
+      'A second error or crash can follow at a call that only recovery makes, or after a handler has ignored a failed write.',
+      `Every invariant must hold, but its time limits are extended by ${duration(graceMsFor(pauseMs))}.`,
+      'Requests may fail or be slow during a fault. Once it is over, they must succeed again.',
+    ],
   };
 }
 
@@ -116,7 +135,10 @@ function trafficOf({ components, handlers }: Challenge, clients: ComponentOf<'cl
   }
   return Object.entries(clients.operations).map(([name, operation]) => ({
     title: handlers ? codeName(name) : name,
-    aside: `${exactNumber(operation.perSecond)} ${operation.type}s/s`,
+    aside:
+      operation.perSecond === 0
+        ? 'no rate of its own'
+        : `${exactNumber(operation.perSecond)} ${operation.type}s/s`,
     sentences: [
       ...(handlers ? [] : [...describeObligations(operation, nameOf), keysOf(operation)]),
       ...daily,

@@ -8,7 +8,7 @@ import type { Challenge, Choice, Scenario } from './schema.ts';
 /** Objectives are exact, unlike measurements, which are rounded to two digits. */
 export const exactNumber = (value: number): string =>
   value.toLocaleString('en', { maximumFractionDigits: 6 });
-const duration = (ms: number): string =>
+export const duration = (ms: number): string =>
   ms >= 1_000 ? `${exactNumber(ms / 1_000)} s` : `${exactNumber(ms)} ms`;
 const percent = (share: number): string => `${exactNumber(share * 100)} %`;
 export const dollars = (amount: number): string => `$${exactNumber(Math.round(amount))}`;

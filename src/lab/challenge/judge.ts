@@ -87,6 +87,7 @@ export function scenarioRun(
         scenario: scenario.id,
         dataScale: rules.dataScale,
         scanScale: rules.scanScale,
+        explore: scenario.explore,
       },
     }),
   };
@@ -115,7 +116,7 @@ export async function judgeScenario<Result extends RunOutcome>(
   const isFault = 'isFault' in measured;
   if ('failure' in measured)
     return { id, title, state: 'not-judged', missed: [`Not judged: ${measured.failure}`], isFault };
-  const result = withEvasions(challenge, design, scenario, measured);
+  const result = scenario.explore ? measured : withEvasions(challenge, design, scenario, measured);
   const state = !result.judged ? 'not-judged' : result.met ? 'passed' : 'failed';
   return { id, title, state, missed: result.violations.map(({ text }) => text), result };
 }

@@ -16,6 +16,8 @@ export interface Program {
   /** How many real ones each stored byte, and each row that a query examines, stands for. */
   dataScale: number;
   scanScale: number;
+  /** Set if the scenario is a search. */
+  explore?: { pauseMs: number } | undefined;
 }
 
 /**

@@ -2,17 +2,18 @@
 import { print } from '../../kit/print.ts';
 import type { Random } from '../../kit/random.ts';
 import { encodeFailure } from '../engine/core/failure.ts';
-import type { ComponentState, Contents, Instance } from '../engine/core/state.ts';
+import type { ComponentState, Instance } from '../engine/core/state.ts';
 import { failures, Invocation, type Process, type RunState } from './invocation.ts';
 import type { Exports, RealmHost } from './realm.ts';
 import { destinationsOf } from './routes.ts';
 import { CacheClient, CacheNodes } from './stores/cache.ts';
 import { Database } from './stores/database.ts';
-import { messageTask, ObjectClient, objectLimit, Objects } from './stores/object-store.ts';
+import { ObjectClient, objectLimit, Objects } from './stores/object-store.ts';
+import { DelayedMessages, mergeMessages, QueueClient } from './stores/queue.ts';
 import { Session } from './stores/session.ts';
 import { createDatabaseClient } from './stores/table-client.ts';
 import type { Done, HandlerTask, Origin, StoreTask } from './task.ts';
-import { relevance, type Trail } from './trail.ts';
+import { addStep, relevance, Trail } from './trail.ts';
 import { codeName, copy, explainMissing, measure, UsageError } from './values.ts';
 import type { Script, ThirdPartyMethod } from './workload.ts';
 
@@ -36,6 +37,7 @@ export class Deployment {
   readonly #run: RunState;
   readonly #load: (host: RealmHost) => Exports;
   readonly #random: Random;
+  readonly #delayed: DelayedMessages;
   /** By caller: how to make the client of each component that it is connected to. */
   readonly #connections = new Map<ComponentState, [name: string, connect: Connect][]>();
   /** A service's are by instance. A queue's are its idle workers, and it starts another if it has none. */
@@ -51,6 +53,7 @@ export class Deployment {
     this.#run = run;
     this.#load = load;
     this.#random = random;
+    this.#delayed = new DelayedMessages(run);
     const connectors = new Map(
       run.components.map((each) => [
         each,
@@ -66,8 +69,16 @@ export class Deployment {
     }
   }
 
-  /** Stops the processes of an instance, or all, as a new release does. Their memory is lost. */
-  restart(only?: Instance): void {
+  /** Stops all processes, as a new release does. Their memory is lost. */
+  restart(): void {
+    const components = new Set([...this.#running.values()].map(({ component }) => component));
+    for (const { id } of components)
+      this.#run.journal.addEvent(id, 'is restarted, and loses its memory', false);
+    this.#stopProcesses();
+    this.#delayed.resume();
+  }
+
+  #stopProcesses(only?: Instance): void {
     for (const [process, { instance }] of this.#running) {
       if ((only ?? instance) !== instance) continue;
       process.isAlive = false;
@@ -79,42 +90,61 @@ export class Deployment {
   invoke(origin: Origin, task: HandlerTask, done: Done, willCrash = false): void {
     const run = this.#run;
     const { component } = origin;
-    const { handler, causes } = task;
+    const { handler } = task;
+    const down = encodeFailure('down', component.index);
+    if (!component.isQueue && task.causes[0]?.isAbandoned) return done(down);
+    const causes = task.causes.length > 0 ? task.causes : [this.#startJob(handler)];
     const processes = this.#processes.get(component) as (Process | undefined)[];
     const index = origin.instance?.index ?? 0;
     let process = component.isQueue ? processes.pop() : processes[index];
     if (!process?.isAlive) process = this.#startProcess(origin, causes);
     if (!component.isQueue) processes[index] = process;
-    const invocation = new Invocation(run, handler, origin, causes, process);
-    const end: Done = (outcome) => {
-      run.needsMicrotasks = true;
-      invocation.onReturn = undefined;
+    const invocation: Invocation = new Invocation(run, task, origin, causes, process, (outcome) => {
       if (component.isQueue && !invocation.isKilled) processes.push(process);
+      if (typeof outcome === 'number') this.#noteFailure(invocation);
       done(outcome);
-    };
+    });
     const crash = (): void => {
       invocation.kill();
       // A worker runs nothing else, so its timers end too.
       if (component.isQueue) process.isAlive = false;
       if (processes[index] === process) processes[index] = undefined;
-      end(encodeFailure('down', component.index));
+      invocation.end(down);
     };
-    if (willCrash) invocation.onReturn = () => void (component.rng.chance(crashChance) && crash());
+    if (willCrash) {
+      invocation.onReturn = () => {
+        if (component.rng.chance(crashChance)) crash();
+      };
+    }
     if (run.isLive) this.runs.set(handler, (this.runs.get(handler) ?? 0) + 1);
-    const step = { at: run.now(), handler, note: 'runs again' };
-    for (const trail of causes)
-      if (component.isQueue ? task.isRepeated : trail.runs++ > 0) trail.add(step, relevance.repeated);
+    const isRepeated = component.isQueue ? task.isRepeated : causes.some((trail) => trail.runs++ > 0);
+    if (isRepeated) invocation.note('runs again', relevance.repeated);
+    const { length } = component.isQueue ? (task.input as unknown[]) : [];
+    if (length > 1) invocation.note(`receives a batch of ${length} messages`);
     run.needsMicrotasks = true;
+    run.woken.push(invocation);
     this.#callHandler(process, invocation, task).then(
-      (reply) => invocation.isDead || (willCrash ? crash() : end(reply)),
+      (reply) => invocation.isDead || (willCrash ? crash() : invocation.end(reply)),
       (error: unknown) => {
         if (invocation.isDead) return;
         if (isBug(error) || !run.isLive) return run.stop(error, causes, handler, invocation.lastLine);
         const failure = failures.get(error as object);
         if (failure === undefined) invocation.note(`throws ${print(error)}`, relevance.failed);
-        end(failure ?? encodeFailure('error', component.index));
+        invocation.end(failure ?? encodeFailure('error', component.index));
       },
     );
+  }
+
+  #startJob(handler: string): Trail {
+    const trail = new Trail(handler, this.#run.now(), true);
+    addStep(trail.sentAt, [trail], { handler, note: 'starts on its schedule' });
+    return trail;
+  }
+
+  #noteFailure(invocation: Invocation): void {
+    if (invocation.role === 'job') this.#run.journal.failedJobs.push(...invocation.causes);
+    else if (invocation.task.isLastAttempt)
+      invocation.note('has failed its last attempt, so the queue gives up its messages', relevance.lost);
   }
 
   async #callHandler(
@@ -136,13 +166,14 @@ export class Deployment {
       copy(input),
       Object.setPrototypeOf(context, unconnected),
     );
-    if (invocation.calls === 0) invocation.note('makes no call, so it has only this instance’s memory');
+    if (invocation.calls === 0 && invocation.role === 'service')
+      invocation.note('makes no call, so it has only this instance’s memory');
     return to.isQueue ? {} : { ...measure(output, { ...objectLimit, what: 'The response' }), maxAgeMs };
   }
 
   #startProcess(origin: Origin, causes: readonly Trail[]): Process {
     const run = this.#run;
-    const process: Process = { handlers: {}, isAlive: true };
+    const process: Process = { handlers: {}, isAlive: true, running: new Set() };
     this.#running.set(process, origin);
     const guarded = (work: () => void): void => {
       run.needsMicrotasks = true;
@@ -157,7 +188,11 @@ export class Deployment {
       random: this.#random,
       onCall: (line) => void (run.line = Number(line)),
       log: (line) => void (this.log.length < maxLogLines && this.log.push(line.slice(0, 300))),
-      setTimer: (ms, work) => run.network.setTimer(ms, () => guarded(work)),
+      setTimer: (ms, work) =>
+        run.network.setTimer(ms, () => {
+          run.woken.push({ mayBeRunning: () => process.isAlive });
+          guarded(work);
+        }),
     };
     guarded(() => (process.handlers = this.#load(host)));
     return process;
@@ -172,7 +207,7 @@ export class Deployment {
       return (invocation) => createDatabaseClient(new Session(db, invocation));
     }
     if (config.kind === 'cache') {
-      const cache = (component.contents = new CacheNodes(component));
+      const cache = (component.contents = new CacheNodes(component, this.#run.journal));
       return (invocation) => new CacheClient(cache, invocation);
     }
     if (config.kind === 'object-store') {
@@ -180,8 +215,13 @@ export class Deployment {
       this.stores.set(component, objects);
       return (invocation) => new ObjectClient(objects, invocation);
     }
-    component.contents = { crashed: (instance) => this.restart(instance), merged: mergeMessages };
-    if (config.kind === 'queue') return (invocation) => queueClient(component, invocation);
+    const crashed = (instance: Instance): void => {
+      const what = config.kind === 'service' ? `instance ${instance.index + 1} crashes` : 'goes down';
+      this.#run.journal.addEvent(id, what, true);
+      this.#stopProcesses(instance);
+    };
+    component.contents = { crashed, merged: mergeMessages };
+    if (config.kind === 'queue') return (invocation) => new QueueClient(component, this.#delayed, invocation);
     return (invocation) => thirdPartyClient(component, thirdParties[codeName(id)] ?? {}, invocation);
   }
 }
@@ -189,25 +229,6 @@ export class Deployment {
 const unconnected = explainMissing(
   (name) => `It uses \`${name}\`, but its service or queue is not connected to such a component.`,
 );
-
-const mergeMessages: Contents['merged'] = (message, other) => {
-  const [first, second] = [message.body as HandlerTask, other.body as HandlerTask];
-  const input = [first.input, second.input].flat();
-  message.body = { ...first, input, causes: [...first.causes, ...second.causes] } satisfies HandlerTask;
-};
-
-const queueClient = (to: ComponentState, invocation: Invocation): object => ({
-  publish(given: unknown, options?: { group?: unknown }) {
-    const message = measure(given, { what: 'A message', maxKb: 256 });
-    const task = messageTask(to, message, invocation.causes, String(options?.group ?? ''));
-    return invocation.call(
-      to,
-      `${codeName(to.id)}.publish`,
-      [message.value],
-      async (call) => void (await call.send(task)),
-    );
-  },
-});
 
 function thirdPartyClient(
   to: ComponentState,
@@ -218,7 +239,8 @@ function thirdPartyClient(
   for (const [name, method] of Object.entries(methods)) {
     client[name] = (given: unknown) => {
       const { value: input, kb } = measure(given, { ...objectLimit, what: 'The argument' });
-      const run: StoreTask['run'] = () => measure(method.run(input, invocation.causes as never), objectLimit);
+      const requests = invocation.causes.filter(({ isJob }) => !isJob);
+      const run: StoreTask['run'] = () => measure(method.run(input, requests as never), objectLimit);
       const task: StoreTask = {
         kind: 'store',
         to,

@@ -4,15 +4,16 @@ import type { Measurement } from '../engine/measure.ts';
 import type { Design } from '../model/design.ts';
 import type { Blame, Violation } from '../model/findings.ts';
 import { displayName, formatNumber } from '../model/format.ts';
-import type { HandlerStory } from '../model/handler-findings.ts';
+import type { HandlerStory, SearchSummary } from '../model/handler-findings.ts';
 import { applyPrices, type Prices } from '../model/prices.ts';
 import type { SimulationResult } from '../model/result.ts';
 import { describeCosts } from './call-sites.ts';
 import type { Deployment } from './deployment.ts';
 import type { RunState } from './invocation.ts';
-import { lineOf, tellStory, type Trail } from './trail.ts';
+import { tellStory } from './story/tell-story.ts';
+import { lineOf, type Trail } from './trail.ts';
 import { codeName, UsageError } from './values.ts';
-import { DesignError, type Users } from './world.ts';
+import { DesignError, type Users } from './users.ts';
 
 /** Why a run was ended early. */
 export interface Stop {
@@ -23,12 +24,11 @@ export interface Stop {
   lastLine?: number | undefined;
 }
 
-interface EndedRun {
+export interface EndedRun {
   state: RunState;
   users: Users;
   deployment: Deployment;
   stop: Stop | undefined;
-  isTooLarge: boolean;
   prices: Prices;
   dataScale: number;
 }
@@ -36,24 +36,15 @@ interface EndedRun {
 const kbPerGb = 1e6;
 
 export function addFindings(design: Design, result: SimulationResult, run: EndedRun): Measurement {
-  const { state, users, deployment, stop, isTooLarge } = run;
+  const { state, deployment, stop } = run;
   const parts = { ...result.parts };
   for (const [{ id }, { storedKb }] of deployment.stores) {
     const part = parts[id];
     if (part) parts[id] = { ...part, storedGb: (storedKb * run.dataScale) / kbPerGb };
   }
-  const found = [...users.breaches].map(
-    ([invariant, { message, evidence, count }]): [Violation, HandlerStory] => {
-      const text = count > 1 ? `${message} This happened ${formatNumber(count)} times.` : message;
-      return [{ rule: 'invariant', invariant, text }, tellStory(message, evidence)];
-    },
-  );
-  if (stop) {
-    const story = tellStop(stop);
-    found.unshift([{ rule: 'threw', text: story.title }, story]);
-  }
+  const found = findBreaches(run);
   // What a run has measured before it was cut short says little, unless its own work has cut it short.
-  const isCutShort = !result.judged && !isTooLarge && found.length > 0;
+  const isCutShort = !result.judged && !state.meter.isExhausted && found.length > 0;
   const measured = isCutShort ? [] : result.violations;
   const [ofData, ofLoad] = [
     found.map(([violation]) => violation),
@@ -75,11 +66,49 @@ export function addFindings(design: Design, result: SimulationResult, run: Ended
     violations,
     gives: blame,
     handlers: {
-      stories: [...found.map(([, story]) => story), ...tellExample(measured, users)],
+      stories: [...found.map(([, story]) => story), ...tellExample(measured, run)],
       ...describeCosts(design, [...state.sites.values()], deployment.runs, explained),
       log: deployment.log,
     },
   };
+}
+
+/** A search judges only the data, so its result has no traffic. */
+export function addSearchFindings(
+  result: SimulationResult,
+  run: EndedRun,
+  search: SearchSummary,
+): Measurement {
+  const found = findBreaches(run);
+  const violations = found.map(([violation]) => violation);
+  const judged = violations.length > 0 || !run.state.meter.isExhausted;
+  if (!judged) {
+    const text = 'Not judged: the stories take too long. Let scheduled jobs run less often, or read less.';
+    violations.push({ rule: 'not-judged', text });
+  }
+  return {
+    ...result,
+    moments: [],
+    explanation: { ...result.explanation, blame: undefined },
+    met: violations.length === 0,
+    judged,
+    missed: violations.map(({ text }) => text),
+    violations,
+    handlers: { stories: found.map(([, story]) => story), calls: [], log: run.deployment.log, search },
+  };
+}
+
+/** The mistake that ended the run, and the broken invariants, each with its story. */
+function findBreaches({ state, users, stop }: EndedRun): [Violation, HandlerStory][] {
+  const found = [...users.breaches].map(([invariant, breach]): [Violation, HandlerStory] => {
+    const { message, evidence, count } = breach;
+    const isCounted = count > 1 && !state.injector;
+    const text = isCounted ? `${message} This happened ${formatNumber(count)} times.` : message;
+    return [{ rule: 'invariant', invariant, text }, tellStory(state, { title: message, evidence })];
+  });
+  if (!stop) return found;
+  const story = tellStop(state, stop);
+  return [[{ rule: 'threw', text: story.title }, story], ...found];
 }
 
 /** A long queue for a row lock is the cause, even if the retries that follow saturate something else too. */
@@ -91,17 +120,18 @@ function blameLock(design: Design, { parts }: SimulationResult): Blame | undefin
     : { part, how: `Writes to ${displayName(design, part)} wait for the lock of one row.` };
 }
 
-function tellStop({ error, causes, handler, lastLine }: Stop): HandlerStory {
-  if (error instanceof DesignError) return tellStory(error.message, causes);
+function tellStop(state: RunState, { error, causes, handler, lastLine }: Stop): HandlerStory {
+  if (error instanceof DesignError) return tellStory(state, { title: error.message, evidence: causes });
   const line = lineOf(error) ?? (error instanceof UsageError ? lastLine : undefined);
   const place = `${handler === undefined ? 'The module' : `The handler \`${handler}\``}${line === undefined ? '' : `, line ${line}`}`;
   const problem =
     error instanceof UsageError ? error.message : `It throws ${print(error).replace(/\.?$/, '.')}`;
-  return tellStory(`${place}: ${problem}`, causes.slice(0, 1), line);
+  return tellStory(state, { title: `${place}: ${problem}`, evidence: causes.slice(0, 1), line });
 }
 
 /** One request of the first operation that fails too often or is too slow. */
-function tellExample(violations: readonly Violation[], { firstFailed, slowest }: Users): HandlerStory[] {
+function tellExample(violations: readonly Violation[], { state, users }: EndedRun): HandlerStory[] {
+  const { firstFailed, slowest } = users;
   const examples = violations.flatMap(({ rule, operation = '' }) => {
     const name = codeName(operation);
     const isSlow = rule === 'p99Ms' || rule === 'faultP99Ms';
@@ -110,5 +140,7 @@ function tellExample(violations: readonly Violation[], { firstFailed, slowest }:
       ? [{ title: isSlow ? `The slowest \`${name}\`.` : `The first \`${name}\` that failed.`, trail }]
       : [];
   });
-  return examples.slice(0, 1).map(({ title, trail }) => tellStory(title, [trail]));
+  return examples
+    .slice(0, 1)
+    .map(({ title, trail }) => tellStory(state, { title, evidence: [trail], isAboutData: false }));
 }

@@ -1,4 +1,5 @@
 import { sampleServiceMs } from '../engine/components/component-state.ts';
+import { enqueueMessage } from '../engine/components/message-queue.ts';
 import { occupyLink, transferMs } from '../engine/components/payload.ts';
 import { replicate } from '../engine/components/replication.ts';
 import { firstAttempt } from '../engine/core/calls.ts';
@@ -7,6 +8,7 @@ import { componentIndexOf, encodeFailure } from '../engine/core/failure.ts';
 import {
   awaitingResponses,
   read,
+  responding,
   strongRead,
   thinking,
   waitingForSlot,
@@ -94,21 +96,28 @@ export class HandlerDispatcher extends Dispatcher implements Network {
   }
 
   /** Puts a tick of its schedule into a queue, unless the previous one still waits for a worker. */
-  enqueue(task: HandlerTask): void {
+  enqueueTick(task: HandlerTask): void {
     const previous = this.#ticks.get(task);
     if (previous?.body === task && previous.state === waitingForSlot) return;
+    const message = this.#createMessage(task);
+    const instance = task.to.instances[0] as Instance;
+    this.#ticks.set(task, message);
+    if (!instance.up || !instance.admit(message)) this.#sim.requests.release(message);
+  }
+
+  deliver(task: HandlerTask): void {
+    const message = this.#createMessage(task);
+    const instance = task.to.instances[0] as Instance;
+    // The queue copies the message, or adds it to a batch.
+    if (instance.up) enqueueMessage(this.#sim, message, instance);
+    this.#sim.requests.release(message);
+  }
+
+  #createMessage(task: HandlerTask): Request {
     const { events, requests, operations } = this.#sim;
     const message = requests.allocate(task.to, operations[0] as OperationState, events.now);
-    const instance = task.to.instances[0] as Instance;
-    Object.assign(message, {
-      body: task,
-      op: write,
-      key: 0,
-      serviceMs: task.to.serviceMs[write],
-      batched: 1,
-    });
-    this.#ticks.set(task, message);
-    if (!instance.up || !instance.admit(message)) requests.release(message);
+    const serviceMs = task.to.serviceMs[write];
+    return Object.assign(message, { body: task, op: write, key: task.group ?? 0, serviceMs, batched: 1 });
   }
 
   /** Passes a task on towards its destination, or returns its reply. */
@@ -148,6 +157,8 @@ export class HandlerDispatcher extends Dispatcher implements Network {
   override admit(request: Request, instance: Instance): void {
     const { component } = request;
     const task = request.body as Task | undefined;
+    if (task?.to === component && component.isQueue && task.kind === 'store')
+      return this.#keepForLater(request, task);
     const hasRoom = instance.inFlight < instance.spec.slots + instance.spec.maxBacklog;
     if (task?.to === component && hasRoom) {
       const reply = task.kind === 'store' ? this.#start(request, task, instance) : undefined;
@@ -160,6 +171,14 @@ export class HandlerDispatcher extends Dispatcher implements Network {
     }
     if (task?.to === component && component.isQueue) component.metrics.kb += task.kb;
     super.admit(request, instance);
+  }
+
+  /** A delayed message needs no worker yet. */
+  #keepForLater(request: Request, task: StoreTask): void {
+    const { events } = this.#sim;
+    this.#execute(request, task, () => task.run(undefined));
+    request.state = responding;
+    events.schedule(events.now, request.id);
   }
 
   /** The calls of a crashed handler go on. Nothing awaits their replies. */
@@ -221,12 +240,12 @@ export class HandlerDispatcher extends Dispatcher implements Network {
         component.metrics.failed += 1;
       this.#respond(request, task);
     };
-    this.#deployment.invoke(
-      origin,
-      request.attempt > 1 && component.isQueue ? { ...task, isRepeated: true } : task,
-      done,
-      willCrash,
-    );
+    const { config } = component;
+    const delivery = config.kind === 'queue' && {
+      isRepeated: task.isRepeated === true || request.attempt > 1,
+      isLastAttempt: request.attempt >= config.tries,
+    };
+    this.#deployment.invoke(origin, delivery ? { ...task, ...delivery } : task, done, willCrash);
   }
 
   #answerFromEdge(request: Request, { cacheKey }: Task): boolean {

@@ -5,7 +5,8 @@ import { withStandardPalette } from '../challenge/standard-palette.ts';
 import type { Measurement } from '../engine/measure.ts';
 import { faultSchema } from '../model/fault.ts';
 import type { Stored } from './handler-api.ts';
-import { runHandlers, type Code } from './run-handlers.ts';
+import type { Code } from './handler-run.ts';
+import { runHandlers } from './run-handlers.ts';
 import type { Workload } from './workload.ts';
 
 export type Handler = (input: Stored, context: Stored) => unknown;
@@ -23,6 +24,8 @@ export interface Setup {
   faults?: object[];
   seconds?: number;
   tries?: number;
+  /** Searches the workload's stories. */
+  explore?: { pauseMs: number };
 }
 
 /** Service times are constant, so that they can be calculated. */
@@ -61,7 +64,8 @@ export async function run(setup: Setup): Promise<Measurement & Pick<Required<Mea
   );
   if (!design) throw new Error(problems.join(' '));
   const faults = (setup.faults ?? []).map((fault) => faultSchema.parse(fault));
-  const program = { handlers: '', workload: '', scenario: 'normal', dataScale: 1_000, scanScale: 1 };
+  const scales = { dataScale: 1_000, scanScale: 1 };
+  const program = { handlers: '', workload: '', scenario: 'normal', ...scales, explore: setup.explore };
   const running = runHandlers({ design, load: 1, exact: { seconds, faults }, program }, setup as Code);
   for (;;) {
     const { done, value } = await running.next();

@@ -1,13 +1,14 @@
 import type { Deployment } from './deployment.ts';
-import type { Done, Network, Origin, Task } from './task.ts';
+import type { Done, HandlerTask, Network, Origin, Task } from './task.ts';
 
 /**
  * Carries tasks in no time, to load the initial data and to audit the final state. Calls come first, then messages, then
  * the next request, so each request sees all the effects of the previous one.
  */
 export class InstantNetwork implements Network {
-  /** The time that has passed: a millisecond for each request, and whatever timers have waited. */
+  /** The time that has passed: `msPerRequest` for each request, and whatever timers have waited. */
   elapsedMs = 0;
+  msPerRequest = 1;
   deployment: Deployment | undefined;
   readonly #calls = new CallbackQueue();
   readonly #messages = new CallbackQueue();
@@ -26,14 +27,25 @@ export class InstantNetwork implements Network {
         }
       });
     }
+    if (task.to.isQueue) {
+      this.deliver(task);
+      return this.#calls.push(() => done({}));
+    }
+    this.#requests.push(() => {
+      this.elapsedMs += this.msPerRequest;
+      this.#invoke(task, done);
+    });
+  }
+
+  deliver(task: HandlerTask): void {
+    this.#messages.push(() => this.#invoke(task, () => undefined));
+  }
+
+  #invoke(task: HandlerTask, done: Done): void {
     const { to } = task;
-    const invoke = (then: Done): void => {
-      const instance = to.running[(this.#turn += 1) % to.running.length];
-      this.deployment?.invoke({ component: to, instance, operation: 0 }, task, then);
-    };
-    if (!to.isQueue) return this.#requests.push(() => ((this.elapsedMs += 1), invoke(done)));
-    this.#messages.push(() => invoke(() => undefined));
-    this.#calls.push(() => done({}));
+    this.#turn += 1;
+    const instance = to.running[this.#turn % to.running.length];
+    this.deployment?.invoke({ component: to, instance, operation: 0 }, task, done);
   }
 
   setTimer(ms: number, run: () => void): void {

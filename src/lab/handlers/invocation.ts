@@ -1,23 +1,30 @@
-import { causeOf, componentIndexOf } from '../engine/core/failure.ts';
+import { causeOf, componentIndexOf, encodeFailure } from '../engine/core/failure.ts';
 import type { ComponentState } from '../engine/core/state.ts';
 import type { FailureCause } from '../model/result.ts';
 import { CallSite } from './call-sites.ts';
 import type { Exports } from './realm.ts';
-import type { Network, Origin, Reply, Task } from './task.ts';
-import { relevance, type Step, type Trail } from './trail.ts';
+import type { Injector } from './search/injector.ts';
+import type { Journal } from './story/journal.ts';
+import type { Done, HandlerTask, Network, Origin, Reply, Task } from './task.ts';
+import { addStep, moveStep, raiseRelevance, relevance, type Step, type Trail } from './trail.ts';
 import { copy, freezeClasses, UsageError } from './values.ts';
+import type { WorkMeter } from './work-meter.ts';
 
 /** What the parts of a run with handlers share. */
 export interface RunState {
   readonly components: readonly ComponentState[];
   readonly scanScale: number;
   network: Network;
+  /** Set in a search. */
+  readonly injector: Injector | undefined;
+  readonly journal: Journal;
+  readonly meter: WorkMeter;
   /** False before and after the run, when calls take no time and their cost is not counted. */
   isLive: boolean;
-  /** Grows with the real time that the run has taken, but is the same on every machine. */
-  work: number;
   /** Set when a promise has been settled, so that the code which awaits it runs before the next event. */
   needsMicrotasks: boolean;
+  /** The learner's code that the current event has started or resumed. */
+  readonly woken: { mayBeRunning(): boolean }[];
   /** The line of the latest method call in the handlers. */
   line: number | undefined;
   readonly sites: Map<string, CallSite>;
@@ -30,6 +37,8 @@ export interface RunState {
 export interface Process {
   handlers: Exports;
   isAlive: boolean;
+  /** The runs of handlers that have not ended. */
+  readonly running: Set<Invocation>;
 }
 
 const failureTexts: Partial<Record<FailureCause, string>> = {
@@ -69,6 +78,7 @@ const never = Object.freeze(new Promise<never>(() => undefined));
 /** One run of a handler. Its calls outlive its response, but not its process. */
 export class Invocation {
   readonly run: RunState;
+  readonly task: HandlerTask;
   readonly handler: string;
   readonly origin: Origin;
   readonly causes: readonly Trail[];
@@ -77,44 +87,99 @@ export class Invocation {
   /** Called after each call. A fault may crash the handler then. */
   onReturn: (() => void) | undefined;
   isKilled = false;
-  readonly #process: Process;
+  hasEnded = false;
   calls = 0;
   lastLine: number | undefined;
+  readonly #process: Process;
+  readonly #done: Done;
+  #onEnd: (() => void) | undefined;
+  #openCalls = 0;
+  /** Whether its code has gone on since it ended. */
+  #isResumed = false;
 
-  constructor(run: RunState, handler: string, origin: Origin, causes: readonly Trail[], process: Process) {
+  constructor(
+    run: RunState,
+    task: HandlerTask,
+    origin: Origin,
+    causes: readonly Trail[],
+    process: Process,
+    done: Done,
+  ) {
     this.run = run;
-    this.handler = handler;
+    this.task = task;
+    this.handler = task.handler;
     this.origin = origin;
     this.causes = causes;
     this.#process = process;
+    this.#done = done;
+    process.running.add(this);
   }
 
   get isDead(): boolean {
     return this.isKilled || !this.#process.isAlive;
   }
 
-  note(note: string, level?: number): void {
-    const step = { at: this.run.now(), handler: this.handler, note };
-    for (const trail of this.causes) trail.add(step, level);
+  get role(): 'service' | 'worker' | 'job' {
+    if (!this.task.to.isQueue) return 'service';
+    return this.task.causes.length > 0 ? 'worker' : 'job';
   }
 
-  kill(): void {
+  /** False if it is known to have finished, or to wait for a call. */
+  mayBeRunning(): boolean {
+    return this.#openCalls === 0 && !this.isDead && (!this.hasEnded || this.#isResumed);
+  }
+
+  /** Responds, or acknowledges its messages. Only the first outcome counts. */
+  end(outcome: Reply | number): void {
+    if (this.hasEnded) return;
+    this.hasEnded = true;
+    this.onReturn = undefined;
+    this.run.needsMicrotasks = true;
+    this.#process.running.delete(this);
+    this.#done(outcome);
+    this.#onEnd?.();
+  }
+
+  whenEnded(work: () => void): void {
+    if (this.hasEnded) work();
+    else this.#onEnd = work;
+  }
+
+  note(note: string, level: number = relevance.none): Step {
+    return addStep(this.run.now(), this.causes, { handler: this.handler, note, relevance: level });
+  }
+
+  noteFault(note: string, level: number): Step {
+    return Object.assign(this.note(note, level), { isFault: true });
+  }
+
+  /** Stops its code. Whoever calls this also fails its request. */
+  kill(note = 'crashes'): Step {
     this.isKilled = true;
-    this.note('crashes', relevance.repeated);
+    return this.noteFault(note, relevance.repeated);
   }
 
-  raise(level: number): void {
-    for (const trail of this.causes) trail.relevance = Math.max(trail.relevance, level);
+  /** Fails everything that its process is running, and loses the memory and the timers of that process. */
+  crashProcess(note: string): Step {
+    const step = this.kill(note);
+    this.#process.isAlive = false;
+    for (const each of this.#process.running) {
+      if (each !== this) each.kill('crashes with its process');
+      each.end(encodeFailure('down', this.origin.component.index));
+    }
+    return step;
   }
 
   /** Checks a write against what this handler read. `writer` made the value that it replaces. */
   checkRace(id: string, current: unknown, writer: readonly Trail[] | undefined, step: Step): void {
     if (!this.seen.has(id) || this.seen.get(id) === current || writer === this.causes || !writer?.[0]) return;
     step.note = 'overwrites a value that another request wrote after this one had read';
-    this.raise(relevance.raced);
+    raiseRelevance(step, relevance.raced);
     for (const trail of this.causes) trail.racedWith ??= writer[0];
-    for (const trail of writer)
-      [trail.racedWith, trail.relevance] = [trail.racedWith ?? this.causes[0], relevance.raced];
+    for (const trail of writer) {
+      trail.racedWith ??= this.causes[0];
+      trail.relevance = relevance.raced;
+    }
   }
 
   /**
@@ -138,15 +203,22 @@ export class Invocation {
       return never;
     }
     this.lastLine = line;
-    const step: Step = { at: run.now(), handler, line, call: name, args, note: unanswered };
-    for (const trail of this.causes) trail.add(step);
+    this.#openCalls += 1;
+    const startedAt = run.now();
+    const details = { handler, line, component: to.id, call: name, args, note: unanswered };
+    const step = addStep(startedAt, this.causes, details);
     const site = run.isLive ? this.#siteOf(to, name, line) : undefined;
-    const startedAt = step.at;
     const end = (): boolean => {
       run.needsMicrotasks = true;
-      if (site) [site.ended, site.waitedMs] = [site.ended + 1, site.waitedMs + run.now() - startedAt];
+      run.woken.push(this);
+      this.#openCalls -= 1;
+      this.#isResumed = this.hasEnded;
+      if (site) {
+        site.ended += 1;
+        site.waitedMs += run.now() - startedAt;
+      }
       if (!this.isDead) this.onReturn?.();
-      else if (!this.isKilled) this.kill();
+      else if (!this.isKilled && !this.hasEnded) this.kill();
       return this.isDead;
     };
     const promise = new Promise<never>((resolve, reject) => {
@@ -155,7 +227,9 @@ export class Invocation {
         if (value !== undefined || name.endsWith('.get')) step.result = { value };
         if (!end()) resolve(copy(value) as never);
       };
-      const failed = (error: Error): void => void (end() || reject(error));
+      const failed = (error: Error): void => {
+        if (!end()) reject(error);
+      };
       work({ site, step, examined: 0, send: (task) => this.#send(task, site, step) }).then(returned, failed);
     });
     // A handler need not await a call.
@@ -178,9 +252,10 @@ export class Invocation {
     if (task.kind === 'store')
       task.onError = (error) => run.stop(error, this.causes, this.handler, step.line);
     return new Promise((resolve, reject) => {
-      run.network.send(this.origin, task, (outcome) => {
+      const done: Done = (outcome) => {
         run.needsMicrotasks = true;
-        step.at = run.now();
+        // A call that has read or written something stays at that moment.
+        if (!step.reads && !step.writes) moveStep(step, run.now());
         if (typeof outcome !== 'number') {
           if (step.note === unanswered) step.note = undefined;
           step.note ??= outcome.note;
@@ -188,11 +263,14 @@ export class Invocation {
           return resolve(outcome);
         }
         step.note = describeFailure(run, outcome);
-        this.raise(relevance.failed);
+        step.isFault = true;
+        raiseRelevance(step, relevance.failed);
         const error = new CallError(`\`${step.call}\` ${step.note}`);
         failures.set(error, outcome);
         reject(error);
-      });
+      };
+      if (run.injector && run.isLive) run.injector.send(this, step, task, done);
+      else run.network.send(this.origin, task, done);
     });
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Stored } from './handler-api.ts';
 import { run, type Handler, type Handlers, type Setup, type TestWorkload } from './handlers-fixture.ts';
-import { formatStory } from './trail.ts';
+import { formatStory } from './story/story-text.ts';
 import type { Exchange } from './workload.ts';
 
 const tables = {

@@ -50,12 +50,14 @@ export interface HandlerTask extends Addressed {
   kind: 'handler';
   handler: string;
   input: unknown;
-  /** The clients' requests that led to it. */
+  /** The requests or jobs that led to it. A tick of a schedule has none. */
   causes: readonly Trail[];
   /** Messages of one group can be delivered together. */
   group?: number;
   /** Set if a queue has delivered it before. */
   isRepeated?: boolean;
+  /** Set if a queue will not deliver it again after a failure. */
+  isLastAttempt?: boolean;
 }
 
 export type Task = StoreTask | HandlerTask;
@@ -75,5 +77,7 @@ export interface Origin {
 /** Carries tasks: through the engine during the run, and in no time before and after it. */
 export interface Network {
   send(origin: Origin, task: Task, done: Done): void;
+  /** Puts a message into its queue, on behalf of that queue. */
+  deliver(task: HandlerTask): void;
   setTimer(ms: number, run: () => void): void;
 }

@@ -1,26 +1,77 @@
-/** The record of everything that was done for a client's request, and the stories that are told from it. */
-import { print } from '../../kit/print.ts';
-import type { HandlerStory, StoryStep } from '../model/handler-findings.ts';
+/** The record of everything that was done for a client's request, or in one run of a scheduled job. */
+
+/** A row, a cache entry or an object, as one step saw or changed it. An absent value is undefined. */
+export interface Access {
+  /** The table, if it is a row. */
+  table?: string | undefined;
+  key: unknown;
+  before: unknown;
+  after: unknown;
+}
+
+/** How likely a step or a request is to explain a failure, from the least to the most. */
+export const relevance = { none: 0, failed: 1, repeated: 2, stale: 3, lost: 4, raced: 5 } as const;
 
 /** A `StoryStep` whose values are printed only if it is shown. */
 export interface Step {
   at: number;
+  /** Orders the steps that happen at the same time. */
+  order: number;
+  /** The requests that it was done for. What happens to a component has none. */
+  causes: readonly Trail[];
+  relevance: number;
   handler?: string;
   line?: number | undefined;
+  component?: string;
   call?: string;
   args?: readonly unknown[];
   /** Absent until the call returns. */
   result?: { value: unknown };
   note?: string | undefined;
+  isFault?: boolean;
+  /** Set on a commit that has failed because another request changed what the transaction had read. */
+  hasConflicted?: boolean;
+  /** Most steps are never shown, so what they have read and written is listed only on demand. */
+  reads?: (() => Access[])[];
+  writes?: (() => Access)[];
 }
 
-const maxSteps = 30;
+export type StepDetails = Omit<Partial<Step>, 'at' | 'order' | 'causes'>;
 
-/** How likely a request is to explain a failure, from the least to the most. */
-export const relevance = { none: 0, failed: 1, repeated: 2, stale: 3, lost: 4, raced: 5 } as const;
+let lastOrder = 0;
+
+export function createStep(at: number, causes: readonly Trail[], details: StepDetails): Step {
+  lastOrder += 1;
+  return { at, order: lastOrder, causes, relevance: relevance.none, ...details };
+}
+
+/** Makes a step the latest one. */
+export function moveStep(step: Step, at: number): void {
+  lastOrder += 1;
+  step.at = at;
+  step.order = lastOrder;
+}
+
+/** Adds a step to the trails of its causes. */
+export function addStep(at: number, causes: readonly Trail[], details: StepDetails): Step {
+  const step = createStep(at, causes, details);
+  for (const trail of causes) trail.add(step);
+  return step;
+}
+
+export function raiseRelevance(step: Step, level: number): void {
+  step.relevance = Math.max(step.relevance, level);
+  for (const trail of step.causes) trail.relevance = Math.max(trail.relevance, level);
+}
+
+const maxCalls = 40;
+const maxSteps = 2 * maxCalls;
 
 /** The workload sees it as an `Exchange`. */
 export class Trail {
+  /** The name of the operation, or of the job's queue. */
+  readonly name: string;
+  readonly isJob: boolean;
   readonly sentAt: number;
   answeredAt = Infinity;
   ok = false;
@@ -32,17 +83,21 @@ export class Trail {
   racedWith: Trail | undefined;
   /** How often its handler has started. */
   runs = 0;
+  /** Set if no further attempt of its client reaches a service. */
+  isAbandoned = false;
 
-  constructor(call: string, input: unknown, at: number) {
+  constructor(name: string, at: number, isJob = false) {
+    this.name = name;
     this.sentAt = at;
-    this.steps.push({ at, call, args: [input], note: 'is sent' });
+    this.isJob = isJob;
   }
 
-  /** Calls beyond the limit are only counted. */
-  add(step: Step, level: number = relevance.none): void {
-    if (this.steps.length < (step.call === undefined ? 2 * maxSteps : maxSteps)) this.steps.push(step);
+  /** Steps beyond the limit are only counted, except the client's own. */
+  add(step: Step): void {
+    const limit = step.call === undefined ? maxSteps : maxCalls;
+    if (this.steps.length < limit || step.handler === undefined) this.steps.push(step);
     else this.omitted += 1;
-    this.relevance = Math.max(this.relevance, level);
+    this.relevance = Math.max(this.relevance, step.relevance);
   }
 }
 
@@ -56,61 +111,4 @@ export function lineOf(error: unknown): number | undefined {
   const line =
     error instanceof Error ? /workspace\/handlers\.ts:(\d+)/.exec(String(error.stack))?.[1] : undefined;
   return line === undefined ? undefined : Number(line);
-}
-
-const maxRequests = 3;
-
-/** Of many requests: two that raced, or else those to which something happened. */
-function mostRelevant(evidence: readonly Trail[]): Trail[] {
-  const all = [...new Set(evidence)];
-  if (all.length <= maxRequests)
-    return [...new Set(all.flatMap((trail) => [trail, trail.racedWith ?? trail]))];
-  const [top, next] = all.toSorted((a, b) => b.relevance - a.relevance) as [Trail, Trail];
-  const last = all.at(-1) as Trail;
-  return [...new Set([top, top.racedWith ?? (top.relevance === relevance.none ? next : top), last])];
-}
-
-/** Interleaves the steps of some requests. The last of `evidence` is the one that showed the failure. */
-export function tellStory(title: string, evidence: readonly Trail[], line?: number): HandlerStory {
-  const trails = mostRelevant(evidence).sort((a, b) => a.sentAt - b.sentAt);
-  const seen = new Set<Step>();
-  const steps = trails.flatMap((trail, index) => {
-    const request = String.fromCharCode(65 + index);
-    const lastCall = trail.steps.findLast(({ call }) => call !== undefined) as Step;
-    const rest = trail.omitted > 0 ? [{ at: lastCall.at, note: `…and ${trail.omitted} more calls` }] : [];
-    // A batch of messages is one run of a handler for several requests.
-    const own = [...trail.steps, ...rest].filter((step) => !seen.has(step) && seen.add(step));
-    return own.map((step) => describe(step, request));
-  });
-  const start = trails[0]?.sentAt ?? 0;
-  const inOrder = steps.sort((a, b) => a.atMs - b.atMs).map((step) => ({ ...step, atMs: step.atMs - start }));
-  const requests = trails.map((trail, index) => ({
-    label: String.fromCharCode(65 + index),
-    name: trail.steps[0]?.call ?? '',
-    isJob: false,
-  }));
-  return { title, line, requests, steps: inOrder, decisive: Math.max(0, inOrder.length - 1) };
-}
-
-function describe({ at, handler, line, call, args = [], result, note }: Step, request: string): StoryStep {
-  const given = args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1);
-  return {
-    atMs: at,
-    request,
-    handler,
-    line,
-    code: call && `${call}(${given.map(print).join(', ')})`,
-    result: result && print(result.value),
-    note,
-  };
-}
-
-/** A story as lines of text. */
-export function formatStory({ steps }: HandlerStory): string[] {
-  return steps.map(({ atMs, request, handler, line, code, result, note }) => {
-    const place =
-      handler === undefined ? 'client' : line === undefined ? handler : `${handler}, line ${line}`;
-    const what = [code, result === undefined ? undefined : `→ ${result}`, code && note ? `(${note})` : note];
-    return `${atMs.toFixed(1).padStart(9)} ms  ${request}  ${place}: ${what.filter(Boolean).join(' ')}`;
-  });
 }

@@ -12,11 +12,33 @@ export type Exchange<Output = unknown> = { readonly sentAt: number; readonly ans
 type Input<Method> = Method extends (input: infer Value) => unknown ? Value : never;
 type Output<Method> = Method extends (input: never) => infer Value ? Awaited<Value> : never;
 
+/** What a search makes go wrong at a call. The brief describes each. */
+export type FaultKind =
+  | 'error'
+  | 'lost-response'
+  | 'repeat'
+  | 'crash'
+  | 'crash-without-retry'
+  | 'crash-after-response'
+  | 'pause'
+  | 'late-write'
+  | 'outage'
+  | 'cache-loss'
+  | 'replica-lag'
+  | 'backlog'
+  | 'redelivery';
+
 /** `Api` has a method for each operation. */
 export interface World<Api> {
   /** The ID of the scenario, or `normal`. */
   readonly scenario: string;
   readonly random: Random;
+  /** Whether this run is one history of a search, and so plays a story instead of traffic. */
+  readonly isSearch: boolean;
+  /** The faults that the search has injected into this history so far. */
+  readonly faults: readonly FaultKind[];
+  /** Add it to every time limit. It is 0, except in a search, whose brief allows this much for its faults. */
+  readonly graceMs: number;
   now(): number;
   sleep(ms: number): Promise<void>;
   /** Sends a request, which the operation's objectives apply to. It never rejects, and the output is not validated. */
@@ -32,6 +54,28 @@ export interface World<Api> {
   file(kb: number): MediaFile;
   /** Reports a broken invariant. The calls of the most relevant requests in `evidence` are shown with the message. */
   fail(invariant: string, message: string, evidence: readonly Exchange[]): void;
+  /**
+   * From here to the end of the story, the search tries every fault at every call. `second` starts when a call is held
+   * up, or else after `first`. Outside a search, both start at once.
+   */
+  race(first: () => Promise<unknown>, second?: () => Promise<unknown>): Promise<void>;
+  /** Starts `work` while no queue has a free worker for `ms`, so that its messages form mixed batches. */
+  withBusyWorkers(ms: number, work: () => Promise<unknown>): Promise<void>;
+  /** In `setup` or `audit`: skips days or years, and restarts all processes. Jobs run for `settleMs` before and after. */
+  skip(ms: number): Promise<void>;
+  /**
+   * In `setup` or `audit`: runs `second` after `first`, in the same millisecond, and lets its handlers draw the same random
+   * numbers. That is fair only where `isCollisionLikely`.
+   */
+  withSameLuck(first: () => Promise<unknown>, second: () => Promise<unknown>): Promise<void>;
+}
+
+/** A few requests that a search plays many times. Each time, the workload starts afresh, and ends with its `audit`. */
+export interface Story {
+  /** Replaces the workload's `setup`. */
+  setup?(): Promise<unknown>;
+  /** Replaces the arrivals. A story that never calls `race` is played once, so it can afford a lot of data. */
+  play?(): Promise<unknown>;
 }
 
 /** A method of a third party. It runs when the call has been served, whether or not the caller still waits. */
@@ -50,6 +94,8 @@ export interface Script<ThirdParties> {
    * most popular. An operation without an entry is sent only by other entries.
    */
   arrivals: Record<string, (key: number) => Promise<unknown>>;
+  /** For a scenario with `explore`, by title. The learner sees the title of a story that fails. */
+  stories?: Record<string, Story>;
   /** By the ID of each external service. */
   thirdParties?: {
     [Id in keyof ThirdParties]: {

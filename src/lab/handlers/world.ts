@@ -1,142 +1,94 @@
-/** What the author's workload can do: send requests as clients, and report broken invariants. */
-import { print } from '../../kit/print.ts';
+/** What the author's workload can do. `workload.ts` documents it. */
 import type { Random } from '../../kit/random.ts';
-import type { ComponentState } from '../engine/core/state.ts';
-import type { OperationState } from '../engine/workload/operation-state.ts';
-import type { Deployment } from './deployment.ts';
-import { describeFailure, type RunState } from './invocation.ts';
-import { destinationsOf } from './routes.ts';
-import { objectLimit, Objects } from './stores/object-store.ts';
-import type { Task } from './task.ts';
-import { relevance, Trail } from './trail.ts';
-import { codeName, copy, createFile, measure } from './values.ts';
+import { formatDuration } from '../model/format.ts';
+import type { HandlerRandom } from './handler-random.ts';
+import type { InstantNetwork } from './instant-network.ts';
+import type { RunState } from './invocation.ts';
+import { graceMsFor } from './search/faults.ts';
+import { occupyWorkers } from './search/injector.ts';
+import type { Trail } from './trail.ts';
+import { DesignError, type Users } from './users.ts';
+import { createFile } from './values.ts';
 import type { World } from './workload.ts';
 
-/** A mistake in the drawing, or a response that a client cannot use. Its message is a whole sentence. */
-export class DesignError extends Error {}
-
-/** The first time that an invariant was broken, and how often it was. */
-export interface Breach {
-  message: string;
-  evidence: readonly Trail[];
-  count: number;
+interface WorldParts {
+  state: RunState;
+  users: Users;
+  instant: InstantNetwork;
+  handlerRandom: HandlerRandom;
+  /** Lets scheduled jobs and timers catch up, while requests take no time. */
+  settle: () => Promise<void>;
 }
 
 type AnyApi = Record<string, (input: unknown) => unknown>;
 
-export class Users {
-  readonly world: World<AnyApi>;
-  deployment: Deployment | undefined;
-  readonly breaches = new Map<string, Breach>();
-  /** By operation, during the run. */
-  readonly firstFailed = new Map<string, Trail>();
-  readonly slowest = new Map<string, Trail>();
-  /** The request that was sent or answered last. */
-  latest: Trail | undefined;
-  readonly #run: RunState;
-  readonly #clients: ComponentState;
-  readonly #operations: ReadonlyMap<string, { state: OperationState; ends: ComponentState[] }>;
+export function createWorld(
+  { state, users, instant, handlerRandom, settle }: WorldParts,
+  scenario: string,
+  random: Random,
+): World<AnyApi> {
+  const { injector, journal } = state;
 
-  constructor(run: RunState, operations: readonly OperationState[], scenario: string, random: Random) {
-    const clients = run.components.find(({ isClient }) => isClient) as ComponentState;
-    this.#run = run;
-    this.#clients = clients;
-    this.#operations = new Map(
-      operations.map((state) => [
-        codeName(state.traffic.name ?? ''),
-        { state, ends: destinationsOf(clients, state.index) },
-      ]),
-    );
-    this.world = {
-      scenario,
-      random,
-      now: () => run.now(),
-      sleep: (ms) =>
-        new Promise((resolve) =>
-          run.network.setTimer(Math.max(0, ms), () => ((run.needsMicrotasks = true), resolve())),
-        ),
-      call: (operation, input) => this.#call(operation, input),
-      download: (operation, url) => this.#transfer(operation, url, undefined),
-      upload: (operation, url, content) => this.#transfer(operation, url, { content }),
-      file: createFile,
-      fail: (invariant, message, evidence) => {
-        const breach = this.breaches.get(invariant) ?? {
-          message,
-          evidence: [...evidence] as unknown as Trail[],
-          count: 0,
-        };
-        this.breaches.set(invariant, { ...breach, count: breach.count + 1 });
-      },
-    };
-  }
-
-  #call(name: string, given: unknown): Promise<never> {
-    return this.#send(name, given, (ends, trail, isWrite) => {
-      const services = ends.filter(({ config }) => config.kind === 'service');
-      if (services.length > 1)
-        throw new DesignError(
-          `\`${name}\` reaches ${services.length} services: choose the operations of each connection.`,
-        );
-      const [to] = services;
-      if (!to) throw new DesignError(`No service receives \`${name}\`: connect the clients to one.`);
-      const { value: input, kb } = measure(given, objectLimit);
-      const cacheKey = isWrite ? undefined : name + JSON.stringify(input);
-      return { kind: 'handler', to, kb, isWrite, cacheKey, handler: name, input, causes: [trail] };
-    });
-  }
-
-  #transfer(name: string, url: string, upload: { content: unknown } | undefined): Promise<never> {
-    return this.#send(name, url, (ends, trail) => {
-      for (const store of this.deployment?.stores.values() ?? []) {
-        const key = store instanceof Objects ? store.keyIn(upload ? 'PUT' : 'GET', String(url)) : undefined;
-        if (key === undefined || !(store instanceof Objects)) continue;
-        if (!ends.includes(store.component))
-          throw new DesignError(
-            `Clients cannot \`${name}\`: connect them to \`${store.component.id}\`, directly or through a CDN.`,
-          );
-        return upload
-          ? store.putTask(key, measure(upload.content, objectLimit), [trail])
-          : store.getTask(key);
-      }
-      throw new DesignError(
-        `Clients cannot \`${name}\`: ${print(url)} is not from an object store’s \`${upload ? 'uploadUrl' : 'downloadUrl'}\`.`,
-      );
-    });
-  }
-
-  #send(
-    name: string,
-    input: unknown,
-    prepare: (ends: ComponentState[], trail: Trail, isWrite: boolean) => Task,
-  ): Promise<never> {
-    const run = this.#run;
-    const { state, ends } = this.#operations.get(name) ?? {};
-    if (!state || !ends)
-      throw new DesignError(`The workload uses \`${name}\`, which is not an operation of the clients.`);
-    const trail = new Trail(name, input, run.now());
-    const task = prepare(ends, trail, state.traffic.writes > 0);
-    this.latest = trail;
-    run.needsMicrotasks = true;
+  function sleep(ms: number): Promise<void> {
     return new Promise((resolve) => {
-      run.network.send({ component: this.#clients, operation: state.index }, task, (outcome) => {
-        const at = (trail.answeredAt = run.now());
-        if (typeof outcome === 'number')
-          trail.add({ at, note: `\`${name}\` ${describeFailure(run, outcome)}` }, relevance.failed);
-        else {
-          Object.assign(trail, { ok: true, output: copy(outcome.value) });
-          trail.add({ at, result: { value: outcome.value }, note: outcome.note });
-        }
-        if (run.isLive) this.#remember(name, trail);
-        this.latest = trail;
-        run.needsMicrotasks = true;
-        resolve(trail as never);
+      state.network.setTimer(Math.max(0, ms), () => {
+        state.needsMicrotasks = true;
+        resolve();
       });
     });
   }
 
-  #remember(name: string, trail: Trail): void {
-    const took = ({ sentAt, answeredAt }: Trail): number => answeredAt - sentAt;
-    if (!trail.ok) this.firstFailed.set(name, this.firstFailed.get(name) ?? trail);
-    else if (took(trail) >= took(this.slowest.get(name) ?? trail)) this.slowest.set(name, trail);
+  function expectPart(method: string, isLive: boolean): void {
+    if (state.isLive === isLive) return;
+    const place = isLive ? 'outside `setup` and `audit`' : 'in `setup` or `audit`';
+    throw new DesignError(`The workload can call \`${method}\` only ${place}.`);
   }
+
+  return {
+    scenario,
+    random,
+    isSearch: injector !== undefined,
+    faults: injector?.injected ?? [],
+    graceMs: injector ? graceMsFor(injector.pauseMs) : 0,
+    now: () => state.now(),
+    sleep,
+    call: (operation, input) => users.call(operation, input),
+    download: (operation, url) => users.transfer(operation, url, undefined),
+    upload: (operation, url, content) => users.transfer(operation, url, { content }),
+    file: createFile,
+    fail: (invariant, message, evidence) => users.fail(invariant, message, evidence as readonly Trail[]),
+
+    async race(first, second = () => Promise.resolve()) {
+      expectPart('race', true);
+      if (injector) await injector.race(first, second);
+      else await Promise.all([first(), second()]);
+    },
+
+    async withBusyWorkers(ms, work) {
+      expectPart('withBusyWorkers', true);
+      for (const queue of state.components.filter(({ isQueue }) => isQueue)) {
+        journal.addEvent(queue.id, `its workers are busy for ${formatDuration(ms)}`, true);
+        state.network.setTimer(ms, occupyWorkers(queue));
+      }
+      await work();
+    },
+
+    async skip(ms) {
+      expectPart('skip', false);
+      await settle();
+      instant.elapsedMs += ms;
+      users.deployment?.restart();
+      await settle();
+    },
+
+    async withSameLuck(first, second) {
+      expectPart('withSameLuck', false);
+      instant.msPerRequest = 0;
+      await handlerRandom.repeat(first, () => {
+        users.noteOnNext = 'is sent in the same millisecond, and draws the same random numbers';
+        return second();
+      });
+      instant.msPerRequest = 1;
+    },
+  };
 }

@@ -113,6 +113,9 @@ function findSettingProblems(id: string, component: Component): string[] {
     return [
       `\`parts.${id}.writes\` has no effect beside \`operations\`: add an operation of the type \`write\`.`,
     ];
+  const operations = component.kind === 'clients' ? Object.values(component.operations ?? {}) : [];
+  if (operations.length > 0 && operations.every(({ perSecond }) => perSecond === 0))
+    return [`\`parts.${id}\` sends no requests: raise the \`perSecond\` of an operation above 0.`];
   return [];
 }
 

@@ -22,8 +22,9 @@ const maxDoublings = 4;
 
 const configOf = ({ component }: Request): ComponentOf<'queue'> => component.config as ComponentOf<'queue'>;
 
-const batchId = ({ operations }: Simulation, { key, operation }: Request): number =>
-  key * operations.length + operation.index;
+/** Messages with contents form batches by their group alone, whatever operation has published them. */
+const batchId = ({ operations }: Simulation, { key, operation, component }: Request): number =>
+  component.contents ? key : key * operations.length + operation.index;
 
 /** Enqueues a message that is processed independently of the request. Returns false if the queue is full. */
 export function enqueueMessage(sim: Simulation, request: Request, instance: Instance): boolean {

@@ -41,6 +41,8 @@ export function watchForMiss(
       share: number,
       count: (tally: Tally) => number,
     ): ((done: number) => boolean) => {
+      // Only a workload sends such an operation, so the number of its requests is unknown.
+      if (metrics.operation.traffic.perSecond === 0) return () => false;
       const most = (margin * peakRate(metrics) * sumOf(period, surgeIn) * intervalMs) / 1_000 + extraRequests;
       return (done) =>
         sumOf(period, (index) => (index < done ? count(intervals[index] as Tally) : 0)) > share * most;

@@ -1,11 +1,20 @@
 import type { ComponentState, Contents, Instance } from '../../engine/core/state.ts';
 import type { ComponentOf } from '../../model/components.ts';
-import type { Trail } from '../trail.ts';
+import type { Journal } from '../story/journal.ts';
+import type { Step, Trail } from '../trail.ts';
 import { hashText, type Sized } from '../values.ts';
+import { SortedSet } from './sorted-set.ts';
 
 export interface Entry extends Sized {
   expiresAt: number;
   writer: readonly Trail[];
+}
+
+/** What a story shows of an entry. A sorted set is changed in place, so its first members are copied. */
+export function contentsOf(entry: Entry | undefined): unknown {
+  if (!(entry?.value instanceof SortedSet)) return entry?.value;
+  const highest = entry.value.range(0, 4, true);
+  return Object.fromEntries(highest.map(({ member, score }, rank) => [`#${rank + 1} ${member}`, score]));
 }
 
 /** The entries of a cache component. */
@@ -13,14 +22,28 @@ export class CacheNodes implements Contents {
   readonly component: ComponentState;
   /** In the order of use, the oldest first. */
   readonly #nodes: Map<string, Entry>[];
+  readonly #journal: Journal;
 
-  constructor(component: ComponentState) {
+  constructor(component: ComponentState, journal: Journal) {
     this.component = component;
+    this.#journal = journal;
     this.#nodes = component.instances.map(() => new Map());
   }
 
   crashed({ index }: Instance): void {
-    this.#nodes[index]?.clear();
+    this.lose(this.#nodes.slice(index, index + 1));
+  }
+
+  /** Empties some nodes, or all. Returns the step that a story shows for it. */
+  lose(nodes = this.#nodes): Step {
+    const what = nodes.length < this.#nodes.length ? 'a node restarts' : 'restarts';
+    const step = this.#journal.addEvent(this.component.id, `${what}, and loses its entries`, true);
+    for (const node of nodes) {
+      for (const [key, entry] of node)
+        this.#journal.write(step, () => ({ key, before: contentsOf(entry), after: undefined }));
+      node.clear();
+    }
+    return step;
   }
 
   nodeOf(key: string): number {

@@ -3,7 +3,7 @@ import { print } from '../../../kit/print.ts';
 import type { Call, Invocation } from '../invocation.ts';
 import type { Reply } from '../task.ts';
 import { codeName, expectKey, LimitError, measure, UsageError, type Sized } from '../values.ts';
-import type { CacheNodes, Entry } from './cache-nodes.ts';
+import { contentsOf, type CacheNodes, type Entry } from './cache-nodes.ts';
 import { conditionOf, limit, listIn, numberIn, sortedSetIn, valueIn } from './cache-values.ts';
 import { checkOptions, expectType, sealClient, types } from './options.ts';
 import { bytesOf, expectMember, expectScored, SortedSet } from './sorted-set.ts';
@@ -113,7 +113,7 @@ export class CacheClient {
       const set = sortedSetIn(each, entry) ?? new SortedSet();
       for (const item of items) set.add(item);
       set.trim(settings?.max ?? Infinity);
-      this.#invocation.run.work += items.length / 20;
+      this.#invocation.run.meter.work += items.length / 20;
       this.#storeSorted(each, set, entry, settings?.ttlMs);
       return {};
     };
@@ -152,7 +152,7 @@ export class CacheClient {
       const items = sortedSetIn(each, entry)?.range(offset, count, descending);
       if (!items) return {};
       const bytes = items.reduce((sum, { member }) => sum + bytesOf(member), 0);
-      this.#invocation.run.work += items.length / 20;
+      this.#invocation.run.meter.work += items.length / 20;
       return { value: items, kb: bytes / 1_000, size: costOfMembers(items.length) };
     });
   }
@@ -173,7 +173,7 @@ export class CacheClient {
     const value = valueIn(key, entry);
     this.#countLookUp(entry);
     this.#invocation.seen.set(this.#cache.component.id + key, value);
-    this.#invocation.run.work += (entry?.kb ?? 0) / 4;
+    this.#invocation.run.meter.work += (entry?.kb ?? 0) / 4;
     return entry ?? {};
   }
 
@@ -193,6 +193,19 @@ export class CacheClient {
     this.#store(key, { value: set, kb: set.kb }, changed, ttlMs);
   }
 
+  /** Applies a call to one key, and records what it has read or changed. */
+  #useKey(key: string, use: Use, call: Call): Reply {
+    const { run } = this.#invocation;
+    const entry = this.#cache.get(key, run.now());
+    const before = contentsOf(entry);
+    const reply = use(key, entry, call);
+    const next = this.#cache.get(key, run.now());
+    const after = next === entry ? before : contentsOf(next);
+    if (next === entry) run.journal.read(call.step, () => [{ key, before, after }]);
+    else run.journal.write(call.step, () => ({ key, before, after }));
+    return reply;
+  }
+
   /** Sends one task to each node that has some of the keys. `sizeOfEach` is what a write adds to the service time at each key. */
   #call(
     method: string,
@@ -209,7 +222,7 @@ export class CacheClient {
     const keys = given.map(expectKey);
     const byNode = new Map<number, number[]>();
     keys.forEach((key, at) => byNode.get(cache.nodeOf(key))?.push(at) ?? byNode.set(cache.nodeOf(key), [at]));
-    run.work += keys.length / 5;
+    run.meter.work += keys.length / 5;
     return this.#invocation.call(to, `${codeName(to.id)}.${method}`, args, async (call) => {
       const values = new Array<unknown>(keys.length);
       if (call.site) call.site.keys += keys.length;
@@ -218,9 +231,7 @@ export class CacheClient {
         const isSized = method !== 'sortedRange';
         const size = 1 + keyCost * (positions.length - 1) + sizeOfEach * positions.length;
         const serve = (): Reply => {
-          const replies = positions.map((at) =>
-            use(keys[at] as string, cache.get(keys[at] as string, run.now()), call),
-          );
+          const replies = positions.map((at) => this.#useKey(keys[at] as string, use, call));
           const replyKb = replies.reduce((sum, reply) => sum + (reply.kb ?? 0), 0);
           return { value: replies, kb: replyKb, size: size + (replies[0]?.size ?? 0) };
         };

@@ -89,7 +89,7 @@ export class Database implements Contents {
     const lost = this.shards[shard]?.follow(copy, this.component.copies) ?? [];
     this.#noteVanishedRows();
     for (const writer of new Set(lost.map((change) => this.#writers.get(change))))
-      writer?.note(`${this.component.id} fails over to a replica that lacks this write`, relevance.lost);
+      writer?.noteFault(`${this.component.id} fails over to a replica that lacks this write`, relevance.lost);
   }
 
   /** Applies a write to the primary. `commit` or `undo` must follow. */
@@ -117,6 +117,8 @@ export class Database implements Contents {
     const sawExpiredRow = expiryOf(writer.seen.get(id) as Row | undefined) <= this.#now;
     if (write.isBlind && !sawExpiredRow) writer.checkRace(id, result.before, history.writer?.causes, step);
     writer.seen.delete(id);
+    const { table, key } = write;
+    writer.run.journal.write(step, () => ({ ...result, table: table.name, key: table.keyOf(key) }));
     history.writer = writer;
     if (writer.run.isLive) this.#writers.set(result, writer);
     if (expiryOf(result.after) !== Infinity) this.#runWithTtls = writer.run;

@@ -3,7 +3,7 @@ import type { ComponentState } from '../../engine/core/state.ts';
 import type { Call, Invocation, RunState } from '../invocation.ts';
 import { destinationsOf } from '../routes.ts';
 import type { HandlerTask, Reply, StoreTask } from '../task.ts';
-import type { Trail } from '../trail.ts';
+import type { Step, Trail } from '../trail.ts';
 import { codeName, endOf, expectKey, hashText, measure, type Sized } from '../values.ts';
 import { checkOptions, sealClient, types } from './options.ts';
 
@@ -11,6 +11,8 @@ export const objectLimit = { what: 'An object', maxKb: 10_000, takesFiles: true 
 
 /** How long a CDN keeps an object. */
 const maxAgeMs = 86_400_000;
+
+const notifyAgainMs = 500;
 
 interface StoredObject extends Sized {
   expiresAt: number;
@@ -43,9 +45,9 @@ export class Objects {
     return key !== undefined && this.urlOf(method, key) === url ? key : undefined;
   }
 
-  getTask(key: string): StoreTask {
+  getTask(key: string, step: Step): StoreTask {
     const run = (): Reply => {
-      const object = this.#get(key);
+      const object = this.#read(key, step);
       const remainingMs = (): number => (object ? object.expiresAt - this.#run.now() : 0);
       return {
         value: object?.value,
@@ -60,31 +62,53 @@ export class Objects {
     return { ...this.#task(false, run), size: undefined, cacheKey: this.urlOf('GET', key) };
   }
 
-  hasTask(key: string): StoreTask {
-    return this.#task(false, () => ({ value: this.#get(key) !== undefined }));
+  hasTask(key: string, step: Step): StoreTask {
+    return this.#task(false, () => ({ value: this.#read(key, step) !== undefined }));
   }
 
-  deleteTask(key: string): StoreTask {
-    return this.#task(true, () => (this.#objects.delete(key), {}));
+  deleteTask(key: string, step: Step): StoreTask {
+    return this.#task(true, () => {
+      this.#write(key, undefined, step);
+      return {};
+    });
   }
 
   putTask(
     key: string,
     object: Sized & { expiresAt?: number },
-    causes: readonly Trail[],
+    step: Step,
     onWrite?: (replaced: { value: unknown; writer: readonly Trail[] } | undefined) => void,
   ): StoreTask {
-    const { component } = this;
+    const { causes } = step;
     const run = (): Reply => {
       onWrite?.(this.#get(key));
-      this.#objects.set(key, { expiresAt: Infinity, ...object, writer: causes });
-      for (const queue of destinationsOf(component)) {
-        const task = messageTask(queue, { value: { key }, kb: 0.1 }, causes);
-        this.#run.network.send({ component, operation: 0 }, task, () => undefined);
-      }
+      this.#write(key, { expiresAt: Infinity, ...object, writer: causes }, step);
+      for (const queue of destinationsOf(this.component))
+        this.#notify(messageTask(queue, { value: { key }, kb: 0.1 }, causes));
       return {};
     };
     return { ...this.#task(true, run), kb: object.kb };
+  }
+
+  /** A queue that is unreachable gets the message later. */
+  #notify(task: HandlerTask): void {
+    const { network } = this.#run;
+    network.send({ component: this.component, operation: 0 }, task, (outcome) => {
+      if (typeof outcome === 'number') network.setTimer(notifyAgainMs, () => this.#notify(task));
+    });
+  }
+
+  #read(key: string, step: Step): StoredObject | undefined {
+    const object = this.#get(key);
+    this.#run.journal.read(step, () => [{ key, before: object?.value, after: object?.value }]);
+    return object;
+  }
+
+  #write(key: string, object: StoredObject | undefined, step: Step): void {
+    const before = this.#get(key)?.value;
+    if (object) this.#objects.set(key, object);
+    else this.#objects.delete(key);
+    this.#run.journal.write(step, () => ({ key, before, after: object?.value }));
   }
 
   #get(key: string): StoredObject | undefined {
@@ -137,7 +161,7 @@ export class ObjectClient {
     const id = this.#store.urlOf('GET', expectKey(key));
     return this.#call('put', [key, object.value, settings], async ({ send, step }) => {
       await send(
-        this.#store.putTask(key as string, object, invocation.causes, (old) =>
+        this.#store.putTask(key as string, object, step, (old) =>
           invocation.checkRace(id, old?.value, old?.writer, step),
         ),
       );
@@ -145,23 +169,29 @@ export class ObjectClient {
     });
   }
 
-  get(key: unknown): Promise<unknown> {
-    const task = this.#store.getTask(expectKey(key));
-    return this.#call('get', [key], async ({ send }) => {
+  get(given: unknown): Promise<unknown> {
+    const key = expectKey(given);
+    return this.#call('get', [key], async ({ send, step }) => {
+      const task = this.#store.getTask(key, step);
       const { value } = await send(task);
       this.#invocation.seen.set(task.cacheKey as string, value);
       return value;
     });
   }
 
-  has(key: unknown): Promise<boolean> {
-    const task = this.#store.hasTask(expectKey(key));
-    return this.#call('has', [key], async ({ send }) => (await send(task)).value);
+  has(given: unknown): Promise<boolean> {
+    const key = expectKey(given);
+    return this.#call('has', [key], async ({ send, step }) => {
+      const { value } = await send(this.#store.hasTask(key, step));
+      return value;
+    });
   }
 
-  delete(key: unknown): Promise<void> {
-    const task = this.#store.deleteTask(expectKey(key));
-    return this.#call('delete', [key], async ({ send }) => void (await send(task)));
+  delete(given: unknown): Promise<void> {
+    const key = expectKey(given);
+    return this.#call('delete', [key], async ({ send, step }) => {
+      await send(this.#store.deleteTask(key, step));
+    });
   }
 
   downloadUrl(key: unknown): string {

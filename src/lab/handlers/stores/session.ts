@@ -1,7 +1,7 @@
 /** Turns the statements of a handler into tasks for the shards. */
 import type { Call, Invocation } from '../invocation.ts';
 import type { Reply, StoreTask } from '../task.ts';
-import { relevance } from '../trail.ts';
+import { raiseRelevance, relevance, type Access } from '../trail.ts';
 import { areEqual, measure } from '../values.ts';
 import { readCost, writeSize, type Database, type Write, type WriteResult } from './database.ts';
 import type { Copy, Shard } from './shard.ts';
@@ -13,6 +13,8 @@ export interface Read {
   table: TableShape;
   shard: number;
   seeks: number;
+  /** Set if it asks for one row, so that a story can say that this row was absent. */
+  key?: Row;
   run(copy: Copy): { rows: Row[]; examined: number };
 }
 
@@ -35,10 +37,10 @@ export class Session {
       this.advance();
       const copy = instance ? shard.copy(instance.copy) : shard.primary;
       copy.expire(this.invocation.run.now());
-      const reply = this.reply(read, copy);
+      const reply = this.reply(call, read, copy);
       const isStale =
         copy.applied < shard.primary.applied && !areEqual(reply.value, read.run(shard.primary).rows);
-      if (isStale) this.invocation.raise(relevance.stale);
+      if (isStale) raiseRelevance(call.step, relevance.stale);
       return isStale ? { ...reply, note: 'from a replica that is behind' } : reply;
     };
     const { value, examined = 0 } = await call.send({ ...this.task(read.shard), isStrong, run });
@@ -53,13 +55,16 @@ export class Session {
       some.map((write) => {
         const result = db.apply(write);
         db.commit(write, result, this.invocation, call.step);
+        if (typeof result === 'string') this.noteUnchanged(call, write);
         return result;
       });
     const [first] = writes;
     const refuse = (): Reply | undefined => {
       this.advance();
       const row = first?.change(db.shardOf(first).primary.get(first.table, first.key));
-      return row === false ? { value: ['unchanged'] } : undefined;
+      if (row !== false || !first) return undefined;
+      this.noteUnchanged(call, first);
+      return { value: ['unchanged'] };
     };
     const replies = this.sendWrites(call, writes, run, writes.length === 1 ? refuse : undefined);
     const results = (await replies).flatMap(({ value }) => value as WriteResult[]);
@@ -74,9 +79,20 @@ export class Session {
     return { kind: 'store', to: this.db.component, shard, kb: 0, isWrite: false, size: undefined };
   }
 
-  protected reply(read: Read, copy: Copy): Reply {
+  /** A write that changes nothing has only read its row. */
+  protected noteUnchanged({ step }: Call, write: Write): void {
+    const { table, key } = write;
+    const row = this.db.shardOf(write).primary.get(table, key);
+    this.invocation.run.journal.read(step, () => [readOf(table, key, row)]);
+  }
+
+  protected reply({ step }: Call, read: Read, copy: Copy): Reply {
     const { rows, examined } = read.run(copy);
-    this.invocation.run.work += (examined + 5 * read.seeks) / rowsPerWork;
+    const { table, key } = read;
+    this.invocation.run.journal.read(step, () =>
+      key ? [readOf(table, key, rows[0])] : rows.map((row) => readOf(table, row, row)),
+    );
+    this.invocation.run.meter.work += (examined + 5 * read.seeks) / rowsPerWork;
     // The rows of a table have similar sizes.
     const kb = rows.length * measure(rows[0], { what: 'A row', maxKb: Infinity }).kb;
     const size =
@@ -99,7 +115,7 @@ export class Session {
       const shard = write.table.shardOf(write.key);
       if (!byShard.get(shard)?.push(write)) byShard.set(shard, [write]);
     }
-    invocation.run.work += writes.length / 2;
+    invocation.run.meter.work += writes.length / 2;
     const sent = [...byShard].map(([index, some]) => {
       const row = site && db.lockFor(some);
       if (row) site.locks.set(row.describe, (site.locks.get(row.describe) ?? 0) + 1);
@@ -119,4 +135,8 @@ export class Session {
     });
     return Promise.all(sent);
   }
+}
+
+function readOf(table: TableShape, key: Row, row: Row | undefined): Access {
+  return { table: table.name, key: table.keyOf(key), before: row, after: row };
 }

@@ -56,7 +56,7 @@ class TableClient {
       };
       const [row] = await this.#session.read(
         call,
-        { table, shard: table.shardOf(key), seeks: 1, run },
+        { table, shard: table.shardOf(key), seeks: 1, key, run },
         isStrong,
       );
       invocation.seen.set(db.component.id + table.idOf(key), row);
@@ -85,7 +85,7 @@ class TableClient {
       const rows = found.length === 1 ? (found[0] as Row[]) : sortAndLimit(plan, found.flat());
       if (rows.length > maxRows)
         throw new LimitError('A query returns at most 10,000 rows: narrow it, or give it a `limit`.');
-      this.#session.invocation.run.work += rows.length / 20;
+      this.#session.invocation.run.meter.work += rows.length / 20;
       call.site?.addQuery(call.examined, rows.length);
       return rows;
     };

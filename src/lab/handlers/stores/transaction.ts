@@ -52,7 +52,7 @@ export class Transaction extends Session {
 
   override read(call: Call, read: Read): Promise<Row[]> {
     const { table, shard } = read;
-    const evaluate = (): Reply => this.reply(read, this.#primary(shard));
+    const evaluate = (): Reply => this.reply(call, read, this.#primary(shard));
     return this.#observe(call, shard, evaluate, (saw) => ({ table, shard, read, saw }));
   }
 
@@ -72,6 +72,7 @@ export class Transaction extends Session {
     const evaluate = (): Reply => {
       const value = this.db.apply(write);
       this.db.undo(write, value);
+      this.noteUnchanged(call, write);
       return { value, size: 1 };
     };
     const describe = (result: WriteResult): Statement => ({ ...statement, saw: summarise(result) });
@@ -168,7 +169,7 @@ export class Transaction extends Session {
     try {
       for (const each of this.#statements)
         if ('write' in each) applied.push([each.write, this.db.apply(each.write)]);
-      this.invocation.run.work += applied.length / 4;
+      this.invocation.run.meter.work += applied.length / 4;
       return run();
     } finally {
       for (const [write, result] of applied.reverse()) this.db.undo(write, result);
@@ -181,6 +182,7 @@ export class Transaction extends Session {
     if (outcome === 'taken') throw new CallError('The transaction would repeat a value of a unique index');
     call.step.note =
       outcome === 'committed' ? 'commits' : 'another request has changed what it read, so it runs again';
+    if (outcome === 'conflict') call.step.hasConflicted = true;
     if (call.site && outcome === 'conflict') call.site.conflicts += 1;
     return outcome === 'committed';
   }

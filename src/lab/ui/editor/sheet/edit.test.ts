@@ -204,6 +204,7 @@ describe('a design as text and as a link', () => {
     ['shop', 'This is not a design: the text is not JSON.'],
     ['[1]', 'This is not a design: it has no “parts”.'],
     ['{"parts":{}}', 'This design cannot run: nothing sends requests: add a component of the kind clients.'],
+    ['{"parts":{"a":{"kind":"clients","operations":{"b":{"perSecond":0}}}}}', /parts\.a sends no requests/],
     ['{"parts":{"a":null}}', /^This design cannot run: parts\.a /],
   ])('rejects %s', (text, message) => {
     expect(() => parseSheet(text)).toThrow(message);

@@ -1,0 +1,283 @@
+/** One run of a design with handlers: it loads the initial data, plays a scenario or a story, and audits the result. */
+import { print } from '../../kit/print.ts';
+import { random } from '../../kit/random.ts';
+import { createSimulation } from '../engine/core/create-simulation.ts';
+import { processEvents, startRun, type Run } from '../engine/core/event-loop.ts';
+import type { Measurement, Program, RunConfig } from '../engine/measure.ts';
+import { buildResult } from '../engine/metrics/build-result.ts';
+import type { SearchSummary } from '../model/handler-findings.ts';
+import type { SimulationResult } from '../model/result.ts';
+import { Deployment } from './deployment.ts';
+import { addFindings, addSearchFindings, type EndedRun, type Stop } from './findings.ts';
+import { HandlerDispatcher } from './handler-dispatcher.ts';
+import { HandlerRandom } from './handler-random.ts';
+import { InstantNetwork } from './instant-network.ts';
+import type { RunState } from './invocation.ts';
+import { runMicrotasks } from './microtasks.ts';
+import { clearSharedState, loadHandlers, type Instantiate } from './realm.ts';
+import type { Injector } from './search/injector.ts';
+import { Journal } from './story/journal.ts';
+import { Database } from './stores/database.ts';
+import type { HandlerTask } from './task.ts';
+import { codeName } from './values.ts';
+import type { WorkMeter } from './work-meter.ts';
+import type { Script, Story, Workload } from './workload.ts';
+import { createWorld } from './world.ts';
+import { DesignError, Users } from './users.ts';
+
+/** 15 January 2026, noon UTC. */
+const epoch = 1_768_478_400_000;
+const warmUpMs = 1_000;
+const defaultSettleMs = 3_000;
+
+/** The code of a run, compiled by the sandbox. */
+export interface Code {
+  handlers: Instantiate;
+  workload: Workload<Record<string, (input: unknown) => unknown>>;
+}
+
+/** One history of a search: the title of its story, and its faults. */
+export interface History {
+  story: string;
+  injector: Injector;
+}
+
+export class HandlerRun {
+  readonly #config: RunConfig;
+  readonly #state: RunState;
+  readonly #run: Run & { dispatcher: HandlerDispatcher };
+  readonly #instant = new InstantNetwork();
+  readonly #users: Users;
+  readonly #script: Script<object>;
+  readonly #story: Story | undefined;
+  readonly #deployment: Deployment;
+  readonly #sleep: (ms: number) => Promise<void>;
+  readonly #settleMs: number;
+  #stop: Stop | undefined;
+
+  constructor(config: RunConfig, code: Code, meter: WorkMeter, history?: History) {
+    const { design, load, exact: { seed = 1, seconds = 10, faults = [], stopOnMiss } = {} } = config;
+    const program = config.program as Program;
+    const rng = random(seed);
+    const sim = createSimulation(design, rng, {});
+    const now = (): number => epoch + this.#instant.elapsedMs + sim.events.now;
+    const state: RunState = {
+      components: sim.components,
+      scanScale: program.scanScale,
+      network: this.#instant,
+      injector: history?.injector,
+      journal: new Journal(now),
+      meter,
+      isLive: false,
+      needsMicrotasks: false,
+      woken: [],
+      line: undefined,
+      sites: new Map(),
+      now,
+      stop: (error, causes, handler, lastLine) => {
+        this.#stop ??= { error, causes, handler, lastLine };
+      },
+    };
+    this.#config = config;
+    this.#state = state;
+    this.#users = new Users(state, sim.operations);
+    const handlerRandom = new HandlerRandom(rng.fork('handlers'));
+    const parts = {
+      state,
+      users: this.#users,
+      instant: this.#instant,
+      handlerRandom,
+      settle: () => this.#settle(),
+    };
+    const world = createWorld(parts, program.scenario, rng.fork('workload'));
+    this.#script = code.workload(world);
+    this.#story = history && this.#script.stories?.[history.story];
+    this.#sleep = (ms) => world.sleep(ms);
+    this.#settleMs = (this.#script.settleMs ?? defaultSettleMs) + world.graceMs;
+    const loadCode = loadHandlers.bind(undefined, code.handlers);
+    this.#deployment = new Deployment(state, loadCode, handlerRandom.random, this.#script);
+    this.#users.deployment = this.#instant.deployment = this.#deployment;
+    const dispatcher = new HandlerDispatcher(sim, this.#deployment);
+    const moments = history ? 1 : 60;
+    const settings = {
+      load,
+      seed,
+      ms: seconds * 1_000,
+      warmUpMs,
+      faults,
+      own: {},
+      moments,
+      watch: undefined,
+    };
+    const started = startRun(design, { ...settings, stopOnMiss: stopOnMiss && !history }, sim, dispatcher);
+    this.#run = { ...started, dispatcher };
+  }
+
+  get storyTitles(): string[] {
+    return Object.keys(this.#script.stories ?? {});
+  }
+
+  get hasFailed(): boolean {
+    return this.#stop !== undefined || this.#users.breaches.size > 0;
+  }
+
+  /** Yields the share of the run that is done. */
+  async *play(): AsyncGenerator<number, void> {
+    const { recorder } = this.#run;
+    const story = this.#story;
+    yield* this.#instantly(() => this.#setUp());
+    if (this.#users.breaches.size > 0) return;
+    this.#goLive();
+    yield* story ? this.#playStory(story) : this.#playScenario();
+    const isWhole = story !== undefined || (recorder.ended && !recorder.stopped);
+    if (isWhole && !this.#isOver) yield* this.#instantly(async () => this.#script.audit?.());
+  }
+
+  result(): Measurement {
+    return addFindings(this.#config.design, this.#measure(), this.#ended());
+  }
+
+  /** The result of a search that shows this history. */
+  searchResult(summary: SearchSummary): Measurement {
+    return addSearchFindings(this.#measure(), this.#ended(), summary);
+  }
+
+  #measure(): SimulationResult {
+    const { design, load, exact: { faults = [], prices = {} } = {} } = this.#config;
+    const { recorder } = this.#run;
+    const isComplete = recorder.ended && !this.#state.meter.isExhausted;
+    return buildResult(design, isComplete ? recorder.finish() : recorder.abort(), { load, faults, prices });
+  }
+
+  #ended(): EndedRun {
+    const { exact: { prices = {} } = {}, program } = this.#config;
+    return {
+      state: this.#state,
+      users: this.#users,
+      deployment: this.#deployment,
+      stop: this.#stop,
+      prices,
+      dataScale: program?.dataScale ?? 1,
+    };
+  }
+
+  get #isOver(): boolean {
+    const stopsOnMiss = this.#story !== undefined || this.#config.exact?.stopOnMiss === true;
+    const hasMissed = stopsOnMiss && this.#users.breaches.size > 0;
+    return this.#stop !== undefined || this.#state.meter.isExhausted || hasMissed;
+  }
+
+  async #setUp(): Promise<void> {
+    await (this.#story ?? this.#script).setup?.();
+    await this.#settle();
+  }
+
+  async #settle(): Promise<void> {
+    for (const [task, everyMs] of this.#schedules()) {
+      for (let ms = 0; ms === 0 || ms < this.#settleMs; ms += everyMs)
+        this.#instant.setTimer(ms, () => this.#instant.deliver(task));
+    }
+    await this.#sleep(this.#settleMs);
+  }
+
+  /** Runs part of the workload on freshly started processes, with requests that take no time. */
+  async *#instantly(work: () => Promise<unknown>): AsyncGenerator<number, void> {
+    const state = this.#state;
+    state.network = this.#instant;
+    state.isLive = false;
+    this.#deployment.restart();
+    let isDone = false;
+    void this.#guard(work).then(() => (isDone = true));
+    state.needsMicrotasks = true;
+    const step = (): boolean => !isDone && this.#instant.step();
+    yield* this.#loop(step, () => Number(this.#run.recorder.ended));
+    if (!isDone && !this.#isOver)
+      state.stop(new DesignError('A handler waits for a promise that is never settled.'), this.#latest);
+    this.#instant.clearTimers();
+  }
+
+  /** From now on, the engine carries the calls, and schedules tick. */
+  #goLive(): void {
+    const state = this.#state;
+    const { dispatcher, recorder } = this.#run;
+    state.network = dispatcher;
+    state.isLive = true;
+    state.journal.liveFrom = state.now();
+    this.#deployment.restart();
+    for (const store of this.#deployment.stores.values()) if (store instanceof Database) store.start();
+    dispatcher.connect(recorder, ({ traffic: { name = '' } }, key) => {
+      const arrive = recorder.ended || this.#story ? undefined : this.#script.arrivals[codeName(name)];
+      if (arrive) void this.#guard(() => arrive(key));
+    });
+    for (const [task, everyMs] of this.#schedules()) {
+      const tick = (): void => {
+        dispatcher.enqueueTick(task);
+        dispatcher.setTimer(everyMs, tick);
+      };
+      dispatcher.setTimer(everyMs, tick);
+    }
+  }
+
+  #stopArrivals(): void {
+    for (const source of this.#run.sources) source.changeTraffic({ surge: 0, flood: 0, hotShare: 0 });
+  }
+
+  async *#playScenario(): AsyncGenerator<number, void> {
+    const run = this.#run;
+    const { sim, recorder } = run;
+    this.#users.measuredFrom = this.#state.now() + recorder.from;
+    this.#users.measuredTo = this.#state.now() + recorder.to;
+    sim.actions.at(recorder.to, () => this.#stopArrivals());
+    const to = recorder.to + this.#settleMs;
+    sim.actions.at(to, () => undefined);
+    const step = (): boolean =>
+      !recorder.stopped && processEvents(run, { to, isDone: recorder.isDone && sim.events.now >= to }, 1);
+    yield* this.#loop(step, () => Math.min(1, sim.events.now / recorder.to));
+  }
+
+  async *#playStory(story: Story): AsyncGenerator<number, void> {
+    this.#stopArrivals();
+    let isDone = false;
+    const play = async (): Promise<void> => {
+      await story.play?.();
+      await this.#sleep(this.#settleMs);
+    };
+    void this.#guard(play).then(() => (isDone = true));
+    this.#state.needsMicrotasks = true;
+    const end = { to: Infinity, isDone: false };
+    const step = (): boolean => !isDone && processEvents(this.#run, end, 1);
+    yield* this.#loop(step, () => 0);
+  }
+
+  /** Takes steps until there are none, and lets the code that each one wakes run until it waits again. */
+  async *#loop(step: () => boolean, progress: () => number): AsyncGenerator<number, void> {
+    const state = this.#state;
+    do {
+      if (state.needsMicrotasks) await runMicrotasks(state);
+      clearSharedState();
+      state.meter.work += 1;
+      if (!state.meter.isExhausted && state.meter.startSlice()) yield progress();
+    } while (!this.#isOver && step());
+  }
+
+  /** The workload trusts the types of the API, so a response of another shape makes it throw. */
+  #guard(work: () => Promise<unknown>): Promise<unknown> {
+    return work().catch((error: unknown) => {
+      const problem = `A client cannot use a response, which must have the type that the API gives it (${print(error)}).`;
+      this.#state.stop(error instanceof DesignError ? error : new DesignError(problem), this.#latest);
+    });
+  }
+
+  get #latest(): Stop['causes'] {
+    return this.#users.latest ? [this.#users.latest] : [];
+  }
+
+  #schedules(): [task: HandlerTask, everyMs: number][] {
+    return this.#state.components.flatMap((to): [HandlerTask, number][] => {
+      const everyMs = to.config.kind === 'queue' ? to.config.everyMs : undefined;
+      const handler = codeName(to.id);
+      const task: HandlerTask = { kind: 'handler', to, kb: 0, isWrite: true, handler, input: [], causes: [] };
+      return everyMs === undefined ? [] : [[task, everyMs]];
+    });
+  }
+}

@@ -1,0 +1,30 @@
+/** Lets the code that an event has woken run until it waits again. */
+import type { RunState } from './invocation.ts';
+
+/** The microtasks without a call or a response after which handlers are usually waiting. */
+const quietTurns = 16;
+
+export async function runMicrotasks(state: RunState): Promise<void> {
+  for (let quiet = 0; quiet < quietTurns; quiet += 1) {
+    if (state.needsMicrotasks) quiet = 0;
+    state.needsMicrotasks = false;
+    await Promise.resolve();
+  }
+  // A chain of promises can have any length, and only a task shows that it has ended. That is too slow for every event.
+  if (state.woken.some((code) => code.mayBeRunning())) await nextTask();
+  state.woken.length = 0;
+  state.needsMicrotasks = false;
+}
+
+let channel: MessageChannel | undefined;
+
+/** Browsers delay `setTimeout` by several milliseconds, and have no `setImmediate`. */
+function nextTask(): Promise<unknown> {
+  if (typeof setImmediate === 'function') return new Promise((resolve) => setImmediate(resolve));
+  const { port1, port2 } = (channel ??= new MessageChannel());
+  return new Promise((resolve) => {
+    port1.addEventListener('message', resolve, { once: true });
+    port1.start();
+    port2.postMessage(undefined);
+  });
+}

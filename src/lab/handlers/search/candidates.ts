@@ -1,0 +1,82 @@
+/** Decides which histories follow from one that has passed, and in which order they are tried. */
+import type { Invocation } from '../invocation.ts';
+import type { FaultKind } from '../workload.ts';
+import { faultKinds, faultRules, secondFaults } from './faults.ts';
+import type { Plan, SentCall } from './injector.ts';
+
+/** A history that has not been tried yet. */
+export interface Candidate {
+  story: string;
+  plan: Plan;
+  /** How many calls the story makes without this fault. */
+  length: number;
+  /** How many earlier calls of the story come from the same line. A bounded search leaves out the highest. */
+  repetition: number;
+}
+
+/** Calls from one line of one handler behave alike. */
+export const siteOf = ({ step }: SentCall): string => `${step.handler} ${step.call} ${step.line}`;
+
+/** The order of the search: every line is tried once before any is tried again. */
+export function compareCandidates(a: Candidate, b: Candidate): number {
+  return a.plan.size - b.plan.size || a.repetition - b.repetition || a.length - b.length;
+}
+
+export function isShorter(a: Candidate, b: Candidate): boolean {
+  return (a.plan.size - b.plan.size || a.length - b.length) < 0;
+}
+
+/** Every fault at every call of a history without faults. */
+export function withFirstFault(story: string, calls: readonly SentCall[]): Candidate[] {
+  const parent = { story, plan: new Map(), length: calls.length, repetition: 0 };
+  return extend(parent, withoutIdleJobs(calls), faultKinds);
+}
+
+/**
+ * Every second fault would multiply the histories by about twenty, so there is one only where the first has uncovered
+ * something new: at calls that no earlier history has made, and after a handler has carried on without a write.
+ */
+export function withSecondFault(
+  parent: Candidate,
+  calls: readonly SentCall[],
+  knownSites: ReadonlySet<string>,
+): Candidate[] {
+  const [[index, fault]] = [...parent.plan] as [[number, FaultKind]];
+  const faulted = calls[index] as SentCall;
+  const isWriteLost = fault === 'error' && faulted.isWrite;
+  const uncovered = calls
+    .slice(index + 1)
+    .filter(
+      (call) => !knownSites.has(siteOf(call)) || (isWriteLost && call.invocation === faulted.invocation),
+    );
+  return extend(parent, withoutIdleJobs(uncovered), secondFaults);
+}
+
+function extend(parent: Candidate, calls: readonly SentCall[], faults: readonly FaultKind[]): Candidate[] {
+  const counts = new Map<string, number>();
+  const repetitions = calls.map((call) => {
+    const earlier = counts.get(siteOf(call)) ?? 0;
+    counts.set(siteOf(call), earlier + 1);
+    return parent.repetition + earlier;
+  });
+  return faults.flatMap((fault) =>
+    calls.flatMap((call, at) => {
+      if (!faultRules[fault].appliesTo(call)) return [];
+      const plan = new Map([...parent.plan, [call.index, fault]]);
+      return { ...parent, plan, repetition: repetitions[at] ?? 0 };
+    }),
+  );
+}
+
+/** A schedule repeats its calls at every tick. One run of a job stands for all that got the same answers. */
+function withoutIdleJobs(calls: readonly SentCall[]): SentCall[] {
+  const answers = new Map<Invocation, string>();
+  for (const call of calls.filter(({ caller }) => caller === 'job')) {
+    const earlier = answers.get(call.invocation) ?? '';
+    answers.set(call.invocation, `${earlier}${siteOf(call)} ${JSON.stringify(call.step.result)}\n`);
+  }
+  const firstWith = new Map<string, Invocation>();
+  for (const [job, text] of answers) if (!firstWith.has(text)) firstWith.set(text, job);
+  const kept = new Set(firstWith.values());
+  return calls.filter(({ caller, invocation }) => caller !== 'job' || kept.has(invocation));
+}

@@ -1,0 +1,215 @@
+/** Stands between the handlers and the engine during one history, and makes the planned calls go wrong. */
+import { encodeFailure } from '../../engine/core/failure.ts';
+import type { ComponentState } from '../../engine/core/state.ts';
+import { formatDuration } from '../../model/format.ts';
+import type { Invocation } from '../invocation.ts';
+import { nextHop } from '../routes.ts';
+import type { CacheNodes } from '../stores/cache-nodes.ts';
+import type { Done, Task } from '../task.ts';
+import { addStep, moveStep, raiseRelevance, relevance, type Step } from '../trail.ts';
+import type { FaultKind } from '../workload.ts';
+import type { CallFacts } from './faults.ts';
+
+/** By the index of a call. Runs are deterministic, so two histories are the same up to their first different fault. */
+export type Plan = ReadonlyMap<number, FaultKind>;
+
+/** A task that a handler has sent, at which a fault can be injected. */
+export interface SentCall extends CallFacts {
+  index: number;
+  invocation: Invocation;
+  step: Step;
+}
+
+/** A call on its way. `send` passes it to the engine, and `answer` gives the handler an outcome. */
+interface Intercepted {
+  invocation: Invocation;
+  step: Step;
+  to: ComponentState;
+  send: (done: Done) => void;
+  answer: Done;
+}
+
+/** How long it takes a caller to learn that its connection has broken. */
+const noticeMs = 1;
+
+export class Injector {
+  readonly calls: SentCall[] = [];
+  /** The faults so far, and the steps that a story must show for them. The last step is the decisive one. */
+  readonly injected: FaultKind[] = [];
+  readonly steps: Step[] = [];
+  readonly pauseMs: number;
+  readonly #plan: Plan;
+  readonly #pause: string;
+  #isArmed = false;
+  #outage: { of: ComponentState; until: number } | undefined;
+  #startRival: (() => void) | undefined;
+
+  constructor(plan: Plan, pauseMs: number) {
+    this.#plan = plan;
+    this.pauseMs = pauseMs;
+    this.#pause = formatDuration(pauseMs);
+  }
+
+  /** See `World.race`. */
+  async race(first: () => Promise<unknown>, second: () => Promise<unknown>): Promise<void> {
+    let rival: Promise<unknown> | undefined;
+    const startRival = (): void => {
+      rival ??= second();
+      // Its failure is passed on below, which may be much later.
+      rival.catch(() => undefined);
+    };
+    this.#isArmed = true;
+    this.#startRival = startRival;
+    await first();
+    startRival();
+    await rival;
+  }
+
+  send(invocation: Invocation, step: Step, task: Task, done: Done): void {
+    const { run, origin } = invocation;
+    const { to, isWrite } = task;
+    const send = (then: Done): void => run.network.send(origin, task, then);
+    if (!this.#isArmed) return send(done);
+    const sent: SentCall = {
+      index: this.calls.length,
+      invocation,
+      step,
+      callee: to.config as CallFacts['callee'],
+      isWrite,
+      isRetried: (nextHop(origin.component, to, origin.operation, isWrite)?.tries ?? 1) > 1,
+      caller: invocation.role,
+      isDetached: false,
+    };
+    const answer: Done = (outcome) => {
+      sent.isDetached = invocation.hasEnded;
+      done(outcome);
+    };
+    const call = { invocation, step, to, send, answer };
+    if (this.#outage?.of === to && run.now() < this.#outage.until)
+      return this.#failSoon(call, `fails, because ${to.id} is still unreachable`);
+    this.calls.push(sent);
+    const fault = this.#plan.get(sent.index);
+    if (!fault) return send(answer);
+    this.injected.push(fault);
+    this.#effects[fault](call);
+  }
+
+  readonly #effects: Record<FaultKind, (call: Intercepted) => void> = {
+    error: (call) => {
+      this.steps.push(call.step);
+      this.#failSoon(call, 'fails, and has no effect');
+    },
+    'lost-response': (call) => {
+      this.steps.push(call.step);
+      call.send(() => this.#fail(call, 'is carried out, but its response is lost, so the call fails'));
+    },
+    repeat: (call) => {
+      call.send(() => {
+        this.#tell(call, `the response to \`${call.step.call}\` is lost, so the connection sends it again`);
+        this.steps.push(call.step);
+        call.send(call.answer);
+      });
+    },
+    crash: (call) => this.#crashAfter(call, 'crashes'),
+    'crash-without-retry': (call) => {
+      for (const trail of call.invocation.causes) trail.isAbandoned = true;
+      this.#crashAfter(call, 'crashes, and no retry arrives');
+    },
+    'crash-after-response': ({ invocation, step }) => {
+      invocation.whenEnded(() => {
+        step.note = 'is never sent';
+        this.steps.push(invocation.crashProcess('crashes after its handler has ended'), step);
+      });
+    },
+    pause: (call) => {
+      this.#tell(call, `is held up for ${this.#pause} before \`${call.step.call}\``);
+      this.#holdUp(call, () => call.send(call.answer));
+    },
+    'late-write': (call) => {
+      const { invocation, step } = call;
+      invocation.run.network.setTimer(noticeMs, () => {
+        call.answer(encodeFailure('timeout', call.to.index));
+        this.#tell(call, `\`${step.call}\` times out, but is still on its way`);
+      });
+      this.#holdUp(call, () =>
+        call.send(() => {
+          moveStep(step, invocation.run.now());
+          step.note = `arrives ${this.#pause} after it has timed out`;
+          step.isFault = true;
+          this.steps.push(step);
+        }),
+      );
+    },
+    outage: (call) => {
+      this.#outage = { of: call.to, until: call.invocation.run.now() + this.pauseMs };
+      this.steps.push(call.step);
+      this.#failSoon(call, `fails, because ${call.to.id} is unreachable for ${this.#pause}`);
+    },
+    'cache-loss': ({ to, send, answer }) => {
+      this.steps.push((to.contents as CacheNodes).lose());
+      send(answer);
+    },
+    'replica-lag': (call) => {
+      const { to } = call;
+      const usualMs = to.lagMs;
+      to.lagMs = this.pauseMs;
+      this.#tellOf(call, `its replicas fall ${this.#pause} behind`);
+      call.invocation.run.network.setTimer(this.pauseMs, () => {
+        to.lagMs = usualMs;
+      });
+      call.send(call.answer);
+    },
+    backlog: (call) => {
+      this.#tellOf(call, `its workers are busy for ${this.#pause}`);
+      this.#holdUp(call, occupyWorkers(call.to));
+      call.send(call.answer);
+    },
+    redelivery: (call) => {
+      const { run, task } = call.invocation;
+      this.#tell(call, `is held up for ${this.#pause}, so the queue delivers its messages again`);
+      run.network.deliver({ ...task, isRepeated: true });
+      this.#holdUp(call, () => call.send(call.answer));
+    },
+  };
+
+  #fail({ step, to, answer }: Intercepted, note: string): void {
+    answer(encodeFailure('error', to.index));
+    step.note = note;
+    step.isFault = true;
+  }
+
+  #failSoon(call: Intercepted, note: string): void {
+    call.invocation.run.network.setTimer(noticeMs, () => this.#fail(call, note));
+  }
+
+  /** The handler never sees the response. */
+  #crashAfter({ invocation, send, answer }: Intercepted, note: string): void {
+    send((outcome) => {
+      answer(outcome);
+      this.steps.push(invocation.crashProcess(note));
+    });
+  }
+
+  /** Meanwhile, the second request of the race runs. */
+  #holdUp({ invocation: { run } }: Intercepted, resume: () => void): void {
+    run.network.setTimer(this.pauseMs, resume);
+    this.#startRival?.();
+  }
+
+  #tell({ invocation, step: { line } }: Intercepted, note: string): void {
+    const { run, causes, handler } = invocation;
+    const step = addStep(run.now(), causes, { handler, line, note, isFault: true });
+    raiseRelevance(step, relevance.failed);
+    this.steps.push(step);
+  }
+
+  #tellOf({ invocation, to }: Intercepted, note: string): void {
+    this.steps.push(invocation.run.journal.addEvent(to.id, note, true));
+  }
+}
+
+/** Returns the function that frees the workers of the queue again. */
+export function occupyWorkers({ instances: [queue] }: ComponentState): () => void {
+  queue?.loseSlots(queue.spec.slots);
+  return () => queue?.loseSlots(0);
+}

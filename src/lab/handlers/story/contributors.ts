@@ -1,0 +1,92 @@
+/** Finds who had a part in a failure, by following the data from the requests that show it. */
+import { relevance, type Access, type Step, type Trail } from '../trail.ts';
+import { itemOf, readsOf, writesOf, type Journal } from './journal.ts';
+
+/** Of more requests than this, the workload's evidence is only a list of suspects. */
+const maxEvidence = 3;
+const maxRequests = 6;
+
+/** A step that touches more rows than this, such as a scan, says little about any of their writers. */
+const maxFollowedRows = 4;
+
+export interface Contributors {
+  trails: Trail[];
+  /** Steps of other requests, and events, that wrote what these requests used or replaced what they wrote. */
+  links: Step[];
+}
+
+/** Of many requests: two that raced, or else those to which something happened. */
+function mostRelevant(evidence: readonly Trail[]): Trail[] {
+  const all = [...new Set(evidence)];
+  if (all.length <= maxEvidence) return all.flatMap((trail) => [trail.racedWith ?? trail, trail]);
+  const [top, next] = all.toSorted((a, b) => b.relevance - a.relevance) as [Trail, Trail];
+  const last = all.at(-1) as Trail;
+  return [top, top.racedWith ?? (top.relevance === relevance.none ? next : top), last];
+}
+
+/** The last of `evidence` showed the failure at `until`. `faults` are the steps at which a search injected one. */
+export function findContributors(
+  journal: Journal,
+  evidence: readonly Trail[],
+  faults: readonly Step[],
+  until: number,
+): Contributors {
+  const faulted = faults.flatMap(({ causes }) => causes.slice(0, 1));
+  const trails = new Set([...mostRelevant(evidence).toReversed(), ...faulted]);
+  const links = new Set<Step>();
+  const history = indexWrites(journal, until);
+  const failedJob = journal.failedJobs.findLast(({ sentAt }) => sentAt <= until);
+  if (failedJob) trails.add(failedJob);
+  // The loop also visits the trails that it adds, nearest first. Only direct ones are followed forwards, too.
+  const direct = new Set(trails);
+  for (const trail of trails) {
+    for (const link of linksOf(trail, history, direct.has(trail))) {
+      const [cause] = link.causes;
+      const isKnown = !cause || link.causes.some((each) => trails.has(each));
+      if (!isKnown && trails.size >= maxRequests) continue;
+      if (!isKnown) trails.add(cause);
+      links.add(link);
+    }
+  }
+  return { trails: [...trails], links: [...links] };
+}
+
+/** By item: the steps that wrote it. The initial data explains nothing, unless the failure is in it. */
+function indexWrites({ writers, liveFrom }: Journal, until: number): Map<string, Step[]> {
+  const from = until < liveFrom ? 0 : liveFrom;
+  const history = new Map<string, Step[]>();
+  for (const step of writers.filter(({ at }) => at >= from && at <= until)) {
+    for (const access of writesOf(step)) {
+      const item = itemOf(step, access);
+      if (!history.get(item)?.push(step)) history.set(item, [step]);
+    }
+  }
+  return history;
+}
+
+function linksOf(trail: Trail, history: ReadonlyMap<string, Step[]>, isDirect: boolean): Step[] {
+  const writersOf = (step: Step, accesses: readonly Access[]): Step[][] =>
+    accesses.length > maxFollowedRows ? [] : accesses.map((each) => history.get(itemOf(step, each)) ?? []);
+  return trail.steps.toReversed().flatMap((step) => {
+    const isEarlier = ({ order }: Step): boolean => order < step.order;
+    const isLater = ({ order }: Step): boolean => order > step.order;
+    const read = writersOf(step, readsOf(step));
+    const written = isDirect ? writersOf(step, writesOf(step)) : [];
+    const sources = [...read, ...written].flatMap((writers) => writers.findLast(isEarlier) ?? []);
+    const successors = written.flatMap((writers) => writers.find(isLater) ?? []);
+    return [...sources, ...successors, ...conflictsOf(step, trail, history)];
+  });
+}
+
+/** The first write to something that a conflicting transaction had read. */
+function conflictsOf(commit: Step, trail: Trail, history: ReadonlyMap<string, Step[]>): Step[] {
+  if (!commit.hasConflicted) return [];
+  for (const step of trail.steps.filter(({ order }) => order < commit.order).toReversed()) {
+    const isBetween = ({ order }: Step): boolean => order > step.order && order < commit.order;
+    for (const access of readsOf(step)) {
+      const rival = history.get(itemOf(step, access))?.find(isBetween);
+      if (rival) return [rival];
+    }
+  }
+  return [];
+}

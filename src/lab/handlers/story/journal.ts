@@ -1,0 +1,50 @@
+/** What has happened to the stores and the machines of a run. A story finds in it who else had a part in a failure. */
+import { createStep, moveStep, relevance, type Access, type Step, type Trail } from '../trail.ts';
+
+export class Journal {
+  /** The steps that have written something, in the order of their first write. */
+  readonly writers: Step[] = [];
+  /** Crashes and restarts of components. */
+  readonly events: Step[] = [];
+  /** The runs of scheduled jobs that ended with an exception or a crash. */
+  readonly failedJobs: Trail[] = [];
+  /** When the initial data had been loaded. */
+  liveFrom = 0;
+  readonly #now: () => number;
+
+  constructor(now: () => number) {
+    this.#now = now;
+  }
+
+  /** A story shows a call at the moment when the store served it, because that decides what it saw. */
+  read(step: Step, list: () => Access[]): void {
+    moveStep(step, this.#now());
+    (step.reads ??= []).push(list);
+  }
+
+  write(step: Step, access: () => Access): void {
+    moveStep(step, this.#now());
+    if (!step.writes) this.writers.push(step);
+    (step.writes ??= []).push(access);
+  }
+
+  addEvent(component: string, note: string, isFault: boolean): Step {
+    const level = isFault ? relevance.failed : relevance.none;
+    const step = createStep(this.#now(), [], { component, note, isFault, relevance: level });
+    this.events.push(step);
+    return step;
+  }
+}
+
+/** Identifies a row, a cache entry or an object within a run. */
+export function itemOf({ component }: Step, { table, key }: Access): string {
+  return JSON.stringify([component, table, key]);
+}
+
+export function readsOf(step: Step): Access[] {
+  return (step.reads ?? []).flatMap((list) => list());
+}
+
+export function writesOf(step: Step): Access[] {
+  return (step.writes ?? []).map((describe) => describe());
+}

@@ -1,0 +1,93 @@
+/** The values in a story as short texts. */
+import { print } from '../../../kit/print.ts';
+import type { StoryRow, StoryValue } from '../../model/handler-findings.ts';
+import type { Access } from '../trail.ts';
+
+const dayMs = 86_400_000;
+/** A number this close to the time of a story is taken to be a time. */
+const timeRangeMs = 3_650 * dayMs;
+const limits = { text: 32, items: 4, fields: 6, depth: 3, columns: 4 };
+const uuid = /\b([\da-f]{4})[\da-f]{4}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
+
+const units = [
+  { name: 'days', ms: dayMs, from: 2 * dayMs },
+  { name: 'h', ms: 3_600_000, from: 7_200_000 },
+  { name: 'min', ms: 60_000, from: 120_000 },
+];
+
+/** A time on the clock of a story, such as `120 ms`, `3.12 s` or `30 days`. */
+export function formatStoryTime(ms: number): string {
+  const size = Math.abs(ms);
+  const unit = units.find(({ from }) => size >= from);
+  if (unit) return `${Math.round(ms / unit.ms)} ${unit.name}`;
+  return size < 1_000 ? `${Math.round(ms)} ms` : `${(ms / 1_000).toFixed(2)} s`;
+}
+
+/** Keys and IDs tend to differ at one end, so both ends are kept. */
+function shorten(text: string): string {
+  const short = text.replace(uuid, '$1…');
+  return short.length > limits.text ? `${short.slice(0, 20)}…${short.slice(-8)}` : short;
+}
+
+function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** Prints values with their times on the clock of one story. */
+export class ValuePrinter {
+  readonly #origin: number;
+
+  constructor(origin: number) {
+    this.#origin = origin;
+  }
+
+  print(value: unknown, depth = 0): string {
+    if (typeof value === 'string') return print(shorten(value));
+    if (typeof value === 'number') return this.#number(value);
+    if (typeof value !== 'object' || value === null) return print(value);
+    if (depth === limits.depth) return Array.isArray(value) ? '[…]' : '{…}';
+    if (Array.isArray(value)) {
+      // Rows are long, and a step lists the ones that matter.
+      const shown = value.slice(0, value.some(isObject) ? 1 : limits.items);
+      const items = shown.map((item) => this.print(item, depth + 1));
+      return `[${withRest(items, value.length)}]`;
+    }
+    const entries = Object.entries(value);
+    const shown = entries.slice(0, limits.fields);
+    const fields = shown.map(([name, inner]) => `${shorten(name)}: ${this.print(inner, depth + 1)}`);
+    return fields.length === 0 ? '{}' : `{ ${withRest(fields, entries.length)} }`;
+  }
+
+  /** Leaves out the key, which is in the name. Of many columns, those that changed come first. */
+  row({ table, key, before, after }: Access, isWrite: boolean): StoryRow {
+    const keyParts = isObject(key) ? Object.values(key) : [key];
+    const keyTexts = keyParts.map((part) => (typeof part === 'string' ? shorten(part) : this.print(part)));
+    const name = [table, keyTexts.join(', ')].filter(Boolean).join(' ');
+    const keyColumns = isObject(key) ? Object.keys(key) : [];
+    const old = toColumns(before);
+    const next = toColumns(after);
+    const hasChanged = (column: string): boolean =>
+      JSON.stringify(old?.[column]) !== JSON.stringify(next?.[column]);
+    const all = Object.keys({ ...old, ...next }).filter((column) => !keyColumns.includes(column));
+    const ranked = [...all.filter(hasChanged), ...all.filter((column) => !hasChanged(column))];
+    const columns = all.filter((column) => ranked.indexOf(column) < limits.columns);
+    const describe = (values: Record<string, unknown> | undefined): StoryValue | undefined =>
+      values && Object.fromEntries(columns.map((column) => [column, this.print(values[column], 1)]));
+    return { name, before: describe(old), after: describe(next), isWrite };
+  }
+
+  #number(value: number): string {
+    if (value === Number.MAX_SAFE_INTEGER) return 'MAX_SAFE_INTEGER';
+    const sinceOrigin = value - this.#origin;
+    return Math.abs(sinceOrigin) < timeRangeMs ? `‹at ${formatStoryTime(sinceOrigin)}›` : print(value);
+  }
+}
+
+function toColumns(value: unknown): Record<string, unknown> | undefined {
+  if (value === undefined) return undefined;
+  return isObject(value) ? value : { value };
+}
+
+function withRest(shown: readonly string[], total: number): string {
+  return (total > shown.length ? [...shown, `… ${total - shown.length} more`] : shown).join(', ');
+}

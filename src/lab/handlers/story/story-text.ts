@@ -1,0 +1,36 @@
+import type { HandlerStory, StoryRow, StoryStep, StoryValue } from '../../model/handler-findings.ts';
+import { formatStoryTime } from './readable.ts';
+
+const timeWidth = 9;
+
+/** A story as lines of text. `!` marks a fault, and the rows that a step has changed follow it. */
+export function formatStory({ steps }: HandlerStory): string[] {
+  const indent = ' '.repeat(timeWidth + 7);
+  return steps.flatMap((step) => {
+    const changes = (step.rows ?? []).filter(({ isWrite }) => isWrite);
+    return [formatStep(step), ...changes.map((row) => indent + formatChange(row))];
+  });
+}
+
+function formatStep(step: StoryStep): string {
+  const { atMs, request, code, result, note, isFault } = step;
+  const what = [code, result === undefined ? undefined : `→ ${result}`, code && note ? `(${note})` : note];
+  const time = formatStoryTime(atMs).padStart(timeWidth);
+  return `${time} ${isFault ? '!' : ' '} ${request.padEnd(1)}  ${placeOf(step)}: ${what.filter(Boolean).join(' ')}`;
+}
+
+function placeOf({ request, component, handler, line }: StoryStep): string {
+  if (request === '') return component ?? '';
+  if (handler === undefined) return 'client';
+  return line === undefined ? handler : `${handler}, line ${line}`;
+}
+
+function formatChange({ name, before, after }: StoryRow): string {
+  return `${name}: ${formatValue(before)} → ${formatValue(after)}`;
+}
+
+function formatValue(value: StoryValue | undefined): string {
+  if (!value) return 'absent';
+  const columns = Object.entries(value).map(([column, text]) => `${column}: ${text}`);
+  return columns.length === 0 ? 'present' : `{ ${columns.join(', ')} }`;
+}

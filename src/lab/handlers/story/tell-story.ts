@@ -1,0 +1,149 @@
+/** Turns the trails of a failure into the story that the learner is shown. */
+import type { HandlerStory, StoryRow, StoryStep } from '../../model/handler-findings.ts';
+import type { RunState } from '../invocation.ts';
+import { relevance, type Access, type Step, type Trail } from '../trail.ts';
+import { findContributors, type Contributors } from './contributors.ts';
+import { itemOf, readsOf, writesOf, type Journal } from './journal.ts';
+import { ValuePrinter } from './readable.ts';
+
+export interface Failure {
+  title: string;
+  /** The last is the request that showed the failure. */
+  evidence: readonly Trail[];
+  /** Of an exception. */
+  line?: number | undefined;
+  /** False if a request was slow or failed, so that the writers of its data do not matter. */
+  isAboutData?: boolean;
+}
+
+/** A longer trail is cut down to the steps that touch what matters. */
+const maxPlainSteps = 14;
+const maxRows = 3;
+const maxEvents = 4;
+
+/** The clock of a story starts again after a gap of this length, so that its times stay short. */
+const longGapMs = 60_000;
+
+export function tellStory({ journal, injector }: RunState, failure: Failure): HandlerStory {
+  const { title, evidence, line, isAboutData = true } = failure;
+  const until = evidence.at(-1)?.answeredAt ?? Infinity;
+  const faults = injector?.steps ?? [];
+  const contributors = isAboutData
+    ? findContributors(journal, evidence, faults, until)
+    : { trails: [...evidence], links: [] };
+  const trails = contributors.trails.toSorted((a, b) => a.sentAt - b.sentAt);
+  const shared = findSharedItems(contributors, faults);
+  const own = trails.flatMap((trail) => stepsToShow(trail, shared));
+  const events = findEvents(journal, own, until, injector !== undefined || trails.length > 1);
+  const all = [...new Set([...own, ...contributors.links, ...faults, ...events])];
+  const steps = all.filter(({ at }) => at <= until).sort((a, b) => a.at - b.at || a.order - b.order);
+  const origin =
+    steps.findLast(({ at }, index) => at - (steps[index - 1]?.at ?? -Infinity) > longGapMs)?.at ?? 0;
+  const printer = new ValuePrinter(origin);
+  const requests = trails.map(({ name, isJob }, index) => ({
+    label: String.fromCharCode(65 + index),
+    name,
+    isJob,
+  }));
+  const describe = (step: Step): StoryStep => {
+    const { at, causes, handler, component, call, args = [], result, note, isFault } = step;
+    const given = args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1);
+    return {
+      atMs: at - origin,
+      // A batch of messages is one run of a handler for several requests.
+      request: requests[trails.findIndex((trail) => causes.includes(trail))]?.label ?? '',
+      handler,
+      line: step.line,
+      component,
+      code: call && `${call}(${given.map((arg) => printer.print(arg)).join(', ')})`,
+      result: result && printer.print(result.value),
+      note,
+      isFault,
+      rows: rowsOf(step, shared, printer),
+    };
+  };
+  const decisive = findDecisive(steps, failure, faults, contributors.links);
+  return { title, line, requests, steps: steps.map(describe), decisive };
+}
+
+function accessesOf(step: Step): Access[] {
+  return step.writes ? writesOf(step) : readsOf(step);
+}
+
+/** The rows, entries and objects that one step of the story writes and another uses, or that a fault has hit. */
+function findSharedItems({ trails, links }: Contributors, faults: readonly Step[]): Set<string> {
+  const steps = new Set([...trails.flatMap((trail) => trail.steps), ...links]);
+  const users = new Map<string, Set<unknown>>();
+  const written = new Set<string>();
+  for (const step of steps) {
+    for (const access of accessesOf(step)) {
+      const item = itemOf(step, access);
+      users.set(item, (users.get(item) ?? new Set()).add(step.causes[0]));
+      if (step.writes) written.add(item);
+    }
+  }
+  const calls = faults.filter(({ call }) => call !== undefined);
+  const hit = calls.flatMap((step) => accessesOf(step).map((access) => itemOf(step, access)));
+  return new Set([...[...written].filter((item) => (users.get(item)?.size ?? 0) > 1), ...hit]);
+}
+
+function stepsToShow(trail: Trail, shared: ReadonlySet<string>): Step[] {
+  const matters = (step: Step, index: number): boolean =>
+    index < maxPlainSteps / 2 ||
+    step.handler === undefined ||
+    step.call === undefined ||
+    step.relevance > relevance.none ||
+    accessesOf(step).some((access) => shared.has(itemOf(step, access)));
+  const shown = trail.steps.length > maxPlainSteps ? trail.steps.filter(matters) : trail.steps;
+  const hidden = trail.steps.length - shown.length + trail.omitted;
+  const last = trail.steps.findLast(({ handler }) => handler !== undefined);
+  if (hidden === 0 || !last) return shown;
+  const note = `makes ${hidden} more ${hidden === 1 ? 'call' : 'calls'}, which the story leaves out`;
+  const { at, order, causes, handler } = last;
+  return [...shown, { at, order, causes, handler, note, relevance: relevance.none }];
+}
+
+/** The crashes and restarts during a story. A planned restart matters only to a handler that answers from its memory. */
+function findEvents(
+  { events }: Journal,
+  steps: readonly Step[],
+  until: number,
+  spansRequests: boolean,
+): Step[] {
+  const from = Math.min(...steps.map(({ at }) => at));
+  const last = steps.filter(({ causes }) => causes[0]?.answeredAt === until);
+  const usesMemory = spansRequests && last.every(({ component }) => component === undefined);
+  const during = events.filter(({ at, isFault }) => at >= from && at <= until && (isFault || usesMemory));
+  return during.slice(-maxEvents);
+}
+
+function rowsOf(step: Step, shared: ReadonlySet<string>, printer: ValuePrinter): StoryRow[] | undefined {
+  const accesses = accessesOf(step);
+  const important = accesses.filter((access) => shared.has(itemOf(step, access)));
+  const isEvent = step.causes.length === 0;
+  const showsAll = !isEvent && (accesses.length <= maxRows || (step.writes && important.length === 0));
+  const shown = (showsAll ? accesses : important).slice(0, maxRows);
+  return shown.length > 0 ? shown.map((access) => printer.row(access, step.writes !== undefined)) : undefined;
+}
+
+/** The injected fault, or else the most telling step, or else the last write that the failure depends on. */
+function findDecisive(
+  steps: readonly Step[],
+  { line, evidence }: Failure,
+  faults: readonly Step[],
+  links: readonly Step[],
+): number {
+  const level = Math.max(...steps.map((step) => step.relevance));
+  const isCallOfLast = (step: Step): boolean =>
+    step.component !== undefined && step.causes.includes(evidence.at(-1) as Trail);
+  const choices = [
+    faults.findLast((step) => steps.includes(step)),
+    line === undefined ? undefined : steps.at(-1),
+    steps.find((step) => step.relevance === level && level > relevance.none),
+    steps.findLast((step) => links.includes(step)),
+    steps.findLast(isCallOfLast),
+    steps.at(-1),
+  ];
+  const decisive = choices.find((step) => step !== undefined);
+  return decisive ? steps.indexOf(decisive) : 0;
+}

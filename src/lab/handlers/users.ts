@@ -1,0 +1,138 @@
+/** The clients of a run: the requests that the workload sends, and the broken invariants that it reports. */
+import { print } from '../../kit/print.ts';
+import type { ComponentState } from '../engine/core/state.ts';
+import type { OperationState } from '../engine/workload/operation-state.ts';
+import type { Deployment } from './deployment.ts';
+import { describeFailure, type RunState } from './invocation.ts';
+import { destinationsOf } from './routes.ts';
+import { objectLimit, Objects } from './stores/object-store.ts';
+import type { StoreTask, Task } from './task.ts';
+import { addStep, createStep, relevance, Trail } from './trail.ts';
+import { codeName, copy, measure } from './values.ts';
+
+/** A mistake in the drawing, or a response that a client cannot use. Its message is a whole sentence. */
+export class DesignError extends Error {}
+
+/** The first time that an invariant was broken, and how often it was. */
+export interface Breach {
+  message: string;
+  evidence: readonly Trail[];
+  count: number;
+}
+
+export class Users {
+  deployment: Deployment | undefined;
+  readonly breaches = new Map<string, Breach>();
+  /** The requests that are sent between these times count towards the objectives. */
+  measuredFrom = Infinity;
+  measuredTo = Infinity;
+  /** By operation, of the requests that count. */
+  readonly firstFailed = new Map<string, Trail>();
+  readonly slowest = new Map<string, Trail>();
+  /** The request that was sent or answered last. */
+  latest: Trail | undefined;
+  /** What a story says when the next request is sent. */
+  noteOnNext: string | undefined;
+  readonly #run: RunState;
+  readonly #clients: ComponentState;
+  readonly #operations: ReadonlyMap<string, { state: OperationState; ends: ComponentState[] }>;
+
+  constructor(run: RunState, operations: readonly OperationState[]) {
+    const clients = run.components.find(({ isClient }) => isClient) as ComponentState;
+    this.#run = run;
+    this.#clients = clients;
+    this.#operations = new Map(
+      operations.map((state) => [
+        codeName(state.traffic.name ?? ''),
+        { state, ends: destinationsOf(clients, state.index) },
+      ]),
+    );
+  }
+
+  fail(invariant: string, message: string, evidence: readonly Trail[]): void {
+    const first = { message, evidence: [...evidence], count: 0 };
+    const breach = this.breaches.get(invariant) ?? first;
+    this.breaches.set(invariant, { ...breach, count: breach.count + 1 });
+  }
+
+  call(name: string, given: unknown): Promise<never> {
+    return this.#send(name, given, (ends, trail, isWrite) => {
+      const services = ends.filter(({ config }) => config.kind === 'service');
+      if (services.length > 1)
+        throw new DesignError(
+          `\`${name}\` reaches ${services.length} services: choose the operations of each connection.`,
+        );
+      const [to] = services;
+      if (!to) throw new DesignError(`No service receives \`${name}\`: connect the clients to one.`);
+      const { value: input, kb } = measure(given, objectLimit);
+      const cacheKey = isWrite ? undefined : name + JSON.stringify(input);
+      return { kind: 'handler', to, kb, isWrite, cacheKey, handler: name, input, causes: [trail] };
+    });
+  }
+
+  transfer(name: string, url: string, upload: { content: unknown } | undefined): Promise<never> {
+    return this.#send(name, url, (ends, trail) => {
+      for (const store of this.deployment?.stores.values() ?? []) {
+        const key = store instanceof Objects ? store.keyIn(upload ? 'PUT' : 'GET', String(url)) : undefined;
+        if (key === undefined || !(store instanceof Objects)) continue;
+        if (!ends.includes(store.component))
+          throw new DesignError(
+            `Clients cannot \`${name}\`: connect them to \`${store.component.id}\`, directly or through a CDN.`,
+          );
+        const note = upload ? 'writes the object directly' : 'reads the object directly';
+        const step = createStep(trail.sentAt, [trail], { component: store.component.id, note });
+        const task = upload
+          ? store.putTask(key, measure(upload.content, objectLimit), step)
+          : store.getTask(key, step);
+        // A download that a CDN answers never reaches the store.
+        const run: StoreTask['run'] = (instance) => {
+          if (!trail.steps.includes(step)) trail.add(step);
+          return task.run(instance);
+        };
+        return { ...task, run };
+      }
+      throw new DesignError(
+        `Clients cannot \`${name}\`: ${print(url)} is not from an object store’s \`${upload ? 'uploadUrl' : 'downloadUrl'}\`.`,
+      );
+    });
+  }
+
+  #send(
+    name: string,
+    input: unknown,
+    prepare: (ends: ComponentState[], trail: Trail, isWrite: boolean) => Task,
+  ): Promise<never> {
+    const run = this.#run;
+    const { state, ends } = this.#operations.get(name) ?? {};
+    if (!state || !ends)
+      throw new DesignError(`The workload uses \`${name}\`, which is not an operation of the clients.`);
+    const trail = new Trail(name, run.now());
+    addStep(run.now(), [trail], { call: name, args: [input], note: this.noteOnNext ?? 'is sent' });
+    this.noteOnNext = undefined;
+    const task = prepare(ends, trail, state.traffic.writes > 0);
+    this.latest = trail;
+    run.needsMicrotasks = true;
+    return new Promise((resolve) => {
+      run.network.send({ component: this.#clients, operation: state.index }, task, (outcome) => {
+        const at = (trail.answeredAt = run.now());
+        if (typeof outcome === 'number') {
+          const note = `\`${name}\` ${describeFailure(run, outcome)}`;
+          addStep(at, [trail], { note, relevance: relevance.failed });
+        } else {
+          Object.assign(trail, { ok: true, output: copy(outcome.value) });
+          addStep(at, [trail], { result: { value: outcome.value }, note: outcome.note });
+        }
+        if (trail.sentAt >= this.measuredFrom && trail.sentAt < this.measuredTo) this.#remember(name, trail);
+        this.latest = trail;
+        run.needsMicrotasks = true;
+        resolve(trail as never);
+      });
+    });
+  }
+
+  #remember(name: string, trail: Trail): void {
+    const took = ({ sentAt, answeredAt }: Trail): number => answeredAt - sentAt;
+    if (!trail.ok) this.firstFailed.set(name, this.firstFailed.get(name) ?? trail);
+    else if (took(trail) >= took(this.slowest.get(name) ?? trail)) this.slowest.set(name, trail);
+  }
+}
