@@ -4,13 +4,13 @@ difficulty: easy
 minutes: 15
 concepts: [data modelling, key generation, object storage, expiry, caching]
 lessons: [designs/url-shortener]
-version: 1
+version: 2
 
 budget: 1900
 bestCost: 789
 prices: { egressPerGb: 0, cdnPerGb: 0.002, balancerPerGb: 0, readsPerMillion: 0.1, writesPerMillion: 1 }
 seconds: 4
-objective: { p99Ms: 200, errors: 0.01 }
+objective: { p99Ms: 300, errors: 0.01 }
 
 handlers:
   dataScale: 500000
@@ -31,6 +31,10 @@ handlers:
       title: Survive a failure
       about: The interviewer asks what happens when machines die.
       scenarios: [machines-die]
+    - id: every-fault
+      title: Survive every fault
+      about: The interviewer points at each call in turn, and asks what happens if it fails, and whether your IDs hold up at a billion pastes.
+      scenarios: [every-fault]
 
 components:
   users:

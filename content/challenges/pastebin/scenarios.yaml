@@ -24,3 +24,9 @@ machines-die:
     - { does: die, kind: cache, atMs: 1000, forMs: 50 }
   objective: { recoverMs: 2500 }
   why: If requests keep failing, check that a load balancer has another instance to send them to, and that a replica can take over. If a paste is missing, remember that an asynchronous replica lacks the latest writes.
+
+every-fault:
+  title: Every fault at every call
+  about: The stories have short, large, empty and nearly equal texts, pastes that expire together or live for years, and two requests that draw the same random ID, if that is likely among a billion pastes.
+  explore: { pauseMs: 500 }
+  why: A link must not be returned before its text is stored, and a failed read is not a missing paste. If two pastes got one link, let the store reject an ID that is taken, or use more characters.

@@ -29,3 +29,9 @@ crashes:
     - { does: die, kind: cache, atMs: 3500, forMs: 30 }
   objective: { queuedMs: 15000, errors: 0.05, p99Ms: 3000 }
   why: A crashed handler runs again from its first line. If its first run left a mark that makes the second one skip work, that work is lost. Work that a service continues after its response is lost in a restart.
+
+every-fault:
+  title: Every fault at every call
+  about: The stories have syncs that race with each other, with a read and with a change of category, a history of 14 months, a month with 120 purchases, mixed batches, and a change of year.
+  explore: { pauseMs: 1200 }
+  why: A statement, a write or a cached total can arrive after a newer one. Let a failed import fail its message, and check that every key and every `limit` fits more than one year of data.

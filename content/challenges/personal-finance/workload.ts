@@ -1,4 +1,4 @@
-import type { Exchange, Workload } from 'lockstep/lab';
+import { dateOf, dayMs, nextNewYear, type Exchange, type Story, type Workload } from 'lockstep/lab';
 import type { Api, BankTransaction, ThirdParties } from './api.ts';
 
 /** A state of a purchase. The totals may show it at once, and must show it, or a later one, from `dueAt`. */
@@ -130,11 +130,19 @@ function diagnose(
 }
 
 const workload: Workload<Api, ThirdParties> = (world) => {
-  const { random, scenario } = world;
-  const isTroubled = scenario === 'bank-outage' || scenario === 'crashes';
-  const limitMs = isTroubled ? 15_000 : 3_000;
-  const newId = (prefix: string): string => prefix + random.uint32().toString(36) + random.int(10, 99);
-  const users = Array.from({ length: populations[scenario] ?? 300 }, (): Account[] => {
+  const { random, scenario, isSearch } = world;
+  const isTroubled = isSearch || scenario === 'bank-outage' || scenario === 'crashes';
+  const limitMs = (isTroubled ? 15_000 : 3_000) + world.graceMs;
+  /** Those of a story are short, because the learner reads them. They are in no order either. */
+  let lastId = 0;
+  function newId(prefix: string): string {
+    lastId += 1;
+    return isSearch
+      ? prefix + ((lastId * 389) % 1_009)
+      : prefix + random.uint32().toString(36) + random.int(10, 99);
+  }
+  const population = isSearch ? 2 : (populations[scenario] ?? 300);
+  const users = Array.from({ length: population }, (): Account[] => {
     const user = newId('u');
     return [1, 2].map(() => ({ user, id: newId('a'), version: 0, purchases: [], waiting: 0, polls: [] }));
   });
@@ -150,21 +158,25 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     const date = `${month}-${String(day).padStart(2, '0')}`;
     const [cents, category] = [random.int(200, 20_000), random.pick(categories)];
     // Two coffees on one day differ only in their IDs.
-    for (let count = random.chance(0.05) ? 2 : 1; count > 0; count -= 1) {
+    for (let count = !isSearch && random.chance(0.05) ? 2 : 1; count > 0; count -= 1) {
       const entry = state({ id: newId('t'), date, cents, category, pending, replaces: null });
       account.purchases.push({ account, date, entries: [entry], categories: [state(category, 0)] });
     }
     account.version += 1;
   }
 
+  function post({ account, entries }: Purchase, tip: number): void {
+    const { value } = latest(entries);
+    const cents = value.cents + tip;
+    entries.push(state({ ...value, id: newId('t'), cents, pending: false, replaces: value.id }));
+    account.version += 1;
+  }
+
   /** The bank posts some pending transactions, and usually adds a new one. */
   function spend(account: Account): void {
-    for (const { entries } of account.purchases) {
-      const { value } = latest(entries);
-      if (!value.pending || random.chance(0.3)) continue;
-      const cents = value.cents + (random.chance(0.5) ? random.int(50, 500) : 0);
-      entries.push(state({ ...value, id: newId('t'), cents, pending: false, replaces: value.id }));
-      account.version += 1;
+    for (const purchase of account.purchases) {
+      if (!latest(purchase.entries).value.pending || random.chance(0.3)) continue;
+      post(purchase, random.chance(0.5) ? random.int(50, 500) : 0);
     }
     if (random.chance(0.7)) buy(account, months[1], random.int(12, 15), random.chance(0.4));
   }
@@ -207,10 +219,11 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   }
 
   /** Changes a purchase whose import and earlier changes must be complete, so that the order is beyond doubt. */
-  async function recategorise(purchase: Purchase | undefined, taps = 1): Promise<void> {
+  async function recategorise(purchase: Purchase | undefined, taps = 1, wanted?: string): Promise<void> {
     if (!purchase || !isSettled(purchase)) return;
     const { account, date } = purchase;
-    const category = random.pick(categories.filter((each) => each !== latest(purchase.categories).value));
+    const others = categories.filter((each) => each !== latest(purchase.categories).value);
+    const category = wanted ?? random.pick(others);
     const choice = state(category);
     purchase.categories.push(choice);
     const input = {
@@ -289,7 +302,140 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     await Promise.all([sync(next), random.chance(0.4) && change()]);
   }
 
+  const anna = userAt(0);
+  const [current, savings] = anna as [Account, Account];
+  const [bens] = userAt(1) as [Account];
+  const look = (): Promise<void> => check(anna, months[1]);
+  const first = (): Purchase => current.purchases[0] as Purchase;
+
+  /** Imports a posted and a pending purchase. From then on, statements cover a week. */
+  async function open(): Promise<void> {
+    buy(current, months[1], 13, false);
+    buy(current, months[1], 14, true);
+    for (const account of accounts.values()) await sync(account, 3_000);
+    // A scheduled job imports the whole history first.
+    await world.skip(0);
+    from = weekAgo;
+  }
+
+  /** The bank posts what is pending, with a tip, and adds a pending purchase. */
+  function shopAndSync(account = current, month: string = months[1], day = 15): Promise<void> {
+    for (const purchase of account.purchases) if (latest(purchase.entries).value.pending) post(purchase, 100);
+    buy(account, month, day, true);
+    return sync(account);
+  }
+
+  async function lookAfter(ms: number): Promise<void> {
+    await world.sleep(ms);
+    await look();
+  }
+
+  const stories: Record<string, Story> = {
+    'An account is synced twice': {
+      setup: open,
+      async play() {
+        await look();
+        await world.race(shopAndSync, shopAndSync);
+        await lookAfter(900);
+      },
+    },
+    'Both accounts of a user are synced': {
+      setup: open,
+      play: () => world.race(shopAndSync, () => shopAndSync(savings)),
+    },
+    'An import ends while the totals are read': {
+      setup: open,
+      async play() {
+        await world.race(look, shopAndSync);
+        await lookAfter(limitMs + 1);
+      },
+    },
+    'A category changes during an import': {
+      setup: open,
+      play: () =>
+        world.race(() => Promise.all([shopAndSync(), world.sleep(700).then(() => recategorise(first()))])),
+    },
+    'An import runs during a double tap on a category': {
+      setup: open,
+      async play() {
+        await look();
+        await world.race(() => recategorise(first(), 2), shopAndSync);
+      },
+    },
+    'A category is changed, and changed back': {
+      setup: open,
+      async play() {
+        const [original] = first().categories as [State<string>];
+        for (const category of [undefined, original.value, undefined, undefined]) {
+          await recategorise(first(), 1, category);
+          await shopAndSync();
+          await lookAfter(limitMs + 1);
+        }
+      },
+    },
+    'Workers get a batch of changed and unchanged accounts': {
+      setup: open,
+      play: () =>
+        world.withBusyWorkers(1_000, async () => {
+          await sync(savings);
+          await shopAndSync(bens);
+          await recategorise(first());
+          await shopAndSync();
+          await shopAndSync(savings);
+          await shopAndSync();
+        }),
+    },
+    'A history of 14 months': {
+      async setup() {
+        from = '2024-12-01';
+        for (let back = 13; back > 0; back -= 1) {
+          const month = dateOf(Date.UTC(2026, -back)).slice(0, 7);
+          const lastDay = new Date(Date.UTC(2026, 1 - back, 0)).getUTCDate();
+          for (const account of anna)
+            for (const day of [1, 9, 10, 15, 20, lastDay]) buy(account, month, day, false);
+        }
+        await open();
+      },
+      async play() {
+        await recategorise(first());
+        await shopAndSync();
+      },
+    },
+    'A month with 120 purchases': {
+      async setup() {
+        for (const account of anna)
+          for (let count = 0; count < 60; count += 1) buy(account, months[1], random.int(1, 14), false);
+        await open();
+      },
+      async play() {
+        for (const purchase of current.purchases.slice(0, 25)) await recategorise(purchase);
+        await shopAndSync();
+      },
+    },
+    'A purchase on New Year’s Eve is posted in January': {
+      async setup() {
+        await open();
+        await shopAndSync();
+        post(current.purchases.at(-1) as Purchase, 0);
+        await sync(current);
+        await world.skip(nextNewYear(world.now()) - world.now() - dayMs / 2);
+        from = '2026-12-25';
+        await shopAndSync(current, '2026-12', 31);
+        await world.skip(2 * dayMs);
+        from = '2026-12-27';
+      },
+      play: () => shopAndSync(current, '2027-01', 1),
+    },
+  };
+
+  /** The months in which a user has spent something, and those of a scenario. */
+  function monthsOf(own: Account[]): Set<string> {
+    const dates = own.flatMap(({ purchases }) => purchases.map(({ date }) => date));
+    return new Set([...months, ...dates.map((date) => date.slice(0, 7))]);
+  }
+
   return {
+    stories,
     async setup() {
       for (const account of accounts.values()) {
         for (let i = 0; i < 5; i += 1) buy(account, months[0], random.int(1, 31), false);
@@ -340,9 +486,9 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         },
       },
     },
-    settleMs: isTroubled ? limitMs + 2_000 : 2 * limitMs + 2_000,
+    settleMs: isSearch ? limitMs : isTroubled ? limitMs + 2_000 : 2 * limitMs + 2_000,
     async audit() {
-      for (const own of users.slice(0, 100)) for (const month of months) await check(own, month);
+      for (const own of users.slice(0, 100)) for (const month of monthsOf(own)) await check(own, month);
     },
   };
 };

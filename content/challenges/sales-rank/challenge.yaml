@@ -4,7 +4,7 @@ difficulty: medium
 minutes: 45
 concepts: [data modelling, idempotency, secondary index, precomputation, hot key, batching]
 lessons: [designs/leaderboard, designs/trending]
-version: 1
+version: 2
 
 budget: 1500
 bestCost: 658
@@ -32,6 +32,10 @@ handlers:
       title: Survive a flash sale
       about: The interviewer asks what happens when everyone buys the same product, and when a process crashes between two calls.
       scenarios: [flash-sale, crashes]
+    - id: every-fault
+      title: Survive every fault
+      about: The interviewer points at each call in turn, and asks what happens to the count if it fails, arrives late or runs twice.
+      scenarios: [every-fault]
 
 components:
   users:

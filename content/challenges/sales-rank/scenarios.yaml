@@ -31,3 +31,9 @@ crashes:
     - { does: die, kind: cache, atMs: 2130, forMs: 20 }
   objective: { p99Ms: 1500 }
   why: After a crash, the checkout or the queue delivers the sale again. If one call notes the sale’s ID and another call counts it, a crash between them loses the sale or counts it twice. If an acknowledged sale is only in memory or in a cache, a restart loses it.
+
+every-fault:
+  title: Every fault at every call
+  about: The stories have sales that race, a product that enters the top ten, a product with over a thousand sales, batches with repeated and new sales, a sale that is sent again an hour later, and a change of year.
+  explore: { pauseMs: 500 }
+  why: A call that failed may have taken effect, and one that was not awaited may never do so. Note a sale and count it in one atomic step, and give every cached count a TTL within the limit.

@@ -1,4 +1,4 @@
-import type { Exchange, Workload } from 'lockstep/lab';
+import { hourMs, longHistory, nextNewYear, type Exchange, type Story, type Workload } from 'lockstep/lab';
 import type { Api } from './api.ts';
 
 interface Sale {
@@ -24,10 +24,10 @@ interface Breach {
   evidence: Exchange[];
 }
 
-const maxAgeMs = 3_000;
+const usualMaxAgeMs = 3_000;
 const maxResendMs = 500;
 const lateResendMs = 2_500;
-const settleMs = maxAgeMs + 2 * maxResendMs;
+const settleMs = usualMaxAgeMs + 2 * maxResendMs;
 const listLength = 10;
 const smallCategories = ['games', 'garden', 'music', 'toys'];
 
@@ -37,12 +37,14 @@ const dueUnits = ({ sales }: Product, at: number): number =>
 const inUnits = (count: number): string => (count === 1 ? '1 unit' : `${count} units`);
 
 const workload: Workload<Api> = (world) => {
-  const { random } = world;
+  const { random, isSearch } = world;
+  const maxAgeMs = usualMaxAgeMs + world.graceMs;
   const isLaunch = world.scenario === 'launch';
   const newId = (): string => random.uint32().toString(36).padStart(7, '0');
   const categoryAt = (index: number): string => smallCategories[index % smallCategories.length] as string;
   /** The most popular first. The order has nothing to do with the initial counts, so the lists change during a run. */
-  const products = Array.from({ length: world.scenario === 'normal' ? 2_000 : 300 }, (_, index): Product => {
+  const catalogueSize = world.scenario === 'normal' ? 2_000 : 300;
+  const products = Array.from({ length: isSearch ? 0 : catalogueSize }, (_, index): Product => {
     const category = index % 4 === 3 ? categoryAt(Math.floor(index / 4)) : 'books';
     return { id: `p-${newId()}`, category, sales: [], sent: 0 };
   });
@@ -61,17 +63,24 @@ const workload: Workload<Api> = (world) => {
     breaches.set(invariant, { message, sales: sales.length, evidence });
   }
 
-  async function sell(product: Product, resendShare: number): Promise<void> {
-    const sale: Sale = { quantity: random.int(1, 9), dueAt: Infinity, requests: [] };
+  /** Returns the function that sends the sale, which can be called again. */
+  function newSale(product: Product, quantity: number): () => Promise<void> {
+    const sale: Sale = { quantity, dueAt: Infinity, requests: [] };
     const { id, category } = product;
-    const input = { saleId: `s-${newId()}${newId()}`, category, product: id, quantity: sale.quantity };
+    const saleId = isSearch ? `s-${newId()}` : `s-${newId()}${newId()}`;
+    const input = { saleId, category, product: id, quantity };
     product.sales.push(sale);
     product.sent += sale.quantity;
-    const send = async (): Promise<void> => {
+    return async () => {
       const request = await world.call('recordSale', input);
       sale.requests.push(request);
       if (request.ok) sale.dueAt = Math.min(sale.dueAt, request.answeredAt + maxAgeMs);
     };
+  }
+
+  async function sell(product: Product, resendShare: number): Promise<void> {
+    const send = newSale(product, random.int(1, 9));
+    const sale = product.sales.at(-1) as Sale;
     const first = send();
     if (random.chance(resendShare)) {
       if (random.chance(0.5)) await world.sleep(random.int(1, maxResendMs));
@@ -142,16 +151,131 @@ const workload: Workload<Api> = (world) => {
     }
   }
 
+  /** A job that takes a few sales at each tick needs longer for the initial ones. */
+  function markInitial(): void {
+    const dueAt = world.now() + settleMs + maxAgeMs;
+    for (const sale of products.flatMap(({ sales }) => sales))
+      Object.assign(sale, { dueAt, isInitial: true });
+  }
+
+  function named(id: string, category = 'books'): Product {
+    const known = byId.get(id);
+    if (known) return known;
+    const product = { id, category, sales: [], sent: 0 };
+    products.push(product);
+    byId.set(id, product);
+    return product;
+  }
+
+  const sellOnce = (id: string, quantity: number, category?: string): Promise<void> =>
+    newSale(named(id, category), quantity)();
+
+  async function look(id: string): Promise<void> {
+    await viewProduct(named(id));
+    await viewList('books');
+  }
+
+  async function lookWhenDue(id: string): Promise<void> {
+    await world.sleep(maxAgeMs + 1);
+    await look(id);
+  }
+
+  const stories: Record<string, Story> = {
+    'A new product’s first sale is sent twice': {
+      async play() {
+        const send = newSale(named('atlas'), 2);
+        await look('atlas');
+        await world.race(send, () => Promise.all([send(), sellOnce('atlas', 5)]));
+      },
+    },
+    'Two shoppers buy the same product': {
+      setup: () => sellOnce('atlas', 1),
+      async play() {
+        await look('atlas');
+        await world.race(
+          () => sellOnce('atlas', 2),
+          () => sellOnce('atlas', 4),
+        );
+        await lookWhenDue('atlas');
+      },
+    },
+    'A product is sold while its count is read': {
+      setup: () => sellOnce('atlas', 1),
+      play: () =>
+        world.race(
+          () => look('atlas'),
+          () => sellOnce('atlas', 2),
+        ),
+    },
+    'Two products enter the top ten': {
+      async setup() {
+        for (let rank = 1; rank <= listLength; rank += 1) await sellOnce(`novel-${rank}`, 5);
+        await sellOnce('atlas', 4);
+      },
+      async play() {
+        await viewList('books');
+        await world.race(
+          () => sellOnce('atlas', 3),
+          () => sellOnce('poems', 9),
+        );
+      },
+    },
+    'Workers get batches of repeated and new sales': {
+      async play() {
+        const [counted, twice] = [newSale(named('atlas'), 1), newSale(named('atlas'), 2)];
+        await counted();
+        await world.sleep(maxAgeMs);
+        await world.withBusyWorkers(500, async () => {
+          for (const send of [counted, twice, twice]) await send();
+          await sellOnce('atlas', 2);
+          await sellOnce('poems', 2);
+          await sellOnce('chess', 8, 'games');
+          await sellOnce('atlas', 9);
+        });
+      },
+    },
+    'A sale is sent again an hour and many sales later': {
+      async setup() {
+        const send = newSale(named('atlas'), 7);
+        await send();
+        for (let count = 0; count < longHistory; count += 1) await sellOnce('atlas', 1);
+        await world.skip(hourMs - 60_000);
+        await send();
+        markInitial();
+      },
+    },
+    'The best sellers are among many products': {
+      async setup() {
+        const ids = Array.from({ length: longHistory }, (_, index) => `book-${1_000 + index}`);
+        for (const id of ids) await sellOnce(id, 1);
+        // Their counts have one, two and three digits, and a limit on a scan would miss one end.
+        const best = [...ids.slice(0, 3), ...ids.slice(-3)];
+        for (const [rank, id] of best.entries())
+          for (let count = 0; count < 2 ** rank; count += 1) await sellOnce(id, 7);
+        markInitial();
+      },
+    },
+    'Sales go on into a new year': {
+      async setup() {
+        await sellOnce('atlas', 1);
+        await world.skip(nextNewYear(world.now()) - world.now() - 60_000);
+        const send = newSale(named('atlas'), 2);
+        await send();
+        await world.skip(120_000);
+        await send();
+      },
+      play: () => sellOnce('atlas', 4),
+    },
+  };
+
   return {
+    stories,
     settleMs,
     async setup() {
       // One product in twenty is new, and so is the most popular one.
       const sold = products.filter((_, index) => index % 20 !== 0);
       for (const product of sold.sort((a, b) => (a.id < b.id ? -1 : 1))) await sell(product, 0);
-      // A job that takes a few sales at each tick needs longer for the initial ones.
-      const dueAt = world.now() + settleMs + maxAgeMs;
-      for (const sale of products.flatMap(({ sales }) => sales))
-        Object.assign(sale, { dueAt, isInitial: true });
+      markInitial();
     },
     arrivals: {
       async recordSale(key) {
@@ -164,6 +288,8 @@ const workload: Workload<Api> = (world) => {
     async audit() {
       for (const category of ['books', ...smallCategories]) await viewList(category);
       for (const product of products.slice(0, 300)) await viewProduct(product);
+      // A fault must not leave a product locked for good.
+      if (isSearch) await sellOnce('atlas', 1);
       for (const [invariant, { message, evidence }] of breaches) world.fail(invariant, message, evidence);
     },
   };

@@ -4,7 +4,7 @@ difficulty: hard
 minutes: 45
 concepts: [transactions, conditional writes, leases, hot partitions, idempotency keys, sagas]
 lessons: [designs/ticket-booking]
-version: 1
+version: 2
 
 budget: 2000
 bestCost: 1000
@@ -23,7 +23,7 @@ handlers:
   stages:
     - id: correct
       title: Make it correct
-      about: Add a service, a database and the payment provider. Design the tables, and write the four handlers. Traffic is light and nothing fails, but fans compete for the same seats.
+      about: Add a service and a database, and connect the service to the payment provider. Design the tables, and write the four handlers. Traffic is light and nothing fails, but fans compete for the same seats.
       scenarios: [presale]
     - id: scale
       title: Scale it
@@ -33,6 +33,10 @@ handlers:
       title: Survive failures
       about: The interviewer asks what happens if a charge is slow, if a response is lost, or if a server crashes between charging the card and selling the seats.
       scenarios: [lost-responses, crashes]
+    - id: every-fault
+      title: Survive every fault
+      about: The interviewer points at each call in turn, and asks what happens if it fails, or if another fan’s request runs just before it.
+      scenarios: [every-fault]
 
 components:
   fans:

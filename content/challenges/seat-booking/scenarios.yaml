@@ -25,3 +25,9 @@ crashes:
     - { does: die, kind: cache, atMs: 4000, forMs: 50 }
   objective: { errors: 0.35 }
   why: Almost half of the handlers crashed, and some fans did not try again. If a checkout was left half done, record it durably before the charge, and let a queue’s worker finish it. If a retry was refused, check whether the handler recognises the seats of its own order.
+
+every-fault:
+  title: Every fault at every call
+  about: The stories have rival fans, declined and slow charges, a card that pays for two orders, and holds and checkouts that are repeated long after the sale. A hold may be lost only when a cache loses its entries.
+  explore: { pauseMs: 1000 }
+  why: Any step may run twice, late or not at all. Each write must check that the seats are still in the state that it expects, and unfinished work must be recorded durably until it has succeeded.

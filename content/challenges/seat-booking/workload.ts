@@ -1,4 +1,4 @@
-import type { Exchange, Workload } from 'lockstep/lab';
+import { dayMs, type Exchange, type Story, type Workload } from 'lockstep/lab';
 import type { Api, Order, Section, ThirdParties } from './api.ts';
 
 /** A section, and for each of its seats the fans who have asked for it. */
@@ -10,6 +10,7 @@ interface Fan {
   block: Block;
   card: string;
   isDeclined: boolean;
+  firstHoldAt?: number;
   hasCheckedOut?: boolean;
   /** Its charge is slow. That ends at `chargedAt`, however often it is repeated. */
   isSlow?: boolean;
@@ -34,7 +35,7 @@ const price = 50;
 /** The provider's usual latency, as in challenge.yaml, and that of a slow charge. */
 const [chargeMs, slowChargeMs] = [200, 7_000];
 /** The 1.5 s of the invariants, and the time that it takes to fill a cache. */
-const staleMs = 1_800;
+const usualStaleMs = 1_800;
 
 const nameOf = ({ id }: Block, seat: number | string): string =>
   `seat ${seat} in ${id.section} of \`${id.event}\``;
@@ -47,27 +48,49 @@ const latestOf = (fans: readonly Fan[]): Exchange[] =>
   fans.slice(-2).flatMap(({ requests }) => requests.slice(-1));
 
 const workload: Workload<Api, ThirdParties> = (world) => {
-  const { random, scenario } = world;
+  const { random, scenario, isSearch } = world;
+  const staleMs = usualStaleMs + world.graceMs;
   const [isRush, hasRepeats, hasCrashes] = ['normal', 'lost-responses', 'crashes'].map(
     (id) => id === scenario,
   );
-  const newId = (prefix: string): string => `${prefix}-${random.uint32().toString(36)}${random.int(10, 99)}`;
+  const isTroubled = (): boolean => hasCrashes === true || world.faults.length > 0;
+  /** A design may keep its holds in a cache. */
+  const keptUntil = (fan: Fan): number => (world.faults.includes('cache-loss') ? 0 : fan.keepsUntil);
+  let lastId = 0;
+  /** Those of a story are short, because the learner reads them. */
+  function newId(prefix: string): string {
+    lastId += 1;
+    return isSearch
+      ? `${prefix}-${lastId}`
+      : `${prefix}-${random.uint32().toString(36)}${random.int(10, 99)}`;
+  }
   const addEvent = (event: string, length: number): Block[] =>
     Array.from({ length }, (_, index) => ({ id: { event, section: `A${index + 1}` }, fansOf: [] }));
   // With this name, the sections hash evenly to the usual numbers of shards.
   const stadium = addEvent('big-concert', isRush ? 50 : hasCrashes ? 20 : 12);
-  const clubs = Array.from({ length: isRush ? 5 : 1 }, () => addEvent(newId('club'), 2)).flat();
-  const blocks = [...stadium, ...clubs];
-  const fans = new Map<string, Fan>();
+  const clubCount = isRush ? 5 : Number(!isSearch);
+  const clubs = Array.from({ length: clubCount }, () => addEvent(newId('club'), 2)).flat();
+  /** The sections that are on sale. */
+  const blocks: Block[] = [];
+  const fans: Fan[] = [];
+  /** By card: the latest order that it pays for. */
+  const payers = new Map<string, Fan>();
   const results = new Map<string, string | null>();
   const charges = new Map<string, Fan['charges'][number]>();
 
-  function newFan(block: Block, seats: number[]): Fan {
-    const [input, card] = [{ ...block.id, order: newId('order'), seats }, newId('card')];
+  async function putOnSale(added: readonly Block[]): Promise<void> {
+    blocks.push(...added);
+    for (const { id } of added) await world.call('addSection', id);
+  }
+
+  function newFan(block: Block, seats: number[], usedCard?: string): Fan {
+    const input = { ...block.id, order: newId('order'), seats };
+    const card = usedCard ?? newId('card');
     const known = { charges: [], requests: [], keepsUntil: 0, freeAt: 0, open: 0 };
-    const fan: Fan = { input, block, card, isDeclined: random.chance(0.08), ...known };
+    const fan: Fan = { input, block, card, isDeclined: !isSearch && random.chance(0.08), ...known };
     for (const seat of seats) (block.fansOf[seat] ??= []).push(fan);
-    fans.set(card, fan);
+    fans.push(fan);
+    payers.set(card, fan);
     return fan;
   }
 
@@ -89,12 +112,15 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   }
 
   async function hold(fan: Fan): Promise<boolean> {
+    fan.firstHoldAt ??= world.now();
     const answer = await send(fan, world.call('hold', fan.input));
     if (!answer.ok) return false;
     const { sentAt, answeredAt, output } = answer;
     const rivals = rivalsOf(fan);
     // An attempt that crashed may have held some seats, even if the next one is refused.
-    if (output === true || hasCrashes) fan.freeAt = Math.max(fan.freeAt, answeredAt + holdMs);
+    if (output === true || isTroubled()) fan.freeAt = Math.max(fan.freeAt, answeredAt + holdMs);
+    // Nobody waits for the answer to a hold that a checkout has overtaken.
+    if (fan.hasCheckedOut) return false;
     if (output !== true) {
       const others = [...new Set(rivals.map(({ rival }) => rival))].sort((a, b) => a.freeAt - b.freeAt);
       const message = `A hold on ${nameOf(fan.block, fan.input.seats.join(', seat '))} was refused, although no other order was in its way.`;
@@ -103,14 +129,14 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       return false;
     }
     fan.held ??= answer;
-    if (!hasCrashes) fan.keepsUntil = fan.held.sentAt + holdMs - 1;
+    if (!hasCrashes) fan.keepsUntil = fan.firstHoldAt + holdMs - 1;
     for (const { seat, rival } of rivals) {
       if (rival.booked && rival.booked.answeredAt < sentAt)
         world.fail('sold-once', `An order was given a hold on ${seat}, which was sold.`, [
           rival.booked,
           answer,
         ]);
-      else if (rival.held && answeredAt < Math.min(rival.keepsUntil, fan.keepsUntil))
+      else if (rival.held && answeredAt < Math.min(keptUntil(rival), keptUntil(fan)))
         world.fail('exclusive-hold', `Two orders held ${seat} at the same time.`, [rival.held, answer]);
     }
     return true;
@@ -123,7 +149,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     const firstCheckout = (fan.firstCheckout ??= answer);
     // After a failure, a recovery job may cancel the order, or release its seats only later.
     if (!answer.ok) fan.keepsUntil = 0;
-    if (hasCrashes || answer.output === 'booked') fan.freeAt = Infinity;
+    if (isTroubled() || answer.output === 'booked') fan.freeAt = Infinity;
     if (!answer.ok) return false;
     const { sentAt, answeredAt, output } = answer;
     if (output === 'booked') {
@@ -148,7 +174,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         `An order was booked, but its repeated checkout answered \`${output}\`.`,
         [fan.booked, rivalSale, answer].flat(),
       );
-    else if (fan.held && answeredAt < fan.keepsUntil) {
+    else if (fan.held && answeredAt < keptUntil(fan)) {
       const message = `A checkout answered \`expired\` only ${Math.round(answeredAt - fan.held.sentAt)} ms after its hold.`;
       world.fail('exclusive-hold', message, [rivalSale, fan.held, answer].flat());
     }
@@ -164,7 +190,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       return world.fail('seat-map', 'A seat map must list numbers from 1 to 100, each at most once.', [map]);
     const has = (fan: Fan): boolean =>
       isBefore(fan.booked, since) ||
-      (isFinal ? paymentsOf(fan).length > 0 : isBefore(fan.held, since) && map.answeredAt < fan.keepsUntil);
+      (isFinal ? paymentsOf(fan).length > 0 : isBefore(fan.held, since) && map.answeredAt < keptUntil(fan));
     const mightHave = (fan: Fan): boolean => (isFinal ? has(fan) : mayHave(fan, since));
     const seat = seatNumbers.find((each) =>
       free.has(each) ? block.fansOf[each]?.some(has) : !block.fansOf[each]?.some(mightHave),
@@ -241,9 +267,148 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     return pay(fan, random.int(100, 900));
   }
 
+  const [section] = stadium as [Block];
+  const sellOneSection = (): Promise<void> => putOnSale([section]);
+
+  async function buy(fan: Fan): Promise<boolean> {
+    return (await hold(fan)) && checkout(fan);
+  }
+
+  async function buyLater(seats: number[], afterMs: number): Promise<boolean> {
+    await world.sleep(afterMs);
+    return buy(newFan(section, seats));
+  }
+
+  /** A fan has held two seats for a while, and what follows meets the faults. */
+  const afterHold = (heldMs: number, play: (fan: Fan) => Promise<unknown>): Story => ({
+    setup: sellOneSection,
+    async play() {
+      const fan = newFan(section, [9, 10]);
+      await hold(fan);
+      await world.sleep(heldMs);
+      await play(fan);
+    },
+  });
+
+  const stories: Record<string, Story> = {
+    'Two fans want the same seat': {
+      setup: sellOneSection,
+      play: () =>
+        world.race(
+          () => buy(newFan(section, [1, 2])),
+          () => buy(newFan(section, [2, 3])),
+        ),
+    },
+    'A hold is sent twice': {
+      setup: sellOneSection,
+      async play() {
+        const fan = newFan(section, [1, 2]);
+        await world.race(
+          () => hold(fan),
+          () => buy(fan),
+        );
+        await hold(fan);
+      },
+    },
+    'A fan walks away': {
+      setup: sellOneSection,
+      async play() {
+        await world.race(
+          () => hold(newFan(section, [1, 2])),
+          () => hold(newFan(section, [3])),
+        );
+        await world.sleep(holdMs + staleMs + 100);
+        await readMap(section);
+      },
+    },
+    'Two fans want a seat whose hold has expired': afterHold(holdMs + 50, () =>
+      world.race(
+        () => buyLater([10], 0),
+        () => buyLater([10, 11], 0),
+      ),
+    ),
+    'A map is read during a sale': afterHold(100, async (fan) => {
+      await world.race(
+        () => readMap(section),
+        () => checkout(fan),
+      );
+      await world.sleep(staleMs + 100);
+      await readMap(section);
+    }),
+    'A fan pays at the last moment': afterHold(holdMs - 100, (fan) =>
+      world.race(
+        () => checkout(fan),
+        () => buyLater([10], 150),
+      ),
+    ),
+    'A fan pays twice': afterHold(300, (fan) =>
+      world.race(
+        () => checkout(fan),
+        () => checkout(fan),
+      ),
+    ),
+    'A card is declined, and another fan buys the seats': afterHold(holdMs - 500, async (fan) => {
+      fan.isDeclined = true;
+      await world.race(
+        () => checkout(fan),
+        async () => (await buyLater([9, 10], 600)) || buyLater([9, 10], 1_000),
+      );
+      await checkout(fan);
+    }),
+    'A charge outlasts its hold': afterHold(400, (fan) => {
+      fan.isSlow = true;
+      return world.race(() => Promise.all([checkout(fan), buyLater([10], slowChargeMs - 1_500)]));
+    }),
+    'One card pays for two orders': {
+      setup: sellOneSection,
+      async play() {
+        const first = newFan(section, [1, 2]);
+        await buy(first);
+        await world.sleep(10_000);
+        await buy(newFan(section, [3, 4], first.card));
+      },
+    },
+    'Old requests arrive a month after the sale': {
+      async setup() {
+        await sellOneSection();
+        const fan = newFan(section, [99, 100]);
+        await buy(fan);
+        await world.skip(30 * dayMs);
+        await hold(newFan(section, [100]));
+        await hold(fan);
+        await checkout(fan);
+      },
+    },
+    'Seats with similar names sell out': {
+      async setup() {
+        // Seat 11 in A1 is not seat 1 in A11, and A1 is in every event.
+        const similar = [section, stadium[10] as Block, ...addEvent('big-concert-2', 1)];
+        await putOnSale(similar);
+        for (const seat of seatNumbers) for (const block of similar) await buy(newFan(block, [seat]));
+      },
+    },
+    'Workers get a batch of different orders': {
+      setup: sellOneSection,
+      async play() {
+        const [paid, declined, late, gone] = [1, 2, 3, 4].map((seat) => newFan(section, [seat])) as [
+          Fan,
+          Fan,
+          Fan,
+          Fan,
+        ];
+        declined.isDeclined = true;
+        await world.withBusyWorkers(1_000, async () => {
+          await Promise.all([buy(declined), buy(paid)]);
+          await Promise.all([checkout(paid), buy(late), hold(gone)]);
+        });
+      },
+    },
+  };
+
   return {
+    stories,
     async setup() {
-      for (const { id } of blocks) await world.call('addSection', id);
+      await putOnSale([...stadium, ...clubs]);
     },
     arrivals: {
       async seatMap(key) {
@@ -263,14 +428,14 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       payments: {
         charge: {
           size(input) {
-            const fan = fans.get(input?.card);
+            const fan = payers.get(input?.card);
             if (!fan?.isSlow) return 1;
             fan.chargedAt ??= world.now() + slowChargeMs;
             return Math.max(1, (fan.chargedAt - world.now()) / chargeMs);
           },
           run({ card, euros, idempotencyKey: key }) {
             if (key !== undefined && results.has(key)) return results.get(key) ?? null;
-            const [fan, charge] = [fans.get(card), { euros, isRefunded: false }];
+            const [fan, charge] = [payers.get(card), { euros, isRefunded: false }];
             const id = fan && !fan.isDeclined ? newId('charge') : null;
             if (fan && id) fan.charges.push(charge);
             if (id) charges.set(id, charge);
@@ -281,10 +446,10 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         refund: { run: ({ charge }) => void Object.assign(charges.get(charge) ?? {}, { isRefunded: true }) },
       },
     },
-    // The last fan sends a request about 10 s after the last arrival.
-    settleMs: 25_000,
+    // In a scenario, the last fan sends a request about 10 s after the last arrival.
+    settleMs: isSearch ? 10_000 : 25_000,
     async audit() {
-      const all = [...fans.values()];
+      const all = [...fans];
       for (const fan of all) checkPayment(fan);
       for (const block of blocks) await readMap(block, true);
       const paid = new Set(all.filter((fan) => paymentsOf(fan).length > 0));
@@ -292,7 +457,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         Object.assign(fan, { open: 0, freeAt: paid.has(fan) || fan.booked ? Infinity : 0 });
       // A fan who has paid gets the tickets by asking again, at no further cost.
       for (const fan of paid) {
-        if ((fan.booked && !hasRepeats) || paymentsOf(fan).length > 1) continue;
+        if ((fan.booked && !hasRepeats && !isSearch) || paymentsOf(fan).length > 1) continue;
         await checkout(fan);
         checkPayment(fan);
       }

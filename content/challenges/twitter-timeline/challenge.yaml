@@ -4,7 +4,7 @@ difficulty: hard
 minutes: 50
 concepts: [data modelling, partition keys, fan-out on write, fan-out on read, celebrity problem, idempotency]
 lessons: [designs/news-feed]
-version: 1
+version: 2
 
 budget: 2600
 bestCost: 1200
@@ -33,6 +33,10 @@ handlers:
       title: Survive celebrities and crashes
       about: The interviewer asks what happens when accounts with 1,500 followers start to post, when a process crashes halfway through its work, and when a server stays down. These runs have the 40 users of the first stage, and the celebrities have 1,500 fans besides.
       scenarios: [celebrities, crashes, restarts]
+    - id: every-fault
+      title: Survive every fault
+      about: The interviewer points at each call in turn, and asks what happens if it fails, and which of your limits a real account could exceed.
+      scenarios: [every-fault]
 
 components:
   users:

@@ -38,3 +38,9 @@ restarts:
     - { does: die, kind: service, role: hottest, atMs: 2500, forMs: 60000, detectMs: 100 }
   objective: { p99Ms: 1500, errors: 0.05 }
   why: One server stayed down, so a service needs a second instance behind a load balancer. If timelines are in a cache, they must be rebuilt from the database. A list that a new post has created after the restart exists, but it lacks all the older posts.
+
+every-fault:
+  title: Every fault at every call
+  about: The stories have cold and warm timelines, posts that arrive out of order, posts that are months old, accounts with any number of followers, dozens of celebrities, and a user who follows over a thousand accounts.
+  explore: { pauseMs: 500 }
+  why: Acknowledge a post or a message only when its work is done or stored. A failed read is not an empty list, and a query with a `limit` may not have returned everything.

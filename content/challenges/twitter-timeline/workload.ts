@@ -1,4 +1,4 @@
-import type { Exchange, Workload } from 'lockstep/lab';
+import { dayMs, longHistory, type Exchange, type Story, type Workload } from 'lockstep/lab';
 import type { Api, Post } from './api.ts';
 
 /** A post, and its request once that has succeeded. Until then, timelines may show the post or not. */
@@ -7,7 +7,7 @@ interface Published extends Post {
 }
 
 const pageSize = 10;
-const maxDelayMs = 2_000;
+const fanCount = 1_500;
 const maxAuthorsPerFollow = 50;
 
 /** The first accounts are the readers. Only inactive users follow the strangers, who write the last initial posts. */
@@ -19,15 +19,16 @@ const words = 'what a goal coffee late train again today rain new song so good l
 
 const workload: Workload<Api> = (world) => {
   const { random, scenario } = world;
+  const maxDelayMs = 2_000 + world.graceMs;
   const size = scenario === 'normal' ? large : small;
   const times = <Item>(count: number, make: () => Item): Item[] => Array.from({ length: count }, make);
   const newAccount = (): string => `${random.pick(names)}_${random.uint32().toString(36)}`;
-  const accounts = times(size.accounts, newAccount);
+  const accounts = times(world.isSearch ? 0 : size.accounts, newAccount);
   const readers = accounts.slice(0, size.readers);
   const popular = accounts.slice(0, size.accounts / 100);
   const strangers = times(size.strangers, newAccount);
   const celebrities = scenario === 'celebrities' ? accounts.slice(0, 6) : [];
-  const fans = scenario === 'celebrities' ? times(1_500, newAccount) : [];
+  const fans = scenario === 'celebrities' ? times(fanCount, newAccount) : [];
 
   /** By ID, the oldest first. */
   const posts: Published[] = [];
@@ -44,16 +45,26 @@ const workload: Workload<Api> = (world) => {
     if (ok) for (const author of authors) since.set(author, answeredAt + maxDelayMs);
   }
 
-  async function publish(author: string): Promise<boolean> {
-    const id = (posts.at(-1)?.id ?? 1_000) + random.int(1, 20);
-    const text = `${times(random.int(5, 35), () => random.pick(words)).join(' ')} #${random.uint32().toString(36)}`;
+  function write(author: string): Published {
+    // The IDs of a story soon gain a digit, and all its posts have one text.
+    const id = world.isSearch ? 997 + posts.length : (posts.at(-1)?.id ?? 1_000) + random.int(1, 20);
+    const text = world.isSearch
+      ? 'Goal!'
+      : `${times(random.int(5, 35), () => random.pick(words)).join(' ')} #${random.uint32().toString(36)}`;
     const post: Published = { id, author, text };
     posts.push(post);
     byId.set(id, post);
+    return post;
+  }
+
+  async function send(post: Published): Promise<boolean> {
+    const { id, author, text } = post;
     const sent = await world.call('post', { id, author, text });
-    if (sent.ok) post.acknowledged = sent;
+    if (sent.ok) post.acknowledged ??= sent;
     return sent.ok;
   }
+
+  const publish = (author: string): Promise<boolean> => send(write(author));
 
   /** Checks the posts that a page has. Returns false if one of them is wrong. */
   function checkShown(user: string, page: readonly (Partial<Post> | null)[], read: Exchange): boolean {
@@ -139,7 +150,151 @@ const workload: Workload<Api> = (world) => {
     return [...chosen];
   }
 
+  const numbered = (name: string, count: number): string[] =>
+    Array.from({ length: count }, (_, index) => `${name}${index + 1}`);
+  const untilDue = (): Promise<void> => world.sleep(maxDelayMs + 1);
+
+  async function followAll(user: string, authors: readonly string[]): Promise<void> {
+    for (let first = 0; first < authors.length; first += maxAuthorsPerFollow)
+      await follow(user, authors.slice(first, first + maxAuthorsPerFollow));
+  }
+
+  /** Ada and Dev follow Ben, and Ada also follows Cho. The audit reads the timelines of `readers`. */
+  async function makeFriends(): Promise<void> {
+    readers.push('ada', 'ben', 'dev');
+    await follow('ada', ['ben', 'cho']);
+    await follow('dev', ['ben']);
+    await untilDue();
+    await publish('ben');
+    await publish('cho');
+  }
+
+  async function makeFamous(authors: string[]): Promise<void> {
+    for (const fan of numbered('fan', fanCount)) await follow(fan, authors);
+    await untilDue();
+  }
+
+  /** Ada reads her timeline before the story, and again when its posts are due. */
+  const withWarmTimeline = (play: () => Promise<unknown>, setup = makeFriends): Story => ({
+    setup,
+    async play() {
+      await readTimeline('ada');
+      await play();
+      await untilDue();
+      await readTimeline('ada');
+    },
+  });
+
+  const stories: Record<string, Story> = {
+    'Two accounts post at once': withWarmTimeline(() =>
+      world.race(
+        () => publish('ben'),
+        () => publish('cho'),
+      ),
+    ),
+    'An author posts twice, and looks': withWarmTimeline(async () => {
+      await readTimeline('ben');
+      const postAndLook = async (): Promise<unknown> => (await publish('ben')) && readTimeline('ben');
+      await world.race(postAndLook, postAndLook);
+    }),
+    'A post arrives while a timeline is first read': {
+      setup: makeFriends,
+      play: () =>
+        world.race(
+          () => readTimeline('ada'),
+          () => Promise.all([publish('ben'), publish('ada')]),
+        ),
+    },
+    'New follows are followed by posts': withWarmTimeline(async () => {
+      readers.push('cho');
+      await publish('dev');
+      await world.race(
+        () => follow('ada', ['dev']),
+        () => Promise.all([follow('cho', ['dev']), follow('ada', ['eva'])]),
+      );
+      await untilDue();
+      await Promise.all([publish('dev'), publish('eva')]);
+    }),
+    'A celebrity posts': {
+      async setup() {
+        readers.push('fan1', `fan${fanCount}`);
+        await makeFamous(['star']);
+      },
+      async play() {
+        await world.race(() => publish('star'));
+        await untilDue();
+        await readTimeline('fan1');
+      },
+    },
+    'Old posts arrive after newer ones': withWarmTimeline(async () => {
+      const late = times(pageSize + 2, () => write('cho'));
+      const newer = times(pageSize - 1, () => write('ben'));
+      for (const post of [...newer, ...late.toReversed(), ...newer.slice(0, 3)]) await send(post);
+    }),
+    'An account has a long history, and then goes quiet': {
+      async setup() {
+        await makeFriends();
+        await readTimeline('ada');
+        for (let count = 0; count < longHistory; count += 1) await publish('ben');
+        await world.skip(90 * dayMs);
+      },
+      play: () => publish('cho'),
+    },
+    'A user follows over a thousand accounts': {
+      async setup() {
+        const authors = numbered('author', longHistory);
+        readers.push('ada');
+        await followAll('ada', authors);
+        await untilDue();
+        const byName = authors.toSorted();
+        const extremes = [authors[0], authors.at(-1), byName[1], byName.at(-1)] as string[];
+        for (const author of [...extremes, ...random.shuffle(authors).slice(0, 6)]) await publish(author);
+      },
+    },
+    'Accounts have any number of followers': {
+      async setup() {
+        const counts = [100, 101, 200, 300, 301, 500, 501, 1_000, 1_001, fanCount];
+        const fansOfAll = numbered('fan', fanCount);
+        for (const [index, fan] of fansOfAll.entries())
+          await follow(
+            fan,
+            counts.filter((count) => index < count).map((count) => `has${count}`),
+          );
+        await untilDue();
+        for (const count of counts) await publish(`has${count}`);
+        // A limit cuts off the first or the last, by time or by name.
+        for (const count of counts) {
+          const own = fansOfAll.slice(0, count);
+          readers.push(...([own[0], own.at(-1), own.toSorted().at(-1), random.pick(own)] as string[]));
+        }
+      },
+    },
+    'Dozens of celebrities post among ordinary accounts': {
+      async setup() {
+        const stars = numbered('star', 24);
+        await makeFriends();
+        await follow('ada', stars);
+        await makeFamous(stars);
+        for (const star of stars) await publish(star);
+      },
+      async play() {
+        for (const first of [0, 6, 12, 18]) {
+          const stars = numbered('star', 24).slice(first, first + 6);
+          await world.withBusyWorkers(500, async () => {
+            for (const star of stars.slice(0, 3)) await publish(star);
+            await Promise.all([publish('nobody'), follow(`reader${first}`, ['ben'])]);
+            await publish('ben');
+            await Promise.all([...stars.slice(3), 'ben', 'cho'].map(publish));
+          });
+          await untilDue();
+          await readTimeline('ada');
+        }
+      },
+    },
+  };
+
   return {
+    stories,
     async setup() {
       for (const user of readers)
         for (let left = size.followed; left > 0; left -= maxAuthorsPerFollow)
@@ -185,7 +340,7 @@ const workload: Workload<Api> = (world) => {
         ),
     },
     // Long enough for the last follow, the post after it and its follower's read.
-    settleMs: 2 * maxDelayMs + 1_000,
+    settleMs: world.isSearch ? maxDelayMs : 2 * maxDelayMs + 1_000,
     async audit() {
       for (const user of [...readers.slice(0, 50), ...fans.slice(-50)]) await readTimeline(user);
     },

@@ -4,7 +4,7 @@ difficulty: hard
 minutes: 50
 concepts: [data modelling, pre-signed URLs, task queues, idempotence, object storage, CDN]
 lessons: [designs/video]
-version: 1
+version: 2
 
 budget: 2600
 bestCost: 1133
@@ -21,8 +21,8 @@ objective: { p99Ms: 300, errors: 0.01 }
 handlers:
   dataScale: 20
   invariants:
-    playable: A video is listed only when all three of its renditions can be downloaded. From 100 ms after it was first listed, `watch` always returns it, and every URL from `watch` leads to the right rendition.
-    never-lost: From 5 s after its upload was accepted, a video can be watched, and is in its channel's list unless ten newer ones are. The limit is 10 s when the encoder is down or processes crash, and 20 s when calls are slow. From 5 s after it was first listed, only ten newer videos may remove it from the list.
+    playable: A video is listed only when all three of its renditions can be downloaded. From 100 ms after it was first listed, `watch` always returns it, and every URL from `watch` leads to the right rendition. Only lagging replicas extend the 100 ms.
+    never-lost: From 5 s after its upload was accepted, a video can be watched, and is in its channel's list unless ten newer ones are. The limit is 10 s when the encoder is down, processes crash or calls fail, and 20 s when calls are slow. From 5 s after it was first listed, only ten newer videos may remove it from the list.
     listed-once: A list has at most ten videos, all of its own channel, each once and with its title, newest first.
   stages:
     - id: correct
@@ -37,6 +37,10 @@ handlers:
       title: Survive failures and a viral video
       about: The interviewer asks what happens when the encoder is down, when a process crashes between two calls, when a call takes seconds, and when everyone wants the same video.
       scenarios: [encoder-outage, crashes, slow-calls, viral]
+    - id: every-fault
+      title: Survive every fault
+      about: The interviewer points at each call in turn, and asks what happens if it fails, arrives late or runs twice.
+      scenarios: [every-fault]
 
 components:
   users:

@@ -70,3 +70,9 @@ viral:
     - { does: surge, operation: watch, times: 20, atMs: 300, forMs: 700 }
     - { does: hot-key, operation: watch, share: 0.95, atMs: 300, forMs: 700 }
   why: Nearly every `watch` asked for the same video. If the database is saturated, more shards will not help, because one row is on one shard. The answer for a playable video never changes, so it can be cached.
+
+every-fault:
+  title: Every fault at every call
+  about: The stories have uploads that are sent twice or finish out of order, equal titles, a channel with over a thousand abandoned uploads, videos that are years old, and equal random IDs, if those are likely.
+  explore: { pauseMs: 1000 }
+  why: Publish a video only after every write that it needs has succeeded, and let a failure reach the queue, so that the message is delivered again. A repeated step must not undo a later one.

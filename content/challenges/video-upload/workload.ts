@@ -1,4 +1,14 @@
-import type { Exchange, MediaFile, Workload } from 'lockstep/lab';
+import {
+  dayMs,
+  hourMs,
+  longHistory,
+  minuteMs,
+  provokeIdCollision,
+  type Exchange,
+  type MediaFile,
+  type Story,
+  type Workload,
+} from 'lockstep/lab';
 import type { Api, Quality, ThirdParties } from './api.ts';
 
 interface Video {
@@ -24,11 +34,12 @@ const qualities = ['360p', '720p', '1080p'] as const;
 /** The size of a rendition, as a share of the original. */
 const sizes = { '360p': 0.05, '720p': 0.15, '1080p': 0.3 };
 const pageSize = 10;
-const month = 30 * 86_400_000;
+const month = 30 * dayMs;
+const realVideos = 500_000;
 /** How long `watch` may be behind `list`, as a replica can be. */
-const lagMs = 100;
+const usualLagMs = 100;
 /** How long one list may be behind another, as a cached one can be. */
-const staleMs = 5_000;
+const usualStaleMs = 5_000;
 /** The time from acceptance to listing, in the scenarios that allow more than 5 s. */
 const boundsMs: Record<string, number> = { 'encoder-outage': 10_000, crashes: 10_000, 'slow-calls': 20_000 };
 
@@ -36,12 +47,14 @@ const boundsMs: Record<string, number> = { 'encoder-outage': 10_000, crashes: 10
 const isNewer = (a: Video, b: Video): boolean => a.created.sentAt > b.created.answeredAt + 1;
 
 const workload: Workload<Api, ThirdParties> = (world) => {
-  const { random, scenario } = world;
+  const { random, scenario, isSearch, graceMs } = world;
   const isLaunch = scenario === 'launch';
   const isSlow = scenario === 'slow-calls';
   const [initialVideos, abandoned, channelCount] =
     scenario === 'normal' ? [550, 3_500, 100] : isLaunch ? [40, 0, 4] : isSlow ? [4, 0, 4] : [60, 0, 20];
-  const boundMs = boundsMs[scenario] ?? 5_000;
+  const boundMs = isSearch ? 10_000 + graceMs : (boundsMs[scenario] ?? 5_000);
+  const staleMs = usualStaleMs + graceMs;
+  const lagMs = (): number => usualLagMs + (world.faults.includes('replica-lag') ? graceMs : 0);
   const videos = new Map<string, Video>();
   const channels = new Map<string, Video[]>();
   const accepted: Video[] = [];
@@ -66,8 +79,9 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     world.fail('never-lost', message, [...uploads, shown]);
   }
 
-  async function create(channel: string): Promise<Video | undefined> {
-    const title = `Clip ${random.uint32().toString(36)}`;
+  const newTitle = (): string => `Clip ${isSearch ? videos.size + 1 : random.uint32().toString(36)}`;
+
+  async function create(channel: string, title = newTitle()): Promise<Video | undefined> {
     const created = await world.call('create', { channel, title });
     if (!created.ok) return undefined;
     const { id, uploadUrl } = created.output;
@@ -87,16 +101,22 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   async function upload(channel: string, repeatChance: number): Promise<Video | undefined> {
     const video = await create(channel);
     if (!video || random.chance(0.1)) return undefined;
-    channels.set(channel, [video, ...(channels.get(channel) ?? [])]);
-    const file = world.file(isLaunch || isSlow ? random.int(3_000, 6_000) : random.int(100_000, 300_000));
-    originals.set(file, video);
-    const deliver = (): Promise<void> => send(video, file);
+    const deliver = chooseFile(video);
     await Promise.all([deliver(), random.chance(repeatChance) && deliver()]);
     for (let tries = 1; tries < 4 && video.dueAt === Infinity; tries += 1) await deliver();
     if (video.dueAt === Infinity) return undefined;
     accepted.push(video);
     if (random.chance(repeatChance)) video.repeat = deliver;
     return video;
+  }
+
+  /** Returns the function that sends the file and ends the upload. */
+  function chooseFile(video: Video): () => Promise<void> {
+    const isClip = isLaunch || isSlow || isSearch;
+    const file = world.file(isClip ? random.int(3_000, 6_000) : random.int(100_000, 300_000));
+    channels.set(video.channel, [video, ...(channels.get(video.channel) ?? [])]);
+    originals.set(file, video);
+    return () => send(video, file);
   }
 
   async function send(video: Video, file: MediaFile): Promise<void> {
@@ -121,7 +141,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       await list(channel);
     }
     await video.repeat?.();
-    await world.sleep(2 * lagMs);
+    await world.sleep(2 * lagMs());
     await watch(video, [random.pick(qualities)]);
   }
 
@@ -175,8 +195,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     const opened = await world.call('watch', { id: video.id });
     if (!opened.ok) return;
     if (!opened.output) {
-      if (listed && opened.sentAt <= listed.answeredAt + lagMs)
-        return world.sleep(lagMs + 1).then(() => watch(video, wanted));
+      if (listed && opened.sentAt <= listed.answeredAt + lagMs())
+        return world.sleep(lagMs() + 1).then(() => watch(video, wanted));
       if (listed) fail('playable', video, 'has been listed, but `watch` returned null for it', opened);
       else if (opened.sentAt > video.dueAt)
         fail('never-lost', video, `cannot be watched ${ageOf(video, opened)}`, opened);
@@ -196,7 +216,116 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     fail('playable', video, `cannot be played in ${quality}: its URL leads to ${what}`, played);
   }
 
+  /** Creates a video, and returns the function that uploads it. Only the faults of a story make a client give up. */
+  async function prepare(channel = 'maths', title?: string): Promise<() => Promise<void>> {
+    const video = await create(channel, title);
+    if (!video) return () => Promise.resolve();
+    accepted.push(video);
+    return chooseFile(video);
+  }
+
+  async function uploadOnce(channel?: string, title?: string): Promise<void> {
+    const deliver = await prepare(channel, title);
+    await deliver();
+  }
+
+  async function lookAfter(ms: number): Promise<void> {
+    await world.sleep(ms);
+    await list('maths');
+    const video = accepted.at(-1);
+    if (video) await watch(video, qualities);
+  }
+
+  const stories: Record<string, Story> = {
+    'An uploader watches the progress': {
+      async play() {
+        await world.race(uploadOnce);
+        for (const ms of [0, 900, 600]) await lookAfter(ms);
+      },
+    },
+    'Two uploads finish together': {
+      async play() {
+        await list('maths');
+        const [first, second] = [await prepare(), await prepare()];
+        await world.race(() => Promise.all([first(), world.sleep(300).then(second)]));
+      },
+    },
+    'An upload is sent twice at once': {
+      async play() {
+        const deliver = await prepare();
+        await world.race(deliver, deliver);
+        await lookAfter(1_500);
+      },
+    },
+    'An upload is sent again after it is listed': {
+      async play() {
+        const deliver = await prepare();
+        await deliver();
+        await lookAfter(boundMs);
+        await world.sleep(staleMs);
+        await world.race(deliver);
+        await lookAfter(100);
+      },
+    },
+    'A video is published while its list is read': {
+      setup: uploadOnce,
+      async play() {
+        const deliver = await prepare();
+        await deliver();
+        await world.sleep(500);
+        await world.race(() => Promise.all([lookAfter(0), lookAfter(600)]));
+      },
+    },
+    'Uploads with one title start in the same moment': {
+      async play() {
+        const names = ['maths', 'maths', 'maths', 'maths', 'maths', 'maths', 'maths2', 'Maths'];
+        await Promise.all(names.map((channel) => uploadOnce(channel, 'Lesson 1')));
+      },
+    },
+    'A slow upload finishes after newer ones': {
+      async setup() {
+        const oldest = await prepare();
+        await world.sleep(1_000);
+        const ready: (() => Promise<void>)[] = [];
+        for (let count = 0; count < pageSize + 1; count += 1) {
+          ready.push(await prepare());
+          await world.sleep(1_000);
+        }
+        for (const deliver of ready.toReversed()) await deliver();
+        await world.skip(5 * minuteMs);
+        await oldest();
+        await world.skip(hourMs);
+        await ready[3]?.();
+      },
+    },
+    'A channel has a long history, and many abandoned uploads': {
+      async setup() {
+        for (let count = 0; count < 110; count += 1) {
+          await uploadOnce();
+          await world.sleep(5);
+        }
+        await world.skip(24 * month);
+        for (let count = 0; count < longHistory; count += 1) await create('maths');
+      },
+      play: () => lookAfter(0).then(() => uploadOnce()),
+    },
+    'Workers get batches of repeated and new uploads': {
+      async play() {
+        const repeat = await prepare();
+        await repeat();
+        await world.sleep(boundMs);
+        await world.withBusyWorkers(1_000, async () => {
+          for (const deliver of [repeat, uploadOnce, uploadOnce, repeat, repeat, uploadOnce]) await deliver();
+        });
+      },
+    },
+    'One of 500,000 videos draws an ID that is taken': {
+      setup: () => provokeIdCollision(world, realVideos, async () => (await create('maths'))?.id),
+    },
+  };
+
   return {
+    stories,
     async setup() {
       for (let i = 0; i < abandoned; i += 1) await create(someChannel());
       await world.sleep(month);
@@ -232,10 +361,11 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       },
     },
     // A scheduled job that keeps up with ten uploads a second has time for all the initial ones.
-    settleMs: Math.max(boundMs + 1_500, initialVideos * 100),
+    settleMs: isSearch ? boundMs : Math.max(boundMs + 1_500, initialVideos * 100),
     async audit() {
       for (const channel of channels.keys()) await list(channel);
-      for (const video of [...accepted.slice(0, 10), ...accepted.slice(-70)]) await watch(video, qualities);
+      for (const video of new Set([...accepted.slice(0, 10), ...accepted.slice(-70)]))
+        await watch(video, qualities);
     },
   };
 };
