@@ -216,6 +216,7 @@ const workload: Workload<Api> = (world) => {
       await Promise.all([publish('dev'), publish('eva')]);
     }),
     'A celebrity posts': {
+      faults: ['error'],
       async setup() {
         readers.push('fan1', `fan${fanCount}`);
         await makeFamous(['star']);

@@ -113,8 +113,8 @@ export class HandlerRun {
     this.#run = { ...started, dispatcher };
   }
 
-  get storyTitles(): string[] {
-    return Object.keys(this.#script.stories ?? {});
+  get stories(): Record<string, Story> {
+    return this.#script.stories ?? {};
   }
 
   get hasFailed(): boolean {

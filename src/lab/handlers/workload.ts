@@ -76,6 +76,8 @@ export interface Story {
   setup?(): Promise<unknown>;
   /** Replaces the arrivals. A story that never calls `race` is played once, so it can afford a lot of data. */
   play?(): Promise<unknown>;
+  /** Limits the search to these faults, if `setup` is too slow to repeat for all. */
+  faults?: readonly FaultKind[];
 }
 
 /** A method of a third party. It runs when the call has been served, whether or not the caller still waits. */

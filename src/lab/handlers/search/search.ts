@@ -10,6 +10,7 @@ import {
   withSecondFault,
   type Candidate,
 } from './candidates.ts';
+import { faultKinds } from './faults.ts';
 import { Injector } from './injector.ts';
 
 /** No history with a fault starts after this many slices of work. Those without one are all tried. */
@@ -29,7 +30,8 @@ export async function* search(
   const prepare = (story: string, injector: Injector): HandlerRun =>
     new HandlerRun(config, code, meter, { story, injector });
   let shown = prepare('', new Injector(new Map(), pauseMs));
-  const titles = shown.storyTitles;
+  const { stories } = shown;
+  const titles = Object.keys(stories);
   if (titles.length === 0) throw new Error('A scenario with `explore` needs `stories` in `workload.ts`.');
   const knownSites = new Map(titles.map((story) => [story, new Set<string>()]));
   let pending = titles.map((story): Candidate => ({ story, plan: new Map(), length: 0, repetition: 0 }));
@@ -60,7 +62,9 @@ export async function* search(
     const { calls } = injector;
     const next = plan.size === 0 ? withFirstFault(story, calls) : withSecondFault(candidate, calls, sites);
     for (const call of calls) sites.add(siteOf(call));
-    if (next.length > 0) pending = [...pending, ...next].sort(compareCandidates);
+    const { faults = faultKinds } = stories[story] ?? {};
+    const wanted = next.filter((each) => [...each.plan.values()].every((fault) => faults.includes(fault)));
+    if (wanted.length > 0) pending = [...pending, ...wanted].sort(compareCandidates);
   }
 
   const skipped = failed ? 0 : pending.length;
