@@ -25,6 +25,8 @@ const month = 30 * dayMs;
 const largeLength = 900_000;
 const realPastes = 1e9;
 
+const largeText = (sentence: string): string => sentence.padEnd(largeLength, sentence);
+
 const workload: Workload<Api> = (world) => {
   const { random } = world;
   const expiryMs = 1_000 + world.graceMs;
@@ -39,7 +41,7 @@ const workload: Workload<Api> = (world) => {
       return (pastes.at(-random.int(1, Math.min(5, pastes.length))) as Paste).text;
     const start = random.int(0, 100_000);
     const text = `${random.uint32()} ${filler.slice(start, start + random.int(1_000, 19_000))}`;
-    return world.scenario === 'large-pastes' && random.chance(0.02) ? text.padEnd(largeLength, text) : text;
+    return world.scenario === 'large-pastes' && random.chance(0.02) ? largeText(text) : text;
   }
 
   async function create(ttlMs: number, text = newText()): Promise<Paste | undefined> {
@@ -123,7 +125,7 @@ const workload: Workload<Api> = (world) => {
       play: () =>
         world.race(
           () => createAndOpen('A stack trace'),
-          () => createAndOpen('A log file '.padEnd(largeLength, '.')),
+          () => createAndOpen(largeText('A log file. ')),
         ),
     },
     'A paste is opened until it expires': {
@@ -138,7 +140,7 @@ const workload: Workload<Api> = (world) => {
     },
     'Two people paste the same text': {
       async play() {
-        const text = 'A licence '.padEnd(largeLength, '.');
+        const text = largeText('A licence. ');
         await world.race(
           () => create(month, text),
           async () => viewExpired(await create(1_000, text)),
@@ -147,7 +149,7 @@ const workload: Workload<Api> = (world) => {
     },
     'A text is pasted again while its first paste expires': {
       async play() {
-        const text = 'A licence '.padEnd(largeLength, '.');
+        const text = largeText('A licence. ');
         const first = await create(1_000, text);
         await world.sleep(1_100);
         await world.race(

@@ -12,8 +12,8 @@ interface Fan {
   isDeclined: boolean;
   firstHoldAt?: number;
   hasCheckedOut?: boolean;
-  /** Its charge is slow. That ends at `chargedAt`, however often it is repeated. */
-  isSlow?: boolean;
+  /** Set if its charge is slow. That ends at `chargedAt`, however often it is repeated. */
+  slowMs?: number;
   chargedAt?: number;
   charges: { euros: number; isRefunded: boolean }[];
   requests: Exchange[];
@@ -259,8 +259,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     if (habit < 0.3)
       return Promise.all([pay(fan, holdMs + (habit < 0.24 ? -120 : 200)), compete(fan, one, holdMs)]);
     // A slow charge outlasts any grace period that `free-seat` allows.
-    fan.isSlow = hasRepeats && habit < 0.36;
-    if (fan.isSlow) return Promise.all([pay(fan, 400), compete(fan, one, slowChargeMs - 1_000)]);
+    if (hasRepeats && habit < 0.36) fan.slowMs = slowChargeMs;
+    if (fan.slowMs) return Promise.all([pay(fan, 400), compete(fan, one, slowChargeMs - 1_000)]);
     if (habit < 0.4) return Promise.all([pay(fan, 400), compete(fan, one, holdMs + staleMs + 200)]);
     if (hasRepeats && habit < 0.5) await hold(fan);
     if (hasRepeats && habit > 0.92) return Promise.all([pay(fan, 300), pay(fan, random.int(300, 400))]);
@@ -335,12 +335,10 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       await world.sleep(staleMs + 100);
       await readMap(section);
     }),
-    'A fan pays at the last moment': afterHold(holdMs - 100, (fan) =>
-      world.race(
-        () => checkout(fan),
-        () => buyLater([10], 150),
-      ),
-    ),
+    'A fan pays at the last moment': afterHold(holdMs - 100, (fan) => {
+      fan.slowMs = 450;
+      return world.race(() => Promise.all([checkout(fan), buyLater([10], 130)]));
+    }),
     'A fan pays twice': afterHold(300, (fan) =>
       world.race(
         () => checkout(fan),
@@ -356,7 +354,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       await checkout(fan);
     }),
     'A charge outlasts its hold': afterHold(400, (fan) => {
-      fan.isSlow = true;
+      fan.slowMs = slowChargeMs;
       return world.race(() => Promise.all([checkout(fan), buyLater([10], slowChargeMs - 1_500)]));
     }),
     'One card pays for two orders': {
@@ -429,8 +427,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         charge: {
           size(input) {
             const fan = payers.get(input?.card);
-            if (!fan?.isSlow) return 1;
-            fan.chargedAt ??= world.now() + slowChargeMs;
+            if (!fan?.slowMs) return 1;
+            fan.chargedAt ??= world.now() + fan.slowMs;
             return Math.max(1, (fan.chargedAt - world.now()) / chargeMs);
           },
           run({ card, euros, idempotencyKey: key }) {

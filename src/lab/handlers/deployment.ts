@@ -120,7 +120,9 @@ export class Deployment {
     const isRepeated = component.isQueue ? task.isRepeated : causes.some((trail) => trail.runs++ > 0);
     if (isRepeated) invocation.note('runs again', relevance.repeated);
     const { length } = component.isQueue ? (task.input as unknown[]) : [];
-    if (length > 1) invocation.note(`receives a batch of ${length} messages`);
+    // Under load, batches are the rule, and so explain nothing.
+    const level = run.injector ? relevance.failed : relevance.none;
+    if (length > 1) invocation.note(`receives a batch of ${length} messages`, level);
     run.needsMicrotasks = true;
     run.woken.push(invocation);
     this.#callHandler(process, invocation, task).then(

@@ -101,10 +101,10 @@ export function addSearchFindings(
 /** The mistake that ended the run, and the broken invariants, each with its story. */
 function findBreaches({ state, users, stop }: EndedRun): [Violation, HandlerStory][] {
   const found = [...users.breaches].map(([invariant, breach]): [Violation, HandlerStory] => {
-    const { message, evidence, count } = breach;
+    const { message, evidence, at, count } = breach;
     const isCounted = count > 1 && !state.injector;
     const text = isCounted ? `${message} This happened ${formatNumber(count)} times.` : message;
-    return [{ rule: 'invariant', invariant, text }, tellStory(state, { title: message, evidence })];
+    return [{ rule: 'invariant', invariant, text }, tellStory(state, { title: message, evidence, at })];
   });
   if (!stop) return found;
   const story = tellStop(state, stop);

@@ -224,7 +224,8 @@ export class Invocation {
     const promise = new Promise<never>((resolve, reject) => {
       const returned = (value: unknown): void => {
         if (step.note === unanswered) step.note = undefined;
-        if (value !== undefined || name.endsWith('.get')) step.result = { value };
+        const hasResult = value !== undefined || name.endsWith('.get');
+        if (hasResult && !name.endsWith('.transaction')) step.result = { value };
         if (!end()) resolve(copy(value) as never);
       };
       const failed = (error: Error): void => {

@@ -7,6 +7,8 @@ export interface Access {
   key: unknown;
   before: unknown;
   after: unknown;
+  /** Set if a query has returned it, without asking for its key. */
+  isQueried?: boolean;
 }
 
 /** How likely a step or a request is to explain a failure, from the least to the most. */
@@ -81,6 +83,8 @@ export class Trail {
   relevance: number = relevance.none;
   /** The other request of a lost update. */
   racedWith: Trail | undefined;
+  /** Whether its operation is a read. */
+  isRead = false;
   /** How often its handler has started. */
   runs = 0;
   /** Set if no further attempt of its client reaches a service. */

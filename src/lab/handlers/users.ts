@@ -17,6 +17,8 @@ export class DesignError extends Error {}
 export interface Breach {
   message: string;
   evidence: readonly Trail[];
+  /** When it was reported. */
+  at: number;
   count: number;
 }
 
@@ -50,7 +52,7 @@ export class Users {
   }
 
   fail(invariant: string, message: string, evidence: readonly Trail[]): void {
-    const first = { message, evidence: [...evidence], count: 0 };
+    const first = { message, evidence: [...evidence], at: this.#run.now(), count: 0 };
     const breach = this.breaches.get(invariant) ?? first;
     this.breaches.set(invariant, { ...breach, count: breach.count + 1 });
   }
@@ -109,7 +111,8 @@ export class Users {
     const trail = new Trail(name, run.now());
     addStep(run.now(), [trail], { call: name, args: [input], note: this.noteOnNext ?? 'is sent' });
     this.noteOnNext = undefined;
-    const task = prepare(ends, trail, state.traffic.writes > 0);
+    trail.isRead = state.traffic.writes === 0;
+    const task = prepare(ends, trail, !trail.isRead);
     this.latest = trail;
     run.needsMicrotasks = true;
     return new Promise((resolve) => {

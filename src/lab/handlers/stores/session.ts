@@ -90,7 +90,9 @@ export class Session {
     const { rows, examined } = read.run(copy);
     const { table, key } = read;
     this.invocation.run.journal.read(step, () =>
-      key ? [readOf(table, key, rows[0])] : rows.map((row) => readOf(table, row, row)),
+      key
+        ? [readOf(table, key, rows[0])]
+        : rows.map((row) => ({ ...readOf(table, row, row), isQueried: true })),
     );
     this.invocation.run.meter.work += (examined + 5 * read.seeks) / rowsPerWork;
     // The rows of a table have similar sizes.

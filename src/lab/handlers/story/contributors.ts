@@ -32,7 +32,10 @@ export function findContributors(
   until: number,
 ): Contributors {
   const faulted = faults.flatMap(({ causes }) => causes.slice(0, 1));
-  const trails = new Set([...mostRelevant(evidence).toReversed(), ...faulted]);
+  const hasFault = faults.length > 0;
+  // The story has passed without its fault, so the initial data is sound.
+  const suspects = evidence.filter(({ sentAt }) => !hasFault || sentAt >= journal.liveFrom);
+  const trails = new Set([...mostRelevant(suspects).toReversed(), ...faulted]);
   const links = new Set<Step>();
   const history = indexWrites(journal, until);
   const failedJob = journal.failedJobs.findLast(({ sentAt }) => sentAt <= until);
@@ -40,7 +43,7 @@ export function findContributors(
   // The loop also visits the trails that it adds, nearest first. Only direct ones are followed forwards, too.
   const direct = new Set(trails);
   for (const trail of trails) {
-    for (const link of linksOf(trail, history, direct.has(trail))) {
+    for (const link of linksOf(trail, history, { isDirect: direct.has(trail), followsQueries: !hasFault })) {
       const [cause] = link.causes;
       const isKnown = !cause || link.causes.some((each) => trails.has(each));
       if (!isKnown && trails.size >= maxRequests) continue;
@@ -64,13 +67,26 @@ function indexWrites({ writers, liveFrom }: Journal, until: number): Map<string,
   return history;
 }
 
-function linksOf(trail: Trail, history: ReadonlyMap<string, Step[]>, isDirect: boolean): Step[] {
+/** Most rows that a query returns are innocent, so they are followed only if no fault explains the failure. */
+interface Reach {
+  isDirect: boolean;
+  followsQueries: boolean;
+}
+
+function linksOf(
+  trail: Trail,
+  history: ReadonlyMap<string, Step[]>,
+  { isDirect, followsQueries }: Reach,
+): Step[] {
   const writersOf = (step: Step, accesses: readonly Access[]): Step[][] =>
     accesses.length > maxFollowedRows ? [] : accesses.map((each) => history.get(itemOf(step, each)) ?? []);
   return trail.steps.toReversed().flatMap((step) => {
     const isEarlier = ({ order }: Step): boolean => order < step.order;
     const isLater = ({ order }: Step): boolean => order > step.order;
-    const read = writersOf(step, readsOf(step));
+    const read = writersOf(
+      step,
+      readsOf(step).filter(({ isQueried }) => followsQueries || !isQueried),
+    );
     const written = isDirect ? writersOf(step, writesOf(step)) : [];
     const sources = [...read, ...written].flatMap((writers) => writers.findLast(isEarlier) ?? []);
     const successors = written.flatMap((writers) => writers.find(isLater) ?? []);

@@ -1,5 +1,5 @@
 /** What has happened to the stores and the machines of a run. A story finds in it who else had a part in a failure. */
-import { createStep, moveStep, relevance, type Access, type Step, type Trail } from '../trail.ts';
+import { createStep, moveStep, type Access, type Step, type Trail } from '../trail.ts';
 
 export class Journal {
   /** The steps that have written something, in the order of their first write. */
@@ -29,8 +29,7 @@ export class Journal {
   }
 
   addEvent(component: string, note: string, isFault: boolean): Step {
-    const level = isFault ? relevance.failed : relevance.none;
-    const step = createStep(this.#now(), [], { component, note, isFault, relevance: level });
+    const step = createStep(this.#now(), [], { component, note, isFault });
     this.events.push(step);
     return step;
   }

@@ -10,6 +10,8 @@ export interface Failure {
   title: string;
   /** The last is the request that showed the failure. */
   evidence: readonly Trail[];
+  /** When the workload reported it. */
+  at?: number;
   /** Of an exception. */
   line?: number | undefined;
   /** False if a request was slow or failed, so that the writers of its data do not matter. */
@@ -17,7 +19,8 @@ export interface Failure {
 }
 
 /** A longer trail is cut down to the steps that touch what matters. */
-const maxPlainSteps = 14;
+const maxPlainSteps = 28;
+const keptAtEachEnd = 6;
 const maxRows = 3;
 const maxEvents = 4;
 
@@ -26,15 +29,17 @@ const longGapMs = 60_000;
 
 export function tellStory({ journal, injector }: RunState, failure: Failure): HandlerStory {
   const { title, evidence, line, isAboutData = true } = failure;
-  const until = evidence.at(-1)?.answeredAt ?? Infinity;
+  const last = evidence.at(-1);
+  // What a write has started can go wrong after its response.
+  const until = last?.isRead ? last.answeredAt : (failure.at ?? Infinity);
   const faults = injector?.steps ?? [];
   const contributors = isAboutData
     ? findContributors(journal, evidence, faults, until)
     : { trails: [...evidence], links: [] };
-  const trails = contributors.trails.toSorted((a, b) => a.sentAt - b.sentAt);
+  const trails = contributors.trails.toSorted((a, b) => (a.steps[0]?.order ?? 0) - (b.steps[0]?.order ?? 0));
   const shared = findSharedItems(contributors, faults);
   const own = trails.flatMap((trail) => stepsToShow(trail, shared));
-  const events = findEvents(journal, own, until, injector !== undefined || trails.length > 1);
+  const events = findEvents(journal, own, until, last);
   const all = [...new Set([...own, ...contributors.links, ...faults, ...events])];
   const steps = all.filter(({ at }) => at <= until).sort((a, b) => a.at - b.at || a.order - b.order);
   const origin =
@@ -89,7 +94,8 @@ function findSharedItems({ trails, links }: Contributors, faults: readonly Step[
 
 function stepsToShow(trail: Trail, shared: ReadonlySet<string>): Step[] {
   const matters = (step: Step, index: number): boolean =>
-    index < maxPlainSteps / 2 ||
+    index < keptAtEachEnd ||
+    index >= trail.steps.length - keptAtEachEnd ||
     step.handler === undefined ||
     step.call === undefined ||
     step.relevance > relevance.none ||
@@ -108,13 +114,12 @@ function findEvents(
   { events }: Journal,
   steps: readonly Step[],
   until: number,
-  spansRequests: boolean,
+  last: Trail | undefined,
 ): Step[] {
   const from = Math.min(...steps.map(({ at }) => at));
-  const last = steps.filter(({ causes }) => causes[0]?.answeredAt === until);
-  const usesMemory = spansRequests && last.every(({ component }) => component === undefined);
-  const during = events.filter(({ at, isFault }) => at >= from && at <= until && (isFault || usesMemory));
-  return during.slice(-maxEvents);
+  const usesMemory = last?.steps.every(({ component }) => component === undefined);
+  const isInTime = ({ at, isFault }: Step): boolean => at >= from && (isFault ? at < until : at <= until);
+  return events.filter((event) => isInTime(event) && (event.isFault || usesMemory)).slice(-maxEvents);
 }
 
 function rowsOf(step: Step, shared: ReadonlySet<string>, printer: ValuePrinter): StoryRow[] | undefined {
@@ -140,7 +145,7 @@ function findDecisive(
     faults.findLast((step) => steps.includes(step)),
     line === undefined ? undefined : steps.at(-1),
     steps.find((step) => step.relevance === level && level > relevance.none),
-    steps.findLast((step) => links.includes(step)),
+    steps.findLast((step) => links.includes(step) && !step.causes.some((cause) => evidence.includes(cause))),
     steps.findLast(isCallOfLast),
     steps.at(-1),
   ];
