@@ -10,7 +10,7 @@ budget: 1900
 bestCost: 789
 prices: { egressPerGb: 0, cdnPerGb: 0.002, balancerPerGb: 0, readsPerMillion: 0.1, writesPerMillion: 1 }
 seconds: 4
-objective: { p99Ms: 300, errors: 0.01 }
+objective: { p99Ms: 200, errors: 0.01 }
 
 handlers:
   dataScale: 500000

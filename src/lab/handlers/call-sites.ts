@@ -103,7 +103,7 @@ export function describeCosts(
   design: Design,
   sites: readonly CallSite[],
   runs: ReadonlyMap<string, number>,
-  { explanation: { blame }, parts }: SimulationResult,
+  { explanation: { blame }, parts, failures, violations }: SimulationResult,
 ): Pick<HandlerFindings, 'calls' | 'advice'> {
   const workOf = (to: ComponentState): number =>
     sites.reduce((sum, site) => sum + (site.to === to ? site.totalMs : 0), 0);
@@ -113,6 +113,9 @@ export function describeCosts(
   }));
   const calls = costs.map(({ cost }) => cost).sort((a, b) => b.share - a.share);
   if (!blame) return { calls };
+  // No call is to blame for a machine that has died, unless what is left is too slow.
+  const isDown = failures.some(({ cause, part }) => cause === 'down' && part === blame.part);
+  if (isDown && !violations.some(({ rule }) => rule === 'overload' || rule === 'p99Ms')) return { calls };
   const { lockQueue = 0, busiest = 0 } = parts[blame.part] ?? {};
   const loading = costs.filter(({ site }) => site.to.id === blame.part && !site.to.isQueue);
   // A service whose own cores are saturated does not wait for its calls.

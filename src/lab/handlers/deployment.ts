@@ -118,7 +118,11 @@ export class Deployment {
     }
     if (run.isLive) this.runs.set(handler, (this.runs.get(handler) ?? 0) + 1);
     const isRepeated = component.isQueue ? task.isRepeated : causes.some((trail) => trail.runs++ > 0);
-    if (isRepeated) invocation.note('runs again', relevance.repeated);
+    if (isRepeated) {
+      // The repeat makes its requests suspects, but the step that caused it says more.
+      invocation.note('runs again');
+      for (const trail of causes) trail.relevance = Math.max(trail.relevance, relevance.repeated);
+    }
     const { length } = component.isQueue ? (task.input as unknown[]) : [];
     // Under load, batches are the rule, and so explain nothing.
     const level = run.injector ? relevance.failed : relevance.none;

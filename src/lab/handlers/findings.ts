@@ -1,6 +1,7 @@
 /** Adds what the handlers did to the engine's result: broken invariants, mistakes, stored data, stories and costs. */
 import { print } from '../../kit/print.ts';
 import type { Measurement } from '../engine/measure.ts';
+import type { Recorder } from '../engine/metrics/recorder.ts';
 import type { Design } from '../model/design.ts';
 import type { Blame, Violation } from '../model/findings.ts';
 import { displayName, formatNumber } from '../model/format.ts';
@@ -28,6 +29,7 @@ export interface EndedRun {
   state: RunState;
   users: Users;
   deployment: Deployment;
+  recorder: Recorder;
   stop: Stop | undefined;
   prices: Prices;
   dataScale: number;
@@ -130,17 +132,28 @@ function tellStop(state: RunState, { error, causes, handler, lastLine }: Stop): 
 }
 
 /** One request of the first operation that fails too often or is too slow. */
-function tellExample(violations: readonly Violation[], { state, users }: EndedRun): HandlerStory[] {
-  const { firstFailed, slowest } = users;
-  const examples = violations.flatMap(({ rule, operation = '' }) => {
-    const name = codeName(operation);
-    const isSlow = rule === 'p99Ms' || rule === 'faultP99Ms';
-    const trail = (isSlow ? slowest : firstFailed).get(name);
-    return trail
-      ? [{ title: isSlow ? `The slowest \`${name}\`.` : `The first \`${name}\` that failed.`, trail }]
-      : [];
+function tellExample(violations: readonly Violation[], run: EndedRun): HandlerStory[] {
+  const took = ({ sentAt, answeredAt }: Trail): number => answeredAt - sentAt;
+  for (const violation of violations) {
+    const isSlow = violation.rule === 'p99Ms' || violation.rule === 'faultP99Ms';
+    const counted = requestsBehind(violation, run);
+    const [slowest] = counted.filter(({ ok }) => ok).sort((a, b) => took(b) - took(a));
+    const trail = isSlow ? slowest : counted.find(({ ok }) => !ok);
+    if (!trail) continue;
+    const title = isSlow ? `The slowest \`${trail.name}\`.` : `The first \`${trail.name}\` that failed.`;
+    return [tellStory(run.state, { title, evidence: [trail], at: trail.answeredAt, isAboutData: false })];
+  }
+  return [];
+}
+
+/** The requests that a missed objective has counted. */
+function requestsBehind({ rule, operation = '' }: Violation, { state, users, recorder }: EndedRun): Trail[] {
+  const index = recorder.sim.operations.findIndex(({ traffic }) => traffic.name === operation);
+  const isAboutFaults = rule === 'faultP99Ms' || rule === 'faultErrors';
+  const { liveFrom } = state.journal;
+  return (users.ended.get(codeName(operation)) ?? []).filter((trail) => {
+    const sentAt = trail.sentAt - liveFrom;
+    const isMeasured = sentAt >= recorder.from && sentAt < recorder.to;
+    return isMeasured && recorder.isExempt(index, sentAt, trail.answeredAt - liveFrom) === isAboutFaults;
   });
-  return examples
-    .slice(0, 1)
-    .map(({ title, trail }) => tellStory(state, { title, evidence: [trail], isAboutData: false }));
 }

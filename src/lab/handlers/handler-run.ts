@@ -155,6 +155,7 @@ export class HandlerRun {
       state: this.#state,
       users: this.#users,
       deployment: this.#deployment,
+      recorder: this.#run.recorder,
       stop: this.#stop,
       prices,
       dataScale: program?.dataScale ?? 1,
@@ -225,8 +226,6 @@ export class HandlerRun {
   async *#playScenario(): AsyncGenerator<number, void> {
     const run = this.#run;
     const { sim, recorder } = run;
-    this.#users.measuredFrom = this.#state.now() + recorder.from;
-    this.#users.measuredTo = this.#state.now() + recorder.to;
     sim.actions.at(recorder.to, () => this.#stopArrivals());
     const to = recorder.to + this.#settleMs;
     sim.actions.at(to, () => undefined);

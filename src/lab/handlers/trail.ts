@@ -66,9 +66,6 @@ export function raiseRelevance(step: Step, level: number): void {
   for (const trail of step.causes) trail.relevance = Math.max(trail.relevance, level);
 }
 
-const maxCalls = 40;
-const maxSteps = 2 * maxCalls;
-
 /** The workload sees it as an `Exchange`. */
 export class Trail {
   /** The name of the operation, or of the job's queue. */
@@ -79,7 +76,6 @@ export class Trail {
   ok = false;
   output: unknown;
   readonly steps: Step[] = [];
-  omitted = 0;
   relevance: number = relevance.none;
   /** The other request of a lost update. */
   racedWith: Trail | undefined;
@@ -96,11 +92,8 @@ export class Trail {
     this.isJob = isJob;
   }
 
-  /** Steps beyond the limit are only counted, except the client's own. */
   add(step: Step): void {
-    const limit = step.call === undefined ? maxSteps : maxCalls;
-    if (this.steps.length < limit || step.handler === undefined) this.steps.push(step);
-    else this.omitted += 1;
+    this.steps.push(step);
     this.relevance = Math.max(this.relevance, step.relevance);
   }
 }

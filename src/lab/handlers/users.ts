@@ -25,12 +25,8 @@ export interface Breach {
 export class Users {
   deployment: Deployment | undefined;
   readonly breaches = new Map<string, Breach>();
-  /** The requests that are sent between these times count towards the objectives. */
-  measuredFrom = Infinity;
-  measuredTo = Infinity;
-  /** By operation, of the requests that count. */
-  readonly firstFailed = new Map<string, Trail>();
-  readonly slowest = new Map<string, Trail>();
+  /** By the name of the operation: the requests that have ended since the initial data was loaded. */
+  readonly ended = new Map<string, Trail[]>();
   /** The request that was sent or answered last. */
   latest: Trail | undefined;
   /** What a story says when the next request is sent. */
@@ -125,17 +121,11 @@ export class Users {
           Object.assign(trail, { ok: true, output: copy(outcome.value) });
           addStep(at, [trail], { result: { value: outcome.value }, note: outcome.note });
         }
-        if (trail.sentAt >= this.measuredFrom && trail.sentAt < this.measuredTo) this.#remember(name, trail);
+        if (run.isLive && !this.ended.get(name)?.push(trail)) this.ended.set(name, [trail]);
         this.latest = trail;
         run.needsMicrotasks = true;
         resolve(trail as never);
       });
     });
-  }
-
-  #remember(name: string, trail: Trail): void {
-    const took = ({ sentAt, answeredAt }: Trail): number => answeredAt - sentAt;
-    if (!trail.ok) this.firstFailed.set(name, this.firstFailed.get(name) ?? trail);
-    else if (took(trail) >= took(this.slowest.get(name) ?? trail)) this.slowest.set(name, trail);
   }
 }

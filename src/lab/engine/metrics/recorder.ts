@@ -9,6 +9,7 @@ import { degraded } from '../data/obligations.ts';
 import { componentResult } from './component-result.ts';
 import { watchForMiss } from './certain-miss.ts';
 import { OperationMetrics } from './operation-metrics.ts';
+import { faultChanges, suspendedIntervals } from './stability.ts';
 import { Trace } from './trace.ts';
 import type { Instance, Request } from '../core/state.ts';
 import { takeTrace } from './tracing.ts';
@@ -72,6 +73,9 @@ export class Recorder {
   /** By component and instance: the core time used until the window started, and until the last sample. */
   #busyMsAtStart: number[][] = [];
   readonly #busyMs: Float64Array[] = [];
+  /** By operation: the period in which `recoverMs` suspends its objectives, and the start of the first fault. */
+  readonly #suspensions: { from: number; to: number }[];
+  readonly #firstFaultAt: number;
   readonly #traceInterval: number;
   #untilTrace = 1;
 
@@ -88,6 +92,12 @@ export class Recorder {
     this.operations = sim.operations.map(
       (one) => new OperationMetrics(one, design.objective, { from, intervalMs, count }),
     );
+    const changes = faultChanges(options.faults, ms);
+    this.#firstFaultAt = from + Math.min(...changes);
+    this.#suspensions = this.operations.map(({ objective }) => {
+      const suspended = suspendedIntervals(objective, changes, intervalMs);
+      return { from: from + suspended.from * intervalMs, to: from + suspended.to * intervalMs };
+    });
     this.data = new DataTracker(sim, this.operations);
     const watched = sim.components.find(({ id }) => id === watch);
     const isCertainMiss = options.stopOnMiss ? watchForMiss(design, this.operations, options) : undefined;
@@ -111,6 +121,12 @@ export class Recorder {
     return this.ended && (this.outstanding === 0 || this.stopped);
   }
 
+  /** Whether `recoverMs` exempts a request. One that is in progress when the first fault starts is exempt too. */
+  isExempt(operation: number, sentAt: number, finishedAt: number): boolean {
+    const { from = 0, to = 0 } = this.#suspensions[operation] ?? {};
+    return from < to && sentAt < to && (sentAt >= from || finishedAt > this.#firstFaultAt);
+  }
+
   recordSent(request: Request): void {
     const measured = this.#isMeasured(request);
     this.data.begin(request, measured);
@@ -130,7 +146,8 @@ export class Recorder {
     if (!measured) return;
     this.outstanding--;
     const metrics = this.operations[operation.index] as OperationMetrics;
-    const interval = metrics.intervalAt(sentAt);
+    const isExempt = this.isExempt(operation.index, sentAt, now);
+    const interval = metrics.intervalAt(isExempt ? Math.max(sentAt, this.#firstFaultAt) : sentAt);
     interval.sent++;
     if (failure !== 0) {
       (this.failures[failure] as number)++;
@@ -144,7 +161,8 @@ export class Recorder {
     if ((served & degraded) !== 0 || (operation.obligations.wanted & ~served) !== 0) metrics.degraded++;
     if (now - sentAt > metrics.slowMs) {
       interval.slow++;
-      addTrace(this.slow, request, now);
+      // A request that no limit applies to must not decide the blame.
+      if (!isExempt || metrics.objective.faultP99Ms !== undefined) addTrace(this.slow, request, now);
     }
   }
 

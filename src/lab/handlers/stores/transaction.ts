@@ -1,5 +1,6 @@
 import { CallError, type Call } from '../invocation.ts';
 import type { Reply } from '../task.ts';
+import { relevance } from '../trail.ts';
 import { areEqual, LimitError, UsageError } from '../values.ts';
 import type { Write, WriteResult } from './database.ts';
 import { Session, type Read } from './session.ts';
@@ -182,7 +183,8 @@ export class Transaction extends Session {
     if (outcome === 'taken') throw new CallError('The transaction would repeat a value of a unique index');
     call.step.note =
       outcome === 'committed' ? 'commits' : 'another request has changed what it read, so it runs again';
-    if (outcome === 'conflict') call.step.hasConflicted = true;
+    if (outcome === 'conflict')
+      Object.assign(call.step, { hasConflicted: true, relevance: relevance.failed });
     if (call.site && outcome === 'conflict') call.site.conflicts += 1;
     return outcome === 'committed';
   }

@@ -1,6 +1,6 @@
 /** Finds who had a part in a failure, by following the data from the requests that show it. */
 import { relevance, type Access, type Step, type Trail } from '../trail.ts';
-import { itemOf, readsOf, writesOf, type Journal } from './journal.ts';
+import { isIdleWrite, itemOf, readsOf, writesOf, type Journal } from './journal.ts';
 
 /** Of more requests than this, the workload's evidence is only a list of suspects. */
 const maxEvidence = 3;
@@ -18,7 +18,7 @@ export interface Contributors {
 /** Of many requests: two that raced, or else those to which something happened. */
 function mostRelevant(evidence: readonly Trail[]): Trail[] {
   const all = [...new Set(evidence)];
-  if (all.length <= maxEvidence) return all.flatMap((trail) => [trail.racedWith ?? trail, trail]);
+  if (all.length <= maxEvidence) return all;
   const [top, next] = all.toSorted((a, b) => b.relevance - a.relevance) as [Trail, Trail];
   const last = all.at(-1) as Trail;
   return [top, top.racedWith ?? (top.relevance === relevance.none ? next : top), last];
@@ -38,12 +38,12 @@ export function findContributors(
   const trails = new Set([...mostRelevant(suspects).toReversed(), ...faulted]);
   const links = new Set<Step>();
   const history = indexWrites(journal, until);
-  const failedJob = journal.failedJobs.findLast(({ sentAt }) => sentAt <= until);
+  const failedJob = journal.failedJobs.findLast(({ steps }) => (steps.at(-1)?.at ?? 0) <= until);
   if (failedJob) trails.add(failedJob);
   // The loop also visits the trails that it adds, nearest first. Only direct ones are followed forwards, too.
   const direct = new Set(trails);
   for (const trail of trails) {
-    for (const link of linksOf(trail, history, { isDirect: direct.has(trail), followsQueries: !hasFault })) {
+    for (const link of linksOf(trail, history, { isDirect: direct.has(trail), hasFault })) {
       const [cause] = link.causes;
       const isKnown = !cause || link.causes.some((each) => trails.has(each));
       if (!isKnown && trails.size >= maxRequests) continue;
@@ -67,31 +67,41 @@ function indexWrites({ writers, liveFrom }: Journal, until: number): Map<string,
   return history;
 }
 
-/** Most rows that a query returns are innocent, so they are followed only if no fault explains the failure. */
 interface Reach {
   isDirect: boolean;
-  followsQueries: boolean;
+  /** Most rows that a query returns are innocent, so they are followed only if no fault explains the failure. */
+  hasFault: boolean;
 }
 
-function linksOf(
-  trail: Trail,
-  history: ReadonlyMap<string, Step[]>,
-  { isDirect, followsQueries }: Reach,
-): Step[] {
+function linksOf(trail: Trail, history: ReadonlyMap<string, Step[]>, { isDirect, hasFault }: Reach): Step[] {
   const writersOf = (step: Step, accesses: readonly Access[]): Step[][] =>
     accesses.length > maxFollowedRows ? [] : accesses.map((each) => history.get(itemOf(step, each)) ?? []);
   return trail.steps.toReversed().flatMap((step) => {
-    const isEarlier = ({ order }: Step): boolean => order < step.order;
-    const isLater = ({ order }: Step): boolean => order > step.order;
-    const read = writersOf(
-      step,
-      readsOf(step).filter(({ isQueried }) => followsQueries || !isQueried),
+    const reads = readsOf(step).filter(({ isQueried }) => !(hasFault && isQueried));
+    const sources =
+      reads.length > maxFollowedRows ? [] : reads.flatMap((read) => sourcesOf(step, read, history));
+    const written = isDirect && !isIdleWrite(step) ? writersOf(step, writesOf(step)) : [];
+    const overwritten = step.relevance === relevance.raced || hasFault ? written : [];
+    const predecessors = overwritten.flatMap(
+      (writers) => writers.findLast(({ order }) => order < step.order) ?? [],
     );
-    const written = isDirect ? writersOf(step, writesOf(step)) : [];
-    const sources = [...read, ...written].flatMap((writers) => writers.findLast(isEarlier) ?? []);
-    const successors = written.flatMap((writers) => writers.find(isLater) ?? []);
-    return [...sources, ...successors, ...conflictsOf(step, trail, history)];
+    const successors = written.flatMap((writers) => writers.find(({ order }) => order > step.order) ?? []);
+    return [...sources, ...predecessors, ...successors, ...conflictsOf(step, trail, history)];
   });
+}
+
+/** The last writer of what a step has read. If a restart has lost that before, also the restart and the next writer. */
+function sourcesOf(reader: Step, read: Access, history: ReadonlyMap<string, Step[]>): Step[] {
+  const item = itemOf(reader, read);
+  const earlier = (history.get(item) ?? []).filter(({ order }) => order < reader.order);
+  const last = earlier.at(-1);
+  if (!last) return [];
+  const written = writesOf(last).findLast((access) => itemOf(last, access) === item);
+  const hasExpired = read.before === undefined && written?.after !== undefined;
+  if (hasExpired && reader.relevance !== relevance.stale) return [];
+  const loss = earlier.findLastIndex(({ causes }) => causes.length === 0);
+  const rebuild = loss < 0 ? [] : earlier.slice(loss, loss + 2);
+  return [...rebuild, last];
 }
 
 /** The first write to something that a conflicting transaction had read. */

@@ -1,5 +1,6 @@
 /** What has happened to the stores and the machines of a run. A story finds in it who else had a part in a failure. */
 import { createStep, moveStep, type Access, type Step, type Trail } from '../trail.ts';
+import { areEqual } from '../values.ts';
 
 export class Journal {
   /** The steps that have written something, in the order of their first write. */
@@ -46,4 +47,9 @@ export function readsOf(step: Step): Access[] {
 
 export function writesOf(step: Step): Access[] {
   return (step.writes ?? []).map((describe) => describe());
+}
+
+/** Whether a step has only written what was there already. */
+export function isIdleWrite(step: Step): boolean {
+  return step.writes !== undefined && writesOf(step).every(({ before, after }) => areEqual(before, after));
 }

@@ -3,7 +3,7 @@ import type { HandlerStory, StoryRow, StoryStep } from '../../model/handler-find
 import type { RunState } from '../invocation.ts';
 import { relevance, type Access, type Step, type Trail } from '../trail.ts';
 import { findContributors, type Contributors } from './contributors.ts';
-import { itemOf, readsOf, writesOf, type Journal } from './journal.ts';
+import { isIdleWrite, itemOf, readsOf, writesOf, type Journal } from './journal.ts';
 import { ValuePrinter } from './readable.ts';
 
 export interface Failure {
@@ -20,7 +20,8 @@ export interface Failure {
 
 /** A longer trail is cut down to the steps that touch what matters. */
 const maxPlainSteps = 28;
-const keptAtEachEnd = 6;
+const keptAtEachEnd = 4;
+const keptBetween = 10;
 const maxRows = 3;
 const maxEvents = 4;
 
@@ -40,7 +41,11 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
   const shared = findSharedItems(contributors, faults);
   const own = trails.flatMap((trail) => stepsToShow(trail, shared));
   const events = findEvents(journal, own, until, last);
-  const all = [...new Set([...own, ...contributors.links, ...faults, ...events])];
+  const known = [...own, ...contributors.links, ...faults];
+  // The nodes of a cache restart together, and the one that had the entry stands for all.
+  const isKnown = (event: Step): boolean =>
+    known.some(({ at, note }) => at === event.at && note === event.note);
+  const all = [...new Set([...known, ...events.filter((event) => !isKnown(event))])];
   const steps = all.filter(({ at }) => at <= until).sort((a, b) => a.at - b.at || a.order - b.order);
   const origin =
     steps.findLast(({ at }, index) => at - (steps[index - 1]?.at ?? -Infinity) > longGapMs)?.at ?? 0;
@@ -93,18 +98,24 @@ function findSharedItems({ trails, links }: Contributors, faults: readonly Step[
 }
 
 function stepsToShow(trail: Trail, shared: ReadonlySet<string>): Step[] {
-  const matters = (step: Step, index: number): boolean =>
-    index < keptAtEachEnd ||
-    index >= trail.steps.length - keptAtEachEnd ||
-    step.handler === undefined ||
+  const { steps } = trail;
+  if (steps.length <= maxPlainSteps) return steps;
+  const matters = (step: Step): boolean =>
     step.call === undefined ||
     step.relevance > relevance.none ||
     accessesOf(step).some((access) => shared.has(itemOf(step, access)));
-  const shown = trail.steps.length > maxPlainSteps ? trail.steps.filter(matters) : trail.steps;
-  const hidden = trail.steps.length - shown.length + trail.omitted;
+  const between = steps.slice(keptAtEachEnd, -keptAtEachEnd).filter(matters).slice(-keptBetween);
+  const ofClient = steps.filter(({ handler }) => handler === undefined);
+  const shown = new Set([
+    ...steps.slice(0, keptAtEachEnd),
+    ...between,
+    ...steps.slice(-keptAtEachEnd),
+    ...ofClient,
+  ]);
+  const hidden = steps.length - shown.size;
   const last = trail.steps.findLast(({ handler }) => handler !== undefined);
-  if (hidden === 0 || !last) return shown;
-  const note = `makes ${hidden} more ${hidden === 1 ? 'call' : 'calls'}, which the story leaves out`;
+  if (hidden === 0 || !last) return [...shown];
+  const note = `has taken ${hidden} more ${hidden === 1 ? 'step' : 'steps'}, which the story leaves out`;
   const { at, order, causes, handler } = last;
   return [...shown, { at, order, causes, handler, note, relevance: relevance.none }];
 }
@@ -138,14 +149,22 @@ function findDecisive(
   faults: readonly Step[],
   links: readonly Step[],
 ): number {
-  const level = Math.max(...steps.map((step) => step.relevance));
+  const telling = steps.filter((step) => step.relevance > relevance.none && !isIdleWrite(step));
   const isCallOfLast = (step: Step): boolean =>
     step.component !== undefined && step.causes.includes(evidence.at(-1) as Trail);
+  const [mostTelling] = telling.toSorted((a, b) => b.relevance - a.relevance);
+  // What another request wrote, and after a restart, what it wrote first.
+  const foreign = steps.filter(
+    (step) => links.includes(step) && !step.causes.some((cause) => evidence.includes(cause)),
+  );
+  const restart = foreign.findLastIndex(({ causes }) => causes.length === 0);
   const choices = [
     faults.findLast((step) => steps.includes(step)),
     line === undefined ? undefined : steps.at(-1),
-    steps.find((step) => step.relevance === level && level > relevance.none),
-    steps.findLast((step) => links.includes(step) && !step.causes.some((cause) => evidence.includes(cause))),
+    mostTelling && mostTelling.relevance > relevance.failed ? mostTelling : undefined,
+    restart >= 0 ? foreign[restart + 1] : undefined,
+    mostTelling,
+    foreign.at(-1),
     steps.findLast(isCallOfLast),
     steps.at(-1),
   ];
