@@ -318,3 +318,11 @@ test.each<[Handler | undefined, string]>([
   expect([missed, judged]).toEqual([[expect.stringContaining(cause)], true]);
   expect(missed[0]).toContain('The handler `write`');
 });
+
+test('no call is blamed when the only instance dies', async () => {
+  const faults = [{ does: 'die', kind: 'service', atMs: 500, forMs: 60_000 }];
+  const parts = { api: { instances: 1, calls: [{ to: 'db' }] } };
+  const { gives, handlers, story } = await count({ write: increment }, { parts, faults });
+  expect([gives?.part, handlers.advice, handlers.stories[0]?.line]).toEqual(['api', undefined, undefined]);
+  expect(story).toContain('could not reach api');
+});

@@ -1,0 +1,251 @@
+import { describe, expect, test } from 'vitest';
+import type { Stored } from '../handler-api.ts';
+import { run, type Handler, type Handlers, type Setup, type TestWorkload } from '../handlers-fixture.ts';
+import { formatStory } from '../story/story-text.ts';
+import type { FaultKind, Story } from '../workload.ts';
+import { faultKinds } from './faults.ts';
+
+const tables = {
+  counts: { columns: { id: 'number', n: 'number' }, partitionKey: ['id'] },
+  seen: { columns: { request: 'number' }, partitionKey: ['request'] },
+};
+const read: Handler = async (_, { db }) => (await db.counts.get({ id: 1 }))?.n ?? 0;
+const increment: Handler = (_, { db }) => db.counts.increment({ id: 1 }, { n: 1 });
+const once: Handler = (request, { db }) =>
+  db.transaction(async (tx: Stored) => {
+    if (await tx.seen.insert({ request })) await tx.counts.increment({ id: 1 }, { n: 1 });
+  });
+const publish: Handler = (request, { queue }) => queue.publish(request);
+const consume: Handler = async (requests, context) => {
+  for (const request of requests) await once(request, context);
+};
+const withQueue = { queue: { workers: 2, batch: 10, calls: [{ to: 'db' }] } };
+
+/** Two writes race, and each adds 1. The count must have those that succeeded, and none twice. */
+function counting(story: Partial<Story> = {}, readsAtOnce = false): TestWorkload {
+  return (world) => {
+    const writes: Stored[] = [];
+    let sent = 0;
+    async function check(): Promise<void> {
+      const acknowledged = writes.filter(({ ok }) => ok).length;
+      const count = await world.call('read', {});
+      if (count.ok && count.output < acknowledged) world.fail('lost', 'Too low.', [...writes, count]);
+      if (count.ok && count.output > sent) world.fail('twice', 'Too high.', [...writes, count]);
+    }
+    async function write(): Promise<void> {
+      sent += 1;
+      writes.push(await world.call('write', sent));
+    }
+    async function play(): Promise<void> {
+      await world.race(write, write);
+      await world.sleep(50);
+      if (readsAtOnce) await check();
+    }
+    return { arrivals: {}, stories: { 'Two writes': { play, ...story } }, audit: check };
+  };
+}
+
+async function search(handlers: Handlers | Setup['handlers'], rest: Partial<Setup> & { db?: object } = {}) {
+  const { db, parts, ...setup } = rest;
+  const result = await run({
+    parts: { db: { tables, ...db }, ...parts },
+    handlers: typeof handlers === 'function' ? handlers : () => ({ read, ...handlers }),
+    workload: counting(),
+    explore: { pauseMs: 500 },
+    tries: 3,
+    ...setup,
+  });
+  const [story] = result.handlers.stories;
+  const broken = result.violations.map(({ invariant, rule }) => invariant ?? rule);
+  return {
+    ...result,
+    ...result.handlers.search,
+    broken,
+    story,
+    text: story ? formatStory(story).join('\n') : '',
+  };
+}
+
+describe('a sound design passes', () => {
+  test('after every fault that applies to each of its calls', async () => {
+    const { met, histories, skipped, moments } = await search({ write: once });
+    // Each write makes a read, with three faults, and a commit, with seven. One history has none.
+    expect({ met, histories, skipped, moments }).toEqual({
+      met: true,
+      histories: 21,
+      skipped: 0,
+      moments: [],
+    });
+  });
+
+  test('with a queue, and with retries on its connections', async () => {
+    const api = { instances: 2, calls: [{ to: 'db' }, { to: 'queue', tries: 3 }] };
+    const result = await search({ write: publish, queue: consume }, { parts: { ...withQueue, api } });
+    expect(result.broken).toEqual([]);
+  });
+
+  test('however many promises it awaits between two calls', async () => {
+    const write: Handler = async (request, context) => {
+      for (let count = 0; count < 5_000; count += 1) await Promise.resolve();
+      await once(request, context);
+    };
+    const withSetup: TestWorkload = (world) => ({
+      arrivals: {},
+      stories: { Write: { setup: () => world.call('write', 1) } },
+    });
+    expect((await search({ write })).broken).toEqual([]);
+    expect((await search({ write }, { workload: withSetup })).broken).toEqual([]);
+  });
+});
+
+interface Flawed {
+  handlers: Handlers | Setup['handlers'];
+  setup?: Partial<Setup> & { db?: object };
+  readsAtOnce?: boolean;
+  shows: RegExp;
+}
+
+const retriedDb = { api: { instances: 2, calls: [{ to: 'db', tries: 2 }] } };
+
+/** For each fault, a design that passes without it. */
+const flawed: Record<FaultKind, Flawed> = {
+  error: {
+    handlers: { write: (request, context) => Promise.allSettled([once(request, context)]).then(() => null) },
+    shows: /! .*fails, and has no effect/,
+  },
+  'lost-response': { handlers: { write: increment }, shows: /response is lost[^]*runs again/ },
+  repeat: { handlers: { write: increment }, setup: { parts: retriedDb }, shows: /sends it again/ },
+  crash: {
+    handlers: {
+      write: async (request, context) => (await context.db.seen.insert({ request })) && increment(0, context),
+    },
+    shows: /insert.*true[^]*crashes[^]*insert.*false/,
+  },
+  'crash-without-retry': {
+    handlers: {
+      async write(request, context) {
+        await context.db.counts.increment({ id: 1 }, { n: 100 });
+        await context.db.counts.increment({ id: 1 }, { n: -100 });
+        await once(request, context);
+      },
+    },
+    shows: /no retry arrives[^]*could not reach/,
+  },
+  'crash-after-response': {
+    handlers: ({ setTimeout }) => ({
+      read,
+      async write(request, context) {
+        setTimeout(() => once(request, context), 20);
+      },
+    }),
+    shows: /crashes after its handler has ended/,
+  },
+  pause: {
+    handlers: { write: async (_, { db }) => db.counts.put({ id: 1, n: Number(await read(_, { db })) + 1 }) },
+    shows: /held up for 500 ms[^]*overwrites a value/,
+  },
+  'late-write': { handlers: { write: increment }, shows: /still on its way[^]*arrives 500 ms after/ },
+  outage: {
+    handlers: { write: publish, queue: consume },
+    setup: { parts: { queue: { ...withQueue.queue, tries: 2 } } },
+    shows: /unreachable for 500 ms[^]*gives up its messages/,
+  },
+  'cache-loss': {
+    handlers: { write: (_, { cache }) => cache.increment('n'), read: (_, { cache }) => cache.get('n') },
+    setup: { parts: { cache: {} } },
+    shows: /cache: restarts, and loses its entries\n +n: \{ value: 1 \} → absent/,
+  },
+  'replica-lag': {
+    handlers: { write: once },
+    setup: { db: { replicas: 1 } },
+    readsAtOnce: true,
+    shows: /replicas fall 500 ms behind[^]*from a replica that is behind/,
+  },
+  backlog: {
+    handlers: { write: publish, queue: ([first], context) => once(first, context) },
+    setup: { parts: withQueue },
+    shows: /workers are busy[^]*a batch of 2 messages/,
+  },
+  redelivery: {
+    handlers: {
+      write: publish,
+      async queue([request], context) {
+        if (await context.db.seen.get({ request })) return;
+        await increment(request, context);
+        await context.db.seen.put({ request });
+      },
+    },
+    setup: { parts: withQueue },
+    shows: /delivers its messages again[^]*runs again/,
+  },
+};
+
+test.each(faultKinds)('the fault `%s` finds a mistake, and its story shows it', async (fault) => {
+  const { handlers, setup, readsAtOnce, shows } = flawed[fault];
+  const limitedTo = (faults: FaultKind[]) =>
+    search(handlers, { ...setup, workload: counting({ faults }, readsAtOnce) });
+  expect(await limitedTo([])).toMatchObject({ met: true, histories: 1 });
+  const { met, failedIn, text, story } = await limitedTo([fault]);
+  expect({ met, failedIn }).toEqual({ met: false, failedIn: 'Two writes' });
+  expect(text).toMatch(shows);
+  expect(story?.steps.some(({ isFault }) => isFault)).toBe(true);
+  expect(story?.line).toBeUndefined();
+});
+
+test('a second fault follows at a call that only recovery makes', async () => {
+  const write: Handler = async (request, context) => {
+    try {
+      await once(request, context);
+    } catch {
+      await context.queue.publish(request).catch(() => undefined);
+    }
+  };
+  const { broken, story } = await search({ write, queue: consume }, { parts: withQueue });
+  expect(broken).toEqual(['lost']);
+  expect(story?.steps.filter(({ isFault }) => isFault)).toHaveLength(2);
+});
+
+test('of two stories that fail, the shorter is shown, wherever it is listed', async () => {
+  const workload: TestWorkload = (world) => {
+    let sent = 0;
+    const writeTimes = (count: number): Story => ({
+      play: () =>
+        world.race(async () => {
+          for (; sent < count; sent += 1) await world.call('write', sent);
+        }),
+    });
+    async function audit(): Promise<void> {
+      const count = await world.call('read', {});
+      if (count.output > sent) world.fail('twice', 'Too high.', [count]);
+    }
+    return { arrivals: {}, stories: { Long: writeTimes(5), Short: writeTimes(1) }, audit };
+  };
+  expect((await search({ write: increment }, { workload })).failedIn).toBe('Short');
+});
+
+test('a design with very many calls gets a bounded search, which tries every line first', async () => {
+  // Large values count as much work, but take little real time.
+  const talk = async ({ cache }: Stored): Promise<void> => {
+    await cache.set('large', 'x'.repeat(900_000));
+    for (let count = 0; count < 20; count += 1) await cache.get('large');
+  };
+  const parts = { cache: {} };
+  const after = (last: Handler): Handlers => ({
+    write: (request, context) => talk(context).then(() => last(request, context)),
+  });
+  const sound = await search(after(once), { parts });
+  expect(sound.met).toBe(true);
+  expect(sound.skipped).toBeGreaterThan(0);
+  expect((await search(after(increment), { parts })).broken).toEqual(['twice']);
+});
+
+test('the runs of a job that find nothing new are searched once', async () => {
+  const queue: Handler = (_, { db }) => db.seen.get({ request: 99 });
+  const historiesWith = async (everyMs: number) =>
+    (await search({ write: once, queue }, { parts: { queue: { ...withQueue.queue, everyMs } } })).histories;
+  expect([await historiesWith(100), await historiesWith(1_000)]).toEqual([24, 24]);
+});
+
+test('a search is the same every time', async () => {
+  expect(await search({ write: increment })).toEqual(await search({ write: increment }));
+});

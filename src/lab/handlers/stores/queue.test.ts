@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest';
+import type { Stored } from '../handler-api.ts';
+import { run, type Setup, type TestWorkload } from '../handlers-fixture.ts';
+
+/** Plays a story, and returns each delivery with its time. */
+async function deliveries(story: (world: Stored) => object, publishOptions?: (message: Stored) => unknown) {
+  const delivered: { messages: Stored[]; at: number }[] = [];
+  const handlers: Setup['handlers'] = ({ Date }) => {
+    const publish = (message: Stored, { queue }: Stored) => queue.publish(message, publishOptions?.(message));
+    return {
+      read: publish,
+      write: publish,
+      queue: (messages) => delivered.push({ messages, at: Date.now() }),
+    };
+  };
+  const workload: TestWorkload = (world) => ({
+    arrivals: {},
+    settleMs: 20_000,
+    stories: { Story: story(world) },
+  });
+  const parts = { queue: { workers: 1, batch: 10 } };
+  const { missed } = await run({ parts, handlers, workload, explore: { pauseMs: 500 } });
+  return { delivered, missed };
+}
+
+test('a delayed message arrives once, when it is due, also if it was published with the initial data', async () => {
+  const send = (world: Stored, delayMs: number) =>
+    world.call('write', { dueAt: world.now() + delayMs, delayMs });
+  const { delivered } = await deliveries(
+    (world) => ({
+      setup: () => send(world, 30_000),
+      play: () => Promise.all([send(world, 700), send(world, 0)]),
+    }),
+    ({ delayMs }) => ({ delayMs }),
+  );
+  expect(delivered.map(({ messages }) => messages[0].delayMs)).toEqual([0, 700, 30_000]);
+  for (const { messages, at } of delivered) {
+    expect(at - messages[0].dueAt).toBeGreaterThanOrEqual(0);
+    expect(at - messages[0].dueAt).toBeLessThan(10);
+  }
+});
+
+test('waiting messages form a batch for each group, whatever operation has published them', async () => {
+  const sendAll = async (world: Stored) => {
+    await world.call('write', 'a1');
+    await world.call('write', 'b1');
+    await world.call('read', 'a2');
+  };
+  const { delivered } = await deliveries(
+    (world) => ({ play: () => world.withBusyWorkers(100, () => sendAll(world)) }),
+    (message) => ({ group: message[0] }),
+  );
+  expect(delivered.map(({ messages }) => messages)).toEqual([['a1', 'a2'], ['b1']]);
+});
+
+test('an unknown option is an error that names the right one', async () => {
+  const story = (world: Stored) => ({ setup: () => world.call('write', 1) });
+  const { missed } = await deliveries(story, () => ({ delay: 5 }));
+  expect(missed).toEqual([expect.stringContaining('`publish` has no option `delay`. Use `delayMs`.')]);
+});
+
+test('an object store keeps notifying a queue that is unreachable', async () => {
+  const notified: Stored[] = [];
+  const workload: TestWorkload = (world) => {
+    let sent = 0;
+    return {
+      arrivals: { write: () => world.call('write', String((sent += 1))) },
+      audit: async () => expect(new Set(notified.map(({ key }) => key)).size).toBe(sent),
+    };
+  };
+  const { missed } = await run({
+    parts: { objects: { calls: [{ to: 'queue' }] }, queue: {} },
+    handlers: () => ({
+      write: (key, { objects }) => objects.put(key, 1),
+      queue: (messages) => notified.push(...messages),
+    }),
+    workload,
+    rates: { read: 0, write: 20 },
+    faults: [{ does: 'vanish', kind: 'queue', atMs: 0, forMs: 1_900 }],
+  });
+  expect(notified.length).toBeGreaterThan(20);
+  expect(missed).toEqual([]);
+});

@@ -1,0 +1,103 @@
+import { expect, test } from 'vitest';
+import type { Stored } from '../handler-api.ts';
+import { run, type Handlers, type Setup, type TestWorkload } from '../handlers-fixture.ts';
+import { ValuePrinter } from './readable.ts';
+import { formatStory } from './story-text.ts';
+
+const tables = { counts: { columns: { id: 'number', n: 'number' }, partitionKey: ['id'] } };
+
+/** Plays `before`, and then blames a read alone, as a workload does that cannot tell who is at fault. */
+async function tell(handlers: Handlers, before: (world: Stored) => Promise<unknown>, setup: Partial<Setup>) {
+  const workload: TestWorkload = (world) => {
+    let hasStarted = false;
+    async function play(): Promise<void> {
+      if (hasStarted) return;
+      hasStarted = true;
+      await before(world);
+      world.fail('wrong', 'Wrong.', [await world.call('read', {})]);
+    }
+    return { arrivals: { write: play } };
+  };
+  const result = await run({
+    parts: {},
+    handlers: () => handlers,
+    workload,
+    rates: { read: 0, write: 100 },
+    ...setup,
+  });
+  const story = result.handlers.stories[0]!;
+  return { ...story, opensOn: story.steps[story.decisive], text: formatStory(story).join('\n') };
+}
+
+test('a story has the request that wrote the bad value, with its row, and no bystander', async () => {
+  const handlers: Handlers = {
+    write: (row, { db }) => db.counts.put(row),
+    read: (_, { db }) => db.counts.get({ id: 1 }),
+  };
+  const writes = async (world: Stored) => {
+    for (const row of [
+      { id: 1, n: 5 },
+      { id: 1, n: -1 },
+      { id: 2, n: 7 },
+    ])
+      await world.call('write', row);
+  };
+  const { requests, opensOn } = await tell(handlers, writes, { parts: { db: { tables } } });
+  expect(requests.map(({ name }) => name)).toEqual(['write', 'read']);
+  expect(opensOn).toMatchObject({
+    request: 'A',
+    component: 'db',
+    rows: [{ name: 'counts 1', before: { n: '5' }, after: { n: '-1' }, isWrite: true }],
+  });
+});
+
+test('a story has the restart of a cache, and opens on the write that followed it', async () => {
+  const handlers: Handlers = {
+    write: (value, { cache }) => cache.prepend('list', value, { max: 5 }),
+    read: (_, { cache }) => cache.get('list'),
+  };
+  const writes = async (world: Stored) => {
+    await world.call('write', 'old');
+    await world.sleep(2_000);
+    for (const value of ['first', 'second']) await world.call('write', value);
+  };
+  const faults = [{ does: 'die', kind: 'cache', atMs: 200, forMs: 10 }];
+  const { text, opensOn } = await tell(handlers, writes, { parts: { cache: {} }, faults });
+  expect(text).toMatch(/! +cache: restarts[^]*'first'[^]*'second'/);
+  expect(opensOn?.code).toContain("'first'");
+});
+
+test('a story has a scheduled job that keeps conflicting, and the write that it conflicts with', async () => {
+  const handlers: Handlers = {
+    write: (_, { db }) => db.counts.increment({ id: 1 }, { n: 1 }),
+    read: (_, { db }) => db.counts.get({ id: 2 }),
+    queue: (_, { db }) =>
+      db.transaction(async (tx: Stored) => {
+        const row = await tx.counts.get({ id: 1 });
+        for (let id = 3; id < 10; id += 1) await tx.counts.get({ id });
+        await tx.counts.put({ id: 2, n: row?.n ?? 0 });
+      }),
+  };
+  const writes = async (world: Stored) => {
+    for (let count = 0; count < 200; count += 1) await world.call('write', {});
+  };
+  const parts = { db: { tables }, queue: { everyMs: 200, calls: [{ to: 'db' }] } };
+  const { requests, opensOn, text } = await tell(handlers, writes, { parts });
+  expect(requests).toContainEqual(expect.objectContaining({ name: 'queue', isJob: true }));
+  expect(text).toMatch(/conflicted with other requests 10 times/);
+  expect(text).toMatch(/db\.counts\.increment/);
+  expect(opensOn?.note).toMatch(/another request has changed what it read/);
+});
+
+test('times are on the clock of the story, and IDs are short', () => {
+  const origin = 1_768_478_400_000;
+  const printer = new ValuePrinter(origin);
+  const row = { id: '3f2a9c1e-0b7d-4e55-a1c3-9d8e7f6a5b4c/360p', until: origin + 3_120, cents: 1_250 };
+  expect(printer.print(row)).toBe("{ id: '3f2a…/360p', until: ‹at 3.12 s›, cents: 1250 }");
+});
+
+test('a wide row keeps the column that has changed', () => {
+  const before = { id: 1, a: 1, b: 1, c: 1, d: 1, e: 1, owner: 'ada' };
+  const access = { table: 'seats', key: { id: 1 }, before, after: { ...before, owner: 'ben' } };
+  expect(new ValuePrinter(1e12).row(access, true).after).toEqual({ a: '1', b: '1', c: '1', owner: "'ben'" });
+});
