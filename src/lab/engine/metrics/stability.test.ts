@@ -91,7 +91,7 @@ test('a backlog that stays is a miss, and one that drains slowly is not', () => 
 test('a request that a fault catches in progress is exempt, like those sent during the fault', () => {
   const slow = {
     clients: clients({ to: 'app', timeoutMs: 60_000 }, { perSecond: 100 }),
-    app: { kind: 'service', cores: 200, ms: 1_000, spread: 0, slots: 100_000 },
+    app: { kind: 'service', cores: 128, ms: 1_000, spread: 0, slots: 100_000 },
   };
   const faults = [{ part: 'app', does: 'die', atMs: 5_000, forMs: 100 }];
   const result = run(slow, { seconds: 10, faults, objective: { p99Ms: 2_000, errors: 0, recoverMs: 1_000 } });
