@@ -67,8 +67,8 @@ function copyChecked(value: unknown, limit: SizeLimit, depth: number): unknown {
     const inner: unknown = (value as typeof object)[key];
     if (key.length > 24) bytes += key.length;
     if (inner === undefined) continue;
-    // Assigning to this key would replace the prototype, unless the object has such a property of its own.
-    if (key === '__proto__') Object.defineProperty(object, key, ordinaryProperty);
+    // An assignment to `__proto__` would replace the prototype, and the sandbox has frozen `constructor` and the like.
+    if (key in object) Object.defineProperty(object, key, ordinaryProperty);
     object[key] = copyChecked(inner, limit, depth + 1);
   }
   return object;
