@@ -80,3 +80,36 @@ one-instance:
   scenario: machines-die
   from: objects-and-cdn
   parts: { api: { instances: 1 } }
+
+swallowed-write:
+  belief: A failed write should be logged, and should not fail the request.
+  scenario: every-fault
+  rule: same-text
+  from: metadata-row
+  handlers:
+    - replace: await objects.put(id, text);
+      with: await objects.put(id, text).catch(console.error);
+
+unchecked-id:
+  belief: Seven random characters give trillions of IDs, so two pastes never draw the same one.
+  scenario: every-fault
+  rule: same-text
+  from: objects-and-cdn
+  handlers:
+    - { replace: 'length: 12', with: 'length: 7' }
+
+scrambled-counter:
+  belief: Multiplying a counter by a large number makes its values impossible to guess.
+  scenario: every-fault
+  rule: short-link
+  from: metadata-row
+  parts:
+    db:
+      tables:
+        pastes: { columns: { id: string, expiresAt: number }, partitionKey: [id] }
+        counters: { columns: { name: string, last: number }, partitionKey: [name] }
+  handlers:
+    - replace: let id = randomId();
+      with: |-
+        const { last } = await db.counters.increment({ name: 'pastes' }, { last: 1 });
+        let id = ((BigInt(last) * 1_743_541_808_669n) % 36n ** 8n).toString(36).padStart(8, '0');

@@ -125,3 +125,11 @@ mark-before-import:
       with: |-
         const { version, from, transactions } = await bank.statement({ account });
         if (!(await cache.set(`${account} ${version}`, true, { ifAbsent: true }))) continue;
+
+month-without-year:
+  belief: The number of a month identifies its totals.
+  scenario: every-fault
+  from: stored-totals
+  handlers:
+    - { replace: 'return { user, month, totals };', with: 'return { user, month: month.slice(5), totals };' }
+    - { replace: 'db.months.get({ user, month })', with: 'db.months.get({ user, month: month.slice(5) })' }

@@ -308,14 +308,16 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   const look = (): Promise<void> => check(anna, months[1]);
   const first = (): Purchase => current.purchases[0] as Purchase;
 
-  /** Imports a posted and a pending purchase. From then on, statements cover a week. */
+  /** Imports a posted and a pending purchase, and one whose category Anna changes. From then on, statements cover a week. */
   async function open(): Promise<void> {
     buy(current, months[1], 13, false);
     buy(current, months[1], 14, true);
+    buy(savings, months[1], 12, false);
     for (const account of accounts.values()) await sync(account, 3_000);
     // A scheduled job imports the whole history first.
     await world.skip(0);
     from = weekAgo;
+    await recategorise(savings.purchases.at(-1));
   }
 
   /** The bank posts what is pending, with a tip, and adds a pending purchase. */

@@ -112,3 +112,12 @@ sum-the-sales:
           columns: { category: string, product: string, saleId: string, quantity: number }
           partitionKey: [category]
           sortKey: [product, saleId]
+
+short-memory:
+  belief: A sale is repeated within seconds, so its ID can be forgotten after a minute.
+  scenario: every-fault
+  rule: never-twice
+  from: sharded-counters
+  handlers:
+    - replace: tx.sales.insert({ category, saleId })
+      with: 'tx.sales.insert({ category, saleId }, { ttlMs: 60_000 })'

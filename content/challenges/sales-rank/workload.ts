@@ -234,6 +234,17 @@ const workload: Workload<Api> = (world) => {
         });
       },
     },
+    'A large batch is sent again': {
+      async play() {
+        const sales = Array.from({ length: 120 }, () => newSale(named('atlas'), 1));
+        for (let round = 0; round < 2; round += 1) {
+          await world.withBusyWorkers(500, () =>
+            Promise.all(sales.map((send, at) => world.sleep(3 * at).then(send))),
+          );
+          await world.sleep(maxAgeMs);
+        }
+      },
+    },
     'A sale is sent again an hour and many sales later': {
       async setup() {
         const send = newSale(named('atlas'), 7);

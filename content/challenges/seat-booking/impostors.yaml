@@ -101,3 +101,19 @@ no-recovery:
   rule: paid-once
   from: seat-rows
   parts: { queue: null }
+
+card-as-key:
+  belief: A card identifies a payment, so it can be the idempotency key.
+  scenario: every-fault
+  rule: paid-once
+  from: seat-rows
+  handlers:
+    - { replace: 'idempotencyKey: order', with: 'idempotencyKey: card' }
+
+repeated-hold-rewrites:
+  belief: A repeated hold can simply write its seats again.
+  scenario: every-fault
+  from: seat-rows
+  handlers:
+    - replace: if (taken.length > 0) return taken.every((row) => row.order === order);
+      with: if (taken.some((row) => row.order !== order)) return false;

@@ -101,3 +101,23 @@ rebuild-only-on-miss:
   handlers:
     - replace: list.some((entry) => Array.isArray(entry))
       with: list.length > 0
+
+first-thousand-follows:
+  belief: Nobody follows more than a thousand accounts, so a limit of 1,000 returns them all.
+  scenario: every-fault
+  rule: complete
+  from: cached-ids
+  handlers:
+    - replace: db.following.query({ user });
+      with: 'db.following.query({ user }, { limit: 1_000 });'
+    - replace: else await cache.prepend(keys, id, listLength);
+      with: 'else await cache.prepend(keys, id, { ...listLength, ifPresent: true });'
+
+return-in-batch:
+  belief: A worker is done when it meets a post that needs no copies.
+  scenario: every-fault
+  rule: complete
+  from: timeline-table
+  parts: { queue: { batch: 10 } }
+  handlers:
+    - { replace: 'author })) continue;', with: 'author })) return;' }

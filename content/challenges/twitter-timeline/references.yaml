@@ -5,7 +5,7 @@ timeline-table:
     users: { calls: [{ to: balancer }] }
     balancer: { calls: [{ to: api }] }
     api: { instances: 2, cores: 2, calls: [{ to: db }, { to: queue }] }
-    queue: { workers: 6, calls: [{ to: db }] }
+    queue: { workers: 6, tries: 10, calls: [{ to: db }] }
     db:
       shards: 3
       cores: 4
@@ -30,7 +30,7 @@ cached-ids:
     users: { calls: [{ to: balancer }] }
     balancer: { calls: [{ to: api }] }
     api: { instances: 2, cores: 2, calls: [{ to: db }, { to: cache }, { to: queue }] }
-    queue: { workers: 8, calls: [{ to: db }, { to: cache }] }
+    queue: { workers: 8, tries: 10, calls: [{ to: db }, { to: cache }] }
     cache: { nodes: 4 }
     db:
       shards: 3

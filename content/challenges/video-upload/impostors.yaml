@@ -131,3 +131,12 @@ shard-the-hot-row:
   parts: { db: { shards: 4, cores: 4 } }
   handlers:
     - { replace: cacheFor(60_000);, with: '' }
+
+filter-after-limit:
+  belief: Few uploads are abandoned, so the newest 100 rows of a channel have its ten newest videos.
+  scenario: every-fault
+  rule: never-lost
+  from: one-table
+  handlers:
+    - replace: "await db.videos.query({ channel, state: 'ready' }, newest)"
+      with: "(await db.videos.query({ channel }, { ...newest, limit: 100 })).filter(({ state }) => state === 'ready').slice(0, 10)"

@@ -65,6 +65,15 @@ test.concurrent.for([
   expect('failure' in result ? result.failure : result.missed[0]).toMatch(message as RegExp);
 });
 
+test.concurrent('work that nothing awaits may fail, unless its code has a mistake', async () => {
+  const starting = (body: string): string =>
+    reference.replace('let id = randomId();', `void (async () => { ${body} })(); let id = randomId();`);
+  expect(await run(starting("throw new Error('The log is full');"))).toMatchObject({ met: true });
+  expect(await run(starting('text.a.b;'))).toMatchObject({
+    failure: expect.stringContaining('no handler awaits'),
+  });
+});
+
 test.concurrent('nothing that a process can write to outlives it', async () => {
   const handlers = `const places = {
   globalThis: () => globalThis, math: () => Math, console: () => console, date: () => Date, crypto: () => crypto,

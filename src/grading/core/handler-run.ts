@@ -40,10 +40,7 @@ export async function runHandlersInSandbox(
     runtime,
     (event) => {
       if (event.type !== 'test-finished') return;
-      // A call that fails while nothing awaits it does not crash a service.
-      const failure = event.failures.find(
-        ({ kind, message }) => kind !== 'unhandled' || !message.includes('CallError'),
-      );
+      const [failure] = event.failures;
       const value = failure ? describe(failure) : (JSON.parse(event.value ?? '0') as Measurement | number);
       if (typeof value === 'number') return onProgress?.(value);
       outcome ??= value;

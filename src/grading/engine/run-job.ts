@@ -3,6 +3,7 @@ import * as kit from 'lockstep/kit';
 import { processError, startTests } from 'vitest/internal/browser';
 import type { RunnerTestSuite } from 'vitest';
 import { javascriptTag } from '../../domain/kata/core-tests.ts';
+import { isProgrammingError } from '../../domain/programming-error.ts';
 import type { Failure } from '../../domain/report.ts';
 import { chosenSeed } from '../../kit/chosen-seed.ts';
 import { earlyFailureHook } from '../../kit/early-failure.ts';
@@ -45,6 +46,8 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
       host.emit({ type: 'test-failing', id: stage.currentTest, failures });
   };
   host.onUnhandledError((error) => {
+    // A service goes on when work fails that none of its handlers awaits.
+    if (job.confined && !isProgrammingError(error)) return;
     if (stage?.unhandled.push(unhandledFailure(error, sources)) === 1)
       emitEarlyFailures([...stage.unhandled]);
   });

@@ -1,4 +1,5 @@
 /** The running system: the contents of its stores, and the processes that run its handlers. */
+import { isProgrammingError } from '../../domain/programming-error.ts';
 import { print } from '../../kit/print.ts';
 import type { Random } from '../../kit/random.ts';
 import { encodeFailure } from '../engine/core/failure.ts';
@@ -6,7 +7,8 @@ import type { ComponentState, Instance } from '../engine/core/state.ts';
 import { failures, Invocation, type Process, type RunState } from './invocation.ts';
 import type { Exports, RealmHost } from './realm.ts';
 import { destinationsOf } from './routes.ts';
-import { CacheClient, CacheNodes } from './stores/cache.ts';
+import { CacheNodes } from './stores/cache-nodes.ts';
+import { CacheClient } from './stores/cache.ts';
 import { Database } from './stores/database.ts';
 import { ObjectClient, objectLimit, Objects } from './stores/object-store.ts';
 import { DelayedMessages, mergeMessages, QueueClient } from './stores/queue.ts';
@@ -19,11 +21,6 @@ import type { Script, ThirdPartyMethod } from './workload.ts';
 
 type Method = ThirdPartyMethod<(input: unknown) => unknown>;
 type Connect = (invocation: Invocation) => object;
-
-/** Errors that no retry can fix. Any other exception only fails its request. */
-const isBug = (error: unknown): boolean =>
-  [TypeError, ReferenceError, RangeError, SyntaxError].some((kind) => error instanceof kind) ||
-  (error instanceof Error && error.name === 'InternalError'); // Firefox's stack overflow
 
 /** The chance that a fault crashes the handler that it has chosen after each further call. */
 const crashChance = 0.4;
@@ -133,7 +130,8 @@ export class Deployment {
       (reply) => invocation.isDead || (willCrash ? crash() : invocation.end(reply)),
       (error: unknown) => {
         if (invocation.isDead) return;
-        if (isBug(error) || !run.isLive) return run.stop(error, causes, handler, invocation.lastLine);
+        if (isProgrammingError(error) || !run.isLive)
+          return run.stop(error, causes, handler, invocation.lastLine);
         const failure = failures.get(error as object);
         if (failure === undefined) invocation.note(`throws ${print(error)}`, relevance.failed);
         invocation.end(failure ?? encodeFailure('error', component.index));

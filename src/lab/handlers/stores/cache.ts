@@ -8,8 +8,6 @@ import { conditionOf, limit, listIn, numberIn, sortedSetIn, valueIn } from './ca
 import { checkOptions, expectType, sealClient, types } from './options.ts';
 import { bytesOf, expectMember, expectScored, SortedSet } from './sorted-set.ts';
 
-export { CacheNodes } from './cache-nodes.ts';
-
 /** In units of the service time: each key of a batch after the first, and each member of a sorted set after the first. */
 export const keyCost = 0.1;
 const memberCost = 0.01;
