@@ -291,6 +291,17 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   });
 
   const stories: Record<string, Story> = {
+    'A section is put on sale': {
+      async play() {
+        await world.race(async () => {
+          for (let attempt = 0; attempt < 3 && blocks.length === 0; attempt += 1) {
+            const added = await world.call('addSection', section.id);
+            if (added.ok) blocks.push(section);
+            await world.sleep(world.graceMs);
+          }
+        });
+      },
+    },
     'Two fans want the same seat': {
       setup: sellOneSection,
       play: () =>
