@@ -1,3 +1,5 @@
+import { installPortableMethods } from './portable-methods.ts';
+
 /**
  * Freezes the language's built-ins, so that learner code cannot change what the suites and assertions rely
  * on: `Array.prototype.push = …` throws a `TypeError`. This is the method of Hardened JavaScript
@@ -13,8 +15,9 @@ export function harden(withFetchTypes: boolean): void {
   const frozen = new Set<object>();
   const { roots, lockedNames } = builtIns(withFetchTypes);
   lockStackTraces();
+  installPortableMethods();
   for (const sample of functionKinds) guardConstructor(Object.getPrototypeOf(sample) as object, roots);
-  for (const prototype of overridablePrototypes()) enableOverride(prototype);
+  for (const prototype of overridablePrototypes()) enableOverride(prototype, roots);
   for (const root of roots) freezeDeep(root, frozen);
   for (const name of lockedNames) lockGlobal(name);
 }
@@ -108,11 +111,13 @@ function overridablePrototypes(): object[] {
  * Turns data properties into accessors whose setter defines an own property on the inheriting object.
  * Otherwise a frozen prototype would make every such assignment throw (the "override mistake").
  */
-function enableOverride(prototype: object): void {
+function enableOverride(prototype: object, roots: unknown[]): void {
   for (const key of Reflect.ownKeys(prototype)) {
     const descriptor = Reflect.getOwnPropertyDescriptor(prototype, key);
     if (!descriptor?.configurable || !descriptor.writable || !('value' in descriptor)) continue;
     const { value } = descriptor as { value: unknown };
+    // `freezeDeep` does not look behind a getter.
+    roots.push(value);
     Reflect.defineProperty(prototype, key, {
       configurable: false,
       enumerable: descriptor.enumerable ?? false,

@@ -22,12 +22,14 @@ import { createDetailsReader } from './failure-details.ts';
 import { confine } from './harden.ts';
 import type { EngineHost, PythonSession } from './host.ts';
 import { compileConfined, evaluateModule, type Builtins, type ModuleEnvironment } from './modules.ts';
+import { setPortableMethods } from './portable-methods.ts';
 import { createRunner, withMissingExport } from './runner.ts';
 import type { StageRun } from './runner.ts';
 import { provideState, runnerConfig } from './vitest-state.ts';
 
 /** Captured before any learner code is loaded. */
 const { setInterval, clearInterval } = globalThis;
+const now = performance.now.bind(performance);
 
 /**
  * Hardens this sandbox and runs a job in it. After a learner's job the sandbox must be discarded. Stages run
@@ -71,6 +73,7 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
   host.harden(job.stages.some(({ code }) => usesFetchTypes.test(code)));
   if (job.python) python = await host.startPython?.(job, host.compile);
   confine(job.confined === true || python !== undefined);
+  setPortableMethods(job.confined === true);
   const restoreGlobals = snapshotGlobals();
   host.emit({ type: 'ready' });
   const heartbeat = setInterval(() => host.emit({ type: 'idle' }), idleIntervalMs);
@@ -122,7 +125,10 @@ function prepareStage(
 ): StageRun {
   const standIns = program ? { [standInPackage]: program.exports } : python?.packages;
   const confined = job.confined && {
-    'lockstep/confined': { compile: (path: string) => compileConfined(plain, path) },
+    'lockstep/confined': {
+      compile: (path: string) => compileConfined(plain, path),
+      restartTimeLimit: createRestarter(job, host, () => stage.currentTest),
+    },
   };
   const plain: ModuleEnvironment = {
     modules: job.modules,
@@ -154,6 +160,24 @@ function prepareStage(
     unhandled: [],
   };
   return stage;
+}
+
+/**
+ * Returns a function that gives the running test its whole time limit again, by announcing the test anew. A suite that
+ * calls it between steps is stopped only if a single step is too long, however many there are. It is cheap to call.
+ */
+function createRestarter(
+  { limits }: Job,
+  host: EngineHost,
+  currentTest: () => string | undefined,
+): () => void {
+  let last = now();
+  return () => {
+    const id = currentTest();
+    if (id === undefined || now() - last < idleIntervalMs) return;
+    last = now();
+    host.emit({ type: 'test-started', id, limitMs: limits.testMs });
+  };
 }
 
 /** Resolves to whether the stage's core tests passed. */

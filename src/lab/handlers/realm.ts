@@ -1,9 +1,13 @@
 /**
  * The globals of the learner's handlers. Each process has its own, so processes share no memory. Time and randomness are
- * the simulation's, so every run is the same.
+ * the simulation's, and the zone and the locale are fixed, so every run is the same. `globals/declarations.ts` has the types.
  */
 import { print } from '../../kit/print.ts';
 import type { Random } from '../../kit/random.ts';
+import { createCrypto, hashString } from './globals/crypto.ts';
+import { cloneWithDates, createDate } from './globals/date.ts';
+import { unavailable } from './globals/declarations.ts';
+import { createIntl } from './globals/intl.ts';
 import { lineTag } from './trail.ts';
 import { UsageError } from './values.ts';
 
@@ -18,18 +22,35 @@ export interface RealmHost {
 }
 
 /** The sandbox has frozen these, and has taken `Function` and its kin from `constructor`. */
-const sharedNames =
-  `Object Array Number Boolean String Symbol BigInt JSON Reflect Proxy Promise Iterator Map Set WeakMap
-  WeakSet RegExp Intl Error AggregateError RangeError ReferenceError SyntaxError TypeError ArrayBuffer DataView Int8Array
-  Uint8Array Int16Array Uint16Array Int32Array Uint32Array BigInt64Array BigUint64Array Float32Array Float64Array isFinite
-  isNaN parseFloat parseInt decodeURI decodeURIComponent encodeURI encodeURIComponent structuredClone URL URLSearchParams
-  TextEncoder TextDecoder undefined NaN Infinity`.split(/\s+/);
+const builtInNames =
+  `Object Array Number Boolean String Symbol BigInt JSON Reflect Proxy Promise Iterator Map Set WeakMap WeakSet RegExp
+  Error AggregateError EvalError RangeError ReferenceError SyntaxError TypeError URIError ArrayBuffer DataView Int8Array
+  Uint8Array Uint8ClampedArray Int16Array Uint16Array Int32Array Uint32Array BigInt64Array BigUint64Array Float32Array
+  Float64Array isFinite isNaN parseFloat parseInt decodeURI decodeURIComponent encodeURI encodeURIComponent escape
+  unescape URL URLSearchParams TextEncoder TextDecoder undefined NaN Infinity`.split(/\s+/);
 
-const missing: Record<string, string> = {
-  setInterval: 'give a queue a schedule, or call `setTimeout` again',
-  fetch: 'call a third party through its component',
-  require: 'handlers are one file, and import nothing',
-};
+/** A function that only says what to do instead. */
+function refusal(name: string, advice: string): object {
+  function refuse(): never {
+    throw new UsageError(`\`${name}\` is not available: ${advice}.`);
+  }
+  // For `value instanceof Function`. A prototype of its own could also carry data between processes.
+  refuse.prototype = Function.prototype;
+  return Object.freeze(refuse);
+}
+
+/** No choice of TypeScript's libraries leaves out `eval` and `Function`, so they cannot be errors in the editor. */
+const evaluationAdvice = 'handlers cannot run text as code';
+const refused = { ...unavailable, eval: evaluationAdvice, Function: evaluationAdvice };
+
+/** All processes share these, so they are frozen. */
+const sharedGlobals: Exports = Object.fromEntries([
+  ...builtInNames.map((name) => [name, Reflect.get(globalThis, name)]),
+  ...Object.entries(refused).map(([name, advice]) => [name, refusal(name, advice)]),
+  ['hashString', hashString],
+  ['btoa', Object.freeze((text: string) => btoa(text))],
+  ['atob', Object.freeze((text: string) => atob(text))],
+]);
 
 /** Evaluates the handlers with these globals, and returns their exports. */
 export type Instantiate = (globals: object) => Exports;
@@ -46,43 +67,47 @@ export function clearSharedState(): void {
 }
 
 function createGlobals({ now, random, log, onCall, setTimer }: RealmHost): Exports {
-  const globals = Object.create(null) as Exports;
-  for (const name of sharedNames) globals[name] = Reflect.get(globalThis, name);
-  for (const [name, advice] of Object.entries(missing)) {
-    globals[name] = (): never => {
-      throw new UsageError(`\`${name}\` is not available: ${advice}.`);
-    };
-  }
-  const hex = (digits: number): string => random.uint32().toString(16).padStart(8, '0').slice(0, digits);
   const write = (...values: unknown[]): void =>
     log(values.map((value) => (typeof value === 'string' ? value : print(value))).join(' '));
-  const timers = new Set<number>();
-  let lastTimer = 0;
-  return Object.assign(globals, {
-    globalThis: globals,
-    [lineTag]: (line: number, ...args: unknown[]) => (onCall(line), args),
+  const date = createDate(now);
+  const globals: Exports = {
+    __proto__: null,
+    ...sharedGlobals,
+    ...createTimers(setTimer),
     Math: Object.create(Math, { random: { value: () => random.float() } }) as object,
-    Date: class extends Date {
-      constructor(...args: unknown[]) {
-        super(...((args.length > 0 ? args : [now()]) as [number]));
-      }
-      static override now = (): number => Math.floor(now());
-    },
+    Date: date,
+    Intl: createIntl(now),
+    structuredClone: (value: unknown) => cloneWithDates(value, date.prototype),
     performance: { now: () => now() },
-    crypto: {
-      randomUUID: () => `${hex(8)}-${hex(4)}-4${hex(3)}-a${hex(3)}-${hex(8)}${hex(4)}`,
-      getRandomValues: (array: Uint32Array) => (array.set(array.map(() => random.uint32())), array),
-    },
-    btoa: (text: string) => btoa(text),
-    atob: (text: string) => atob(text),
+    crypto: createCrypto(random),
     console: { log: write, info: write, debug: write, warn: write, error: write },
-    setTimeout: (run: (...args: unknown[]) => void, ms = 0, ...args: unknown[]) => {
+  };
+  globals['globalThis'] = globals;
+  globals[lineTag] = (line: number, ...args: unknown[]): unknown[] => {
+    onCall(line);
+    return args;
+  };
+  return globals;
+}
+
+function createTimers(setTimer: RealmHost['setTimer']): Exports {
+  const pending = new Set<number>();
+  let lastId = 0;
+  return {
+    setTimeout(run: (...args: unknown[]) => void, ms = 0, ...args: unknown[]): number {
       if (typeof run !== 'function') throw new UsageError('`setTimeout` needs a function.');
-      const id = (lastTimer += 1);
-      timers.add(id);
-      setTimer(Math.max(1, Number(ms) || 0), () => timers.delete(id) && run(...args));
+      lastId += 1;
+      const id = lastId;
+      pending.add(id);
+      setTimer(Math.max(1, Number(ms) || 0), () => pending.delete(id) && run(...args));
       return id;
     },
-    clearTimeout: (id: number) => void timers.delete(id),
-  });
+    clearTimeout(id: number): void {
+      pending.delete(id);
+    },
+    queueMicrotask(run: () => void): void {
+      if (typeof run !== 'function') throw new UsageError('`queueMicrotask` needs a function.');
+      void Promise.resolve().then(() => run());
+    },
+  };
 }

@@ -1,0 +1,71 @@
+import ts from 'typescript';
+import { expect, test } from 'vitest';
+import { lineTag } from '../trail.ts';
+import { handlerGlobals, unavailable } from './declarations.ts';
+import { newGlobals } from './globals-fixture.ts';
+
+const file = '/globals.ts';
+const options = { lib: handlerGlobals.lib, target: ts.ScriptTarget.ES2023, types: [], strict: true };
+const host = ts.createCompilerHost(options);
+const { readFile } = host;
+host.readFile = (path) => (path === file ? handlerGlobals.declarations : readFile(path));
+const program = ts.createProgram([file], options, host);
+const checker = program.getTypeChecker();
+const source = program.getSourceFile(file) as ts.SourceFile;
+const declared = checker.getSymbolsInScope(source, ts.SymbolFlags.Value);
+const globals = newGlobals() as Record<string, object>;
+
+const membersOf = (type: ts.Type): string[] =>
+  type
+    .getProperties()
+    .filter(({ flags, name }) => !(flags & ts.SymbolFlags.Optional) && !name.startsWith('__@'))
+    .map(({ name }) => name);
+
+test('the declarations compile', () => {
+  const problems = [
+    ...program.getOptionsDiagnostics(),
+    ...program.getGlobalDiagnostics(),
+    ...program.getSyntacticDiagnostics(source),
+    ...program.getSemanticDiagnostics(source),
+  ];
+  expect(problems.map(({ messageText }) => messageText)).toEqual([]);
+});
+
+test('the globals that type-check are those that exist', () => {
+  // `Iterator` has no type, because older browsers lack it.
+  const untyped = [lineTag, 'Iterator'];
+  expect([...declared.map(({ name }) => name), ...untyped].sort()).toEqual(Object.keys(globals).sort());
+});
+
+test('every member of a global that type-checks exists', () => {
+  const missing: string[] = [];
+  const check = (path: string, type: ts.Type, value: object): void => {
+    for (const name of membersOf(type)) {
+      if (!(name in value)) missing.push(`${path}.${name}`);
+      const member = checker.getTypeOfSymbol(type.getProperty(name) as ts.Symbol);
+      if (['prototype', 'subtle'].includes(name) || path === 'Intl')
+        check(`${path}.${name}`, member, Reflect.get(value, name) as object);
+    }
+  };
+  for (const symbol of declared) {
+    const value = globals[symbol.name];
+    if (typeof value === 'object' || typeof value === 'function')
+      check(symbol.name, checker.getTypeOfSymbol(symbol), value);
+  }
+  // These are properties of each instance.
+  expect(missing.sort()).toEqual([
+    'AggregateError.prototype.errors',
+    'Function.prototype.prototype',
+    'RegExp.prototype.lastIndex',
+  ]);
+});
+
+test.for([...Object.keys(unavailable), 'eval', 'Function'])('`%s` says that it is not available', (name) => {
+  expect(globals[name]).toThrow(`\`${name}\` is not available: `);
+});
+
+test('the editor’s own TypeScript has each library', async () => {
+  const path = 'monaco-editor/languages/features/typescript/lib/lib.index';
+  const { libFileSet } = (await import(path)) as { libFileSet: Record<string, boolean> };
+  expect(handlerGlobals.lib.filter((name) => !libFileSet[name])).toEqual([]);
+});
