@@ -14,3 +14,13 @@ it('checks the workload, and each reference against its own tables', { timeout: 
     expect.stringMatching(/^the handlers of `rows:7`: Property 'posts' does not exist/),
   ]);
 });
+
+it('gives a reference the globals of handlers, and no others', { timeout: 30_000 }, async () => {
+  const used = 'db.likes.query({ post: hashString(String(new AbortController())) + fetch() })';
+  const edits = { 'references.yaml': ['db.likes.query({ post })', used] } as const;
+  const problems = checkHandlerTypes(await loadChallenge('likes', await copyExample(edits, 'handlers')));
+  expect(problems).toEqual([
+    expect.stringContaining("Cannot find name 'AbortController'"),
+    expect.stringContaining('call a third party through its component'),
+  ]);
+});

@@ -1,19 +1,27 @@
 import { readFileSync } from 'node:fs';
 import { toPosixPath } from '../../domain/text.ts';
 import { designTypesFile, handlerTypes } from '../../lab/challenge/handler-types.ts';
+import { handlerGlobals } from '../../lab/handlers/globals/declarations.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { checkSources, type VirtualFile } from '../kata/rules/typecheck.ts';
 
 /** Type-checks the workload, and each reference's handlers against its own design, as the editor does. */
 export function checkHandlerTypes({ dir, challenge, references }: LoadedChallenge): string[] {
-  const sources = new Map<string, VirtualFile>();
-  const put = (path: string, label: string, text = readFileSync(`${dir}/${path}`, 'utf8')): void =>
-    void sources.set(toPosixPath(`${dir}/${path}`), { text, label });
-  for (const file of ['api.ts', 'workload.ts']) put(file, `\`${file}`);
+  const pathOf = (file: string): string => toPosixPath(`${dir}/${file}`);
+  const workload = new Map<string, VirtualFile>();
+  for (const file of ['api.ts', 'workload.ts'])
+    workload.set(pathOf(file), { text: readFileSync(pathOf(file), 'utf8'), label: `\`${file}` });
+
+  // Handlers have other globals than the workload, so they are a program of their own.
+  const designs = new Map<string, VirtualFile>();
+  const put = (file: string, label: string, text: string): void => {
+    designs.set(pathOf(file), { text, label });
+  };
+  put('globals.d.ts', '`globals.d.ts', handlerGlobals.declarations);
   for (const { name, parts, handlers = '' } of references) {
-    put(`${name}/api.ts`, '`api.ts', challenge.handlers?.api);
+    put(`${name}/api.ts`, '`api.ts', challenge.handlers?.api ?? '');
     put(`${name}/${designTypesFile}`, `the types of \`${name}`, handlerTypes(challenge, parts));
     put(`${name}/handlers.ts`, `the handlers of \`${name}`, handlers);
   }
-  return checkSources(sources);
+  return [...new Set([...checkSources(workload), ...checkSources(designs, handlerGlobals.lib)])];
 }

@@ -28,8 +28,8 @@ export const compilerOptions = {
 };
 
 /** Applies to all editors on the page. */
-export function configureCompiler(defaults: Defaults): void {
-  const options: Record<string, unknown> = compilerOptions;
+export function configureCompiler(defaults: Defaults, lib: readonly string[] = compilerOptions.lib): void {
+  const options: Record<string, unknown> = { ...compilerOptions, lib };
   defaults.setCompilerOptions(options as Parameters<Defaults['setCompilerOptions']>[0]);
   // Tests import the code under test, so the compiler needs every file, not only the open one.
   defaults.setEagerModelSync(true);

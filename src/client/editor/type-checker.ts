@@ -1,4 +1,11 @@
 import type { typescriptDefaults } from 'monaco-editor/languages/features/typescript/register';
+import { configureCompiler } from './compiler-options.ts';
+
+/** The globals of a runtime: the files of TypeScript's libraries, and the text of further declarations. */
+export interface Globals {
+  lib: readonly string[];
+  declarations: string;
+}
 
 /** Controls the diagnostics of all editors on the page. */
 export interface TypeChecker {
@@ -6,6 +13,8 @@ export interface TypeChecker {
   recheck(): void;
   /** Syntax errors are always shown. */
   showTypeErrors(isOn: boolean): void;
+  /** Replaces a Worker's globals. Call it before the first editor is created, or the compiler restarts. */
+  setGlobals(globals: Globals): void;
 }
 
 /** Monaco's setters for options restart the compiler's Worker, which takes seconds, so this avoids them. */
@@ -24,6 +33,11 @@ export function createTypeChecker(defaults: typeof typescriptDefaults): TypeChec
       options.noSemanticValidation = !isOn;
       options.noSuggestionDiagnostics = !isOn;
       recheck();
+    },
+    setGlobals({ lib, declarations }) {
+      if (defaults.getCompilerOptions()['lib'] === lib) return;
+      configureCompiler(defaults, lib);
+      defaults.addExtraLib(declarations, 'file:///globals.d.ts');
     },
   };
 }

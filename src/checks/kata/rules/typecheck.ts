@@ -47,9 +47,10 @@ export interface VirtualFile {
 export const checkTypes = (kata: LoadedKata, hidden: Files): string[] =>
   checkSources(layOutWorkspaces(kata, hidden));
 
-export function checkSources(sources: ReadonlyMap<string, VirtualFile>): string[] {
+/** `lib` names the files of TypeScript's libraries, and so the globals. */
+export function checkSources(sources: ReadonlyMap<string, VirtualFile>, lib = options.lib): string[] {
   const paths = [...sources].filter(([, { isCopy }]) => !isCopy).map(([path]) => path);
-  const program = ts.createProgram(paths, options, createHost(sources));
+  const program = ts.createProgram(paths, { ...options, lib }, createHost(sources));
   const problems = paths.flatMap((path) => {
     const file = program.getSourceFile(path);
     const diagnostics = file
