@@ -1,0 +1,23 @@
+import { expect, test } from '@playwright/test';
+import { openDesignFile } from '../support/challenge-page.ts';
+import { openEditor } from '../support/design-editor.ts';
+import { allAsExpected, portableDesign } from '../support/portable-handlers.ts';
+
+// One is behind UTC and one ahead. Turkish has its own alphabet, capitals and decimal comma.
+const computers = [
+  { timezoneId: 'America/Los_Angeles', locale: 'tr-TR' },
+  { timezoneId: 'Pacific/Auckland', locale: 'ar-EG' },
+];
+
+for (const computer of computers) {
+  test.describe(() => {
+    test.use(computer);
+    test(`handlers run in UTC and en-US on a computer in ${computer.timezoneId} and ${computer.locale}`, async ({
+      page,
+    }) => {
+      await openEditor(page, '/challenges/pastebin/');
+      await openDesignFile(page, portableDesign);
+      await expect(page.getByRole('region', { name: 'Result' })).toContainText(allAsExpected);
+    });
+  });
+}
