@@ -9,7 +9,7 @@ const expected: Record<string, string> = {
   'Date() === String(new Date(Date.now()))': 'true',
   'new Date(0).toLocaleString()': '1/1/1970, 12:00:00 AM',
   "new Date(0).toLocaleString('default', { month: 'long' })": 'January',
-  "new Date(0).toLocaleDateString('en-CA')": '1970-01-01',
+  "new Date(0).toLocaleDateString('sv')": '1970-01-01',
   '[new Date(0), 1234.5, 1000n].toLocaleString()': '1/1/1970, 12:00:00 AM,1,234.5,1,000',
   'new Float64Array([1234.5]).toLocaleString()': '1,234.5',
   'new Intl.DateTimeFormat().format() === new Date().toLocaleDateString()': 'true',
