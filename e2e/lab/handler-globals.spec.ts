@@ -21,3 +21,13 @@ for (const computer of computers) {
     });
   });
 }
+
+test('the editor of handlers knows their globals, and no others', async ({ page }) => {
+  const problem = page.getByRole('region', { name: 'Code' }).getByRole('status');
+  const handlers = `const id = hashString(new URL('https://a.example').host) + performance.now();
+void crypto.subtle.digest('SHA-256', new TextEncoder().encode([id].toSorted().join()));
+void fetch('https://a.example');`;
+  await openEditor(page, '/challenges/pastebin/');
+  await openDesignFile(page, JSON.stringify({ parts: { users: {} }, handlers }));
+  await expect(problem).toContainText(/Line 3:[^]*call a third party through its component/);
+});

@@ -5,7 +5,7 @@ import { tagCalls } from '../compile/tag-calls.ts';
 import { grade } from './grade.ts';
 import type { Runtime, StageSuite } from './runtime.ts';
 
-/** A slice takes a fraction of a second, so only a loop reaches this limit. */
+/** `testMs` starts again after each event of the simulation, so only a loop reaches it. */
 const limits = { testMs: 3_000, suiteMs: 120_000, memoryMb: 1_024 };
 
 /** Why a run has no result, as a sentence, and the line of the handlers that caused it, if one did. */
@@ -61,8 +61,9 @@ const { maxSlices, runHandlers } = load((module, exports) => {${engine}
 });
 const workload = load((module, exports) => {${run.program?.workload}
 }).default;
-const handlers = require('lockstep/confined').compile('${handlersFile}');
-const run = runHandlers(${JSON.stringify(run)}, { handlers, workload });
+const { compile, restartTimeLimit } = require('lockstep/confined');
+const handlers = compile('${handlersFile}');
+const run = runHandlers(${JSON.stringify(run)}, { handlers, workload, onStep: restartTimeLimit });
 for (let slice = 0; slice <= maxSlices; slice += 1) {
   require('vitest').it(String(slice), async ({ task }) => {
     task.meta.value = JSON.stringify((await run.next()).value);
@@ -72,6 +73,8 @@ for (let slice = 0; slice <= maxSlices; slice += 1) {
 
 function describe(failure: Failure | undefined): HandlerFailure {
   const { kind, message = 'The run has no result.', location } = failure ?? {};
+  if (kind === 'timeout' && message.includes('exceeded its time limit'))
+    return { failure: 'The handlers computed for minutes in total: make them do less for each request.' };
   if (kind === 'timeout')
     return {
       failure: 'A handler computed for several seconds without waiting for a call: look for an endless loop.',

@@ -34,6 +34,8 @@ const defaultSettleMs = 3_000;
 export interface Code {
   handlers: Instantiate;
   workload: Workload<Record<string, (input: unknown) => unknown>>;
+  /** Called after each event, to show that no handler is in a loop. */
+  onStep?: () => void;
 }
 
 /** One history of a search: the title of its story, and its faults. */
@@ -44,6 +46,7 @@ export interface History {
 
 export class HandlerRun {
   readonly #config: RunConfig;
+  readonly #onStep: Code['onStep'];
   readonly #state: RunState;
   readonly #run: Run & { dispatcher: HandlerDispatcher };
   readonly #instant = new InstantNetwork();
@@ -79,6 +82,7 @@ export class HandlerRun {
       },
     };
     this.#config = config;
+    this.#onStep = code.onStep;
     this.#state = state;
     this.#users = new Users(state, sim.operations);
     const handlerRandom = new HandlerRandom(rng.fork('handlers'));
@@ -254,6 +258,7 @@ export class HandlerRun {
     do {
       if (state.needsMicrotasks) await runMicrotasks(state);
       clearSharedState();
+      this.#onStep?.();
       state.meter.work += 1;
       if (!state.meter.isExhausted && state.meter.startSlice()) yield progress();
     } while (!this.#isOver && step());

@@ -2,7 +2,7 @@ const workPerSlice = 6_000;
 
 /**
  * Counts work, which grows with the real time that a run has taken, but is the same on every machine. A run pauses after
- * each slice of it, so that the watchdog can tell a long run from a loop.
+ * each slice of it, to report its progress.
  */
 export class WorkMeter {
   work = 0;

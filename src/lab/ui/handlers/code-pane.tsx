@@ -9,6 +9,7 @@ import { createWorkspaceEditor, type WorkspaceEditor } from '../../../client/edi
 import { useLazy } from '../../../client/loading/use-lazy.ts';
 import { designTypesFile, handlerTypes } from '../../challenge/handler-types.ts';
 import type { Challenge, Parts } from '../../challenge/schema.ts';
+import { handlerGlobals } from '../../handlers/globals/declarations.ts';
 import handlerApi from '../../handlers/handler-api.ts?raw';
 import { handlersFile } from '../../handlers/trail.ts';
 
@@ -48,6 +49,7 @@ export function CodePane({ challenge, parts, code, onChange, reference, fault, j
   useEffect(() => watchTypeCheckerError(setTrouble), []);
   useEffect(() => {
     if (!loaded || !code || !host.current) return undefined;
+    loaded.typeChecker.setGlobals(handlerGlobals);
     const created = createWorkspaceEditor(host.current, {
       // The pane is mounted again when the window becomes narrow, before the earlier models are disposed of.
       root: `handlers/${String(performance.now())}`,
