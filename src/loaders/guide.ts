@@ -22,6 +22,7 @@ const order = [
   'figures-and-widgets',
   'challenges',
   'challenges-with-handlers',
+  'searching-for-faults',
   'lab-reference',
   'writing-lessons',
   'a-course-of-your-own',

@@ -16,7 +16,7 @@ export async function newChallenge(slug: string, hasHandlers = false): Promise<s
   3. references.yaml   at least two different designs that pass
   4. impostors.yaml    plausible designs, each with the scenario that must catch it
   5. brief.mdx hints.md solution.md   the situation, step-by-step hints, and the commentary
-${hasHandlers ? '  6. api.ts handlers.ts workload.ts   the API, the starting handlers, and the users with their checks\n' : ''}
+${hasHandlers ? '  6. api.ts handlers.ts workload.ts   the API, the starting handlers, and the users with their stories and checks\n' : ''}
 The ${hasHandlers ? 'guide’s “Challenges with handlers” explains' : 'comments in each file explain'} more. Check the challenge as you go:
 
   npm run challenge -- check ${slug}

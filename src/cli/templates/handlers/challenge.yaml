@@ -16,6 +16,7 @@ handlers:
   stages:
     - { id: correct, title: Make it correct, about: Count each like once., scenarios: [launch] }
     - { id: scale, title: Scale it, about: Serve the full traffic within the budget., scenarios: [normal] }
+    - { id: faults, title: Survive every fault, about: Any call can fail., scenarios: [every-fault] }
 components:
   users:
     kind: clients

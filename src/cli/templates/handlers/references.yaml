@@ -1,6 +1,6 @@
 counter:
   title: A counter for each post
-  about: A row for each like detects a repeat, and an atomic increment keeps the count.
+  about: A row for each like detects a repeat, and the same transaction increments the count.
   parts:
     users: { calls: [{ to: api }] }
     api: { calls: [{ to: db }] }
@@ -13,6 +13,3 @@ rows:
   about: Without a counter, a like is one write, but a count reads every like of the post.
   from: counter
   parts: { db: { tables: { likes: *likes } } }
-  handlers:
-    - { replace: 'await db.posts.increment({ post }, { likes: 1 })', with: return }
-    - { replace: 'db.posts.get({ post }))?.likes ?? 0', with: 'db.likes.query({ post })).length' }

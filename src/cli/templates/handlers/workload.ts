@@ -1,4 +1,4 @@
-import type { Exchange, Workload } from 'lockstep/lab';
+import { longHistory, type Exchange, type Workload } from 'lockstep/lab';
 import type { Api } from './api.ts';
 
 export default ((world) => {
@@ -11,7 +11,7 @@ export default ((world) => {
     const usersIn = (some: typeof likes): number => new Set(some.map(({ user }) => user)).size;
     // A request that failed may have taken effect.
     const [min, max] = [usersIn(all.filter(({ sent }) => sent.ok)), usersIn(all)];
-    if (read.ok && read.output >= min && read.output <= max) return;
+    if (!read.ok || (read.output >= min && read.output <= max)) return;
     const evidence = [...all.map(({ sent }) => sent), read];
     world.fail('counted-once', `The count of post ${post} must be ${min}, but is ${read.output}.`, evidence);
   }
@@ -19,6 +19,22 @@ export default ((world) => {
     arrivals: {
       like: (post) => Promise.all([like(post), like(post)]),
       count: (post) => world.call('count', { post }),
+    },
+    stories: {
+      'Two users like a post': {
+        async play() {
+          await world.race(
+            () => like(1, 1),
+            () => like(1, 2),
+          );
+          await check(1);
+        },
+      },
+      'A post has many likes': {
+        async setup() {
+          for (let user = 0; user < longHistory; user += 1) await like(1, user);
+        },
+      },
     },
     audit: () => Promise.all([...new Set(likes.map(({ post }) => post))].map(check)),
   };

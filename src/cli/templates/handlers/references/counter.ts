@@ -2,7 +2,9 @@ import type { Handlers } from './design';
 
 export default {
   async like({ post, user }, { db }) {
-    if (await db.likes.insert({ post, user })) await db.posts.increment({ post }, { likes: 1 });
+    await db.transaction(async (tx) => {
+      if (await tx.likes.insert({ post, user })) await tx.posts.increment({ post }, { likes: 1 });
+    });
   },
   count: async ({ post }, { db }) => (await db.posts.get({ post }))?.likes ?? 0,
 } satisfies Handlers;
