@@ -38,6 +38,12 @@ test('a challenge is failed, replayed and solved by keyboard, and survives a rel
   await expect(verdicts(page)).toContainText(failed.scenarios[1]?.missed[0] ?? 'a miss');
   await expect(verdicts(page)).toContainText('The CPU utilisation of Database is 100 % from 2 s to 12 s.');
 
+  // The diagram shows the scenario that failed, and the normal load does not pass for a success.
+  await expect(result(page)).toContainText(/The front page.*Bottleneck: Database/);
+  await expect(component(page, 'Database')).toHaveAccessibleName(/bottleneck/);
+  await button(page, 'Show: Normal load').press('Enter');
+  await expect(result(page)).toContainText('The design passes here, but not in “The front page”.');
+
   await button(page, 'Replay The front page').press('Enter');
   await expect(result(page)).toContainText(/Replay: The front page.*Database/);
   await expect(page.getByRole('list', { name: 'Faults' })).toHaveText('surge from 2 s to 12 s');

@@ -1,7 +1,13 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { emptyResults } from '../../src/client/storage/records.ts';
+import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { axeViolations } from '../support/axe.ts';
 import { submitButton, verdictTitle } from '../support/challenge-page.ts';
-import { component, connection, openEditor, paletteItem } from '../support/design-editor.ts';
+import { component, connection, drag, openEditor, paletteItem } from '../support/design-editor.ts';
+import { putRecords } from '../support/stored-data.ts';
+
+const { challenge } = await loadChallenge('pastebin');
+const stages = challenge.handlers?.stages ?? [];
 
 /** Replaces the line of the code that has this text, as a learner would. */
 async function retype(page: Page, text: string, line: string): Promise<void> {
@@ -10,6 +16,8 @@ async function retype(page: Page, text: string, line: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+Shift+Enter');
   await page.keyboard.insertText(line);
 }
+
+const topOf = async (target: Locator): Promise<number | undefined> => (await target.boundingBox())?.y;
 
 test('the first stage of Pastebin is solved from the empty canvas, and survives a loop and a reload', async ({
   page,
@@ -41,10 +49,37 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
 
   await submitButton(page).click();
   await expect(verdictTitle(page)).toHaveText('Stage 1 is not passed yet');
-  const story = verdict.getByRole('list', { name: 'What happened' }).first();
-  await expect(story).toContainText(/db\.pastes\.insert.*view\(.*→ null/);
+  const story = page.getByRole('tabpanel', { name: 'Story' });
+  const steps = story.getByRole('listbox', { name: 'What happened' });
+  const currentStep = steps.getByRole('option', { selected: true });
+  await expect(story.getByRole('heading')).toBeFocused();
+  await expect(story.getByText('Broken invariant')).toBeInViewport();
+  await expect(steps).toContainText(/db\.pastes\.insert.*view\(.*null/);
+  await expect(currentStep).toContainText('decisive');
+  await expect(currentStep).toBeInViewport({ ratio: 0.99 });
   expect(await axeViolations(page)).toEqual([]);
-  await story.getByRole('button', { name: /^line/ }).first().click();
+
+  // Stepping shows the step's line, takes no focus and blames no line.
+  await steps.press('Home');
+  await expect(code.locator('.step-line')).toHaveCount(0);
+  await steps.press('ArrowDown');
+  await expect(currentStep).toContainText('db.pastes.insert');
+  await expect
+    .poll(() => topOf(code.locator('.step-line')))
+    .toBe(await topOf(code.locator('.view-line', { hasText: 'db.pastes.insert' })));
+  await expect(steps).toBeFocused();
+  await expect(code).not.toContainText('at fault');
+
+  // The settings leave the verdict whole.
+  await story.getByRole('button', { name: 'Show the diagram' }).click();
+  await expect(result).toContainText('An invariant is broken.');
+  const wholeVerdict = await verdict.boundingBox();
+  await component(page, 'Database').click();
+  await expect(page.getByLabel('New table')).toBeVisible();
+  expect(await verdict.boundingBox()).toEqual(wholeVerdict);
+  await verdict.getByRole('button', { name: 'Show the story' }).first().click();
+  await steps.getByRole('option', { name: 'db.pastes.insert' }).first().click();
+  await story.getByRole('button', { name: /^Edit line/ }).click();
   await expect(code.getByRole('textbox')).toBeFocused();
 
   await retype(page, 'Find the paste', 'while (true);');
@@ -52,7 +87,7 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await retype(page, 'while (true)', 'const paste = await db.pastes.get({ id });');
   await retype(page, 'return null', 'return paste && paste.expiresAt > Date.now() ? paste.text : null;');
   await submitButton(page).press('Enter');
-  await expect(verdictTitle(page)).toHaveText('Stage 1 of 3 passed');
+  await expect(verdictTitle(page)).toHaveText(`Stage 1 of ${String(stages.length)} passed`);
 
   await page.reload();
   await expect(component(page, 'Database')).toContainText('db.pastes (id)');
@@ -60,4 +95,30 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await expect(page.locator('.stages [open]')).toContainText('Scale it');
   await page.goto('/progress/');
   await expect(page.locator('[data-challenge="challenges/pastebin"]')).not.toContainText('solved');
+});
+
+test('the panes can be resized and are remembered, and a new stage does not take away a mark', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('/challenges/');
+  const passed = [...stages.slice(0, -1).map(({ id }) => `stage:${id}`), 'solved'];
+  await putRecords(page, { results: { ...emptyResults('challenges/pastebin'), passed } });
+  await openEditor(page, '/challenges/pastebin/');
+  await expect(page.locator('.challenge-marks')).toHaveText(
+    `solved · stage ${String(stages.length)} not passed yet`,
+  );
+  await expect(page.locator('.stages [open]')).toContainText(stages.at(-1)?.title ?? 'the last stage');
+
+  const code = page.getByRole('region', { name: 'Code' });
+  const codeWidth = async (): Promise<number> => (await code.boundingBox())?.width ?? 0;
+  const initialWidth = await codeWidth();
+  expect((await code.boundingBox())?.height).toBeGreaterThan(580);
+  await drag(page.getByRole('separator', { name: 'Left edge of the code' }), { x: 273, y: 400 });
+  await page.getByRole('separator', { name: 'Left edge of the side panel' }).press('ArrowLeft');
+  // From 27 % to 20 % of the window, and from 74 % to 72 %.
+  const widened = initialWidth + 0.05 * 1366;
+  await expect.poll(codeWidth).toBeCloseTo(widened, -1);
+  await page.reload();
+  await expect.poll(codeWidth).toBeCloseTo(widened, -1);
 });

@@ -41,10 +41,10 @@ export async function drag(source: Locator, target: Locator | { x: number; y: nu
   await mouse.up();
 }
 
-/** Types a value into a field of the side panel, and commits it. */
+/** Types a value into a field of the side panel or the settings, and commits it. */
 export async function setField(page: Page, label: string, value: string): Promise<void> {
   const field = page
-    .locator('.de-panel')
+    .locator('.de-panel, .de-inspector')
     .getByRole('spinbutton', { name: new RegExp(`^${label}`) })
     .first();
   await field.fill(value);

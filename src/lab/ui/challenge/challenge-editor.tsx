@@ -1,30 +1,26 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { countStages, formatChallengeMarks } from '../../../domain/course/challenge.ts';
-import { admit, findBrokenRules } from '../../challenge/admit.ts';
-import { dollars } from '../../challenge/describe.ts';
-import { findBypasses } from '../../challenge/evasions.ts';
-import { normalScenario, scenarioRun } from '../../challenge/judge.ts';
 import type { Reference, Scenario } from '../../challenge/schema.ts';
-import { findOrderViolations } from '../../challenge/write-order.ts';
+import type { HandlerStory } from '../../model/handler-findings.ts';
 import { appliesTo } from '../../model/lab-kata.ts';
 import { DesignEditor } from '../editor/design-editor.tsx';
 import { inspectSheet } from '../editor/sheet/inspect.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
-import type { PriceOverride } from '../knobs.ts';
 import { LearnerCodePicker } from '../learner-code-picker.tsx';
-import { useRun } from '../runner/use-run.ts';
 import { useLearnerKatas } from '../use-learner-katas.ts';
-import { restrictionOf, sheetOf, sizeProblem, withPhysics } from './challenge-sheet.ts';
+import { restrictionOf, sheetOf, withPhysics } from './challenge-sheet.ts';
 import { DesignHistory } from './design-history.tsx';
 import { MarkNotice, Notice } from './notices.tsx';
 import type { ChallengePage } from './page-data.ts';
 import { SolutionPanel } from './solution-panel.tsx';
 import { useDesignFiles } from './use-design-files.tsx';
+import { decidingStory, useOpenStory } from './use-open-story.ts';
 import { useSavedDesign, useSettled } from './use-saved-design.ts';
+import { useShownRun } from './use-shown-run.ts';
 import { useSubmission } from './use-submission.ts';
-import { VerdictPanel } from './verdict-panel.tsx';
+import { headingOf, VerdictPanel } from './verdict-panel.tsx';
 import '../lab-figure.css';
 import './challenge.css';
 
@@ -54,50 +50,53 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
   const handlers = kit && (reference?.handlers ?? ownHandlers);
   const stages = challenge.handlers?.stages ?? [];
   const passed = countStages(saved.marks);
-  const opening = reference || passed > 0 ? undefined : page.opening;
   const code = useMemo(() => kit?.supportFor(challenge), []);
   const effective = useMemo(() => (written: Sheet) => withPhysics(challenge, written), []);
-  const { design, unfinished } = useMemo(() => inspectSheet(effective(sheet)), [sheet]);
-  const [problem] = useMemo(
-    () => (kit ? (admit(challenge, sheet.parts).problems ?? []) : findBrokenRules(challenge, sheet.parts)),
-    [sheet],
-  );
-  const brokenRule = problem ?? sizeProblem(challenge, { ...sheet, handlers });
-  const evasion = useMemo(
-    () => findBypasses(challenge, design)[0] ?? findOrderViolations(challenge, design)[0]?.text,
-    [design],
-  );
-  const own = useLearnerKatas(page.katas, design, chosenKatas);
-
-  // A replay, and any run with handlers, shows the submission's own result. After an edit, the scenario runs again with the changed design.
-  const isSubmitted = (parts: Sheet['parts']): boolean =>
-    JSON.stringify([parts, own.running.map(({ slug }) => slug), handlers]) ===
+  const inspection = useMemo(() => inspectSheet(effective(sheet)), [sheet]);
+  const own = useLearnerKatas(page.katas, inspection.design, chosenKatas);
+  const isSubmitted =
+    JSON.stringify([sheet.parts, own.running.map(({ slug }) => slug), handlers]) ===
     JSON.stringify([submission?.sheet.parts, submission?.own, submission?.sheet.handlers]);
-  const onCanvas = replayed?.id ?? (kit && (opening?.id ?? 'normal'));
-  const judged = isSubmitted(sheet.parts)
-    ? submission?.finished.find(({ id }) => id === onCanvas)?.result
-    : undefined;
-  const config = useMemo(
-    () => scenarioRun(challenge, design, replayed ?? opening ?? normalScenario(challenge), { handlers }),
-    [design, replayed, opening, handlers],
-  );
-  const prices = useMemo(() => Object.entries(challenge.prices) as PriceOverride[], []);
-  const paused = !saved.code || judged !== undefined || (unfinished ?? brokenRule) !== undefined;
   const isJudging = submission !== undefined && !submission.verdict;
-  const run = kit
-    ? kit.useHandlerRun(config, paused || isJudging)
-    : useRun({ ...config, own, prices, paused }, undefined);
+  const { run, scenario } = useShownRun({
+    page,
+    kit,
+    sheet,
+    inspection,
+    handlers,
+    own,
+    submission: reference ? undefined : submission,
+    isSubmitted,
+    isPaused: !saved.code || (kit !== undefined && isJudging),
+    replayed,
+    opening: reference || passed > 0 ? undefined : page.opening,
+  });
+
+  const story = useOpenStory(submission, tab, setTab);
+  const isStoryShown = story.opened !== undefined && tab === 'story';
+  const storyLine = story.opened?.story.steps[story.position]?.line;
+  const lineInCode = kit?.followLine(storyLine, story.opened?.handlers ?? '', handlers ?? '');
+  // Typing moves the line, but only a step may scroll to it.
+  const current = useMemo(
+    () => (isStoryShown ? { line: lineInCode } : undefined),
+    [isStoryShown, story.opened, story.position],
+  );
   const [jump, setJump] = useState<{ line: number }>();
-  const followLine = ({ target }: MouseEvent): void => {
+  const followLink = ({ target }: MouseEvent): void => {
     const line = Number((target as HTMLElement).dataset.line);
     if (line) setJump({ line });
     if (line && document.getElementById('de-panel-code')) setTab('code');
   };
-  const shown = judged ? { measured: judged } : { ...run, failure: brokenRule ?? run.failure };
-  const failed = isSubmitted(sheet.parts) && submission?.finished.find(({ state }) => state !== 'passed');
-  const live = (run.busy && !judged) || brokenRule ? undefined : kit?.faultOf(shown.measured, run.failure);
-  const fault = failed && !live?.line ? kit?.faultOf(failed.result, failed.missed[0]) : live;
-  const pane = { challenge, fault, jump, parts: sheet.parts, reference: reference?.handlers };
+  const mark = run.busy ? undefined : kit?.markOf(run.measured, run.failure);
+  const pane = { challenge, mark, current, jump, parts: sheet.parts, reference: reference?.handlers };
+  const openLiveStory = (chosen: HandlerStory): void => {
+    if (run.measured) story.open({ story: chosen, result: run.measured, scenario, handlers });
+  };
+  const explain = (): void => {
+    const broken = run.measured && decidingStory(run.measured);
+    if (broken) openLiveStory(broken);
+    else setTab('analysis');
+  };
 
   const replace: typeof saved.replace = (next, reason) => {
     setReference(undefined);
@@ -112,12 +111,29 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
     void submit(own);
   };
   useEffect(() => (isJudging ? document.getElementById('verdict-title')?.focus() : undefined), [isJudging]);
-  const marks =
-    formatChallengeMarks(saved.marks) || (kit && `stage ${String(passed + 1)} of ${String(stages.length)}`);
-  const loadTitle = opening?.title ?? `Normal load · budget ${dollars(challenge.budget)}`;
+  const solved = formatChallengeMarks(saved.marks);
+  const marks = solved || (kit && `stage ${String(passed + 1)} of ${String(stages.length)}`);
+  const handlerLayout = isStoryShown ? 'story' : 'code';
+  const storyTab = kit &&
+    story.opened && {
+      id: 'story',
+      title: 'Story',
+      content: isStoryShown && (
+        <kit.StoryPanel
+          challenge={challenge}
+          opened={story.opened}
+          heading={story.opened.isOfVerdict ? headingOf(submission, stages.length) : undefined}
+          isOutdated={story.opened.handlers !== handlers}
+          position={story.position}
+          line={lineInCode}
+          onMove={story.move}
+          onClose={story.close}
+        />
+      ),
+    };
 
   return (
-    <div class="challenge" onClick={followLine}>
+    <div class="challenge" onClick={followLink}>
       <DesignEditor
         sheet={sheet}
         onChange={reference ? undefined : saved.edit}
@@ -126,27 +142,20 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
         effective={effective}
         restriction={restrictionOf(challenge, sheet)}
         code={code}
-        run={{
-          ...shown,
-          onExplain: kit && (() => setTab('analysis')),
-          title: replayed ? `Replay: ${replayed.title} · cost at this load` : loadTitle,
-          replay: replayed?.id,
-          design: config.design,
-          met: replayed
-            ? { verdict: 'The objective is met in this scenario.' }
-            : {
-                verdict: evasion
-                  ? 'This design cannot pass.'
-                  : `The objective is met at ${opening ? 'this' : 'the normal'} load.`,
-                next: evasion ?? 'Submit runs the hidden scenarios.',
-              },
-          formatCost: dollars,
-        }}
+        run={{ ...run, onExplain: kit && explain }}
         isOwn={(component) => own.running.some((kata) => appliesTo(kata, component))}
         heading={
           <>
             <h1>{challenge.title}</h1>
-            {marks && <p class="challenge-marks">{marks}</p>}
+            {marks && (
+              <p class="challenge-marks">
+                {marks}
+                {/* A stage may have been added since the learner solved the challenge. */}
+                {solved && passed < stages.length && (
+                  <span class="soft"> · stage {passed + 1} not passed yet</span>
+                )}
+              </p>
+            )}
           </>
         }
         actions={
@@ -168,7 +177,7 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
         }
         menu={files.menu}
         codePane={kit && <kit.CodePane {...pane} code={saved.code && saved.handlers} onChange={saved.type} />}
-        findings={shown.measured && kit?.analysis(shown.measured)}
+        findings={run.measured && kit?.analysis(run.measured, openLiveStory)}
         runControls={<LearnerCodePicker own={own} onChange={setChosenKatas} />}
         notices={
           <div class="challenge-notices" role="status">
@@ -193,7 +202,9 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
         }
         tab={tab}
         onTab={setTab}
-        needsPanel={isJudging || (kit && tab === 'analysis')}
+        layout={kit ? handlerLayout : 'challenge'}
+        keepsPanel={isStoryShown || (tab === 'verdict' && submission !== undefined)}
+        needsPanel={isJudging || isStoryShown || (kit && tab === 'analysis')}
         tabs={[
           { id: 'brief', title: 'Brief', content: [kit?.stageList(stages, passed), children] },
           {
@@ -204,9 +215,10 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
                 <VerdictPanel
                   page={page}
                   submission={submission}
-                  isOutdated={!reference && !isSubmitted(sheet.parts)}
+                  isOutdated={!reference && !isSubmitted}
                   replayed={replayed}
                   onReplay={setReplayed}
+                  onStory={story.openOfVerdict}
                   kit={kit}
                 />
                 <SolutionPanel
@@ -223,6 +235,7 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
               </div>
             ),
           },
+          ...(storyTab ? [storyTab] : []),
         ]}
       />
     </div>

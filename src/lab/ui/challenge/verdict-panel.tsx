@@ -5,6 +5,8 @@ import { describeCost, dollars, optimisedCost } from '../../challenge/describe.t
 import type { ScenarioVerdict } from '../../challenge/judge.ts';
 import type { Scenario, Stage } from '../../challenge/schema.ts';
 import type { Measurement } from '../../engine/measure.ts';
+import type { HandlerStory } from '../../model/handler-findings.ts';
+import { describeSearch } from '../../model/search-summary.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import { withoutStories } from '../results/verdict.ts';
 import type { ChallengePage } from './page-data.ts';
@@ -18,6 +20,7 @@ interface VerdictPanelProps {
   /** The scenario on the canvas. */
   replayed: Scenario | undefined;
   onReplay: (scenario: Scenario | undefined) => void;
+  onStory: (scenario: Scenario, result: Measurement, story: HandlerStory) => void;
   kit: HandlerKit | undefined;
 }
 
@@ -29,7 +32,7 @@ const states = {
   waiting: 'not run yet',
 };
 
-function headingOf(submission: Submission | undefined, stages: number): string {
+export function headingOf(submission: Submission | undefined, stages: number): string {
   if (!submission) return 'Not submitted yet';
   if (!submission.verdict) return 'Judging…';
   const { state, marks } = submission.verdict;
@@ -42,7 +45,8 @@ function headingOf(submission: Submission | undefined, stages: number): string {
 }
 
 /** The verdict on the last submission: each scenario, the cost, and what to do next. */
-export function VerdictPanel({ page, submission, isOutdated, replayed, onReplay, kit }: VerdictPanelProps) {
+export function VerdictPanel(props: VerdictPanelProps) {
+  const { page, submission, isOutdated, replayed, onReplay, onStory, kit } = props;
   const { challenge } = page;
   const { verdict, scenarios = [], finished = [], progress = {}, note } = submission ?? {};
   const stages = challenge.handlers?.stages ?? [];
@@ -53,6 +57,7 @@ export function VerdictPanel({ page, submission, isOutdated, replayed, onReplay,
   const isAdvance = verdict !== undefined && passed > countStages(submission?.earlier ?? []);
   const isSolved = verdict?.marks.includes('solved') ?? false;
   const next = isSolved && page.next.find(({ track }) => track === undefined || track === chosenTrack.read());
+  const searches = finished.flatMap(({ result }) => result?.handlers?.search ?? []);
   const isOverBudget = (verdict?.cost ?? 0) > challenge.budget;
   const list = (stage?: Stage, has = (id: string) => stage?.scenarios.includes(id) ?? true) => (
     <ul class="challenge-scenarios" aria-label="Scenarios">
@@ -65,7 +70,9 @@ export function VerdictPanel({ page, submission, isOutdated, replayed, onReplay,
             verdict={verdictOn(scenario.id)}
             isReplayed={replayed?.id === scenario.id}
             isWaiting={kit !== undefined && !(scenario.id in progress)}
+            progress={progress[scenario.id]}
             onReplay={onReplay}
+            onStory={onStory}
             kit={kit}
           />
         ))}
@@ -92,6 +99,7 @@ export function VerdictPanel({ page, submission, isOutdated, replayed, onReplay,
       >
         {headingOf(submission, stages.length)}
       </h2>
+      {isSolved && searches.map((search, index) => <p key={index}>{describeSearch(search)}</p>)}
       {next && (
         <p>
           <a class={next.track ? 'button button-main' : 'button'} href={next.href}>
@@ -130,25 +138,31 @@ function ItemHeading({ title, state }: { title: string; state: keyof typeof stat
   );
 }
 
-interface ScenarioItemProps extends Pick<VerdictPanelProps, 'onReplay' | 'kit'> {
+interface ScenarioItemProps extends Pick<VerdictPanelProps, 'onReplay' | 'onStory' | 'kit'> {
   scenario: Scenario;
   verdict: ScenarioVerdict<Measurement> | undefined;
   isReplayed: boolean;
   isWaiting: boolean;
+  /** The share of its run that is done, if the run reports that. */
+  progress: number | undefined;
 }
 
 /** An overloaded design misses most objectives for one reason. The analysis has them all. */
 const maxMisses = 3;
 
-function ScenarioItem({ scenario, verdict, isReplayed, isWaiting, onReplay, kit }: ScenarioItemProps) {
+function ScenarioItem(props: ScenarioItemProps) {
+  const { scenario, verdict, isReplayed, isWaiting, progress, onReplay, onStory, kit } = props;
   const { state = isWaiting ? 'waiting' : 'running', result } = verdict ?? {};
   const { why } = scenario;
+  const search = result?.handlers?.search;
   const missed = withoutStories(verdict?.missed ?? [], result);
   // While the learner edits handlers, the normal traffic may run at a lower load.
   const isHidden = scenario.id !== 'normal' || kit !== undefined;
   return (
     <li>
       <ItemHeading title={scenario.title} state={state} />
+      {!verdict && progress !== undefined && <progress aria-label={scenario.title} value={progress} />}
+      {search && <p>{describeSearch(search)}</p>}
       {missed.length > 0 && (
         <ul>
           {missed.slice(0, maxMisses).map((text) => (
@@ -158,7 +172,7 @@ function ScenarioItem({ scenario, verdict, isReplayed, isWaiting, onReplay, kit 
         </ul>
       )}
       {state === 'failed' && result?.gives && !missed.includes(result.gives.how) && <p>{result.gives.how}</p>}
-      {state === 'failed' && result && kit?.stories(result)}
+      {state === 'failed' && result && kit?.stories(result, (story) => onStory(scenario, result, story))}
       {state === 'failed' && !(kit && scenario.id === 'normal') && <p>{kit?.message(why) ?? why}</p>}
       {result && result.moments.length > 0 && isHidden && (
         <button

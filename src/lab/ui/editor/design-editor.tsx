@@ -9,12 +9,14 @@ import { RunPlots } from '../results/run-plots.tsx';
 import { Canvas } from './canvas/canvas.tsx';
 import type { DiagramPaper } from './canvas/diagram-paper.ts';
 import { annotate, drawDesign } from './canvas/drawing.ts';
+import { markFaults } from './canvas/fault-marks.ts';
 import { InlineField } from './canvas/inline-field.tsx';
 import { IconButton, Menu } from './controls.tsx';
 import type { DesignEditorProps, PanelTab } from './editor-props.ts';
 import { listTitles } from './group-edits.ts';
 import { kindIcons } from './icons.ts';
 import { Palette } from './palette.tsx';
+import { PaneSplitters } from './pane-splitters.tsx';
 import { Introduction, SettingsPanel } from './panel/settings-panel.tsx';
 import { RunSummary } from './run-summary.tsx';
 import { isNote, noteLimits, unusedNoteId } from './sheet/notes.ts';
@@ -34,9 +36,12 @@ const jumpTargets = {
 
 /** The full-window editor: a palette, a canvas, the result of a run, and a side panel. */
 export function DesignEditor(props: DesignEditorProps) {
-  const { sheet, onChange, historyKey = '', run, tabs: hostTabs = [], codePane } = props;
+  const { sheet, onChange, historyKey = '', run, tabs: hostTabs = [], codePane, layout = 'sheet' } = props;
   const root = useRef<HTMLDivElement>(null);
   const isNarrow = useIsNarrow();
+  // The splitters read storage, so they are not part of the built page.
+  const [isMounted, setMounted] = useState(false);
+  useLayoutEffect(() => setMounted(true), []);
   const hasRoomForPlots = !isNarrow && !codePane;
   const [paper, setPaper] = useState<DiagramPaper>();
   const [ownTab, setOwnTab] = useState<string>();
@@ -80,13 +85,9 @@ export function DesignEditor(props: DesignEditorProps) {
       ),
     [design, isNarrow, sheet.layout, sheet.notes],
   );
-  const drawing = annotate(
-    placed,
-    isEditable,
-    measured?.stoppedEarly ? undefined : measured,
-    moment,
-    props.isOwn,
-  );
+  const hasMetrics = !measured?.stoppedEarly && !measured?.handlers?.search;
+  const annotated = annotate(placed, isEditable, hasMetrics ? measured : undefined, moment, props.isOwn);
+  const drawing = markFaults(annotated, measured?.handlers?.stories[0]);
 
   const unreached = placed.components.filter(({ isUnreached }) => isUnreached).map(({ id }) => id);
 
@@ -115,6 +116,7 @@ export function DesignEditor(props: DesignEditorProps) {
 
   // A change can remove the control that made it.
   const hasSelection = selection !== undefined || editing.group.length > 0;
+  const showsSettings = !isNarrow && hasSelection;
   const hadFocus = root.current?.contains(document.activeElement);
   useLayoutEffect(() => {
     if (!hadFocus || document.activeElement !== document.body) return;
@@ -176,13 +178,15 @@ export function DesignEditor(props: DesignEditorProps) {
   };
   /** Escape leads back to the diagram from the palette and the panel. */
   const onKeyDown = ({ key, target }: KeyboardEvent): void => {
-    if (key === 'Escape' && (target as Element).closest('.de-palette, .de-panel')) paper?.focus(selection);
+    if (key === 'Escape' && (target as Element).closest('.de-palette, .de-panel, .de-inspector'))
+      paper?.focus(selection);
   };
 
   return (
     <div
       class={codePane ? 'de has-code' : 'de'}
       ref={root}
+      data-layout={layout}
       data-panel={isPanelOpen ? 'open' : 'closed'}
       onKeyDown={onKeyDown}
     >
@@ -267,7 +271,9 @@ export function DesignEditor(props: DesignEditorProps) {
         <RunSummary run={run} design={shownRun.design} unfinished={unfinished} />
         {hasRoomForPlots && timeline}
       </section>
-      <div class="de-panel">
+      {showsSettings && props.keepsPanel && inspector}
+      {!isNarrow && isMounted && <PaneSplitters layout={layout} frame={root} />}
+      <div class="de-panel" id="de-panel">
         <div class="de-tabs needs-script">
           <Tabs
             label="Side panel"
@@ -294,7 +300,7 @@ export function DesignEditor(props: DesignEditorProps) {
             {typeof content === 'function' ? content(editing) : content}
           </div>
         ))}
-        {!isNarrow && hasSelection && inspector}
+        {showsSettings && !props.keepsPanel && inspector}
       </div>
     </div>
   );

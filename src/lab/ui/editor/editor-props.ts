@@ -4,6 +4,7 @@ import type { Component } from '../../model/components.ts';
 import type { Design } from '../../model/design.ts';
 import type { Sheet } from './sheet/sheet-link.ts';
 import type { CodeSupport, Editing } from './editing.ts';
+import type { PaneLayout } from './pane-splitters.tsx';
 import type { Restriction } from './restriction.ts';
 
 /** The run whose result the editor shows. */
@@ -12,9 +13,13 @@ export interface ShownRun {
   measured: Measurement | undefined;
   /** Whether a newer result is pending. */
   busy?: boolean;
+  /** The share of a long run that is done. */
+  progress?: number | undefined;
   /** Why there is no result. */
   failure?: string | undefined;
   title?: string | undefined;
+  /** Offered beside the title, to choose another run. */
+  alternative?: MenuEntry | undefined;
   /** Offered if the objective is missed. */
   onExplain?: (() => void) | undefined;
   /** Each new value starts a replay of the run. */
@@ -24,9 +29,10 @@ export interface ShownRun {
   /** The design that was run, if it differs from the one in the editor. */
   design?: Design | undefined;
   /** What to say if the objective is met, where this run is only a part of the task. */
-  met?: { verdict: string; next?: string };
+  met?: { verdict: string; next?: string; isFailure?: boolean };
   /** By default, a cost has two significant digits, like every measurement. */
   formatCost?: (dollars: number) => string;
+  costLabel?: string | undefined;
 }
 
 export interface PanelTab {
@@ -71,6 +77,10 @@ export interface DesignEditorProps {
   tabs?: readonly PanelTab[];
   tab?: string;
   onTab?: (id: string) => void;
+  /** Decides the panes and their widths. By default, `sheet`. */
+  layout?: PaneLayout;
+  /** Whether the settings of the selection open outside the side panel, so that its tab stays whole. */
+  keepsPanel?: boolean;
   /** When this becomes true, the selection is cleared, so that the tab has the whole panel. */
   needsPanel?: boolean | undefined;
   /** Whether a component runs the learner's code. */

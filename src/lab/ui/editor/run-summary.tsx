@@ -18,15 +18,24 @@ export function RunSummary({ run, design, unfinished }: RunSummaryProps) {
   const problem = unfinished ?? run.failure;
   const measured = problem === undefined ? run.measured : undefined;
   const met = measured?.met ? run.met : undefined;
-  const { formatCost = formatDollars } = run;
+  const { formatCost = formatDollars, costLabel = 'monthly cost' } = run;
   return (
     <div class="de-summary">
-      {run.title !== undefined && <p class="de-run-title">{run.title}</p>}
-      {run.onExplain && measured?.met === false && <Button onPress={run.onExplain}>Explain</Button>}
+      {run.title !== undefined && (
+        <p class="de-run-title">
+          <span>{run.title}</span>
+          {run.alternative && (
+            <Button label={`Show: ${run.alternative.label}`} onPress={run.alternative.run}>
+              {run.alternative.label}
+            </Button>
+          )}
+          {run.onExplain && measured?.met === false && <Button onPress={run.onExplain}>Explain</Button>}
+        </p>
+      )}
       <p class="de-verdict" aria-live={run.busy ? 'off' : 'polite'}>
         {measured ? (
           <>
-            <strong class={measured.met ? 'is-met' : 'is-missed'}>
+            <strong class={measured.met && !met?.isFailure ? 'is-met' : 'is-missed'}>
               {met?.verdict ?? verdict(design, measured)}
             </strong>{' '}
             <InlineCode
@@ -47,13 +56,14 @@ export function RunSummary({ run, design, unfinished }: RunSummaryProps) {
           </strong>
         )}
       </p>
+      {!measured && run.progress !== undefined && <progress aria-label="Simulation" value={run.progress} />}
       {measured && measured.moments.length > 0 && (
         <Readouts
           values={[
             ['goodput', formatRate(measured.goodput)],
             ['p99', measured.latencyMs.max > 0 ? formatMs(measured.latencyMs.p99) : '–'],
             ['error rate', formatShare(measured.errors)],
-            ['monthly cost', formatCost(measured.cost)],
+            [costLabel, formatCost(measured.cost)],
           ]}
         />
       )}

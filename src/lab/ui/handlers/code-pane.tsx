@@ -12,6 +12,7 @@ import type { Challenge, Parts } from '../../challenge/schema.ts';
 import { handlerGlobals } from '../../handlers/globals/declarations.ts';
 import handlerApi from '../../handlers/handler-api.ts?raw';
 import { handlersFile } from '../../handlers/trail.ts';
+import type { LineMark } from './code-lines.ts';
 
 interface CodePaneProps {
   challenge: Challenge;
@@ -21,8 +22,9 @@ interface CodePaneProps {
   onChange: (code: string) => void;
   /** The handlers of a reference, which are shown instead. */
   reference: string | undefined;
-  /** The line at fault, and why. */
-  fault: { text: string; line?: number | undefined } | undefined;
+  mark: LineMark | undefined;
+  /** The line of the story's current step. Each new value scrolls to it. */
+  current: { line: number | undefined } | undefined;
   /** Each new value moves the caret. */
   jump: { line: number } | undefined;
 }
@@ -30,7 +32,16 @@ interface CodePaneProps {
 const referenceFile = 'reference.ts';
 
 /** The editor of `handlers.ts`, typed from the design. */
-export function CodePane({ challenge, parts, code, onChange, reference, fault, jump }: CodePaneProps) {
+export function CodePane({
+  challenge,
+  parts,
+  code,
+  onChange,
+  reference,
+  mark,
+  current,
+  jump,
+}: CodePaneProps) {
   const host = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<WorkspaceEditor>();
   const [problems, setProblems] = useState<readonly Diagnostic[]>([]);
@@ -64,12 +75,13 @@ export function CodePane({ challenge, parts, code, onChange, reference, fault, j
     return () => void created.then((started) => started.dispose());
   }, [loaded, code]);
   useEffect(() => (editor?.setFiles(files()), editor?.show(path)), [editor, code?.value, reference, types]);
-  const marks = fault?.line ? [{ path, line: fault.line, note: 'at fault', message: fault.text }] : [];
-  useEffect(() => editor?.markFailures(marks), [editor, fault?.line, fault?.text]);
+  const marks = mark ? [{ path, ...mark }] : [];
+  useEffect(() => editor?.markFailures(marks), [editor, mark?.line, mark?.message]);
+  useEffect(() => editor?.markCurrentLine(current?.line), [editor, current]);
   useEffect(() => jump && editor?.reveal(path, jump.line, 1), [editor, jump]);
   const first = problems.find((problem) => problem.path === path);
   return (
-    <section class="code-pane needs-script" aria-label="Code">
+    <section class="code-pane needs-script" id="de-code" aria-label="Code">
       <p class="code-bar">
         <strong>{reference === undefined ? handlersFile : 'The reference’s handlers, read-only'}</strong>
         <span>{leaveEditorHint}</span>

@@ -3,11 +3,13 @@ import { rulesOf } from '../../challenge/rules.ts';
 import type { Challenge } from '../../challenge/schema.ts';
 import { codeName } from '../../handlers/values.ts';
 import type { CodeSupport } from '../editor/editing.ts';
+import { followLine, markOf } from './code-lines.ts';
 import { CodePane } from './code-pane.tsx';
 import * as findings from './findings.tsx';
 import { backEnds, plainWiring } from './plain-wiring.ts';
 import * as running from './run-handlers.ts';
 import { stageList } from './stages.tsx';
+import { StoryPanel } from './story/story-panel.tsx';
 import { TableEditor } from './table-editor.tsx';
 
 const supportFor = (challenge: Challenge): CodeSupport => ({
@@ -22,5 +24,14 @@ const supportFor = (challenge: Challenge): CodeSupport => ({
   },
 });
 
-export const kit = { ...findings, ...running, supportFor, stageList, CodePane };
+export const kit = {
+  ...findings,
+  ...running,
+  supportFor,
+  stageList,
+  followLine,
+  markOf,
+  CodePane,
+  StoryPanel,
+};
 export type HandlerKit = typeof kit;

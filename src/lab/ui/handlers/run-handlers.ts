@@ -22,27 +22,45 @@ export const loadRunner = once(async () => {
 });
 
 const pauseMs = 300;
+const progressSteps = 10;
 
 /** Runs a design with handlers once it has stopped changing. A change cancels the run before it. */
-export function useHandlerRun(run: RunConfig, isPaused: boolean): RunState<undefined> {
+export function useHandlerRun(
+  run: RunConfig,
+  isPaused: boolean,
+): RunState<undefined> & { progress?: number | undefined } {
   const key = JSON.stringify(run);
   const [last, setLast] = useState<{ key?: string; measured?: Measurement; failure?: string }>({});
+  const [progress, setProgress] = useState<number>();
   useEffect(() => {
     if (isPaused || key === last.key) return undefined;
     const controller = new AbortController();
     const [{ signal }, onError] = [controller, (failure: string) => setLast({ failure })];
+    const onProgress = (share: number): void => {
+      // Each new value renders the whole editor again.
+      if (!signal.aborted) setProgress(Math.round(share * progressSteps) / progressSteps);
+    };
     const start = async (): Promise<void> => {
       const end = await (
         await loadWithRetry('The simulation', loadRunner, onError, signal)
-      )?.(run, { signal });
+      )?.(run, { signal, onProgress });
       if (end && !signal.aborted) setLast('failure' in end ? { key, ...end } : { key, measured: end });
     };
     const timer = setTimeout(() => void start(), pauseMs);
-    return () => (clearTimeout(timer), controller.abort());
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+      setProgress(undefined);
+    };
   }, [key, isPaused]);
   const isStale = last.key !== undefined && key !== last.key;
   // A run takes seconds, and the result of other code would contradict the learner for that long.
   return isStale
-    ? { measured: undefined, busy: !isPaused, failure: undefined }
-    : { measured: last.measured, busy: false, failure: last.failure };
+    ? { measured: undefined, busy: !isPaused, failure: undefined, progress }
+    : {
+        measured: last.measured,
+        busy: false,
+        failure: last.failure,
+        progress: last.key === undefined ? progress : undefined,
+      };
 }

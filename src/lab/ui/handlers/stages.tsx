@@ -10,7 +10,8 @@ export function stageList(stages: readonly Stage[], passed: number, more?: (stag
   const items = stages.map((stage, index) => (
     <details key={`${stage.id} ${String(passed)}`} data-state={states[index]} open={stage === open}>
       <summary>
-        <b>{index + 1}</b> <strong>{stage.title}</strong> <span>{states[index]}</span>
+        <b>{index + 1}</b> <strong>{stage.title}</strong>{' '}
+        <span>{index === passed ? 'not passed yet' : states[index]}</span>
       </summary>
       <p>{message(stage.about)}</p>
       {more?.(stage)}

@@ -4,6 +4,7 @@ import type { Violation } from '../../model/findings.ts';
 import type { SimulationResult } from '../../model/result.ts';
 import { ratePerSecond } from '../../model/run-length.ts';
 import { saturatedUtilisation } from '../../model/objective.ts';
+import { describeSearch } from '../../model/search-summary.ts';
 import type { Measurement } from '../../engine/figure-api.ts';
 import { formatMs, formatShare, titleOf } from './labels.ts';
 
@@ -60,6 +61,7 @@ export function blameLabel({ violations, failures: [main], gives }: Measurement)
 
 export function verdict(design: Design, measured: Measurement): string {
   const { met, gives } = measured;
+  if (measured.handlers?.search) return met ? 'The search found no failure.' : 'The search found a failure.';
   if (met) return 'The objective is met.';
   const rule = measured.handlers && measured.violations[0]?.rule;
   if (rule === 'invariant') return 'An invariant is broken.';
@@ -73,6 +75,7 @@ export function explainVerdict(design: Design, measured: Measurement, requestedL
   const { load, met, latencyMs, errors } = measured;
   if (!met)
     return (load < requestedLoad ? `Even at ×${exact(load)}: ` : '') + withCause(design, measured).join(' ');
+  if (measured.handlers?.search) return describeSearch(measured.handlers.search);
   const failed = errors > 0 ? `, and the error rate is ${formatShare(errors)}` : '';
   return `The p99 latency is ${formatMs(latencyMs.p99)}${failed}.`;
 }

@@ -1,0 +1,133 @@
+import { useState } from 'preact/hooks';
+import { InlineCode } from '../../../../client/workspace/view/inline-code.tsx';
+import { Button } from '../../../../figures/parts/button.tsx';
+import { Scrubber } from '../../../../figures/parts/scrubber.tsx';
+import type { Challenge, Scenario } from '../../../challenge/schema.ts';
+import type { Measurement } from '../../../engine/measure.ts';
+import type { HandlerStory } from '../../../model/handler-findings.ts';
+import { describeSearch } from '../../../model/search-summary.ts';
+import { message } from '../findings.tsx';
+import { FaultSign } from './step-lanes.tsx';
+import { summariseStep } from './story-layout.ts';
+import { StoryPicture } from './story-picture.tsx';
+
+/** A story with the run that it is from. It stays as it is while the learner edits, because they work from it. */
+export interface OpenStory {
+  story: HandlerStory;
+  result: Measurement;
+  scenario: Scenario;
+  /** The code that its lines refer to. */
+  handlers: string | undefined;
+  isOfVerdict?: boolean;
+}
+
+interface StoryPanelProps {
+  challenge: Challenge;
+  opened: OpenStory;
+  /** That of the verdict, if the story belongs to one. */
+  heading: string | undefined;
+  /** Whether the code has changed since the story's run. */
+  isOutdated: boolean;
+  /** The index of the current step, and where its line is in the code now. */
+  position: number;
+  line: number | undefined;
+  onMove: (position: number) => void;
+  onClose: () => void;
+}
+
+/** A request that is retried can meet the same fault many times. The picture has them all. */
+const maxListedFaults = 2;
+
+/** A story: the invariant that it breaks, its faults, its picture, and the controls that step through it. */
+export function StoryPanel(props: StoryPanelProps) {
+  const { challenge, opened, heading, isOutdated, position, line, onMove, onClose } = props;
+  const { story, result, scenario } = opened;
+  const { steps } = story;
+  const violation = result.violations.find(({ text }) => text.startsWith(story.title));
+  const invariant = challenge.handlers?.invariants[violation?.invariant ?? ''];
+  const search = result.handlers?.search;
+  const faults = steps.flatMap((step, index) => (step.isFault ? [{ step, index }] : []));
+
+  const describe = (index: number): string => {
+    const step = steps[index];
+    const summary = step ? summariseStep(step).replaceAll('`', '') : '';
+    return `Step ${String(index + 1)} of ${String(steps.length)}. ${summary}`;
+  };
+  const clamp = (index: number): number => Math.min(steps.length - 1, Math.max(0, index));
+  // The list and the slider announce their own steps.
+  const [announcement, announce] = useState('');
+  const moveByButton = (index: number): void => {
+    onMove(clamp(index));
+    announce(describe(clamp(index)));
+  };
+
+  return (
+    <section class="story" aria-labelledby="story-title">
+      <header>
+        <h2 id="story-title" tabIndex={-1} aria-describedby="story-summary">
+          {heading && `${heading} · `}
+          {scenario.title}
+          {violation && ' failed'}
+        </h2>
+        <Button onPress={onClose}>Show the diagram</Button>
+      </header>
+      <div id="story-summary">
+        {invariant && (
+          <p>
+            <b class="story-broken">Broken invariant:</b> {message(invariant)}
+          </p>
+        )}
+        <p class="story-title">{message(story.title)}</p>
+      </div>
+      {faults.length > 0 && (
+        <ul class="story-faults" aria-label="Faults">
+          {faults.slice(0, maxListedFaults).map(({ step, index }) => (
+            <li key={index}>
+              <FaultSign />
+              <span>
+                <button type="button" class="line-link" onClick={() => moveByButton(index)}>
+                  Fault in step {index + 1}
+                </button>{' '}
+                <InlineCode text={summariseStep(step)} />
+              </span>
+            </li>
+          ))}
+        </ul>
+      )}
+      <StoryPicture story={story} position={position} onMove={(index) => onMove(clamp(index))} />
+      <div class="story-controls">
+        <Button label="Previous step" onPress={() => moveByButton(position - 1)}>
+          Previous
+        </Button>
+        <Button label="Next step" onPress={() => moveByButton(position + 1)}>
+          Next
+        </Button>
+        <Scrubber
+          label="Step"
+          last={steps.length - 1}
+          position={position}
+          words={describe(position)}
+          onMove={onMove}
+        />
+        <span>
+          {position + 1} of {steps.length}
+        </span>
+        <span>
+          {line !== undefined && (
+            <button type="button" class="line-link" data-line={line}>
+              Edit line {line}
+            </button>
+          )}
+        </span>
+        <span class="visually-hidden" role="status">
+          {announcement}
+        </span>
+      </div>
+      {(search || isOutdated) && (
+        <p class="story-source">
+          {search && describeSearch(search)} {isOutdated && 'You have changed the code since this run.'}
+        </p>
+      )}
+    </section>
+  );
+}
