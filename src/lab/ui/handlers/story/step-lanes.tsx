@@ -13,10 +13,20 @@ const faultShape = (
   </g>
 );
 
+const writeShape = <rect x={-4} y={-4} width={8} height={8} />;
+
 export function FaultSign() {
   return (
     <svg class="story-sign" viewBox="-10 -10 20 20" aria-hidden="true">
       {faultShape}
+    </svg>
+  );
+}
+
+export function WriteSign() {
+  return (
+    <svg class="story-sign" viewBox="-10 -10 20 20" aria-hidden="true">
+      {writeShape}
     </svg>
   );
 }
@@ -69,7 +79,7 @@ export function StepLanes({ lanes, step, index }: StepLanesProps) {
         <g class={step.isFault ? 'story-arrow is-fault' : 'story-arrow'}>
           <line x1={xOf(from)} x2={xOf(to)} y1={arrowY} y2={arrowY} />
           {at(to, <path d={`M${step.isFault ? '-9' : isWrite ? '-4' : '0'} 0l-8-4v8Z`} />)}
-          {isWrite && at(to, <rect x={-4} y={-4} width={8} height={8} />)}
+          {isWrite && at(to, writeShape)}
         </g>
       )}
       {from !== undefined && caller && at(from, badge(caller, step.handler === undefined))}

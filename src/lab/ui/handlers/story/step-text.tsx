@@ -70,7 +70,7 @@ export function StepText({ step, operation, isDecisive }: StepTextProps) {
         {note && !isSending && (
           <span class={isFault ? 'story-note is-fault' : 'story-note'}>
             {isFault && <b>Fault: </b>}
-            {code === undefined && subject && <span aria-hidden="true">{subject} </span>}
+            {code === undefined && subject && <span aria-hidden="true">{subject}: </span>}
             <InlineCode text={note} />
           </span>
         )}

@@ -71,6 +71,27 @@ export function compareRow({ before, after, isWrite }: StoryRow): {
   return { effect: changed.length > 0 ? 'changed' : 'unchanged', fields };
 }
 
+/**
+ * The last write after the last fault that changed what the final request then read. A fault often does no harm
+ * itself, and it is the recovery, many steps later, that writes the wrong value.
+ */
+export function findLastWrite(steps: readonly StoryStep[]): { index: number; row: StoryRow } | undefined {
+  const reader = steps.at(-1)?.request;
+  const lastFault = steps.findLastIndex(({ isFault }) => isFault);
+  const isReadAfter = (index: number, name: string): boolean =>
+    steps
+      .slice(index + 1)
+      .some(({ request, rows = [] }) => request === reader && rows.some((row) => row.name === name));
+  const writes = steps.flatMap(({ request, rows = [] }, index) => {
+    if (index <= lastFault || request === reader) return [];
+    const row = rows.find(
+      (each) => compareRow(each).fields.some(({ isChanged }) => isChanged) && isReadAfter(index, each.name),
+    );
+    return row ? [{ index, row }] : [];
+  });
+  return writes.at(-1);
+}
+
 /** Who takes a step: `A, hold`, `A, client` or `cache`. */
 export function actorOf({ request, handler, component = '' }: StoryStep): string {
   return request === '' ? codeName(component) : `${request}, ${handler ?? 'client'}`;
@@ -80,8 +101,7 @@ export function actorOf({ request, handler, component = '' }: StoryStep): string
 export function summariseStep(step: StoryStep): string {
   const call = step.code?.split('(')[0];
   const what = [call && `\`${call}\``, step.note ?? (!call && `receives ${step.result ?? 'a response'}`)];
-  const words = what.filter(Boolean).join(' ');
-  return step.request === '' ? `${actorOf(step)} ${words}` : `${actorOf(step)}: ${words}`;
+  return `${actorOf(step)}: ${what.filter(Boolean).join(' ')}`;
 }
 
 export function formatStepTime(atMs: number): string {

@@ -7,8 +7,8 @@ import type { Measurement } from '../../../engine/measure.ts';
 import type { HandlerStory } from '../../../model/handler-findings.ts';
 import { describeSearch } from '../../../model/search-summary.ts';
 import { message } from '../findings.tsx';
-import { FaultSign } from './step-lanes.tsx';
-import { summariseStep } from './story-layout.ts';
+import { FaultSign, WriteSign } from './step-lanes.tsx';
+import { actorOf, compareRow, findLastWrite, summariseStep } from './story-layout.ts';
 import { StoryPicture } from './story-picture.tsx';
 
 /** A story with the run that it is from. It stays as it is while the learner edits, because they work from it. */
@@ -38,6 +38,26 @@ interface StoryPanelProps {
 /** A request that is retried can meet the same fault many times. The picture has them all. */
 const maxListedFaults = 2;
 
+interface KeyStep {
+  index: number;
+  kind: 'Fault' | 'Last write';
+  text: string;
+}
+
+/** The steps that are named above the picture, because they can be far from the decisive one. */
+function keyStepsOf({ steps, decisive }: HandlerStory): KeyStep[] {
+  const faults = steps.flatMap((step, index): KeyStep[] =>
+    step.isFault ? [{ index, kind: 'Fault', text: summariseStep(step) }] : [],
+  );
+  const listed = faults.slice(0, maxListedFaults);
+  const write = findLastWrite(steps);
+  const writer = write && steps[write.index];
+  if (!write || !writer || write.index === decisive) return listed;
+  const place = writer.line === undefined ? '' : `, line ${String(writer.line)}`;
+  const text = `${actorOf(writer)}${place}: ${compareRow(write.row).effect} \`${write.row.name}\``;
+  return [...listed, { index: write.index, kind: 'Last write', text }];
+}
+
 /** A story: the invariant that it breaks, its faults, its picture, and the controls that step through it. */
 export function StoryPanel(props: StoryPanelProps) {
   const { challenge, opened, heading, isOutdated, position, line, onMove, onClose } = props;
@@ -46,7 +66,7 @@ export function StoryPanel(props: StoryPanelProps) {
   const violation = result.violations.find(({ text }) => text.startsWith(story.title));
   const invariant = challenge.handlers?.invariants[violation?.invariant ?? ''];
   const search = result.handlers?.search;
-  const faults = steps.flatMap((step, index) => (step.isFault ? [{ step, index }] : []));
+  const keySteps = keyStepsOf(story);
 
   const describe = (index: number): string => {
     const step = steps[index];
@@ -66,8 +86,7 @@ export function StoryPanel(props: StoryPanelProps) {
       <header>
         <h2 id="story-title" tabIndex={-1} aria-describedby="story-summary">
           {heading && `${heading} · `}
-          {scenario.title}
-          {violation && ' failed'}
+          {violation ? `Failed in “${scenario.title}”` : scenario.title}
         </h2>
         <Button onPress={onClose}>Show the diagram</Button>
       </header>
@@ -79,16 +98,16 @@ export function StoryPanel(props: StoryPanelProps) {
         )}
         <p class="story-title">{message(story.title)}</p>
       </div>
-      {faults.length > 0 && (
-        <ul class="story-faults" aria-label="Faults">
-          {faults.slice(0, maxListedFaults).map(({ step, index }) => (
+      {keySteps.length > 0 && (
+        <ul class="story-key-steps" aria-label="Key steps">
+          {keySteps.map(({ index, kind, text }) => (
             <li key={index}>
-              <FaultSign />
+              {kind === 'Fault' ? <FaultSign /> : <WriteSign />}
               <span>
                 <button type="button" class="line-link" onClick={() => moveByButton(index)}>
-                  Fault in step {index + 1}
+                  {kind} in step {index + 1}
                 </button>{' '}
-                <InlineCode text={summariseStep(step)} />
+                <InlineCode text={text} />
               </span>
             </li>
           ))}
