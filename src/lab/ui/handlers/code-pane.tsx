@@ -79,6 +79,8 @@ export function CodePane({
   useEffect(() => editor?.markFailures(marks), [editor, mark?.line, mark?.message]);
   useEffect(() => editor?.markCurrentLine(current?.line), [editor, current]);
   useEffect(() => jump && editor?.reveal(path, jump.line, 1), [editor, jump]);
+  // A compiler that is already running checks the handlers before it has the files that they import.
+  useEffect(() => editor && loaded?.typeChecker.recheck(), [editor]);
   const first = problems.find((problem) => problem.path === path);
   return (
     <section class="code-pane needs-script" id="de-code" aria-label="Code">
