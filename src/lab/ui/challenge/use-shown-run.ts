@@ -102,6 +102,7 @@ export function useShownRun(input: ShownRunInput): { run: ShownRun; scenario: Sc
     ...state,
     title: replayed ? `Replay: ${replayed.title}` : title,
     alternative: hasAlternative ? alternative : undefined,
+    victims: kit?.findVictims(design.parts, state.measured?.handlers?.stories[0]?.steps ?? []),
     replay: replayed?.id,
     design: config.design,
     met: describeMet(),

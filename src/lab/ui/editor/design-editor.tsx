@@ -87,7 +87,7 @@ export function DesignEditor(props: DesignEditorProps) {
   );
   const hasMetrics = !measured?.stoppedEarly && !measured?.handlers?.search;
   const annotated = annotate(placed, isEditable, hasMetrics ? measured : undefined, moment, props.isOwn);
-  const drawing = markFaults(annotated, measured?.handlers?.stories[0]);
+  const drawing = markFaults(annotated, run.victims ?? []);
 
   const unreached = placed.components.filter(({ isUnreached }) => isUnreached).map(({ id }) => id);
 

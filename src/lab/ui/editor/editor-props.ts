@@ -18,6 +18,8 @@ export interface ShownRun {
   /** Why there is no result. */
   failure?: string | undefined;
   title?: string | undefined;
+  /** The IDs of the components that a fault hit in the failure. */
+  victims?: readonly string[] | undefined;
   /** Offered beside the title, to choose another run. */
   alternative?: MenuEntry | undefined;
   /** Offered if the objective is missed. */

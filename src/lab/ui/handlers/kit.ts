@@ -10,6 +10,7 @@ import { backEnds, plainWiring } from './plain-wiring.ts';
 import * as running from './run-handlers.ts';
 import { stageList } from './stages.tsx';
 import { StoryPanel } from './story/story-panel.tsx';
+import { findVictims } from './story/victims.ts';
 import { TableEditor } from './table-editor.tsx';
 
 const supportFor = (challenge: Challenge): CodeSupport => ({
@@ -29,6 +30,7 @@ export const kit = {
   ...running,
   supportFor,
   stageList,
+  findVictims,
   followLine,
   markOf,
   CodePane,

@@ -1,12 +1,8 @@
 import { expect, it } from 'vitest';
 import type { StoryStep } from '../../../model/handler-findings.ts';
-import { findVictims } from './fault-marks.ts';
+import { findVictims } from './victims.ts';
 
-const components = [
-  { id: 'api', kind: 'service' },
-  { id: 'queue-2', kind: 'queue' },
-  { id: 'db', kind: 'database' },
-];
+const parts = { api: { kind: 'service' }, 'queue-2': { kind: 'queue' }, db: { kind: 'database' } };
 const fault = { atMs: 0, request: 'A', isFault: true };
 
 it.each<[string, StoryStep, string[]]>([
@@ -15,10 +11,10 @@ it.each<[string, StoryStep, string[]]>([
   ['a crash of a worker', { ...fault, handler: 'queue2' }, ['queue-2']],
   ['an ordinary call', { atMs: 0, request: 'A', handler: 'hold', component: 'db' }, []],
 ])('finds the victim of %s', (_name, step, victims) => {
-  expect(findVictims(components, [step])).toEqual(victims);
+  expect(findVictims(parts, [step])).toEqual(victims);
 });
 
 it('does not guess which of two services has crashed', () => {
-  const withSecond = [...components, { id: 'api-2', kind: 'service' }];
+  const withSecond = { ...parts, 'api-2': { kind: 'service' } };
   expect(findVictims(withSecond, [{ ...fault, handler: 'hold' }])).toEqual([]);
 });
