@@ -36,6 +36,8 @@ export interface WorkspaceEditor {
   /** Opens a file and moves the caret. `line` and `column` are 1-based. */
   reveal(path: string, line: number, column: number): void;
   markFailures(marks: readonly FailureMark[]): void;
+  /** Highlights a line of the open file and scrolls to it, without moving the caret or the focus. */
+  markCurrentLine(line: number | undefined): void;
   showTypeErrors(isOn: boolean): void;
   /** `top` is in pixels. */
   scrollTo(top: number): void;
@@ -90,6 +92,7 @@ export async function createWorkspaceEditor(
       instance.focus();
     },
     markFailures: createFailureMarker(models),
+    markCurrentLine: createLineMarker(monaco, instance),
     showTypeErrors: monaco.typeChecker.showTypeErrors,
     scrollTo: (top) => instance.setScrollTop(top),
     format: async () => instance.getAction('editor.action.formatDocument')?.run(),
@@ -104,6 +107,26 @@ export async function createWorkspaceEditor(
       models.dispose();
       container.remove();
     },
+  };
+}
+
+function createLineMarker(
+  monaco: Monaco,
+  instance: editor.IStandaloneCodeEditor,
+): WorkspaceEditor['markCurrentLine'] {
+  const decorations = instance.createDecorationsCollection();
+  const options = {
+    isWholeLine: true,
+    className: 'step-line',
+    firstLineDecorationClassName: 'step-line-mark',
+  };
+  return (line) => {
+    if (line === undefined) return decorations.clear();
+    const range = { startLineNumber: line, startColumn: 1, endLineNumber: line, endColumn: 1 };
+    decorations.set([{ range, options }]);
+    // The pane may have changed its width just now, and with it the wrapping of the lines.
+    instance.layout();
+    instance.revealLineInCenterIfOutsideViewport(line, monaco.editor.ScrollType.Immediate);
   };
 }
 

@@ -142,7 +142,7 @@ function rowsOf(step: Step, shared: ReadonlySet<string>, printer: ValuePrinter):
   return shown.length > 0 ? shown.map((access) => printer.row(access, step.writes !== undefined)) : undefined;
 }
 
-/** The injected fault, or else the most telling step, or else the last write that the failure depends on. */
+/** The harm that an injected fault has led to, or that fault, or else the most telling step, or else the last write that the failure depends on. */
 function findDecisive(
   steps: readonly Step[],
   { line, evidence }: Failure,
@@ -158,8 +158,10 @@ function findDecisive(
     (step) => links.includes(step) && !step.causes.some((cause) => evidence.includes(cause)),
   );
   const restart = foreign.findLastIndex(({ causes }) => causes.length === 0);
+  const fault = faults.findLast((step) => steps.includes(step));
   const choices = [
-    faults.findLast((step) => steps.includes(step)),
+    fault && findHarm(steps, fault, evidence),
+    fault,
     line === undefined ? undefined : steps.at(-1),
     mostTelling && mostTelling.relevance > relevance.failed ? mostTelling : undefined,
     restart >= 0 ? foreign[restart + 1] : undefined,
@@ -170,4 +172,18 @@ function findDecisive(
   ];
   const decisive = choices.find((step) => step !== undefined);
   return decisive ? steps.indexOf(decisive) : 0;
+}
+
+/** The first write after a fault that loses an update, or by which a job replaces what another request has written. */
+function findHarm(steps: readonly Step[], fault: Step, evidence: readonly Trail[]): Step | undefined {
+  const writers = new Map<string, readonly Trail[]>();
+  for (const step of steps) {
+    const items = writesOf(step).map((access) => itemOf(step, access));
+    const isVictim = (trail: Trail): boolean => evidence.includes(trail) && !fault.causes.includes(trail);
+    const replacesVictim = items.some((item) => writers.get(item)?.some(isVictim));
+    const isHarm = step.relevance === relevance.raced || (replacesVictim && step.causes[0]?.isJob);
+    if (step.order > fault.order && isHarm) return step;
+    for (const item of items) writers.set(item, step.causes);
+  }
+  return undefined;
 }
