@@ -97,12 +97,16 @@ export function findBrokenRules(challenge: Challenge, parts: Parts): string[] {
   return problems.slice(0, maxProblems);
 }
 
+/** How many components of a design belong to the entry `key` of the challenge's `components`. */
+export function countOf(challenge: Challenge, parts: Parts, key: string): number {
+  return Object.keys(parts).filter((id) => entryOf(challenge, id) === key).length;
+}
+
 function findComponentProblems(challenge: Challenge, parts: Parts): string[] {
   const ids = Object.keys(parts);
   const counts = Object.entries(challenge.components).flatMap(([key, rules]) => {
     if (isRequired(rules) && !ids.includes(key)) return [`The design must contain ${titleOf(rules)}.`];
-    const count = ids.filter((id) => entryOf(challenge, id) === key).length;
-    return count > rules.max ? [tooMany(rules)] : [];
+    return countOf(challenge, parts, key) > rules.max ? [tooMany(rules)] : [];
   });
   const others = Object.entries(parts).flatMap(([id, part]) => {
     const rules = rulesOf(challenge, id);

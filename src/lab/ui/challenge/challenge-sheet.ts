@@ -1,6 +1,6 @@
 /** A challenge's design in the form that the editor uses. */
 import { isRecord } from '../../../domain/is-record.ts';
-import { findBrokenRules, maxTextLength, readParts } from '../../challenge/admit.ts';
+import { countOf, findBrokenRules, maxTextLength, readParts } from '../../challenge/admit.ts';
 import {
   applyPhysics,
   callRulesOf,
@@ -75,7 +75,12 @@ function ruleOf(choice: Choice | undefined): SettingRule {
 export const restrictionOf = (challenge: Challenge, current: Sheet): Restriction => ({
   palette: Object.entries(challenge.components)
     .filter(([, rules]) => !isRequired(rules) || rules.max > 1)
-    .map(([id, rules]) => ({ id, kind: rules.kind, title: titleOf(rules) })),
+    .map(([id, rules]) => ({
+      id,
+      kind: rules.kind,
+      title: titleOf(rules),
+      isUsedUp: countOf(challenge, current.parts, id) >= rules.max,
+    })),
   isFixed: (id) => {
     const rules = challenge.components[id];
     return rules !== undefined && isRequired(rules);

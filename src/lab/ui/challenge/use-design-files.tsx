@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { downloadFile } from '../../../client/storage/export/download.ts';
 import { designFileName } from '../../../domain/course/challenge.ts';
 import { decodeText } from '../../../domain/decode-text.ts';
@@ -19,6 +19,8 @@ export function useDesignFiles(
 ): { menu: MenuEntry[]; notices: ComponentChildren; handIn: () => void } {
   const picker = useRef<HTMLInputElement>(null);
   const [rejection, setRejection] = useState<string>();
+  // The notice says that the design is unchanged.
+  useEffect(() => setRejection(undefined), [saved.sheet]);
   const [isHandingIn, setHandingIn] = useState(false);
   const download = (): void =>
     downloadFile(saved.code?.session.value.files[designFileName] ?? '', new Date(), `${challenge.slug}.json`);

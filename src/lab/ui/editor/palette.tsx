@@ -25,6 +25,7 @@ interface PaletteProps {
 
 const nameOf = (item: Item): string => (item === 'note' ? 'Note' : (item.title ?? kindNames[item.kind]));
 const iconOf = (item: Item): string => (item === 'note' ? actionIcons.note : kindIcons[item.kind]);
+const isUsedUp = (item: Item): boolean => item !== 'note' && item.isUsedUp === true;
 
 /** The components that can be added. It uses pointer events, because touch screens lack HTML drag and drop. */
 export function Palette({ items, disabled, onAdd, onDrag, onDrop }: PaletteProps) {
@@ -43,11 +44,12 @@ export function Palette({ items, disabled, onAdd, onDrag, onDrop }: PaletteProps
           key={nameOf(item)}
           type="button"
           // Unlike `disabled`, this keeps the buttons focusable, so that the keyboard can scroll the palette.
-          aria-disabled={disabled}
+          aria-disabled={disabled || isUsedUp(item)}
+          title={isUsedUp(item) ? 'The design already has as many as this challenge allows.' : undefined}
           aria-label={`Add ${nameOf(item)}`}
           onPointerDown={({ button, clientX, clientY, currentTarget, pointerId }) => {
-            if (disabled || button !== 0) return;
             wasDrag.current = false;
+            if (disabled || isUsedUp(item) || button !== 0) return;
             press.current = { clientX, clientY, isDrag: false };
             currentTarget.setPointerCapture(pointerId);
           }}
@@ -67,6 +69,7 @@ export function Palette({ items, disabled, onAdd, onDrag, onDrop }: PaletteProps
           onPointerCancel={endDrag}
           onKeyDown={({ key }) => key === 'Escape' && endDrag()}
           // A drag ends with a click too. A click from the keyboard has no `detail`.
+          // An item that is used up is still passed on, so that the editor says why it cannot be added.
           onClick={({ detail }) => !disabled && (detail === 0 || !wasDrag.current) && onAdd(item)}
         >
           <Icon path={iconOf(item)} />

@@ -8,6 +8,8 @@ export interface PaletteItem {
   title?: string;
   /** Written into the new component. */
   settings?: Record<string, unknown>;
+  /** Set if the design already has as many as it may. */
+  isUsedUp?: boolean;
 }
 
 /** Whether a setting can be edited, or the values that it can have. */

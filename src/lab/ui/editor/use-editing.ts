@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Design } from '../../model/design.ts';
 import { titleOf } from '../results/labels.ts';
 import { placeBetween } from './canvas/placement.ts';
@@ -22,7 +22,7 @@ export function useEditing(props: DesignEditorProps, { positions, onSelect }: Vi
   const { sheet, onChange, effective = (written) => written, restriction: limits, code } = props;
   const inspection = useMemo(() => inspectSheet(effective(sheet)), [sheet, props.effective]);
   const { design } = inspection;
-  const [message, announce] = useState<Message>();
+  const { message, announce } = useMessage();
   const [chosen, setSelected] = useState<readonly Selection[]>([]);
   const selected = chosen.filter((each) => sheet.notes?.[each.id] !== undefined || exists(design, each));
   const selection = selected.length === 1 ? selected.find(({ id }) => !isNote(id)) : undefined;
@@ -117,6 +117,32 @@ export function useEditing(props: DesignEditorProps, { positions, onSelect }: Vi
       if (apply({ parts: disconnect(sheet.parts, id, to) }, () => text)) setSelected([{ id }]);
     },
   };
+}
+
+/** Long enough to read the longest reason twice. */
+const rejectionMs = 12_000;
+
+/** A rejection says nothing about the design as it is, so it goes when the learner moves on, or after a while. */
+function useMessage(): Pick<Editing, 'message' | 'announce'> {
+  const [message, announce] = useState<Message>();
+  useLayoutEffect(() => {
+    if (!message?.isRejection) return undefined;
+    const dismiss = (): void => announce((current) => (current === message ? undefined : current));
+    const dismissOnKey = ({ key }: KeyboardEvent): void => {
+      // These keys may only lead back to the control that was rejected.
+      if (key !== 'Tab' && key !== 'Shift') dismiss();
+    };
+    const timer = setTimeout(dismiss, rejectionMs);
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    addEventListener('pointerdown', dismiss, options);
+    addEventListener('keydown', dismissOnKey, options);
+    return () => {
+      clearTimeout(timer);
+      listening.abort();
+    };
+  }, [message]);
+  return { message, announce };
 }
 
 const exists = ({ parts }: Design, selection: Selection): boolean =>
