@@ -1,6 +1,6 @@
-import type { ResultsRecord, Verdict } from './records.ts';
+import type { ResultsRecord } from './records.ts';
 
-const newer = (one?: Verdict, other?: Verdict): Verdict | undefined =>
+const newer = <Verdict extends { at: number }>(one?: Verdict, other?: Verdict): Verdict | undefined =>
   (one?.at ?? 0) >= (other?.at ?? 0) ? one : other;
 
 /** Merges two records of one kata, keeping the progress and unknown fields of both. */
@@ -9,6 +9,7 @@ export function mergeResults(one: ResultsRecord, other: ResultsRecord): ResultsR
   for (const [stage, count] of Object.entries(other.hints)) hints[stage] = Math.max(count, hints[stage] ?? 0);
   const run = newer(one.run, other.run);
   const submit = newer(one.submit, other.submit);
+  const designVerdict = newer(one.designVerdict, other.designVerdict);
   const corePassed = [...new Set([...(one.corePassed ?? []), ...(other.corePassed ?? [])])];
   const passedLocally = [...new Set([...(one.passedLocally ?? []), ...(other.passedLocally ?? [])])];
   return {
@@ -16,6 +17,7 @@ export function mergeResults(one: ResultsRecord, other: ResultsRecord): ResultsR
     ...one,
     ...(run && { run }),
     ...(submit && { submit }),
+    ...(designVerdict && { designVerdict }),
     passed: [...new Set([...one.passed, ...other.passed])],
     ...(corePassed.length > 0 && { corePassed }),
     ...(passedLocally.length > 0 && { passedLocally }),

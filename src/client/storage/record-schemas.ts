@@ -13,11 +13,21 @@ export const verdictSchema = z.object({
   language: z.string().optional(),
 });
 
+/** The last verdict on a challenge's design. Only the challenge's page reads `packed`, and only if `judgeId` is its own. */
+export const designVerdictSchema = z.object({
+  at: z.number(),
+  judgeId: z.string(),
+  /** Absent if there was no room for it. */
+  packed: z.string().optional(),
+});
+
 /** A kata's results: the last verdict of each kind, its passes, and the number of hints revealed per stage. */
 export const resultsSchema = z.object({
   slug: z.string().min(1),
   run: verdictSchema.optional(),
   submit: verdictSchema.optional(),
+  /** It can be computed again, so an import does not fail on one in another shape. */
+  designVerdict: designVerdictSchema.optional().catch(undefined),
   /** The stages that have ever passed all their tests. */
   passed: z.array(z.string()),
   /** The stages that have ever passed their core tests. Read it with `corePasses`, which adds `passed`. */

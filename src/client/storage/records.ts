@@ -2,6 +2,7 @@ import type { z } from '../../domain/zod.ts';
 import type { workspaceSchema } from '../../domain/export.ts';
 import type { Files } from '../../domain/files.ts';
 import type {
+  designVerdictSchema,
   exportSchema,
   workRecordsSchema,
   resultsSchema,
@@ -13,6 +14,7 @@ import type {
 // page's scripts.
 export type WorkspaceRecord = z.infer<typeof workspaceSchema>;
 export type Verdict = z.infer<typeof verdictSchema>;
+export type DesignVerdict = z.infer<typeof designVerdictSchema>;
 export type ResultsRecord = z.infer<typeof resultsSchema>;
 export type Snapshot = z.infer<typeof snapshotSchema>;
 export type WorkRecords = z.infer<typeof workRecordsSchema>;

@@ -12,6 +12,8 @@ type ProblemListener = (problem: StorageProblem | undefined) => void;
  * is journalled by the autosave instead, because a retried save can conflict with another tab's.
  */
 export interface RetryingStore extends WorkspaceStore {
+  /** For what is large and can be computed again: a failure is not reported, and takes no room in the journal. */
+  updateResultsIfPossible(slug: string, change: (stored: ResultsRecord) => ResultsRecord): Promise<void>;
   /** Calls `listener` now, and on every change, with the reason why writes are pending. */
   onProblem(listener: ProblemListener): void;
   /** True while a pending write is only in memory, because the journal failed too. */
@@ -97,6 +99,9 @@ export function retryingStore(
         setProblem(storageProblemOf(error));
         return changed;
       }
+    },
+    async updateResultsIfPossible(slug, change) {
+      await store.updateResults(slug, change).catch(() => undefined);
     },
     async listSnapshots(slug) {
       const own = pending.snapshots.filter((each) => each.slug === slug);

@@ -1,0 +1,68 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { RetryingStore } from '../../../client/storage/database/retrying-store.ts';
+import { mergeResults } from '../../../client/storage/merge-results.ts';
+import { openStore } from '../../../client/storage/open-store.ts';
+import { requestPersistentStorage } from '../../../client/storage/persistence.ts';
+import { emptyResults, type DesignVerdict } from '../../../client/storage/records.ts';
+import type { StorageProblem } from '../../../client/storage/storage-problem.ts';
+import { openTabsChannel } from '../../../client/storage/tabs-channel.ts';
+
+/** The stored results of a challenge, which follow other tabs, imports and erasure. */
+export interface SavedResults {
+  /** Every mark that the learner has earned. */
+  marks: readonly string[];
+  /** The last one, from any tab or release. */
+  verdict: DesignVerdict | undefined;
+  problem: StorageProblem | undefined;
+  /** Never rejects. */
+  record: (marks: readonly string[], verdict: DesignVerdict) => Promise<void>;
+}
+
+export function useSavedResults(slug: string): SavedResults {
+  const [marks, setMarks] = useState<readonly string[]>([]);
+  const [verdict, setVerdict] = useState<DesignVerdict>();
+  const [problem, setProblem] = useState<StorageProblem>();
+
+  useEffect(() => {
+    const store = openStore();
+    const read = async (): Promise<void> => {
+      const results = await store.readResults(slug).catch(() => undefined);
+      if (!results) return;
+      setMarks(results.passed);
+      setVerdict(results.designVerdict ?? undefined);
+    };
+    void read();
+    store.onProblem(setProblem);
+    openTabsChannel(slug).listen((message) => {
+      if (message === 'results') void read();
+    });
+  }, []);
+
+  const record: SavedResults['record'] = async (earned, judged) => {
+    setMarks((before) => [...new Set([...before, ...earned])]);
+    if (earned.length > 0) requestPersistentStorage();
+    await storeResults(openStore(), slug, earned, judged);
+    openTabsChannel(slug).post('results');
+  };
+  return { marks, verdict, problem, record };
+}
+
+/** The marks are written first and alone, so that a verdict for which there is no room cannot hold them up. */
+export async function storeResults(
+  store: RetryingStore,
+  slug: string,
+  marks: readonly string[],
+  verdict: DesignVerdict,
+): Promise<void> {
+  const { at, judgeId } = verdict;
+  const passedAt = Object.fromEntries(marks.map((mark) => [mark, at]));
+  const earned = { ...emptyResults(slug), passed: [...marks], passedAt };
+  // The earlier verdict goes in any case: it is no longer the last.
+  await store.updateResults(slug, (stored) => ({
+    ...mergeResults(stored, earned),
+    designVerdict: { at, judgeId },
+  }));
+  await store.updateResultsIfPossible(slug, (stored) =>
+    stored.designVerdict?.at === at ? { ...stored, designVerdict: verdict } : stored,
+  );
+}
