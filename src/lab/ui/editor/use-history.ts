@@ -1,6 +1,5 @@
-import { useLayoutEffect, useRef } from 'preact/hooks';
-
-const maxSteps = 200;
+import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { createUndoHistory } from './undo-history.ts';
 
 /** Each is undefined if there is nothing to undo or redo. */
 export interface History {
@@ -10,23 +9,11 @@ export interface History {
 
 /** Records every change of a JSON value, from any source. A new `key` starts an empty history. */
 export function useHistory<T>(value: T, key: string, restore: (value: T) => void): History {
-  const history = useRef({ key, steps: [value], position: 0 });
-  const { steps, position } = history.current;
-  if (history.current.key !== key) history.current = { key, steps: [value], position: 0 };
-  else if (value !== steps[position] && JSON.stringify(value) !== JSON.stringify(steps[position])) {
-    const kept = [...steps.slice(0, position + 1), value].slice(-maxSteps);
-    history.current = { key, steps: kept, position: kept.length - 1 };
-  }
-  const stepBy = (offset: number): History['undo'] => {
-    const target = history.current.position + offset;
-    const step = history.current.steps[target];
-    if (step === undefined) return undefined;
-    return () => {
-      history.current.position = target;
-      restore(step);
-    };
-  };
-  return { undo: stepBy(-1), redo: stepBy(1) };
+  const history = useMemo(() => createUndoHistory({ value }), [key]);
+  history.record({ value });
+  const actionFor = (direction: keyof History): History['undo'] =>
+    history.has(direction) ? () => restore(history.step(direction).value) : undefined;
+  return { undo: actionFor('undo'), redo: actionFor('redo') };
 }
 
 /** Text fields keep their own undo. */
