@@ -38,7 +38,10 @@ const storageMessages: Record<StorageProblem, string> = {
 };
 
 export function StorageNotices({ saved, onDownload }: { saved: SavedDesign; onDownload: () => void }) {
-  const { code, storageProblem, unreadable } = saved;
+  const { code, storageProblem, unreadable, isChangedElsewhere } = saved;
+  const dismiss = (): void => {
+    isChangedElsewhere.value = false;
+  };
   return (
     <>
       {code?.session.value.conflict && (
@@ -50,6 +53,11 @@ export function StorageNotices({ saved, onDownload }: { saved: SavedDesign; onDo
         >
           Another tab saved a different design. The one that you do not choose is kept with your earlier
           designs.
+        </Notice>
+      )}
+      {isChangedElsewhere.value && (
+        <Notice actions={{ Dismiss: dismiss }}>
+          Another tab has changed this design. Undo brings back the version that this tab had.
         </Notice>
       )}
       {storageProblem && (

@@ -1,116 +1,63 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { mergeResults } from '../../../client/storage/merge-results.ts';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { openStore } from '../../../client/storage/open-store.ts';
-import { requestPersistentStorage } from '../../../client/storage/persistence.ts';
-import { emptyResults } from '../../../client/storage/records.ts';
+import type { DesignVerdict } from '../../../client/storage/records.ts';
 import type { StorageProblem } from '../../../client/storage/storage-problem.ts';
 import { openTabsChannel } from '../../../client/storage/tabs-channel.ts';
 import { openCode, saveOnLeaving, type CodeState } from '../../../client/workspace/state/code.ts';
-import { challengeId, designFileName, type ChallengeMark } from '../../../domain/course/challenge.ts';
+import { challengeId, type ChallengeMark } from '../../../domain/course/challenge.ts';
 import type { Challenge } from '../../challenge/schema.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
-import { parseDesign, serialiseDesign, sheetOf, splitDesign } from './challenge-sheet.ts';
+import { sheetOf } from './challenge-sheet.ts';
+import { filesOf, openDesign, type OpenDesign } from './open-design.ts';
+import { useSavedResults, type SavedResults } from './use-saved-results.ts';
 
-/** The learner's design and marks. They are stored like a kata's code and passes, with the same autosave. */
-export interface SavedDesign {
-  /** Without the handlers, so that typing them draws nothing again. */
+/** The learner's design and results. They are stored like a kata's code and results, with the same autosave. */
+export interface SavedDesign
+  extends Omit<OpenDesign, 'sheet' | 'unreadable'>, Pick<SavedResults, 'marks' | 'verdict'> {
   sheet: Sheet;
-  handlers: ReadonlySignal<string>;
-  /** The sheet with its handlers. */
-  whole: () => Sheet;
+  unreadable: string | undefined;
   /** Undefined until storage has been read. */
   code: CodeState | undefined;
-  /** Why the stored design cannot be opened. `sheet` is then the starting design. */
-  unreadable: string | undefined;
   storageProblem: StorageProblem | undefined;
-  /** Every mark that the learner has earned. */
-  marks: readonly string[];
-  /** Keeps the handlers. */
-  edit: (sheet: Sheet) => void;
-  /** Keeps the drawing. */
-  type: (handlers: string) => void;
-  /** Replaces the design, and keeps the old one in the history. */
-  replace: (sheet: Sheet, reason: 'reset' | 'restore') => void;
-  /** Adds a submitted design to the history, and its marks to the learner's. It does not wait for storage. */
-  record: (sheet: Sheet, marks: readonly ChallengeMark[]) => void;
+  /** Adds a submitted design to the history, and stores its marks and its verdict. Never rejects. */
+  record: (sheet: Sheet, marks: readonly ChallengeMark[], verdict: DesignVerdict) => Promise<void>;
 }
 
 export function useSavedDesign(challenge: Challenge): SavedDesign {
   const slug = challengeId(challenge.slug);
-  const start = useMemo(() => sheetOf(challenge, challenge.start), []);
-  const starter = challenge.handlers?.starter;
-  const filesOf = (sheet: Sheet) => ({
-    [designFileName]: serialiseDesign(challenge, { ...sheet, handlers: sheet.handlers ?? starter }),
-  });
+  const results = useSavedResults(slug);
   const [code, setCode] = useState<CodeState>();
-  const [marks, setMarks] = useState<readonly string[]>([]);
-  const [resultsProblem, setResultsProblem] = useState<StorageProblem>();
+  const design = useMemo(() => openDesign(challenge, code), [code]);
+  const codeProblem = useMemo(() => computed(() => code?.session.value.storageProblem), [code]);
 
   useEffect(() => {
-    const [store, channel] = [openStore(), openTabsChannel(slug)];
-    const readMarks = (): Promise<void> =>
-      store.readResults(slug).then(
-        ({ passed }) => setMarks(passed),
-        () => undefined,
-      );
-    void readMarks();
-    store.onProblem(setResultsProblem);
-    void openCode({ slug, version: challenge.version }, filesOf(start), store, channel).then((opened) => {
+    const store = openStore();
+    const channel = openTabsChannel(slug);
+    const start = filesOf(challenge, sheetOf(challenge, challenge.start));
+    void openCode({ slug, version: challenge.version }, start, store, channel).then((opened) => {
       saveOnLeaving(opened, store);
-      channel.listen((message) => void (message === 'text' ? opened.autosave.sync() : readMarks()));
+      channel.listen((message) => {
+        if (message === 'text') void opened.autosave.sync();
+      });
       setCode(opened);
     });
   }, []);
 
-  const stored = useMemo(() => {
-    const file = computed(() => code?.session.value.files[designFileName]);
-    const split = computed(() => (file.value === undefined ? undefined : splitDesign(challenge, file.value)));
-    return {
-      drawing: computed(() => split.value?.drawing),
-      handlers: computed(() => split.value?.handlers ?? starter ?? ''),
-      problem: computed(() => code?.session.value.storageProblem),
-    };
-  }, [code]);
-  const text = stored.drawing.value;
-  const parsed = useMemo(() => (text === undefined ? start : parseDesign(challenge, text)), [text]);
-  const unreadable = typeof parsed === 'string' ? parsed : undefined;
-  const replace: SavedDesign['replace'] = (sheet, reason) =>
-    void code?.autosave.replace(filesOf(sheet), challenge.version, reason);
-  const drawn = typeof parsed === 'string' ? start : parsed;
-  const withHandlers = (sheet: Sheet): Sheet => ({ ...sheet, handlers: starter && stored.handlers.peek() });
-  const save = (sheet: Sheet): void =>
-    unreadable === undefined
-      ? code?.autosave.edit(designFileName, filesOf(sheet)[designFileName])
-      : replace(sheet, 'reset');
-  // The code editor keeps the function that it was created with.
-  const latest = useRef({ drawn, save });
-  latest.current = { drawn, save };
-
   return {
-    sheet: drawn,
-    handlers: stored.handlers,
-    whole: () => withHandlers(drawn),
+    ...design,
+    sheet: design.sheet.value,
+    unreadable: design.unreadable.value,
     code,
-    unreadable,
-    storageProblem: stored.problem.value ?? resultsProblem,
-    marks,
-    edit: (sheet) => save(withHandlers(sheet)),
-    type: (handlers) => latest.current.save({ ...latest.current.drawn, handlers }),
-    replace,
-    record(sheet, earned) {
+    storageProblem: codeProblem.value ?? results.problem,
+    marks: results.marks,
+    verdict: results.verdict,
+    record(sheet, earned, verdict) {
       // The design has now been judged against this version of the challenge.
-      if (unreadable === undefined) code?.autosave.acceptVersion(challenge.version);
-      void code?.autosave.saveSnapshot(filesOf(sheet), 'submit', { passed: [...earned] });
+      if (design.unreadable.peek() === undefined) code?.autosave.acceptVersion(challenge.version);
+      void code?.autosave.saveSnapshot(filesOf(challenge, sheet), 'submit', { passed: [...earned] });
       void code?.autosave.flush();
-      if (earned.length === 0) return;
-      const passedAt = Object.fromEntries(earned.map((mark) => [mark, Date.now()]));
-      const results = { ...emptyResults(slug), passed: [...earned], passedAt };
-      setMarks((before) => [...new Set([...before, ...earned])]);
-      void openStore()
-        .updateResults(slug, (stored) => mergeResults(stored, results))
-        .then(() => openTabsChannel(slug).post('results'));
-      requestPersistentStorage();
+      return results.record(earned, verdict);
     },
   };
 }

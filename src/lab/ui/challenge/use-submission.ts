@@ -1,12 +1,14 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { loadWithRetry } from '../../../client/loading/load-with-retry.ts';
+import type { DesignVerdict } from '../../../client/storage/records.ts';
+import { countStages, formatChallengeMarks } from '../../../domain/course/challenge.ts';
 import type { Files } from '../../../domain/files.ts';
+import { fingerprint } from '../../../domain/fingerprint.ts';
 import { once } from '../../../domain/once.ts';
 import { unsealSuites } from '../../../grading/core/sealed-suite.ts';
 import { judge, normalScenario, type ScenarioVerdict, type Verdict } from '../../challenge/judge.ts';
 import type { Scenario } from '../../challenge/schema.ts';
 import type { Measurement, RunConfig } from '../../engine/measure.ts';
-import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import { loadSandbox } from '../runner/sandbox-runner.ts';
 import { loadWorker } from '../runner/worker-runner.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
@@ -14,41 +16,88 @@ import type { LearnerKatas } from '../use-learner-katas.ts';
 import { sizeProblem } from './challenge-sheet.ts';
 import type { ChallengePage } from './page-data.ts';
 import { createSimulator } from './simulate-in-workers.ts';
+import { packVerdict, unpackVerdict, type JudgedDesign } from './stored-verdict.ts';
 import type { SavedDesign } from './use-saved-design.ts';
 
-export interface Submission {
-  sheet: Sheet;
-  /** The slugs of the katas whose code ran. */
-  own: readonly string[];
+export interface Submission extends Omit<JudgedDesign, 'verdict'> {
   /** The normal load and the hidden scenarios. Empty while they are loading. */
   scenarios: readonly Scenario[];
   finished: readonly ScenarioVerdict<Measurement>[];
   /** The share of each run with handlers that is done, by the ID of its scenario. */
   progress: Record<string, number>;
-  /** The marks that the learner had before. */
-  earlier: readonly string[];
   /** Undefined while the submission is being judged. */
   verdict?: Verdict<Measurement>;
-  note?: string | undefined;
 }
 
 const builtInOnly =
   'This design passes with your code, but not with the built-in components. Marks and grading use those, so no mark was recorded.';
 
-/** Judges the learner's design on request, and records its marks. */
+/** A verdict is stored before it is shown, so that a reload at once finds it, unless storage takes longer than this. */
+const storageWaitMs = 500;
+
+/** What `own` of a submission would be now. A kata's code can change between two visits. */
+export function fingerprintsOf({ running }: LearnerKatas): string[] {
+  return running.map(({ files }) => fingerprint(files));
+}
+
+/** The heading of the verdict's panel while there is no verdict to show. */
+export function headingWithoutVerdict(
+  { marks, verdict }: Pick<SavedDesign, 'marks' | 'verdict'>,
+  stages: number,
+): string {
+  const solved = formatChallengeMarks(marks);
+  if (solved) return `Already ${solved}`;
+  const passed = countStages(marks);
+  if (passed > 0) return `Stage ${String(passed)} of ${String(stages)} already passed`;
+  return verdict ? 'Submit again for a verdict' : 'Not submitted yet';
+}
+
+function unsealScenarios({ scenarios: { sealed, key } }: ChallengePage): Promise<Scenario[]> {
+  const bytes = Uint8Array.from(atob(sealed), (char) => char.charCodeAt(0));
+  return unsealSuites<Scenario>(bytes.buffer, key);
+}
+
+async function restoreSubmission(
+  page: ChallengePage,
+  stored: DesignVerdict,
+): Promise<Submission | undefined> {
+  const judged = await unpackVerdict(stored, page.judgeId);
+  const hidden = judged && (await unsealScenarios(page).catch(() => undefined));
+  if (!judged || !hidden) return undefined;
+  const scenarios = [normalScenario(page.challenge), ...hidden];
+  const finished = judged.verdict.scenarios;
+  const progress = Object.fromEntries(finished.map(({ id }) => [id, 1]));
+  return { ...judged, scenarios, finished, progress };
+}
+
+/** Judges the learner's design on request, and stores the verdict. Until then, it has the stored verdict. */
 export function useSubmission(
-  { challenge, scenarios: { sealed, key } }: ChallengePage,
+  page: ChallengePage,
   saved: SavedDesign,
   kit: HandlerKit | undefined,
 ): { submission: Submission | undefined; submit: (own: LearnerKatas) => Promise<void> } {
+  const { challenge, judgeId } = page;
   const [submission, setSubmission] = useState<Submission>();
+  /** The time of the last verdict that this tab gave. */
+  const judgedAt = useRef<number>();
+  useEffect(() => {
+    const stored = saved.verdict;
+    if (!stored || stored.at === judgedAt.current) return undefined;
+    let isCurrent = true;
+    void restoreSubmission(page, stored).then((restored) => {
+      // Another tab's verdict does not interrupt judging here.
+      if (restored && isCurrent) setSubmission((before) => (before && !before.verdict ? before : restored));
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [saved.verdict?.at, saved.verdict?.packed]);
   const update = (change: (before: Submission) => Partial<Submission>): void =>
     setSubmission((before) => before && { ...before, ...change(before) });
   const prepare = useMemo(
     () =>
       once(async () => {
-        const bytes = Uint8Array.from(atob(sealed), (char) => char.charCodeAt(0));
-        const loads = [unsealSuites<Scenario>(bytes.buffer, key), kit?.loadRunner()] as const;
+        const loads = [unsealScenarios(page), kit?.loadRunner()] as const;
         const [hidden, play] = await Promise.all([...loads, kit ?? loadWorker()]);
         if (!play) return { hidden, simulatorFor: createSimulator() };
         const report =
@@ -60,10 +109,11 @@ export function useSubmission(
     [],
   );
 
-  const submit = async ({ running }: LearnerKatas): Promise<void> => {
+  const submit = async (katas: LearnerKatas): Promise<void> => {
+    const { running } = katas;
     const sheet = saved.whole();
-    const start = { sheet, scenarios: [], finished: [], progress: {}, earlier: saved.marks };
-    setSubmission({ ...start, own: running.map(({ slug }) => slug) });
+    const submitted = { sheet, own: fingerprintsOf(katas), earlier: saved.marks };
+    setSubmission({ ...submitted, scenarios: [], finished: [], progress: {} });
     const end = (state: Verdict['state'], problems: string[] = []): void =>
       update(() => ({ verdict: { state, problems, scenarios: [], marks: [] } }));
     const tooLarge = sizeProblem(challenge, sheet);
@@ -90,9 +140,13 @@ export function useSubmission(
       own && verdict.state === 'solved'
         ? await judge(challenge, hidden, sheet.parts, simulatorFor())
         : verdict;
-    saved.record(sheet, marks);
     const note = verdict.state === 'solved' && marks.length === 0 ? builtInOnly : undefined;
-    update(() => ({ verdict: { ...verdict, marks }, note }));
+    const judged = { ...submitted, verdict: { ...verdict, marks }, note };
+    const packed = await packVerdict(judged);
+    judgedAt.current = Date.now();
+    const storing = saved.record(sheet, marks, { at: judgedAt.current, judgeId, packed });
+    await Promise.race([storing, new Promise((resolve) => setTimeout(resolve, storageWaitMs))]);
+    update(() => judged);
   };
   return { submission, submit };
 }

@@ -13,7 +13,7 @@ export interface Sheet {
   layout?: Positions | undefined;
   /** The text of each note, by an ID such as `note:1`. No run reads them. */
   notes?: Record<string, string> | undefined;
-  /** In a challenge with handlers: their source. The canvas and its undo never have it. */
+  /** In a challenge with handlers: their source. The canvas never has it. */
   handlers?: string | undefined;
 }
 
