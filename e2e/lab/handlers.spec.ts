@@ -42,7 +42,7 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await expect(code.getByRole('status')).toContainText("Type 'number' is not assignable to type 'string'");
   await page.getByLabel('Type of expiresAt').selectOption('number');
   await expect(code.getByRole('status')).toBeEmpty();
-  // The canvas's undo leaves the code alone.
+  // The latest change was to the table, so Undo leaves the code alone.
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(code.getByRole('status')).toContainText("Type 'number' is not assignable");
   await page.getByRole('button', { name: 'Redo' }).click();
@@ -92,7 +92,7 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await page.reload();
   await expect(component(page, 'Database')).toContainText('db.pastes (id)');
   await expect(code).toContainText('paste.expiresAt');
-  await expect(page.locator('.stages [open]')).toContainText('Scale it');
+  await expect(page.locator('#de-panel-brief .stages [open]')).toContainText('Scale it');
   await page.goto('/progress/');
   await expect(page.locator('[data-challenge="challenges/pastebin"]')).not.toContainText('solved');
 });

@@ -4,13 +4,14 @@ import { findUnsupportedSyntax } from '../../grading/compile/unsupported-syntax.
 import { sameFiles } from '../storage/records.ts';
 import type { Monaco } from './set-up.ts';
 import { replacementBetween, withoutBom } from './text.ts';
+import { directionOf, retrace, type UndoDirection } from './undo-steps.ts';
 
 /** An editor's files, with one Monaco model each, so that each has its own undo history. */
 export interface FileModels {
   get(path: string): editor.ITextModel | undefined;
   all(): [path: string, model: editor.ITextModel][];
-  /** Updates the models to match `files`, as one undoable edit per file. Does not call `onChange`. */
-  setFiles(files: Files): void;
+  /** Updates the models to match `files`, as one undoable edit per file or by `direction`. Does not call `onChange`. */
+  setFiles(files: Files, direction?: UndoDirection): void;
   dispose(): void;
 }
 
@@ -21,7 +22,7 @@ export function createFileModels(
   monaco: Monaco,
   root: string,
   files: Files,
-  onChange: (path: string, text: string) => void,
+  onChange: (path: string, text: string, direction?: UndoDirection) => void,
 ): FileModels {
   const models = new Map<string, editor.ITextModel>();
   let isSettingFiles = false;
@@ -31,8 +32,8 @@ export function createFileModels(
     const language = otherLanguages[path.slice(path.lastIndexOf('.'))] ?? 'typescript';
     const model = monaco.editor.createModel(withoutBom(text), language, uri);
     if (language === 'python') model.updateOptions({ tabSize: 4, indentSize: 4, insertSpaces: true });
-    model.onDidChangeContent(() => {
-      if (!isSettingFiles) onChange(path, model.getValue());
+    model.onDidChangeContent((event) => {
+      if (!isSettingFiles) onChange(path, model.getValue(), directionOf(event));
     });
     if (language === 'typescript') markUnsupportedSyntax(monaco, model);
     models.set(path, model);
@@ -41,7 +42,7 @@ export function createFileModels(
     models.get(path)?.dispose();
     models.delete(path);
   };
-  const setFiles = (next: Files) => {
+  const setFiles = (next: Files, direction?: UndoDirection) => {
     const hasChanges = !sameFiles(
       next,
       Object.fromEntries([...models].map(([path, model]) => [path, model.getValue()])),
@@ -50,6 +51,7 @@ export function createFileModels(
     for (const path of models.keys()) if (!(path in next)) close(path);
     for (const [path, text] of Object.entries(next)) {
       const model = models.get(path);
+      if (model && direction) retrace(model, withoutBom(text), direction);
       if (model) replaceText(monaco, model, withoutBom(text));
       else open(path, text);
     }

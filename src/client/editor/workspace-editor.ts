@@ -10,6 +10,7 @@ import type { Monaco } from './set-up.ts';
 import { addRunTestButtons } from './run-test-buttons.ts';
 import { watchDiagnostics, type Diagnostic } from './diagnostics.ts';
 import { appendContainer, baseOptions } from './options.ts';
+import { shareUndo, type UndoDirection } from './undo-steps.ts';
 
 export interface WorkspaceEditorOptions {
   /** A folder name that no other editor on the page uses. */
@@ -18,21 +19,23 @@ export interface WorkspaceEditorOptions {
   /** The file to open first. */
   activePath: string;
   /** Called with a file's whole text on each edit by the learner, but not for `setFiles`. */
-  onChange: (path: string, text: string) => void;
+  onChange: (path: string, text: string, direction?: UndoDirection) => void;
   /** Called when the learner runs a single test. `name` is as `findTests` returns it. */
   onRunTest: (path: string, name: string) => void;
   /** Called with the diagnostics of all files whenever they change. */
   onDiagnostics: (problems: readonly Diagnostic[]) => void;
   isReadOnly?: (path: string) => boolean;
   viewState?: EditorViewState | undefined;
+  /** Whether the page has Undo and Redo buttons that change the files too. */
+  sharesUndo?: boolean;
 }
 
 /** The kata page's editor. It holds several files and shows one at a time. */
 export interface WorkspaceEditor {
   /** Opens a file with its previous caret, scroll position and undo history. */
   show(path: string): void;
-  /** Applies changes that were made outside the editor. The learner can undo them. */
-  setFiles(files: Files): void;
+  /** Applies changes that were made outside the editor. The learner can undo them. `direction` is set if they are an undo or a redo. */
+  setFiles(files: Files, direction?: UndoDirection): void;
   /** Opens a file and moves the caret. `line` and `column` are 1-based. */
   reveal(path: string, line: number, column: number): void;
   markFailures(marks: readonly FailureMark[]): void;
@@ -66,6 +69,7 @@ export async function createWorkspaceEditor(
   letTabLeaveAfterEscape(monaco, instance);
   selectOnLongPress(monaco, instance);
   recheckAfterEdits(monaco, instance);
+  if (options.sharesUndo) shareUndo(instance);
   let activePath = options.activePath;
   const views = new Map(Object.entries(options.viewState?.views ?? {}));
   const tabs = createTabs(instance, models.get, views);

@@ -19,7 +19,7 @@ import { useDesignFiles } from './use-design-files.tsx';
 import { decidingStory, useOpenStory } from './use-open-story.ts';
 import { useSavedDesign, useSettled } from './use-saved-design.ts';
 import { useShownRun } from './use-shown-run.ts';
-import { useSubmission } from './use-submission.ts';
+import { fingerprintsOf, headingWithoutVerdict, useSubmission } from './use-submission.ts';
 import { headingOf, VerdictPanel } from './verdict-panel.tsx';
 import '../lab-figure.css';
 import './challenge.css';
@@ -55,7 +55,7 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
   const inspection = useMemo(() => inspectSheet(effective(sheet)), [sheet]);
   const own = useLearnerKatas(page.katas, inspection.design, chosenKatas);
   const isSubmitted =
-    JSON.stringify([sheet.parts, own.running.map(({ slug }) => slug), handlers]) ===
+    JSON.stringify([sheet.parts, fingerprintsOf(own), handlers]) ===
     JSON.stringify([submission?.sheet.parts, submission?.own, submission?.sheet.handlers]);
   const isJudging = submission !== undefined && !submission.verdict;
   const { run, scenario } = useShownRun({
@@ -122,7 +122,7 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
         <kit.StoryPanel
           challenge={challenge}
           opened={story.opened}
-          heading={story.opened.isOfVerdict ? headingOf(submission, stages.length) : undefined}
+          heading={submission && story.opened.isOfVerdict ? headingOf(submission, stages.length) : undefined}
           isOutdated={story.opened.handlers !== handlers}
           position={story.position}
           line={lineInCode}
@@ -139,6 +139,7 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
         onChange={reference ? undefined : saved.edit}
         isLoading={!saved.code}
         historyKey={reference?.name ?? (saved.code ? 'saved design' : 'loading design')}
+        history={saved.history}
         effective={effective}
         restriction={restrictionOf(challenge, sheet)}
         code={code}
@@ -176,7 +177,16 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
           </>
         }
         menu={files.menu}
-        codePane={kit && <kit.CodePane {...pane} code={saved.code && saved.handlers} onChange={saved.type} />}
+        codePane={
+          kit && (
+            <kit.CodePane
+              {...pane}
+              history={saved.history}
+              code={saved.code && saved.handlers}
+              onChange={saved.type}
+            />
+          )
+        }
         findings={run.measured && kit?.analysis(run.measured, openLiveStory)}
         runControls={<LearnerCodePicker own={own} onChange={setChosenKatas} />}
         notices={
@@ -215,6 +225,7 @@ export function ChallengeEditor({ page, kit, children }: ChallengeEditorProps) {
                 <VerdictPanel
                   page={page}
                   submission={submission}
+                  emptyHeading={headingWithoutVerdict(saved, stages.length)}
                   isOutdated={!reference && !isSubmitted}
                   replayed={replayed}
                   onReplay={setReplayed}

@@ -15,6 +15,8 @@ export interface ChallengePage {
   challenge: Challenge;
   /** The scenarios that Submit runs, encrypted and in base64, and their key. */
   scenarios: { sealed: string; key: string };
+  /** Identifies the challenge and the simulator. A verdict that was stored under another ID is not shown. */
+  judgeId: string;
   /** The first scenario of the first stage. It runs while the learner edits, until they have passed that stage. */
   opening: Scenario | undefined;
   /** The address of the reference designs. Undefined while the challenge is an open assignment. */

@@ -15,6 +15,8 @@ import type { Submission } from './use-submission.ts';
 interface VerdictPanelProps {
   page: ChallengePage;
   submission: Submission | undefined;
+  /** The heading while there is no submission. */
+  emptyHeading: string;
   /** Whether the design has changed since it was submitted. */
   isOutdated: boolean;
   /** The scenario on the canvas. */
@@ -32,8 +34,7 @@ const states = {
   waiting: 'not run yet',
 };
 
-export function headingOf(submission: Submission | undefined, stages: number): string {
-  if (!submission) return 'Not submitted yet';
+export function headingOf(submission: Submission, stages: number): string {
   if (!submission.verdict) return 'Judging…';
   const { state, marks } = submission.verdict;
   if (marks.includes('optimised')) return 'Solved and optimised';
@@ -46,7 +47,7 @@ export function headingOf(submission: Submission | undefined, stages: number): s
 
 /** The verdict on the last submission: each scenario, the cost, and what to do next. */
 export function VerdictPanel(props: VerdictPanelProps) {
-  const { page, submission, isOutdated, replayed, onReplay, onStory, kit } = props;
+  const { page, submission, emptyHeading, isOutdated, replayed, onReplay, onStory, kit } = props;
   const { challenge } = page;
   const { verdict, scenarios = [], finished = [], progress = {}, note } = submission ?? {};
   const stages = challenge.handlers?.stages ?? [];
@@ -97,7 +98,7 @@ export function VerdictPanel(props: VerdictPanelProps) {
         tabIndex={-1}
         aria-live="polite"
       >
-        {headingOf(submission, stages.length)}
+        {submission ? headingOf(submission, stages.length) : emptyHeading}
       </h2>
       {isSolved && searches.map((search, index) => <p key={index}>{describeSearch(search)}</p>)}
       {next && (

@@ -56,7 +56,8 @@ export function DesignEditor(props: DesignEditorProps) {
     onSelect: () => isNarrow && showTab('settings'),
   });
   const { design, unfinished, selection, message, announce, isEditable } = editing;
-  const history = useHistory(sheet, historyKey, (restored) => onChange?.(restored));
+  const ownHistory = useHistory(sheet, historyKey, (restored) => onChange?.(restored));
+  const history = props.history ?? ownHistory;
   const undo = onChange && history.undo && (() => (history.undo?.(), announce({ text: 'Undone.' })));
   const redo = onChange && history.redo && (() => (history.redo?.(), announce({ text: 'Redone.' })));
   useUndoKeys({ undo, redo });

@@ -6,6 +6,7 @@ import type { Sheet } from './sheet/sheet-link.ts';
 import type { CodeSupport, Editing } from './editing.ts';
 import type { PaneLayout } from './pane-splitters.tsx';
 import type { Restriction } from './restriction.ts';
+import type { History } from './use-history.ts';
 
 /** The run whose result the editor shows. */
 export interface ShownRun {
@@ -55,6 +56,8 @@ export interface DesignEditorProps {
   onChange?: ((sheet: Sheet) => void) | undefined;
   /** Every change of `sheet` can be undone, until this key changes. */
   historyKey?: string;
+  /** Replaces the editor's own history, if the host has more to undo than `sheet`. */
+  history?: History;
   /** The stored design has not been read yet, so an edit would be lost. */
   isLoading?: boolean;
   /** Applies settings that the sheet does not hold, for display and validation. Must not throw. */

@@ -4,22 +4,28 @@ import type { Diagnostic } from '../../../client/editor/diagnostics.ts';
 import { loadMonaco } from '../../../client/editor/load-monaco.ts';
 import { leaveEditorHint } from '../../../client/editor/tab-focus.ts';
 import { withLineFeeds } from '../../../client/editor/text.ts';
+import type { UndoDirection } from '../../../client/editor/undo-steps.ts';
 import { watchTypeCheckerError } from '../../../client/editor/workers.ts';
 import { createWorkspaceEditor, type WorkspaceEditor } from '../../../client/editor/workspace-editor.ts';
 import { useLazy } from '../../../client/loading/use-lazy.ts';
+import { InlineCode } from '../../../client/workspace/view/inline-code.tsx';
 import { designTypesFile, handlerTypes } from '../../challenge/handler-types.ts';
 import type { Challenge, Parts } from '../../challenge/schema.ts';
 import { handlerGlobals } from '../../handlers/globals/declarations.ts';
 import handlerApi from '../../handlers/handler-api.ts?raw';
 import { handlersFile } from '../../handlers/trail.ts';
+import type { DesignUndo } from '../challenge/design-undo.ts';
 import type { LineMark } from './code-lines.ts';
+import { explainMissingComponent } from './missing-components.ts';
+import { useAdviceOnHover } from './use-advice-on-hover.ts';
 
 interface CodePaneProps {
   challenge: Challenge;
   parts: Parts;
   /** Undefined until storage has been read. */
   code: ReadonlySignal<string> | undefined;
-  onChange: (code: string) => void;
+  onChange: (code: string, direction?: UndoDirection) => void;
+  history: DesignUndo;
   /** The handlers of a reference, which are shown instead. */
   reference: string | undefined;
   mark: LineMark | undefined;
@@ -37,6 +43,7 @@ export function CodePane({
   parts,
   code,
   onChange,
+  history,
   reference,
   mark,
   current,
@@ -67,14 +74,20 @@ export function CodePane({
       files: files(),
       activePath: handlersFile,
       isReadOnly: (each) => each !== handlersFile,
-      onChange: (changed, text) => changed === handlersFile && onChange(text),
+      sharesUndo: true,
+      onChange: (changed, text, direction) => changed === handlersFile && onChange(text, direction),
       onRunTest: () => undefined,
       onDiagnostics: setProblems,
     });
     created.then(setEditor, ({ message }: Error) => setTrouble(`The editor did not start. ${message}`));
     return () => void created.then((started) => started.dispose());
   }, [loaded, code]);
-  useEffect(() => (editor?.setFiles(files()), editor?.show(path)), [editor, code?.value, reference, types]);
+  useEffect(() => {
+    editor?.setFiles(files(), history.directionTo(code?.peek() ?? ''));
+    editor?.show(path);
+  }, [editor, code?.value, reference, types]);
+  const advise = (message: string) => explainMissingComponent(challenge, parts, message);
+  useAdviceOnHover(loaded, advise);
   const marks = mark ? [{ path, ...mark }] : [];
   useEffect(() => editor?.markFailures(marks), [editor, mark?.line, mark?.message]);
   useEffect(() => editor?.markCurrentLine(current?.line), [editor, current]);
@@ -93,7 +106,7 @@ export function CodePane({
         {error ?? (!editor && 'Loading the editor…')}
         {first && (
           <button type="button" onClick={() => editor?.reveal(path, first.line, first.column)}>
-            Line {first.line}: {first.message}
+            Line {first.line}: <InlineCode text={advise(first.message) ?? first.message} />
           </button>
         )}
       </p>
