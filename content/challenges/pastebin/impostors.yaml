@@ -113,3 +113,12 @@ scrambled-counter:
       with: |-
         const { last } = await db.counters.increment({ name: 'pastes' }, { last: 1 });
         let id = ((BigInt(last) * 1_743_541_808_669n) % 36n ** 8n).toString(36).padStart(8, '0');
+
+text-before-row:
+  belief: The text should be stored first, so that no row lacks its text.
+  scenario: every-fault
+  rule: same-text
+  from: metadata-row
+  handlers:
+    - { replace: 'length: 10', with: 'length: 8' }
+    - { replace: 'let id = randomId();', with: 'let id = randomId(); await objects.put(id, text);' }

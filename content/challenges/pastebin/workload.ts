@@ -3,6 +3,7 @@ import {
   countPossibleIds,
   dayMs,
   isArithmeticSequence,
+  isCollisionLikely,
   longHistory,
   lookAlikeTexts,
   provokeIdCollision,
@@ -186,6 +187,13 @@ const workload: Workload<Api> = (world) => {
         const next = async (): Promise<string | undefined> =>
           (await create(month + pastes.length, 'A note'))?.id;
         const ids = await provokeIdCollision(world, realPastes, next);
+        // With different texts, it also shows if the second paste writes anything before it finds its ID taken.
+        for (const resize of isCollisionLikely(ids, realPastes) ? [String, largeText] : []) {
+          await world.withSameLuck(
+            () => create(month, resize('Mine. ')),
+            () => create(month, resize('Yours. ')),
+          );
+        }
         if (!isArithmeticSequence(ids)) return;
         const message =
           'The IDs of a service differ by a constant step, so a few links give away all the others.';

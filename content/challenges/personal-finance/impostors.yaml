@@ -22,7 +22,7 @@ import-overwrites-choice:
   from: sum-on-read
   handlers:
     - { replace: '.filter(({ id }) => !known.has(id))', with: '' }
-    - replace: db.overrides.put({ user, date, id, category })
+    - replace: 'db.overrides.put({ user, date, id, chosenAt: Date.now(), category })'
       with: db.transactions.update({ user, date, id }, { category })
 
 older-statement-wins:
@@ -59,9 +59,9 @@ poll-every-account:
           partitionKey: [user]
           sortKey: [date, id]
         overrides:
-          columns: { user: string, date: string, id: string, category: string }
+          columns: { user: string, date: string, id: string, chosenAt: number, category: string }
           partitionKey: [user]
-          sortKey: [date, id]
+          sortKey: [date, id, chosenAt]
   handlers:
     - { replace: '{ queue }', with: '{ db }' }
     - { replace: queue.publish, with: db.accounts.put }
@@ -100,9 +100,9 @@ partition-by-transaction:
           partitionKey: [id]
           indexes: [{ columns: [user, date] }]
         overrides:
-          columns: { user: string, date: string, id: string, category: string }
+          columns: { user: string, date: string, id: string, chosenAt: number, category: string }
           partitionKey: [user]
-          sortKey: [date, id]
+          sortKey: [date, id, chosenAt]
 
 default-retries:
   belief: The queue retries, so an outage of the bank cannot lose a sync.
@@ -133,3 +133,11 @@ month-without-year:
   handlers:
     - { replace: 'return { user, month, totals };', with: 'return { user, month: month.slice(5), totals };' }
     - { replace: 'db.months.get({ user, month })', with: 'db.months.get({ user, month: month.slice(5) })' }
+
+last-write-wins:
+  belief: Writes arrive in the order in which they were made, so a new choice can replace the old one.
+  scenario: every-fault
+  rule: category-kept
+  from: sum-on-read
+  handlers:
+    - { replace: 'chosenAt: Date.now()', with: 'chosenAt: 0' }

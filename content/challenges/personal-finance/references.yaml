@@ -16,9 +16,9 @@ sum-on-read:
           partitionKey: [user]
           sortKey: [date, id]
         overrides:
-          columns: { user: string, date: string, id: string, category: string }
+          columns: { user: string, date: string, id: string, chosenAt: number, category: string }
           partitionKey: [user]
-          sortKey: [date, id]
+          sortKey: [date, id, chosenAt]
 
 stored-totals:
   title: Totals recomputed by each import

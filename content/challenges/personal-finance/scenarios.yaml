@@ -32,6 +32,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The stories have syncs that race with each other, with a read and with a change of category, a history of 14 months, a month with 120 purchases, mixed batches, and a change of year.
+  about: The stories have syncs that race with each other, with a read and with a change of category, two changes in quick succession, a history of 14 months, a month with 120 purchases, mixed batches, and a change of year.
   explore: { pauseMs: 1200 }
   why: A statement, a write or a cached total can arrive after a newer one. Let a failed import fail its message, and check that every key and every `limit` fits more than one year of data.

@@ -220,7 +220,11 @@ const workload: Workload<Api, ThirdParties> = (world) => {
 
   /** Changes a purchase whose import and earlier changes must be complete, so that the order is beyond doubt. */
   async function recategorise(purchase: Purchase | undefined, taps = 1, wanted?: string): Promise<void> {
-    if (!purchase || !isSettled(purchase)) return;
+    if (purchase && isSettled(purchase)) await move(purchase, taps, wanted);
+  }
+
+  /** Resolves to whether every request has succeeded. */
+  async function move(purchase: Purchase, taps = 1, wanted?: string): Promise<boolean> {
     const { account, date } = purchase;
     const others = categories.filter((each) => each !== latest(purchase.categories).value);
     const category = wanted ?? random.pick(others);
@@ -236,7 +240,9 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     choice.requests = await Promise.all(
       Array.from({ length: taps }, () => world.call('recategorise', input)),
     );
-    if (choice.requests.every(({ ok }) => ok)) choice.dueAt = world.now() + limitMs;
+    const isAccepted = choice.requests.every(({ ok }) => ok);
+    if (isAccepted) choice.dueAt = world.now() + limitMs;
+    return isAccepted;
   }
 
   function isSettled({ entries, categories: choices }: Purchase): boolean {
@@ -363,6 +369,14 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         await look();
         await world.race(() => recategorise(first(), 2), shopAndSync);
       },
+    },
+    'A user corrects a category at once': {
+      setup: open,
+      play: () =>
+        world.race(async () => {
+          // A change that has failed may take effect at any time, so nothing can be said to follow it.
+          if (await move(first())) await world.sleep(300).then(() => move(first()));
+        }),
     },
     'A category is changed, and changed back': {
       setup: open,

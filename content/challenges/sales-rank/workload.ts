@@ -234,6 +234,17 @@ const workload: Workload<Api> = (world) => {
         });
       },
     },
+    'A flash sale takes a new product to the top': {
+      async setup() {
+        for (let rank = 1; rank <= listLength; rank += 1) await sellOnce(`novel-${rank}`, 300);
+      },
+      async play() {
+        await viewList('books');
+        await Promise.all(
+          Array.from({ length: 160 }, (_, at) => world.sleep(3 * at).then(() => sellOnce('atlas', 2))),
+        );
+      },
+    },
     'A large batch is sent again': {
       async play() {
         const sales = Array.from({ length: 120 }, () => newSale(named('atlas'), 1));

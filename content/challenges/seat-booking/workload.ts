@@ -364,6 +364,19 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       );
       await checkout(fan);
     }),
+    'A fan pays at the last moment, and asks again too late': afterHold(holdMs - 100, (fan) =>
+      world.race(
+        () => checkout(fan),
+        () => world.sleep(700).then(() => checkout(fan)),
+      ),
+    ),
+    'A card is declined twice as its hold ends': afterHold(holdMs - 100, (fan) => {
+      fan.isDeclined = true;
+      return world.race(
+        () => checkout(fan),
+        () => checkout(fan).then(() => buyLater([9, 10], 100)),
+      );
+    }),
     'A charge outlasts its hold': afterHold(400, (fan) => {
       fan.slowMs = slowChargeMs;
       return world.race(() => Promise.all([checkout(fan), buyLater([10], slowChargeMs - 1_500)]));

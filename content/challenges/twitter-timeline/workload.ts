@@ -215,16 +215,19 @@ const workload: Workload<Api> = (world) => {
       await untilDue();
       await Promise.all([publish('dev'), publish('eva')]);
     }),
-    'A celebrity posts': {
+    'A celebrity gets a new follower, and posts': {
       faults: ['error'],
       async setup() {
-        readers.push('fan1', `fan${fanCount}`);
+        readers.push('ada');
         await makeFamous(['star']);
       },
       async play() {
-        await world.race(() => publish('star'));
+        await readTimeline('ada');
+        await world.race(() => follow('ada', ['star']));
         await untilDue();
-        await readTimeline('fan1');
+        await publish('star');
+        await untilDue();
+        await readTimeline('ada');
       },
     },
     'Old posts arrive after newer ones': withWarmTimeline(async () => {

@@ -105,6 +105,8 @@ function pricesOf({ prices }: Challenge, rules: ComponentRules): string[] {
     storedGb: 1,
     egressKbPerSecond: rules.kind === 'clients' ? 1 : undefined,
   });
+  // A design pays for traffic between zones as soon as it spreads its machines over several.
+  if ('zones' in rules.choose) used.crossZonePerGb = 1;
   return priceNames.flatMap((name) => {
     const { title, per, dollars } = priceList[name];
     const price = prices[name] ?? dollars;

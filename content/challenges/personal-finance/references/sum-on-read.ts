@@ -24,6 +24,7 @@ export default {
       db.transactions.query({ user, date }),
       db.overrides.query({ user, date }),
     ]);
+    // The choices for a transaction come in the order of their times, so the map keeps the last.
     const chosen = new Map(overrides.map(({ id, category }) => [id, category]));
     const replaced = new Set(rows.map(({ replaces }) => replaces));
     const totals: Record<string, number> = {};
@@ -36,6 +37,7 @@ export default {
   },
 
   async recategorise({ user, id, date, category }, { db }) {
-    await db.overrides.put({ user, date, id, category });
+    // A write can arrive after a later one, so each choice has a row of its own, and the newest counts.
+    await db.overrides.put({ user, date, id, chosenAt: Date.now(), category });
   },
 } satisfies Handlers;

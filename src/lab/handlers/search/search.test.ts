@@ -192,6 +192,26 @@ test.each(faultKinds)('the fault `%s` finds a mistake, and its story shows it', 
   expect(story?.line).toBeUndefined();
 });
 
+test('a late write can undo a later one, but a late commit cannot', async () => {
+  const workload: TestWorkload = (world) => ({
+    arrivals: {},
+    stories: {
+      'Two values': {
+        faults: ['late-write'],
+        play: () => world.race(() => world.call('write', 1).then(() => world.call('write', 2))),
+      },
+    },
+    async audit() {
+      const last = await world.call('read', {});
+      if (last.output !== 2) world.fail('undone', 'The older value has won.', [last]);
+    },
+  });
+  const put: Handler = (n, { db }) => db.counts.put({ id: 1, n });
+  const inTransaction: Handler = (n, { db }) => db.transaction((tx: Stored) => put(n, { db: tx }));
+  expect((await search({ write: put }, { workload })).broken).toEqual(['undone']);
+  expect((await search({ write: inTransaction }, { workload })).broken).toEqual([]);
+});
+
 test('a second fault follows at a call that only recovery makes', async () => {
   const write: Handler = async (request, context) => {
     try {

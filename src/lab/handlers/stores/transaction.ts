@@ -195,7 +195,14 @@ export class Transaction extends Session {
       'write' in each && (each.saw ?? 'changed') === 'changed' ? [each.write] : [],
     );
     let outcome: Outcome | undefined;
-    const decide = (): Outcome => (outcome ??= this.#replay(this.#statements, call));
+    const rowOf = (write: Write): Row | undefined =>
+      this.db.shardOf(write).primary.get(write.table, write.key);
+    const rowsAtStart = writes.map(rowOf);
+    // A database with locks would have made the other writer wait, so a late commit never undoes a later write.
+    const isOvertaken = (): boolean =>
+      call.step.isFault === true && writes.some((write, at) => rowOf(write) !== rowsAtStart[at]);
+    const decide = (): Outcome =>
+      (outcome ??= isOvertaken() ? 'conflict' : this.#replay(this.#statements, call));
     const refuse = (): Reply | undefined => {
       if (outcome === undefined && !this.#isCurrent()) outcome = 'conflict';
       return outcome === 'conflict' ? {} : undefined;
