@@ -1,37 +1,75 @@
 /**
  * The time for the whole verdict on the first reference of each challenge with handlers, in the sandboxed processes that
  * `grade` uses, one for each core. Each is the median of `--count` verdicts. `challenge` times the same in a browser.
+ * The last column is the median time in which the search finds a mutant of that reference.
  */
-import { openSimulationPool } from '../src/checks/challenge/simulation-pool.ts';
+import { mutantsOf } from '../src/checks/challenge/mutants/mutants.ts';
+import { openSimulationPool, type SimulationPool } from '../src/checks/challenge/simulation-pool.ts';
 import { sum } from '../src/domain/sum.ts';
-import { judge } from '../src/lab/challenge/judge.ts';
+import { admit } from '../src/lab/challenge/admit.ts';
+import { judge, judgeScenario } from '../src/lab/challenge/judge.ts';
 import type { Measurement } from '../src/lab/engine/measure.ts';
 import { loadChallenges, type LoadedChallenge } from '../src/loaders/challenges/challenges.ts';
 import type { Row } from './table.ts';
 
+interface TimedVerdict {
+  runs: number;
+  requests: number;
+  histories: number;
+  ms: number;
+}
+
 export default async function benchHandlers(rounds = 3): Promise<Row[]> {
   const all = (await loadChallenges()).filter(({ challenge }) => challenge.handlers);
-  // The first verdict also bundles the sandbox.
-  if (all[0]) await timeVerdict(all[0]);
-  const rows: Row[] = [];
-  for (const loaded of all) {
-    const timed: Awaited<ReturnType<typeof timeVerdict>>[] = [];
-    while (timed.length < rounds) timed.push(await timeVerdict(loaded));
-    const median = timed.toSorted((a, b) => a.ms - b.ms)[Math.floor(rounds / 2)];
-    rows.push({ challenge: loaded.challenge.slug, ...median });
+  const pool = openSimulationPool();
+  try {
+    // The first verdict also bundles the sandbox.
+    if (all[0]) await timeVerdict(all[0], pool);
+    const rows: Row[] = [];
+    for (const loaded of all) {
+      const timed: TimedVerdict[] = [];
+      while (timed.length < rounds) timed.push(await timeVerdict(loaded, pool));
+      const failures = await timeFailures(loaded, pool);
+      const failureMs = medianOf(failures)?.ms ?? NaN;
+      rows.push({ challenge: loaded.challenge.slug, ...medianOf(timed), 'failure, ms': failureMs });
+    }
+    return rows;
+  } finally {
+    await pool.close();
   }
-  return rows;
+}
+
+function medianOf<Timed extends { ms: number }>(timed: readonly Timed[]): Timed | undefined {
+  return timed.toSorted((a, b) => a.ms - b.ms)[Math.floor(timed.length / 2)];
 }
 
 /** Throws if the reference does not solve the challenge. */
-async function timeVerdict({ challenge, scenarios, references: [reference] }: LoadedChallenge) {
-  const { parts = {}, handlers } = reference ?? {};
-  const pool = openSimulationPool();
+async function timeVerdict(loaded: LoadedChallenge, pool: SimulationPool): Promise<TimedVerdict> {
+  const { challenge, scenarios, references } = loaded;
+  const { parts = {}, handlers } = references[0] ?? {};
   const start = performance.now();
   const verdict = await judge<Measurement>(challenge, scenarios, parts, pool.simulate, { handlers });
   const ms = Math.round(performance.now() - start);
-  await pool.close();
   if (verdict.state !== 'solved') throw new Error(`${challenge.slug}: the verdict is “${verdict.state}”.`);
-  const requests = sum(verdict.scenarios.map(({ result }) => result?.sent ?? 0));
-  return { runs: verdict.scenarios.length, requests, ms };
+  const results = verdict.scenarios.map(({ result }) => result);
+  const requests = sum(results.map((result) => result?.sent ?? 0));
+  const histories = sum(results.map((result) => result?.handlers?.search?.histories ?? 0));
+  return { runs: results.length, requests, histories, ms };
+}
+
+async function timeFailures(loaded: LoadedChallenge, pool: SimulationPool): Promise<{ ms: number }[]> {
+  const { challenge, scenarios, references, harmlessMutants } = loaded;
+  const [reference] = references;
+  const search = scenarios.find(({ explore }) => explore);
+  const design = reference && admit(challenge, reference.parts).design;
+  if (!design || !search) return [];
+  const harmless = Object.keys(harmlessMutants?.[reference.name] ?? {});
+  const timed: { ms: number }[] = [];
+  for (const { name, handlers } of mutantsOf(challenge, reference)) {
+    if (harmless.includes(name)) continue;
+    const start = performance.now();
+    const { state } = await judgeScenario(challenge, design, search, pool.simulate, { handlers });
+    if (state === 'failed') timed.push({ ms: Math.round(performance.now() - start) });
+  }
+  return timed;
 }

@@ -2,11 +2,11 @@ import { expect, test, type Locator, type Page } from '@playwright/test';
 import { emptyResults } from '../../src/client/storage/records.ts';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { axeViolations } from '../support/axe.ts';
-import { submitButton, verdictTitle } from '../support/challenge-page.ts';
+import { openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
 import { component, connection, drag, openEditor, paletteItem } from '../support/design-editor.ts';
 import { putRecords } from '../support/stored-data.ts';
 
-const { challenge } = await loadChallenge('pastebin');
+const { challenge, impostors } = await loadChallenge('pastebin');
 const stages = challenge.handlers?.stages ?? [];
 
 /** Replaces the line of the code that has this text, as a learner would. */
@@ -121,4 +121,27 @@ test('the panes can be resized and are remembered, and a new stage does not take
   await expect.poll(codeWidth).toBeCloseTo(widened, -1);
   await page.reload();
   await expect.poll(codeWidth).toBeCloseTo(widened, -1);
+});
+
+test('the search shows the fault behind a swallowed error, and counts its histories after the repair', async ({
+  page,
+}) => {
+  const { parts, handlers } = impostors.find(({ name }) => name === 'swallowed-write') ?? {};
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openEditor(page, '/challenges/pastebin/');
+  await openDesignFile(page, JSON.stringify({ parts, handlers }));
+  await submitButton(page).click();
+  const story = page.getByRole('tabpanel', { name: 'Story' });
+  const currentStep = story.getByRole('option', { selected: true });
+  await expect(currentStep).toContainText(/objects\.put.*fails, and has no effect/, { timeout: 90_000 });
+  await expect(currentStep).toBeInViewport({ ratio: 0.99 });
+
+  await retype(page, 'console.error', 'await objects.put(id, text);');
+  await submitButton(page).click();
+  await expect(verdictTitle(page)).toHaveText('Solved', { timeout: 90_000 });
+  const summary = page.getByText(/No invariant was broken in \d+ histories of \d+ stories/).first();
+  await expect(summary).toBeVisible();
+  await page.reload();
+  await page.getByRole('tab', { name: 'Verdict' }).click();
+  await expect(summary).toBeVisible();
 });
