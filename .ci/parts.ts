@@ -44,7 +44,11 @@ const languages = part('languages', 'vitest run --project=languages');
 const suites = part('suites', 'vitest run --project=suites');
 const katas = part('katas', `${lockstep} kata check`);
 const quickKatas = part('katas-quick', `${lockstep} kata check --quick`);
-const challenges = inBackground(part('challenges', `${lockstep} challenge check`));
+const challenges = inBackground(
+  // The mutants of one small challenge show that the check works.
+  part('challenges', `${lockstep} challenge check --skip-mutants`, `${lockstep} challenge check pastebin`),
+);
+const challengeMutants = part('challenge-mutants', `${lockstep} challenge check`);
 const browser = part('browser', 'playwright test --project=browser');
 const otherBrowsers = part('other-browsers', 'playwright test --project=other-browsers');
 const slowBrowser = part('browser-slow', 'playwright test --project=slow');
@@ -60,7 +64,7 @@ const common = [
   browser,
   otherBrowsers,
 ];
-const rest = [...common, katas, slowBrowser];
+const rest = [...common, katas, challengeMutants, slowBrowser];
 
 export const groups: Record<string, Part[]> = {
   basic,

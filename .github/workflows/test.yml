@@ -26,6 +26,7 @@ jobs:
           - test:languages
           - test:suites
           - test:challenges
+          - test:challenge-mutants
           - test:katas
           - test:browser
           - test:other-browsers

@@ -4,6 +4,7 @@ export interface CommandOptions {
   katas?: string;
   lang?: string;
   quick?: boolean;
+  skipMutants?: boolean;
   handlers?: boolean;
   smoke?: boolean;
   whole?: boolean;

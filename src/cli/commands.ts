@@ -168,7 +168,11 @@ const challengeCommands: CommandTable = {
   check: {
     description: 'verify challenges against their start, references and impostors (default: all challenges)',
     arguments: '[slug...]',
-    options: [option('--quick', 'run the references on one seed instead of five'), jsonOption],
+    options: [
+      option('--quick', 'run the references on one seed instead of five'),
+      option('--skip-mutants', 'try no mutants of the references, which take minutes'),
+      jsonOption,
+    ],
     run: async (slugs, options) =>
       (await import('./challenge/check-command.ts')).checkCommand(slugs, options),
   },

@@ -190,8 +190,8 @@ const workload: Workload<Api> = (world) => {
         // With different texts, it also shows if the second paste writes anything before it finds its ID taken.
         for (const resize of isCollisionLikely(ids, realPastes) ? [String, largeText] : []) {
           await world.withSameLuck(
-            () => create(month, resize('Mine. ')),
-            () => create(month, resize('Yours. ')),
+            async () => (await create(month, resize('Mine. ')))?.id,
+            (keysHaveId) => create(month, resize(keysHaveId ? 'Yours. ' : 'Mine. ')),
           );
         }
         if (!isArithmeticSequence(ids)) return;

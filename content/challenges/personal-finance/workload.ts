@@ -343,7 +343,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       setup: open,
       async play() {
         await look();
-        await world.race(shopAndSync, shopAndSync);
+        // The second sync waits, so that the first gets the older statement.
+        await world.race(shopAndSync, () => world.sleep(50).then(() => shopAndSync()));
         await lookAfter(900);
       },
     },

@@ -31,6 +31,7 @@ export async function checkChallenge(
   loaded: LoadedChallenge,
   simulate: Simulate,
   quick: boolean,
+  skipMutants = false,
 ): Promise<CheckResult[]> {
   const proof = { ...loaded, simulate, quick };
   const [references, failing, impostors, variants] = await Promise.all([
@@ -45,7 +46,7 @@ export async function checkChallenge(
     quick || loaded.challenge.handlers ? [] : checkVariants(loaded, simulate),
   ]);
   const passing = loaded.references.filter((_, index) => references[index]?.check.problems.length === 0);
-  const mutants = quick ? [] : await checkMutants(loaded, passing, simulate);
+  const mutants = quick || skipMutants ? [] : await checkMutants(loaded, passing, simulate);
   return [
     checkDifferent(proof),
     ...references.map(({ check }) => check),

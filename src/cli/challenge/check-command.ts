@@ -12,14 +12,14 @@ import type { CommandOptions } from '../command-options.ts';
 /** `challenge check`: proves the challenges in `slugs`, or all of them. Resolves to whether all checks pass. */
 export async function checkCommand(
   slugs: readonly string[],
-  { json = false, quick = false }: CommandOptions,
+  { json = false, quick = false, skipMutants = false }: CommandOptions,
 ): Promise<boolean> {
   const wanted = await chooseChallenges(slugs);
   const pool = openSimulationPool();
   const results: { slug: string; ok: boolean; checks: (CheckResult & { ok: boolean })[] }[] = [];
   try {
     for (const slug of wanted) {
-      const found = await checkOne(slug, pool, quick);
+      const found = await checkOne(slug, pool, quick, skipMutants);
       const checks = found.map((one) => ({ ...one, ok: one.problems.length === 0 }));
       if (!json) console.log([`\n${slug}`, ...checks.map(formatCheck)].join('\n'));
       results.push({ slug, ok: checks.every(({ ok }) => ok), checks });
@@ -36,7 +36,12 @@ export async function checkCommand(
 }
 
 /** Runs are deterministic, so they are cached: after an edit, only the runs that it affects are repeated. */
-async function checkOne(slug: string, pool: SimulationPool, quick: boolean): Promise<CheckResult[]> {
+async function checkOne(
+  slug: string,
+  pool: SimulationPool,
+  quick: boolean,
+  skipMutants: boolean,
+): Promise<CheckResult[]> {
   const problems: string[] = [];
   const loaded = await collectProblems(problems, () => loadChallenge(slug));
   const valid = { title: 'the files are valid, and every design keeps the rules', problems };
@@ -50,7 +55,7 @@ async function checkOne(slug: string, pool: SimulationPool, quick: boolean): Pro
       const { met, judged, violations, cost, parts, gives } = result;
       return { met, judged, violations, cost, parts, ...(gives && { gives }) };
     });
-  const checks = await checkChallenge(loaded, simulate, quick);
+  const checks = await checkChallenge(loaded, simulate, quick, skipMutants);
   await cache.save();
   if (quick || !loaded.challenge.handlers) return [valid, ...checks];
   const { checkHandlerTypes } = await import('../../checks/challenge/check-handler-types.ts');

@@ -45,6 +45,41 @@ describe('among a billion IDs', () => {
   });
 });
 
+test('a workload is told if repeated luck would also repeat a private key', async () => {
+  const keysHaveId = async (keyOf: (id: string, uuid: string) => string): Promise<unknown> => {
+    let answer: unknown;
+    const handlers: Setup['handlers'] = ({ crypto }) => ({
+      async write(_, { db }) {
+        const id = crypto.randomUUID().slice(0, 6);
+        await db.ids.put([{ id }, { id: keyOf(id, crypto.randomUUID()) }]);
+        return id;
+      },
+    });
+    await playSetup(handlers, (world) =>
+      world.withSameLuck(
+        async () => (await world.call('write', {})).output,
+        async (has: boolean) => (answer = has),
+      ),
+    );
+    return answer;
+  };
+  expect([await keysHaveId((id) => `text/${id}`), await keysHaveId((_, uuid) => uuid)]).toEqual([
+    true,
+    false,
+  ]);
+});
+
+test('repeated luck repeats the start of a UUID, but never a whole one', async () => {
+  const uuids: string[] = [];
+  const handlers: Setup['handlers'] = ({ crypto }) => ({ write: () => uuids.push(crypto.randomUUID()) });
+  await playSetup(handlers, (world) => {
+    const create = () => world.call('write', {}).then(() => 'id');
+    return world.withSameLuck(create, create);
+  });
+  expect(new Set(uuids.map((uuid) => uuid.slice(0, 13))).size).toBe(1);
+  expect(new Set(uuids).size).toBe(2);
+});
+
 test('a counter is recognised behind a multiplication and several instances, and random IDs are not', () => {
   const rng = random(1);
   const idsOf = (numberOf: (index: number) => bigint): string[] =>

@@ -1,9 +1,9 @@
 /** The running system: the contents of its stores, and the processes that run its handlers. */
 import { isProgrammingError } from '../../domain/programming-error.ts';
 import { print } from '../../kit/print.ts';
-import type { Random } from '../../kit/random.ts';
 import { encodeFailure } from '../engine/core/failure.ts';
 import type { ComponentState, Instance } from '../engine/core/state.ts';
+import type { HandlerRandom } from './handler-random.ts';
 import { failures, Invocation, type Process, type RunState } from './invocation.ts';
 import type { Exports, RealmHost } from './realm.ts';
 import { destinationsOf } from './routes.ts';
@@ -33,7 +33,7 @@ export class Deployment {
   readonly log: string[] = [];
   readonly #run: RunState;
   readonly #load: (host: RealmHost) => Exports;
-  readonly #random: Random;
+  readonly #random: HandlerRandom;
   readonly #delayed: DelayedMessages;
   /** By caller: how to make the client of each component that it is connected to. */
   readonly #connections = new Map<ComponentState, [name: string, connect: Connect][]>();
@@ -44,7 +44,7 @@ export class Deployment {
   constructor(
     run: RunState,
     load: (host: RealmHost) => Exports,
-    random: Random,
+    random: HandlerRandom,
     { thirdParties = {} }: Script<object>,
   ) {
     this.#run = run;
@@ -189,7 +189,8 @@ export class Deployment {
     };
     const host: RealmHost = {
       now: () => run.now(),
-      random: this.#random,
+      random: this.#random.random,
+      freshRandom: this.#random.freshRandom,
       onCall: (line) => void (run.line = Number(line)),
       log: (line) => void (this.log.length < maxLogLines && this.log.push(line.slice(0, 300))),
       setTimer: (ms, work) =>

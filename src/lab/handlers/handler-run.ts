@@ -99,7 +99,7 @@ export class HandlerRun {
     this.#sleep = (ms) => world.sleep(ms);
     this.#settleMs = (this.#script.settleMs ?? defaultSettleMs) + world.graceMs;
     const loadCode = loadHandlers.bind(undefined, code.handlers);
-    this.#deployment = new Deployment(state, loadCode, handlerRandom.random, this.#script);
+    this.#deployment = new Deployment(state, loadCode, handlerRandom, this.#script);
     this.#users.deployment = this.#instant.deployment = this.#deployment;
     const dispatcher = new HandlerDispatcher(sim, this.#deployment);
     const moments = history ? 1 : 60;

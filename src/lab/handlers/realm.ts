@@ -16,6 +16,7 @@ export type Exports = Record<string, unknown>;
 export interface RealmHost {
   now: () => number;
   random: Random;
+  freshRandom: Random;
   log: (line: string) => void;
   onCall: (line: number) => void;
   setTimer: (ms: number, run: () => void) => void;
@@ -66,7 +67,7 @@ export function clearSharedState(): void {
   /^/.test('');
 }
 
-function createGlobals({ now, random, log, onCall, setTimer }: RealmHost): Exports {
+function createGlobals({ now, random, freshRandom, log, onCall, setTimer }: RealmHost): Exports {
   const write = (...values: unknown[]): void =>
     log(values.map((value) => (typeof value === 'string' ? value : print(value))).join(' '));
   const date = createDate(now);
@@ -79,7 +80,7 @@ function createGlobals({ now, random, log, onCall, setTimer }: RealmHost): Expor
     Intl: createIntl(now),
     structuredClone: (value: unknown) => cloneWithDates(value, date.prototype),
     performance: { now: () => now() },
-    crypto: createCrypto(random),
+    crypto: createCrypto(random, freshRandom),
     console: { log: write, info: write, debug: write, warn: write, error: write },
   };
   globals['globalThis'] = globals;

@@ -65,9 +65,13 @@ export interface World<Api> {
   skip(ms: number): Promise<void>;
   /**
    * In `setup` or `audit`: runs `second` after `first`, in the same millisecond, and lets its handlers draw the same random
-   * numbers. That is fair only where `isCollisionLikely`.
+   * numbers. That is fair only where `isCollisionLikely`. `first` resolves to its ID. Unless `keysHaveId`, the design has also
+   * written under another key, which may be random and far too long to collide: `second` must then send the same data.
    */
-  withSameLuck(first: () => Promise<unknown>, second: () => Promise<unknown>): Promise<void>;
+  withSameLuck(
+    first: () => Promise<string | undefined>,
+    second: (keysHaveId: boolean) => Promise<unknown>,
+  ): Promise<void>;
 }
 
 /** A few requests that a search plays many times. Each time, the workload starts afresh, and ends with its `audit`. */

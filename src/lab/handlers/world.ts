@@ -6,6 +6,7 @@ import type { InstantNetwork } from './instant-network.ts';
 import type { RunState } from './invocation.ts';
 import { graceMsFor } from './search/faults.ts';
 import { occupyWorkers } from './search/injector.ts';
+import { writesOf } from './story/journal.ts';
 import type { Trail } from './trail.ts';
 import { DesignError, type Users } from './users.ts';
 import { createFile } from './values.ts';
@@ -84,9 +85,11 @@ export function createWorld(
     async withSameLuck(first, second) {
       expectPart('withSameLuck', false);
       instant.msPerRequest = 0;
-      await handlerRandom.repeat(first, () => {
+      const earlierWriters = journal.writers.length;
+      await handlerRandom.repeat(first, (id = '') => {
+        const written = journal.writers.slice(earlierWriters).flatMap(writesOf);
         users.noteOnNext = 'is sent in the same millisecond, and draws the same random numbers';
-        return second();
+        return second(written.every(({ key }) => JSON.stringify(key).includes(id)));
       });
       instant.msPerRequest = 1;
     },

@@ -13,16 +13,21 @@ const algorithms = new Map<string, (bytes: Uint8Array) => Uint8Array>([
   ['SHA-512', sha512],
 ]);
 
-export function createCrypto(random: Random): object {
-  const hex = (digits: number): string => random.uint32().toString(16).padStart(8, '0').slice(0, digits);
+/** A short ID uses no more random values than this. */
+const maxRepeatedValues = 12;
+
+export function createCrypto(random: Random, freshRandom: Random): object {
+  const hex = (digits: number, source = random): string =>
+    source.uint32().toString(16).padStart(8, '0').slice(0, digits);
   return {
-    randomUUID: () => `${hex(8)}-${hex(4)}-4${hex(3)}-a${hex(3)}-${hex(8)}${hex(4)}`,
-    getRandomValues: (array: unknown) => fillRandomly(array, random),
+    randomUUID: () =>
+      `${hex(8)}-${hex(4)}-4${hex(3)}-a${hex(3)}-${hex(8, freshRandom)}${hex(4, freshRandom)}`,
+    getRandomValues: (array: unknown) => fillRandomly(array, random, freshRandom),
     subtle: { digest },
   };
 }
 
-function fillRandomly(array: unknown, random: Random): ArrayBufferView {
+function fillRandomly(array: unknown, random: Random, freshRandom: Random): ArrayBufferView {
   if (!ArrayBuffer.isView(array) || !/Int|Uint/.test(Object.prototype.toString.call(array)))
     throw new UsageError(
       '`crypto.getRandomValues` needs an array of integers, such as `new Uint8Array(16)`.',
@@ -31,7 +36,8 @@ function fillRandomly(array: unknown, random: Random): ArrayBufferView {
   const { buffer, byteOffset, byteLength, BYTES_PER_ELEMENT: size } = array as Uint8Array<ArrayBuffer>;
   const View = size === 1 ? Uint8Array : size === 2 ? Uint16Array : Uint32Array;
   const view = new View(buffer, byteOffset, byteLength / View.BYTES_PER_ELEMENT);
-  for (let index = 0; index < view.length; index += 1) view[index] = random.uint32();
+  for (let index = 0; index < view.length; index += 1)
+    view[index] = (index < maxRepeatedValues ? random : freshRandom).uint32();
   return array;
 }
 

@@ -7,6 +7,7 @@ export function newGlobals(): Stored {
   const host = {
     now: () => Date.UTC(2026, 1, 1, 2),
     random: random(1),
+    freshRandom: random(2),
     log: () => undefined,
     onCall: () => undefined,
     setTimer: () => undefined,

@@ -37,7 +37,9 @@ export function findContributors(
   const suspects = evidence.filter(({ sentAt }) => !hasFault || sentAt >= journal.liveFrom);
   const trails = new Set([...mostRelevant(suspects).toReversed(), ...faulted]);
   const links = new Set<Step>();
-  const history = indexWrites(journal, until);
+  // The initial data explains nothing, unless the evidence is part of it.
+  const from = suspects.reduce((earliest, { sentAt }) => Math.min(earliest, sentAt), journal.liveFrom);
+  const history = indexWrites(journal, from, until);
   const failedJob = journal.failedJobs.findLast(({ steps }) => (steps.at(-1)?.at ?? 0) <= until);
   if (failedJob) trails.add(failedJob);
   // The loop also visits the trails that it adds, nearest first. Only direct ones are followed forwards, too.
@@ -46,7 +48,9 @@ export function findContributors(
     for (const link of linksOf(trail, history, { isDirect: direct.has(trail), hasFault })) {
       const [cause] = link.causes;
       const isKnown = !cause || link.causes.some((each) => trails.has(each));
-      if (!isKnown && trails.size >= maxRequests) continue;
+      // A chain of requests that each refresh what the one before has written adds nothing.
+      const isMoreOfTheSame = !direct.has(trail) && cause?.name === trail.name;
+      if (!isKnown && (trails.size >= maxRequests || isMoreOfTheSame)) continue;
       if (!isKnown) trails.add(cause);
       links.add(link);
     }
@@ -54,9 +58,8 @@ export function findContributors(
   return { trails: [...trails], links: [...links] };
 }
 
-/** By item: the steps that wrote it. The initial data explains nothing, unless the failure is in it. */
-function indexWrites({ writers, liveFrom }: Journal, until: number): Map<string, Step[]> {
-  const from = until < liveFrom ? 0 : liveFrom;
+/** By item: the steps that wrote it. */
+function indexWrites({ writers }: Journal, from: number, until: number): Map<string, Step[]> {
   const history = new Map<string, Step[]>();
   for (const step of writers.filter(({ at }) => at >= from && at <= until)) {
     for (const access of writesOf(step)) {
