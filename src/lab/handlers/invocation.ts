@@ -3,12 +3,23 @@ import type { ComponentState } from '../engine/core/state.ts';
 import type { FailureCause } from '../model/result.ts';
 import { CallSite } from './call-sites.ts';
 import type { Exports } from './realm.ts';
-import type { Injector } from './search/injector.ts';
 import type { Journal } from './story/journal.ts';
 import type { Done, HandlerTask, Network, Origin, Reply, Task } from './task.ts';
 import { addStep, moveStep, raiseRelevance, relevance, type Step, type Trail } from './trail.ts';
 import { copy, freezeClasses, UsageError } from './values.ts';
 import type { WorkMeter } from './work-meter.ts';
+import type { FaultKind } from './workload.ts';
+
+/** Stands between the handlers and the engine during one history of a search. */
+export interface FaultInjector {
+  readonly pauseMs: number;
+  /** The faults so far, and the steps that a story must show for them. */
+  readonly injected: readonly FaultKind[];
+  readonly steps: readonly Step[];
+  /** See `World.race`. */
+  race(first: () => Promise<unknown>, second: () => Promise<unknown>): Promise<void>;
+  send(invocation: Invocation, step: Step, task: Task, done: Done): void;
+}
 
 /** What the parts of a run with handlers share. */
 export interface RunState {
@@ -16,7 +27,7 @@ export interface RunState {
   readonly scanScale: number;
   network: Network;
   /** Set in a search. */
-  readonly injector: Injector | undefined;
+  readonly injector: FaultInjector | undefined;
   readonly journal: Journal;
   readonly meter: WorkMeter;
   /** False before and after the run, when calls take no time and their cost is not counted. */

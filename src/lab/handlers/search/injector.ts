@@ -1,8 +1,8 @@
-/** Stands between the handlers and the engine during one history, and makes the planned calls go wrong. */
+/** Makes the planned calls of one history go wrong. */
 import { encodeFailure } from '../../engine/core/failure.ts';
 import type { ComponentState } from '../../engine/core/state.ts';
 import { formatDuration } from '../../model/format.ts';
-import type { Invocation } from '../invocation.ts';
+import type { FaultInjector, Invocation } from '../invocation.ts';
 import { nextHop } from '../routes.ts';
 import type { CacheNodes } from '../stores/cache-nodes.ts';
 import type { Done, Task } from '../task.ts';
@@ -32,9 +32,8 @@ interface Intercepted {
 /** How long it takes a caller to learn that its connection has broken. */
 const noticeMs = 1;
 
-export class Injector {
+export class Injector implements FaultInjector {
   readonly calls: SentCall[] = [];
-  /** The faults so far, and the steps that a story must show for them. The last step is the decisive one. */
   readonly injected: FaultKind[] = [];
   readonly steps: Step[] = [];
   readonly pauseMs: number;
@@ -50,7 +49,6 @@ export class Injector {
     this.#pause = formatDuration(pauseMs);
   }
 
-  /** See `World.race`. */
   async race(first: () => Promise<unknown>, second: () => Promise<unknown>): Promise<void> {
     let rival: Promise<unknown> | undefined;
     const startRival = (): void => {

@@ -25,7 +25,8 @@ async function tell(handlers: Handlers, before: (world: Stored) => Promise<unkno
     rates: { read: 0, write: 100 },
     ...setup,
   });
-  const story = result.handlers.stories[0]!;
+  const [story] = result.handlers.stories;
+  if (!story) throw new Error('The run has no story.');
   return { ...story, opensOn: story.steps[story.decisive], text: formatStory(story).join('\n') };
 }
 
