@@ -132,7 +132,8 @@ it('treats the handlers of a reference as a secret, except for the lines of the 
   );
   const secrets = challengeSecrets(await loadChallenge('likes', dir));
   expect(secrets.find(({ name }) => name.startsWith('the handlers of `counter`'))?.fragments).toEqual([
-    expect.stringContaining('dbpostsincrement'),
+    expect.stringContaining('dbtransaction'),
+    expect.stringContaining('txpostsincrement'),
     expect.stringContaining('dbpostsget'),
   ]);
 });

@@ -5,7 +5,7 @@ import { checkHandlerTypes } from './check-handler-types.ts';
 
 it('checks the workload, and each reference against its own tables', { timeout: 30_000 }, async () => {
   const edits = {
-    'references.yaml': ['db.likes.query({ post })', 'db.posts.query({ post })'],
+    'references/rows.ts': ['db.likes.query({ post })', 'db.posts.query({ post })'],
     'workload.ts': ["world.call('count'", "world.call('total'"],
   } as const;
   const problems = checkHandlerTypes(await loadChallenge('likes', await copyExample(edits, 'handlers')));
@@ -17,7 +17,7 @@ it('checks the workload, and each reference against its own tables', { timeout: 
 
 it('gives a reference the globals of handlers, and no others', { timeout: 30_000 }, async () => {
   const used = 'db.likes.query({ post: hashString(String(new AbortController())) + fetch() })';
-  const edits = { 'references.yaml': ['db.likes.query({ post })', used] } as const;
+  const edits = { 'references/rows.ts': ['db.likes.query({ post })', used] } as const;
   const problems = checkHandlerTypes(await loadChallenge('likes', await copyExample(edits, 'handlers')));
   expect(problems).toEqual([
     expect.stringContaining("Cannot find name 'AbortController'"),

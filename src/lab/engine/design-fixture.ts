@@ -97,11 +97,19 @@ const withValidScaling = ({ maxInstances, ...component }: Settings): Settings =>
     ? { ...component, maxInstances: maxInstances + Number(component.instances ?? 1) }
     : component;
 
+/** A rate of 0 is only for operations that a workload sends. */
+const anyRate = anyNumber('perSecond', { type: 'number', minimum: 0.01, maximum: 10_000_000 });
+
 const anyOperation = (
   type: string,
   fixed: Record<string, fc.Arbitrary<unknown>> = {},
 ): fc.Arbitrary<Settings> =>
-  anySettings(operationSchema, { type: fc.constant(type), kb: fc.constantFrom(0, 1, 1_000), ...fixed });
+  anySettings(operationSchema, {
+    type: fc.constant(type),
+    perSecond: anyRate,
+    kb: fc.constantFrom(0, 1, 1_000),
+    ...fixed,
+  });
 
 /** The first clients may have a named write and a named read instead of their own traffic. */
 const anyOperations = fc.option(

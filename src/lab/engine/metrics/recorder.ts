@@ -124,7 +124,7 @@ export class Recorder {
   /** Whether `recoverMs` exempts a request. One that is in progress when the first fault starts is exempt too. */
   isExempt(operation: number, sentAt: number, finishedAt: number): boolean {
     const { from = 0, to = 0 } = this.#suspensions[operation] ?? {};
-    return from < to && sentAt < to && (sentAt >= from || finishedAt > this.#firstFaultAt);
+    return from < to && sentAt < to && (sentAt >= from || finishedAt >= this.#firstFaultAt);
   }
 
   recordSent(request: Request): void {
@@ -147,7 +147,9 @@ export class Recorder {
     this.outstanding--;
     const metrics = this.operations[operation.index] as OperationMetrics;
     const isExempt = this.isExempt(operation.index, sentAt, now);
-    const interval = metrics.intervalAt(isExempt ? Math.max(sentAt, this.#firstFaultAt) : sentAt);
+    // The middle of the first exempt interval is safe from rounding.
+    const firstExempt = (this.#suspensions[operation.index]?.from ?? 0) + this.intervalMs / 2;
+    const interval = metrics.intervalAt(isExempt ? Math.max(sentAt, firstExempt) : sentAt);
     interval.sent++;
     if (failure !== 0) {
       (this.failures[failure] as number)++;
