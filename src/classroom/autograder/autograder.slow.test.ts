@@ -133,7 +133,7 @@ describe.skipIf(process.platform === 'win32')('Gradescope', () => {
     expect((await submit(solved)).score).toBe(100);
     expect(await submit({ 'mine.json': JSON.stringify(likes.impostors[0]) })).toMatchObject({
       score: 0,
-      tests: [{ output: expect.stringContaining('like, line 5: db.posts.put') as string }],
+      tests: [{ output: expect.stringContaining('like, line 6: db.posts.put') as string }],
     });
     const withoutEngine = await install(zipSync({ ...unzipSync(zip), 'engine.cjs': new Uint8Array() }));
     await expect(withoutEngine(solved)).rejects.toThrow('Your code was not run');

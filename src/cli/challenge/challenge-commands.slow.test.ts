@@ -98,9 +98,9 @@ describe('with handlers', () => {
   });
 
   it('`judge` tells the story of a mutant, and lists the mutants after an unknown name', async () => {
-    const mutant = 'counter: drop guard on db.likes.insert in like';
+    const mutant = 'counter: drop guard on tx.likes.insert in like';
     const judged = await lockstep('challenge', 'judge', 'likes', mutant, '--scenario', 'launch');
-    expect(judged).toEqual({ ok: false, output: expect.stringContaining('line 5: db.posts.increment') });
+    expect(judged).toEqual({ ok: false, output: expect.stringContaining('line 6: tx.posts.increment') });
     const unknown = await lockstep('challenge', 'judge', 'likes', 'counter: other');
     expect(unknown).toEqual({ ok: false, output: expect.stringContaining(mutant) });
   });
@@ -138,7 +138,7 @@ describe('with handlers', () => {
     const page = (await readdir(folder)).find((name) => name.startsWith('bob'));
     const feedback = await readFile(join(folder, page ?? ''), 'utf8');
     expect(feedback).toMatch(
-      /Private tests: 0 of 1 passed[^]*like, line 5: db.posts.put[^]*id="handlers.ts-5"/,
+      /Private tests: 0 of 1 passed[^]*like, line 6: db.posts.put[^]*id="handlers.ts-6"/,
     );
     expect(feedback).not.toMatch(/covert/i);
   });
