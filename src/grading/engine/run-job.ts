@@ -163,7 +163,7 @@ function prepareStage(
 }
 
 /**
- * Returns a function that gives the running test its whole time limit again, by announcing the test anew. A suite that
+ * Returns a function that restarts the time limit of the running test, by reporting its start again. A suite that
  * calls it between steps is stopped only if a single step is too long, however many there are. It is cheap to call.
  */
 function createRestarter(

@@ -164,7 +164,7 @@ export class Invocation {
     return Object.assign(this.note(note, level), { isFault: true });
   }
 
-  /** Stops its code. Whoever calls this also fails its request. */
+  /** Stops the handler. The caller must also fail its request. */
   kill(note = 'crashes'): Step {
     this.isKilled = true;
     return this.noteFault(note, relevance.repeated);
