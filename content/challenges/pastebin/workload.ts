@@ -189,7 +189,7 @@ const workload: Workload<Api> = (world) => {
         const ids = await provokeIdCollision(world, realPastes, next);
         // With different texts, it also shows if the second paste writes anything before it finds its ID taken.
         for (const resize of isCollisionLikely(ids, realPastes) ? [String, largeText] : []) {
-          await world.withSameLuck(
+          await world.withSameRandomNumbers(
             async () => (await create(month, resize('Mine. ')))?.id,
             (keysHaveId) => create(month, resize(keysHaveId ? 'Yours. ' : 'Mine. ')),
           );

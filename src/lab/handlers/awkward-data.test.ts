@@ -45,7 +45,7 @@ describe('among a billion IDs', () => {
   });
 });
 
-test('a workload is told if repeated luck would also repeat a private key', async () => {
+test('a workload is told if repeated random numbers would also repeat a private key', async () => {
   const keysHaveId = async (keyOf: (id: string, uuid: string) => string): Promise<unknown> => {
     let answer: unknown;
     const handlers: Setup['handlers'] = ({ crypto }) => ({
@@ -56,7 +56,7 @@ test('a workload is told if repeated luck would also repeat a private key', asyn
       },
     });
     await playSetup(handlers, (world) =>
-      world.withSameLuck(
+      world.withSameRandomNumbers(
         async () => (await world.call('write', {})).output,
         async (has: boolean) => (answer = has),
       ),
@@ -69,12 +69,12 @@ test('a workload is told if repeated luck would also repeat a private key', asyn
   ]);
 });
 
-test('repeated luck repeats the start of a UUID, but never a whole one', async () => {
+test('repeated random numbers give the start of a UUID, but never a whole one', async () => {
   const uuids: string[] = [];
   const handlers: Setup['handlers'] = ({ crypto }) => ({ write: () => uuids.push(crypto.randomUUID()) });
   await playSetup(handlers, (world) => {
     const create = () => world.call('write', {}).then(() => 'id');
-    return world.withSameLuck(create, create);
+    return world.withSameRandomNumbers(create, create);
   });
   expect(new Set(uuids.map((uuid) => uuid.slice(0, 13))).size).toBe(1);
   expect(new Set(uuids).size).toBe(2);

@@ -67,7 +67,7 @@ const sampleSize = 400;
  * numbers, so the caller's own checks see what the design does then. Resolves to the sample.
  */
 export async function provokeIdCollision(
-  world: Pick<World<object>, 'sleep' | 'withSameLuck'>,
+  world: Pick<World<object>, 'sleep' | 'withSameRandomNumbers'>,
   total: number,
   create: () => Promise<string | undefined>,
 ): Promise<string[]> {
@@ -79,7 +79,7 @@ export async function provokeIdCollision(
     // An ID that includes the time gets the credit for it.
     await world.sleep(997);
   }
-  if (isCollisionLikely(ids, total)) await world.withSameLuck(create, create);
+  if (isCollisionLikely(ids, total)) await world.withSameRandomNumbers(create, create);
   return ids;
 }
 

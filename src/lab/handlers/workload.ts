@@ -68,7 +68,7 @@ export interface World<Api> {
    * numbers. That is fair only where `isCollisionLikely`. `first` resolves to its ID. Unless `keysHaveId`, the design has also
    * written under another key, which may be random and far too long to collide: `second` must then send the same data.
    */
-  withSameLuck(
+  withSameRandomNumbers(
     first: () => Promise<string | undefined>,
     second: (keysHaveId: boolean) => Promise<unknown>,
   ): Promise<void>;

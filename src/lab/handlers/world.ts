@@ -82,8 +82,8 @@ export function createWorld(
       await settle();
     },
 
-    async withSameLuck(first, second) {
-      expectPart('withSameLuck', false);
+    async withSameRandomNumbers(first, second) {
+      expectPart('withSameRandomNumbers', false);
       instant.msPerRequest = 0;
       const earlierWriters = journal.writers.length;
       await handlerRandom.repeat(first, (id = '') => {
