@@ -6,7 +6,11 @@ import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { backAndForth } from '../support/back-and-forth.ts';
 import { startChangingHost } from '../support/changing-host.ts';
 import { editorKeys, submitInPage } from '../support/kata-page.ts';
-import { expectSameHandlerRunAsNode, expectSameResultsAsNode } from '../support/lab-results.ts';
+import {
+  expectSameHandlerRunAsNode,
+  expectSameResultsAsNode,
+  expectSameSearchAsNode,
+} from '../support/lab-results.ts';
 import { pythonJourney } from '../support/python-journey.ts';
 import { sqlJourney } from '../support/sql-journey.ts';
 import { wholeJourney } from '../support/whole-journey.ts';
@@ -54,6 +58,7 @@ test('Firefox completes the whole journey, and grades a wrong, a correct and a l
     expect(looped.passed).toBeGreaterThan(1);
     await expectSameResultsAsNode(page);
     await expectSameHandlerRunAsNode(page, host.origin);
+    await expectSameSearchAsNode(page, host.origin);
     await backAndForth(page, host.origin, (code) => submit(page, code));
     await pythonJourney(page, host.origin, (code) => submit(page, code));
     await sqlJourney(page, host, (text) => paste(page, text));

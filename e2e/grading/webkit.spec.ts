@@ -3,7 +3,11 @@ import { expect, test } from '@playwright/test';
 import { backAndForth } from '../support/back-and-forth.ts';
 import { startChangingHost } from '../support/changing-host.ts';
 import { submitInPage } from '../support/kata-page.ts';
-import { expectSameHandlerRunAsNode, expectSameResultsAsNode } from '../support/lab-results.ts';
+import {
+  expectSameHandlerRunAsNode,
+  expectSameResultsAsNode,
+  expectSameSearchAsNode,
+} from '../support/lab-results.ts';
 import { hasWebKit, launchWebKit, type WebKitPage } from '../support/webkit.ts';
 import { pythonJourney } from '../support/python-journey.ts';
 import { sqlJourney } from '../support/sql-journey.ts';
@@ -23,6 +27,7 @@ test('WebKit completes the whole journey, and keeps its storage free through qui
     await wholeJourney(page, host, solve);
     await expectSameResultsAsNode(page);
     await expectSameHandlerRunAsNode(page, host.origin);
+    await expectSameSearchAsNode(page, host.origin);
     await backAndForth(page, host.origin, solve);
     await pythonJourney(page, host.origin, solve);
     await sqlJourney(page, host, (text) => paste(page, text));

@@ -25,6 +25,23 @@ test('a lesson is complete and readable without JavaScript @journey', async ({ b
   await context.close();
 });
 
+test("a term's card opens below the word, or above it at the bottom of the window", async ({ page }) => {
+  await page.goto(lesson);
+  const word = page.locator('.term-link').first();
+  const card = page.locator('.term-card').first();
+  const cardOffsetAt = async (block: ScrollLogicalPosition): Promise<number> => {
+    await page.mouse.move(0, 0);
+    await expect(card).toBeHidden();
+    await word.evaluate((link, block) => link.scrollIntoView({ block, behavior: 'instant' }), block);
+    await word.hover();
+    await expect(card).toBeInViewport({ ratio: 1 });
+    return ((await card.boundingBox())?.y ?? NaN) - ((await word.boundingBox())?.y ?? NaN);
+  };
+  await page.setViewportSize({ width: 1280, height: 400 });
+  expect(await cardOffsetAt('end')).toBeLessThan(-50);
+  expect(await cardOffsetAt('start')).toBeGreaterThan(0);
+});
+
 test('a snippet runs as printed, turns into an editor of the same size, and runs the edited code', async ({
   page,
 }) => {

@@ -7,6 +7,7 @@ import { normalScenario, scenarioRun } from '../../src/lab/challenge/judge.ts';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { readDesigns } from '../../src/loaders/design-files.ts';
 import { designAt } from '../../src/lab/model/change.ts';
+import { describeSearch } from '../../src/lab/model/search-summary.ts';
 import { measureRun } from '../../src/lab/engine/figure-api.ts';
 import { siteFolder } from './serve.ts';
 import { expectText, navigate, type JourneyPage } from './whole-journey.ts';
@@ -66,14 +67,45 @@ export async function expectSameHandlerRunAsNode(page: JourneyPage, origin: stri
   const expected = ('failure' in inNode ? inNode.failure : (inNode.missed[0] ?? '')).replaceAll('`', '');
   expect(expected).toMatch(/line 11: It throws RangeError: \d+\.\d+/);
 
-  await navigate(page, `${origin}/challenges/pastebin/`);
+  await openDesign(page, `${origin}/challenges/pastebin/`, { parts, handlers });
+  // WebKit has no line numbers in the stack of evaluated code.
+  await expectText(page, '.de-verdict', expected.slice(expected.indexOf('It throws')));
+}
+
+/**
+ * Submits a reference, which must be solved after as many histories as in Node. This challenge reads dates, and its
+ * brief, which the verdict hides, has a term with a card.
+ */
+export async function expectSameSearchAsNode(page: JourneyPage, origin: string): Promise<void> {
+  const { challenge, scenarios, references } = await loadChallenge('personal-finance');
+  const [reference] = references;
+  const scenario = scenarios.find(({ explore }) => explore);
+  if (!reference || !scenario) throw new Error('The challenge has no reference or no search.');
+  const { design } = admit(challenge, reference.parts);
+  if (!design) throw new Error('The design is rejected.');
+  const run = scenarioRun(challenge, design, scenario, { handlers: reference.handlers });
+  const inNode = await openSimulationPool(1).simulate(run);
+  const summary = 'failure' in inNode ? undefined : inNode.handlers?.search;
+  if (!summary) throw new Error('The search did not finish in Node.');
+
+  const file = { parts: reference.parts, handlers: reference.handlers };
+  await openDesign(page, `${origin}/challenges/personal-finance/`, file);
+  await expect
+    .poll(() => page.evaluate(`document.querySelectorAll('.joint-element').length`))
+    .toBeGreaterThan(2);
+  await page.click('.de-toolbar .button-main');
+  await expectText(page, '#verdict-title', 'Solved');
+  await expectText(page, '.challenge-verdict', describeSearch(summary));
+}
+
+async function openDesign(page: JourneyPage, url: string, design: object): Promise<void> {
+  await navigate(page, url);
   await expectText(page, '.view-lines', 'Handlers');
   await page.evaluate(`(() => {
-    const [picker, chosen] = [document.querySelector('[type=file]'), new DataTransfer()];
-    chosen.items.add(new File([${JSON.stringify(JSON.stringify({ parts, handlers }))}], 'design.json'));
+    const picker = document.querySelector('[type=file]');
+    const chosen = new DataTransfer();
+    chosen.items.add(new File([${JSON.stringify(JSON.stringify(design))}], 'design.json'));
     picker.files = chosen.files;
     picker.dispatchEvent(new Event('change'));
   })()`);
-  // WebKit has no line numbers in the stack of evaluated code.
-  await expectText(page, '.de-verdict', expected.slice(expected.indexOf('It throws')));
 }

@@ -2,6 +2,7 @@ import { queryRequired } from './query-required.ts';
 
 const openDelayMs = 150; // A pointer that only crosses the term opens nothing.
 const closeDelayMs = 250; // The pointer has time to reach the card.
+const marginPx = 8;
 
 /**
  * A glossary link with a popover card that opens on hover, focus or tap. The browser closes it on Esc or a tap
@@ -51,15 +52,26 @@ class TermWord extends HTMLElement {
   #show(open: boolean): void {
     if (open === this.#card.matches(':popover-open')) return;
     this.#card.togglePopover(open);
-    if (open && !CSS.supports('position-area', 'block-end')) this.#position();
+    if (open) this.#position();
   }
 
-  /** Without CSS anchor positioning, puts the card below the word and inside the window. */
+  /**
+   * Puts the card below the word, or above it if it does not fit there. `position-try-fallbacks` would do that too, but
+   * it freezes WebKit when an ancestor is hidden, as a brief is behind a tab (WebKit bug 299742).
+   */
   #position(): void {
-    const { left, bottom } = this.#link.getBoundingClientRect();
-    const room = document.documentElement.clientWidth - this.#card.offsetWidth - 8;
-    this.#card.style.left = `${Math.max(8, Math.min(left, room))}px`;
-    this.#card.style.top = `${bottom}px`;
+    const word = this.#link.getBoundingClientRect();
+    const { clientWidth, clientHeight } = document.documentElement;
+    const { offsetWidth, offsetHeight, style } = this.#card;
+    const height = offsetHeight + 2 * marginPx;
+    const isAbove = word.bottom + height > clientHeight && word.top >= height;
+    if (CSS.supports('position-area', 'block-end')) {
+      style.setProperty('position-area', isAbove ? 'block-start' : 'block-end');
+      return;
+    }
+    const lastLeft = clientWidth - offsetWidth - marginPx;
+    style.left = `${Math.max(marginPx, Math.min(word.left, lastLeft))}px`;
+    style.top = `${isAbove ? word.top - height : word.bottom}px`;
   }
 
   get #link(): HTMLAnchorElement {
