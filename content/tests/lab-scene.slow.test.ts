@@ -16,7 +16,8 @@ const design = resolveDesign({
     stock: { kind: 'database' },
   },
 });
-const [scene, runtime] = [await bundleLab(), createNodeRuntime(await writeNodeEngine())];
+const scene = await bundleLab();
+const runtime = createNodeRuntime(await writeNodeEngine());
 const playWith = (code = '') =>
   playScene<Measurement>(
     scene,

@@ -39,7 +39,8 @@ describe('a learner’s load balancer', () => {
   });
 
   test.each(['round-robin', 'two-choices', 'least-busy'])('performs like the built-in %s', (policy) => {
-    const [own, builtIn] = [run({ balancer }, policy), run({}, policy)];
+    const own = run({ balancer }, policy);
+    const builtIn = run({}, policy);
     expect(own.parts.front?.threw).toBeUndefined();
     expect(own.errors).toBeCloseTo(builtIn.errors, 1);
     expect(own.latencyMs.p50 / builtIn.latencyMs.p50).toBeGreaterThan(0.7);
@@ -94,7 +95,8 @@ describe('a learner’s load balancer', () => {
       site: { instances: 1, maxInstances: 12, startupMs: 200 },
       faults: [{ does: 'surge', part: 'clients', times: 2, atMs: 500, forMs: 3_500 }],
     };
-    const [own, builtIn] = [run({ balancer }, 'least-busy', surge), run({}, 'least-busy', surge)];
+    const own = run({ balancer }, 'least-busy', surge);
+    const builtIn = run({}, 'least-busy', surge);
     expect(own.parts.front?.threw).toBeUndefined();
     expect(own.parts.site?.busiest).toBeCloseTo(builtIn.parts.site?.busiest ?? 0, 1);
     const keepsAll = altered(() => ({ remove: () => {} }));

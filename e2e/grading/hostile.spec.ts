@@ -80,7 +80,10 @@ async function expectPythonRejected(
 
 test('Python reaches neither the suite, nor a file, nor the network', async ({ page }) => {
   let connections = 0;
-  await using server = createServer((socket) => void ((connections += 1), socket.destroy()));
+  await using server = createServer((socket) => {
+    connections += 1;
+    socket.destroy();
+  });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   await expectPythonRejected(
     page,

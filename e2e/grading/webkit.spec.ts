@@ -16,7 +16,8 @@ import { wholeJourney } from '../support/whole-journey.ts';
 test.skip(!hasWebKit() && !process.env['REQUIRE_TOOLCHAINS'], 'It needs WebKitWebDriver and xvfb-run.');
 
 /** WebDriver's codes for keys. */
-const [control, home] = ['\uE009', '\uE011'];
+const control = '\uE009';
+const home = '\uE011';
 
 test('WebKit completes the whole journey, and keeps its storage free through quick navigation @other-browser', async () => {
   test.setTimeout(600_000);

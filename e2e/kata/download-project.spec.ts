@@ -17,7 +17,9 @@ async function unpack(download: Download, parent: string): Promise<string> {
 }
 
 let temp: string;
-test.beforeAll(async () => void (temp = await mkdtemp(join(tmpdir(), 'lockstep-download-'))));
+test.beforeAll(async () => {
+  temp = await mkdtemp(join(tmpdir(), 'lockstep-download-'));
+});
 test.afterAll(() => rm(temp, { recursive: true }));
 
 test('a downloaded folder has the learner’s work, and can be solved outside the checkout with plain Node @journey', async ({

@@ -9,7 +9,8 @@ const prefetches = /grading-engine|-suites\.|\/offline\.js/;
 test('the type checker is requested after the editor, which works without it', async ({ page, context }) => {
   const requested: string[] = [];
   context.on('request', (request) => requested.push(request.url()));
-  const [editor, checker] = [deferred(), deferred()];
+  const editor = deferred();
+  const checker = deferred();
   await context.route(/\/set-up\./, (route) => editor.promise.then(() => route.continue()));
   await context.route(typeChecker, (route) => checker.promise.then(() => route.continue()));
   await page.goto('/katas/lru-cache/');

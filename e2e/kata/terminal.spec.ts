@@ -43,7 +43,8 @@ test('the terminal shares files with the editor, runs the tests, and cannot brea
   page,
   host,
 }) => {
-  const [screen, code] = [screenOf(page), page.locator('.monaco-editor .view-lines').first()];
+  const screen = screenOf(page);
+  const code = page.locator('.monaco-editor .view-lines').first();
   const problems: string[] = [];
   page.on('pageerror', ({ message }) => problems.push(message));
   page.on('console', (line) => /Content Security Policy/.test(line.text()) && problems.push(line.text()));

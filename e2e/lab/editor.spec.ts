@@ -133,10 +133,8 @@ test('an unfinished design is saved with its positions, and a link does not over
   await page.getByRole('tab', { name: 'Design' }).click();
   await expect(page.getByLabel('Your designs')).toHaveValue('');
   await page.getByLabel('Your designs').selectOption('My design');
-  const [above, below] = [
-    await middleOf(component(page, 'Service')),
-    await middleOf(component(page, 'Rate limiter')),
-  ];
+  const above = await middleOf(component(page, 'Service'));
+  const below = await middleOf(component(page, 'Rate limiter'));
   expect(below.y - above.y).toBeGreaterThan(100);
   await drag(component(page, 'Rate limiter'), connection(page, 'Clients', 'Service'));
   await expect(message(page)).toHaveText('It is called by Clients and calls Service.');
@@ -153,10 +151,8 @@ test('a group is selected, copied, moved and removed, and names and notes are wr
   await expect(connection(page, 'Service', 'Database')).toHaveAccessibleName(/\d\/s/);
   await component(page, 'Service').dblclick();
   await keyboard.type('Shop\n');
-  const [shop, database] = [
-    await middleOf(component(page, 'Shop')),
-    await middleOf(component(page, 'Database')),
-  ];
+  const shop = await middleOf(component(page, 'Shop'));
+  const database = await middleOf(component(page, 'Database'));
   await mouse.move(shop.x, shop.y - 70);
   await mouse.down();
   await mouse.move(database.x, database.y + 70, { steps: 3 });

@@ -22,10 +22,8 @@ const topOf = async (target: Locator): Promise<number | undefined> => (await tar
 test('the first stage of Pastebin is solved from the empty canvas, and survives a loop and a reload', async ({
   page,
 }) => {
-  const [code, result] = [
-    page.getByRole('region', { name: 'Code' }),
-    page.getByRole('region', { name: 'Result' }),
-  ];
+  const code = page.getByRole('region', { name: 'Code' });
+  const result = page.getByRole('region', { name: 'Result' });
   const verdict = page.getByRole('tabpanel', { name: 'Verdict' });
   await openEditor(page, '/challenges/pastebin/');
   await submitButton(page).waitFor();

@@ -21,7 +21,8 @@ async function markPassed(page: Page, slug: string, code?: Files): Promise<void>
 }
 
 test('the learner’s URL shortener gains components as katas are passed @slow', async ({ page }) => {
-  const [pieces, yours] = [page.locator('.lab-pieces'), page.locator('.lab-part:has(.lab-own) strong')];
+  const pieces = page.locator('.lab-pieces');
+  const yours = page.locator('.lab-part:has(.lab-own) strong');
   await page.goto('/lab/built/');
   await expect(page.locator('.standfirst')).toContainText('A URL shortener');
   await expect(pieces).toContainText('So far, everything runs on built-in code.');
@@ -68,7 +69,8 @@ test('the editor runs a learner’s load balancer and circuit breaker', async ({
     site: { kind: 'service', instances: 3 },
   };
   await openEditor(page, `/lab/sheet/#w-sheet=sheet=${encodeSheet({ title: 'Shop', parts })}`);
-  const [editor, picker] = [page.locator('#w-sheet'), page.getByRole('group', { name: 'Your own code' })];
+  const editor = page.locator('#w-sheet');
+  const picker = page.getByRole('group', { name: 'Your own code' });
   await picker.getByRole('button', { name: 'Load balancer' }).press('Enter');
   await expect(picker.getByRole('button', { pressed: true })).toHaveText('Load balancer');
   await expect(editor).toContainText('The objective is met.', longTimeout);

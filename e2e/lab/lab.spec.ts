@@ -74,7 +74,8 @@ test('the reader predicts a bottleneck and an incident, and sees what happened t
 test('prices are shown with their date, and can be changed, shared and undone @slow', async ({ page }) => {
   await page.goto('/lab/url-shortener/');
   const lab = page.locator('astro-island:not([ssr]) .widget');
-  const [bill, price] = [lab.locator('.figure-readouts'), lab.getByLabel('Database, 4 cores')];
+  const bill = lab.locator('.figure-readouts');
+  const price = lab.getByLabel('Database, 4 cores');
   await lab.getByText('Prices', { exact: true }).press('Enter');
   await expect(lab.getByRole('link', { name: 'June 2026' })).toBeVisible();
   await expect(bill).toContainText('$390');

@@ -35,7 +35,10 @@ test('after a deployment an old tab keeps working, a new tab is all new, and vis
   const engine = page.waitForRequest(/engine/);
   await run(page);
   expect((await engine).url()).toContain('.new.js');
-  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  await page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    await registration.update();
+  });
   await expect.poll(() => hasWaitingWorker(page), { timeout: 60_000 }).toBe(true);
 
   // The host has none of the old files. The service worker has those for Run, but not the editor, which was never opened.

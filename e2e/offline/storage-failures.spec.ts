@@ -73,7 +73,12 @@ test('a verdict does not wait for storage that hangs, and is stored once it resp
         const request = indexedDB.open(name);
         request.onsuccess = () => {
           const results = request.result.transaction([...stores], 'readonly').objectStore('results');
-          const hold = (): void => void (results.count().onsuccess = () => (resolve(), hold()));
+          const hold = (): void => {
+            results.count().onsuccess = () => {
+              resolve();
+              hold();
+            };
+          };
           hold();
         };
       }),

@@ -40,7 +40,10 @@ test('a browser with the old service worker keeps the learner’s work and offli
   host.rewrite = undefined;
   await page.goto(`${host.origin}/katas/lru-cache/`);
   await expect(page.locator('.view-lines').first()).toContainText('My cache, so far');
-  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  await page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    await registration.update();
+  });
   await untilCached(page, lesson);
   host.unreachable = everything;
   await page.goto(host.origin + lesson);
@@ -54,9 +57,9 @@ test('on a slow connection, an old worker that has cached nothing yet does not d
   host.rewrite = await oldWorker(5_000);
   await restoreStorage(page, '939ed66', `${host.origin}/`);
   await page.evaluate(() =>
-    navigator.serviceWorker
-      .register('/offline.js')
-      .then(async () => void (await navigator.serviceWorker.ready)),
+    navigator.serviceWorker.register('/offline.js').then(async () => {
+      await navigator.serviceWorker.ready;
+    }),
   );
   await page.goto(`${host.origin}/glossary/`);
   await expect.poll(() => page.evaluate(() => caches.match('/glossary/').then(Boolean))).toBe(true);

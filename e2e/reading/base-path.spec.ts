@@ -41,7 +41,8 @@ test('two courses on one origin both migrate an earlier release’s data, and sh
   page,
 }) => {
   using host = await startPagesHost({ '/': siteFolder, [base]: folder });
-  const [outer, inner] = [`${host.origin}/`, host.origin + base];
+  const outer = `${host.origin}/`;
+  const inner = host.origin + base;
   const code = page.locator('.monaco-editor .view-lines').first();
   const summary = page.locator('.progress-sum');
   await restoreStorage(page, '939ed66', outer);

@@ -26,11 +26,9 @@ test('erasing removes drafts from other tabs, including one that has left the si
   page,
   context,
 }) => {
-  const [reading, away, solving] = [
-    await context.newPage(),
-    await context.newPage(),
-    await context.newPage(),
-  ];
+  const reading = await context.newPage();
+  const away = await context.newPage();
+  const solving = await context.newPage();
   for (const tab of [reading, away]) {
     await tab.goto(lesson);
     await typeInSnippet(tab, '//secret');

@@ -5,7 +5,8 @@ test('the list of katas says where to start, and its filter survives a visit to 
   const katas = (await loadKatas()).map(({ kata }) => kata);
   const easy = katas.filter(({ difficulty }) => difficulty === 'easy');
   const titles = page.getByRole('heading', { level: 3 });
-  const [level, topic] = [page.getByLabel('Level'), page.getByLabel('Topic')];
+  const level = page.getByLabel('Level');
+  const topic = page.getByLabel('Topic');
   const count = page.locator('kata-filter').getByRole('status');
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto('/katas/');

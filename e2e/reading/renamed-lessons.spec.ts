@@ -74,7 +74,8 @@ test('the mark, answers and cards that an earlier release stored belong to the r
 });
 
 test('the reading position and an edited snippet carry over to the renamed lesson', async ({ page }) => {
-  const [id, path] = ['caching/gone-bad', '/lessons/caching/invalidation/'];
+  const id = 'caching/gone-bad';
+  const path = '/lessons/caching/invalidation/';
   await page.goto(path);
   const snippet = page.locator('runnable-code').first();
   const original = await snippet.locator('.astro-code').first().textContent();

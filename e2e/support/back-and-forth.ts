@@ -4,7 +4,8 @@ import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { expectText, navigate, type JourneyPage } from './whole-journey.ts';
 
-const [kata, challenge] = ['/katas/percentiles/', '/challenges/blog/'];
+const kata = '/katas/percentiles/';
+const challenge = '/challenges/blog/';
 const polling = { timeout: 60_000, intervals: [100] };
 
 /** Resolves to whether a write to every store can begin within five seconds. */

@@ -73,7 +73,9 @@ export async function startChangingHost(): Promise<ChangingHost> {
     unreachable: undefined,
     rewrite: undefined,
     served: [],
-    deploy: () => void (isDeployed = true),
+    deploy: () => {
+      isDeployed = true;
+    },
     [Symbol.dispose]: () => server.close().closeAllConnections(),
   };
   return host;

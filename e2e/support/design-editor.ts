@@ -34,7 +34,8 @@ export function middleOf(target: Locator): Promise<{ x: number; y: number }> {
 
 export async function drag(source: Locator, target: Locator | { x: number; y: number }): Promise<void> {
   const { mouse } = source.page();
-  const [from, to] = [await middleOf(source), 'x' in target ? target : await middleOf(target)];
+  const from = await middleOf(source);
+  const to = 'x' in target ? target : await middleOf(target);
   await mouse.move(from.x, from.y);
   await mouse.down();
   await mouse.move(to.x, to.y, { steps: 6 });

@@ -45,7 +45,9 @@ async function launch(): Promise<WebKitPage> {
     { env: { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: '1' }, stdio: 'ignore', detached: true },
   );
   // The group includes the X server and the browser.
-  const stop = (): void => void (driver.pid && process.kill(-driver.pid));
+  const stop = (): void => {
+    if (driver.pid) process.kill(-driver.pid);
+  };
   const send = async <T = void>(path: string, body?: object, method = body ? 'POST' : 'GET'): Promise<T> => {
     const response = await fetch(`http://127.0.0.1:${port}${path}`, {
       method,

@@ -12,7 +12,8 @@ export interface JourneyPage {
 /** Puts code into the editor, submits it and waits for the verdict. */
 type Solve = (code: string) => Promise<unknown>;
 
-const [lesson, kata] = ['/lessons/caching/lru/', '/katas/lru-cache/'];
+const lesson = '/lessons/caching/lru/';
+const kata = '/katas/lru-cache/';
 const polling = { timeout: 60_000, intervals: [100] };
 
 /** Waits until the service worker controls the page and has cached a URL containing each of `names`. */

@@ -71,7 +71,9 @@ export const kataTarget = (target = process.env['KATA_TARGET'] ?? 'solution'): P
     enforce: 'pre',
     // Vitest caches transformed modules on disk with their imports resolved, so each target needs its own cache.
     configureVitest: ({ defineCacheKeyGenerator }) => void defineCacheKeyGenerator(() => target),
-    configResolved: (config) => void (root = config.root),
+    configResolved: (config) => {
+      root = config.root;
+    },
     async resolveId(source, importer) {
       // Vite resolves the result again as a root-relative path, at which an edited file does not exist.
       const known = impostor !== undefined && source.startsWith('/katas/') && join(root, source);

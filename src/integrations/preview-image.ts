@@ -4,9 +4,11 @@ import { escapeHtml, fillLines } from '../domain/text.ts';
 import { root } from '../loaders/root.ts';
 
 /** The recommended size of an Open Graph image. */
-const [width, height] = [1_200, 630];
+const width = 1_200;
+const height = 630;
 /** The title's maximum line length in characters, and its line height in pixels. */
-const [lineLength, lineHeight] = [25, 86];
+const lineLength = 25;
+const lineHeight = 86;
 
 const options = {
   font: {

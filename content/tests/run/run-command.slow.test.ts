@@ -80,7 +80,8 @@ test('bad requests, web pages, a busy port and a second run are rejected, and th
   ] as const)
     expect(await run.post(path, body)).toEqual({ status, text: expect.stringContaining(text) });
 
-  const [samePort, sameData] = [new Run(dir, '--fresh', '--port', port), new Run(dir, '--fresh')];
+  const samePort = new Run(dir, '--fresh', '--port', port);
+  const sameData = new Run(dir, '--fresh');
   expect(await Promise.all([samePort.exitCode, sameData.exitCode])).toEqual([1, 1]);
   expect(samePort.output).toContain(`Port ${port} is already in use`);
   expect(sameData.output).toContain('is already running this cluster');

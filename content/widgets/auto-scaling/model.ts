@@ -113,7 +113,8 @@ export interface Totals {
 
 export function totals(samples: readonly Sample[]): Totals {
   const sum = (of: (sample: Sample) => number) => samples.reduce((sizes, sample) => sizes + of(sample), 0);
-  const [seconds, hours] = [60 / ticksPerMinute, 1 / (60 * ticksPerMinute)];
+  const seconds = 60 / ticksPerMinute;
+  const hours = 1 / (60 * ticksPerMinute);
   const sizes = samples.map(({ running, starting }) => running + starting);
   let min = Infinity;
   return {

@@ -59,7 +59,8 @@ test('the fluid model recovers at the same time as a simulation of individual cl
 function simulateClients({ clients, pause, jitter }: State): number {
   const rng = random(1);
   const due = new Map([[0, Array.from({ length: clients }, () => 0)]]); // by tick: each client's rejection count
-  for (let [now, remaining] = [0, clients]; ; now += 1) {
+  let remaining = clients;
+  for (let now = 0; ; now += 1) {
     const requests = rng.shuffle(due.get(now) ?? []);
     const accepted = now < outageS * 10 ? 0 : Math.round(acceptedRequests(requests.length));
     remaining -= accepted;

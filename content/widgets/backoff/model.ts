@@ -47,7 +47,9 @@ export function simulate(state: State): Simulation {
   const retries = createRetrySchedule(state);
   const ticks: Tick[] = [{ sent: clients, connected: 0 }];
   retries.schedule(0, 0, clients);
-  let [connected, requests, last] = [0, clients, endS * ticksPerSecond];
+  let connected = 0;
+  let requests = clients;
+  let last = endS * ticksPerSecond;
   for (let now = 1; connected < clients - 0.5 && now < last + maxStallTicks; now += 1) {
     const due = retries.dueAt(now);
     const sent = sum(due);

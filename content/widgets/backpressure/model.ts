@@ -62,7 +62,10 @@ function createQueue({ capacity, bound, patienceS, retries }: State) {
   const queue: Batch[] = [];
   const pendingRetries = new Map<number, Batch[]>();
   const timeoutTicks = patienceS * ticksPerSecond;
-  let [head, nextToTimeOut, length] = [0, 0, 0]; // two indexes into `queue`, and the number of queued requests
+  // Two indexes into `queue`, and the number of queued requests.
+  let head = 0;
+  let nextToTimeOut = 0;
+  let length = 0;
 
   const scheduleRetry = ({ tries, count }: Batch, at: number) => {
     if (tries >= retries || count < 1e-9) return;

@@ -27,7 +27,8 @@ function explainLateness(
   if (after > capacity)
     return `the load exceeds the server’s capacity, so the queue ${bound === 0 ? 'keeps growing' : 'stays full'}`;
   if (after === capacity) return 'the load equals the server’s capacity, so the queue does not shrink';
-  const [first, last] = [afterBurst[0]?.queue ?? 0, afterBurst.at(-1)?.queue ?? 0];
+  const first = afterBurst[0]?.queue ?? 0;
+  const last = afterBurst.at(-1)?.queue ?? 0;
   if (retries === 0) return 'the queue has not drained yet';
   return `clients retry after timing out, and the queue ${last < first * 0.95 ? 'shrinks only slowly' : 'does not shrink'}`;
 }

@@ -8,7 +8,8 @@ export interface Filter {
  * The bit positions of a key, by enhanced double hashing (P. Dillinger and P. Manolios, 2004) over FNV-1a.
  */
 export function bitPositions(key: string, hashes: number, size: number): number[] {
-  let [position, step] = [fnv(key, 0) % size, fnv(key, 1) % size];
+  let position = fnv(key, 0) % size;
+  let step = fnv(key, 1) % size;
   return Array.from({ length: hashes }, (_, index) => {
     const current = position;
     position = (position + step) % size;

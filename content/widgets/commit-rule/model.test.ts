@@ -19,7 +19,8 @@ const play = (rule: Rule, moves: string): Cluster => replay({ rule, moves }).clu
 const reachable = (rule: Rule, leaders: number): Cluster[] =>
   Array.from(explore(start, rule, leaders), ({ cluster }) => cluster);
 // The loss takes three more leaders, so the rule is checked with one to spare.
-const [withoutRule, withRule] = [reachable('off', 3), reachable('on', 4)];
+const withoutRule = reachable('off', 3);
+const withRule = reachable('on', 4);
 const startsWith = (log: Log, prefix: Log): boolean => prefix.every((term, at) => log[at] === term);
 
 test('a committed entry can be lost without the rule, and never with it', () => {

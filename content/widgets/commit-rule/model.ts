@@ -140,7 +140,8 @@ function holdElection(cluster: Cluster, node: NodeId): Cluster {
 /** The leader backs up until the consistency check passes, and sends the one entry that follows. */
 function sendEntry(cluster: Cluster, node: NodeId, rule: Rule): Cluster {
   const { leader = node, logs, term, committed } = cluster;
-  const [source, target] = [logs[leader], logs[node]];
+  const source = logs[leader];
+  const target = logs[node];
   let prevIndex = source.length - 1;
   while (prevIndex > 0 && target[prevIndex - 1] !== source[prevIndex - 1]) prevIndex -= 1;
   const index = prevIndex + 1;
@@ -164,11 +165,13 @@ export const formatMove = ({ action, node }: Move): string => `${action}${node}`
 
 /** Plays the moves up to the first impossible one. `played` is that part of them. */
 export function replay({ rule, moves }: State): { cluster: Cluster; played: string } {
-  let [cluster, played] = [start, ''];
+  let cluster = start;
+  let played = '';
   for (const [action, node] of moves.match(/../g) ?? []) {
     const move = { action: action as Action, node: Number(node) as NodeId };
     if (obstacle(cluster, move)) break;
-    [cluster, played] = [step(cluster, move, rule), played + formatMove(move)];
+    cluster = step(cluster, move, rule);
+    played += formatMove(move);
   }
   return { cluster, played };
 }

@@ -100,7 +100,8 @@ export function cachedAddresses(
 ): Partial<Record<'browser' | 'resolver', Address>> {
   const firstAddress = (participant: Participant) =>
     messages.slice(0, done).find((message) => message.to === participant && message.kind === 'address');
-  const [resolver, browser] = [firstAddress('resolver'), firstAddress('browser')];
+  const resolver = firstAddress('resolver');
+  const browser = firstAddress('browser');
   return {
     ...(cached === 'address' && { resolver: 'old' }),
     ...(resolver?.kind === 'address' && { resolver: resolver.address }),

@@ -32,7 +32,8 @@ export function applyTimeouts(
   { timeoutMs, rule }: Omit<State, 'process'>,
   gaps: readonly number[],
 ): Heartbeat[] {
-  let [at, sum] = [0, 0];
+  let at = 0;
+  let sum = 0;
   return gaps.map((gap, index) => {
     const samples = Math.min(index, windowSize);
     const average = samples === 0 ? intervalMs : sum / samples;

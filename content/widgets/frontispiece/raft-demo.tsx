@@ -18,9 +18,14 @@ const faces = { types: ['request-vote', 'vote', 'append', 'append-reply'] };
 export function RaftDemo() {
   const demo = useMemo(openDemo, []);
   const view = demo.view.value;
-  const { playing, play, pause } = useFrames((ms) => (demo.advance(ms / slowdown), true));
+  const { playing, play, pause } = useFrames((ms) => {
+    demo.advance(ms / slowdown);
+    return true;
+  });
   const host = useInSight<HTMLElement>(pause);
-  useEffect(() => void (wantsLessMotion() || play()), []);
+  useEffect(() => {
+    if (!wantsLessMotion()) play();
+  }, []);
 
   const act = () => {
     if (view.hasMajority) demo.killLeader();

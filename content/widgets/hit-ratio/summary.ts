@@ -6,11 +6,9 @@ export const formatMean = (ms: number): string => (ms < 1e-6 ? '0\u00a0ms' : dur
 
 /** Says which cache is faster, and gives the break-even hit ratio of the shared one. */
 export function summarise(state: State): string {
-  const [localLatency, sharedLatency, breakEven] = [
-    localMean(state),
-    sharedMean(state),
-    breakEvenRatio(state),
-  ];
+  const localLatency = localMean(state);
+  const sharedLatency = sharedMean(state);
+  const breakEven = breakEvenRatio(state);
   const isShared = sharedLatency < localLatency;
   const isTie = formatMean(localLatency) === formatMean(sharedLatency);
   const winner = isShared ? 'The shared cache is faster' : 'The local cache is faster';

@@ -30,7 +30,8 @@ export function HitRatio(props: Start<typeof knobs>) {
 
 function LatencyPlot({ state }: { state: State }) {
   const { local, shared, localMs, hopMs, missMs } = state;
-  const [localLatency, sharedLatency] = [localMean(state), sharedMean(state)];
+  const localLatency = localMean(state);
+  const sharedLatency = sharedMean(state);
   const x: Axis = { name: 'hit ratio', min: 0, max: 100, print: formatPercent, ticks: [0, 25, 50, 75, 100] };
   const y: Axis = {
     name: 'mean latency',

@@ -31,7 +31,10 @@ export function InterviewTimer(props: Start<typeof knobs>) {
     play();
   };
 
-  const reset = () => (pause(), widget.reset());
+  const reset = () => {
+    pause();
+    widget.reset();
+  };
   const controls = (
     <>
       <Button main disabled={!current} onPress={playing.value ? pause : begin}>

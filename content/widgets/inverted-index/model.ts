@@ -53,7 +53,8 @@ export function buildIndex(forms: State['forms']): Map<string, number[]> {
 export function intersect(a: readonly number[], b: readonly number[]): number[] {
   const both: number[] = [];
   for (let i = 0, j = 0; i < a.length && j < b.length;) {
-    const [left = 0, right = 0] = [a[i], b[j]];
+    const left = a[i] ?? 0;
+    const right = b[j] ?? 0;
     if (left === right) both.push(left);
     if (left <= right) i += 1;
     if (right <= left) j += 1;

@@ -11,7 +11,9 @@ export interface Operation {
   note: string;
 }
 
-const [ns, us, ms] = [1e-9, 1e-6, 1e-3];
+const ns = 1e-9;
+const us = 1e-6;
+const ms = 1e-3;
 
 /**
  * 2012: “Latency numbers every programmer should know”, Jeff Dean's list as published by J. Bonér (after P.

@@ -94,7 +94,8 @@ interface OperationRowProps {
 }
 
 function OperationRow({ operation: { name, in2012, in2025, note }, axis, ticks }: OperationRowProps) {
-  const [from, to] = [placeOn(axis, in2025[0]), placeOn(axis, in2025[1])];
+  const from = placeOn(axis, in2025[0]);
+  const to = placeOn(axis, in2025[1]);
   return (
     <tr role="row">
       <th role="rowheader" scope="row" class="ladder-name">
@@ -116,7 +117,8 @@ function OperationRow({ operation: { name, in2012, in2025, note }, axis, ticks }
 
 /** Formats a range such as `50–100 µs`, giving the unit once if both ends share it. */
 function formatRange([min, max]: Operation['in2025']): string {
-  const [from, to] = [duration(min, 2), duration(max, 2)];
+  const from = duration(min, 2);
+  const to = duration(max, 2);
   if (from === to) return from;
   const [number = '', unit = ''] = from.split('\u00a0');
   return to.endsWith(`\u00a0${unit}`) ? `${number}–${to}` : `${from} – ${to}`;
@@ -126,7 +128,8 @@ function summarise(rows: readonly Operation[], { times }: State): string {
   const mostImproved = rows.reduce((best, operation) =>
     (speedupSince2012(operation) ?? 0) > (speedupSince2012(best) ?? 0) ? operation : best,
   );
-  const [first, last] = [rows[0], rows.at(-1)];
+  const first = rows[0];
+  const last = rows.at(-1);
   if (!first || !last) return '';
   const span = geometricMean(last.in2025) / geometricMean(first.in2025);
   const each = times > 1 ? `The times are for ${rounded(times)} sequential operations. ` : '';

@@ -66,7 +66,8 @@ test('Erlang C matches the probability of waiting in a simulation of three worke
   const random = seededRandom(4);
   const draw = (mean: number) => -mean * Math.log(1 - random());
   const free = [0, 0, 0];
-  let [now, waited] = [0, 0];
+  let now = 0;
+  let waited = 0;
   for (let count = 0; count < 200_000; count += 1) {
     now += draw(1);
     const first = free.indexOf(Math.min(...free));

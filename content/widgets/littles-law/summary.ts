@@ -10,10 +10,8 @@ export function explainUnboundedQueue(state: State): string {
 }
 
 export function describeCurve(state: State): string {
-  const [service, limit] = [
-    duration(state.serviceMs / 1000),
-    `${rounded(maxThroughput(state), 3)} requests per second`,
-  ];
+  const service = duration(state.serviceMs / 1000);
+  const limit = `${rounded(maxThroughput(state), 3)} requests per second`;
   return state.varies === 'nothing'
     ? `The response time is ${service} up to ${limit}, and is unbounded above that rate.`
     : `The response time stays near ${service} at first and rises without limit as the load approaches ${limit}.`;

@@ -31,7 +31,8 @@ const labPolicies = {
 export type Policy = keyof typeof labPolicies;
 export const policies = Object.keys(labPolicies) as Policy[];
 
-const [shortMs, longMs] = [10, 2_000];
+const shortMs = 10;
+const longMs = 2_000;
 
 /** The number of evenly spaced samples taken during a run. */
 const sampleCount = 200;

@@ -7,7 +7,8 @@ const formatSeconds = (value: number): string => duration(value, 2);
 /** Names the best and the worst policy, unless their p99 latencies round to the same value. */
 export function summarise(results: readonly { policy: Policy; p99: number }[]): string {
   const order = results.toSorted((a, b) => a.p99 - b.p99);
-  const [min, max] = [order[0]?.p99 ?? 0, order.at(-1)?.p99 ?? 0];
+  const min = order[0]?.p99 ?? 0;
+  const max = order.at(-1)?.p99 ?? 0;
   const same = 'All four policies get the same requests, most of which take 10 ms.';
   const criterion = 'By p99 latency,';
   if (formatSeconds(min) === formatSeconds(max))

@@ -30,7 +30,10 @@ export function LoadBalancing({ only, ...props }: Start<typeof knobs> & DisplayP
   const now = ((results[0]?.seconds ?? 0) * at) / 100;
   const queues = results.map((result) => queuesAt(result, at));
   const maxQueue = Math.max(10, ...queues.flat());
-  const player = usePlayer(() => (set({ at: Math.min(100, at + 0.5) }), at < 99.5), 250);
+  const player = usePlayer(() => {
+    set({ at: Math.min(100, at + 0.5) });
+    return at < 99.5;
+  }, 250);
   const host = useInSight<HTMLDivElement>(player.pause);
   return (
     <WidgetFrame of={widget}>

@@ -57,7 +57,8 @@ export function simulate(state: State): Simulation {
   };
   const ready = Array.from({ length: threads }, (_, thread) => next(thread, 0));
   const freeAt = Array.from({ length: state.stripes }, () => 0);
-  let [done, end] = [0, 0];
+  let done = 0;
+  let end = 0;
   while (done < operationCount) {
     const thread = pickNextThread(ready, draw.tieBreak);
     const attempt = ready[thread];
@@ -91,7 +92,9 @@ interface Attempt {
 
 /** Picks the thread that is ready first, so locks are granted in FIFO order. Ties are broken randomly. */
 function pickNextThread(ready: readonly Attempt[], tieBreak: () => number): number {
-  let [best, earliest, ties] = [0, Infinity, 0];
+  let best = 0;
+  let earliest = Infinity;
+  let ties = 0;
   ready.forEach(({ at }, thread) => {
     if (at > earliest + 1e-9) return;
     ties = at < earliest - 1e-9 ? 1 : ties + 1;

@@ -40,11 +40,20 @@ export function LsmAndBTree(props: Start<typeof knobs>) {
   const workload = selectWorkload(state);
   const at = Math.min(state.at, workload.length);
   const snapshot = useMemo(() => simulate(workload.slice(0, at), together), [keys, own, at, together]);
-  const player = usePlayer(() => (set({ at: at + 1 }), at + 1 < workload.length), playbackIntervalMs);
+  const player = usePlayer(() => {
+    set({ at: at + 1 });
+    return at + 1 < workload.length;
+  }, playbackIntervalMs);
   const host = useInSight<HTMLDivElement>(player.pause);
   const playing = player.playing.value;
-  const moveTo = (index: number) => (player.pause(), set({ at: index }));
-  const add = (operation: Operation) => (player.pause(), set(appendOperation(workload, at, operation)));
+  const moveTo = (index: number) => {
+    player.pause();
+    set({ at: index });
+  };
+  const add = (operation: Operation) => {
+    player.pause();
+    set(appendOperation(workload, at, operation));
+  };
   return (
     <WidgetFrame of={widget}>
       <Choice

@@ -10,7 +10,9 @@ interface Cause {
 }
 
 /** Lane indexes, from the top. Time has no unit here; only the order matters. */
-const [shop, network, service] = [0, 1, 2];
+const shop = 0;
+const network = 1;
+const service = 2;
 const request: Arrow = { from: [shop, 2], to: [service, 22], hue: 'own' };
 const charge: Moment = { at: 32, hue: 'own', name: 'charges', side: 'below' };
 const crash = (at: number): Moment => ({ at, hue: 'other', look: 'cross', name: 'crashes', side: 'right' });

@@ -59,7 +59,8 @@ const baselineMarks = (baseline: State, current: State): Mark[] =>
       ];
 
 function buildMarks(state: State): Mark[] {
-  const [alone, atPeak] = [responseTime(state, 0), responseTime(state, peakRate)];
+  const alone = responseTime(state, 0);
+  const atPeak = responseTime(state, peakRate);
   const isOffChart = atPeak > y.max;
   return [
     {

@@ -19,7 +19,8 @@ test('33 % of pages with 40 requests, and 63 % of pages with 100, include one of
 });
 
 test('a ten times slower tail changes the mean and p99.9, but not the median', () => {
-  const [shortTail, longTail] = [{ ...initial, slowMs: 1000 }, initial];
+  const shortTail = { ...initial, slowMs: 1000 };
+  const longTail = initial;
   expect(percentile(0.5, longTail) / percentile(0.5, shortTail)).toBeCloseTo(1, 2);
   expect(percentile(0.999, longTail) / percentile(0.999, shortTail)).toBeCloseTo(10, 1);
   expect(mean(longTail) / mean(shortTail)).toBeGreaterThan(1.9);

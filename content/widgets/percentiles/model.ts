@@ -42,7 +42,8 @@ export const pageCdf = (ms: number, state: State): number => requestCdf(ms, stat
  */
 export function percentile(share: number, state: State): number {
   const target = share - (1 - share) / 1000;
-  let [min, max] = [1e-3, 1e8];
+  let min = 1e-3;
+  let max = 1e8;
   for (let round = 0; round < 60; round += 1) {
     const middle = Math.sqrt(min * max);
     if (pageCdf(middle, state) < target) min = middle;
@@ -53,8 +54,10 @@ export function percentile(share: number, state: State): number {
 
 /** The mean page latency in ms, as the integral of the survival function. */
 export function mean(state: State): number {
-  const [min, ratio] = [0.01, 1.01];
-  let [sum, at] = [min, min];
+  const min = 0.01;
+  const ratio = 1.01;
+  let sum = min;
+  let at = min;
   while (at < 1e7) {
     const next = at * ratio;
     sum += (next - at) * (1 - pageCdf(Math.sqrt(at * next), state));
@@ -70,7 +73,8 @@ export const slowPageShare = ({ slow, fanOut }: State): number => 1 - (1 - slow 
 export function bins(min: number, max: number, count: number, state: State) {
   const edge = (index: number) => min * (max / min) ** (index / count);
   return Array.from({ length: count }, (_, index) => {
-    const [from, to] = [edge(index), edge(index + 1)];
+    const from = edge(index);
+    const to = edge(index + 1);
     return [from, to, pageCdf(to, state) - pageCdf(from, state)] as const;
   });
 }

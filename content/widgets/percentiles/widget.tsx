@@ -83,7 +83,8 @@ function Histogram({ state, average }: { state: State; average: number }) {
 function summarise(state: State, average: number): string {
   const near = pageCdf(average * 1.2, state) - pageCdf(average * 0.8, state);
   const over = 100_000 * (1 - pageCdf(1000, state));
-  const [what, slow] = [state.fanOut > 1 ? 'pages' : 'requests', slowPageShare(state)];
+  const what = state.fanOut > 1 ? 'pages' : 'requests';
+  const slow = slowPageShare(state);
   const page =
     state.fanOut > 1
       ? ` A page waits for ${state.fanOut} requests, and on ${percent(slow)} of pages at least one of them is slow.`

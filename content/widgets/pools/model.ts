@@ -33,11 +33,13 @@ export interface PoolUsage {
  * empty while its pool is large enough, and otherwise backs up into the pool before it.
  */
 export function poolUsage({ rate, threads, connections, elsewhereMs, databaseMs }: State): PoolUsage {
-  const [elsewhere, database] = [elsewhereMs / 1000, databaseMs / 1000];
+  const elsewhere = elsewhereMs / 1000;
+  const database = databaseMs / 1000;
   const threadLimit = threads / (elsewhere + database);
   const connectionLimit = connections / database;
   const throughput = Math.min(rate, threadLimit, connectionLimit);
-  const [connectionsInUse, working] = [throughput * database, throughput * elsewhere];
+  const connectionsInUse = throughput * database;
+  const working = throughput * elsewhere;
   const isOverloaded = throughput < rate;
   const bottleneck = !isOverloaded ? 'nothing' : connectionLimit < threadLimit ? 'connections' : 'threads';
   // Once arrivals exceed throughput, every thread holds a request and the rest queue outside.

@@ -104,7 +104,8 @@ function StrategyTimeline({ name, release, time, noticedMin }: StrategyTimelineP
 const thickness = { old: 0.3, new: 0.8, idle: 0.5 };
 
 function SpanBar({ span: { from, to, runs }, row, time }: { span: ServerSpan; row: number; time: Axis }) {
-  const [left, right] = [placeOn(time, from), placeOn(time, Math.min(to, time.max))];
+  const left = placeOn(time, from);
+  const right = placeOn(time, Math.min(to, time.max));
   const height = thickness[runs];
   return (
     <rect class={`is-${runs}`} x={left} y={row + (1 - height) / 2} width={right - left} height={height} />
@@ -130,7 +131,9 @@ function TimeAxis({ time }: { time: Axis }) {
 
 function summarise(state: State): string {
   const { noticedMin, watchMin } = state;
-  const [upgrade, canaryRelease, blueGreenRelease] = [rolling(state), canary(state), blueGreen(state)];
+  const upgrade = rolling(state);
+  const canaryRelease = canary(state);
+  const blueGreenRelease = blueGreen(state);
   const opening = `The rolling upgrade causes ${formatRequests(upgrade.failures)} failed requests, and the rollback takes ${formatRollback(upgrade)}. Blue-green causes ${formatRequests(blueGreenRelease.failures)}, and the rollback takes ${formatRollback(blueGreenRelease)}.`;
   if (noticedMin <= watchMin)
     return `${opening} The canary causes ${formatRequests(canaryRelease.failures)}.`;

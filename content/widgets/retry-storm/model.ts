@@ -91,7 +91,8 @@ export function recoveryTime(state: State, seconds: readonly SecondStats[]): num
 
 function createServer(bound: number) {
   const queue: Batch[] = [];
-  let [head, length] = [0, 0];
+  let head = 0;
+  let length = 0;
   const perTick = capacity / ticksPerSecond;
   return {
     length: () => length,
@@ -127,7 +128,10 @@ function createClients({ tries, guard }: State) {
   const pendingRetries = new Map<number, number[]>(); // retries, by the tick at which they are due
   const noRequests = () => Array.from({ length: tries }, () => 0);
   let tokens = 0; // the remaining retry budget
-  let [successes, failures, openUntil] = [0, 0, -1]; // recent outcomes, and the breaker's state
+  // Recent outcomes, and the breaker's state.
+  let successes = 0;
+  let failures = 0;
+  let openUntil = -1;
   return {
     isOpen: () => openUntil >= 0,
     send(now: number, firstAttempts: number, queue: number): number[] {
@@ -147,7 +151,8 @@ function createClients({ tries, guard }: State) {
       failures = failures * (1 - 1 / ticksPerSecond) + failed;
       if (guard !== 'breaker' || openUntil >= 0 || failures < successes || failures < 20) return;
       openUntil = now + breakerOpenTicks;
-      [successes, failures] = [0, 0];
+      successes = 0;
+      failures = 0;
       pendingRetries.clear();
     },
     retry(now: number, failed: readonly number[]) {

@@ -29,13 +29,15 @@ export function summarise(state: State, values: readonly StoredValue[]): string 
   const other = layout === 'rows' ? 'columns' : 'rows';
   const otherStore = storeNames[other];
   const { blocks, share } = touchedBlocks(values);
-  const [count, verb] = [blocks.length, query === 'insert' ? 'written' : 'read'];
+  const count = blocks.length;
+  const verb = query === 'insert' ? 'written' : 'read';
   const drawn = `${queryLabels[query]}, in a ${storeNames[layout]}: ${count} ${count === 1 ? 'block is' : 'blocks are'} ${verb}`;
   const others = touchedBlocks(layOutValues({ ...state, layout: other })).blocks.length;
   const what = query === 'insert' ? 'new' : 'needed';
   const use = share === 1 ? `all of that data is ${what}` : `${percent(share)} of that data is ${what}`;
   if (query === 'row' || query === 'insert')
     return `${drawn}, and ${use}. A ${otherStore} would ${query === 'insert' ? 'write' : 'read'} ${others}.`;
-  const [ownBytes, otherBytes] = [queryBytes(layout, state), queryBytes(other, state)];
+  const ownBytes = queryBytes(layout, state);
+  const otherBytes = queryBytes(other, state);
   return `${drawn}, and ${use}. With ${rounded(rows)} tickets, the query reads ${bytes(ownBytes)}, which takes ${duration(ownBytes / bytesPerSecond, 2)} at 3 GB/s. A ${otherStore} would read ${bytes(otherBytes)}.`;
 }

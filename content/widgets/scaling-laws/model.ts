@@ -26,7 +26,8 @@ export type State = StateOf<typeof knobs>;
  * scalability law (1993); with β = 0 it is Amdahl's law (1967).
  */
 export function speedup(count: number, { serial, crosstalk }: Omit<State, 'processors'>): number {
-  const [alpha, beta] = [serial / 100, crosstalk / 100];
+  const alpha = serial / 100;
+  const beta = crosstalk / 100;
   return count / (1 + alpha * (count - 1) + beta * count * (count - 1));
 }
 

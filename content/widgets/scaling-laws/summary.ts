@@ -4,7 +4,8 @@ import { amdahlLimit, speedup, optimalProcessors, type State } from './model.ts'
 /** Gives the speedup to three digits. With two, 256 processors would appear to do the work of 260. */
 export function summarise(state: State): string {
   const { processors, serial } = state;
-  const [current, optimum] = [speedup(processors, state), optimalProcessors(state)];
+  const current = speedup(processors, state);
+  const optimum = optimalProcessors(state);
   const best = Math.round(optimum);
   const work = `${processors === 1 ? '1 processor does' : `${processors} processors do`} the work of ${rounded(current, 3)}, so the efficiency is ${percent(current / processors)}.`;
   if (best < processors) {

@@ -38,7 +38,8 @@ const labelSide = (height: number, position: number): 'below' | 'left' | 'right'
   height > 0.15 ? 'below' : position > 0.7 ? 'left' : 'right';
 
 function SpeedupPlot({ state }: { state: State }) {
-  const [ceiling, optimum] = [amdahlLimit(state), optimalProcessors(state)];
+  const ceiling = amdahlLimit(state);
+  const optimum = optimalProcessors(state);
   const amdahl = { ...state, crosstalk: 0 };
   const yMax = roundUp(
     Math.min(maxProcessors, 1.15 * Math.min(ceiling, speedup(maxProcessors, amdahl) * 1.3)),

@@ -11,7 +11,8 @@ import type { EventStatus, Simulation, State, TumblingWindow } from './model.ts'
 const formatSeconds = (value: number) => duration(value, 3);
 /** Formats a time as `12:01`, or as `12:01:05` if it has seconds. */
 const formatClock = (at: number) => {
-  const [minutes, rest] = [Math.floor(at / 60), at % 60];
+  const minutes = Math.floor(at / 60);
+  const rest = at % 60;
   const pad = (value: number) => String(value).padStart(2, '0');
   return `12:${pad(minutes)}${rest ? `:${pad(rest)}` : ''}`;
 };
@@ -126,7 +127,8 @@ function windowRow({ from, statuses, closedAt }: TumblingWindow): BarRow {
 
 function summarise({ processed, windows }: Simulation): string {
   const statuses = processed.map(({ status }) => status);
-  const [dropped, corrects] = [count('dropped', statuses), count('corrects', statuses)];
+  const dropped = count('dropped', statuses);
+  const corrects = count('corrects', statuses);
   const delay = meanResultDelay(windows);
   if (delay === undefined) return 'No window has closed yet, so there is no result.';
   const ready = `On average, a result is emitted ${formatSeconds(Math.round(delay))} after its window ends`;

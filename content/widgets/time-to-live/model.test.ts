@@ -29,9 +29,18 @@ test('a rarely read entry has almost always changed by the next load', () => {
 test('the formulas match a simulation of random reads and changes', () => {
   const random = seededRandom(11);
   const wait = (mean: number) => -mean * Math.log(1 - random());
-  const [rate, ttlS, changeS] = [0.5, 8, 20];
-  let [now, overrides, loaded, loadedVersion, version] = [0, wait(changeS), -Infinity, 0, 0];
-  let [reads, hits, stale, unchanged] = [0, 0, 0, 0];
+  const rate = 0.5;
+  const ttlS = 8;
+  const changeS = 20;
+  let now = 0;
+  let overrides = wait(changeS);
+  let loaded = -Infinity;
+  let loadedVersion = 0;
+  let version = 0;
+  let reads = 0;
+  let hits = 0;
+  let stale = 0;
+  let unchanged = 0;
   for (; reads < 500_000; reads += 1) {
     now += wait(1 / rate);
     for (; overrides < now; overrides += wait(changeS)) version += 1;
@@ -40,7 +49,8 @@ test('the formulas match a simulation of random reads and changes', () => {
       if (loadedVersion !== version) stale += 1;
     } else {
       if (loadedVersion === version) unchanged += 1;
-      [loaded, loadedVersion] = [now, version];
+      loaded = now;
+      loadedVersion = version;
     }
   }
   expect(hits / reads).toBeCloseTo(hitRatio({ rate, ttlS }), 2);

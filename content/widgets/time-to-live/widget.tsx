@@ -27,7 +27,8 @@ export function TimeToLive(props: Start<typeof knobs>) {
   );
 }
 
-const [shortest, longest] = [0.1, 86_400];
+const shortest = 0.1;
+const longest = 86_400;
 /** The height of a label with its padding, as a fraction of the plot's height. */
 const labelHeight = 0.1;
 const curve = (of: (ttlS: number) => number): Point[] =>

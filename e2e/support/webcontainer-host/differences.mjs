@@ -41,13 +41,19 @@ for (const [owner, name] of /** @type {const} */ ([
   [globalThis, 'setImmediate'],
   [fs, 'writeSync'],
 ]))
-  replace(owner, name, (original, ...args) => (useRealm(), original(...args)));
+  replace(owner, name, (original, ...args) => {
+    useRealm();
+    return original(...args);
+  });
 
 // The browser reports an unhandled rejection several tasks later.
 replace(process, 'emit', (emit, event, ...args) => {
   if (event !== 'unhandledRejection' || process.listenerCount(event) === 0) return emit(event, ...args);
   /** @param {number} tasks */
-  const after = (tasks) => void (tasks === 0 ? emit(event, ...args) : setImmediate(after, tasks - 1));
+  const after = (tasks) => {
+    if (tasks === 0) emit(event, ...args);
+    else setImmediate(after, tasks - 1);
+  };
   if (fault !== 'loses-rejections') after(6);
   return true;
 });

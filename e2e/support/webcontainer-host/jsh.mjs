@@ -10,7 +10,10 @@ const folder = process.cwd();
 const print = (text) => process.stdout.write(text);
 /** @param {string} name */
 const signal = (name) => process.argv.includes('--osc') && print(`\u001B]654;${name}\u0007`);
-const prompt = () => (signal('prompt'), print(`~/${basename(folder)} $ `));
+const prompt = () => {
+  signal('prompt');
+  print(`~/${basename(folder)} $ `);
+};
 let isInteractive = false;
 let line = '';
 /** @type {import('node:child_process').ChildProcessWithoutNullStreams | undefined} */

@@ -105,7 +105,12 @@ export function createProcesses(
 
   const end = async (): Promise<void> => {
     const children = [...running.values()].map(({ child }) => child);
-    await Promise.all(children.map((child) => (killGroup(child), once(child, 'close'))));
+    await Promise.all(
+      children.map((child) => {
+        killGroup(child);
+        return once(child, 'close');
+      }),
+    );
   };
 
   return {
@@ -147,8 +152,12 @@ function followPorts(file: string, ports: ReturnType<typeof createPorts>): () =>
     linesRead += lines.length;
     for (const line of lines) {
       const [type, port] = JSON.parse(line) as ['open' | 'close', number];
-      if (type === 'open') void (open.add(port), ports.opened(port));
-      else if (open.delete(port)) void ports.closed(port);
+      if (type === 'open') {
+        open.add(port);
+        void ports.opened(port);
+      } else if (open.delete(port)) {
+        void ports.closed(port);
+      }
     }
   });
   return () => {

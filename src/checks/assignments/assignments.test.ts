@@ -99,7 +99,8 @@ test.each([
 
 test('the search finds secrets in JSON, highlighted HTML, props and sealed suites, and nothing in public files', async () => {
   const site = join(temp, 'site');
-  const [full, partial] = [sealSuites(await bundleSuites(loaded)), sealSuites(await bundleSuites(published))];
+  const full = sealSuites(await bundleSuites(loaded));
+  const partial = sealSuites(await bundleSuites(published));
   await writeFiles(site, {
     'page.html': JSON.stringify([published.starter, published.samples, partial.key, full.key, helper]),
     'solution.json': JSON.stringify(JSON.stringify(loaded.solution)),

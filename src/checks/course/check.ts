@@ -153,7 +153,8 @@ async function checkSnippets({ mdx, file }: CourseText, { memoize }: CheckCache)
 }
 
 function firstDifference(one: string, other: string): [string, string] {
-  const [lines, others] = [one.split('\n'), other.split('\n')];
+  const lines = one.split('\n');
+  const others = other.split('\n');
   const at = lines.findIndex((line, index) => line !== others[index]);
   return [lines[at] ?? '', others[at < 0 ? lines.length : at] ?? ''];
 }

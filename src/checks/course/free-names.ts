@@ -3,7 +3,8 @@ import ts from 'typescript';
 /** The variables that a JavaScript expression reads but does not declare. */
 export function freeNames(expression: string): string[] {
   const source = ts.createSourceFile('expression.tsx', `[${expression}\n]`, ts.ScriptTarget.Latest, true);
-  const [used, declared] = [new Set<string>(), new Set<string>()];
+  const used = new Set<string>();
+  const declared = new Set<string>();
   const visit = (node: ts.Node): void => {
     if (!ts.isIdentifier(node)) return ts.forEachChild(node, visit);
     const parent = node.parent as ts.Node & Partial<Record<'name' | 'propertyName' | 'tagName', ts.Node>>;

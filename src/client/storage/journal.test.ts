@@ -7,7 +7,8 @@ const code = (text: string) => ({ files: { 'a.ts': text }, base: 1, kataVersion:
 
 function claimedByAnotherTab() {
   const storage = memoryStorage();
-  const [one, two] = [codeJournal('lru', storage, 'one'), codeJournal('lru', storage, 'two')];
+  const one = codeJournal('lru', storage, 'one');
+  const two = codeJournal('lru', storage, 'two');
   one.write(code('from one'));
   two.readAll().forEach(two.claim);
   return { storage, one, two };

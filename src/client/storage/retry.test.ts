@@ -5,7 +5,8 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 it('runs each task once, however many failures scheduled it', () => {
-  const [first, second] = [vi.fn(), vi.fn()];
+  const first = vi.fn();
+  const second = vi.fn();
   for (const task of [first, second, first]) retryLater(task);
   expect(first).not.toHaveBeenCalled();
   vi.runAllTimers();

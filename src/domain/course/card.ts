@@ -22,6 +22,7 @@ const leadingQuestions = 3;
 
 /** Selects a lesson's cards: three questions, then its terms, then the other questions, up to the limit. */
 export function chooseCards(questions: readonly Card[], terms: readonly Card[]): Card[] {
-  const [first, rest] = [questions.slice(0, leadingQuestions), questions.slice(leadingQuestions)];
+  const first = questions.slice(0, leadingQuestions);
+  const rest = questions.slice(leadingQuestions);
   return [...first, ...terms, ...rest].slice(0, maxCards);
 }

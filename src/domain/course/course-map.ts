@@ -50,8 +50,12 @@ export function layOutMap(parts: readonly { id: string }[], places: readonly Ord
 
 /** A straight line to a neighbour, an arc over other lessons, or an S-curve to another row. */
 function edgePath(a: MapNode, b: MapNode): string {
-  const [x1, y1, x2, y2] = [a.column + 0.5, a.row + 0.5, b.column + 0.5, b.row + 0.5];
-  const [dx, dy] = [x2 - x1, y2 - y1];
+  const x1 = a.column + 0.5;
+  const y1 = a.row + 0.5;
+  const x2 = b.column + 0.5;
+  const y2 = b.row + 0.5;
+  const dx = x2 - x1;
+  const dy = y2 - y1;
   if (dy === 0 && Math.abs(dx) === 1) return `M${x1} ${y1}H${x2}`;
   if (dy === 0) return `M${x1} ${y1}Q${x1 + dx / 2} ${y1 - 0.6} ${x2} ${y2}`;
   if (dx === 0 && dy === 1) return `M${x1} ${y1}V${y2}`;

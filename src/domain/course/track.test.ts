@@ -12,12 +12,10 @@ const katas = [
   { slug: 'stack', title: 'Stack', minutes: 30, lessons: ['a/one'], stages: [{ id: 'push' }] },
   { slug: 'queue', title: 'Queue', lessons: [], stages: [], follows: { kata: 'stack' } },
 ] as unknown as Kata[];
-const [one, two, stack, queue] = [
-  { lesson: 'a/one' },
-  { lesson: 'a/two' },
-  { kata: 'stack' },
-  { kata: 'queue' },
-];
+const one = { lesson: 'a/one' };
+const two = { lesson: 'a/two' };
+const stack = { kata: 'stack' };
+const queue = { kata: 'queue' };
 
 const outcome = 'Explain how a stack works.';
 const unit = (...steps: object[]) => ({ title: 'Stacks', outcome, steps });

@@ -117,7 +117,8 @@ function resolveTrack({ id, title, about, ...entry }: TrackEntry, course: Course
     entry.days ??
     entry.units ?? [{ title, steps: entry.steps }];
   const periods = entries.map((period, index) => {
-    const [anchor, label] = [`${name.toLowerCase()}-${index + 1}`, `${name} ${index + 1}`];
+    const anchor = `${name.toLowerCase()}-${index + 1}`;
+    const label = `${name} ${index + 1}`;
     const units = (period.units ?? [period]).map(({ steps = [], ...unit }, at, { length }) => {
       const unitId = length > 1 ? `${anchor}-${at + 1}` : anchor;
       return {

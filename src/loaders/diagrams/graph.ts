@@ -101,7 +101,10 @@ function restyle(output: string, rankdir: 'LR' | 'TB'): GraphLayout {
 function raiseLabels(inner: string): string {
   const labels: string[] = [];
   const edges = inner.replace(/(<g class="edge[^>]*>)([\s\S]*?)<\/g>/g, (_, open: string, shapes: string) => {
-    const lines = shapes.replace(/<text[\s\S]*?<\/text>/g, (text) => (labels.push(open, text, '</g>'), ''));
+    const lines = shapes.replace(/<text[\s\S]*?<\/text>/g, (text) => {
+      labels.push(open, text, '</g>');
+      return '';
+    });
     return `${open}${lines}</g>`;
   });
   return edges.replace(/<\/g>\s*$/, `${labels.join('')}</g>`);

@@ -69,7 +69,8 @@ export class SequenceRenderer {
   }
 
   #message({ from, to, text, dashed, lost, line }: SequenceRow & { kind: 'message' }): void {
-    const [x1, x2] = [this.#xOf(from), this.#xOf(to)];
+    const x1 = this.#xOf(from);
+    const x2 = this.#xOf(to);
     const lines = wrapText(text, Math.abs(x2 - x1) - 10, labelSize, line);
     this.#text(lines, (x1 + x2) / 2, this.#y);
     this.#y += lines.length * lineHeight + 4;
@@ -100,7 +101,8 @@ export class SequenceRenderer {
 
   #note({ over, text, line }: SequenceRow & { kind: 'note' }): void {
     const positions = over.map((id) => this.#xOf(id));
-    const [left, right] = [Math.min(...positions), Math.max(...positions)];
+    const left = Math.min(...positions);
+    const right = Math.max(...positions);
     const lines = wrapText(text, right - left + this.#gap - 8, labelSize, line);
     this.#text(lines, (left + right) / 2, this.#y, { kind: 'remark' });
     this.#y += lines.length * lineHeight + 8;
@@ -150,7 +152,8 @@ export class SequenceRenderer {
   #close(): void {
     const inset = this.#frames.length * 4 - 3;
     const top = this.#frames.pop() ?? 0;
-    const [width, height] = [this.#width - inset * 2, this.#y - top];
+    const width = this.#width - inset * 2;
+    const height = this.#y - top;
     this.#behind.push(
       `<rect class="frame" x="${String(inset)}" y="${tenths(top)}" width="${String(width)}" height="${tenths(height)}"/>`,
     );

@@ -214,10 +214,8 @@ it('rejects a former ID that a stage still has', async () => {
 });
 
 it('requires points on all stages or none, with a total above zero', async () => {
-  const [up, down] = [
-    { id: 'up', title: 'Going up', suite: 'up.test.ts' },
-    { id: 'down', title: 'Going down', suite: 'down.test.ts' },
-  ];
+  const up = { id: 'up', title: 'Going up', suite: 'up.test.ts' };
+  const down = { id: 'down', title: 'Going down', suite: 'down.test.ts' };
   const withPoints = (...points: (number | undefined)[]): Promise<string> =>
     loadError({
       'kata.json': tinyJson({ stages: [up, down].map((one, at) => ({ ...one, points: points[at] })) }),

@@ -37,7 +37,8 @@ export function sharedRuns(text: string, index: Buffer): string[] {
 
 /** A binary search. */
 function isIndexed(index: Buffer, hash: number): boolean {
-  let [low, high] = [0, index.length / hashBytes];
+  let low = 0;
+  let high = index.length / hashBytes;
   while (low < high) {
     const middle = (low + high) >>> 1;
     const found = index.readUIntBE(middle * hashBytes, hashBytes);

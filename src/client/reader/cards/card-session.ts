@@ -103,7 +103,9 @@ class CardSession extends HTMLElement {
         return this.#setStatus('Your rating could not be saved, because browser storage is full.');
       }
       this.#ratings.push({ card, rating, before });
-      [this.#currentCard, this.#previews] = ['', undefined]; // A repeated key press must not rate twice.
+      // A repeated key press must not rate twice.
+      this.#currentCard = '';
+      this.#previews = undefined;
       await this.#next();
       if (Object.keys(progressStorage.pending()).length > 0) this.#setStatus(notSavedMessage);
       this.#focus();

@@ -119,7 +119,10 @@ function excerptOf(text: string, stems: readonly string[]): Excerpt {
     if (!match) continue;
     const start = Math.max(0, at - leadingWords);
     const distinct = new Set(matches.slice(start, start + maxWords).filter(Boolean)).size;
-    if (distinct > bestCount) [from, bestCount] = [start, distinct];
+    if (distinct > bestCount) {
+      from = start;
+      bestCount = distinct;
+    }
   }
   const excerptWords = words.slice(from, from + maxWords);
   const pieces = excerptWords.map((word, index) => ({ text: word, isMatch: Boolean(matches[from + index]) }));

@@ -55,8 +55,11 @@ class RunnableCode extends HTMLElement {
   async #runSql(signal: AbortSignal): Promise<void> {
     const text = this.#editing?.text ?? '';
     let message = '';
-    const showState = (state: string): void =>
-      void (signal.aborted || this.#setState((message = state), true));
+    const showState = (state: string): void => {
+      if (signal.aborted) return;
+      message = state;
+      this.#setState(message, true);
+    };
     this.#output?.keepWhileBusy();
     const tools = await loadWithRetry('PostgreSQL', () => import('./sql-cell.ts'), showState, signal);
     const outcome = await tools?.runCell(this, text, showState, signal);

@@ -45,7 +45,8 @@ function inherit(record: ResultsRecord, [id, formerIds]: Renaming): ResultsRecor
   const ids = [id, ...formerIds];
   const valuesIn = (byStage: Record<string, number> = {}): number[] =>
     Object.entries(byStage).flatMap(([stage, value]) => (ids.includes(stage) ? value : []));
-  const [dates, hints] = [valuesIn(record.passedAt), valuesIn(record.hints)];
+  const dates = valuesIn(record.passedAt);
+  const hints = valuesIn(record.hints);
   return {
     ...inheritPasses(record, [id, formerIds]),
     ...(dates.length > 0 && { passedAt: { ...record.passedAt, [id]: Math.min(...dates) } }),

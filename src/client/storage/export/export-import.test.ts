@@ -16,7 +16,8 @@ const write = (text: string, revision: number, updatedAt: number) => ({
 });
 
 it('moves code and reading progress to another browser in one file', async () => {
-  const [one, other] = [browser(), browser()];
+  const one = browser();
+  const other = browser();
   await one.store.saveWorkspace(write('mine', 1, 5), 0);
   markRead(one.local, 'caching/lru', noon);
   expect(await importAll(await exportAll(one, noon), other)).toBe(
@@ -27,7 +28,8 @@ it('moves code and reading progress to another browser in one file', async () =>
 });
 
 it('keeps newer local code, reports that, and adds the imported code to the history', async () => {
-  const [one, other] = [browser(), browser()];
+  const one = browser();
+  const other = browser();
   await one.store.saveWorkspace(write('older', 1, 5), 0);
   await other.store.saveWorkspace(write('newer', 1, 9), 0);
   expect(await importAll(await exportAll(one, noon), other)).toContain(

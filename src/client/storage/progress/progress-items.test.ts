@@ -33,7 +33,8 @@ test('the newer of two items wins, whichever browser it comes from', () => {
 });
 
 test('merging keeps the skips of both browsers', () => {
-  const [mine, theirs] = [memoryStorage(), memoryStorage()];
+  const mine = memoryStorage();
+  const theirs = memoryStorage();
   markSkipped(mine, 'a/1', day(1));
   markSkipped(theirs, 'challenges/blog', day(2));
   mergeProgress(mine, readProgress(theirs));
@@ -57,7 +58,8 @@ test('ignores corrupt and unknown items, and replaces a corrupt stored item', ()
 });
 
 test('an older export does not restore a mark that was removed later', () => {
-  const [mine, theirs] = [reader(1), reader(1)];
+  const mine = reader(1);
+  const theirs = reader(1);
   markUnread(mine, 'a/1', day(2));
   mergeProgress(mine, readProgress(theirs));
   expect(readDateOf(mine, 'a/1')).toBeUndefined();

@@ -40,7 +40,8 @@ export async function runChecks(slugs: DiagnosedKatas, check: Check): Promise<vo
   const booted = container;
   const runtime = createWebContainerRuntime(booted);
   const compare = async (request: GradeRequest, mustPass = false): Promise<string> => {
-    const [found, expected] = [await grade(request, runtime), await grade(request, workerRuntime())];
+    const found = await grade(request, runtime);
+    const expected = await grade(request, workerRuntime());
     const death = found.death ?? expected.death;
     const differing = disagreements(found, expected);
     const results = [found, expected].map((report) => {
@@ -117,7 +118,8 @@ async function compareServers(slug: string, container: ServerRuntime): Promise<s
     if (failure || !response) throw new Error(`${runtime.name}: ${failure?.message}`);
     return response.status;
   };
-  const [found, expected] = [await statusIn(container), await statusIn(workerRuntime())];
+  const found = await statusIn(container);
+  const expected = await statusIn(workerRuntime());
   if (found !== expected) throw new Error(`The status was ${found}, and ${expected} in the Worker.`);
   return `${request.method} ${request.target} → ${found}`;
 }

@@ -16,14 +16,16 @@ export function Diagnostics({ katas }: { katas: DiagnosedKatas }) {
   const run = async (): Promise<void> => {
     const print = (text: string): void => setReport((before) => `${before}${text}\n`);
     print(`${location.href}\n${new Date().toISOString()}\n${navigator.userAgent}\n`);
-    let [count, failed] = [0, 0];
+    let count = 0;
+    let failed = 0;
     await runChecks(katas, async (name, check) => {
       setStatus(`Running: ${name}…`);
       const start = performance.now();
       const [result] = await Promise.allSettled([withTimeout(check())]);
       const isOk = result.status === 'fulfilled';
       const detail = isOk ? result.value : (result.reason as Error).message;
-      [count, failed] = [count + 1, failed + Number(!isOk)];
+      count += 1;
+      if (!isOk) failed += 1;
       print(`${isOk ? 'passed' : 'FAILED'}  ${name} (${formatDuration(performance.now() - start)})`);
       if (typeof detail === 'string') print(detail.replace(/^/gm, '  '));
     });

@@ -68,7 +68,8 @@ async function readDirectory(zip: Blob): Promise<ZipEntry[]> {
     const uint16 = (field: number): number => directory.getUint16(at + field, true);
     const uint32 = (field: number): number => directory.getUint32(at + field, true);
     if (uint32(0) !== signatures.entry) throw damaged();
-    const [nameLength, extraLength] = [uint16(28), uint16(30)];
+    const nameLength = uint16(28);
+    const extraLength = uint16(30);
     const name = decoder.decode(new Uint8Array(directory.buffer, at + 46, nameLength));
     const path = toPosixPath(name).replace(/^\.?\//, '');
     if (!path.endsWith('/') && !isJunkFile(path)) {

@@ -81,7 +81,8 @@ export function openLayout(
   missing: readonly Pane[],
 ): Layout {
   const available = <P extends Pane>(all: readonly P[]): P[] => all.filter((pane) => !missing.includes(pane));
-  const [narrow, large] = [mediaSignal(narrowQuery), mediaSignal(largeQuery)];
+  const narrow = mediaSignal(narrowQuery);
+  const large = mediaSignal(largeQuery);
   const pane = persistedSignal<Pane>(jsonItem('pane', slug), 'brief', oneOf(...available(panes)));
   const side = persistedSignal<Side>(jsonItem('side', slug), 'brief', oneOf(...available(sides)));
   const isPaired = computed(() => large.value && side.value === 'results');

@@ -63,7 +63,9 @@ export function scrollBrief(brief: HTMLElement, { work, layout, derived, verdict
     layout.show('brief');
   } else if (hasStarted && brief.scrollTop === 0 && (isNewVisit() || top.value === 0)) aimAtCurrentStage();
 
-  const save = (): void => void (top.value = brief.scrollTop);
+  const save = (): void => {
+    top.value = brief.scrollTop;
+  };
   const scroll = (): void => {
     const target = layout.briefTarget.value;
     if (!target) {
@@ -74,10 +76,12 @@ export function scrollBrief(brief: HTMLElement, { work, layout, derived, verdict
     save();
     layout.briefTarget.value = undefined;
   };
-  let [wasPaired, wasGrading] = [layout.isPaired.value, false];
+  let wasPaired = layout.isPaired.value;
+  let wasGrading = false;
   const cleanups = [
     effect(() => {
-      const [stage, isPaired] = [derived.currentStage.value, layout.isPaired.value];
+      const stage = derived.currentStage.value;
+      const isPaired = layout.isPaired.value;
       // Beside the news of a pass, the text stays until the learner continues or runs the tests again.
       const isNewRun = !wasGrading && verdicts.grading.value !== undefined;
       wasGrading = verdicts.grading.value !== undefined;

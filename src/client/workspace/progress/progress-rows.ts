@@ -11,7 +11,12 @@ import { formatKataProgress, formatLessonProgress, formatStageProgress } from '.
 /** Fills the rows of `MyProgress.astro`, hides the empty ones, and returns a summary. */
 export async function fillProgress(host: HTMLElement, { store, local }: LearnerStorage): Promise<string> {
   const rows = (kind: string): HTMLElement[] => [...host.querySelectorAll<HTMLElement>(`[data-${kind}]`)];
-  let [read, answered, questions, stages, solved, hardened] = [0, 0, 0, 0, 0, 0];
+  let read = 0;
+  let answered = 0;
+  let questions = 0;
+  let stages = 0;
+  let solved = 0;
+  let hardened = 0;
   const reading = local && withFormerLessons(local);
   for (const row of rows('lesson')) {
     const { lesson = '', questions: questionCount } = row.dataset;

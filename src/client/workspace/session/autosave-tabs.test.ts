@@ -45,7 +45,8 @@ it('loses neither version if the browser crashes during a conflict', async () =>
 
 it('saves over another tab’s save of unchanged code, even without a broadcast', async () => {
   const { store, openTab } = createBrowser(memoryStore(), { withoutBroadcast: true });
-  const [one, two] = [await openTab('one'), await openTab('two')];
+  const one = await openTab('one');
+  const two = await openTab('two');
   two.autosave.edit('a.ts', 'mine');
   one.autosave.acceptVersion(2);
   await one.autosave.flush();
@@ -77,7 +78,8 @@ it('snapshots this tab’s code when the other’s is chosen, including edits ma
 
 it('reports no conflict when both tabs have the same code', async () => {
   const { openTab } = createBrowser();
-  const [one, two] = [await openTab('one'), await openTab('two')];
+  const one = await openTab('one');
+  const two = await openTab('two');
   one.autosave.edit('a.ts', 'same');
   two.autosave.edit('a.ts', 'same');
   await one.fireSaveTimer();

@@ -33,9 +33,10 @@ export async function openCode(
 ): Promise<CodeState> {
   const journal = codeJournal(slug);
   let storageProblem: StorageProblem | undefined;
-  const stored = await store
-    .readWorkspace(slug)
-    .catch((error: unknown) => void (storageProblem = storageProblemOf(error)));
+  const stored = await store.readWorkspace(slug).catch((error: unknown) => {
+    storageProblem = storageProblemOf(error);
+    return undefined;
+  });
   const entries = journal.readAll();
   const base = createSession(slug, stored ?? undefined, filesWithoutBom(initialFiles), version);
   const { session: initial, snapshots } = recover({ ...base, storageProblem }, entries);

@@ -56,7 +56,10 @@ export function createLiveFigure(
         const answer = await play(played);
         if (needsComparing) {
           const differs = 'trace' in answer && JSON.stringify(answer) !== JSON.stringify(await play(starter));
-          if (!signal.aborted) [differsFromStarter.value, needsComparing] = [differs, false];
+          if (!signal.aborted) {
+            differsFromStarter.value = differs;
+            needsComparing = false;
+          }
         }
         if (!signal.aborted) failure.value = 'failure' in answer ? answer.failure : undefined;
         return answer;

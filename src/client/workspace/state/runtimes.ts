@@ -49,7 +49,9 @@ export function openRuntimes({ runtimes }: Pick<Kata, 'runtimes'>): Runtimes {
   const status = signal<RuntimeStatus>({ webcontainer: 'off' });
   const hasContainer = runtimes.includes('webcontainer') && mayBoot();
   const isStarted = signal(false);
-  const begin = () => void (isStarted.value = true);
+  const begin = () => {
+    isStarted.value = true;
+  };
   let prepared = prepareRuntimes('worker');
   effect(() => {
     prepared = prepareRuntimes(hasContainer ? preference.value : 'worker');

@@ -104,7 +104,8 @@ export interface Workspace {
 /** Loads a kata's stored code and results, and sets up the page's state. */
 export async function openWorkspace(data: PageData): Promise<Workspace> {
   const { kata } = data;
-  const [language, work] = [languageOf(data), workIdOf(data)];
+  const language = languageOf(data);
+  const work = workIdOf(data);
   const python = data.python && openPython(kata, data.python);
   const notices = createNotices();
   const channel = openTabsChannel(kata.slug);
@@ -155,7 +156,10 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     // Another tab may have deleted the file that is open here.
     if (!derived.paths.value.includes(layout.activeFile.value)) layout.activeFile.value = kata.entry;
   });
-  channel.listen((message) => void (message === 'text' ? code.autosave.sync() : verdicts.refresh()));
+  channel.listen((message) => {
+    if (message === 'text') void code.autosave.sync();
+    else void verdicts.refresh();
+  });
   effect(() => {
     // Storage may have just become readable again.
     if (!derived.storageProblem.value) void verdicts.refresh();

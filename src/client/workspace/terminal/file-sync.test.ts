@@ -40,7 +40,9 @@ async function prepare() {
     },
   );
   await sync();
-  const type = (path: string, text: string): void => void (state.files = { ...state.files, [path]: text });
+  const type = (path: string, text: string): void => {
+    state.files = { ...state.files, [path]: text };
+  };
   return { disk, state, sync, type, onDisk: () => Object.fromEntries(disk) };
 }
 
@@ -80,7 +82,10 @@ it.each(['before the pass', 'after the pass has read it'])(
     const { disk, state, sync, type } = await prepare();
     type('a.ts', 'typed');
     if (when === 'before the pass') disk.set('a.ts', 'shell');
-    else state.onRead = (name) => void (name === 'b.ts' && disk.set('a.ts', 'shell'));
+    else
+      state.onRead = (name) => {
+        if (name === 'b.ts') disk.set('a.ts', 'shell');
+      };
     await sync();
     expect([state.files['a.ts'], disk.get('a.ts')]).toEqual(['typed', 'typed']);
     expect(state.history).toEqual([{ 'a.ts': 'shell', 'b.ts': 'b' }]);
@@ -91,7 +96,9 @@ it.each(['before the pass', 'after the pass has read it'])(
 it('keeps what is typed while a snapshot is being saved', async () => {
   const { disk, state, sync, type, onDisk } = await prepare();
   disk.set('b.ts', 'shell');
-  state.onSnapshot = () => void (state.files['a.ts'] === 'a' && type('a.ts', 'typed'));
+  state.onSnapshot = () => {
+    if (state.files['a.ts'] === 'a') type('a.ts', 'typed');
+  };
   await sync();
   expect(state.files).toEqual({ 'a.ts': 'typed', 'b.ts': 'shell' });
   expect(onDisk()).toEqual(state.files);

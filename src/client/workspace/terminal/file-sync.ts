@@ -76,7 +76,8 @@ export function createFileSync(
       (path) => !incoming.includes(path) && (isSaved || !conflicts.includes(path)),
     );
     for (const path of outgoing) {
-      const [file, text] = [`${folder}/${path}`, files[path]];
+      const file = `${folder}/${path}`;
+      const text = files[path];
       // The shell may have written the file since it was read.
       if ((await readIfPossible(fs, file)) !== disk[path]) return pass();
       await (text === undefined ? fs.rm(file, { force: true }) : fs.writeFile(file, text));

@@ -26,7 +26,9 @@ export async function openScreen(host: HTMLElement, signal: AbortSignal): Promis
   followTheme(terminal, host, signal);
   terminal.open(host);
   terminal.attachCustomKeyEventHandler(createKeyFilter(terminal));
-  const resize = (): void => void (host.clientWidth > 0 && fit.fit());
+  const resize = (): void => {
+    if (host.clientWidth > 0) fit.fit();
+  };
   const observer = new ResizeObserver(resize);
   observer.observe(host);
   resize();

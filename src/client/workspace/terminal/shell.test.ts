@@ -24,7 +24,8 @@ it('waits for the shell’s signal, also if it follows another and is split', as
 });
 
 it('stops waiting for a shell that has exited, or that never signals', async () => {
-  const [exited, silent] = [await start(), await start()];
+  const exited = await start();
+  const silent = await start();
   await exited.output.close();
   expect([await exited.isInteractiveAfter(0), await silent.isInteractiveAfter(0)]).toEqual([true, false]);
   expect(await silent.isInteractiveAfter(10_000)).toBe(true);

@@ -73,7 +73,9 @@ export async function openSession(options: SessionOptions): Promise<TerminalSess
     const runnerFiles = Object.entries(generated).filter(([path]) => !isValidFileName(path));
     await container.mount({ [folder]: { directory: toTree(Object.fromEntries(runnerFiles)) } });
     await sync();
-    const print = (text: string): void => void (run === starts && !ended.aborted && screen.write(text));
+    const print = (text: string): void => {
+      if (run === starts && !ended.aborted) screen.write(text);
+    };
     const terminal = { cols: screen.cols, rows: screen.rows };
     const started = await startShell(container, { cwd: folder, terminal }, print);
     const { process } = started;
@@ -93,7 +95,9 @@ export async function openSession(options: SessionOptions): Promise<TerminalSess
         if (!ended.aborted) screen.writeln(`The shell could not be started: ${error.message}`);
       })),
     focus: () => screen.focus(),
-    setScreenReaderMode: (isOn) => void (screen.options.screenReaderMode = isOn),
+    setScreenReaderMode: (isOn) => {
+      screen.options.screenReaderMode = isOn;
+    },
     ports,
     hasReport,
     async openReport() {
@@ -113,7 +117,9 @@ function syncWithEditor(
     setFiles: code.autosave.setFiles,
     saveSnapshot: code.autosave.saveSnapshot,
     isRequired: fileActions.isRequired,
-    notify: (text) => void (!ended.aborted && notices.show({ text })),
+    notify: (text) => {
+      if (!ended.aborted) notices.show({ text });
+    },
   });
   const timer = throttleTimer(syncDelayMs);
   const schedule = (): void => timer.start(() => void sync());

@@ -61,7 +61,8 @@ export function advanceOf(
   if (!submit) return undefined;
   const { corePassed } = passesOf(submit.report);
   const index = stages.findIndex(({ id }) => !corePassed.includes(id));
-  const [passed, next] = [stages[index - 1], stages[index]];
+  const passed = stages[index - 1];
+  const next = stages[index];
   return passed && next && passedAt?.[passed.id] === submit.at ? { passed, next } : undefined;
 }
 

@@ -6,11 +6,9 @@ import { openDialog } from './dialogs/dialogs.tsx';
 /** Warnings, decisions and notices above the code. */
 export function Banners({ workspace }: { workspace: Workspace }) {
   const { notices, derived } = workspace;
-  const [conflict, storageProblem, newVersion] = [
-    derived.conflict.value,
-    derived.storageProblem.value,
-    derived.newVersion.value,
-  ];
+  const conflict = derived.conflict.value;
+  const storageProblem = derived.storageProblem.value;
+  const newVersion = derived.newVersion.value;
   return (
     <div class="banners" role="status">
       {conflict && <Conflict workspace={workspace} />}
