@@ -30,7 +30,6 @@ const test = base.extend<{ restart: () => Promise<Page> }>({
   },
 });
 
-/** Chooses an entry from the “Your work” menu. */
 async function expectWork(page: Page, expected: ReturnType<typeof expectedStateOf>): Promise<void> {
   const editor = page.locator('.monaco-editor .view-lines').first();
   for (const { slug, text, verdict, stagesPassed, attempts, hintsOpen = 0, files = {} } of expected.katas) {
@@ -59,6 +58,10 @@ async function expectWork(page: Page, expected: ReturnType<typeof expectedStateO
   for (const { slug, component: title } of expected.challenges ?? []) {
     await page.goto(`/challenges/${slug}/`);
     await expect(component(page, title)).toBeVisible();
+  }
+  for (const [path, lines] of Object.entries(expected.texts ?? {})) {
+    await page.goto(`/${path}/`);
+    for (const line of lines) await expect(page.locator('main')).toContainText(line);
   }
   await page.goto('/progress/');
   for (const lesson of withCurrentLessons({ lessons: expected.lessonsRead }, await readLessons()).lessons)
@@ -104,7 +107,7 @@ for (const release of releases) {
     await page.context().route('**/offline.js', (route) => imported.then(() => route.continue()));
     await page.goto('/progress/');
     await importFile(page, storedFile(release, 'backup.json'));
-    await expect(page.getByText('Imported your work on 2 katas')).toBeVisible();
+    await expect(page.getByText(/Imported your work on \d katas/)).toBeVisible();
     startWorker();
     await untilWorkboxStarted(page);
     // Exports of the first release have no reading marks.

@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { databaseName } from '../../src/client/storage/storage-names.ts';
 
 /** The releases whose stored data and exports are in `stored/`. */
-export const releases = ['939ed66', 'adc4c62', '96baf5d'] as const;
+export const releases = ['939ed66', 'adc4c62', '96baf5d', '7fdbb7b'] as const;
 type Release = (typeof releases)[number];
 
 /** A dump of a browser's storage. */
@@ -39,6 +39,8 @@ interface ExpectedState {
   cardsRated?: string[];
   designs?: string[];
   challenges?: { slug: string; component: string }[];
+  /** By the path of a page, what its editor showed. */
+  texts?: Record<string, string[]>;
   handInName?: string;
   theme?: string;
 }
