@@ -1,7 +1,5 @@
 import type { PyProxy } from 'pyodide/ffi';
-import type { Failure } from '../../domain/report.ts';
 import { collectionHook, growthLimit } from '../../kit/test-case.ts';
-import type { EngineEvent } from '../core/events.ts';
 import type { Job, PythonJob } from '../core/runtime.ts';
 import type { EngineHost, PythonSession } from '../engine/host.ts';
 import type { Channel } from '../programs/connection.ts';
@@ -9,10 +7,10 @@ import { connectProgram } from '../programs/program-under-test.ts';
 import type { Fields, HostLine } from '../programs/protocol.ts';
 import { standInPackage } from '../programs/stand-in-files.ts';
 import { Bridge } from './bridge.ts';
-import { loadInterpreter, workspaceDir } from './interpreter.ts';
-import { createNotation, type Notation } from './notation.ts';
+import { loadInterpreter } from './interpreter.ts';
 import { splitPack } from './pack.ts';
 import { pythonPackage } from './request.ts';
+import { createTranslator } from './translate-events.ts';
 
 const { queueMicrotask, setTimeout } = globalThis;
 
@@ -80,7 +78,6 @@ export async function startPython(
     exportsOf: (path: string) => bridge.control('exports_of', path),
     testsIn: (path: string) => bridge.control('tests_in', path),
   };
-  const notation = createNotation(files, declared);
   return {
     packages: { [pythonPackage]: python, ...(program && { [standInPackage]: program.exports }) },
     startStage: () => void bridge.control('start_stage', declared?.types ?? '', program ? 'main.py' : ''),
@@ -92,7 +89,7 @@ export async function startPython(
       }
       return program?.finishTest() ?? [];
     },
-    translate: (event) => translateEvent(event, notation, files),
+    translate: createTranslator(job.python as PythonJob),
   };
 }
 
@@ -118,41 +115,3 @@ const explainingFatalErrors =
       throw Object.assign(new Error(message, { cause }), { rootCause: true });
     }
   };
-
-function translateEvent(event: EngineEvent, notation: Notation, files: PythonJob['files']): EngineEvent {
-  if (event.type === 'stage-started')
-    return { ...event, tests: event.tests.map((test) => ({ ...test, path: test.path.map(notation.prose) })) };
-  if (!('failures' in event)) return event;
-  return { ...event, failures: event.failures.map((failure) => translate(failure, notation, files)) };
-}
-
-function translate(failure: Failure, { code, prose }: Notation, files: PythonJob['files']): Failure {
-  const { message, why, story, fullStory, expected, received } = failure;
-  const steps = story?.map(prose);
-  const file = failure.location?.file.replace(`${workspaceDir}/`, '') ?? '';
-  const location = failure.location && Object.hasOwn(files, file) ? { ...failure.location, file } : undefined;
-  // A failure in the learner's own tests is in Python already.
-  if (!story && location && failure.kind === 'assertion') return failure;
-  return {
-    ...failure,
-    message: prose(message),
-    why: why && prose(why),
-    story: steps,
-    fullStory: fullStory?.map(prose),
-    expected: expected && code(expected),
-    received: received && code(received),
-    location: location ?? lastCalled(steps ?? [], files),
-  };
-}
-
-/** Where the method that the story called last is defined. */
-function lastCalled(story: readonly string[], files: PythonJob['files']): Failure['location'] {
-  const method = story.map((step) => /^\s*(?:\w+\.)?(\w+)\(/.exec(step)?.[1]).findLast(Boolean);
-  for (const [file, text] of Object.entries(files)) {
-    const line = text
-      .split('\n')
-      .findIndex((each) => each.includes(`def ${method}(`) && !each.endsWith('...'));
-    if (line >= 0) return { file, line: line + 1, column: 1, method };
-  }
-  return undefined;
-}
