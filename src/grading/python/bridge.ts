@@ -2,6 +2,8 @@
  * The suites' side of the bridge to Python, whose other side is `lockstep_bridge/values.py` and `calls.py`. Calls cross as JSON.
  * Data is copied. Everything else stays where it is, and crosses as a numbered handle.
  */
+import { toError } from './exceptions.ts';
+import { standInClass, type Shape } from './members.ts';
 
 /** A JSON primitive, an array, or a tagged value: an object with one key. */
 type Wire = unknown;
@@ -9,11 +11,6 @@ type Callable = (...args: unknown[]) => unknown;
 
 /** Whether the call threw, its result, the handles that Python has dropped, and its arguments if it changed them. */
 type Reply = [threw: boolean, result: Wire, released: number[], changed?: Wire[]];
-
-/** The name of a Python class, its methods and its other attributes. */
-type Shape = [name: string, methods: string[], properties: string[]];
-
-const errorClasses: Record<string, ErrorConstructor> = { RangeError, TypeError, SyntaxError, Error };
 
 const isPlain = (value: object): boolean =>
   [Object.prototype, null].includes(Object.getPrototypeOf(value) as object) &&
@@ -160,29 +157,10 @@ export class Bridge {
   #classOf(shape: Shape): new () => object {
     const known = this.#classes.get(JSON.stringify(shape));
     if (known) return known;
-    const [name, methods, properties] = shape;
-    // oxlint-disable-next-line typescript/no-extraneous-class -- its members are added below
-    const Class = Object.defineProperty(class {}, 'name', { value: name });
-    const call = (self: object, member: string, args?: unknown[]): unknown =>
-      this.#call(this.#remote.get(self) ?? -1, member, args);
-    for (const member of methods)
-      Reflect.set(Class.prototype, member, function (this: object, ...args: unknown[]) {
-        return call(this, member, args);
-      });
-    for (const member of properties)
-      Object.defineProperty(Class.prototype, member, {
-        get(this: object) {
-          return call(this, member);
-        },
-      });
+    const Class = standInClass(shape, (self, member, args) =>
+      this.#call(this.#remote.get(self) ?? -1, member, args),
+    );
     this.#classes.set(JSON.stringify(shape), Class);
     return Class;
   }
-}
-
-/** A Python exception, as an instance of the class that a suite expects, under its own name. */
-function toError([base, name, message, frames, details]: [string, string, string, string, object]): Error {
-  const error = new (errorClasses[base] ?? Error)(message);
-  Object.defineProperty(error, 'name', { value: name, writable: true, configurable: true });
-  return Object.assign(error, { stack: `${name}: ${message}${frames}` }, details);
 }

@@ -8,6 +8,7 @@ import type { Fields, HostLine } from '../programs/protocol.ts';
 import { standInPackage } from '../programs/stand-in-files.ts';
 import { Bridge } from './bridge.ts';
 import { loadInterpreter } from './interpreter.ts';
+import { standInModule } from './members.ts';
 import { splitPack } from './pack.ts';
 import { pythonPackage } from './request.ts';
 import { createTranslator } from './translate-events.ts';
@@ -75,7 +76,7 @@ export async function startPython(
   const program = job.program && connectProgram(job.program, channel, () => undefined);
 
   const python = {
-    exportsOf: (path: string) => bridge.control('exports_of', path),
+    exportsOf: (path: string) => standInModule(bridge, path),
     testsIn: (path: string) => bridge.control('tests_in', path),
   };
   return {

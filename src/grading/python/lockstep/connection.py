@@ -5,6 +5,7 @@ from collections.abc import Callable
 from typing import Any
 
 from .codec import encode
+from .errors import describe
 
 Event = dict[str, Any]
 
@@ -38,5 +39,5 @@ def receive(lines: str) -> str | None:
         for line in lines.split("\n")[:-1]:
             reply = _handle(_parse(line)[0])
     except BaseException as error:
-        return json.dumps({"protocol": 1, "error": {"message": f"{type(error).__name__}: {error}"}})
+        return json.dumps({"protocol": 1, "error": describe(error)})
     return reply

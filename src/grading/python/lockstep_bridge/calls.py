@@ -6,15 +6,15 @@ from functools import lru_cache
 from typing import Any
 
 from .loop import loop, ready
+from .names import python_name, suite_name
 from .values import (
     SuiteData,
     SuiteFields,
     dump,
     encode,
+    encode_result,
     held,
     parse,
-    python_name,
-    suite_name,
     take_released,
 )
 
@@ -45,7 +45,7 @@ def handle(request: str) -> str:
             if copied and repr(copied) != before:
                 changed = [encode(arguments)]
         declared = results and results.get(name or suite_name(getattr(member, "__name__", "")))
-        threw, wire = False, encode(result, declared or None)
+        threw, wire = False, encode_result(member, result, declared or None)
     except BaseException as error:
         result = error  # The reply may refer to it, so it must live until then.
         threw, wire = True, encode(error)

@@ -16,9 +16,9 @@ from typing import Any
 
 from lockstep import connection
 
-from . import calls, samples, values
+from . import calls, members, samples, values
 from .loop import loop
-from .values import WORKSPACE
+from .names import WORKSPACE, names, python_name
 
 _modules: set[str] = set()
 
@@ -56,8 +56,8 @@ def configure(files: list[tuple[str, str]], declarations: str, functions: list[o
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_bytes(text.encode(errors="replace"))
     declared = json.loads(declarations)
-    values.names.update(declared.get("names", {}))
-    values.python_name.cache_clear()
+    names.update(declared.get("names", {}))
+    python_name.cache_clear()
     calls.results.update(declared.get("results", {}))
     loop.defer, values.rethrow, values.when_settled = functions
 
@@ -69,7 +69,7 @@ def start_stage(types: str, main: str) -> None:
             del sys.modules[name]
     importlib.invalidate_caches()
     os.chdir(WORKSPACE)
-    classes = [each for each in vars(_load(types)).values() if inspect.isclass(each)] if types else []
+    classes = [each for each in vars(members.load(types)).values() if inspect.isclass(each)] if types else []
     values.records[:] = filter(dataclasses.is_dataclass, classes)
     values.record_with.cache_clear()
     calls.exports.clear()
@@ -81,12 +81,7 @@ def start_stage(types: str, main: str) -> None:
 
 
 def exports_of(path: str) -> dict[str, object]:
-    """A module's functions, classes and simple constants, under the names that the suite uses."""
-    exports = {
-        values.suite_name(name): value
-        for name, value in vars(_load(path)).items()
-        if name[0] != "_" and (callable(value) or type(value) in (int, float, str))
-    }
+    exports = members.exports_of(path)
     calls.exports.extend(exports.values())
     return exports
 
@@ -107,9 +102,3 @@ def end_line() -> None:
 
 def collect_garbage() -> None:
     gc.collect()
-
-
-def _load(path: str) -> object:
-    if not Path(WORKSPACE, path).exists():
-        raise FileNotFoundError(f"the tests need the file `{path}`")
-    return importlib.import_module(path.removesuffix(".py"))

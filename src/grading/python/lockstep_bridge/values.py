@@ -7,15 +7,15 @@ import inspect
 import itertools
 import json
 import math
-import re
-import traceback
 from collections import abc
 from functools import cache
 from typing import Any
 
+from .exceptions import describe_exception
 from .loop import loop
-
-WORKSPACE = "/workspace/"
+from .members import missing_attribute, shape_of
+from .names import python_name, suite_name
+from .results import check_result
 
 host: Any = None
 """The engine's functions: `answer`, `value` and `write`."""
@@ -30,22 +30,8 @@ held: dict[int, Any] = {}
 _handles = itertools.count(1)
 
 # What the kata declares.
-names: dict[str, str] = {}
 records: list[Any] = []
 parameters: dict[str, list[str]] = {}
-
-
-@cache
-def python_name(name: str) -> str:
-    if name in names or name[:1].isupper():
-        return names.get(name, name)
-    return re.sub(r"(?<=[a-z0-9])[A-Z]", lambda match: f"_{match[0].lower()}", name)
-
-
-@cache
-def suite_name(name: str) -> str:
-    declared = [theirs for theirs, ours in names.items() if ours == name]
-    return declared[0] if declared else re.sub(r"(?<=[a-z0-9])_([a-z])", lambda match: match[1].upper(), name)
 
 
 def ask(handle: int, owner: int, arguments: object) -> Any:
@@ -112,7 +98,7 @@ class SuiteObject(SuiteValue):
     def __getattr__(self, name: str) -> Any:
         value = None if name.startswith("_") else ask(self._handle, 0, suite_name(name))
         if value is None:
-            raise AttributeError(f"this object has no attribute {name!r}")
+            raise missing_attribute(name)
         if isinstance(value, SuiteFunction):
             value._owner, value._name = self, name
         return value
@@ -130,7 +116,7 @@ class SuiteData(dict[str, Any]):
 
     def __getattr__(self, name: str) -> Any:
         if suite_name(name) not in self:
-            raise AttributeError(f"this object has no attribute {name!r}")
+            raise missing_attribute(name)
         return self[suite_name(name)]
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -250,13 +236,6 @@ def fields_of(cls: Any) -> list[tuple[str, str]]:
 
 
 @cache
-def _shape(cls: Any, attributes: tuple[str, ...]) -> list[object]:
-    members = [name for name in {*dir(cls), *attributes} if name[0] != "_" or name in names.values()]
-    methods = {name for name in members if callable(getattr(cls, name, None)) and name != "__len__"}
-    return [cls.__name__, *(sorted(map(suite_name, group)) for group in (methods, {*members} - methods))]
-
-
-@cache
 def _is_data(cls: Any) -> bool:
     """A dataclass with methods of its own, such as a learner's cache, is an object with behaviour instead."""
     if issubclass(cls, tuple) or cls in records:
@@ -268,6 +247,14 @@ def _is_data(cls: Any) -> bool:
 def hold(value: object) -> int:
     held[handle := next(_handles)] = value
     return handle
+
+
+def encode_result(function: object, result: object, declared: str | None) -> object:
+    """Encodes what a call of the suite has returned."""
+    if inspect.isawaitable(result):
+        return {"awaitable": [hold(_starter(function, result, declared)), [""]]}
+    check_result(function, result)
+    return encode(result, declared)
 
 
 def encode(value: Any, declared: str | None = None) -> object:
@@ -290,9 +277,10 @@ def encode(value: Any, declared: str | None = None) -> object:
     if isinstance(value, enum.Enum):
         return encode(value.value)
     if isinstance(value, BaseException):
-        return _encode_exception(value)
+        original = value.__dict__.get("_original")
+        return encode(original) if original else {"error": describe_exception(value)}
     if inspect.isawaitable(value):
-        return {"awaitable": [hold(_starter(value, declared)), [""]]}
+        return encode_result(None, value, declared)
     if callable(value):
         return {"function": [hold(value), [suite_name(getattr(value, "__name__", "").strip("<>"))]]}
     # A learner's class may inherit from a collection, and still has methods that the suite calls.
@@ -304,16 +292,16 @@ def encode(value: Any, declared: str | None = None) -> object:
             items = [encode(item) for item in value]
             tag = {set: "set", frozenset: "set", bytes: "bytes", bytearray: "bytes"}.get(cls)
             return {tag: items} if tag else items
-    return {"object": [hold(value), _shape(cls, tuple(getattr(value, "__dict__", ())))]}
+    return {"object": [hold(value), shape_of(cls, tuple(getattr(value, "__dict__", ())))]}
 
 
-def _starter(awaitable: Any, declared: str | None) -> abc.Callable[[Any, Any], None]:
+def _starter(function: object, awaitable: Any, declared: str | None) -> abc.Callable[[Any, Any], None]:
     """Like an async function in JavaScript, a coroutine runs at once until it first waits."""
 
     async def settle(resolve: SuiteFunction, reject: SuiteFunction) -> None:
         try:
             result = await awaitable
-            wire = encode(result, declared)
+            wire = encode_result(function, result, declared)
         except GeneratorExit:
             raise
         except BaseException as error:
@@ -325,33 +313,3 @@ def _starter(awaitable: Any, declared: str | None) -> abc.Callable[[Any, Any], N
         asyncio.Task(settle(resolve, reject), loop=loop, eager_start=True)  # type: ignore[call-arg]
 
     return start
-
-
-_BASES = {SyntaxError: "SyntaxError", ValueError: "RangeError", TypeError: "TypeError"}
-_WORDS = {"nan": "NaN", "inf": "Infinity", "None": "null"}
-
-
-def _encode_exception(error: BaseException) -> object:
-    if original := error.__dict__.get("_original"):
-        return encode(original)
-    places = [(frame.f_code.co_filename, line) for frame, line in traceback.walk_tb(error.__traceback__)]
-    name, message = type(error).__name__, str(error)
-    if isinstance(error, SyntaxError):
-        places.append((error.filename or "", error.lineno or 1))
-        file = (error.filename or "").removeprefix(WORKSPACE)
-        name, message = "SyntaxError", f"`{file}` is not valid Python: {error.msg}"
-    elif isinstance(error, NameError | AttributeError | ImportError):
-        # Only the formatted message has Python's “Did you mean”.
-        message = traceback.format_exception_only(error)[0].strip().partition(": ")[2]
-    elif isinstance(error, ValueError | TypeError):
-        # A suite may look for an option and its value here. The failure shows Python's spelling again.
-        message = re.sub(
-            r"\b(?:[a-z]+(?:_[a-z]+)+|nan|inf|None)\b",
-            lambda word: _WORDS.get(word[0]) or suite_name(word[0]),
-            message,
-        )
-    frames = "".join(
-        f"\n    at {file[1:]}:{line}:1" for file, line in places[::-1] if file.startswith(WORKSPACE)
-    )
-    base = next((base for cls, base in _BASES.items() if isinstance(error, cls)), "Error")
-    return {"error": [base, name, message or name, frames, error.__dict__.get("_details")]}

@@ -3,20 +3,18 @@
 import inspect
 import io
 import sys
-import traceback
 from collections.abc import Callable
 from functools import cache
-from pathlib import Path
 from typing import Any, NamedTuple, get_type_hints
 
 from . import connection
 from .codec import Decoder, decoder, encode
 from .connection import Event
 from .env import Env, Turn
+from .errors import describe, missing_export
 from .state import StateTracker
 
 PROTOCOL = 1
-_LIBRARY = Path(__file__).resolve().parent
 
 
 def serve(*exports: Callable[..., object]) -> None:
@@ -51,7 +49,7 @@ class _Server:
         try:
             return encode({"result": self._call(event)})
         except Exception as error:
-            return encode({"error": _describe(error)})
+            return encode({"error": describe(error)})
 
     def _turn(self, event: Event) -> str:
         kind = event["event"]
@@ -73,7 +71,7 @@ class _Server:
                 )
             rest = tracker.changes(node.observe()) if hasattr(node, "observe") else ""
         except Exception as error:
-            rest = f',"error":{encode(_describe(error))}'
+            rest = f',"error":{encode(describe(error))}'
         effects = ",".join(turn.effects)
         turn.effects.clear()
         return f'{{"effects":[{effects}]{rest}}}'
@@ -108,7 +106,7 @@ class _Server:
 
     def _export(self, name: str) -> Callable[..., object]:
         if name not in self._exports:
-            raise LookupError(f"the tests need {name}: pass it to lockstep.serve in main.py")
+            raise missing_export(name)
         return self._exports[name]
 
 
@@ -124,20 +122,3 @@ def _parameter_decoder(cls: Any, method: str, position: int) -> Decoder:
     """The decoder for a method's parameter. `self` is at position 0."""
     hints = list(_parameters(getattr(cls, method)).values())
     return decoder(hints[position] if position < len(hints) else Any)
-
-
-def _describe(error: Exception) -> dict[str, object]:
-    """An exception, with the innermost line of the learner's own code that led to it."""
-    name = type(error).__name__
-    described: dict[str, object] = {"message": f"{name}: {error}" if str(error) else name}
-    for frame, line in traceback.walk_tb(error.__traceback__):
-        if _is_own_file(frame.f_code.co_filename):
-            described |= {"file": frame.f_code.co_filename, "line": line}
-    return described
-
-
-@cache
-def _is_own_file(name: str) -> bool:
-    path = Path(name).resolve()
-    is_library = _LIBRARY in path.parents or "site-packages" in path.parts
-    return path.is_file() and _LIBRARY.parent in path.parents and not is_library

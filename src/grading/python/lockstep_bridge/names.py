@@ -1,0 +1,22 @@
+"""The names of files and members on both sides of the bridge."""
+
+import re
+from functools import cache
+
+WORKSPACE = "/workspace/"
+
+names: dict[str, str] = {}
+"""What the kata declares under `names`."""
+
+
+@cache
+def python_name(name: str) -> str:
+    if name in names or name[:1].isupper():
+        return names.get(name, name)
+    return re.sub(r"(?<=[a-z0-9])[A-Z]", lambda match: f"_{match[0].lower()}", name)
+
+
+@cache
+def suite_name(name: str) -> str:
+    declared = [theirs for theirs, ours in names.items() if ours == name]
+    return declared[0] if declared else re.sub(r"(?<=[a-z0-9])_([a-z])", lambda match: match[1].upper(), name)

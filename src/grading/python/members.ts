@@ -1,0 +1,27 @@
+/** What a suite sees of Python's modules and objects. */
+import type { Bridge } from './bridge.ts';
+
+/** The name of a Python class, its methods and its other attributes. */
+export type Shape = [name: string, methods: string[], properties: string[]];
+
+/** Calls a method, or reads an attribute if there are no `args`. */
+type CallMember = (self: object, member: string, args?: unknown[]) => unknown;
+
+export function standInClass(shape: Shape, call: CallMember): new () => object {
+  const [name, methods, properties] = shape;
+  // oxlint-disable-next-line typescript/no-extraneous-class -- its members are added below
+  const Class = Object.defineProperty(class {}, 'name', { value: name });
+  for (const member of methods)
+    Reflect.set(Class.prototype, member, function (this: object, ...args: unknown[]) {
+      return call(this, member, args);
+    });
+  for (const member of properties)
+    Object.defineProperty(Class.prototype, member, {
+      get(this: object) {
+        return call(this, member);
+      },
+    });
+  return Class;
+}
+
+export const standInModule = (bridge: Bridge, path: string): unknown => bridge.control('exports_of', path);
