@@ -1,5 +1,4 @@
 /** What a suite sees of Python's modules and objects. */
-import type { Bridge } from './bridge.ts';
 
 /** The name of a Python class, its methods and its other attributes. */
 export type Shape = [name: string, methods: string[], properties: string[]];
@@ -24,4 +23,7 @@ export function standInClass(shape: Shape, call: CallMember): new () => object {
   return Class;
 }
 
-export const standInModule = (bridge: Bridge, path: string): unknown => bridge.control('exports_of', path);
+export const standInModule = (
+  bridge: { control(name: string, path: string): unknown },
+  path: string,
+): unknown => bridge.control('exports_of', path);
