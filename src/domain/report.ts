@@ -16,6 +16,28 @@ const locationSchema = z.object({
 });
 export type SourceLocation = z.infer<typeof locationSchema>;
 
+/** A call in one of the learner's files. */
+const stackFrameSchema = z.object({
+  file: z.string(),
+  line: z.number(),
+  function: z.string(),
+  /** The text of the line when the tests ran. */
+  source: z.string(),
+  /** The number of frames left out before this one, as in deep recursion. */
+  omittedBefore: z.number().optional(),
+});
+export type StackFrame = z.infer<typeof stackFrameSchema>;
+
+const raisedExceptionSchema = z.object({
+  name: z.string(),
+  message: z.string(),
+  /** Outermost first. */
+  frames: z.array(stackFrameSchema),
+  /** How the previous exception in the traceback led to this one. */
+  link: z.enum(['cause', 'context', 'group']).optional(),
+});
+export type RaisedException = z.infer<typeof raisedExceptionSchema>;
+
 /**
  * A self-contained account of a failure: the steps (`story`), the expected and received values, and why it
  * matters. Values are already formatted, so a failure is plain JSON.
@@ -30,6 +52,8 @@ const failureSchema = z.object({
   received: z.string().optional(),
   why: z.string().optional(),
   location: locationSchema.optional(),
+  /** A Python exception and those that led to it, oldest first. */
+  traceback: z.array(raisedExceptionSchema).optional(),
   /** Set if it can explain the stage's other failures, as a missing export or nondeterminism does. */
   rootCause: z.literal(true).optional(),
   /**

@@ -1,4 +1,5 @@
 import type { Failure, SourceLocation } from '../../domain/report.ts';
+import { readTraceback } from '../verdict/traceback.ts';
 import { headlineOf } from './failure-headline.ts';
 import { outlineLabel } from './failure-subject.ts';
 
@@ -13,6 +14,7 @@ interface ProcessedError {
   why?: unknown;
   headline?: unknown;
   rootCause?: unknown;
+  traceback?: unknown;
   /** Where a program in another language says that it failed. */
   programLocation?: Partial<Record<keyof SourceLocation, unknown>>;
 }
@@ -46,6 +48,7 @@ export function toFailure(error: unknown, sources: Readonly<Record<string, strin
     needsName &&
     isInCodeUnderTest(location);
   const explained = reworded[kind]?.(text) ?? text;
+  const traceback = readTraceback((error as ProcessedError).traceback);
   return {
     kind,
     message: clip(isThrown ? `Your code threw ${asString(name) ?? 'Error'}: ${explained}` : explained),
@@ -54,6 +57,7 @@ export function toFailure(error: unknown, sources: Readonly<Record<string, strin
     ...textField('received', actual),
     ...textField('why', why),
     ...(location && { location }),
+    ...(traceback && { traceback }),
     ...(rootCause === true && { rootCause }),
   };
 }

@@ -59,6 +59,8 @@ export interface ReportedError {
   readonly message: string;
   readonly file?: string | null;
   readonly line?: number | null;
+  /** As in a report's failure. `readTraceback` checks it. */
+  readonly traceback?: unknown;
 }
 
 /** Keeps the first `keep` items of an array, and appends `add`. */

@@ -74,9 +74,12 @@ export function readNodeReply(reply: Fields): NodeReply {
 /** The exception to throw in a test for a reply's `error`. The engine reads its `programLocation`. */
 export function toException(reported: unknown): Error {
   requireType(reported, 'object', 'the reply’s `error`');
-  const { message, file, line } = reported as ReportedError;
+  const { message, file, line, traceback } = reported as ReportedError;
   requireType(message, 'string', 'the `message` of the reply’s `error`');
-  const [, name = 'Error', text = message] = /^(\w+(?:Error|Exception)|panic): ([^]*)/.exec(message) ?? [];
+  // With a traceback, the message always starts with the name of a class.
+  const named = traceback ? /^([^\s:]+)(?:: |$)([^]*)/ : /^(\w+(?:Error|Exception)|panic): ([^]*)/;
+  const [, name = 'Error', text = message] = named.exec(message) ?? [];
   const hasLocation = typeof file === 'string' && typeof line === 'number';
-  return Object.assign(new Error(text), { name }, hasLocation && { programLocation: { file, line } });
+  const fields = { name, raisedText: text, traceback };
+  return Object.assign(new Error(text), fields, hasLocation && { programLocation: { file, line } });
 }

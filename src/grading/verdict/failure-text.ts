@@ -1,6 +1,7 @@
-import type { Failure } from '../../domain/report.ts';
+import type { Failure, RaisedException } from '../../domain/report.ts';
 import { indent, paragraphs } from '../../domain/text.ts';
 import { diffLines } from './diff.ts';
+import { exceptionLine, linkTexts, omittedFrames, tracebackLabel } from './traceback.ts';
 
 type Transform = (text: string) => string;
 
@@ -40,7 +41,7 @@ export const failureText = (failure: Failure): string => failureLines(failure, u
 
 /** A failure as the page shows it: the expected and received values, the calls made, why it matters, and where. */
 export function failureLines(failure: Failure, style: TextStyle, verbose: boolean): string[] {
-  const { message, story = [], fullStory, why, location } = failure;
+  const { message, story = [], fullStory, why, location, traceback = [] } = failure;
   const { plain, plainLine, wrap } = style;
   const place = location && `${plainLine(location.file)}:${String(location.line)}:${String(location.column)}`;
   const method = location?.method === undefined ? '' : ` (${plainLine(location.method)}, the last call)`;
@@ -49,6 +50,11 @@ export function failureLines(failure: Failure, style: TextStyle, verbose: boolea
     [...wrap(headline, margin), ...linesOf(output, style)].map(style.red),
     formatValues(failure, style),
     labelled(
+      tracebackLabel,
+      traceback.flatMap((exception) => formatException(exception, style)),
+      style,
+    ),
+    labelled(
       'What the test did',
       ((verbose && fullStory) || story).flatMap((step) => linesOf(step, style)),
       style,
@@ -56,6 +62,18 @@ export function failureLines(failure: Failure, style: TextStyle, verbose: boolea
     labelled('Why it matters', why ? wrap(plain(why), margin + 2) : [], style),
     place ? [`${style.dim('at')} ${style.cyan(place)}${style.dim(method)}`] : [],
   );
+}
+
+/** Frames have Python's own format, which terminals and editors turn into links. */
+function formatException(exception: RaisedException, style: TextStyle): string[] {
+  const { dim, cyan, plainLine } = style;
+  const lines = exception.link ? [dim(linkTexts[exception.link])] : [];
+  for (const { file, line, function: name, source, omittedBefore } of exception.frames) {
+    if (omittedBefore !== undefined) lines.push(dim(omittedFrames(omittedBefore)));
+    lines.push(cyan(plainLine(`File "${file}", line ${String(line)}, in ${name}`)));
+    if (source !== '') lines.push(`  ${plainLine(source)}`);
+  }
+  return [...lines, ...linesOf(exceptionLine(exception), style)];
 }
 
 const linesOf = (text: string | undefined, { plain }: TextStyle): string[] =>

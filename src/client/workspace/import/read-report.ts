@@ -7,6 +7,7 @@ import {
 import { reportFileSchema, type ReportFile } from '../../../domain/kata/folder-schemas.ts';
 import { folderPaths } from '../../../domain/kata/folder.ts';
 import type { ConsoleLine, Failure, StageReport } from '../../../domain/report.ts';
+import { readTraceback } from '../../../grading/verdict/traceback.ts';
 import { readTrace } from '../../../figures/timeline/read-trace.ts';
 import { isFailed } from '../../../grading/verdict/failure-groups.ts';
 import { otherKataError, type ImportTarget } from './import-target.ts';
@@ -133,6 +134,7 @@ function fitFailure(failure: Failure): Failure {
     message: clip(message),
     story: fitSteps(story),
     fullStory: fitSteps(fullStory),
+    traceback: readTraceback(failure.traceback),
     expected: expected && clipLines(expected),
     received: received && clipLines(received),
     why: why && clip(why),

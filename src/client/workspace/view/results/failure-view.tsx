@@ -7,6 +7,7 @@ import { CopyButton } from '../copy-button.tsx';
 import { openDialog } from '../dialogs/dialogs.tsx';
 import { replayedFailure } from '../dialogs/replay-view.tsx';
 import { InlineCode } from '../inline-code.tsx';
+import { TracebackView } from './traceback-view.tsx';
 
 interface FailureProps {
   failure: Failure;
@@ -18,13 +19,13 @@ interface FailureProps {
 
 /** A failure: the expected and received values, the calls made, why it matters, and its location. */
 export function FailureView({ failure, onReveal, children }: FailureProps) {
-  const { message, story, expected, received, why, location, trace } = failure;
+  const { message, story, expected, received, why, location, trace, traceback } = failure;
   const { headline, output } = splitMessage(message);
+  // Backticks in an exception's text are the learner's, not markup.
+  const isVerbatim = failure.kind === 'error' && traceback?.at(-1)?.message.includes('`');
   return (
     <div class="failure">
-      <p class="failure-message">
-        <InlineCode text={headline} />
-      </p>
+      <p class="failure-message">{isVerbatim ? headline : <InlineCode text={headline} />}</p>
       {output !== undefined && (
         <pre class="value failure-output" tabIndex={0}>
           {output}
@@ -35,6 +36,7 @@ export function FailureView({ failure, onReveal, children }: FailureProps) {
       )}
       {expected !== undefined && received === undefined && <Value label="Expected" text={expected} />}
       {expected === undefined && received !== undefined && <Value label="Received" text={received} />}
+      {traceback && <TracebackView traceback={traceback} onReveal={onReveal} />}
       {trace !== undefined && (
         <p>
           <button type="button" class="button" onClick={() => openReplay(failure)}>
