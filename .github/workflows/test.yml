@@ -66,6 +66,11 @@ jobs:
           eval "$(grep '^[A-Z]*_VERSION=' .ci/toolchains)"
           pipx install "ruff==$RUFF_VERSION"
           pipx install "mypy==$MYPY_VERSION"
+      - if: matrix.script == 'test:languages'
+        shell: bash
+        run: |
+          eval "$(grep '^[A-Z]*_VERSION=' .ci/toolchains)"
+          pipx install "pytest==$PYTEST_VERSION"
       # The runner has Firefox.
       - if: matrix.script == 'test:other-browsers'
         run: sudo apt-get update -qq && sudo apt-get install -qq -y webkit2gtk-driver xvfb

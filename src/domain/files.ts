@@ -1,8 +1,12 @@
 /** A learner's files: a map from workspace path (`lru-cache.ts`) to text. */
 export type Files = Readonly<Record<string, string>>;
 
-/** Test files are not graded. Those in TypeScript may import `vitest`. */
-export const isTestFile = (path: string): boolean => /\.test\.tsx?$|(?:^|\/)test_\w*\.py$/.test(path);
+/** Whether Run executes the file. One in TypeScript may import `vitest`; Python's names are those of pytest. */
+export const isTestFile = (path: string): boolean =>
+  /\.test\.tsx?$|(?:^|\/)test_[^/]*\.py$|_test\.py$/.test(path);
 
+/** The files that are graded. One like `hit_test.py` stays, because the solution may import it. */
 export const withoutTestFiles = (files: Files): Files =>
-  Object.fromEntries(Object.entries(files).filter(([path]) => !isTestFile(path)));
+  Object.fromEntries(
+    Object.entries(files).filter(([path]) => !isTestFile(path) || path.endsWith('_test.py')),
+  );

@@ -93,6 +93,8 @@ const testReportSchema = testRefSchema.extend({
   console: z.array(consoleLineSchema),
   /** The value that the test returned, as JSON. Only scenes and recorded tests return one. */
   value: z.string().optional(),
+  /** Set, possibly empty, if one of the learner's own tests is skipped by pytest's rules. It then fails no stage. */
+  skipReason: z.string().optional(),
 });
 export type TestReport = z.infer<typeof testReportSchema>;
 

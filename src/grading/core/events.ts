@@ -29,6 +29,7 @@ export type EngineEvent =
       durationMs: number;
       failures: Failure[];
       value?: string;
+      skipReason?: string;
     }
   | { type: 'stage-finished'; stage: string; durationMs: number; failures: Failure[] }
   | { type: 'finished' };

@@ -44,6 +44,7 @@ export function reduce(report: Report, event: RunEvent): Report {
         durationMs: event.durationMs,
         failures: limitTraces(report, event.failures),
         ...(event.value !== undefined && { value: event.value }),
+        ...(event.skipReason !== undefined && { skipReason: event.skipReason }),
       }));
     case 'stage-finished':
       return withStage(report, event.stage, (stage) =>
@@ -89,12 +90,12 @@ const sizeOfTraces = ({ stages }: Report): number =>
 const verdict = (stages: StageReport[]): 'passed' | 'failed' =>
   stages.length > 0 && stages.every((stage) => stage.state === 'passed') ? 'passed' : 'failed';
 
-/** A stage passes if it has tests, all of them passed, and nothing failed outside them. */
+/** A stage passes if it has tests, each passed or has a `skipReason`, and nothing failed outside them. */
 function withVerdict(stage: StageReport): StageReport {
   const passed =
     stage.tests.length > 0 &&
     stage.failures.length === 0 &&
-    stage.tests.every((test) => test.outcome === 'passed');
+    stage.tests.every((test) => test.outcome === 'passed' || test.skipReason !== undefined);
   return { ...stage, state: passed ? 'passed' : 'failed' };
 }
 

@@ -143,6 +143,7 @@ function prepareStage(
   const stage: StageRun = {
     id: suite.id,
     path: suite.path,
+    isOwn: suite.own === true,
     load: () => {
       python?.startStage();
       const code = suite.own ? (job.modules[suite.path] ?? '') : suite.code;

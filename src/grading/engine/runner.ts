@@ -11,6 +11,8 @@ import { toFailure } from './failure.ts';
 export interface StageRun {
   id: string;
   path: string;
+  /** Whether these are the learner's own tests. No others can skip themselves. */
+  isOwn: boolean;
   load: () => void;
   decided: ReadonlySet<string>;
   only: string | null | undefined;
@@ -33,6 +35,8 @@ export interface StageRun {
 
 type Task = RunnerTestCase | RunnerTestSuite;
 
+const maxReasonLength = 1_000;
+
 const now = performance.now.bind(performance);
 
 /** The `VitestRunner` for one stage. It emits each event to the host as it happens. */
@@ -48,7 +52,7 @@ export function createRunner(stage: StageRun, config: object) {
     outcome: TestOutcome,
     durationMs: number,
     failures: Failure[],
-    output: { value?: string } = {},
+    output: { value?: string; skipReason?: string } = {},
   ): void => {
     if (reported.has(id)) return;
     reported.add(id);
@@ -67,11 +71,12 @@ export function createRunner(stage: StageRun, config: object) {
       if (file && stage.leftOutTag) removeEdgeTests(file, stage.leftOutTag);
       if (file) moveEdgeTestsLast(file);
       const all = file ? assignTestIds(stage.id, file, ids) : [];
-      const selected = all.filter(({ id }) => id === stage.only);
+      const selected = selectTests(all, stage.only);
       const tests = selected.length > 0 ? selected : all;
       const isNarrowed = selected.length > 0 || stage.only === null;
       for (const [task, id] of ids) {
-        if (stage.decided.has(id) || (isNarrowed && id !== stage.only)) task.mode = 'skip';
+        if (stage.decided.has(id) || (isNarrowed && !selected.some((test) => test.id === id)))
+          task.mode = 'skip';
         if (task.mode === 'run' && !isEdge(task)) corePending.add(id);
       }
       stage.host.emit({ type: 'stage-started', stage: stage.id, tests });
@@ -103,6 +108,13 @@ export function createRunner(stage: StageRun, config: object) {
       const failures = [...(stage.finishTest?.() ?? []), ...withMissingExport(thrown, stage)];
       stage.missingExport = missingAtLoad;
       stage.currentTest = undefined;
+      const { skipReason } = task.meta as { skipReason?: unknown };
+      if (stage.isOwn && failures.length === 0 && typeof skipReason === 'string') {
+        finish(id, 'skipped', task.result?.duration ?? 0, [], {
+          skipReason: skipReason.slice(0, maxReasonLength),
+        });
+        return;
+      }
       const drafts = failures.length > 0 ? stage.draftTests?.(id, task.name) : undefined;
       const value = drafts ? JSON.stringify(drafts) : (task.meta as { value?: unknown }).value;
       const output = typeof value === 'string' ? { value } : {};
@@ -119,6 +131,12 @@ export function createRunner(stage: StageRun, config: object) {
     hasPassedCore: (): boolean => corePending.size === 0,
     now,
   };
+}
+
+/** The test with the ID `only`, or else the cases of a parametrised one, such as `test_size[1]`. */
+function selectTests(all: readonly TestRef[], only: StageRun['only']): TestRef[] {
+  const exact = all.filter(({ id }) => id === only);
+  return !only || exact.length > 0 ? exact : all.filter(({ id }) => id.startsWith(`${only}[`));
 }
 
 /** Names a missing export first: a test may have caught its error, or used `undefined` in its place. */

@@ -1,7 +1,7 @@
 import type { Files } from '../../domain/files.ts';
 import { isGeneratedPath } from '../../domain/kata/folder.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
-import type { GradeRequest, Runtime, StageSuite } from '../core/runtime.ts';
+import type { GradeRequest, Runtime } from '../core/runtime.ts';
 import { standInFiles } from '../programs/stand-in-files.ts';
 
 /** The package from which the stand-in files import. */
@@ -27,12 +27,14 @@ export function pythonRequest(
     path,
     `module.exports = require('${pythonPackage}').exportsOf('${pythonPath(path)}');`,
   ]);
+  const imported = program ? standInFiles(program, starter) : { ...starter, ...Object.fromEntries(standIns) };
+  const suites = stages.filter((stage) => stage.own).map(({ path }) => [suitePath(path), suiteCode(path)]);
   return {
     ...rest,
-    files: program ? standInFiles(program, starter) : { ...starter, ...Object.fromEntries(standIns) },
+    files: { ...imported, ...Object.fromEntries(suites) },
     python: { files: Object.fromEntries(own), declared },
     program: program && { kata: slug, declared: program },
-    stages: stages.map((stage) => (stage.own ? ownSuite(stage) : stage)),
+    stages: stages.map((stage) => (stage.own ? { ...stage, path: suitePath(stage.path) } : stage)),
     limits: {
       testMs: slowdown * limits.testMs,
       suiteMs: slowdown * limits.suiteMs,
@@ -51,9 +53,14 @@ export const pythonRuntime = (
   prepare: (request) => pythonRequest(kata, starter, request),
 });
 
-const ownSuite = ({ id, path }: StageSuite): StageSuite => ({
-  id,
-  path: 'samples.test.ts',
-  code: `for (const [title, run] of require('${pythonPackage}').testsIn(${JSON.stringify(path)}))
-  require('vitest').it(title, async () => void (await run()));`,
-});
+const suitePath = (testFile: string): string => `${testFile}.test.ts`;
+
+/** Registers the tests of a Python file with Vitest. Their classes become `describe` blocks. */
+const suiteCode = (testFile: string): string => `const { describe, it } = require('vitest');
+function register([title, ...inner], run) {
+  if (inner.length > 0) return describe(title, () => register(inner, run));
+  it(title, ({ task }) => {
+    task.meta.skipReason = run();
+  });
+}
+for (const [titles, run] of require('${pythonPackage}').testsIn(${JSON.stringify(testFile)})) register(titles, run);`;

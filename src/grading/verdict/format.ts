@@ -53,6 +53,9 @@ export const linesPrinted = (lines: readonly ConsoleLine[], count: number = line
 const passedIn = (tests: readonly TestReport[]): number =>
   tests.filter(({ outcome }) => outcome === 'passed').length;
 
+const skippedIn = (tests: readonly TestReport[]): number =>
+  tests.filter(({ skipReason }) => skipReason !== undefined).length;
+
 /** The tests that decide a stage: all of them once they all pass, and otherwise the core tests. */
 export const decidingTests = ({ state, tests }: StageReport): TestReport[] =>
   tests.filter(({ edge }) => state === 'passed' || !edge);
@@ -80,8 +83,9 @@ export function stageSummary(stage: StageReport): string {
   if (stage.state === 'running') return `running, ${passed} of ${all} passed`;
   if (tests.length === 0) return stage.failures.length > 0 ? 'could not run' : 'no tests';
   const failed = tests.filter(isFailed).length;
-  if (failed > 0) return `${failed} of ${all} failed`;
-  return passed === tests.length ? `${all} passed` : `${passed} of ${all} passed`;
+  const skipped = skippedIn(tests) > 0 ? `, ${skippedIn(tests)} skipped` : '';
+  if (failed > 0) return `${failed} of ${all} failed${skipped}`;
+  return passed === tests.length ? `${all} passed` : `${passed} of ${all} passed${skipped}`;
 }
 
 /** A one-sentence summary, for the results pane and for screen readers. */
@@ -89,14 +93,13 @@ export function reportSummary(report: Report): string {
   if (report.death) return report.death.message;
   const stages = report.stages.filter((stage) => coreState(stage) === 'passed').length;
   const tests = report.stages.flatMap((stage) => stage.tests);
-  const failed = report.stages.find(({ state }) => state === 'failed');
   if (report.stages.length > 1) {
     const all = plural(report.stages.length, 'stage');
-    return passesCore(report) ? `All ${all} passed.` : `${stages} of ${all} passed.`;
+    const skipped = skippedIn(tests) > 0 ? `, with ${plural(skippedIn(tests), 'test')} skipped` : '';
+    return passesCore(report) ? `All ${all} passed${skipped}.` : `${stages} of ${all} passed.`;
   }
-  return report.state === 'passed'
-    ? `${plural(tests.length, 'test')} passed.`
-    : `${failed ? `${stageSummary(failed)}.` : 'Nothing was run.'}`;
+  const finished = report.stages.find(({ state }) => state === 'passed' || state === 'failed');
+  return finished ? `${stageSummary(finished)}.` : 'Nothing was run.';
 }
 
 /** The screen reader announcement for a finished stage, with its leading failure if it failed. */

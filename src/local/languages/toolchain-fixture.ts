@@ -9,6 +9,13 @@ const toolchains = {
     version: /Python 3\.(\d+)/,
     minimum: '3.10',
   },
+  pytest: {
+    name: 'pytest',
+    command: 'pytest',
+    flag: '--version',
+    version: /pytest 9\.(\d+)/,
+    minimum: '9.1',
+  },
   go: { name: 'Go', command: 'go', flag: 'version', version: /go1\.(\d+)/, minimum: '1.19' },
 };
 

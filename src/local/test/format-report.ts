@@ -48,8 +48,11 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
   const line = (test: TestReport): string => testLine(test, isSingleTest ? undefined : numberOf(test));
   const failed = decidingTests(report).filter(isFailed);
   const lead = leadingFailure(failed);
+  // The output of a sample in Python may be a warning that it checks nothing.
+  const showsOutput = verbose || stage.id.endsWith('.py');
   const inFull = report.tests.filter(
-    (test) => isSingleTest || test === lead || (verbose && (isFailed(test) || test.console.length > 0)),
+    (test) =>
+      isSingleTest || test === lead || (isFailed(test) ? verbose : showsOutput && test.console.length > 0),
   );
   const edges = state === 'passed' ? openEdgeTests(report) : [];
   const goals = goalsOf(stage.goals, report.tests);
@@ -77,6 +80,7 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
           ...goals.flatMap(goalLines),
         ]
       : [],
+    list(report.tests.filter(({ skipReason }) => skipReason !== undefined)),
     list(failed),
     ...inFull.filter((test) => test !== cause).map(details),
     lead && !isSingleTest ? rerunHint(lead, numberOf(lead), options) : [],
@@ -86,9 +90,12 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
 
 const maxListedTests = 8;
 
-function testLine({ outcome, edge, path }: TestReport, number: string | undefined): string {
-  const mark = outcome === 'passed' ? style.green('✓') : edge ? style.yellow('○') : style.red('✗');
-  const note = outcome === 'passed' || outcome === 'failed' ? '' : style.dim(` (${outcomeLabels[outcome]})`);
+function testLine({ outcome, edge, path, skipReason }: TestReport, number: string | undefined): string {
+  const isOptional = edge || skipReason !== undefined;
+  const mark = outcome === 'passed' ? style.green('✓') : isOptional ? style.yellow('○') : style.red('✗');
+  const reason = skipReason ? `: ${plainLine(skipReason)}` : '';
+  const note =
+    outcome === 'passed' || outcome === 'failed' ? '' : style.dim(` (${outcomeLabels[outcome]}${reason})`);
   return `${mark} ${number === undefined ? '' : `${style.dim(number)} `}${plainLine(path.join(' › '))}${note}`;
 }
 
@@ -108,8 +115,9 @@ export function formatVerdict(stages: readonly NumberedStage[], file: ReportFile
     report.stages.some((stage) => stage.id === id && stage.state === 'pending'),
   );
   const isPassed = hasPassed(file);
+  const isSkipped = report.stages[0]?.tests[0]?.skipReason !== undefined;
   const summary =
-    selection?.test === undefined
+    selection?.test === undefined || isSkipped
       ? reportSummary(report)
       : `The test ${isPassed ? 'passed' : 'did not pass'}.`;
   const verdict = style.bold((isPassed ? style.green : style.red)(report.death ? 'No verdict.' : summary));

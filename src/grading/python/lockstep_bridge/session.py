@@ -86,7 +86,7 @@ def exports_of(path: str) -> dict[str, object]:
     return exports
 
 
-def tests_in(path: str) -> list[tuple[str, object]]:
+def tests_in(path: str) -> list[samples.Test]:
     return samples.collect(Path(WORKSPACE, path))
 
 

@@ -57,7 +57,8 @@ export function TestView({ test, open = false, onReveal, onRunOnly, action, help
   );
 }
 
-function TestLine({ test: { outcome, path, durationMs, console, failures, edge } }: { test: TestReport }) {
+function TestLine({ test }: { test: TestReport }) {
+  const { outcome, path, durationMs, console, failures, edge, skipReason } = test;
   return (
     <span class="test-line">
       {edge && outcome === 'failed' ? (
@@ -74,6 +75,7 @@ function TestLine({ test: { outcome, path, durationMs, console, failures, edge }
           </span>
         ))}
         {path.at(-1)}
+        {skipReason && <span class="soft"> ({skipReason})</span>}
         {failures.length === 0 && console.length > 0 && (
           <span class="test-printed"> {linesPrinted(console)}</span>
         )}

@@ -1,0 +1,2 @@
+def test_uses_the_conftest_above(shared):
+    assert shared == ["conftest"]
