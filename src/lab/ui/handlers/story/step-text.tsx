@@ -1,6 +1,7 @@
 import { InlineCode } from '../../../../client/workspace/view/inline-code.tsx';
+import { formatStoryTime } from '../../../handlers/story/readable.ts';
 import type { StoryRow, StoryStep } from '../../../model/handler-findings.ts';
-import { actorOf, compareRow, formatStepTime, type FieldChange } from './story-layout.ts';
+import { actorOf, compareRow, type FieldChange } from './story-layout.ts';
 
 /** An arrow, which a screen reader says in words. */
 function Arrow({ words }: { words: string }) {
@@ -78,7 +79,7 @@ export function StepText({ step, operation, isDecisive }: StepTextProps) {
       <p class="story-place">
         {isDecisive && <b>decisive </b>}
         {line !== undefined && <span>line {line} </span>}
-        <time>{formatStepTime(atMs)}</time>
+        <time>{formatStoryTime(atMs)}</time>
       </p>
       {rows.map((row) => (
         <Row key={row.name} row={row} />

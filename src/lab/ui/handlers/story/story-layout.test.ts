@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { releasedTwice } from './story-fixture.ts';
-import { compareRow, endsOf, findLastWrite, formatStepTime, lanesOf, summariseStep } from './story-layout.ts';
+import { compareRow, endsOf, findLastWrite, lanesOf, summariseStep } from './story-layout.ts';
 
 const lanes = lanesOf(releasedTwice);
 const faults = releasedTwice.steps.filter(({ isFault }) => isFault);
@@ -65,8 +65,4 @@ describe('findLastWrite', () => {
     const faultAfterWrite = steps.map((step, index) => ({ ...step, isFault: index === 17 }));
     expect(findLastWrite(faultAfterWrite)).toBeUndefined();
   });
-});
-
-it('keeps times short', () => {
-  expect([0, 1.26, 120.04, 3_456].map(formatStepTime)).toEqual(['0 ms', '1.3 ms', '120 ms', '3.46 s']);
 });

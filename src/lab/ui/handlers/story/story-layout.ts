@@ -103,8 +103,3 @@ export function summariseStep(step: StoryStep): string {
   const what = [call && `\`${call}\``, step.note ?? (!call && `receives ${step.result ?? 'a response'}`)];
   return `${actorOf(step)}: ${what.filter(Boolean).join(' ')}`;
 }
-
-export function formatStepTime(atMs: number): string {
-  if (atMs >= 1_000) return `${(atMs / 1_000).toFixed(2)} s`;
-  return `${atMs.toFixed(atMs > 0 && atMs < 10 ? 1 : 0)} ms`;
-}
