@@ -1,11 +1,12 @@
 /** A cache with real values. `handler-api.ts` documents what a handler can call. */
 import { print } from '../../../kit/print.ts';
+import type { Cache, Scored } from '../handler-api.ts';
 import type { Call, Invocation } from '../invocation.ts';
 import type { Reply } from '../task.ts';
 import { codeName, expectKey, LimitError, measure, UsageError, type Sized } from '../values.ts';
 import { contentsOf, type CacheNodes, type Entry } from './cache-nodes.ts';
 import { conditionOf, limit, listIn, numberIn, sortedSetIn, valueIn } from './cache-values.ts';
-import { checkOptions, expectType, sealClient, types } from './options.ts';
+import { checkOptions, expectType, sealClient, types, type OptionsOf } from './options.ts';
 import { bytesOf, expectMember, expectScored, SortedSet } from './sorted-set.ts';
 
 /** In units of the service time: each key of a batch after the first, and each member of a sorted set after the first. */
@@ -13,11 +14,29 @@ export const keyCost = 0.1;
 const memberCost = 0.01;
 const maxKeys = 10_000;
 
-const ttlOptions = { ttlMs: types.duration };
-const deleteOptions = { ifEquals: types.anything };
-const setOptions = { ...ttlOptions, ifAbsent: types.boolean, ...deleteOptions };
-const addOptions = { max: types.capacity, ifPresent: types.boolean, ...ttlOptions };
-const rangeOptions = { offset: types.count, limit: types.count, descending: types.boolean };
+const setOptions = {
+  ttlMs: types.duration,
+  ifAbsent: types.boolean,
+  ifEquals: types.anything,
+} satisfies OptionsOf<Cache['set']>;
+const deleteOptions = { ifEquals: types.anything } satisfies OptionsOf<Cache['delete']>;
+const incrementOptions = { ttlMs: types.duration } satisfies OptionsOf<Cache['increment']>;
+const prependOptions = {
+  max: types.capacity,
+  ifPresent: types.boolean,
+  ttlMs: types.duration,
+} satisfies OptionsOf<Cache['prepend']>;
+const sortedAddOptions = {
+  max: types.capacity,
+  ifPresent: types.boolean,
+  ttlMs: types.duration,
+} satisfies OptionsOf<Cache['sortedAdd']>;
+const sortedIncrementOptions = { ttlMs: types.duration } satisfies OptionsOf<Cache['sortedIncrement']>;
+const sortedRangeOptions = {
+  offset: types.count,
+  limit: types.count,
+  descending: types.boolean,
+} satisfies OptionsOf<Cache['sortedRange']>;
 
 const readMethods = ['get', 'getMany', 'sortedRange', 'sortedScore'];
 
@@ -27,7 +46,7 @@ const costOfMembers = (count: number): number => memberCost * Math.max(0, count 
 /** What a call does at each of its keys. The `size` of the reply is what that adds to the service time of a read. */
 type Use = (key: string, entry: Entry | undefined, call: Call) => Reply;
 
-export class CacheClient {
+export class CacheClient implements Cache {
   readonly #cache: CacheNodes;
   readonly #invocation: Invocation;
 
@@ -65,7 +84,9 @@ export class CacheClient {
     return this.#call('set', [key, sized.value, measure(settings, limit).value], [key], use, sized.kb);
   }
 
-  delete(key: unknown, options: unknown): Promise<boolean | undefined> {
+  delete(key: unknown): Promise<undefined>;
+  delete(key: unknown, options: unknown): Promise<boolean>;
+  delete(key: unknown, options?: unknown): Promise<boolean | undefined> {
     const settings = checkOptions('delete', options, deleteOptions);
     const isExpected = conditionOf(settings);
     return this.#call('delete', [key, measure(settings, limit).value], [key], (each, entry) => {
@@ -77,7 +98,7 @@ export class CacheClient {
 
   increment(key: unknown, given: unknown, options: unknown): Promise<number> {
     const amount = expectAmount(given);
-    const settings = checkOptions('increment', options, ttlOptions);
+    const settings = checkOptions('increment', options, incrementOptions);
     return this.#call('increment', [key, amount, settings], [key], (each, entry) => {
       const value = numberIn(each, entry) + amount;
       this.#store(each, { value, kb: 0.008 }, entry, settings?.ttlMs);
@@ -87,7 +108,7 @@ export class CacheClient {
 
   prepend(keys: unknown, given: unknown, options: unknown): Promise<void> {
     const { value, kb } = measure(given, limit);
-    const settings = checkOptions('prepend', options, addOptions);
+    const settings = checkOptions('prepend', options, prependOptions);
     const max = settings?.max ?? Infinity;
     const problem = '`prepend` needs a `max` that keeps the list within 1 MB.';
     if (max === Infinity) throw new UsageError(problem);
@@ -104,7 +125,7 @@ export class CacheClient {
 
   sortedAdd(keys: unknown, members: unknown, options: unknown): Promise<void> {
     const { value: items, kb } = measure([members].flat().map(expectScored), limit);
-    const settings = checkOptions('sortedAdd', options, addOptions);
+    const settings = checkOptions('sortedAdd', options, sortedAddOptions);
     const all = [keys].flat();
     const use: Use = (each, entry) => {
       if (!entry && settings?.ifPresent) return {};
@@ -121,7 +142,7 @@ export class CacheClient {
   sortedIncrement(key: unknown, name: unknown, given: unknown, options: unknown): Promise<number> {
     const member = expectMember(name);
     const amount = expectAmount(given);
-    const settings = checkOptions('sortedIncrement', options, ttlOptions);
+    const settings = checkOptions('sortedIncrement', options, sortedIncrementOptions);
     return this.#call('sortedIncrement', [key, member, amount, settings], [key], (each, entry) => {
       const set = sortedSetIn(each, entry) ?? new SortedSet();
       const score = (set.scoreOf(member) ?? 0) + amount;
@@ -142,8 +163,8 @@ export class CacheClient {
     });
   }
 
-  sortedRange(key: unknown, options: unknown): Promise<unknown> {
-    const settings = checkOptions('sortedRange', options, rangeOptions);
+  sortedRange(key: unknown, options: unknown): Promise<Scored[] | undefined> {
+    const settings = checkOptions('sortedRange', options, sortedRangeOptions);
     const { offset = 0, limit: count = Infinity, descending = false } = settings ?? {};
     return this.#call('sortedRange', [key, settings], [key], (each, entry) => {
       this.#countLookUp(entry);

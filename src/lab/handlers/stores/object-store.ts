@@ -1,11 +1,12 @@
 /** An object store with real objects. `handler-api.ts` documents what a handler can call. */
 import type { ComponentState } from '../../engine/core/state.ts';
+import type { ObjectStore } from '../handler-api.ts';
 import type { Call, Invocation, RunState } from '../invocation.ts';
 import { destinationsOf } from '../routes.ts';
 import type { HandlerTask, Reply, StoreTask } from '../task.ts';
 import type { Step, Trail } from '../trail.ts';
 import { codeName, endOf, expectKey, hashText, measure, type Sized } from '../values.ts';
-import { checkOptions, sealClient, types } from './options.ts';
+import { checkOptions, sealClient, types, type OptionsOf } from './options.ts';
 
 export const objectLimit = { what: 'An object', maxKb: 10_000, takesFiles: true };
 
@@ -19,7 +20,7 @@ interface StoredObject extends Sized {
   writer: readonly Trail[];
 }
 
-const putOptions = { ttlMs: types.duration };
+const putOptions = { ttlMs: types.duration } satisfies OptionsOf<ObjectStore['put']>;
 
 export class Objects {
   readonly component: ComponentState;
@@ -138,7 +139,7 @@ export const messageTask = (
   group: hashText(group),
 });
 
-export class ObjectClient {
+export class ObjectClient implements ObjectStore {
   readonly #store: Objects;
   readonly #invocation: Invocation;
 

@@ -43,6 +43,12 @@ export const types = {
   ),
 };
 
+/** A type for each option that `handler-api.ts` declares in the last parameter of a method, and for no other. */
+export type OptionsOf<Declared extends (...args: never[]) => unknown> =
+  Required<Parameters<Declared>> extends [...unknown[], infer Options]
+    ? Record<keyof NonNullable<Options>, ValueType<unknown>>
+    : never;
+
 /** `what` starts a sentence. */
 export function expectType<Value>(what: string, value: unknown, type: ValueType<Value>): Value {
   if (type.has(value)) return value;

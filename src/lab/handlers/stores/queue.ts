@@ -1,13 +1,14 @@
 /** A queue as a handler sees it. `handler-api.ts` documents what it can call. */
 import type { ComponentState, Contents } from '../../engine/core/state.ts';
+import type { Queue } from '../handler-api.ts';
 import type { Invocation, RunState } from '../invocation.ts';
 import type { HandlerTask, StoreTask } from '../task.ts';
 import { codeName, measure } from '../values.ts';
 import { messageTask } from './object-store.ts';
-import { checkOptions, sealClient, types } from './options.ts';
+import { checkOptions, sealClient, types, type OptionsOf } from './options.ts';
 
 const messageLimit = { what: 'A message', maxKb: 256 };
-const publishOptions = { group: types.member, delayMs: types.duration };
+const publishOptions = { group: types.member, delayMs: types.duration } satisfies OptionsOf<Queue['publish']>;
 
 export const mergeMessages: Contents['merged'] = (message, other) => {
   const first = message.body as HandlerTask;
@@ -45,7 +46,7 @@ export class DelayedMessages {
   }
 }
 
-export class QueueClient {
+export class QueueClient implements Queue {
   readonly #queue: ComponentState;
   readonly #delayed: DelayedMessages;
   readonly #invocation: Invocation;

@@ -1,10 +1,11 @@
 /** A table as a handler sees it. `handler-api.ts` documents the methods. */
 import { isRecord } from '../../../domain/is-record.ts';
 import { print } from '../../../kit/print.ts';
+import type { Table } from '../handler-api.ts';
 import { CallError, type Call } from '../invocation.ts';
 import { codeName, endOf, explainMissing, LimitError, listOf, measure, UsageError } from '../values.ts';
 import type { Write, WriteResult } from './database.ts';
-import { checkOptions, refuseSurplus, sealClient, stopOnMistake, types } from './options.ts';
+import { checkOptions, refuseSurplus, sealClient, stopOnMistake, types, type OptionsOf } from './options.ts';
 import { matches, maxRows, parseWhere, planQuery, runPlan, sortAndLimit, type Plan } from './query.ts';
 import type { Read, Session } from './session.ts';
 import { expiring, expiryOf, type Copy } from './shard.ts';
@@ -14,16 +15,21 @@ import { Transaction } from './transaction.ts';
 
 const snapshot = <Value>(value: Value): Value => measure(value, { what: 'An argument', maxKb: 1_000 }).value;
 
-const readOptions = { consistency: types.consistency };
+/** A table with any columns, inside or outside a transaction. */
+type AnyTable = Table<Row, string, Row | undefined>;
+
+const getOptions = { consistency: types.consistency } satisfies OptionsOf<AnyTable['get']>;
 const queryOptions = {
   orderBy: types.columns,
   descending: types.boolean,
   limit: types.count,
-  ...readOptions,
-};
-const ttlOptions = { ttlMs: types.duration };
-const deleteOptions = { if: types.anything };
-const updateOptions = { ...deleteOptions, ...ttlOptions };
+  consistency: types.consistency,
+} satisfies OptionsOf<AnyTable['query']>;
+const insertOptions = { ttlMs: types.duration } satisfies OptionsOf<AnyTable['insert']>;
+const putOptions = { ttlMs: types.duration } satisfies OptionsOf<AnyTable['put']>;
+const updateOptions = { if: types.anything, ttlMs: types.duration } satisfies OptionsOf<AnyTable['update']>;
+const incrementOptions = { ttlMs: types.duration } satisfies OptionsOf<AnyTable['increment']>;
+const deleteOptions = { if: types.anything } satisfies OptionsOf<AnyTable['delete']>;
 
 const adviseConditionalWrite = (name: string): string | undefined =>
   /^(if|where|cond|nx|xx)/i.test(name)
@@ -31,7 +37,7 @@ const adviseConditionalWrite = (name: string): string | undefined =>
     : undefined;
 const adviseCondition = (): string => 'A condition is written as `{ if: { column: value } }`.';
 
-class TableClient {
+class TableClient implements AnyTable {
   readonly #session: Session;
   readonly #table: TableShape;
 
@@ -47,7 +53,7 @@ class TableClient {
   get(given: unknown, options: unknown): Promise<Row | undefined> {
     const table = this.#table;
     const key = table.check(given, table.key).value;
-    const isStrong = checkOptions('get', options, readOptions)?.consistency === 'strong';
+    const isStrong = checkOptions('get', options, getOptions)?.consistency === 'strong';
     const { db, invocation } = this.#session;
     return this.#call('get', [key], async (call) => {
       const run = (copy: Copy): ReturnType<Read['run']> => {
@@ -94,7 +100,7 @@ class TableClient {
 
   insert(given: unknown, options: unknown): Promise<boolean> {
     const table = this.#table;
-    const settings = checkOptions('insert', options, ttlOptions, adviseConditionalWrite);
+    const settings = checkOptions('insert', options, insertOptions, adviseConditionalWrite);
     const { value, kb } = table.check(given);
     const row = expiring(table, table.complete(value), this.#endOf(settings?.ttlMs));
     return this.#write('insert', [row, settings], { key: row, kb, change: (before) => !before && row });
@@ -102,7 +108,7 @@ class TableClient {
 
   put(given: unknown, options: unknown): Promise<void> {
     const table = this.#table;
-    const settings = checkOptions('put', options, ttlOptions, adviseConditionalWrite);
+    const settings = checkOptions('put', options, putOptions, adviseConditionalWrite);
     const expiresAt = this.#endOf(settings?.ttlMs);
     const all = Array.isArray(given) ? given : [given];
     if (all.length > maxRows) throw new LimitError('`put` takes at most 10,000 rows.');
@@ -133,7 +139,7 @@ class TableClient {
   }
 
   increment(given: unknown, added: unknown, options: unknown): Promise<Row | undefined> {
-    const settings = checkOptions('increment', options, ttlOptions, adviseConditionalWrite);
+    const settings = checkOptions('increment', options, incrementOptions, adviseConditionalWrite);
     const expiresAt = this.#endOf(settings?.ttlMs);
     const table = this.#table;
     const { value: key, kb } = table.check(given, table.key);
