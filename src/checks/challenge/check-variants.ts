@@ -12,6 +12,7 @@ import type { Parts, Scenario } from '../../lab/challenge/schema.ts';
 import { neighboursOf, tricksOf } from '../../lab/challenge/tricks.ts';
 import { writeCalls } from '../../lab/challenge/write-order.ts';
 import type { Design } from '../../lab/model/design.ts';
+import { appliesWrites } from '../../lab/model/kinds.ts';
 import { trafficOf } from '../../lab/model/traffic.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import type { CheckResult } from '../check-results.ts';
@@ -95,8 +96,7 @@ function writeOrder(design: Design): string {
   const orders = trafficOf(design).map((stream) => {
     const below = (id: string): string[] =>
       writeCalls(design.parts[id]?.calls ?? [], stream).flatMap(({ to }) => [to, ...below(to)]);
-    const isStore = (id: string): boolean =>
-      ['database', 'object-store', 'external'].includes(design.parts[id]?.kind ?? '');
+    const isStore = (id: string): boolean => appliesWrites(design.parts[id]?.kind);
     return (stream.writes > 0 ? below(stream.clients) : []).filter(
       (id, at, ids) => isStore(id) || ids.indexOf(id) === at,
     );

@@ -7,7 +7,7 @@ import {
   type ComponentKind,
   type ComponentOf,
 } from '../model/components.ts';
-import { isProxy, kindNames } from '../model/kinds.ts';
+import { isProxy, kinds } from '../model/kinds.ts';
 import { priceList, priceNames, usageOf } from '../model/prices.ts';
 import {
   describeObjective,
@@ -119,7 +119,7 @@ function trafficOf({ components, handlers }: Challenge, clients: ComponentOf<'cl
     const rules = components[dependency];
     return rules
       ? titleOf(rules)
-      : `any ${kindNames[dependency.replace('kind:', '') as ComponentKind].toLowerCase()}`;
+      : `any ${kinds[dependency.replace('kind:', '') as ComponentKind].name.toLowerCase()}`;
   };
   const keysOf = ({ keys = clients.keys, skew = clients.skew }): string =>
     `Uses ${exactNumber(keys)} keys, ${skew === 0 ? 'all equally popular' : `some far more popular than others (Zipf exponent ${exactNumber(skew)})`}.`;

@@ -1,7 +1,7 @@
 /** The types of the learner's handlers, from the tables and the connections of their design. */
 import { isRecord } from '../../domain/is-record.ts';
 import { codeName } from '../handlers/values.ts';
-import { isProxy } from '../model/kinds.ts';
+import { hasClient, hasRole, isPassedThrough, type KindWithClient } from '../model/kinds.ts';
 import { tablesSchema, type ColumnType, type TableDefinition } from '../model/tables.ts';
 import { callsOf, rulesOf } from './rules.ts';
 import type { Challenge, Parts } from './schema.ts';
@@ -17,6 +17,22 @@ function tableType({ columns, partitionKey, sortKey }: TableDefinition, incremen
   return `lab.Table<{ ${row.join('; ')} }, ${key.join(' | ') || 'never'}${incremented}>`;
 }
 
+function databaseType(id: string, parts: Parts): string {
+  const tables = Object.entries(tablesSchema.safeParse(parts[id]?.tables).data ?? {});
+  const all = (incremented: string): string =>
+    `{\n${tables.map(([name, table]) => `    ${name}: ${tableType(table, incremented)};\n`).join('')}  }`;
+  return `lab.Database<${all('')}, ${all(', void')}>`;
+}
+
+/** The type of a component in a handler's context. */
+const clientTypes: Record<KindWithClient, (id: string, parts: Parts) => string> = {
+  database: databaseType,
+  cache: () => 'lab.Cache',
+  queue: () => 'lab.Queue',
+  'object-store': () => 'lab.ObjectStore',
+  external: (id) => `api.ThirdParties['${codeName(id)}']`,
+};
+
 /** The source of `design.ts`. The design may be unfinished. */
 export function handlerTypes(challenge: Challenge, parts: Parts): string {
   const kindOf = (id: string): string | undefined => rulesOf(challenge, id)?.kind;
@@ -28,21 +44,12 @@ export function handlerTypes(challenge: Challenge, parts: Parts): string {
           !seen.includes(String(to)) && (!operation || !Array.isArray(only) || only.includes(operation)),
       )
       .map(({ to }) => String(to))
-      .flatMap((to) =>
-        isProxy(kindOf(to)) || ['cdn', 'dns'].includes(kindOf(to) ?? '')
-          ? destinationsOf(to, operation, [...seen, to])
-          : to,
-      );
+      .flatMap((to) => (isPassedThrough(kindOf(to)) ? destinationsOf(to, operation, [...seen, to]) : to));
   const clientOf = (id: string): string | undefined => {
-    if (kindOf(id) === 'external') return `api.ThirdParties['${codeName(id)}']`;
-    if (kindOf(id) !== 'database')
-      return { cache: 'lab.Cache', queue: 'lab.Queue', 'object-store': 'lab.ObjectStore' }[kindOf(id) ?? ''];
-    const tables = Object.entries(tablesSchema.safeParse(parts[id]?.tables).data ?? {});
-    const all = (incremented: string): string =>
-      `{\n${tables.map(([name, table]) => `    ${name}: ${tableType(table, incremented)};\n`).join('')}  }`;
-    return `lab.Database<${all('')}, ${all(', void')}>`;
+    const kind = kindOf(id);
+    return hasClient(kind) ? clientTypes[kind](id, parts) : undefined;
   };
-  const callers = ids.filter((id) => kindOf(id) === 'service' || kindOf(id) === 'queue');
+  const callers = ids.filter((id) => hasRole(kindOf(id), 'compute'));
   const contextName = (id: string): string => `${codeName(`-${id}`)}Context`;
   const contexts = callers.map((id) => {
     const members = [...new Set(destinationsOf(id))].flatMap((to) =>

@@ -2,7 +2,7 @@
 import { isRecord } from '../../domain/is-record.ts';
 import { callSchema, clientCallSchema } from '../model/call.ts';
 import { componentSchemas, type ComponentKind } from '../model/components.ts';
-import { isProxy, kindNames } from '../model/kinds.ts';
+import { hasRole, isProxy, kinds, mayCallByDefault } from '../model/kinds.ts';
 import type { z } from '../../domain/zod.ts';
 import type { Challenge, Choice, ComponentRules, Parts, SettingRules } from './schema.ts';
 
@@ -14,7 +14,7 @@ export const wiringFields = ['to', 'when', 'only'];
 /** Handlers decide when a call is made. Only the routing of operations to services and stores is left to draw. */
 export function wiringOf({ handlers }: Challenge, { kind }: ComponentRules): string[] {
   if (!handlers) return wiringFields;
-  return ['service', 'queue', 'object-store'].includes(kind) ? ['to'] : ['to', 'only'];
+  return hasRole(kind, 'compute') || kind === 'object-store' ? ['to'] : ['to', 'only'];
 }
 
 /** The key in `components` to which a component belongs: its ID or, for a further copy, its ID without the number. */
@@ -27,7 +27,7 @@ export function entryOf({ components }: Challenge, id: string): string | undefin
 export const rulesOf = (challenge: Challenge, id: string): ComponentRules | undefined =>
   challenge.components[entryOf(challenge, id) ?? ''];
 
-export const titleOf = ({ title, kind }: ComponentRules): string => title ?? kindNames[kind];
+export const titleOf = ({ title, kind }: ComponentRules): string => title ?? kinds[kind].name;
 
 export const isRequired = ({ required, kind }: ComponentRules): boolean => required || kind === 'clients';
 
@@ -45,30 +45,10 @@ export function callRulesOf(challenge: Challenge, from: string, to: string): Set
   return merged;
 }
 
-const backEnds: readonly ComponentKind[] = [
-  'service',
-  'cache',
-  'database',
-  'queue',
-  'external',
-  'object-store',
-];
-
-/** What each kind may call unless `mayCall` says otherwise. The kinds that are missing call nothing. */
-const defaultCallees: Partial<Record<ComponentKind, readonly ComponentKind[]>> = {
-  clients: ['dns', 'cdn', 'service'],
-  cdn: ['service', 'object-store'],
-  service: backEnds,
-  queue: backEnds,
-  balancer: ['service'],
-  limiter: ['cdn', ...backEnds],
-  breaker: ['cdn', ...backEnds],
-};
-
 /** The keys of the components that a component may call, directly or through proxies. Proxies are not listed. */
 export function calleesOf({ components }: Challenge, { kind, mayCall }: ComponentRules): string[] {
   return Object.entries(components)
-    .filter(([key, callee]) => mayCall?.includes(key) ?? defaultCallees[kind]?.includes(callee.kind))
+    .filter(([key, callee]) => mayCall?.includes(key) ?? mayCallByDefault(kind, callee.kind))
     .filter(([, callee]) => !isProxy(callee.kind))
     .map(([key]) => key);
 }

@@ -3,7 +3,7 @@ import { isRecord } from '../../domain/is-record.ts';
 import { z } from '../../domain/zod.ts';
 import { componentId } from '../model/call.ts';
 import { changeSchema, faultSchema, objectiveSchema } from '../model/design.ts';
-import { kindNames } from '../model/kinds.ts';
+import { kinds } from '../model/kinds.ts';
 import { operationObjectiveSchema } from '../model/operation.ts';
 import { priceNames } from '../model/prices.ts';
 import type { ComponentKind } from '../model/components.ts';
@@ -35,7 +35,7 @@ const settingRulesSchema = z.strictObject({
 export type SettingRules = z.infer<typeof settingRulesSchema>;
 
 const componentRulesSchema = settingRulesSchema.extend({
-  kind: z.enum(Object.keys(kindNames) as [ComponentKind, ...ComponentKind[]]),
+  kind: z.enum(Object.keys(kinds) as [ComponentKind, ...ComponentKind[]]),
   title: z.string().min(2).max(28).optional(),
   required: z.boolean().default(false).describe('it cannot be removed; clients never can'),
   max: z.int().min(1).max(8).default(1).describe('how many a design may have: `cache`, `cache-2`, …'),

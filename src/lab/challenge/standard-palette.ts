@@ -1,5 +1,5 @@
 /** The components that every challenge with handlers offers. Their IDs are their names in the learner's code. */
-import { isProxy } from '../model/kinds.ts';
+import { hasRole, isProxy } from '../model/kinds.ts';
 import { challengeFileSchema, type Challenge, type ComponentRules } from './schema.ts';
 
 const range = (min: number, max: number): { min: number; max: number } => ({ min, max });
@@ -79,7 +79,7 @@ export function withStandardPalette<File extends Omit<Challenge, 'slug' | 'handl
   const calleesOf = ({ kind }: ComponentRules): string[] | undefined => {
     if (kind === 'clients') return ['dns', 'cdn', 'api', 'objects'];
     const backEnds = ['db', 'cache', 'queue', 'objects', ...externals];
-    return kind === 'service' || kind === 'queue' ? backEnds : undefined;
+    return hasRole(kind, 'compute') ? backEnds : undefined;
   };
   const components = [...own, ...merged].map(([id, rules]) => [
     id,

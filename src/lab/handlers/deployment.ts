@@ -3,6 +3,7 @@ import { isProgrammingError } from '../../domain/programming-error.ts';
 import { print } from '../../kit/print.ts';
 import { encodeFailure } from '../engine/core/failure.ts';
 import type { ComponentState, Instance } from '../engine/core/state.ts';
+import { hasClient } from '../model/kinds.ts';
 import type { HandlerRandom } from './handler-random.ts';
 import { failures, Invocation, type Process, type RunState } from './invocation.ts';
 import type { Exports, RealmHost } from './realm.ts';
@@ -206,28 +207,42 @@ export class Deployment {
   /** Creates the contents of a component, and returns how handlers connect to it. */
   #open(component: ComponentState, thirdParties: Record<string, Record<string, Method>>): Connect {
     const { config, id } = component;
-    if (config.kind === 'database') {
-      const db = (component.contents = new Database(component, config.tables ?? {}));
-      this.stores.set(component, db);
-      return (invocation) => createDatabaseClient(new Session(db, invocation));
+    const { kind } = config;
+    if (!hasClient(kind) || kind === 'external') {
+      this.#stopProcessesOnCrash(component);
+      return (invocation) => thirdPartyClient(component, thirdParties[codeName(id)] ?? {}, invocation);
     }
-    if (config.kind === 'cache') {
-      const cache = (component.contents = new CacheNodes(component, this.#run.journal));
-      return (invocation) => new CacheClient(cache, invocation);
+    switch (kind) {
+      case 'database': {
+        const db = new Database(component, config.tables ?? {});
+        component.contents = db;
+        this.stores.set(component, db);
+        return (invocation) => createDatabaseClient(new Session(db, invocation));
+      }
+      case 'cache': {
+        const cache = new CacheNodes(component, this.#run.journal);
+        component.contents = cache;
+        return (invocation) => new CacheClient(cache, invocation);
+      }
+      case 'object-store': {
+        const objects = new Objects(component, this.#run);
+        this.stores.set(component, objects);
+        return (invocation) => new ObjectClient(objects, invocation);
+      }
+      case 'queue':
+        this.#stopProcessesOnCrash(component);
+        return (invocation) => new QueueClient(component, this.#delayed, invocation);
     }
-    if (config.kind === 'object-store') {
-      const objects = new Objects(component, this.#run);
-      this.stores.set(component, objects);
-      return (invocation) => new ObjectClient(objects, invocation);
-    }
+  }
+
+  #stopProcessesOnCrash(component: ComponentState): void {
+    const { config, id } = component;
     const crashed = (instance: Instance): void => {
       const what = config.kind === 'service' ? `instance ${instance.index + 1} crashes` : 'goes down';
       this.#run.journal.addEvent(id, what, true);
       this.#stopProcesses(instance);
     };
     component.contents = { crashed, merged: mergeMessages };
-    if (config.kind === 'queue') return (invocation) => new QueueClient(component, this.#delayed, invocation);
-    return (invocation) => thirdPartyClient(component, thirdParties[codeName(id)] ?? {}, invocation);
   }
 }
 

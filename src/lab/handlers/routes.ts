@@ -1,9 +1,6 @@
 /** Which connections a task takes. Handlers decide what is called, so a connection only says that it can be. */
 import type { CallState, ComponentState } from '../engine/core/state.ts';
 
-const passesOn = ({ isProxy, config: { kind } }: ComponentState): boolean =>
-  isProxy || kind === 'cdn' || kind === 'dns';
-
 const isTaken = ({ routed }: CallState, operation: number | undefined): boolean =>
   operation === undefined || routed === undefined || routed[operation] === 1;
 
@@ -11,7 +8,7 @@ const isTaken = ({ routed }: CallState, operation: number | undefined): boolean 
 export function destinationsOf(from: ComponentState, operation?: number): ComponentState[] {
   const ends = from.calls
     .filter((call) => isTaken(call, operation))
-    .flatMap(({ to }) => (passesOn(to) ? destinationsOf(to, operation) : [to]));
+    .flatMap(({ to }) => (to.isPassedThrough ? destinationsOf(to, operation) : [to]));
   return [...new Set(ends)];
 }
 
@@ -25,7 +22,7 @@ export function nextHop(
   const leading = from.calls.filter(
     (call) =>
       isTaken(call, operation) &&
-      (call.to === to || (passesOn(call.to) && destinationsOf(call.to, operation).includes(to))),
+      (call.to === to || (call.to.isPassedThrough && destinationsOf(call.to, operation).includes(to))),
   );
   return leading.find((call) => (call.to.config.kind === 'cdn') !== isWrite) ?? leading[0];
 }

@@ -5,7 +5,7 @@ import type { Component } from './components.ts';
 import { findExcess, findOversizedInput } from './design-limits.ts';
 import { designSchema, type Design, type Fault } from './design.ts';
 import { changesTraffic, targetsOf } from './fault-targets.ts';
-import { isProxy, kindNames } from './kinds.ts';
+import { isKind, isProxy } from './kinds.ts';
 import { trafficOf, type Traffic } from './traffic.ts';
 
 const maxListedProblems = 20;
@@ -128,9 +128,7 @@ function findOperationProblems(
   if (name === undefined) return [];
   const source = `\`parts.${clients}.operations.${name}`;
   const isKnown = (entry: string): boolean =>
-    entry.startsWith('kind:')
-      ? Object.hasOwn(kindNames, entry.slice('kind:'.length))
-      : Object.hasOwn(parts, entry);
+    entry.startsWith('kind:') ? isKind(entry.slice('kind:'.length)) : Object.hasOwn(parts, entry);
   const problems = [...needs, ...eventually, ...wants, ...Object.keys(stream.work)]
     .filter((entry) => !isKnown(entry))
     .map((entry) => `${source}\` depends on \`${entry}\`, which is not a component: ${suggestIds(parts)}.`);

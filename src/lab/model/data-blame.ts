@@ -2,6 +2,7 @@
 import type { Design } from './design.ts';
 import type { Blame, Violation, WriteStory } from './findings.ts';
 import { displayName } from './format.ts';
+import { hasRole } from './kinds.ts';
 import { flowsOf, trafficOf, type Flow, type Traffic } from './traffic.ts';
 
 const duties = {
@@ -12,14 +13,14 @@ const duties = {
 
 const requestsOf = ({ name }: Traffic): string => (name === undefined ? 'requests' : `“${name}” requests`);
 
-/** The IDs of the components with any of these names, which are IDs or as in `kind:database`. */
-const idsOf = ({ parts }: Design, ...names: string[]): string[] =>
-  Object.keys(parts).filter((id) => names.includes(id) || names.includes(`kind:${parts[id]?.kind ?? ''}`));
+/** The IDs of the components with this name, which is an ID or as in `kind:database`. */
+const idsOf = ({ parts }: Design, name: string): string[] =>
+  Object.keys(parts).filter((id) => name === id || name === `kind:${parts[id]?.kind ?? ''}`);
 
 /** Takes the blame for a component that the design lacks. */
 function lastCaller(design: Design, stream: Traffic): string {
-  const [path, callers] = [[...flowsOf(design, stream).keys()], idsOf(design, 'kind:service', 'kind:queue')];
-  return path.findLast((id) => callers.includes(id)) ?? (path.at(-1) as string);
+  const path = [...flowsOf(design, stream).keys()];
+  return path.findLast((id) => hasRole(design.parts[id]?.kind, 'compute')) ?? (path.at(-1) as string);
 }
 
 /** The first component in one of a stream's lists that its requests reach too late, or never. */
@@ -43,7 +44,7 @@ export function blameMissingCall(
 
 /** The store that a stream's writes never reach, or from which its reads cannot get their value. */
 export function blameMissingStore(design: Design, stream: Traffic): Blame {
-  const stores = idsOf(design, 'kind:database', 'kind:object-store');
+  const stores = Object.keys(design.parts).filter((id) => hasRole(design.parts[id]?.kind, 'store'));
   const flowsTo = (id: string, one: Traffic): Flow[] =>
     (flowsOf(design, one).get(id) ?? []).filter(({ isWrite }) => isWrite === one.writes > 0);
   const writers = trafficOf(design).filter(({ dataset, writes }) => dataset === stream.dataset && writes > 0);

@@ -1,6 +1,6 @@
 import { z } from '../../domain/zod.ts';
 import { componentId } from './call.ts';
-import { kindNames } from './kinds.ts';
+import { kinds } from './kinds.ts';
 import type { ComponentKind } from './components.ts';
 import { zoneNames } from './setting-values.ts';
 
@@ -25,7 +25,7 @@ const keysOf = <K extends string>(record: Record<K, unknown>) => Object.keys(rec
  */
 export const faultSchema = z.strictObject({
   part: componentId.optional(),
-  kind: z.enum(keysOf<ComponentKind>(kindNames)).optional().describe('every component of this kind'),
+  kind: z.enum(keysOf<ComponentKind>(kinds)).optional().describe('every component of this kind'),
   zone: z
     .enum([...zoneNames, 'primary'])
     .optional()

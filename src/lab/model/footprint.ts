@@ -1,4 +1,5 @@
 import type { Design } from './design.ts';
+import { hasRole } from './kinds.ts';
 import { defaultEntryKb } from './machines.ts';
 import type { ComponentResult } from './result.ts';
 import { countCalls, flowsOf, trafficOf } from './traffic.ts';
@@ -22,7 +23,7 @@ export function footprintOf(
       const written = countCalls(carried, ({ isWrite }) => isWrite) * stream.perSecond * load;
       return carried.length > 0 ? [{ ...stream, kb, written }] : [];
     });
-    if (component.kind === 'database' || component.kind === 'object-store') {
+    if (hasRole(component.kind, 'store')) {
       const existing = Math.max(0, ...payloads.map(({ keys, kb }) => keys * kb));
       const retained = payloads.reduce(
         (sum, { written, kb, retentionDays }) => sum + written * kb * retentionDays * secondsPerDay,

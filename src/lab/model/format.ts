@@ -1,6 +1,6 @@
 import { plural } from '../../domain/text.ts';
 import type { Design } from './design.ts';
-import { kindNames } from './kinds.ts';
+import { kinds } from './kinds.ts';
 
 /** A run is accurate to two significant digits: `230 ms`, `1.2 s`. */
 export function formatDuration(ms: number, digits = 2): string {
@@ -29,5 +29,5 @@ export const formatCount = (count: number, one: string): string => plural(Number
 /** A component's title, or else the default name of its kind. */
 export const displayName = ({ parts }: Pick<Design, 'parts'>, id: string): string => {
   const component = parts[id];
-  return component ? (component.title ?? kindNames[component.kind]) : id;
+  return component ? (component.title ?? kinds[component.kind].name) : id;
 };

@@ -1,4 +1,4 @@
-import { hasCores, isProxy } from '../../model/kinds.ts';
+import { appliesWrites, hasCores, isPassedThrough, isProxy } from '../../model/kinds.ts';
 import type { Component } from '../../model/components.ts';
 import type { Traffic } from '../../model/traffic.ts';
 import { Table } from '../data/versions.ts';
@@ -32,11 +32,12 @@ export function createComponent(
     isClient: kind === 'clients',
     isQueue: kind === 'queue',
     isProxy: isProxy(kind),
+    isPassedThrough: isPassedThrough(kind),
     isCache: kind === 'cache' || kind === 'cdn' || hasLocalCache,
     cachesResponses: kind === 'cdn' || hasLocalCache || (kind === 'cache' && config.calls.length > 0),
     hasLocalCache,
     writesThrough: kind === 'cache' && config.onWrite === 'write-through',
-    isStore: kind === 'database' || kind === 'object-store' || kind === 'external',
+    isStore: appliesWrites(kind),
     versions: Array.from({ length: copies }, () => new Table()),
     staleFills: new Table(),
     grants: new Int32Array(streams.length * 2),

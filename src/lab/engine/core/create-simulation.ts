@@ -2,7 +2,7 @@ import type { Random } from '../../../kit/random.ts';
 import type { Call } from '../../model/call.ts';
 import type { Component } from '../../model/components.ts';
 import type { Design } from '../../model/design.ts';
-import { machineCount } from '../../model/kinds.ts';
+import { hasRole, isProxy, machineCount } from '../../model/kinds.ts';
 import type { LearnerCode } from '../../model/learner-code.ts';
 import { bandwidthMbps } from '../../model/machines.ts';
 import { isRouted, keyCount } from '../../model/traffic.ts';
@@ -109,12 +109,13 @@ function capacityOf(
   return { count, cores, slots, maxBacklog };
 }
 
-/** The callers that cannot tell which instances are alive: those outside, and limiters and breakers behind them. */
+/** The callers that cannot tell which instances are alive: those outside, and the proxies before a balancer. */
 function withoutHealthChecks({ parts }: Design): Set<string> {
   const kindOf = (id: string): string => parts[id]?.kind ?? '';
-  const ids = new Set(Object.keys(parts).filter((id) => ['clients', 'dns', 'cdn'].includes(kindOf(id))));
+  const ids = new Set(Object.keys(parts).filter((id) => hasRole(kindOf(id), 'client', 'edge')));
   for (const id of ids) {
-    for (const { to } of parts[id]?.calls ?? []) if (['limiter', 'breaker'].includes(kindOf(to))) ids.add(to);
+    for (const { to } of parts[id]?.calls ?? [])
+      if (isProxy(kindOf(to)) && kindOf(to) !== 'balancer') ids.add(to);
   }
   return ids;
 }
@@ -176,8 +177,7 @@ function createCall(
     policy: balancerPolicies.indexOf(from.config.kind === 'balancer' ? from.config.policy : 'round-robin'),
     learnerBalancer: undefined,
     checksHealth,
-    isEgress:
-      (from.isClient || from.config.kind === 'dns') && to.config.kind !== 'dns' && to.config.kind !== 'cdn',
+    isEgress: (from.isClient || from.config.kind === 'dns') && !hasRole(to.config.kind, 'edge'),
     isCacheAside: to.config.kind === 'cache' && (fetchesMisses || to.config.calls.length === 0),
     fillsCache: call.times <= 1 && fetchesMisses,
     hitGrants: new Int32Array(operations.length),

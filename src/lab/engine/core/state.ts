@@ -122,6 +122,7 @@ export interface ComponentState {
   isQueue: boolean;
   /** Forwards requests without using a core. */
   isProxy: boolean;
+  isPassedThrough: boolean;
   /** May respond without a downstream call: from its `store` or, if it has none, with probability `hitRatio`. */
   isCache: boolean;
   hitRatio: number;

@@ -1,3 +1,4 @@
+import { hasRole } from '../../model/kinds.ts';
 import { isRouted } from '../../model/traffic.ts';
 import { always, onMiss } from '../components/call-state.ts';
 import { lacksPayload, read, sameKey, write } from '../core/request.ts';
@@ -54,7 +55,7 @@ function grantsOf(
     .filter(({ name }) => name === id || name === `kind:${kind}`)
     .reduce((all, { bit }) => all | bit, 0);
   if (!isStore) return [named, named];
-  const isDurable = kind !== 'external';
+  const isDurable = hasRole(kind, 'store');
   const forWrite = named | (traffic.writes > 0 && (isDurable || traffic.name === undefined) ? stored : 0);
   // Reading from a store does not do the work that a write needs there.
   if (traffic.writes === 1) return [named & obligations.wanted, forWrite];

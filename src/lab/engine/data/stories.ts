@@ -1,6 +1,7 @@
 import type { Design } from '../../model/design.ts';
 import type { WriteStory } from '../../model/findings.ts';
 import { displayName, formatDuration } from '../../model/format.ts';
+import { hasRole } from '../../model/kinds.ts';
 import type { FailureCause } from '../../model/result.ts';
 import { causeOf, componentIndexOf } from '../core/failure.ts';
 import type { OperationState } from '../workload/operation-state.ts';
@@ -117,7 +118,7 @@ export function tellStaleRead(
   const cached = `${kind === 'service' ? `The in-process cache of ${title}` : title} still has the old value cached`;
   const found = isReplica
     ? `A replica of ${title} has not applied the write`
-    : kind === 'database' || kind === 'object-store'
+    : hasRole(kind, 'store')
       ? `${title} does not have the write`
       : origin < 0
         ? cached

@@ -1,4 +1,4 @@
-import { machineCount } from '../../model/kinds.ts';
+import { isPassedThrough, machineCount } from '../../model/kinds.ts';
 import type { Rng } from '../random/rng.ts';
 import { nextInRotation } from '../core/routing.ts';
 import { connect, reconnecting } from '../core/request.ts';
@@ -11,15 +11,6 @@ const maxRecords = 200_000;
 
 /** The range of the exponential backoff after a rejected connection. */
 const [initialBackoffMs, maxBackoffMs] = [1_000, 32_000];
-
-/** The kinds that a connection passes through on its way to the service that holds it. */
-const intermediaries: readonly ComponentState['config']['kind'][] = [
-  'balancer',
-  'limiter',
-  'breaker',
-  'dns',
-  'cdn',
-];
 
 /** Long-lived connections, idle or not, between clients and the first service that they reach. */
 export class PersistentConnections {
@@ -138,6 +129,6 @@ export class PersistentConnections {
 /** The service that holds the connections of clients, if there is one. */
 export function firstService(clients: ComponentState): ComponentState | undefined {
   let current: ComponentState | undefined = clients.calls[0]?.to;
-  while (current && intermediaries.includes(current.config.kind)) current = current.calls[0]?.to;
+  while (current && isPassedThrough(current.config.kind)) current = current.calls[0]?.to;
   return current?.config.kind === 'service' ? current : undefined;
 }

@@ -1,10 +1,11 @@
 /** The faults that a search injects. The brief lists them from here, so it cannot disagree with the judge. */
 import type { ComponentOf } from '../../model/components.ts';
+import type { KindWithClient } from '../../model/kinds.ts';
 import type { FaultKind } from '../workload.ts';
 
 /** What decides which faults a call can meet. */
 export interface CallFacts {
-  callee: ComponentOf<'database' | 'cache' | 'queue' | 'object-store' | 'external'>;
+  callee: ComponentOf<KindWithClient>;
   isWrite: boolean;
   /** Whether its connection has retries. */
   isRetried: boolean;

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { kindNames } from '../../model/kinds.ts';
+import { kinds } from '../../model/kinds.ts';
 import { Icon } from './controls.tsx';
 import type { PaletteItem } from './restriction.ts';
 import { actionIcons, kindIcons } from './icons.ts';
@@ -23,7 +23,7 @@ interface PaletteProps {
   onDrop: (item: Item, at: ClientPoint) => void;
 }
 
-const nameOf = (item: Item): string => (item === 'note' ? 'Note' : (item.title ?? kindNames[item.kind]));
+const nameOf = (item: Item): string => (item === 'note' ? 'Note' : (item.title ?? kinds[item.kind].name));
 const iconOf = (item: Item): string => (item === 'note' ? actionIcons.note : kindIcons[item.kind]);
 const isUsedUp = (item: Item): boolean => item !== 'note' && item.isUsedUp === true;
 

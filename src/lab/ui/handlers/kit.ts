@@ -2,11 +2,12 @@
 import { rulesOf } from '../../challenge/rules.ts';
 import type { Challenge } from '../../challenge/schema.ts';
 import { codeName } from '../../handlers/values.ts';
+import { hasClient } from '../../model/kinds.ts';
 import type { CodeSupport } from '../editor/editing.ts';
 import { followLine, markOf } from './code-lines.ts';
 import { CodePane } from './code-pane.tsx';
 import * as findings from './findings.tsx';
-import { backEnds, plainWiring } from './plain-wiring.ts';
+import { plainWiring } from './plain-wiring.ts';
 import * as running from './run-handlers.ts';
 import { stageList } from './stages.tsx';
 import { StoryPanel } from './story/story-panel.tsx';
@@ -21,7 +22,7 @@ const supportFor = (challenge: Challenge): CodeSupport => ({
   namesOf(id, part) {
     const tables = Object.entries((part.kind === 'database' && part.tables) || {});
     const names = tables.map(([name, table]) => `${codeName(id)}.${name} (${table.partitionKey.join(', ')})`);
-    return names.length === 0 && backEnds.includes(part.kind) ? [codeName(id)] : names;
+    return names.length === 0 && hasClient(part.kind) ? [codeName(id)] : names;
   },
 });
 

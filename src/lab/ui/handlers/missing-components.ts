@@ -2,9 +2,9 @@
 import { entryOf, rulesOf, titleOf } from '../../challenge/rules.ts';
 import type { Challenge, Parts } from '../../challenge/schema.ts';
 import { codeName } from '../../handlers/values.ts';
-import { callsOf, isIntermediary } from '../editor/sheet/edit.ts';
+import { hasClient, hasRole, isPassedThrough } from '../../model/kinds.ts';
+import { callsOf } from '../editor/sheet/edit.ts';
 import { behindIntermediaries } from '../editor/sheet/wiring.ts';
-import { backEnds } from './plain-wiring.ts';
 
 const unknownName = /^(?:Cannot find name|No value exists in scope for the shorthand property) '(\w+)'/;
 /** `handlerTypes` names the type of a handler's second parameter after the component that runs the handler. */
@@ -29,9 +29,9 @@ export function explainMissingComponent(
   const title = titleIn(challenge, parts, id);
   if (rules.kind === 'cdn')
     return `Handlers do not call ${title}. To let it cache a response, call \`cacheFor\` from the handler’s second parameter.`;
-  if (isIntermediary(rules.kind) || rules.kind === 'dns')
+  if (isPassedThrough(rules.kind))
     return `Handlers do not call ${title}: it works by its place in the diagram.`;
-  if (!backEnds.includes(rules.kind)) return undefined;
+  if (!hasClient(rules.kind)) return undefined;
   if (context === 'NotConnectedToAService') return noService;
 
   const runners = Object.keys(parts).filter((each) => runsHandlers(challenge, each));
@@ -63,8 +63,7 @@ function titleIn(challenge: Challenge, parts: Parts, id: string): string {
 }
 
 function runsHandlers(challenge: Challenge, id: string): boolean {
-  const kind = rulesOf(challenge, id)?.kind;
-  return kind === 'service' || kind === 'queue';
+  return hasRole(rulesOf(challenge, id)?.kind, 'compute');
 }
 
 function calls(parts: Parts, from: string, callee: string): boolean {

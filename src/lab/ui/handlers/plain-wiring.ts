@@ -1,12 +1,10 @@
 /** Wiring where handlers decide what is called: a connection only says that a call can be made. */
 import { rulesOf } from '../../challenge/rules.ts';
 import type { Challenge } from '../../challenge/schema.ts';
-import { isProxy } from '../../model/kinds.ts';
+import { hasClient, isProxy } from '../../model/kinds.ts';
 import type { CodeSupport } from '../editor/editing.ts';
 import { callsOf, isIntermediary, mapValues, operationsOf, withCalls } from '../editor/sheet/edit.ts';
 import * as usual from '../editor/sheet/wiring.ts';
-
-export const backEnds: readonly unknown[] = ['database', 'cache', 'queue', 'object-store', 'external'];
 
 /** Removing an intermediary can leave two calls between the same components. */
 const tidy: CodeSupport['tidy'] = (parts) =>
@@ -45,7 +43,7 @@ export function plainWiring(
     if (kind === 'service') {
       // The first service joins up whatever was added before it.
       return ids
-        .filter((each) => backEnds.includes(kindOf(each)))
+        .filter((each) => hasClient(kindOf(each)))
         .reduce((next, each) => connect(next, id, each), connect(parts, front ?? clients, id));
     }
     if (front && isProxy(kind)) return connect(parts, front, id);
@@ -53,7 +51,7 @@ export function plainWiring(
       if (kindOf(anchor) === 'object-store') return connect(connect(parts, id, anchor), clients, id);
       return entry ? usual.insert(parts, id, clients, entry) : connect(parts, clients, id);
     }
-    if (!backEnds.includes(kind))
+    if (!hasClient(kind))
       return usual.attach(parts, id, kind === 'balancer' || anchor === '' ? service : anchor);
     const caller = kindOf(anchor) === 'queue' ? anchor : service;
     return caller ? connect(parts, caller, id) : parts;

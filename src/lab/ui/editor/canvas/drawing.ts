@@ -3,7 +3,7 @@ import type { Measurement } from '../../../engine/figure-api.ts';
 import { callSchema, type Call } from '../../../model/call.ts';
 import type { Component, ComponentKind } from '../../../model/components.ts';
 import type { Design } from '../../../model/design.ts';
-import { hasCores, kindNames, machineCount } from '../../../model/kinds.ts';
+import { hasCores, kinds, machineCount } from '../../../model/kinds.ts';
 import { flowsOf, trafficOf } from '../../../model/traffic.ts';
 import { formatRate, titleOf } from '../../results/labels.ts';
 import { blameLabel } from '../../results/verdict.ts';
@@ -236,7 +236,7 @@ export function annotate(
       isDown: running === 0,
       isBottleneck,
       canConnect: kind !== 'cache' && isEditable,
-      description: [title, ...placed.names, ...facts, !title.startsWith(kindNames[kind]) && kindNames[kind]]
+      description: [title, ...placed.names, ...facts, !title.startsWith(kinds[kind].name) && kinds[kind].name]
         .filter(Boolean)
         .join(', '),
     };

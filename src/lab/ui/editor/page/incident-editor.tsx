@@ -1,6 +1,6 @@
 import { Button, Controls } from '../../../../figures/parts/button.tsx';
 import type { Fault } from '../../../model/design.ts';
-import { kindNames } from '../../../model/kinds.ts';
+import { kinds } from '../../../model/kinds.ts';
 import { choice, Field, NameField } from '../../field.tsx';
 import { titleOf } from '../../results/labels.ts';
 import { faultSettings } from '../../settings.ts';
@@ -119,7 +119,7 @@ function FaultFields({ editing: { sheet, design }, fault, written, onChange }: F
     [{}, 'all traffic'],
     ...components.map(([part]) => [{ part }, titleOf(design, part)] as const),
     ...[...new Set(components.map(([, { kind }]) => kind))].map(
-      (kind) => [{ kind }, `every ${kindNames[kind]}`] as const,
+      (kind) => [{ kind }, `every ${kinds[kind].name}`] as const,
     ),
     ...zoneNames.map((zone) => [{ zone }, `zone ${zone}`] as const),
     [{ zone: 'primary' }, 'the primary’s zone'],

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { Button } from '../../../../figures/parts/button.tsx';
 import type { ComponentOf } from '../../../model/components.ts';
-import { kindNames } from '../../../model/kinds.ts';
+import { kinds } from '../../../model/kinds.ts';
 import type { Operation } from '../../../model/operation.ts';
 import { Field, NameField } from '../../field.tsx';
 import { formatRate, titleOf } from '../../results/labels.ts';
@@ -120,7 +120,7 @@ function OperationFields({ editing, id, name, operation, canEdit }: OperationFie
   const servers = Object.entries(design.parts).filter(([, { kind }]) => kind !== 'clients');
   const dependencies = [
     ...servers.map(([other]) => [other, titleOf(design, other)] as const),
-    ...new Map(servers.map(([, { kind }]) => [`kind:${kind}`, `any ${kindNames[kind]}`])),
+    ...new Map(servers.map(([, { kind }]) => [`kind:${kind}`, `any ${kinds[kind].name}`])),
   ];
   return (
     <>

@@ -1,6 +1,6 @@
 import { readParts } from '../../../challenge/admit.ts';
 import type { ComponentKind } from '../../../model/components.ts';
-import { kindNames } from '../../../model/kinds.ts';
+import { isKind } from '../../../model/kinds.ts';
 import { clearance } from '../canvas/placement.ts';
 import {
   callsOf,
@@ -38,7 +38,7 @@ export function pasteInto(sheet: Sheet, text: string): { sheet: Sheet; ids: stri
   let { parts, notes } = sheet;
   for (const [id, settings] of Object.entries(copied)) {
     const { kind, title } = settings as { kind: ComponentKind; title?: unknown };
-    if (!Object.hasOwn(kindNames, String(settings.kind))) return undefined;
+    if (!isKind(settings.kind)) return undefined;
     // A taken name loses its number, and leaves room for the next one.
     const isTaken = Object.values(parts).some((other) => other.title === title);
     const created = createComponent(parts, {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ComponentKind } from '../../../model/components.ts';
-import { kindNames } from '../../../model/kinds.ts';
+import { kinds } from '../../../model/kinds.ts';
 import {
   callsOf,
   createComponent,
@@ -17,7 +17,7 @@ import { firstProblem, inspectSheet, problemOf } from './inspect.ts';
 import { emptySheet, parseSheet, sheetKnobs, serialiseSheet } from './sheet.ts';
 import { attach, connect, insert } from './wiring.ts';
 
-const kinds = Object.keys(kindNames) as ComponentKind[];
+const allKinds = Object.keys(kinds) as ComponentKind[];
 const sheetOf = (parts: Parts) => ({ title: 'Test', parts });
 const create = (parts: Parts, kind: ComponentKind): Parts => createComponent(parts, { kind }).parts;
 function add(parts: Parts, kind: ComponentKind, anchor?: string): Parts {
@@ -83,7 +83,7 @@ describe('wiring', () => {
       (parts, kind) => add(parts, kind),
       withStore,
     );
-    for (const kind of kinds) {
+    for (const kind of allKinds) {
       const { id, parts } = createComponent(typical, { kind });
       // A miss must directly follow the cache, so nothing fits in front of one.
       const places = Object.keys(typical).filter((other) => other !== 'cache');
@@ -99,7 +99,7 @@ describe('wiring', () => {
   });
 
   it('can remove any component but the clients from any design that was built by adding', () => {
-    const steps = fc.array(fc.tuple(fc.constantFrom(...kinds), fc.nat()), { maxLength: 8 });
+    const steps = fc.array(fc.tuple(fc.constantFrom(...allKinds), fc.nat()), { maxLength: 8 });
     const property = fc.property(steps, (additions) => {
       const built = additions.reduce((parts, [kind, place]) => {
         const ids = Object.keys(parts);

@@ -1,5 +1,5 @@
 import type { ComponentKind } from '../../../model/components.ts';
-import { isProxy, kindNames } from '../../../model/kinds.ts';
+import { isProxy, kinds } from '../../../model/kinds.ts';
 import type { PaletteItem } from '../restriction.ts';
 import type { Sheet } from './sheet-link.ts';
 
@@ -54,8 +54,8 @@ export function unusedName(taken: object, wanted: string): string {
 export function createComponent(parts: Parts, item: PaletteItem): { id: string; parts: Parts } {
   const wanted = item.id ?? item.kind;
   const id = unusedName(parts, wanted);
-  const titles = Object.values(parts).map(({ title, kind }) => title ?? kindNames[kind as ComponentKind]);
-  const name = item.title ?? kindNames[item.kind];
+  const titles = Object.values(parts).map(({ title, kind }) => title ?? kinds[kind as ComponentKind].name);
+  const name = item.title ?? kinds[item.kind].name;
   let title = item.title;
   for (let count = 2; titles.includes(title ?? name); count += 1) title = `${name} ${String(count)}`;
   return { id, parts: { ...parts, [id]: patched({ kind: item.kind, ...item.settings }, { title }) } };

@@ -1,7 +1,7 @@
 import { resolveDesign } from '../../../engine/figure-api.ts';
 import type { Design } from '../../../model/design.ts';
 import type { ComponentKind } from '../../../model/components.ts';
-import { isProxy, kindNames } from '../../../model/kinds.ts';
+import { isProxy, kinds } from '../../../model/kinds.ts';
 import { callSettings, settingsOf } from '../../settings.ts';
 import type { Sheet } from './sheet-link.ts';
 
@@ -56,7 +56,7 @@ export function firstProblem(sheet: Sheet): string | undefined {
 export function problemOf(sheet: Sheet): string | undefined {
   const kindOf = (id: string) => sheet.parts[id]?.kind as ComponentKind;
   const nameOf = (id: string): string =>
-    (sheet.parts[id]?.title as string | undefined) ?? kindNames[kindOf(id)];
+    (sheet.parts[id]?.title as string | undefined) ?? kinds[kindOf(id)].name;
   return firstProblem(sheet)
     ?.replace(/^parts has /, 'the design would have ')
     .replace(

@@ -1,4 +1,4 @@
-import { isProxy } from '../../../model/kinds.ts';
+import { hasRole, isKind, isProxy, kinds } from '../../../model/kinds.ts';
 import {
   callsOf,
   isIntermediary,
@@ -11,10 +11,9 @@ import {
 
 /* How a new component or connection is wired, so that the usual pattern needs no further edit. */
 
-const isStore = (kind: unknown): boolean => kind === 'database' || kind === 'object-store';
+const isStore = (kind: unknown): boolean => hasRole(kind, 'store');
 /** Whether a kind usually calls nothing. */
-const isLeaf = (kind: unknown): boolean =>
-  isStore(kind) || kind === 'cache' || kind === 'external' || kind === 'dns';
+const isLeaf = (kind: unknown): boolean => isKind(kind) && kinds[kind].callees.length === 0;
 
 const firstOfKind = (parts: Parts, kind: string): string | undefined =>
   Object.keys(parts).find((id) => parts[id]?.kind === kind);
@@ -97,8 +96,7 @@ export function insert(parts: Parts, id: string, from: string, to: string): Part
   const kind = parts[id]?.kind;
   const calls = callsOf(parts[from]);
   if (kind === 'cache') {
-    if (parts[from]?.kind === 'service' || parts[from]?.kind === 'queue')
-      return withCalls(parts, from, cacheAside(calls, id, to));
+    if (hasRole(parts[from]?.kind, 'compute')) return withCalls(parts, from, cacheAside(calls, id, to));
     return attach(parts, id, to);
   }
   if (kind === 'clients' || isLeaf(kind))
