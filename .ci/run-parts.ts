@@ -36,7 +36,8 @@ export async function runParts(parts: readonly Part[]): Promise<boolean> {
     return { ...part, ...(await runLogged(part)) };
   };
   // Tests have time limits and use every core, so only one part at a time has the normal priority.
-  const [foreground, background] = [createLimiter(1), createLimiter(1)];
+  const foreground = createLimiter(1);
+  const background = createLimiter(1);
   const all = await Promise.all(
     parts.map((part) => (part.isBackground ? background : foreground)(() => run(part))),
   );

@@ -36,7 +36,8 @@ export default async function benchGrade(count = 1_000): Promise<Row[]> {
   const dir = await mkdtemp(join(root, '.cache', 'bench-'));
   const all = generateSubmissions(kata, count);
   const sample = all.filter(({ kind }) => kind !== 'loop').slice(0, Math.min(maxCompared, count / 2));
-  const [sampleDir, classDir] = [join(dir, 'some'), join(dir, 'all')];
+  const sampleDir = join(dir, 'some');
+  const classDir = join(dir, 'all');
   try {
     await writeClass(sampleDir, sample);
     await writeClass(classDir, all);
@@ -78,9 +79,11 @@ export default async function benchGrade(count = 1_000): Promise<Row[]> {
 const cpuColumn = 'CPU s each';
 
 async function measure(submissions: number, work: () => Promise<unknown>) {
-  const [start, before = NaN] = [performance.now(), await cpuSeconds()];
+  const start = performance.now();
+  const before = (await cpuSeconds()) ?? NaN;
   await work();
-  const [seconds, after = NaN] = [(performance.now() - start) / 1_000, await cpuSeconds()];
+  const seconds = (performance.now() - start) / 1_000;
+  const after = (await cpuSeconds()) ?? NaN;
   return {
     submissions,
     'per second': Number((submissions / seconds).toFixed(2)),

@@ -16,7 +16,8 @@ const rounds = 7;
 async function timeLab({ run, files }: { run: RunConfig; files: Files }): Promise<Row> {
   const worker = run.own ? undefined : new Worker('/lab-worker.js');
   const times: number[] = [];
-  let [frames, sent] = [0, 0];
+  let frames = 0;
+  let sent = 0;
   const countFrame = (): void => {
     frames += 1;
     if (times.length < rounds) requestAnimationFrame(countFrame);

@@ -37,7 +37,8 @@ test('an SQL cell downloads PostgreSQL on the first Run, and checks its goal', a
 
 test('runs are independent unless changes are kept, and Reset keeps the text @slow', async ({ page }) => {
   await page.goto(lesson);
-  const [first, cell] = [page.locator('[data-sql]').first(), page.locator('[data-sql]').last()];
+  const first = page.locator('[data-sql]').first();
+  const cell = page.locator('[data-sql]').last();
   await button(first, 'Run').click();
   const output = await run(cell, 'BEGIN; DELETE FROM orders');
   await expect(state(first)).toContainText('Ran 4 statements');

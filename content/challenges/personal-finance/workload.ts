@@ -70,7 +70,8 @@ function sums(lists: number[][]): number[] {
 }
 
 function describe(allowed: number[]): string {
-  const [least, most] = [allowed.reduce((a, b) => Math.min(a, b)), allowed.reduce((a, b) => Math.max(a, b))];
+  const least = allowed.reduce((a, b) => Math.min(a, b));
+  const most = allowed.reduce((a, b) => Math.max(a, b));
   return least === most
     ? euros(most)
     : `${euros(most)}, or as little as ${euros(least)} while changes are in progress`;
@@ -104,7 +105,8 @@ function diagnose(
       isMovedTwice ? taps : [taps[0], next],
     ];
   }
-  const [twice, missing] = [offBy(1, suspects), offBy(-1, suspects)];
+  const twice = offBy(1, suspects);
+  const missing = offBy(-1, suspects);
   if (twice) {
     const [first = [], posted] = twice.entries.map(({ requests }) => requests);
     const cause = `It seems that ${name(twice)} is counted twice${posted ? ': as pending and as posted' : ''}.`;
@@ -156,7 +158,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
 
   function buy(account: Account, month: string, day: number, pending: boolean): void {
     const date = `${month}-${String(day).padStart(2, '0')}`;
-    const [cents, category] = [random.int(200, 20_000), random.pick(categories)];
+    const cents = random.int(200, 20_000);
+    const category = random.pick(categories);
     // Two coffees on one day differ only in their IDs.
     for (let count = !isSearch && random.chance(0.05) ? 2 : 1; count > 0; count -= 1) {
       const entry = state({ id: newId('t'), date, cents, category, pending, replaces: null });
@@ -275,7 +278,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     const outlooks = purchases.map((purchase) => outlook(purchase, sentAt));
     const allowedIn = (category: string): number[] =>
       sums(outlooks.filter(({ possible }) => possible.includes(category)).map(({ amounts }) => amounts));
-    const [total, allowedTotal] = [add(Object.values(output)), sums(outlooks.map(({ amounts }) => amounts))];
+    const total = add(Object.values(output));
+    const allowedTotal = sums(outlooks.map(({ amounts }) => amounts));
     const wrong = [...new Set([...categories, ...Object.keys(output)])].find(
       (each) => !allowedIn(each).includes(output[each] ?? 0),
     );
@@ -496,7 +500,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
             return 1;
           },
           run(input, cause) {
-            const [account, statement] = [accounts.get(input?.account), statements.get(input)];
+            const account = accounts.get(input?.account);
+            const statement = statements.get(input);
             if (account && statement) deliver(account, statement, cause);
             return statement ?? { version: 0, from, transactions: [] };
           },

@@ -222,7 +222,8 @@ const workload: Workload<Api> = (world) => {
     },
     'Workers get batches of repeated and new sales': {
       async play() {
-        const [counted, twice] = [newSale(named('atlas'), 1), newSale(named('atlas'), 2)];
+        const counted = newSale(named('atlas'), 1);
+        const twice = newSale(named('atlas'), 2);
         await counted();
         await world.sleep(maxAgeMs);
         await world.withBusyWorkers(500, async () => {

@@ -32,8 +32,9 @@ interface Fan {
 const seatNumbers = Array.from({ length: 100 }, (_, index) => index + 1);
 const holdMs = 3_000;
 const price = 50;
-/** The provider's usual latency, as in challenge.yaml, and that of a slow charge. */
-const [chargeMs, slowChargeMs] = [200, 7_000];
+/** The provider's usual latency, as in challenge.yaml. */
+const chargeMs = 200;
+const slowChargeMs = 7_000;
 /** The 1.5 s of the invariants, and the time that it takes to fill a cache. */
 const usualStaleMs = 1_800;
 
@@ -185,7 +186,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   async function readMap(block: Block, isFinal = false): Promise<void> {
     const map = await world.call('seatMap', block.id);
     if (!map.ok) return;
-    const [free, since] = [new Set(map.output), map.sentAt - staleMs];
+    const free = new Set(map.output);
+    const since = map.sentAt - staleMs;
     if (free.size < map.output.length || map.output.some((seat) => seatNumbers[seat - 1] !== seat))
       return world.fail('seat-map', 'A seat map must list numbers from 1 to 100, each at most once.', [map]);
     const has = (fan: Fan): boolean =>
@@ -196,7 +198,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       free.has(each) ? block.fansOf[each]?.some(has) : !block.fansOf[each]?.some(mightHave),
     );
     if (seat === undefined) return;
-    const [name, isFree] = [nameOf(block, seat), free.has(seat)];
+    const name = nameOf(block, seat);
+    const isFree = free.has(seat);
     const suspects = (block.fansOf[seat] ?? []).filter((fan) => !isFree || has(fan));
     const unfinished = suspects.filter((fan) => isFinal && fan.hasCheckedOut && !fan.booked);
     if (unfinished.length > 0) {
@@ -216,7 +219,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   }
 
   function checkPayment(fan: Fan): void {
-    const [paid, due] = [paymentsOf(fan), price * fan.input.seats.length];
+    const paid = paymentsOf(fan);
+    const due = price * fan.input.seats.length;
     const fail = (message: string, earlier: Exchange[] = []): void =>
       world.fail('paid-once', message, [...earlier, ...fan.requests.slice(earlier.length - 3)]);
     const other = rivalsOf(fan).find(({ rival }) => paymentsOf(rival).length > 0);
@@ -439,7 +443,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
           await readMap(blocks[key % blocks.length] as Block);
       },
       async hold() {
-        const [first, length] = [random.int(1, 97), random.int(1, 4)];
+        const first = random.int(1, 97);
+        const length = random.int(1, 4);
         const seats = seatNumbers.slice(first - 1, first - 1 + length);
         const fan = newFan(random.pick(random.chance(0.9) ? stadium : clubs), seats);
         const overlap = seats.map((seat) => (first > 1 && length > 1 ? seat - 1 : seat));
@@ -457,7 +462,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
           },
           run({ card, euros, idempotencyKey: key }) {
             if (key !== undefined && results.has(key)) return results.get(key) ?? null;
-            const [fan, charge] = [payers.get(card), { euros, isRefunded: false }];
+            const fan = payers.get(card);
+            const charge = { euros, isRefunded: false };
             const id = fan && !fan.isDeclined ? newId('charge') : null;
             if (fan && id) fan.charges.push(charge);
             if (id) charges.set(id, charge);

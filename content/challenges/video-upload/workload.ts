@@ -246,7 +246,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     'Two uploads finish together': {
       async play() {
         await list('maths');
-        const [first, second] = [await prepare(), await prepare()];
+        const first = await prepare();
+        const second = await prepare();
         await world.race(() => Promise.all([first(), world.sleep(300).then(second)]));
       },
     },

@@ -150,10 +150,8 @@ function trafficOf({ components, handlers }: Challenge, clients: ComponentOf<'cl
 }
 
 function componentFacts(challenge: Challenge, key: string, rules: ComponentRules): FactItem {
-  const [schemas, callSchemas] = [
-    settingSchemas(rules.kind, 'component'),
-    settingSchemas(rules.kind, 'call'),
-  ];
+  const schemas = settingSchemas(rules.kind, 'component');
+  const callSchemas = settingSchemas(rules.kind, 'call');
   const fixed = Object.entries(rules.settings)
     .filter(([name, value]) => typeof value !== 'object' && !Object.hasOwn(rules.choose, name))
     .filter(([name]) => !challenge.handlers || !['kb', 'spread'].includes(name))

@@ -22,10 +22,8 @@ const simulate = (run: RunConfig) => Promise.resolve(measureRun(run));
 const calling = (...calls: object[]): Parts[string] => ({ calls });
 
 describe('a required component', () => {
-  const [unreached, around] = [
-    'No request reaches',
-    'reach Application without passing through Load balancer',
-  ];
+  const unreached = 'No request reaches';
+  const around = 'reach Application without passing through Load balancer';
 
   it.each<[string, Parts, string]>([
     ['is disconnected', { shoppers: calling({ to: 'app' }) }, `${unreached} Load balancer`],

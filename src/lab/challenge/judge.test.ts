@@ -45,7 +45,8 @@ describe('the physics', () => {
   });
 
   it('let a scenario’s objective override an operation’s', () => {
-    const [design, scenario] = [structuredClone(admit(challenge, passing).design), scenarios[0]];
+    const design = structuredClone(admit(challenge, passing).design);
+    const scenario = scenarios[0];
     const clients = design?.parts['shoppers'];
     if (!design || !scenario || clients?.kind !== 'clients' || !clients.operations?.['view'])
       throw new Error('no example');

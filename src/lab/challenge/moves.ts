@@ -88,7 +88,8 @@ function settingMoves(
   change: (parts: Parts, settings: object) => Parts,
 ): Move[] {
   return Object.entries(choose).flatMap(([name, choice]) => {
-    const [value, schema] = [(current as Record<string, unknown>)[name], schemas[name]];
+    const value = (current as Record<string, unknown>)[name];
+    const schema = schemas[name];
     const values = schema ? alternatives(choice, value, schema) : [];
     const higher = values.filter(
       (next) => typeof next === 'number' && typeof value === 'number' && next > value,

@@ -69,10 +69,8 @@ export function withStandardPalette<File extends Omit<Challenge, 'slug' | 'handl
   const externals = own.filter(([, { kind }]) => kind === 'external').map(([id]) => id);
   const merged = Object.entries(standard).map(([id, rules]): [string, ComponentRules] => {
     const given = file.components[id];
-    const [settings, choose] = [
-      { ...rules.settings, ...given?.settings },
-      { ...rules.choose, ...given?.choose },
-    ];
+    const settings = { ...rules.settings, ...given?.settings };
+    const choose = { ...rules.choose, ...given?.choose };
     return [id, { ...rules, ...given, max: rules.max, settings, choose }];
   });
   // One service runs the handler of an operation, so services do not call each other.

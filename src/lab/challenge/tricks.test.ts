@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
 import { neighboursOf, tricksOf } from './tricks.ts';
 
-const [write, lookUp, miss] = [
-  { to: 'store', when: 'write' },
-  { to: 'cache' },
-  { to: 'store', when: 'miss' },
-];
+const write = { to: 'store', when: 'write' };
+const lookUp = { to: 'cache' };
+const miss = { to: 'store', when: 'miss' };
 const parts = {
   users: { calls: [{ to: 'app', idempotent: true }] },
   app: { instances: 4, queue: 50, calls: [write, lookUp, miss] },

@@ -39,7 +39,8 @@ export function tricksOf(parts: Parts, isKept: (id: string) => boolean = () => t
         add(`drop the key of ${name}`, calls.with(at, { ...call, idempotent: false }));
       if (!writes.includes(at)) return;
       add(`repeat ${name}`, calls.toSpliced(endOf(at), 0, { ...call, when: 'write' }));
-      const [moved, others] = [calls.slice(at, endOf(at)), calls.toSpliced(at, endOf(at) - at)];
+      const moved = calls.slice(at, endOf(at));
+      const others = calls.toSpliced(at, endOf(at) - at);
       for (const earlier of writes.filter((other) => other < at))
         add(`move ${name} before ${String(calls[earlier]?.to)}`, others.toSpliced(earlier, 0, ...moved));
     });

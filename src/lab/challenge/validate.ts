@@ -77,7 +77,8 @@ function findSettingProblems(
     (name) => !['kind', 'title', 'calls', ...wiringFields].includes(name),
   );
   return Object.keys({ ...settings, ...choose }).flatMap((name) => {
-    const [schema, choice] = [schemas[name], choose[name]];
+    const schema = schemas[name];
+    const choice = choose[name];
     if (!schema || !known.includes(name))
       return [`${subject}: \`${name}\` is not a setting: use one of \`${known.join('`, `')}\`.`];
     const offered = Array.isArray(choice)
@@ -103,10 +104,8 @@ function findSettingProblems(
 /** Each public scenario belongs to exactly one stage. */
 export function findStageProblems({ handlers }: Challenge, scenarios: readonly Scenario[]): string[] {
   if (!handlers) return [];
-  const [listed, known] = [
-    handlers.stages.flatMap((stage) => stage.scenarios),
-    ['normal', ...scenarios.filter((one) => !one.private).map(({ id }) => id)],
-  ];
+  const listed = handlers.stages.flatMap((stage) => stage.scenarios);
+  const known = ['normal', ...scenarios.filter((one) => !one.private).map(({ id }) => id)];
   return [
     ...handlers.stages.flatMap((one) => (one.scenarios[0] ? [] : `\`${one.id}\` needs a public scenario.`)),
     ...listed

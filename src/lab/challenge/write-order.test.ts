@@ -8,7 +8,9 @@ const components = challengeFileSchema.shape.components.parse({
   worker: { kind: 'service', after: ['store'] },
   cache: { kind: 'cache', after: ['store'] },
 });
-const [store, worker, cache] = [{ to: 'store' }, { to: 'worker' }, { to: 'cache' }];
+const store = { to: 'store' };
+const worker = { to: 'worker' };
+const cache = { to: 'cache' };
 const fallback = { when: 'fallback' };
 
 it.each<[string, object[], string[]]>([

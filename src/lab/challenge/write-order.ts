@@ -51,7 +51,8 @@ function isReachedEarly(
     const key = [id, had, hasPayload].join();
     if (known.has(key)) return known.get(key) === true;
     const own = had || (isEarlier(id) && (hasPayload || stream.kb === 0));
-    let [before, has] = [own, own];
+    let before = own;
+    let has = own;
     const calls = writeCalls(parts[id]?.calls ?? [], stream);
     calls.forEach(({ to, when, parallel, optional, times, metadataOnly }, index) => {
       if (when !== 'fallback' && !parallel) before = has;

@@ -173,7 +173,8 @@ export const anyTypicalDesign: fc.Arbitrary<Record<string, Settings>> = fc
     policy: fc.constantFrom(...balancerPolicies),
   })
   .map(({ on, size, scale, policy }) => {
-    let [flags, sizes] = [0, 0];
+    let flags = 0;
+    let sizes = 0;
     const maybe = (settings: Settings): Settings => (on[flags++] ? settings : {});
     const some = (): number => size[sizes++] ?? 1;
     const next = (to: string): Settings => ({ calls: [{ to }] });

@@ -228,7 +228,8 @@ describe('zones and detection', () => {
   );
 
   test('one zone fails completely, and saves the traffic between zones', () => {
-    const [one, three] = [zoned(1, {}), zoned(3, {})];
+    const one = zoned(1, {});
+    const three = zoned(3, {});
     expectNear(one.errors, 0.5, 4);
     expectNear(
       (three.parts.app?.cost ?? 0) - 360,

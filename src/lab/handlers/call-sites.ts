@@ -59,10 +59,8 @@ export class CallSite {
     const { handler, call, calls, totalMs } = this;
     const each = (total: number): string => formatNumber(total / calls);
     const { shards } = this.to;
-    const [examined, returned] = [
-      this.#rows.examined / this.#rows.queries,
-      this.#rows.returned / this.#rows.queries,
-    ];
+    const examined = this.#rows.examined / this.#rows.queries;
+    const returned = this.#rows.returned / this.#rows.queries;
     const busiest = this.workMs.reduce((max, ms) => Math.max(max, ms), 0) / totalMs;
     const [row, locks] = [...this.locks].reduce(
       (top, next) => (next[1] > top[1] ? next : top),

@@ -165,7 +165,9 @@ export class Deployment {
     let maxAgeMs = 0;
     const context: Record<string, unknown> = {};
     for (const [name, connect] of this.#connections.get(to) ?? []) context[name] = connect(invocation);
-    context['cacheFor'] = (ms: unknown) => void (maxAgeMs = Number(ms));
+    context['cacheFor'] = (ms: unknown) => {
+      maxAgeMs = Number(ms);
+    };
     const output: unknown = await run.call(
       handlers,
       copy(input),
@@ -192,8 +194,12 @@ export class Deployment {
       now: () => run.now(),
       random: this.#random.random,
       freshRandom: this.#random.freshRandom,
-      onCall: (line) => void (run.line = Number(line)),
-      log: (line) => void (this.log.length < maxLogLines && this.log.push(line.slice(0, 300))),
+      onCall: (line) => {
+        run.line = Number(line);
+      },
+      log: (line) => {
+        if (this.log.length < maxLogLines) this.log.push(line.slice(0, 300));
+      },
       setTimer: (ms, work) =>
         run.network.setTimer(ms, () => {
           run.woken.push({ mayBeRunning: () => process.isAlive });

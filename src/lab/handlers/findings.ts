@@ -48,10 +48,8 @@ export function addFindings(design: Design, result: SimulationResult, run: Ended
   // What a run has measured before it was cut short says little, unless its own work has cut it short.
   const isCutShort = !result.judged && !state.meter.isExhausted && found.length > 0;
   const measured = isCutShort ? [] : result.violations;
-  const [ofData, ofLoad] = [
-    found.map(([violation]) => violation),
-    measured.filter(({ rule }) => rule !== 'not-judged'),
-  ];
+  const ofData = found.map(([violation]) => violation);
+  const ofLoad = measured.filter(({ rule }) => rule !== 'not-judged');
   // An overload also makes data late, so it is the cause.
   const isOverloaded = !stop && ofLoad.some(({ rule }) => rule === 'overload');
   const certain = isOverloaded ? [...ofLoad, ...ofData] : [...ofData, ...ofLoad];

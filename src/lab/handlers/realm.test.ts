@@ -18,7 +18,8 @@ function reachable(roots: object, known = new Map<object, string>()): Map<object
 }
 
 test('whatever two processes share is frozen, or is a built-in that the sandbox freezes', () => {
-  const [one, other] = [newGlobals(), newGlobals()];
+  const one = newGlobals();
+  const other = newGlobals();
   const ownNames = ['globalThis', 'crypto', 'console', 'performance', 'fetch', 'atob', 'btoa'];
   const names = Object.keys(one).filter((name) => !ownNames.includes(name));
   const builtIns = reachable([async () => undefined, ...names.map((name) => Reflect.get(globalThis, name))]);

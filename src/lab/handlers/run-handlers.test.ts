@@ -183,7 +183,12 @@ describe('faults reach the data', () => {
     const inMemory = () => {
       const state = { n: 0 };
       counts.push(state);
-      return { write: async () => void (state.n += 1), read: async () => state.n };
+      return {
+        write: async () => {
+          state.n += 1;
+        },
+        read: async () => state.n,
+      };
     };
     expect((await count(inMemory)).broken).toEqual(['lost']);
     expect(counts.map(({ n }) => n > 100)).toEqual([true, true, false]);
@@ -258,7 +263,8 @@ describe('a queue', () => {
 });
 
 test('clients upload to an object store, which notifies a queue, and download through a CDN', async () => {
-  const [notified, downloads]: [unknown[], boolean[]] = [[], []];
+  const notified: unknown[] = [];
+  const downloads: boolean[] = [];
   const { parts, missed } = await run({
     parts: {
       users: { calls: [{ to: 'api' }, { to: 'cdn' }, { to: 'objects' }] },

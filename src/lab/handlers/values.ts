@@ -30,7 +30,8 @@ export interface SizeLimit {
 
 const maxDepth = 16;
 const ordinaryProperty = { configurable: true, enumerable: true, writable: true };
-let [bytes, fileBytes] = [0, 0];
+let bytes = 0;
+let fileBytes = 0;
 
 /** Copies a value from a handler and measures it. Throws a `UsageError` if JSON could not hold it, or it is too large. */
 export function measure<Value>(value: Value, limit: SizeLimit): Sized<Value> {

@@ -58,7 +58,8 @@ export function findBottleneck(design: Design, result: SimulationResult): Blame 
   const blame = blameData(design, explanation.stories, other);
   const { rule, text } = other;
   const part = other.part ?? most(rule === 'degraded' || rule === 'deadLetters' ? rule : 'busiest');
-  const [name, callee] = [displayName(design, part), displayName(design, behindProxies(design, part))];
+  const name = displayName(design, part);
+  const callee = displayName(design, behindProxies(design, part));
   if (blame) return blame;
   if (rule === 'deadLetters')
     return {
@@ -102,7 +103,8 @@ function blameIncomplete(design: Design, { operations, parts }: SimulationResult
 
 function blameFailure(design: Design, result: SimulationResult, failure: Failure): Blame {
   const { cause, part, lastMs = result.seconds * 1_000 } = failure;
-  const [name, share] = [displayName(design, part), `${formatPercent(failure.share)} of all requests`];
+  const name = displayName(design, part);
+  const share = `${formatPercent(failure.share)} of all requests`;
   const because = (why: string): Blame => ({ part, how: `${share} fail because ${why}.` });
   const { failed, slow } = result.explanation;
   if (cause === 'timeout') {

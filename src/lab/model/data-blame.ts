@@ -31,7 +31,8 @@ export function blameMissingCall(
 ): Blame | undefined {
   const parts = structuredClone(design.parts);
   for (const one of Object.values(parts)) if (one.kind === 'queue' && list !== 'eventually') one.calls = [];
-  const [reached, inTime] = [flowsOf(design, stream), flowsOf({ parts }, stream)];
+  const reached = flowsOf(design, stream);
+  const inTime = flowsOf({ parts }, stream);
   const name = stream[list].find((one) => !idsOf(design, one).some((id) => inTime.has(id)));
   if (name === undefined) return undefined;
   const late = idsOf(design, name).find((id) => reached.has(id));
@@ -53,7 +54,9 @@ export function blameMissingStore(design: Design, stream: Traffic): Blame {
   const called = stores.find((id) => flowsTo(id, stream).length > 0);
   const store = called ?? stores.find(hasData) ?? stores[0];
   const name = store ? displayName(design, store) : 'a database or an object store';
-  const [part, requests, [writer]] = [store ?? lastCaller(design, stream), requestsOf(stream), writers];
+  const part = store ?? lastCaller(design, stream);
+  const requests = requestsOf(stream);
+  const [writer] = writers;
   const duty = stream.writes > 0 ? 'must store their data' : 'must supply their data';
   if (!called) return { part, how: `The ${requests} never reach ${name}, which ${duty}.` };
   if (!writer || hasData(called))

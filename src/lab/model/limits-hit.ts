@@ -24,7 +24,8 @@ export function withLimitsHit<Blame extends { part: string; how: string }>(
   blame: Blame,
 ): Blame {
   const { part, how } = blame;
-  const [name, component] = [displayName(design, part), design.parts[part]];
+  const name = displayName(design, part);
+  const component = design.parts[part];
   const { deniedHedges, deniedRetries } = parts[part] ?? {};
   const sentences = [how];
   if (deniedHedges)

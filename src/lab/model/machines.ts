@@ -13,4 +13,5 @@ export const objectStoreMbps = 10_000;
 export const includedMemoryGb = 1;
 
 /** The size of a cache entry, and of a response, for a request without a payload. */
-export const [defaultEntryKb, defaultResponseKb] = [1, 2];
+export const defaultEntryKb = 1;
+export const defaultResponseKb = 2;

@@ -16,8 +16,10 @@ import type { ComponentResult, OperationResult, SimulationResult } from './resul
 /** The utilisation at which a component counts as saturated. */
 export const saturatedUtilisation = 0.97;
 
-/** The share of reads that may exceed `staleMs`, and the replication lag that is too long without a `staleMs`. */
-const [defaultStaleShare, defaultMaxLagMs] = [0.001, 60_000];
+/** The share of reads that may exceed `staleMs`. */
+const defaultStaleShare = 0.001;
+/** The replication lag that is too long without a `staleMs`. */
+const defaultMaxLagMs = 60_000;
 
 /** Whether a count of random events is more than three standard deviations above what is allowed. */
 export const clearlyExceeds = (count: number, allowed: number): boolean =>
@@ -134,8 +136,11 @@ function keepsGrowing(backlog: readonly number[], arrivals: number): boolean {
   if (backlog.length < 4) return false;
   const quarter = (index: number): number[] =>
     backlog.slice(Math.floor((index * backlog.length) / 4), Math.floor(((index + 1) * backlog.length) / 4));
-  const [third, fourth] = [quarter(2), quarter(3)];
-  const [middle = 0, late = 0, end = 0] = [quarter(1).at(-1), third.at(-1), fourth.at(-1)];
+  const third = quarter(2);
+  const fourth = quarter(3);
+  const middle = quarter(1).at(-1) ?? 0;
+  const late = third.at(-1) ?? 0;
+  const end = fourth.at(-1) ?? 0;
   const noise = Math.max(10, Math.sqrt(arrivals));
   const isDraining = end < Math.max(...third, ...fourth) - noise;
   return (
@@ -148,7 +153,8 @@ function keepsGrowing(backlog: readonly number[], arrivals: number): boolean {
 
 /** Whether a large backlog has not shrunk in the last quarter of a run. Delayed retries are no lack of capacity. */
 function staysHigh(backlog: readonly number[], arrivals: number, meanRetrying: number): boolean {
-  const [late = 0, end = 0] = [backlog[Math.floor(backlog.length * 0.75) - 1], backlog.at(-1)];
+  const late = backlog[Math.floor(backlog.length * 0.75) - 1] ?? 0;
+  const end = backlog.at(-1) ?? 0;
   const noise = Math.max(10, Math.sqrt(arrivals));
   return Math.min(late, end) > 5 * noise + 2 * meanRetrying && end > late - noise;
 }

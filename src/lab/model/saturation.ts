@@ -33,7 +33,8 @@ export function peakOf({ moments }: SimulationResult, series: Series): IntervalR
 
 /** ` from 2 s to 12 s`, or nothing for the whole run. */
 export function during({ moments, seconds }: SimulationResult, period: readonly IntervalResult[]): string {
-  const [first, last] = [period[0], period.at(-1)];
+  const first = period[0];
+  const last = period.at(-1);
   if (!first || !last || period.length === moments.length) return '';
   return ` from ${formatPeriod(first.atMs, last.atMs + (seconds * 1_000) / moments.length)}`;
 }
@@ -50,11 +51,9 @@ export function describeUtilisation(result: SimulationResult, id: string, name: 
   const all: Series = (interval) => utilisationOf(interval, id);
   const hottest: Series = ({ busiest }) => busiest?.[id] ?? 0;
   const period = [all, hottest].map((one) => peakOf(result, one)).find(([first]) => first) ?? result.moments;
-  const [mean, when, outage] = [
-    meanOf(period, all),
-    during(result, period),
-    describeOutage(period, id, name),
-  ];
+  const mean = meanOf(period, all);
+  const when = during(result, period);
+  const outage = describeOutage(period, id, name);
   const most = when === '' ? (result.parts[id]?.busiest ?? 0) : meanOf(period, hottest);
   if (mean < highUtilisation && most > mean + 0.1)
     return `The busiest instance of ${name} is at ${formatPercent(most)} CPU utilisation${when}; the average is ${formatPercent(mean)}.`;

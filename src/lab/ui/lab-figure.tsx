@@ -32,7 +32,8 @@ export function LabFigure(props: LabProps) {
   const { load, incident, prices } = widget.state;
   const activeIncident = design.incidents[incident - 1] !== undefined && !question;
   const [picked, pick] = useState<string>();
-  const [component, result] = [design.parts[picked ?? ''], measured.parts[picked ?? '']];
+  const component = design.parts[picked ?? ''];
+  const result = measured.parts[picked ?? ''];
   // A position of the scrubber belongs to one run.
   const [scrubbed, scrub] = useState<{ of: Measurement['moments']; moment: number | undefined }>();
   const moment = scrubbed?.of === measured.moments ? scrubbed.moment : undefined;

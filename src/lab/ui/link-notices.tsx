@@ -2,7 +2,8 @@ import { siteUrl } from '../../domain/site/url.ts';
 import type { LabKata } from '../model/lab-kata.ts';
 
 /** A URL can contain anything, so the number and length of the quoted values are capped. */
-const [maxListed, maxLength] = [6, 60];
+const maxListed = 6;
+const maxLength = 60;
 
 interface LinkNoticesProps {
   misfits: readonly string[];

@@ -45,7 +45,8 @@ test('a released link to a figure selects the same components and the same incid
   for (const { slug, file } of released) {
     const current = designFileSchema.parse(designs.get(slug));
     file.steps.forEach((_, step) => {
-      const [before, now] = [designAt(file, step, slug), designAt(current, step, slug)];
+      const before = designAt(file, step, slug);
+      const now = designAt(current, step, slug);
       expect(Object.keys(now.parts)).toEqual(expect.arrayContaining(Object.keys(before.parts)));
       expect(now.incidents.slice(0, before.incidents.length).map(({ faults }) => faults)).toEqual(
         before.incidents.map(({ faults }) => faults),

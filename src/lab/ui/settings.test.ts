@@ -43,7 +43,8 @@ test.each(kinds)('the main settings of %s exist', (kind) => {
 });
 
 test.each(kinds)('a challenge names the settings of %s and of its calls as the form does', (kind) => {
-  const [own, ofCalls] = [settingSchemas(kind, 'component'), settingSchemas(kind, 'call')];
+  const own = settingSchemas(kind, 'component');
+  const ofCalls = settingSchemas(kind, 'call');
   for (const { name, title } of settingsOf(kind)) expect(settingLabel(name, own[name])).toBe(title);
   for (const { name, title } of callSettings) expect(settingLabel(name, ofCalls[name])).toBe(title);
 });

@@ -91,7 +91,13 @@ export function useLab({ id, stages, start, first, evident, katas, allOwn }: Lab
 
   const loadQuestion = currentStep.gives && !evident?.[state.step - 1] ? 'bottleneck' : 'limit';
   return {
-    widget: { ...widget, reset: () => (setGuesses({}), widget.reset()) },
+    widget: {
+      ...widget,
+      reset: () => {
+        setGuesses({});
+        widget.reset();
+      },
+    },
     currentStep,
     ...runState,
     measured: incident ? measured : withKnownBottleneck(design, measured, currentStep.gives?.part),

@@ -27,8 +27,17 @@ export function useUndo<K extends Knobs>(widget: Widget<K>, onChange: () => void
   return {
     ...widget,
     change,
-    undo: last && (() => (setHistory(history.slice(0, -1)), onChange(), widget.set(last.before))),
-    reset: () => (change({}, 'reset'), widget.reset()),
+    undo:
+      last &&
+      (() => {
+        setHistory(history.slice(0, -1));
+        onChange();
+        widget.set(last.before);
+      }),
+    reset: () => {
+      change({}, 'reset');
+      widget.reset();
+    },
     bind: (field) => ({
       ...widget.bind(field),
       onChange: (value) => change({ [field]: value } as Partial<StateOf<K>>, field),

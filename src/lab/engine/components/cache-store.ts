@@ -113,7 +113,8 @@ export class LruStore implements CacheStore {
   }
 
   #unlink(key: number): void {
-    const [next, previous] = [this.#next[key] as number, this.#previous[key] as number];
+    const next = this.#next[key] as number;
+    const previous = this.#previous[key] as number;
     this.#next[previous] = next;
     this.#previous[next] = previous;
   }

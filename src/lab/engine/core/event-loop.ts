@@ -21,7 +21,8 @@ const maxRecordsInUse = 1_500_000;
 const eventsPerBatch = 500;
 
 /** About this many calls of a run are traced, but at least one request in `maxTraceInterval`. */
-const [tracedCalls, maxTraceInterval] = [8_000, 64];
+const tracedCalls = 8_000;
+const maxTraceInterval = 64;
 
 /** A run that is ready for its first event. */
 export interface Run {

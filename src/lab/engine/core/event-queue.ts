@@ -62,7 +62,8 @@ export class EventQueue {
   }
 
   #grow(): void {
-    const [times, items] = [this.#times, this.#items];
+    const times = this.#times;
+    const items = this.#items;
     this.#times = new Float64Array(2 * items.length + 4).fill(Infinity);
     this.#times.set(times);
     this.#items = new Int32Array(2 * items.length);

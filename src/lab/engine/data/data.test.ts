@@ -83,7 +83,8 @@ describe('two calls that send a write to one store', () => {
       },
       { seconds: 1 },
     );
-  const [store, jobs] = [{ to: 'store' }, { to: 'jobs' }];
+  const store = { to: 'store' };
+  const jobs = { to: 'jobs' };
 
   test.each([
     ['from one component', [store, store], undefined],
@@ -234,7 +235,8 @@ describe('when a fifth of the responses are lost', () => {
         faults: [{ part, does: 'lose-responses', share: 0.2, ...always }],
       },
     );
-  const [retries, keyed] = [{ tries: 3 }, { tries: 3, idempotent: true }];
+  const retries = { tries: 3 };
+  const keyed = { tries: 3, idempotent: true };
 
   test('no retries fail a fifth, and blind retries apply a fifth twice', () => {
     expectNear(charge({}, {}, 'bank').errors, 0.2, 8);
@@ -303,10 +305,8 @@ describe('the design that does least does not win', () => {
   const missesOf = (...args: Parameters<typeof photos>): string[] =>
     photos(...args).violations.map(({ operation, rule }) => `${String(operation)} ${rule}`);
   const store = { to: 'store' };
-  const [upload, view] = [
-    { ...store, only: ['upload'] },
-    { ...store, only: ['view'] },
-  ];
+  const upload = { ...store, only: ['upload'] };
+  const view = { ...store, only: ['view'] };
 
   test('operations are routed, measured and judged separately', () => {
     const result = photos([store, { to: 'resizer', only: ['upload'] }], {

@@ -2,7 +2,8 @@
  * The path of a write identifies the calls that led it to a store. It is a small integer, which V8 does not box, with
  * three hashes: of all those calls, of the last fallback among them, and of the last that writes a separate record.
  */
-const [fallbackBits, recordBits] = [0x1ff << 12, 0x1ff << 21];
+const fallbackBits = 0x1ff << 12;
+const recordBits = 0x1ff << 21;
 
 export function extendPath(
   path: number,

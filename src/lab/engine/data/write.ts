@@ -18,8 +18,10 @@ export interface WriteStep {
   failure: number;
 }
 
-/** The events that retries repeat are recorded up to the first number of steps, and all others up to the second. */
-const [maxRepeatedSteps, maxSteps] = [7, 14];
+/** The events that retries repeat are recorded up to this number of steps. */
+const maxRepeatedSteps = 7;
+/** All other events are recorded up to this number. */
+const maxSteps = 14;
 const repeatedEvents = new Set<WriteEvent>(writeEvents.slice(0, writeEvents.indexOf('applied')));
 
 /** Bounds the search for an earlier effect of the same write. */

@@ -3,8 +3,9 @@ import type { RunSettings } from '../core/run-settings.ts';
 import { sumOf, type OperationMetrics, type Tally } from './operation-metrics.ts';
 import { faultChanges, slowShare, suspendedIntervals } from './stability.ts';
 
-/** A run sends at most this multiple of its expected requests, plus this many. */
-const [margin, extraRequests] = [1.2, 100];
+/** A run sends at most this multiple of its expected requests, plus `extraRequests`. */
+const margin = 1.2;
+const extraRequests = 100;
 
 /**
  * Returns a test of whether a run misses its objective whatever happens after `done` intervals: it has lost or

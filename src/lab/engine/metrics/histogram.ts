@@ -4,7 +4,8 @@ const float = new Float32Array(1);
 const bits = new Uint32Array(float.buffer);
 
 /** From 2^-14 ms, or 60 ns, to 2^34 ms, or 199 days. */
-const [minExponent, maxExponent] = [-14, 34];
+const minExponent = -14;
+const maxExponent = 34;
 
 /**
  * A log-linear histogram of durations. A bucket is the exponent and leading mantissa bits of a float, so the

@@ -255,7 +255,8 @@ export class Recorder {
 
 /** Updates `used`, the core time of each instance at the previous sample. */
 function sampleCores(instances: Instance[], used: Float64Array): { busyMs: number; busiestMs: number } {
-  let [total, most] = [0, 0];
+  let total = 0;
+  let most = 0;
   for (const { busyMs, index } of instances) {
     total += busyMs;
     most = Math.max(most, busyMs - (used[index] as number));

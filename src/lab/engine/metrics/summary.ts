@@ -34,7 +34,8 @@ export function summariseGroup(
     7,
     group.map(({ latency }) => latency),
   ).summary();
-  const [sent, good] = [sumOf(intervals, (one) => one.sent), sumOf(intervals, (one) => one.good)];
+  const sent = sumOf(intervals, (one) => one.sent);
+  const good = sumOf(intervals, (one) => one.good);
   // A run that was stopped has not completed all its intervals.
   const completed = intervals.slice(0, samples.length - 1);
   const { stability, violations } = judgeSeries(

@@ -10,10 +10,12 @@ import type { IntervalResult } from '../../model/result.ts';
 import { formatCount, formatNumber, formatPercent, displayName } from '../../model/format.ts';
 import type { TimelineEntry } from '../../model/findings.ts';
 
-/** Utilisation thresholds with hysteresis: a component saturates at the first and recovers below the second. */
-const [saturated, recovered] = [saturatedUtilisation, 0.85];
+/** A component saturates at this utilisation. For hysteresis, it recovers only below `recovered`. */
+const saturated = saturatedUtilisation;
+const recovered = 0.85;
 /** The same for the error rate of an interval. */
-const [highErrorRate, lowErrorRate] = [0.1, 0.02];
+const highErrorRate = 0.1;
+const lowErrorRate = 0.02;
 
 const faultLabels: Record<Fault['does'], string> = {
   ...{ die: 'crash', vanish: 'partition', slow: 'slowdown', err: 'errors', lag: 'replication lag' },
@@ -100,7 +102,8 @@ function describeFault(
   const { does, operation } = fault;
   const isQueue = component?.kind === 'queue';
   const subject = describeVictims(name, fault, component);
-  const [times, share] = [formatNumber(fault.times), formatPercent(fault.share)];
+  const times = formatNumber(fault.times);
+  const share = formatPercent(fault.share);
   const traffic = operation === undefined ? `${name}:` : `${name} (${operation}):`;
   const normalTraffic = `${traffic} traffic is back to normal.`;
   const isOne = (fault.instances ?? 1) === 1;
@@ -150,7 +153,8 @@ function describeLogEntry(name: string, event: LogEntry['event']): string {
 
 /** A queue's worker is in use while it waits for a dependency, too. */
 function saturationEvents(design: Design, part: string, moments: IntervalResult[]): TimelineEntry[] {
-  const [name, isQueue] = [displayName(design, part), design.parts[part]?.kind === 'queue'];
+  const name = displayName(design, part);
+  const isQueue = design.parts[part]?.kind === 'queue';
   const what = isQueue ? 'workers' : 'cores';
   return thresholdCrossings(
     moments,

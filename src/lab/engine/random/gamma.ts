@@ -53,7 +53,8 @@ function buildGammaTable(shape: number): QuantileTable {
     }
     return y;
   };
-  const [bottom, top] = [end(-1), end(1)];
+  const bottom = end(-1);
+  const top = end(1);
   const width = (top - bottom) / steps;
   const density = Float64Array.from({ length: steps + 1 }, (_, i) => exp(log(top - i * width) - log(peak)));
   const above = new Float64Array(steps + 1);

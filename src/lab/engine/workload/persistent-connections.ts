@@ -10,7 +10,8 @@ import type { Request, ComponentState, Instance } from '../core/state.ts';
 const maxRecords = 200_000;
 
 /** The range of the exponential backoff after a rejected connection. */
-const [initialBackoffMs, maxBackoffMs] = [1_000, 32_000];
+const initialBackoffMs = 1_000;
+const maxBackoffMs = 32_000;
 
 /** Long-lived connections, idle or not, between clients and the first service that they reach. */
 export class PersistentConnections {

@@ -140,7 +140,10 @@ export class Database implements Contents {
   get storedKb(): number {
     if (this.#runWithTtls) this.advanceTo(this.#runWithTtls.now());
     let kb = 0;
-    const add = (row: Row): boolean => ((kb += measure(row, { what: 'A row', maxKb: Infinity }).kb), true);
+    const add = (row: Row): boolean => {
+      kb += measure(row, { what: 'A row', maxKb: Infinity }).kb;
+      return true;
+    };
     for (const { primary } of this.shards)
       for (const table of this.tables) primary.indexesOf(table)[0]?.scan(() => 0, false, add);
     return kb;

@@ -21,7 +21,8 @@ const pageSize = 128;
 
 /** The first position in `items` at which `isBefore` is false. */
 export function partitionPoint<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
-  let [low, high] = [0, items.length];
+  let low = 0;
+  let high = items.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (isBefore(items[middle] as Item)) low = middle + 1;

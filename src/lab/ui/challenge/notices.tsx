@@ -119,7 +119,10 @@ export function HandIn({ code, onDone }: { code: CodeState; onDone: () => void }
     <form
       class="challenge-notice"
       aria-label="Hand in"
-      onSubmit={(event) => (event.preventDefault(), void handIn())}
+      onSubmit={(event) => {
+        event.preventDefault();
+        void handIn();
+      }}
     >
       <span>
         {error ?? 'Nothing is uploaded: send the file to your instructor, who judges the design again.'}

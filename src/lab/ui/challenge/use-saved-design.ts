@@ -73,7 +73,10 @@ export function useSettled(code: ReadonlySignal<string>): string {
       clearTimeout(timer);
       timer = setTimeout(settle, typingPauseMs, text);
     });
-    return () => (clearTimeout(timer), stop());
+    return () => {
+      clearTimeout(timer);
+      stop();
+    };
   }, [code]);
   return code.peek();
 }

@@ -39,7 +39,8 @@ export function headingOf(submission: Submission, stages: number): string {
   const { state, marks } = submission.verdict;
   if (marks.includes('optimised')) return 'Solved and optimised';
   if (marks.includes('solved')) return 'Solved';
-  const [passed, before] = [countStages(marks), countStages(submission.earlier)];
+  const passed = countStages(marks);
+  const before = countStages(submission.earlier);
   if (passed > before) return `Stage ${String(passed)} of ${String(stages)} passed`;
   if (stages > 0 && state === 'failed') return `Stage ${String(passed + 1)} is not passed yet`;
   return state === 'not-judged' || state === 'rejected' ? 'Not judged' : 'Not solved';

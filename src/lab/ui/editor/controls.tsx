@@ -60,7 +60,13 @@ export function Menu({ label, entries }: { label: string; entries: readonly Menu
       <ul onMouseDown={(event) => event.preventDefault()}>
         {entries.map(({ label: text, run }, index) => (
           <li key={index}>
-            <button type="button" onClick={() => (close(), run())}>
+            <button
+              type="button"
+              onClick={() => {
+                close();
+                run();
+              }}
+            >
               {text}
             </button>
           </li>

@@ -47,7 +47,11 @@ export function DesignEditor(props: DesignEditorProps) {
   const [ownTab, setOwnTab] = useState<string>();
   /** On a narrow screen the panel shares its space with the canvas. */
   const [isPanelOpen, setPanelOpen] = useState(props.tab !== undefined);
-  const showTab = (id: string): void => (setOwnTab(id), props.onTab?.(id), setPanelOpen(true));
+  const showTab = (id: string): void => {
+    setOwnTab(id);
+    props.onTab?.(id);
+    setPanelOpen(true);
+  };
   useEffect(() => setPanelOpen((isOpen) => isOpen || props.tab !== undefined), [props.tab]);
 
   const editing = useEditing(props, {
@@ -58,11 +62,29 @@ export function DesignEditor(props: DesignEditorProps) {
   const { design, unfinished, selection, message, announce, isEditable } = editing;
   const ownHistory = useHistory(sheet, historyKey, (restored) => onChange?.(restored));
   const history = props.history ?? ownHistory;
-  const undo = onChange && history.undo && (() => (history.undo?.(), announce({ text: 'Undone.' })));
-  const redo = onChange && history.redo && (() => (history.redo?.(), announce({ text: 'Redone.' })));
+  const undo =
+    onChange &&
+    history.undo &&
+    (() => {
+      history.undo?.();
+      announce({ text: 'Undone.' });
+    });
+  const redo =
+    onChange &&
+    history.redo &&
+    (() => {
+      history.redo?.();
+      announce({ text: 'Redone.' });
+    });
   useUndoKeys({ undo, redo });
-  useLayoutEffect(() => (editing.select(undefined), announce(undefined), paper?.fit()), [historyKey]);
-  useLayoutEffect(() => void (props.needsPanel && editing.select(undefined)), [props.needsPanel]);
+  useLayoutEffect(() => {
+    editing.select(undefined);
+    announce(undefined);
+    paper?.fit();
+  }, [historyKey]);
+  useLayoutEffect(() => {
+    if (props.needsPanel) editing.select(undefined);
+  }, [props.needsPanel]);
 
   const measured = unfinished === undefined && run.failure === undefined ? run.measured : undefined;
   const [moment, setMoment] = useState<number>();
@@ -110,10 +132,12 @@ export function DesignEditor(props: DesignEditorProps) {
     [jump],
   );
   // The plots and the button that pauses a replay may be in a tab.
-  useEffect(
-    () => void (!hasRoomForPlots && run.replay && (showTab('analysis'), setJump({ to: 'replay' }))),
-    [run.replay],
-  );
+  useEffect(() => {
+    if (!hasRoomForPlots && run.replay) {
+      showTab('analysis');
+      setJump({ to: 'replay' });
+    }
+  }, [run.replay]);
 
   // A change can remove the control that made it.
   const hasSelection = selection !== undefined || editing.group.length > 0;

@@ -22,7 +22,8 @@ const { attach, connect, tidy } = plainWiring(challenge);
 
 /** Presses these items of the palette. With `follows`, each is selected when the next one is added. */
 function add(keys: string, follows = false): Parts {
-  let [parts, selected]: [Parts, string?] = [withKinds(challenge, challenge.start)];
+  let parts: Parts = withKinds(challenge, challenge.start);
+  let selected: string | undefined;
   for (const key of keys.split(' ')) {
     const created = createComponent(parts, { id: key, kind: challenge.components[key]?.kind ?? 'external' });
     parts = attach(created.parts, created.id, selected);

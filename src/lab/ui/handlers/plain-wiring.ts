@@ -33,7 +33,8 @@ export function plainWiring(
 
   const attach: typeof usual.attach = (parts, id, anchor = '') => {
     const kindOf = (each: string): unknown => parts[each]?.kind;
-    const [kind, ids] = [kindOf(id), Object.keys(parts).filter((other) => other !== id)];
+    const kind = kindOf(id);
+    const ids = Object.keys(parts).filter((other) => other !== id);
     const service = [anchor, ...ids].find((each) => kindOf(each) === 'service');
     const entries = callsOf(parts[clients]).map(({ to }) => to);
     const front = ids.find((each) => isIntermediary(kindOf(each)) && callsOf(parts[each]).length === 0);

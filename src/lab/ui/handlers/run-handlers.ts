@@ -35,7 +35,8 @@ export function useHandlerRun(
   useEffect(() => {
     if (isPaused || key === last.key) return undefined;
     const controller = new AbortController();
-    const [{ signal }, onError] = [controller, (failure: string) => setLast({ failure })];
+    const { signal } = controller;
+    const onError = (failure: string) => setLast({ failure });
     const onProgress = (share: number): void => {
       // Each new value renders the whole editor again.
       if (!signal.aborted) setProgress(Math.round(share * progressSteps) / progressSteps);

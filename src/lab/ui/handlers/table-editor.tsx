@@ -85,9 +85,9 @@ function nameRow(what: string, name: string, taken: object, onName: (to?: string
     <div class={name ? 'table-row' : 'table-row is-new'}>
       <input
         // It is not controlled, so that a run that ends during typing does not reset it.
-        ref={(field) =>
-          void (field && field.dataset.name !== name && (field.value = field.dataset.name = name))
-        }
+        ref={(field) => {
+          if (field && field.dataset.name !== name) field.value = field.dataset.name = name;
+        }}
         type="text"
         aria-label={name ? `Name of the ${what} ${name}` : `New ${what}`}
         placeholder={name || `+ New ${what}: type its name, then Enter`}

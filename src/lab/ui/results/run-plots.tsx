@@ -72,8 +72,10 @@ export function RunPlots({ design, result, component, moment, onMoment, replay, 
   };
   const points = (of: (interval: IntervalResult) => number): Point[] =>
     moments.map((interval) => [interval.atMs / 1_000, of(interval)]);
-  const [sent, good] = [points((each) => each.sent), points((each) => each.good)];
-  const [latency, backlog] = [points((each) => each.p99Ms), points((each) => each.queue[queued] ?? 0)];
+  const sent = points((each) => each.sent);
+  const good = points((each) => each.good);
+  const latency = points((each) => each.p99Ms);
+  const backlog = points((each) => each.queue[queued] ?? 0);
   const harms = (Object.keys(dataSeries) as (keyof typeof dataSeries)[])
     .map((key) => ({ name: dataSeries[key], rates: points((each) => ((each[key] ?? 0) * count) / seconds) }))
     .filter(({ rates }) => rates.some(([, rate]) => rate > 0));
@@ -88,7 +90,8 @@ export function RunPlots({ design, result, component, moment, onMoment, replay, 
     const max = roundUp(Math.max(2, peak * 1.05));
     const cursor: Mark[] = chosen ? [{ kind: 'rule', x: chosen.atMs / 1_000, hue: 'ink' }] : [];
     const faults = events.map(({ atMs, forMs }): Mark => {
-      const [from, to] = [atMs / 1_000, (atMs + (forMs ?? 0)) / 1_000];
+      const from = atMs / 1_000;
+      const to = (atMs + (forMs ?? 0)) / 1_000;
       return forMs
         ? { kind: 'bars', bars: [[from, to, max]], hue: 'soft' }
         : { kind: 'rule', x: from, hue: 'third', dash: true };

@@ -94,7 +94,8 @@ export const withoutStories = (missed: readonly string[], result: SimulationResu
 export function tellingMoment({ moments, violations: [first] }: SimulationResult): number {
   const { rule = 'errors', part = '' } = first ?? {};
   const scores = moments.map(({ lost, duplicates, deadLetters, stale, queue, sent, good, p99Ms }) => {
-    const [backlog, failed] = [queue[part], sent - good];
+    const backlog = queue[part];
+    const failed = sent - good;
     const byRule: Partial<Record<Violation['rule'], number>> = {
       ...{ lost, duplicates, deadLetters, staleMs: stale, ownStale: stale, backlog, queuedMs: backlog },
       ...{ p99Ms, faultP99Ms: p99Ms },

@@ -55,7 +55,8 @@ export function Canvas(props: CanvasProps) {
   useLayoutEffect(() => paper?.show(drawing, editing.selection, editing.group), [paper, drawing]);
   // The focus goes to what has been pasted.
   useLayoutEffect(() => {
-    const [[id], focused] = [editing.group, paper?.focused()];
+    const [id] = editing.group;
+    const focused = paper?.focused();
     if (
       id !== undefined &&
       host.current?.contains(document.activeElement) &&

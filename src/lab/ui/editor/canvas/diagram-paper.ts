@@ -83,9 +83,11 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
 
   /** Puts a label on its arrow or, if it would cover something that is `taken` everywhere, beside it. */
   const placeLabel = (arrow: dia.Link, connection: DrawnConnection, taken: (Point & Size)[]): void => {
-    const [view, size] = [viewOf(arrow), labelSize(connection.lines)];
+    const view = viewOf(arrow);
+    const size = labelSize(connection.lines);
     const wanted = connection.labelAt ? view.getClosestPointRatio(connection.labelAt) : 0.5;
-    const [dx, dy] = [size.width / 2 + 8, size.height / 2 + 36];
+    const dx = size.width / 2 + 8;
+    const dy = size.height / 2 + 36;
     const offsets = [
       { x: 0, y: 0 },
       { x: dx, y: 0 },
@@ -259,6 +261,9 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
       return { position: [point.x, point.y], over };
     },
     toSvg: (title) => exportSvg(paper, title),
-    remove: () => (lifetime.abort(), void paper.remove()),
+    remove: () => {
+      lifetime.abort();
+      paper.remove();
+    },
   };
 }

@@ -102,7 +102,8 @@ function callPhrases(call: Call): string[] {
 export const describeCall = (call: Call): string => callPhrases(call).join(', ');
 
 /** In px. Labels are narrow, because the width of the canvas limits the scale. */
-const [labelWidth, noteWidth] = [92, 200];
+const labelWidth = 92;
+const noteWidth = 200;
 
 const labelLines = (calls: DrawnConnection['calls'], rateOf: (index: number) => string): string[] =>
   calls.flatMap(({ index, number, settings }) => [

@@ -14,14 +14,18 @@ interface InlineFieldProps {
 export function InlineField({ isNote, value, area, onDone }: InlineFieldProps) {
   const field = useRef<HTMLTextAreaElement>(null);
   const isDone = useRef(false);
-  useLayoutEffect(() => (field.current?.focus({ preventScroll: true }), field.current?.select()), []);
+  useLayoutEffect(() => {
+    field.current?.focus({ preventScroll: true });
+    field.current?.select();
+  }, []);
   const finish = (isKept: boolean, isByKey: boolean): void => {
     if (isDone.current) return;
     isDone.current = true;
     const text = field.current?.value.trim() ?? '';
     onDone(isKept && text !== value ? (isNote ? text : text.replace(/\s+/g, ' ')) : undefined, isByKey);
   };
-  const [width, height] = [Math.max(200, area.width), isNote ? Math.max(96, area.height) : 32];
+  const width = Math.max(200, area.width);
+  const height = isNote ? Math.max(96, area.height) : 32;
   const within = (start: number, size: number): string =>
     `clamp(0px, ${String(start)}px, 100% - ${String(size)}px)`;
   return (

@@ -38,10 +38,13 @@ export function handleKey(
   context: KeyContext,
 ): boolean {
   const { drawing, editing, paper, onJump, onWrite } = context;
-  const [boxes, ids] = [[...drawing.components, ...drawing.notes], targetsOf(context)];
+  const boxes = [...drawing.components, ...drawing.notes];
+  const ids = targetsOf(context);
   const focused = paper.focused() ?? editing.selection ?? (ids[0] === undefined ? undefined : { id: ids[0] });
   const box = boxes.find(({ id }) => focused && id === keyOf(focused));
-  const [arrow, jump, isCommand] = [arrowKeys[key], jumpKeys[key], ctrlKey || metaKey];
+  const arrow = arrowKeys[key];
+  const jump = jumpKeys[key];
+  const isCommand = ctrlKey || metaKey;
   if (altKey) return false;
   if (arrow && shiftKey) {
     if (box) editing.move(box.id, { position: [box.x + moveStep * arrow[0], box.y + moveStep * arrow[1]] });
@@ -69,7 +72,9 @@ export function handleKey(
 
 /** Copies, cuts or pastes through the system's clipboard, so that components can go to another tab. */
 export function handleClipboard(event: ClipboardEvent, context: KeyContext): void {
-  const [{ editing }, { type, clipboardData }, ids] = [context, event, targetsOf(context)];
+  const { editing } = context;
+  const { type, clipboardData } = event;
+  const ids = targetsOf(context);
   if (!clipboardData || document.activeElement?.matches('input, textarea')) return;
   if (!document.activeElement?.closest('.de-canvas, .de-palette, .de-inspector, .de-tools')) return;
   if (type !== 'paste' && (ids.length === 0 || getSelection()?.toString())) return;

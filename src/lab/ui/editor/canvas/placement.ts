@@ -157,7 +157,8 @@ export function placeNotes<N extends Box>(
 
 /** Puts a component between two others, and moves the callee and everything beyond it if there is no room. */
 export function placeBetween(positions: Positions, id: string, from: string, to: string): Positions {
-  const [start, end] = [positions[from], positions[to]];
+  const start = positions[from];
+  const end = positions[to];
   if (!start || !end) return positions;
   const axis = Math.abs(end[0] - start[0]) >= Math.abs(end[1] - start[1]) ? 0 : 1;
   const direction = Math.sign(end[axis] - start[axis]);

@@ -1,6 +1,7 @@
 import type { dia, g } from '@joint/core';
 
-const [minScale, maxScale] = [0.2, 2.5];
+const minScale = 0.2;
+const maxScale = 2.5;
 /** Fitting never enlarges the diagram beyond this. */
 const maxFitScale = 1.15;
 /** On a phone, the diagram is shown at no less than this scale, even if it then does not fit. */
@@ -85,8 +86,9 @@ export function createViewport(
   };
 
   let isSpaceDown = false;
-  const onKey = ({ type, key }: KeyboardEvent): void =>
-    void (key === ' ' && (isSpaceDown = type === 'keydown'));
+  const onKey = ({ type, key }: KeyboardEvent): void => {
+    if (key === ' ') isSpaceDown = type === 'keydown';
+  };
   for (const type of ['keydown', 'keyup'] as const) addEventListener(type, onKey, { signal });
   addEventListener('blur', () => (isSpaceDown = false), { signal });
   const isPan: Viewport['isPan'] = ({ type, button }) =>
@@ -103,7 +105,10 @@ export function createViewport(
     if (isPanning && spread === 0) pan(x - last.x, y - last.y);
     last = { x, y };
   });
-  paper.on('paper:pan', (event, dx, dy) => (event.preventDefault(), pan(-dx, -dy)));
+  paper.on('paper:pan', (event, dx, dy) => {
+    event.preventDefault();
+    pan(-dx, -dy);
+  });
   paper.on('paper:pinch', (_event, x, y, factor) => zoom(factor, { x, y }));
   const onTouch = ({ touches: [a, b] }: TouchEvent): void => {
     const before = spread;
@@ -121,17 +126,26 @@ export function createViewport(
   signal.addEventListener('abort', () => observer.disconnect());
 
   return {
-    fit: () => ((mode = 'fit'), refit()),
-    showAll: () => ((mode = 'all'), refit()),
+    fit: () => {
+      mode = 'fit';
+      refit();
+    },
+    showAll: () => {
+      mode = 'all';
+      refit();
+    },
     refit,
     isPan,
-    hold: () => void (mode = mode === 'free' ? mode : 'hold'),
+    hold: () => {
+      mode = mode === 'free' ? mode : 'hold';
+    },
     zoom,
     reveal: (area) => {
       const { x, y, width, height } = paper.localToPaperRect(area);
       const overflow = (start: number, size: number, room: number): number =>
         start < 0 ? 16 - start : start + size > room ? room - 16 - start - size : 0;
-      const [dx, dy] = [overflow(x, width, paper.el.clientWidth), overflow(y, height, paper.el.clientHeight)];
+      const dx = overflow(x, width, paper.el.clientWidth);
+      const dy = overflow(y, height, paper.el.clientHeight);
       if (dx !== 0 || dy !== 0) pan(dx, dy);
     },
   };

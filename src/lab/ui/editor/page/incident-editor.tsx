@@ -22,7 +22,8 @@ interface IncidentEditorProps {
 export function IncidentEditor({ editing, chosen, onChoose }: IncidentEditorProps) {
   const { sheet, design, apply } = editing;
   const incidents = incidentsOf(sheet);
-  const [incident, resolved] = [incidents[chosen - 1], design.incidents[chosen - 1]];
+  const incident = incidents[chosen - 1];
+  const resolved = design.incidents[chosen - 1];
   const part = Object.keys(design.parts).find((id) => design.parts[id]?.kind === 'service');
   const newFault = part === undefined ? { does: 'surge' } : { does: 'die', part };
   const change = (next: Partial<WrittenIncident>): void =>

@@ -103,7 +103,8 @@ export function moveCall(
     else groups.push([position]);
   });
   const from = groups.findIndex((group) => group.includes(index));
-  const [moved, other] = [groups[from], groups[from + step]];
+  const moved = groups[from];
+  const other = groups[from + step];
   if (!moved || !other) return undefined;
   const order = groups
     .with(from, other)

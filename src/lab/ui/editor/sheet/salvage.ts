@@ -45,7 +45,8 @@ function firstInvalidPath({ parts, objective, incidents }: Sheet): Path | undefi
  * removed.
  */
 function drop(sheet: Sheet, path: Path): Path {
-  const [above, key = ''] = [path.slice(0, -1), path.at(-1)];
+  const above = path.slice(0, -1);
+  const key = path.at(-1) ?? '';
   const parent = above.reduce((tree, step) => tree[step] as Tree, sheet as unknown as Tree);
   if (above.length > 0 && (key === 'kind' || parent[key] === undefined)) return drop(sheet, above);
   if (parent === sheet.parts) sheet.parts = removeComponent(sheet.parts, String(key));

@@ -144,9 +144,12 @@ export function attach(parts: Parts, id: string, anchor?: string): Parts {
   const target = behindIntermediaries(parts, near);
   if (!isLeaf(parts[target]?.kind)) return connect(parts, target, id);
   // Beside a store, the new component belongs to the service that uses the store.
-  let [caller, callee] = [callersOf(parts, target)[0], target];
-  while (caller !== undefined && isIntermediary(parts[caller]?.kind))
-    [caller, callee] = [callersOf(parts, caller)[0], caller];
+  let caller = callersOf(parts, target)[0];
+  let callee = target;
+  while (caller !== undefined && isIntermediary(parts[caller]?.kind)) {
+    callee = caller;
+    caller = callersOf(parts, callee)[0];
+  }
   if (caller === undefined) return parts;
   return kind === 'cache' && parts[target]?.kind !== 'cache'
     ? withCalls(parts, caller, cacheAside(callsOf(parts[caller]), id, callee))
