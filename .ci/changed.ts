@@ -1,68 +1,149 @@
+// Chooses the checks for `npm run test:changed`.
 import { execFileSync } from 'node:child_process';
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { matchesGlob, relative } from 'node:path';
 import { toPosixPath } from '../src/domain/text.ts';
-import { cspell, inBackground, lockstep, prettier, spelledFiles, type Part } from './parts.ts';
+import { cspell, inBackground, lockstep, prettier, solutions, spelledFiles, type Part } from './parts.ts';
+import { findImporters, isSlow, testsReaching, type Importers } from './reaching-tests.ts';
+
+/** How many of the test files that reach a file are run. Nearly all of them reach the lowest layers. */
+const nearest = { unit: 30, slow: 3 };
+
+/** The code that every kata's verdict depends on, and that of every challenge's. */
+const kataEngine = ['src/kit/**', 'src/grading/{compile,core,engine,programs,python}/**'];
+const challengeEngine = ['src/lab/{challenge,engine,handlers,model}/**'];
+
+export interface Plan {
+  parts: Part[];
+  /** The checks that the files also affect, which only `--all` runs. */
+  leftOut: string[];
+  /** The source files that no test reaches. */
+  untested: string[];
+}
 
 const git = (...args: string[]): string[] =>
   execFileSync('git', args, { encoding: 'utf8' }).split('\0').filter(Boolean);
 
+const untracked = ['ls-files', '-z', '--others', '--exclude-standard'];
+const read = (file: string): string => readFileSync(file, 'utf8');
+
+export const filesIn = (folder: string): string[] =>
+  git(...untracked, '--cached', '--', folder).filter(existsSync);
+
+export const readImporters = (): Importers => findImporters(filesIn('.'), read);
+
 /** The files in `paths`, which may be folders, or else those that differ from the last commit. */
 export function changedFiles(paths: readonly string[]): string[] {
-  const untracked = ['ls-files', '-z', '--others', '--exclude-standard'];
   if (paths.length === 0)
     return [...git('diff', '-z', '--name-only', '--no-renames', 'HEAD'), ...git(...untracked)];
   const missing = paths.find((path) => !existsSync(path));
   if (missing !== undefined) throw new Error(`There is no file or folder \`${missing}\`.`);
   return paths.flatMap((path) =>
-    statSync(path).isFile() ? toPosixPath(relative('.', path)) : git(...untracked, '--cached', '--', path),
+    statSync(path).isFile() ? toPosixPath(relative('.', path)) : filesIn(path),
   );
 }
 
-/** The quick checks that are most likely to find a mistake in these files. A file may have been deleted. */
-export function partsFor(files: readonly string[], exists: (path: string) => boolean = existsSync): Part[] {
-  const matching = (...patterns: string[]): string[] =>
-    files.filter((file) => exists(file) && patterns.some((pattern) => matchesGlob(file, pattern)));
-  /** The names of the changed folders in `parent`. */
-  const foldersIn = (parent: string): string[] => {
-    const names = files.flatMap((file) => new RegExp(`^${parent}/([^/]+)/`).exec(file)?.[1] ?? []);
-    return [...new Set(names)].filter((name) => exists(`${parent}/${name}`));
-  };
-  const part = (name: string, command: string, args: readonly string[]): Part[] =>
-    args.length === 0 ? [] : [{ name, commands: [`${command} "${args.join('" "')}"`] }];
+/** The test files that are most likely to notice a mistake in a file, the quick ones first. */
+export function nearestTests(file: string, importers: Importers): string[] {
+  const tests = testsReaching(file, importers);
+  const unit = tests.filter((test) => !isSlow(test));
+  const slow = tests.filter(isSlow).filter((test) => layerOf(test) === layerOf(file) || unit.length === 0);
+  return [...unit.slice(0, nearest.unit), ...slow.slice(0, nearest.slow)];
+}
 
-  const code = matching('{.ci/,}**/*.{ts,tsx,mjs,astro}');
-  const testsBeside = code
-    .flatMap((file) =>
-      ['.test.ts', '.slow.test.ts'].map((end) => file.replace(/((\.slow)?\.test)?\.\w+$/, end)),
-    )
-    .filter((file) => exists(file) && !/^katas\/[^/]+\/(?!figure\/)|^src\/cli\/templates\//.test(file));
-  const challengeTests = matching('src/cli/templates/{challenge,handlers}/**').map(
-    () => 'src/cli/challenge/challenge-commands.slow.test.ts',
+const layerOf = (file: string): string => file.split('/', 2).join('/');
+
+/** The checks for these files, which may have been deleted. With `isWhole`, every check that they affect. */
+export function planFor(files: readonly string[], importers: Importers, isWhole = false): Plan {
+  const reaching = new Set(files.flatMap((file) => testsReaching(file, importers)).filter(existsSync));
+  const tests = isWhole
+    ? reaching
+    : new Set(files.flatMap((file) => nearestTests(file, importers)).filter(existsSync));
+  const proofs = affectedProofs(files);
+  const parts = [
+    ...staticChecks(files),
+    ...part('tests', 'vitest run', [...tests]),
+    ...exerciseChecks(files),
+    ...part('browser', 'playwright test', matching(files, 'e2e/**/*.spec.ts')),
+    ...(isWhole ? proofs : quickProofs(files)),
+  ];
+  const leftOut = isWhole ? [] : proofs.map(({ name }) => name);
+  if (reaching.size > tests.size) leftOut.unshift(`${reaching.size - tests.size} more distant test files`);
+  const sources = matching(files, '{src,content/widgets}/**/*.{ts,tsx,astro,css,py}');
+  const untested = sources.filter(
+    (file) => !hasOnlyTypes(file) && testsReaching(file, importers).length === 0,
   );
-  const handlerTests = matching('src/lab/handlers/**').map(() => 'src/lab/handlers/');
-  const challenges = foldersIn('content/challenges');
-  /** Only the whole check type-checks the handlers of references, which the linter skips. */
-  const needsTypes = (slug: string): boolean =>
-    exists(`content/challenges/${slug}/api.ts`) &&
-    matching(`content/challenges/${slug}/{api.ts,references.yaml,references/*.ts}`).length > 0;
+  return { parts, leftOut, untested };
+}
+
+function staticChecks(files: readonly string[]): Part[] {
   const isCourseChanged = files.some((file) =>
     /^content\/(?!tests\/)|^katas\/[^/]+\/[^/]+\.(mdx|json)$/.test(file),
   );
+  const code = matching(files, '{.ci/,}**/*.{ts,tsx,mjs,astro}');
   const lint = part('lint', 'oxlint --no-error-on-unmatched-pattern', code);
-  if (!exists('.astro/types.d.ts')) lint[0]?.commands.unshift('astro sync');
+  if (!existsSync('.astro/types.d.ts')) lint[0]?.commands.unshift('astro sync');
   return [
-    ...part('format', prettier, files.filter(exists)).map(inBackground),
-    ...part('spelling', cspell, matching(...spelledFiles)).map(inBackground),
+    ...part('format', prettier, files.filter(existsSync)).map(inBackground),
+    ...part('spelling', cspell, matching(files, ...spelledFiles)).map(inBackground),
     ...(isCourseChanged ? [{ name: 'course', commands: [`${lockstep} course check`] }] : []),
     ...lint,
-    ...part('tests', 'vitest run', [...new Set([...testsBeside, ...challengeTests, ...handlerTests])]),
-    ...part('katas', `${lockstep} kata check --quick`, foldersIn('katas')),
-    ...part(
-      'challenges',
-      `${lockstep} challenge check --quick`,
-      challenges.filter((slug) => !needsTypes(slug)),
-    ),
+  ];
+}
+
+/** The proofs of the katas and challenges whose own files have changed. */
+function exerciseChecks(files: readonly string[]): Part[] {
+  const challenges = changedFolders(files, 'content/challenges');
+  /** Only the whole check type-checks the handlers of references, which the linter skips. */
+  const needsTypes = (slug: string): boolean =>
+    existsSync(`content/challenges/${slug}/api.ts`) &&
+    matching(files, `content/challenges/${slug}/{api.ts,references.yaml,references/*.ts}`).length > 0;
+  const others = challenges.filter((slug) => !needsTypes(slug));
+  return [
+    ...part('katas', `${lockstep} kata check --quick`, changedFolders(files, 'katas')),
+    ...part('challenges', `${lockstep} challenge check --quick`, others),
     ...part('handlers', `${lockstep} challenge check`, challenges.filter(needsTypes)),
   ];
+}
+
+/** Every kata's solution must still pass with a changed kit or engine, and its starter must still fail. */
+function quickProofs(files: readonly string[]): Part[] {
+  const changed = matching(withoutTests(files), 'src/kit/**', 'src/grading/engine/**');
+  return changed.length > 0 ? [solutions] : [];
+}
+
+const withoutTests = (files: readonly string[]): string[] =>
+  files.filter((file) => !/\.(test\.ts|md)$/.test(file));
+
+/** The proofs of all katas or challenges, if what judges them has changed. They take minutes. */
+function affectedProofs(files: readonly string[]): Part[] {
+  const sources = withoutTests(files);
+  const proofs: Part[] = [];
+  if (matching(sources, ...kataEngine).length > 0)
+    proofs.push({ name: 'every-kata', commands: [`${lockstep} kata check`] });
+  if (matching(sources, ...challengeEngine).length > 0)
+    proofs.push({ name: 'every-challenge', commands: [`${lockstep} challenge check`] });
+  return proofs;
+}
+
+/** The type checker is the test of such a file. */
+function hasOnlyTypes(file: string): boolean {
+  const exported = read(file).match(/^export \S+/gm);
+  const exportsOnlyTypes = exported?.every((start) => /type|interface/.test(start)) ?? false;
+  return file.endsWith('.d.ts') || (file.endsWith('.ts') && exportsOnlyTypes);
+}
+
+function matching(files: readonly string[], ...patterns: string[]): string[] {
+  return files.filter((file) => existsSync(file) && patterns.some((pattern) => matchesGlob(file, pattern)));
+}
+
+/** The names of the folders in `parent` that have changed, and still exist. */
+function changedFolders(files: readonly string[], parent: string): string[] {
+  const names = files.flatMap((file) => new RegExp(`^${parent}/([^/]+)/`).exec(file)?.[1] ?? []);
+  return [...new Set(names)].filter((name) => existsSync(`${parent}/${name}`));
+}
+
+/** A part, unless it would have nothing to check. */
+function part(name: string, command: string, args: readonly string[]): Part[] {
+  return args.length === 0 ? [] : [{ name, commands: [`${command} "${args.join('" "')}"`] }];
 }

@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { tempFolderForTest } from '../src/testing/temp-folder.ts';
-import { partsFor } from './changed.ts';
 import { groups, parts } from './parts.ts';
 import { countResults, failureExcerpt } from './read-log.ts';
 import { runParts } from './run-parts.ts';
@@ -73,32 +72,4 @@ it.each([
 it('leaves the katas and checks that pass out of a failure’s output', () => {
   const log = 'good\n  ✓ loads\n\n\nbad\n  ✓ loads\n  ✗ compiles\n      line 3\n\n2 passed, 1 failed\n';
   expect(failureExcerpt(log)).toBe('    bad\n      ✗ compiles\n          line 3\n\n    2 passed, 1 failed');
-});
-
-describe('the checks for a changed file', () => {
-  const checksFor = (file: string, exists = (path: string) => !path.includes('.slow.')) =>
-    Object.fromEntries(partsFor([file], exists).map(({ name, commands }) => [name, commands.join()]));
-
-  it.each([
-    ['content/lessons/caching/lru.mdx', 'format spelling course'],
-    ['katas/chat/brief.mdx', 'format spelling course katas'],
-    ['katas/chat/hidden/order.test.ts', 'format lint katas'],
-    ['content/challenges/photos/start.json', 'format course challenges'],
-    ['content/challenges/pastebin/workload.ts', 'format course lint tests challenges'],
-    ['content/challenges/pastebin/references/metadata-row.ts', 'format course lint tests handlers'],
-    ['src/cli/templates/handlers/references/counter.ts', 'format lint tests'],
-    ['src/domain/text.ts', 'format lint tests'],
-  ])('%s gets %s', (file, names) => {
-    expect(Object.keys(checksFor(file)).join(' ')).toBe(names);
-  });
-
-  it('are limited to its own kata or tests', () => {
-    expect(checksFor('katas/chat/solution/chat.ts')['katas']).toMatch(/--quick "chat"$/);
-    expect(checksFor('src/domain/text.ts')['tests']).toBe('vitest run "src/domain/text.test.ts"');
-  });
-
-  it('check the kata of a deleted file, but not the file', () => {
-    const file = 'katas/chat/solution/chat.ts';
-    expect(Object.keys(checksFor(file, (path) => path !== file))).toEqual(['katas']);
-  });
 });

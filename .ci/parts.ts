@@ -26,7 +26,7 @@ export const inBackground = (each: Part): Part => ({ ...each, isBackground: true
 // The type checker reads the types that `astro sync` generates.
 const lint = inBackground(part('lint', 'astro sync', 'oxlint'));
 const unit = part('unit', 'vitest run --project=unit --project=unit-isolated');
-const solutions = part('solutions', `${lockstep} kata check --smoke`);
+export const solutions = part('solutions', `${lockstep} kata check --smoke`);
 const journeys = part('journeys', 'playwright test --project=journeys');
 
 const otherStaticChecks = [

@@ -1,16 +1,28 @@
-// Behind package.json's test scripts: `node .ci/test.ts <group>`, `<part> [arguments of its tool]` or `changed [path…]`.
-import { changedFiles, partsFor } from './changed.ts';
+// Behind package.json's test scripts: `node .ci/test.ts <group>`, `<part> [arguments of its tool]` or `changed [--all] [path…]`.
+import { changedFiles, planFor, readImporters } from './changed.ts';
 import { groups, parts } from './parts.ts';
 import { runCommands, runParts } from './run-parts.ts';
 
 const [name = '', ...args] = process.argv.slice(2);
 
-function run(): Promise<boolean> {
-  if (name === 'changed') {
-    const chosen = partsFor(changedFiles(args));
-    if (chosen.length > 0) return runParts(chosen);
+async function runChanged(): Promise<boolean> {
+  const files = changedFiles(args.filter((arg) => arg !== '--all'));
+  if (files.length === 0)
     throw new Error('No file has changed since the last commit. Name the files or folders to check.');
-  }
+  const plan = planFor(files, readImporters(), args.includes('--all'));
+  const hasPassed = await runParts(plan.parts);
+  if (plan.leftOut.length > 0)
+    console.log(
+      `\nNot run: ${plan.leftOut.join(', ')}. Before you commit, run \`npm run test:changed -- --all\`.`,
+    );
+  if (plan.untested.length === 0) return hasPassed;
+  console.log(`\nNot tested: no unit or integration test reaches\n  ${plan.untested.join('\n  ')}`);
+  console.log('Write a test beside the file. For the code of a page, run its browser tests in e2e/ instead.');
+  return false;
+}
+
+function run(): Promise<boolean> {
+  if (name === 'changed') return runChanged();
   const part = parts.find((each) => each.name === name);
   if (part) {
     const last = [part.commands.at(-1), ...args.map((arg) => `"${arg}"`)].join(' ');

@@ -1,0 +1,76 @@
+import { existsSync, globSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { nearestTests, planFor } from './changed.ts';
+import { computedPaths, findImporters, testsReaching } from './reaching-tests.ts';
+
+const importersIn = (files: Record<string, string>) =>
+  findImporters(Object.keys(files), (file) => files[file] ?? '');
+const none = importersIn({});
+const checksFor = (file: string, isWhole = false) =>
+  planFor([file], none, isWhole)
+    .parts.map(({ name }) => name)
+    .join(' ');
+
+it.each([
+  ['content/lessons/caching/lru.mdx', 'format spelling course'],
+  ['katas/chat/brief.mdx', 'format spelling course katas'],
+  ['katas/lru-cache/hidden/evict.test.ts', 'format lint katas'],
+  ['katas/chat/solution/deleted.ts', 'katas'],
+  ['content/challenges/pastebin/workload.ts', 'format course lint challenges'],
+  ['content/challenges/pastebin/references/metadata-row.ts', 'format course lint handlers'],
+  ['src/kit/story.ts', 'format lint solutions'],
+  ['src/kit/story.test.ts', 'format lint tests'],
+  ['src/kit/deleted.test.ts', ''],
+  ['e2e/lab/lab.spec.ts', 'format lint browser'],
+])('%s gets the checks “%s”', (file, names) => {
+  expect(checksFor(file)).toBe(names);
+});
+
+it('checks only the kata that has changed', () => {
+  expect(planFor(['katas/chat/brief.mdx'], none).parts.at(-1)?.commands.join()).toMatch(/--quick "chat"$/);
+});
+
+it.each([
+  ['src/kit/story.ts', 'every-kata'],
+  ['src/lab/challenge/judge.ts', 'every-challenge'],
+])('after a change to %s, runs %s or says that it has not', (file, proof) => {
+  expect(planFor([file], none).leftOut).toEqual([proof]);
+  expect(checksFor(file, true)).toBe(`format lint ${proof}`);
+});
+
+it('names the files that no test reaches, unless they have only types', () => {
+  const importers = importersIn({ 'src/kit/story.test.ts': "import './story.ts';" });
+  const files = ['src/kit/story.ts', 'src/kit/print.ts', 'src/lab/handlers/handler-api.ts', 'README.md'];
+  expect(planFor(files, importers).untested).toEqual(['src/kit/print.ts']);
+});
+
+it('follows imports and bundles but not types, and puts the nearest test first', () => {
+  const importers = importersIn({
+    'src/b/far.test.ts': "import { a } from '../a/changed.ts';",
+    'src/a/types.test.ts': "import type {\n  A,\n} from './changed.ts';",
+    'src/a/main.ts': "await import('./changed.ts');",
+    'src/b/bundle.ts': "bundle('src/a/main.ts');",
+    'src/a/bundled.slow.test.ts': "import { bundled } from '../b/bundle.ts';",
+    'src/a/direct.test.ts': "import { a, type A } from './changed.ts';",
+    'src/a/mention.test.ts': "expect(path).toBe('src/a/changed.ts');",
+  });
+  expect(testsReaching('src/a/changed.ts', importers)).toEqual([
+    'src/a/direct.test.ts',
+    'src/a/bundled.slow.test.ts',
+    'src/b/far.test.ts',
+  ]);
+});
+
+it('runs the slow tests of another layer only for a file without unit tests', () => {
+  const importers = importersIn({
+    'src/a/one.test.ts': "import './one.ts';",
+    'src/b/both.slow.test.ts': "import '../a/one.ts'; import '../a/two.ts';",
+  });
+  expect(nearestTests('src/a/one.ts', importers)).toEqual(['src/a/one.test.ts']);
+  expect(nearestTests('src/a/two.ts', importers)).toEqual(['src/b/both.slow.test.ts']);
+});
+
+it.each(Object.entries(computedPaths))('still has %s, which %s loads', (pattern, importer) => {
+  expect(globSync(pattern)).not.toEqual([]);
+  expect(existsSync(importer)).toBe(true);
+});

@@ -1,0 +1,70 @@
+// Finds the tests that reach a file. `vitest related` misses the code that a test bundles or starts as a process.
+import { posix } from 'node:path';
+
+/** For each file, the files that load it. */
+export type Importers = ReadonlyMap<string, readonly string[]>;
+
+/** The files whose paths are computed, with the file that loads them. */
+export const computedPaths = {
+  'src/grading/engine/{*-main,buffer-shim}.ts': 'src/loaders/bundles/engine-bundle.ts',
+  'src/grading/python/**/*.py': 'src/loaders/bundles/python-pack.ts',
+  'src/local/languages/{go,python}/**': 'src/loaders/katas/languages.ts',
+  'src/cli/templates/{challenge,handlers}/**': 'src/cli/challenge/new-challenge.ts',
+  'src/cli/templates/course/**': 'src/cli/new-course.ts',
+  'src/cli/templates/kata/**': 'src/cli/new-kata.ts',
+};
+
+const typeImport = /^(?:import|export) type (?:\{[^}]*\}|\* as \w+) from '[^']*'/gm;
+/** An import, or the path of a script to bundle or to start. */
+const quotedPath = /'((?:\.\.?|src|bin|lockstep)\/[\w./-]+)[?']/g;
+
+/** Not the suites of a kata, which `kata check` runs. */
+const isTest = (file: string): boolean =>
+  file.endsWith('.test.ts') && !/^katas\/[^/]+\/(?!figure\/)|^src\/cli\/templates\//.test(file);
+
+export const isSlow = (test: string): boolean => test.endsWith('.slow.test.ts');
+
+function resolvePath(path: string, importer: string): string {
+  if (path.startsWith('.')) return posix.join(posix.dirname(importer), path);
+  if (path === 'lockstep/kit') return 'src/kit/index.ts';
+  return path.replace(/^lockstep\/widgets/, 'content/widgets').replace(/^lockstep/, 'src');
+}
+
+export function findImporters(files: readonly string[], read: (file: string) => string): Importers {
+  const importers = new Map<string, string[]>();
+  const add = (file: string, importer: string): void => {
+    importers.set(file, [...(importers.get(file) ?? []), importer]);
+  };
+  for (const file of files.filter((each) => /\.(tsx?|mjs)$/.test(each))) {
+    const code = read(file).replace(typeImport, '');
+    for (const [, path = ''] of code.matchAll(quotedPath)) {
+      // In these files, a path from the root is data.
+      const isData =
+        !path.startsWith('.') && !path.startsWith('lockstep/') && (isTest(file) || file.startsWith('.ci/'));
+      if (!isData) add(resolvePath(path, file), file);
+    }
+  }
+  const sources = files.filter((file) => file.startsWith('src/'));
+  for (const [pattern, importer] of Object.entries(computedPaths)) {
+    for (const file of sources) if (posix.matchesGlob(file, pattern)) add(file, importer);
+  }
+  return importers;
+}
+
+/** The tests that load a file, however indirectly. Those in the nearest folders, and with the fewest imports between, come first. */
+export function testsReaching(file: string, importers: Importers): string[] {
+  const reached = new Set([file]);
+  // A set also iterates over what is added meanwhile, so this search is breadth first.
+  for (const each of reached) {
+    for (const importer of importers.get(each) ?? []) reached.add(importer);
+  }
+  const tests = [...reached].filter(isTest);
+  return tests.sort((a, b) => countSharedFolders(b, file) - countSharedFolders(a, file));
+}
+
+function countSharedFolders(one: string, other: string): number {
+  const folders = posix.dirname(one).split('/');
+  const otherFolders = other.split('/');
+  const firstDifference = folders.findIndex((name, index) => name !== otherFolders[index]);
+  return firstDifference < 0 ? folders.length : firstDifference;
+}
