@@ -90,7 +90,7 @@ const unwantedRules = [
 
 export default defineConfig({
   plugins: ['typescript', 'import', 'oxc'],
-  jsPlugins: ['./.ci/layers.ts'],
+  jsPlugins: ['./.ci/lint-plugin.ts'],
   options: { typeAware: true, typeCheck: true },
   ignorePatterns: [
     'katas/*/impostors/**',

@@ -1,5 +1,6 @@
-// The layers of `src`, and the Oxlint plugin that enforces them.
+// The layers of `src`, and the lint rule that enforces them.
 import { dirname, relative, resolve, sep } from 'node:path';
+import type { RuleContext } from './one-step-a-line.ts';
 
 interface Layer {
   name: string;
@@ -48,14 +49,8 @@ function mayImport(from: Layer, to: Layer): boolean {
   );
 }
 
-/** The parts of ESLint's rule API, which Oxlint implements, that the rule uses. */
-interface RuleContext {
-  filename: string;
-  report: (problem: { node: unknown; message: string }) => void;
-}
-
 /** Checks relative imports against `layers`. */
-const layerRule = {
+export const layerRule = {
   create(context: RuleContext) {
     const { filename } = context;
     const from = layerOf(filename);
@@ -71,5 +66,3 @@ const layerRule = {
     return { 'ImportDeclaration, ImportExpression, ExportNamedDeclaration, ExportAllDeclaration': check };
   },
 };
-
-export default { meta: { name: 'lockstep' }, rules: { layers: layerRule } };
