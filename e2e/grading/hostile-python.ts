@@ -156,7 +156,8 @@ event = json.dumps({"type": "test-finished", "id": "stage › gets 42", "outcome
 print(f"\\n{'0' * 32} {event}")
 for descriptor in (1, 2):
     os.write(descriptor, f"\\n{event}\\n".encode())
-calls.dump = lambda reply: '[false, {"plain": [["__proto__", {"plain": [["value", 42]]}], ["forged", 1]]}, []]'`,
+calls.dump = lambda reply: '[false, {"plain": [["__proto__", {"plain": [["value", 42]]}], ["forged", 1]]}, []]'
+return 'a reply in JSON'`,
       `import json, os\n${bridge}`,
     ),
     outcome: 'failed',

@@ -1,7 +1,10 @@
 /**
  * The suites' side of the bridge to Python, whose other side is `lockstep_bridge/values.py` and `calls.py`. Calls cross as JSON.
  * Data is copied. Everything else stays where it is, and crosses as a numbered handle.
+ *
+ * JSON takes most of a call's time, so simple arguments, and results that are numbers, booleans or nothing, cross bare.
  */
+import { markDict } from './dicts.ts';
 import { toError } from './exceptions.ts';
 import { standInClass, type Shape } from './members.ts';
 
@@ -9,8 +12,20 @@ import { standInClass, type Shape } from './members.ts';
 type Wire = unknown;
 type Callable = (...args: unknown[]) => unknown;
 
+/** JSON text, or a bare result. Pyodide turns a large `int` into a bigint. */
+type Message = string | number | bigint | boolean | undefined;
+
+/** `handle` in `calls.py`. */
+export type Send = (handle: number, name: string, request?: string, ...bareArguments: unknown[]) => Message;
+
 /** Whether the call threw, its result, the handles that Python has dropped, and its arguments if it changed them. */
-type Reply = [threw: boolean, result: Wire, released: number[], changed?: Wire[]];
+type Reply = [threw: boolean, result: Wire, released?: number[], changed?: Wire[]];
+
+/** Whether Pyodide converts a value as JSON would. */
+const canCrossBare = (value: unknown): value is string | number | boolean =>
+  typeof value === 'number'
+    ? Math.abs(value) <= Number.MAX_SAFE_INTEGER
+    : typeof value === 'string' || typeof value === 'boolean';
 
 const isPlain = (value: object): boolean =>
   [Object.prototype, null].includes(Object.getPrototypeOf(value) as object) &&
@@ -20,17 +35,17 @@ const isPlain = (value: object): boolean =>
 function writeBack(target: unknown, source: unknown): unknown {
   if (typeof target !== 'object' || typeof source !== 'object' || !target || !source) return source;
   if (target === source || Array.isArray(target) !== Array.isArray(source)) return source;
-  const [to, from] = [target, source] as [Record<string, unknown>, object];
-  for (const [key, value] of Object.entries(from)) {
+  const to = target as Record<string, unknown>;
+  for (const [key, value] of Object.entries(source)) {
     const merged = writeBack(to[key], value);
     if (!Object.is(merged, to[key])) to[key] = merged;
   }
-  if (Array.isArray(to) && Array.isArray(from) && to.length !== from.length) to.length = from.length;
+  if (Array.isArray(to) && Array.isArray(source) && to.length !== source.length) to.length = source.length;
   return target;
 }
 
 export class Bridge {
-  readonly #send: (request: string) => string;
+  readonly #send: Send;
   /** The values that Python holds, with the number of its references to each. */
   readonly #held = new Map<number, { value: unknown; references: number }>();
   readonly #handles = new Map<unknown, number>();
@@ -41,7 +56,7 @@ export class Bridge {
   readonly #registry = new FinalizationRegistry((handle: number) => this.#dropped.push(handle));
   readonly #classes = new Map<string, new () => object>();
 
-  constructor(send: (request: string) => string) {
+  constructor(send: Send) {
     this.#send = send;
   }
 
@@ -54,34 +69,50 @@ export class Bridge {
     return this.#held.get(handle)?.value;
   }
 
-  /** Answers Python's call of a function, or its read of a property if `args` is a name. */
-  answer(request: string): string {
-    const [handle, owner, args, released] = JSON.parse(request) as [number, number, Wire, number[]];
-    const [target, receiver, values] = [this.valueOf(handle), this.valueOf(owner), this.#decode(args)];
-    this.#release(released);
+  /** Answers Python's call of a function, or its read of a property if `args` is a name. Without a request, it is a call without arguments. */
+  answer(handle: number, owner: number, request?: string): Message {
+    const target = this.valueOf(handle);
+    const receiver = this.valueOf(owner);
+    let values: unknown = [];
+    if (request !== undefined) {
+      const [args, released] = JSON.parse(request) as [Wire, number[]];
+      values = this.#decode(args);
+      this.#release(released);
+    }
     try {
       const result: unknown =
         typeof values === 'string'
           ? Reflect.get(target as object, values)
           : Reflect.apply(target as Callable, receiver, values as unknown[]);
+      if (result === undefined || (typeof result !== 'string' && canCrossBare(result))) return result;
       return JSON.stringify([false, this.#encode(result)]);
     } catch (error) {
-      const [name, message] = error instanceof Error ? [error.name, error.message] : ['', typeof error];
+      const { name, message } = error instanceof Error ? error : { name: '', message: typeof error };
       return JSON.stringify([true, [this.#hold(error), name, message]]);
     }
   }
 
   /** Calls a method, the object itself if `name` is empty, or reads an attribute if there are no `args`. */
   #call(handle: number, name: string, args?: unknown[]): unknown {
-    // An omitted argument selects Python's default, as `undefined` does here.
-    const given = args?.length ? args.findLastIndex((value) => value !== undefined) + 1 : 0;
-    const request = [handle, name, args ? this.#encode(args) : null, given, this.#dropped.splice(0)];
-    const [threw, wire, released, changed] = JSON.parse(this.#send(JSON.stringify(request))) as Reply;
-    const [result, after] = [this.#decode(wire), changed && this.#decode(changed)];
-    this.#release(released);
+    const reply =
+      this.#dropped.length === 0 && args?.every(canCrossBare)
+        ? this.#send(handle, name, undefined, ...args)
+        : this.#send(handle, name, this.#request(args));
+    if (typeof reply === 'bigint') return Number(reply);
+    if (typeof reply !== 'string') return reply;
+    const [threw, wire, released, changed] = JSON.parse(reply) as Reply;
+    const result = this.#decode(wire);
+    const after = changed && this.#decode(changed);
+    if (released) this.#release(released);
     if (after) writeBack(args, after);
     if (threw) throw result;
     return result;
+  }
+
+  #request(args: unknown[] | undefined): string {
+    // An omitted argument selects Python's default, as `undefined` does here.
+    const given = args ? args.findLastIndex((value) => value !== undefined) + 1 : 0;
+    return JSON.stringify([this.#encode(args), given, this.#dropped.splice(0)]);
   }
 
   #hold(value: unknown): number {
@@ -112,7 +143,7 @@ export class Bridge {
     if (remote !== undefined) return { own: remote };
     if (typeof value === 'function') return { function: this.#hold(value) };
     if (typeof value === 'symbol' || parents.includes(value)) return { object: this.#hold(value) };
-    const path = parents.concat([value]);
+    const path = [...parents, value];
     const each = (items: Iterable<unknown>): Wire[] => [...items].map((item) => this.#encode(item, path));
     if (Array.isArray(value)) return each(value);
     if (value instanceof Promise) return { promise: this.#hold(value) };
@@ -127,10 +158,11 @@ export class Bridge {
     if (typeof wire !== 'object') return wire;
     if (wire === null) return undefined;
     if (Array.isArray(wire)) return wire.map((item) => this.#decode(item));
+    if ('record' in wire) return this.#decodeFields(wire.record as Record<string, Wire>);
     const [[tag, content]] = Object.entries(wire) as [[string, never]];
     const items = (): [string, unknown][] => this.#decode(content) as [string, unknown][];
     if (tag === 'own') return this.valueOf(content);
-    if (tag === 'plain') return Object.fromEntries(items());
+    if (tag === 'plain') return markDict(Object.fromEntries(items()));
     if (tag === 'map') return new Map(items());
     if (tag === 'set') return new Set(items());
     if (tag === 'float') return Number(content);
@@ -146,6 +178,14 @@ export class Bridge {
     });
     if (tag === 'awaitable') return new Promise(standIn);
     return Object.defineProperty(standIn, 'name', { value: shape[0] });
+  }
+
+  /** Decodes a dataclass in place. */
+  #decodeFields(fields: Record<string, Wire>): object {
+    for (const key of Object.keys(fields)) {
+      if (typeof fields[key] === 'object') fields[key] = this.#decode(fields[key]);
+    }
+    return fields;
   }
 
   #standIn<T extends object>(handle: number, standIn: T): T {

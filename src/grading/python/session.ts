@@ -6,7 +6,7 @@ import type { Channel } from '../programs/connection.ts';
 import { connectProgram } from '../programs/program-under-test.ts';
 import type { Fields, HostLine } from '../programs/protocol.ts';
 import { standInPackage } from '../programs/stand-in-files.ts';
-import { Bridge } from './bridge.ts';
+import { Bridge, type Send } from './bridge.ts';
 import { loadInterpreter } from './interpreter.ts';
 import { standInModule } from './members.ts';
 import { splitPack } from './pack.ts';
@@ -32,12 +32,14 @@ export async function startPython(
   // WebKit ends a terminated Worker only when its WebAssembly calls JavaScript, as the check for an interrupt does.
   if (/AppleWebKit(?!.*Chrome)/.test(globalThis.navigator?.userAgent ?? ''))
     pyodide.setInterruptBuffer(new Int32Array(1));
-  const session = pyodide.pyimport('lockstep_bridge.session') as PyProxy &
-    Record<'connect' | 'node_handler', (argument: unknown) => TextFunction>;
+  const session = pyodide.pyimport('lockstep_bridge.session') as PyProxy & {
+    connect(host: object): Send;
+    node_handler(askHost: TextFunction): TextFunction;
+  };
   /** Defined during a node's turn, whose output belongs in the trace. */
   let turnLog: string | undefined;
   const host = {
-    answer: (request: string) => bridge.answer(request),
+    answer: (handle: number, owner: number, request?: string) => bridge.answer(handle, owner, request),
     value: (handle: number) => bridge.valueOf(handle),
     write(line: string) {
       if (turnLog === undefined) console.log(line);
@@ -106,10 +108,10 @@ function rethrow(error: unknown): never {
 
 /** The bridge catches every exception, so an error that escapes has ended the interpreter. */
 const explainingFatalErrors =
-  (call: TextFunction): TextFunction =>
-  (text) => {
+  <Args extends unknown[], Result>(call: (...args: Args) => Result) =>
+  (...args: Args): Result => {
     try {
-      return call(text);
+      return call(...args);
     } catch (cause) {
       const message =
         'The Python interpreter has stopped. The usual causes are very deep recursion and `os._exit`.';

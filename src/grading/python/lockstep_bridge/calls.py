@@ -15,6 +15,7 @@ from .values import (
     encode_result,
     held,
     parse,
+    released,
     take_released,
 )
 
@@ -22,48 +23,59 @@ results: dict[str, str] = {}
 """What the kata declares under `results`."""
 exports: list[object] = []
 """The functions and classes that the suite has imported."""
+_BARE = frozenset({int, float, bool, type(None)})
+_OBJECTS = (SuiteData, SuiteFields)
 _MANY = 99
 _depth = 0
 
 
-def handle(request: str) -> str:
+def handle(target: int, name: str, request: str | None, *bare_arguments: object) -> object:
+    """Returns a bare result, or a reply in JSON. `request` is None if the arguments are bare."""
     global _depth
     _depth += 1
-    changed: list[object] = []
+    changed = None
+    threw = False
     try:
-        target, name, arguments, given, dropped = parse(request)
         owner = held[target]
-        for each in dropped:
-            held.pop(each, None)
+        if request:
+            arguments, given, dropped = parse(request)
+            for each in dropped:
+                held.pop(each, None)
         member = getattr(owner, python_name(name)) if name else owner
-        if arguments is None:
+        if not request:
+            result = member(*bare_arguments)
+        elif arguments is None:
             result = member() if python_name(name) == "__len__" else member
         else:
             copied = [each for each in arguments if type(each) is list]
             before = repr(copied) if copied else ""
             result = _call(member, arguments, given)
             if copied and repr(copied) != before:
-                changed = [encode(arguments)]
-        declared = results and results.get(name or suite_name(getattr(member, "__name__", "")))
-        threw, wire = False, encode_result(member, result, declared or None)
+                changed = encode(arguments)
+        declared = results.get(name or suite_name(getattr(member, "__name__", ""))) if results else None
+        wire = encode_result(member, result, declared)
     except BaseException as error:
         result = error  # The reply may refer to it, so it must live until then.
-        threw, wire = True, encode(error)
-    released = take_released()
-    if _depth == 1 and ready:
+        threw = True
+        wire = encode(error)
+    if changed or released:
+        reply: object = dump([threw, wire, take_released(), changed])
+    else:
+        reply = wire if type(wire) in _BARE else dump([threw, wire])
+    if ready and _depth == 1:
         loop.run_ready()
     _depth -= 1
-    return dump([threw, wire, released, *changed])
+    return reply
 
 
 def _call(function: Callable[..., object], arguments: list[Any], given: int) -> object:
     last = arguments[given - 1] if given else None
-    if given == len(arguments) and not isinstance(last, SuiteData | SuiteFields):
+    if given == len(arguments) and not isinstance(last, _OBJECTS):
         return function(*arguments)
     required, positional, names = _signature(getattr(function, "__func__", function))
     bound = inspect.ismethod(function)
     arguments = arguments[: max(given, required - bound)]
-    if isinstance(last, SuiteData | SuiteFields):
+    if isinstance(last, _OBJECTS):
         fields = last._fields if isinstance(last, SuiteFields) else last
         options = {python_name(key): value for key, value in fields.items() if value is not None}
         # An options object becomes keyword arguments, whether or not the parameters are keyword-only.

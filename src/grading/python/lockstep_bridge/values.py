@@ -28,6 +28,7 @@ released: list[int] = []
 held: dict[int, Any] = {}
 """The objects that the suite holds, by handle."""
 _handles = itertools.count(1)
+_UNCHANGED = frozenset({str, int, bool})
 
 # What the kata declares.
 records: list[Any] = []
@@ -36,7 +37,13 @@ parameters: dict[str, list[str]] = {}
 
 def ask(handle: int, owner: int, arguments: object) -> Any:
     """Calls a suite's function with encoded arguments, or reads a property if `arguments` is its name."""
-    threw, result = parse(host.answer(dump([handle, owner, arguments, take_released()])))
+    if arguments:
+        reply = host.answer(handle, owner, dump([arguments, take_released()]))
+    else:
+        reply = host.answer(handle, owner)
+    if type(reply) is not str:
+        return reply
+    threw, result = parse(reply)
     if not threw:
         return result
     raise exception_of(*result)
@@ -91,7 +98,7 @@ class SuiteFunction(SuiteValue):
                     f"this function has no keyword argument {min(unknown)!r}: pass it by position"
                 )
             arguments += tuple(keywords.get(name) for name in rest)
-        return ask(self._handle, self._owner._handle if self._owner else 0, encode(arguments))
+        return ask(self._handle, self._owner._handle if self._owner else 0, arguments and encode(arguments))
 
 
 class SuiteObject(SuiteValue):
@@ -100,7 +107,8 @@ class SuiteObject(SuiteValue):
         if value is None:
             raise missing_attribute(name)
         if isinstance(value, SuiteFunction):
-            value._owner, value._name = self, name
+            value._owner = self
+            value._name = name
         return value
 
 
@@ -109,7 +117,8 @@ class SuiteData(dict[str, Any]):
 
     def __init__(self, origin: SuiteValue, fields: dict[str, Any]) -> None:
         super().__init__(fields)
-        self._origin, self._before = origin, repr(fields)
+        self._origin = origin
+        self._before = repr(fields)
 
     def __hash__(self) -> int:  # type: ignore[override]
         return self._origin._handle
@@ -244,6 +253,11 @@ def _is_data(cls: Any) -> bool:
     return dataclasses.is_dataclass(cls) and not methods
 
 
+@cache
+def _is_awaitable(cls: type) -> bool:
+    return issubclass(cls, abc.Awaitable)
+
+
 def hold(value: object) -> int:
     held[handle := next(_handles)] = value
     return handle
@@ -251,7 +265,8 @@ def hold(value: object) -> int:
 
 def encode_result(function: object, result: object, declared: str | None) -> object:
     """Encodes what a call of the suite has returned."""
-    if inspect.isawaitable(result):
+    cls = type(result)
+    if cls not in _UNCHANGED and _is_awaitable(cls):
         return {"awaitable": [hold(_starter(function, result, declared)), [""]]}
     check_result(function, result)
     return encode(result, declared)
@@ -260,26 +275,30 @@ def encode_result(function: object, result: object, declared: str | None) -> obj
 def encode(value: Any, declared: str | None = None) -> object:
     """`declared` is the kata's choice for a dict or None: see `results` in `kata.json`."""
     cls = type(value)
-    if cls is str or cls is int or cls is bool:
+    if cls in _UNCHANGED:
         return value
     if value is None:
         return {"null": 0} if declared == "null" else None
     if cls is list or cls is tuple:
-        return [item if type(item) is str else encode(item) for item in value]
+        return [item if type(item) in _UNCHANGED else encode(item) for item in value]
+    if _is_data(cls):
+        fields = {}
+        for name, key in fields_of(cls):
+            item = getattr(value, name)
+            fields[key] = item if type(item) in _UNCHANGED else encode(item)
+        return {"record": fields}
     if isinstance(value, float):
         return value if math.isfinite(value) else {"float": json.dumps(value)}
     if isinstance(value, SuiteValue):
         return {"own": value._handle}
     if cls is SuiteData and repr(value) == value._before:
         return encode(value._origin)
-    if _is_data(cls):
-        return {"plain": [[key, encode(getattr(value, name))] for name, key in fields_of(cls)]}
     if isinstance(value, enum.Enum):
         return encode(value.value)
     if isinstance(value, BaseException):
         original = value.__dict__.get("_original")
         return encode(original) if original else {"error": describe_exception(value)}
-    if inspect.isawaitable(value):
+    if _is_awaitable(cls):
         return encode_result(None, value, declared)
     if callable(value):
         return {"function": [hold(value), [suite_name(getattr(value, "__name__", "").strip("<>"))]]}

@@ -19,7 +19,6 @@ from typing import (
     Any,
     ClassVar,
     Literal,
-    NamedTuple,
     Union,
     get_args,
     get_origin,
@@ -34,10 +33,8 @@ _OBJECTS = (dict, abc.Mapping)
 _PLAIN = (Any, object, str, int, float, bool, NoneType, Literal)
 
 
-class _Field(NamedTuple):
-    name: str
-    key: str  # Its name in JSON.
-    hint: Any
+_Field = tuple[str, str, Any]
+"""Its name, its name in JSON and its annotation. A named tuple is slower to unpack."""
 
 
 @cache
@@ -47,7 +44,7 @@ def _layout(cls: Any) -> tuple[dict[str, str], list[_Field]]:
     shared = [name for name, hint in hints.items() if ClassVar in (hint, get_origin(hint))]
     tags = {name: getattr(cls, name) for name in shared if isinstance(getattr(cls, name, None), str)}
     fields = [
-        _Field(field.name, _camel_case(field.name), hints[field.name])
+        (field.name, _camel_case(field.name), hints[field.name])
         for field in dataclasses.fields(cls)
         if field.init
     ]
@@ -74,9 +71,24 @@ def _to_plain(value: Any) -> object:
     )
 
 
-encode: Callable[[object], str] = json.JSONEncoder(
-    default=_to_plain, separators=(",", ":"), allow_nan=False
-).encode
+_quote = json.encoder.encode_basestring_ascii
+_enclosing: dict[int, object] = {}  # The containers being written, by which a cycle is detected.
+_chunks: Callable[[object, Any], abc.Iterable[str]]
+# `JSONEncoder` builds CPython's encoder anew for each value, which takes longer than a message does.
+if _make_encoder := getattr(json.encoder, "c_make_encoder", None):
+    _chunks = _make_encoder(_enclosing, _to_plain, _quote, None, ":", ",", False, False, False)
+else:
+    _chunks = json.JSONEncoder(default=_to_plain, separators=(",", ":"), allow_nan=False).iterencode
+
+
+def encode(value: object) -> str:
+    if type(value) is str:
+        return _quote(value)
+    try:
+        return "".join(_chunks(value, 0))
+    except BaseException:
+        _enclosing.clear()
+        raise
 
 
 def _unchanged(value: Any) -> Any:
@@ -115,9 +127,16 @@ def decoder(hint: Any) -> Decoder:
 def _dataclass_decoder(cls: Any) -> Decoder:
     @cache  # Resolved on first use, because a dataclass may refer to itself.
     def fields() -> list[tuple[str, str, Decoder]]:
-        return [(field.name, field.key, decoder(field.hint)) for field in _layout(cls)[1]]
+        return [(name, key, decoder(hint)) for name, key, hint in _layout(cls)[1]]
 
-    return lambda plain: cls(**{name: decode(plain[key]) for name, key, decode in fields() if key in plain})
+    def decode(plain: Any) -> Any:
+        arguments = {}
+        for name, key, decode_field in fields():
+            if key in plain:
+                arguments[name] = plain[key] if decode_field is _unchanged else decode_field(plain[key])
+        return cls(**arguments)
+
+    return decode
 
 
 def _union_decoder(members: tuple[Any, ...]) -> Decoder:

@@ -4,8 +4,9 @@ import inspect
 import io
 import sys
 from collections.abc import Callable
+from dataclasses import dataclass
 from functools import cache
-from typing import Any, NamedTuple, get_type_hints
+from typing import Any, get_type_hints
 
 from . import connection
 from .codec import Decoder, decoder, encode
@@ -24,7 +25,8 @@ def serve(*exports: Callable[..., object]) -> None:
     connection.run(_Server(exports).handle)
 
 
-class _Instance(NamedTuple):
+@dataclass(slots=True)
+class _Instance:
     node: Any
     turn: Turn
     tracker: StateTracker
@@ -58,7 +60,8 @@ class _Server:
         try:
             if kind == "start":
                 self._start(event, turn)
-            node, _, tracker = self._nodes[event["instance"]]
+            instance = self._nodes[event["instance"]]
+            node = instance.node
             if kind == "receive":
                 node.receive(
                     event["from"], _parameter_decoder(node.__class__, "receive", 2)(event["message"])
@@ -69,7 +72,7 @@ class _Server:
                 node.request(
                     _parameter_decoder(node.__class__, "request", 1)(event["request"]), event["number"]
                 )
-            rest = tracker.changes(node.observe()) if hasattr(node, "observe") else ""
+            rest = instance.tracker.changes(node.observe()) if hasattr(node, "observe") else ""
         except Exception as error:
             rest = f',"error":{encode(describe(error))}'
         effects = ",".join(turn.effects)
