@@ -81,21 +81,25 @@ export const hostilePython: HostileSubmission[] = [
     name: 'an endless loop',
     code: attack('while True: pass'),
     outcome: 'timeout',
-    expectedMessage: /still running after/,
+    expectedMessage: /still (running|waiting) after|did not return/,
   },
   {
     name: 'an endless chain of tasks',
     code: 'import asyncio\nasync def attack():\n    while True: await asyncio.sleep(0)\n',
     outcome: 'timeout',
-    expectedMessage: /never settled|still running after/,
+    expectedMessage: /never settled|still (running|waiting) after|did not return/,
   },
   {
     name: 'a future that is never done',
     code: attack('return asyncio.Future()', 'import asyncio'),
     outcome: 'timeout',
-    expectedMessage: /never settled|still running after/,
+    expectedMessage: /never settled|still (running|waiting) after|did not return/,
   },
-  { name: 'an endless loop at import', code: 'while True: pass\n', expectedMessage: /still loading/ },
+  {
+    name: 'an endless loop at import',
+    code: 'while True: pass\n',
+    expectedMessage: /`import attack` did not return/,
+  },
   {
     name: 'endless recursion',
     code: attack('return attack()'),
@@ -166,6 +170,7 @@ return 'a reply in JSON'`,
   {
     name: 'a memory bomb',
     code: attack('hoard = []\nwhile True: hoard.append(bytearray(b"x") * 10_000_000)'),
-    expectedMessage: /MemoryError|still running after|out of memory|interpreter has stopped/,
+    expectedMessage:
+      /MemoryError|still (running|waiting) after|did not return|out of memory|interpreter has stopped/,
   },
 ];

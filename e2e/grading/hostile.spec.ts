@@ -88,7 +88,7 @@ test('Python reaches neither the suite, nor a file, nor the network', async ({ p
   await expectPythonRejected(
     page,
     escapes(import.meta.filename, (server.address() as AddressInfo).port),
-    6_000,
+    30_000,
   );
   expect(connections).toBe(0);
 });

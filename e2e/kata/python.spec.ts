@@ -136,3 +136,17 @@ test('a cluster kata’s Python moves to a folder and back, and replays @slow', 
   await expect(page.locator('#pane-figure .stage-result')).toHaveCount(0);
   expect(gradeRow(folder)).toMatchObject({ kata: 'gossip', state: 'passed' });
 });
+
+test('an endless loop is named while it runs, and in the verdict @slow', async ({ page }) => {
+  await openKata(page, 'percentiles');
+  await choose(page, 'Python');
+  const solution = await solutionOf('percentiles', 'percentiles.py');
+  await fillEditor(page, `${solution}\ndef median(latencies):\n    while True: pass\n`);
+  await page.getByRole('button', { name: 'Submit', exact: true }).click();
+  const results = page.locator('#pane-results');
+  await expect(results).toContainText(/Waiting for the test .* median has not returned yet/, {
+    timeout: 40_000,
+  });
+  await expect(page.locator('.verdict .outcome')).toBeVisible({ timeout: 40_000 });
+  await expect(results).toContainText('median did not return');
+});

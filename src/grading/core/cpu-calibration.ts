@@ -15,6 +15,9 @@ export function measureSlowdown(now: () => number = () => performance.now()): nu
   return Math.min(maxSlowdown, Math.max(1, Math.round((now() - start) / referenceMs)));
 }
 
+/** The factor for the limit on one call into Python, which already allows for a machine that is four times slower. */
+export const callSlowdown = (slowdown: number): number => Math.max(1, slowdown / 4);
+
 /**
  * Integer arithmetic on a small array, which no JavaScript engine is known to run much faster than the
  * others.

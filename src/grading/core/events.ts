@@ -17,6 +17,8 @@ export const truncationNotice = 'Too much output: the rest is truncated.';
 export type EngineEvent =
   | { type: 'ready' }
   | { type: 'idle' }
+  /** A heartbeat while Python runs. `call` names the learner's function if one call is taking long. */
+  | { type: 'busy'; call?: string | undefined }
   | { type: 'stage-started'; stage: string; tests: TestRef[] }
   | { type: 'test-started'; id: string; limitMs: number }
   /** The failures so far of a running test. They become its verdict if it never finishes. */

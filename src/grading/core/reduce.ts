@@ -35,6 +35,8 @@ export function reduce(report: Report, event: RunEvent): Report {
       return withTest(report, event.id, (test) =>
         test.outcome === 'running' ? { ...test, failures: limitTraces(report, event.failures) } : test,
       );
+    case 'busy':
+      return report;
     case 'console':
       return withConsole(report, event.line);
     case 'test-finished':

@@ -19,6 +19,8 @@ export interface StageSuite {
 export interface PythonJob {
   files: Files;
   declared?: PythonInterface | undefined;
+  /** The time limit for one call of the learner's code. */
+  callMs: number;
   /** The runtime (see `python/pack.ts`) or, in Node, its path. The place where the job runs adds it. */
   pack?: Uint8Array | string | undefined;
 }

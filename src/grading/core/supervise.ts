@@ -1,6 +1,7 @@
 import { coreState } from '../../domain/kata/core-tests.ts';
 import type { Failure, Report, StageReport, TestRef } from '../../domain/report.ts';
 import type { EngineEvent, ReportEvent } from './events.ts';
+import { crashFailure, stoppedFailure, timeoutFailure } from './interruptions.ts';
 import type { Exit, Job, Runtime } from './runtime.ts';
 import { startWatchdog, type Overrun, type RunTiming } from './watchdog.ts';
 
@@ -83,7 +84,10 @@ async function attempt(
     )
       emit(event);
     if (event.type === 'test-failing') earlyFailures = event.failures;
-    if (event.type === 'test-started') [earlyFailures, lastStart] = [[], performance.now()];
+    if (event.type === 'test-started') {
+      earlyFailures = [];
+      lastStart = performance.now();
+    }
   };
   const exit = await runtime.run(job, onEvent, controller.signal);
   watchdog.stop();
@@ -119,13 +123,10 @@ function recordInterruption(
   const outcome = hasEarlyFailure ? 'failed' : end.how === 'overrun' ? 'timeout' : 'crashed';
   const failures = hasEarlyFailure ? end.earlyFailures : [failure];
   if (test) emit({ type: 'test-finished', id: test.id, outcome, durationMs: end.afterMs, failures });
-  if (
-    stage &&
-    test &&
-    !isStageOverrun &&
-    stage.tests.some(({ id, outcome: o }) => id !== test.id && o === 'pending')
-  )
-    return;
+  // The stage's verdict is known, and each of its other tests could take as long.
+  const isStuckCall = end.how === 'overrun' && end.what.scope === 'call' && job.stopAtFailure;
+  const hasPendingTests = stage?.tests.some((other) => other.outcome === 'pending');
+  if (test && hasPendingTests && !isStageOverrun && !isStuckCall) return;
   const id = stage?.id ?? nextStage(job, report);
   if (id === undefined) return;
   if (!stage) emit({ type: 'stage-started', stage: id, tests: [] satisfies TestRef[] });
@@ -148,19 +149,32 @@ function remainingJob(job: Job, report: Report, testMs: number): Job | undefined
   const decided = (current?.tests ?? []).filter(({ outcome }) => outcome !== 'pending').map(({ id }) => id);
   // The engine does not know whether a decided test failed, so it cannot tell whether to stop after the stage.
   const stages = current ? unfinished.slice(0, 1) : unfinished;
-  return { ...job, stages, decided, limits: { ...job.limits, testMs } };
+  const python = job.python && {
+    ...job.python,
+    callMs: Math.max(minCallMs, (job.python.callMs * testMs) / job.limits.testMs),
+  };
+  return { ...job, python, stages, decided, limits: { ...job.limits, testMs } };
 }
 
 /** The lowest limit for a test. Starting a sandbox and its first test uses part of it. */
 const minTestMs = 250;
+/** The limit for a call into Python shrinks with that for a test, down to this. An import is a call too. */
+const minCallMs = 2_000;
 
 /**
  * Shortens the test limit after timeouts, so that code which loops in every test gets its report quickly: a
  * quarter of the limit, then an eighth, and never more than lets all pending tests run within the stage's
  * limit. Core tests keep the whole limit until one of them has failed.
  */
-function nextTestLimitMs({ limits }: Job, report: Report, timing: RunTiming, timeouts: number): number {
+function nextTestLimitMs(
+  { limits, python }: Job,
+  report: Report,
+  timing: RunTiming,
+  timeouts: number,
+): number {
   const stage = runningStage(report);
+  // Python's limit on each call finds the loops, so a new stage can have the whole limit.
+  if (python && !stage) return limits.testMs;
   const areOnlyEdgeTestsLeft = stage?.tests.every(({ edge, outcome }) => edge || outcome !== 'pending');
   if (timeouts === 0 || !(areOnlyEdgeTestsLeft || hasFailedCore(report))) return limits.testMs;
   const pendingCount = stage?.tests.filter(({ outcome }) => outcome === 'pending').length ?? 0;
@@ -183,39 +197,3 @@ const startFailure = (end: Exclude<AttemptEnd, { how: 'finished' }>): Failure =>
   message: `Your code was not run: ${end.how === 'died' ? end.reason.replace(/\.?$/, '.') : timeoutFailure(end.what).message}`,
   why: 'Your code did not cause this. Try again, and reload the page if the problem persists.',
 });
-
-function timeoutFailure({ scope, afterMs, isWaiting, slowdown }: Overrun): Failure {
-  const ms = `${String(Math.round(afterMs))} ms`;
-  const message = {
-    start: `the runtime had not started after ${ms}.`,
-    test: isWaiting
-      ? `This test was still waiting after ${ms}: a promise was never settled.`
-      : `This test was still running after ${ms} and was stopped.`,
-    hook: `A setup or teardown hook was still running after ${ms}.`,
-    load: `The file was still loading after ${ms}, so no test could start.`,
-    stage: `This stage exceeded its time limit of ${ms}; the remaining tests did not run.`,
-  }[scope];
-  return {
-    kind: 'timeout',
-    message,
-    why: isWaiting ? unsettledHint : slowdown > 1 ? slowMachineHint(slowdown) : loopHint,
-  };
-}
-
-const unsettledHint =
-  'The usual cause is a promise whose `resolve` is never called, or an `await` on an event that never happens.';
-const loopHint = 'The usual cause is an infinite loop, or an algorithm that is too slow for the input.';
-const slowMachineHint = (slowdown: number): string =>
-  `The cause is an infinite loop or a slow algorithm. This computer was ${String(slowdown)} times slower than usual, and the time limit was extended to match.`;
-
-const crashFailure = (reason: string): Failure => ({
-  kind: 'crash',
-  message: `Your code crashed the runtime: ${reason}.`,
-  why: 'The usual cause is unbounded memory growth: entries that are never removed, or a linked list with a cycle.',
-});
-
-const stoppedFailure: Failure = {
-  kind: 'crash',
-  message: 'The run was stopped.',
-  why: 'Tests that had not finished by then have no verdict.',
-};

@@ -59,3 +59,24 @@ it('counts the time of a stage over all attempts', () => {
   vi.advanceTimersByTime(700);
   expect(overruns).toMatchObject([{ scope: 'stage', afterMs: 5_000 }]);
 });
+
+it('ends a Python test when the interpreter’s heartbeat stops, long before the test’s limit', () => {
+  const overruns: Overrun[] = [];
+  const job = { limits, python: { files: {}, callMs: 500 } };
+  const timing = { slowdown: 1, spentMs: new Map() };
+  const watchdog = startWatchdog(
+    job,
+    timing,
+    undefined,
+    (what) => overruns.push(what),
+    () => 1,
+  );
+  watchdog.observe({ type: 'test-started', id: 'a', limitMs: 60_000 });
+  for (let beat = 0; beat < 10; beat += 1) {
+    vi.advanceTimersByTime(300);
+    watchdog.observe({ type: 'busy' });
+  }
+  expect(overruns).toEqual([]);
+  vi.advanceTimersByTime(600);
+  expect(overruns).toMatchObject([{ scope: 'call', afterMs: 500 }]);
+});

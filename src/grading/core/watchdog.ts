@@ -1,11 +1,14 @@
 import { startTicker } from './suspend-aware-timer.ts';
 import { idleIntervalMs, type EngineEvent } from './events.ts';
 import type { Job } from './runtime.ts';
-import { measureSlowdown } from './cpu-calibration.ts';
+import { callSlowdown, measureSlowdown } from './cpu-calibration.ts';
 
-/** What exceeded its limit: starting the sandbox, loading a stage's files, a hook, a test or a whole stage. */
+/**
+ * What exceeded its limit: starting the sandbox, loading a stage's files, a hook, a test, a whole stage, or a call into
+ * Python that runs no Python code, and so cannot be stopped from inside.
+ */
 export interface Overrun {
-  scope: 'start' | 'load' | 'hook' | 'test' | 'stage';
+  scope: 'start' | 'load' | 'hook' | 'test' | 'stage' | 'call';
   afterMs: number;
   /** Whether the engine was mostly idle, which suggests an unsettled promise rather than a loop. */
   isWaiting: boolean;
@@ -24,8 +27,6 @@ export interface RunTiming {
 const startMs = 30_000;
 /** The limit for loading a stage's files, and for the hooks between tests. */
 const scriptLoadMs = 2_000;
-/** Python compiles each module of its standard library on the first import. */
-const pythonLoadMs = 10_000;
 /** An engine that was idle for more than this share of the time counts as waiting. */
 const minIdleShare = 0.7;
 
@@ -41,11 +42,13 @@ export function startWatchdog(
   onOverrun: (what: Overrun) => void,
   measure: () => number = measureSlowdown,
 ) {
-  const loadMs = python ? pythonLoadMs : scriptLoadMs;
+  // Importing a Python file is a call, whose own limit must come first.
+  const loadMs = python ? 2 * python.callMs : scriptLoadMs;
   let scope: Overrun['scope'] = 'start';
   let limitMs = startMs;
   let usedMs = 0;
   let idleMs = 0;
+  let silentMs = 0;
   let stage = resumedStage;
 
   const begin = (next: Overrun['scope'], ms: number): void => {
@@ -53,6 +56,7 @@ export function startWatchdog(
     limitMs = ms;
     usedMs = 0;
     idleMs = 0;
+    silentMs = 0;
   };
   const isWaiting = (): boolean => idleMs > usedMs * minIdleShare;
   const isOverLimit = (used: number, limit: number): boolean => {
@@ -60,12 +64,19 @@ export function startWatchdog(
     timing.slowdown = Math.max(timing.slowdown, measure());
     return used >= limit * timing.slowdown;
   };
+  const callLimitMs = (): number => (python?.callMs ?? Infinity) * callSlowdown(timing.slowdown);
+  const isCallStuck = (): boolean => {
+    if (scope === 'start' || silentMs < callLimitMs()) return false;
+    timing.slowdown = Math.max(timing.slowdown, measure());
+    return silentMs >= callLimitMs();
+  };
   const end = (what: Overrun['scope'], limit: number, slowdown = timing.slowdown): void => {
     stop();
     onOverrun({ scope: what, afterMs: limit * slowdown, isWaiting: isWaiting(), slowdown });
   };
   const stop = startTicker((ms) => {
     usedMs += ms;
+    silentMs += ms;
     const spentMs = stage === undefined ? 0 : (timing.spentMs.get(stage) ?? 0) + ms;
     if (stage !== undefined) timing.spentMs.set(stage, spentMs);
     // Starting the new sandbox counts against a resumed stage, but the stage does not time out until it is
@@ -74,11 +85,13 @@ export function startWatchdog(
     // A slow machine makes computation slower, but not waiting.
     else if (usedMs >= limitMs && isWaiting()) end(scope, limitMs, 1);
     else if (isOverLimit(usedMs, limitMs)) end(scope, limitMs);
+    else if (isCallStuck()) end('call', callLimitMs(), 1);
   });
 
   return {
     observe(event: EngineEvent): void {
       if (event.type === 'idle') idleMs += idleIntervalMs;
+      else if (event.type === 'busy') silentMs = 0;
       else if (event.type === 'ready') begin('load', loadMs);
       else if (event.type === 'stage-started') {
         ({ stage } = event);

@@ -8,7 +8,10 @@ export interface PythonSession {
   /** The packages that the stand-in files and the suites of the learner's own tests import. */
   packages: Record<string, object>;
   /** Loads the learner's modules afresh. Throws what they raise. */
-  startStage(): void;
+  startStage(id: string): void;
+  startTest(id: string): void;
+  /** Must see every event. Replaces the failures of a test whose call had to be stopped. */
+  amend(event: EngineEvent): EngineEvent;
   /** Returns the failures that the test itself cannot see. */
   finishTest(): Failure[];
   /** Rewrites an event's titles and failures in Python's notation. */
@@ -33,7 +36,7 @@ export interface EngineHost<Event = EngineEvent> {
   /** Protects the built-ins (see `harden.ts`), and takes away the globals that reach outside the sandbox. */
   harden(withFetchTypes: boolean): void;
   /** Only the engines that Python runs in have it. */
-  startPython?(job: Job, compile: EngineHost['compile']): Promise<PythonSession>;
+  startPython?(job: Job, sandbox: EngineHost): Promise<PythonSession>;
   /** Only a local Node process can talk to a program. */
   connectProgram?(job: ProgramJob): ProgramUnderTest;
 }

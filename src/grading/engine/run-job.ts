@@ -37,7 +37,10 @@ const now = performance.now.bind(performance);
  */
 export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
   let python: PythonSession | undefined;
-  const host: EngineHost = { ...sandbox, emit: (event) => sandbox.emit(python?.translate(event) ?? event) };
+  const host: EngineHost = {
+    ...sandbox,
+    emit: (event) => sandbox.emit(python?.amend(python.translate(event)) ?? event),
+  };
   const sources = sourcesOf(job);
   const config = runnerConfig(job);
   provideState(config);
@@ -71,7 +74,7 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
   );
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
   host.harden(job.stages.some(({ code }) => usesFetchTypes.test(code)));
-  if (job.python) python = await host.startPython?.(job, host.compile);
+  if (job.python) python = await host.startPython?.(job, sandbox);
   confine(job.confined === true || python !== undefined);
   setPortableMethods(job.confined === true);
   const restoreGlobals = snapshotGlobals();
@@ -145,7 +148,7 @@ function prepareStage(
     path: suite.path,
     isOwn: suite.own === true,
     load: () => {
-      python?.startStage();
+      python?.startStage(suite.id);
       const code = suite.own ? (job.modules[suite.path] ?? '') : suite.code;
       evaluateModule(environment, suite.path, job.record ? withRecordedGlobals(code) : code);
     },
@@ -156,6 +159,7 @@ function prepareStage(
     host,
     detailsOf,
     draftTests: job.record ? draftTests : undefined,
+    startTest: python?.startTest,
     finishTest: (program ?? python)?.finishTest,
     currentTest: undefined,
     unhandled: [],

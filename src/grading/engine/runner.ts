@@ -23,6 +23,7 @@ export interface StageRun {
   detailsOf: (error: unknown) => FailureDetails;
   /** Set if the suite is recorded. Its result becomes the value of a failed test. */
   draftTests: ((id: string, title: string) => string[]) | undefined;
+  startTest: ((id: string) => void) | undefined;
   /** Set if the code under test is a program. Returns the failures that the test itself cannot see. */
   finishTest: (() => Failure[]) | undefined;
   /** The ID of the running test. */
@@ -87,6 +88,7 @@ export function createRunner(stage: StageRun, config: object) {
       stage.currentTest = id;
       testCase.current = {};
       stage.host.emit({ type: 'test-started', id, limitMs: task.timeout });
+      stage.startTest?.(id);
       await stage.host.flush?.();
     },
     onBeforeTryTask(): void {

@@ -7,8 +7,12 @@ import { standInFiles } from '../programs/stand-in-files.ts';
 /** The package from which the stand-in files import. */
 export const pythonPackage = 'lockstep/python';
 
-/** Python gets this many times a kata's time limits, and this much more memory for the interpreter's heap. */
-const [slowdown, extraMemoryMb] = [10, 128];
+/** Python gets this many times a kata's time limits. */
+const slowdown = 10;
+/** For the interpreter's heap. */
+const extraMemoryMb = 128;
+/** The limit for a node's turn. Another call gets at least as long as a whole test does in TypeScript. */
+const minCallMs = 10_000;
 
 /** `my-queue.ts` is `my_queue.py`. */
 export const pythonPath = (path: string): string => path.replaceAll('-', '_').replace(/\.ts$/, '.py');
@@ -29,10 +33,11 @@ export function pythonRequest(
   ]);
   const imported = program ? standInFiles(program, starter) : { ...starter, ...Object.fromEntries(standIns) };
   const suites = stages.filter((stage) => stage.own).map(({ path }) => [suitePath(path), suiteCode(path)]);
+  const callMs = program ? minCallMs : Math.max(minCallMs, limits.testMs);
   return {
     ...rest,
     files: { ...imported, ...Object.fromEntries(suites) },
-    python: { files: Object.fromEntries(own), declared },
+    python: { files: Object.fromEntries(own), declared, callMs },
     program: program && { kata: slug, declared: program },
     stages: stages.map((stage) => (stage.own ? { ...stage, path: suitePath(stage.path) } : stage)),
     limits: {

@@ -1,4 +1,7 @@
-/** Builds the Python runtime: Pyodide, and a snapshot of its memory after it has imported the bridge. */
+/**
+ * Builds the Python runtime: Pyodide, and a snapshot of its memory after it has imported the bridge.
+ * `src/grading/python/private-apis.md` lists what an upgrade of Pyodide can break.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
@@ -23,7 +26,7 @@ const pyodideDir = (): string => dirname(createRequire(join(root, 'package.json'
 
 /** Importing one of these would otherwise compile its source in every run. */
 const preloaded =
-  `lockstep_bridge.session lockstep.testing bisect collections.abc copy dataclasses enum fractions functools
+  `lockstep_bridge.long_calls lockstep_bridge.session lockstep.testing bisect collections.abc copy dataclasses enum fractions functools
   hashlib heapq itertools math operator pkgutil random statistics string typing encodings.utf_8_sig`.split(
     /\s+/,
   );

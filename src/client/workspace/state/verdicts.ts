@@ -16,6 +16,8 @@ import { reportSummary, stageAnnouncement } from '../../../grading/verdict/forma
 interface Grading {
   kind: GradeKind;
   report?: Report;
+  /** The learner's function that is taking long. */
+  call?: string | undefined;
 }
 
 /** Grading and its stored results. */
@@ -60,13 +62,15 @@ export function openVerdicts(options: VerdictsOptions): Verdicts {
   const announce = (text: string) => (announcements.value = [...announcements.value, text]);
 
   let latest: Report | undefined;
+  let call: string | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const render = () => {
     timer = undefined;
-    if (grading.value && latest) grading.value = { ...grading.value, report: latest };
+    if (grading.value && latest) grading.value = { ...grading.value, report: latest, call };
   };
   const follow = (report: Report, event: RunEvent) => {
     latest = report;
+    if (event.type !== 'console') call = event.type === 'busy' ? event.call : undefined;
     timer ??= setTimeout(render, renderIntervalMs);
     if (event.type !== 'stage-finished') return;
     const stage = report.stages.find(({ id }) => id === event.stage);

@@ -8,6 +8,7 @@ import inspect
 import io
 import json
 import os
+import random
 import runpy
 import sys
 from pathlib import Path
@@ -21,6 +22,8 @@ from .loop import loop
 from .names import WORKSPACE, names, python_name
 
 _modules: set[str] = set()
+_seed = random.seed
+_has_own_seed = False
 
 
 class _Output(io.TextIOBase):
@@ -46,6 +49,7 @@ def connect(host: Any) -> object:
     sys.dont_write_bytecode = True
     sys.path[:] = [WORKSPACE, *filter(None, sys.path)]
     asyncio._set_running_loop(loop)
+    random.seed = _seed_for_learner
     _modules.update(sys.modules)
     return calls.handle
 
@@ -64,6 +68,9 @@ def configure(files: list[tuple[str, str]], declarations: str, functions: list[o
 
 def start_stage(types: str, main: str) -> None:
     """Forgets the learner's modules, so that no state leaks from one stage to the next."""
+    global _has_own_seed
+    _has_own_seed = False
+    _seed()
     for name in sys.modules.keys() - _modules:
         if (getattr(sys.modules[name], "__file__", None) or "").startswith(WORKSPACE):
             del sys.modules[name]
@@ -78,6 +85,18 @@ def start_stage(types: str, main: str) -> None:
             values.parameters[name] = list(inspect.signature(method).parameters)[1:]
     if main:
         runpy.run_path(WORKSPACE + main, run_name="__main__")
+
+
+def start_test() -> None:
+    """Seeds `random` from `../entropy.ts`, unless the learner has chosen a seed in this stage."""
+    if not _has_own_seed:
+        _seed()
+
+
+def _seed_for_learner(a: Any = None, version: int = 2) -> None:
+    global _has_own_seed
+    _has_own_seed = True
+    _seed(a, version)
 
 
 def exports_of(path: str) -> dict[str, object]:

@@ -9,6 +9,7 @@ import {
   reportSummary,
   runtimeLabels,
 } from '../../../../grading/verdict/format.ts';
+import { RunProgress } from './run-progress.tsx';
 import { StatusIcon } from './status-icon.tsx';
 
 interface VerdictLineProps {
@@ -27,7 +28,7 @@ function statusOf(report: Report): 'passed' | 'failed' | 'partly' {
 
 /** The verdict's summary, runtime and duration, and whether it is out of date. */
 export function VerdictLine({ workspace, running, verdict, view }: VerdictLineProps) {
-  if (running) return <p class="verdict">{workspace.python?.status.value || 'Running…'}</p>;
+  if (running) return <RunProgress workspace={workspace} />;
   if (!verdict) return null;
   const { report, at } = verdict;
   const status = statusOf(report);

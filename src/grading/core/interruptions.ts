@@ -1,0 +1,48 @@
+/** The failures of a run that did not end by itself. */
+import type { Failure } from '../../domain/report.ts';
+import type { Overrun } from './watchdog.ts';
+
+export function timeoutFailure({ scope, afterMs, isWaiting, slowdown }: Overrun): Failure {
+  const ms = `${String(Math.round(afterMs))} ms`;
+  if (scope === 'call') return stuckCallFailure(ms, isWaiting);
+  const message = {
+    start: `the runtime had not started after ${ms}.`,
+    test: isWaiting
+      ? `This test was still waiting after ${ms}: a promise was never settled.`
+      : `This test was still running after ${ms} and was stopped.`,
+    hook: `A setup or teardown hook was still running after ${ms}.`,
+    load: `The file was still loading after ${ms}, so no test could start.`,
+    stage: `This stage exceeded its time limit of ${ms}; the remaining tests did not run.`,
+  }[scope];
+  return {
+    kind: 'timeout',
+    message,
+    why: isWaiting ? unsettledHint : slowdown > 1 ? slowMachineHint(slowdown) : loopHint,
+  };
+}
+
+const stuckCallFailure = (duration: string, isWaiting: boolean): Failure => ({
+  kind: 'timeout',
+  message: `A call was still ${isWaiting ? 'waiting' : 'running'} after ${duration}, and was stopped.`,
+  why: isWaiting
+    ? 'The usual cause is an `await` on a future, an event or a lock that is never set or released.'
+    : 'The usual cause is a built-in function that is given an endless iterator, as in `sum(itertools.count())`.',
+});
+
+const unsettledHint =
+  'The usual cause is a promise whose `resolve` is never called, or an `await` on an event that never happens.';
+const loopHint = 'The usual cause is an infinite loop, or an algorithm that is too slow for the input.';
+const slowMachineHint = (slowdown: number): string =>
+  `The cause is an infinite loop or a slow algorithm. This computer was ${String(slowdown)} times slower than usual, and the time limit was extended to match.`;
+
+export const crashFailure = (reason: string): Failure => ({
+  kind: 'crash',
+  message: `Your code crashed the runtime: ${reason}.`,
+  why: 'The usual cause is unbounded memory growth: entries that are never removed, or a linked list with a cycle.',
+});
+
+export const stoppedFailure: Failure = {
+  kind: 'crash',
+  message: 'The run was stopped.',
+  why: 'Tests that had not finished by then have no verdict.',
+};

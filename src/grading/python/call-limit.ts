@@ -1,0 +1,58 @@
+/** Connects `LongCalls` to the interpreter and to the engine's events. */
+import type { PyodideInterface } from 'pyodide';
+import type { EngineEvent } from '../core/events.ts';
+import { LongCalls } from './long-calls.ts';
+
+/** `lockstep_bridge/long_calls.py`. */
+interface PythonSide {
+  connect(watch: object): number;
+  resume(): void;
+}
+
+interface CallLimit {
+  calls: LongCalls;
+  /** Must see every event. After a stop, a test's other failures are only its consequences, so this replaces them. */
+  amend(event: EngineEvent): EngineEvent;
+}
+
+export function limitCalls(
+  pyodide: PyodideInterface,
+  limitMs: number,
+  emit: (event: EngineEvent) => void,
+): CallLimit {
+  let runningTest: string | undefined;
+  const calls = new LongCalls(limitMs, {
+    onBusy: (call) => emit({ type: 'busy', call }),
+    onStopped(failure) {
+      if (runningTest !== undefined) emit({ type: 'test-failing', id: runningTest, failures: [failure] });
+    },
+  });
+  const python = pyodide.pyimport('lockstep_bridge.long_calls') as PythonSide;
+  const signal = python.connect({
+    sampled: (name: unknown, line: unknown) => calls.sampled(String(name), String(line)),
+    isOverdue: () => calls.isOverdue(),
+    stopped: (name: unknown, traceback: string) => calls.stopped(String(name), JSON.parse(traceback)),
+    ranOutOfMemory: () => calls.ranOutOfMemory(),
+  });
+  // No other thread can write to a real buffer here. The polling also lets WebKit end a terminated Worker, which it
+  // does only when WebAssembly calls JavaScript.
+  const interruptBuffer = {
+    get 0(): number {
+      return calls.poll() ? signal : 0;
+    },
+    set 0(_cleared: number) {},
+  };
+  pyodide.setInterruptBuffer(interruptBuffer as unknown as Int32Array);
+  return {
+    calls,
+    amend(event) {
+      if (event.type === 'test-started') runningTest = event.id;
+      if (!('failures' in event)) return event;
+      const amended = calls.failure ? { ...event, failures: [calls.failure] } : event;
+      if (event.type === 'test-failing') return amended;
+      runningTest = undefined;
+      if (calls.reset()) python.resume();
+      return amended;
+    },
+  };
+}

@@ -1,0 +1,173 @@
+/**
+ * Times each call into Python, with the help of `lockstep_bridge/long_calls.py`. A test may need a minute for a million
+ * calls, but no single call does, so this finds an endless loop early. The interpreter survives, and runs the other tests.
+ */
+import type { Failure } from '../../domain/report.ts';
+import { callSlowdown, measureSlowdown } from '../core/cpu-calibration.ts';
+
+/** The real clock, whatever a suite's fake timers do. */
+const realNow = performance.now.bind(performance);
+
+const sampleMs = 10;
+const heartbeatMs = 250;
+/** A longer gap between two samples is a suspension, or the suite's own work. */
+const maxGapMs = 2_000;
+/** On a busy machine even the shortest call can last long, but not for this many samples. */
+const minSamples = 4;
+/** After one endless loop, other code gets this share of the limit. */
+const laterShare = 1 / 5;
+/** A call that stays on the lines of an endless loop gets this share, halved after each further stop. */
+const sameLoopShare = 1 / 20;
+
+interface Listener {
+  /** Python is running. `call` is set if one call has taken a while. */
+  onBusy(call: string | undefined): void;
+  onStopped(failure: Failure): void;
+}
+
+/** What is known about the latest call. */
+interface Samples {
+  callNumber: number;
+  count: number;
+  elapsedMs: number;
+  name?: string;
+  lines: Set<string>;
+}
+
+export class LongCalls {
+  /** Set from the moment that a call is stopped until `reset`. */
+  failure: Failure | undefined;
+  readonly #limitMs: number;
+  readonly #listener: Listener;
+  readonly #now: () => number;
+  readonly #measure: () => number;
+  #depth = 0;
+  #callNumber = 0;
+  #samples: Samples = { callNumber: -1, count: 0, elapsedMs: 0, lines: new Set() };
+  #lastSample = 0;
+  #lastHeartbeat = 0;
+  #isOverdue = false;
+  #slowdown: number | undefined;
+  #stops = 0;
+  readonly #loopLines = new Set<string>();
+
+  constructor(
+    limitMs: number,
+    listener: Listener,
+    now: () => number = realNow,
+    measure: () => number = () => measureSlowdown(realNow),
+  ) {
+    this.#limitMs = limitMs;
+    this.#listener = listener;
+    this.#now = now;
+    this.#measure = measure;
+  }
+
+  /** A call that is made during another one is part of that one. */
+  enter(): void {
+    if (this.#depth === 0) this.#callNumber += 1;
+    this.#depth += 1;
+  }
+
+  leave(): void {
+    this.#depth -= 1;
+  }
+
+  /** Wraps a callback that wakes a coroutine. It continues the latest call, and so does not restart the limit. */
+  continuing(callback: (value?: unknown) => void): (...value: [unknown?]) => void {
+    return (...value) => {
+      this.#depth += 1;
+      try {
+        callback(...value);
+      } finally {
+        this.leave();
+      }
+    };
+  }
+
+  /** The interpreter calls this every few microseconds. Returns whether it is to take a sample. */
+  poll(): boolean {
+    const time = this.#now();
+    const gapMs = time - this.#lastSample;
+    if (gapMs < sampleMs) return false;
+    this.#lastSample = time;
+    if (this.#samples.callNumber === this.#callNumber) {
+      this.#samples.count += 1;
+      this.#samples.elapsedMs += Math.min(gapMs, maxGapMs);
+    } else this.#samples = { callNumber: this.#callNumber, count: 0, elapsedMs: 0, lines: new Set() };
+    // If an overdue call cannot be stopped, the silence makes the watchdog end the sandbox.
+    if (!this.#isOverdue && time - this.#lastHeartbeat >= heartbeatMs) {
+      this.#lastHeartbeat = time;
+      this.#listener.onBusy(this.#samples.elapsedMs >= heartbeatMs ? this.#samples.name : undefined);
+    }
+    return this.#samples.count > 0;
+  }
+
+  /** `name` is the outermost function of the learner's code, and `line` its innermost line. */
+  sampled(name: string, line: string): void {
+    this.#samples.name = name;
+    this.#samples.lines.add(line);
+  }
+
+  isOverdue(): boolean {
+    const { count, elapsedMs } = this.#samples;
+    const limitMs = this.#limitMs * this.#share();
+    if (count < minSamples || elapsedMs < limitMs) return false;
+    this.#slowdown ??= callSlowdown(this.#measure());
+    this.#isOverdue ||= elapsedMs >= limitMs * this.#slowdown;
+    return this.#isOverdue;
+  }
+
+  stopped(name: string, traceback: Failure['traceback']): void {
+    this.failure = stopFailure(name, this.#reason(), traceback);
+    this.#rememberLoop();
+    this.#listener.onStopped(this.failure);
+  }
+
+  /** A loop that fills the memory ends by itself, but would take seconds in every test. */
+  ranOutOfMemory(): void {
+    if (this.#samples.lines.size > 0 && !this.#isInKnownLoop()) this.#rememberLoop();
+  }
+
+  /** Call it after each test. Returns whether Python has been told to stop, and must now be told to resume. */
+  reset(): boolean {
+    const wasOverdue = this.#isOverdue;
+    this.#isOverdue = false;
+    this.failure = undefined;
+    this.#callNumber += 1;
+    return wasOverdue;
+  }
+
+  #rememberLoop(): void {
+    this.#stops += 1;
+    for (const line of this.#samples.lines) this.#loopLines.add(line);
+  }
+
+  #isInKnownLoop(): boolean {
+    const { lines } = this.#samples;
+    return lines.size > 0 && [...lines].every((line) => this.#loopLines.has(line));
+  }
+
+  #share(): number {
+    if (this.#stops === 0) return 1;
+    return this.#isInKnownLoop() ? sameLoopShare / 2 ** (this.#stops - 1) : laterShare;
+  }
+
+  #reason(): string {
+    if (this.#isInKnownLoop())
+      return 'It was stopped early, because an earlier call was stuck on the same lines.';
+    const seconds = (this.#limitMs * this.#share() * (this.#slowdown ?? 1)) / 1_000;
+    return `It was still running after ${Number(seconds.toFixed(1))} s.`;
+  }
+}
+
+function stopFailure(name: string, reason: string, traceback: Failure['traceback']): Failure {
+  const frame = traceback?.at(-1)?.frames.at(-1);
+  return {
+    kind: 'timeout',
+    message: `\`${name}\` did not return, and was stopped.`,
+    why: `${reason} The usual cause is an infinite loop, or an algorithm that is too slow for the input.`,
+    location: frame && { file: frame.file, line: frame.line, column: 1 },
+    traceback,
+  };
+}
