@@ -9,6 +9,8 @@ export interface PythonSession {
   packages: Record<string, object>;
   /** Loads the learner's modules afresh. Throws what they raise. */
   startStage(id: string): void;
+  /** Whether the interpreter has ended, so that no further stage can run. */
+  hasCrashed(): boolean;
   startTest(id: string): void;
   /** Must see every event. Replaces the failures of a test whose call had to be stopped. */
   amend(event: EngineEvent): EngineEvent;

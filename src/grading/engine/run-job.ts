@@ -86,7 +86,7 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
     const passedCore = await runStage(stage, config);
     if (vitest.vi.isFakeTimers()) vitest.vi.useRealTimers();
     restoreGlobals();
-    if (!passedCore && job.stopAtFailure) break;
+    if (!passedCore && (job.stopAtFailure || python?.hasCrashed())) break;
   }
   clearInterval(heartbeat);
   host.emit({ type: 'finished' });

@@ -1,6 +1,7 @@
 /** Connects `LongCalls` to the interpreter and to the engine's events. */
 import type { PyodideInterface } from 'pyodide';
 import type { EngineEvent } from '../core/events.ts';
+import { readTraceback } from '../verdict/traceback.ts';
 import { LongCalls } from './long-calls.ts';
 
 /** `lockstep_bridge/long_calls.py`. */
@@ -31,7 +32,8 @@ export function limitCalls(
   const signal = python.connect({
     sampled: (name: unknown, line: unknown) => calls.sampled(String(name), String(line)),
     isOverdue: () => calls.isOverdue(),
-    stopped: (name: unknown, traceback: string) => calls.stopped(String(name), JSON.parse(traceback)),
+    stopped: (name: unknown, traceback: string) =>
+      calls.stopped(String(name), readTraceback(JSON.parse(traceback))),
     ranOutOfMemory: () => calls.ranOutOfMemory(),
   });
   // No other thread can write to a real buffer here. The polling also lets WebKit end a terminated Worker, which it

@@ -47,6 +47,15 @@ export async function startPython(
   // The bridge adds the same time to a call at every size, which would hide a scan below the usual limit.
   Object.assign(growthLimit, { ratio: 6, clear: 24 });
 
+  /** Returns the error if the interpreter has ended. */
+  const tryControl = (name: string): Error | undefined => {
+    try {
+      bridge.control(name);
+      return undefined;
+    } catch (error) {
+      return error as Error;
+    }
+  };
   const program = job.program && connectProgram(job.program, channel, () => undefined);
 
   const python = {
@@ -61,19 +70,13 @@ export async function startPython(
     },
     startTest(id) {
       entropy.seed(id);
-      try {
-        bridge.control('start_test');
-      } catch {
-        // The interpreter has stopped, which `finishTest` reports.
-      }
+      tryControl('start_test');
     },
+    hasCrashed: () => tryControl('end_line') !== undefined,
     amend,
     finishTest() {
-      try {
-        bridge.control('end_line');
-      } catch (error) {
-        return [{ kind: 'crash', message: (error as Error).message, rootCause: true }];
-      }
+      const crash = tryControl('end_line');
+      if (crash) return [{ kind: 'crash', message: crash.message, rootCause: true }];
       const failures = program?.finishTest() ?? [];
       return calls.failure ? [calls.failure] : failures;
     },
