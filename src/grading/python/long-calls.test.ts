@@ -3,7 +3,7 @@ import { LongCalls } from './long-calls.ts';
 
 /** Returns a function that plays one call, and returns when it was stopped, in ms, if it was. */
 function onMachine(slowdown: number) {
-  let time = 0;
+  let time = 1_000;
   const listener = { onBusy: () => undefined, onStopped: () => undefined };
   const calls = new LongCalls(
     10_000,
@@ -11,7 +11,7 @@ function onMachine(slowdown: number) {
     () => time,
     () => slowdown,
   );
-  return (line: string, durationMs: number, gapMs = 10): number | undefined => {
+  return (line: string, durationMs: number, gapMs = 2): number | undefined => {
     calls.reset();
     for (let elapsedMs = 0; elapsedMs <= durationMs; elapsedMs += gapMs) {
       time += gapMs;
@@ -36,10 +36,11 @@ it('allows any number of slow calls, and a suspension', () => {
   expect(call('a', 240_000, 60_000)).toBeUndefined();
 });
 
-it('stops the same loop in 80 tests within 15 s, and still gives other code time', () => {
+it('stops the same loop in 200 tests within 15 s, and still gives other code time', () => {
   const call = onMachine(1);
-  const times = Array.from({ length: 80 }, () => call('a', 60_000) ?? Infinity);
+  const times = Array.from({ length: 200 }, () => call('a', 60_000) ?? Infinity);
   expect(times.reduce((sum, ms) => sum + ms)).toBeLessThan(15_000);
   expect(call('b', 1_900)).toBeUndefined();
+  expect(call('a', 100), 'after a test that was not stuck').toBeUndefined();
   expect(call('a', 1_000, 500), 'a short call that lost the CPU').toBeUndefined();
 });

@@ -9,6 +9,9 @@ import { callSlowdown, measureSlowdown } from '../core/cpu-calibration.ts';
 const realNow = performance.now.bind(performance);
 
 const sampleMs = 10;
+/** After this many stops in a row, hundreds of tests may follow that reach the same loop, so samples come sooner. */
+const manyStops = 3;
+const hurriedSampleMs = 2;
 const heartbeatMs = 250;
 /** A longer gap between two samples is a suspension, or the suite's own work. */
 const maxGapMs = 2_000;
@@ -89,7 +92,7 @@ export class LongCalls {
   poll(): boolean {
     const time = this.#now();
     const gapMs = time - this.#lastSample;
-    if (gapMs < sampleMs) return false;
+    if (gapMs < (this.#stops > manyStops ? hurriedSampleMs : sampleMs)) return false;
     this.#lastSample = time;
     if (this.#samples.callNumber === this.#callNumber) {
       this.#samples.count += 1;
@@ -132,6 +135,8 @@ export class LongCalls {
   /** Call it after each test. Returns whether Python has been told to stop, and must now be told to resume. */
   reset(): boolean {
     const wasOverdue = this.#isOverdue;
+    // Not every test is stuck, so the next may have real work to do on the same lines.
+    if (!wasOverdue) this.#stops = Math.min(this.#stops, manyStops);
     this.#isOverdue = false;
     this.failure = undefined;
     this.#callNumber += 1;

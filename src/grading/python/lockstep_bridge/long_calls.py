@@ -94,7 +94,7 @@ def _stop(innermost: FrameType | None) -> None:
         described = traceback_of(TimeLimitExceeded().with_traceback(stack))
         _watch.stopped(_name_of(frames[-1]), json.dumps(described))
         _has_reported = True
-    raise TimeLimitExceeded
+    raise TimeLimitExceeded("a call did not return, and was stopped")
 
 
 def _sleep(seconds: float) -> None:
