@@ -30,12 +30,17 @@ export const toPythonRequest = (
   files: Files,
   stages: StageSuite[],
 ): GradeRequest =>
-  pythonRequest(kata, starter, {
-    files: withoutTestFiles({ ...python?.starter, ...files }),
-    stages,
-    limits: kata.limits,
-    stopAtFailure: true,
-  });
+  pythonRequest(
+    kata,
+    starter,
+    {
+      files: withoutTestFiles({ ...python?.starter, ...files }),
+      stages,
+      limits: kata.limits,
+      stopAtFailure: true,
+    },
+    python?.starter,
+  );
 
 interface WorkspaceOptions {
   /** For partial credit: continues after a failed stage, and after any number of timeouts. */

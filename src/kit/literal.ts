@@ -14,7 +14,8 @@ const MAX_DEPTH = 100;
 
 const integerArrays = [Uint8Array, Uint16Array, Uint32Array, Int8Array, Int16Array, Int32Array];
 
-const quote = (text: string): string =>
+/** A string in single quotes, with escapes that are valid in JavaScript and in Python. */
+export const quote = (text: string): string =>
   `'${JSON.stringify(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
 
 const isIdentifier = (key: string): boolean => /^[a-z_$][\w$]*$/i.test(key);

@@ -1,3 +1,5 @@
+import { wording } from './wording.ts';
+
 const { apply, getOwnPropertyDescriptor, getPrototypeOf, ownKeys } = Reflect;
 const { isArray } = Array;
 const { is } = Object;
@@ -107,7 +109,8 @@ class Printer {
   #plain(value: object): string {
     const keys = ownKeys(value);
     const printed = keys.slice(0, LIMITS.items).map((key) => {
-      const [property, content] = [this.#key(key), this.#property(value, key)];
+      const property = this.#key(key);
+      const content = this.#property(value, key);
       return property === content ? property : `${property}: ${content}`;
     });
     const name = className(value);
@@ -126,8 +129,13 @@ class Printer {
   }
 }
 
-/** Formats any value as one short line of JavaScript-like text. It never throws and runs no getters. */
-export const print = (value: unknown): string => {
+export const printJavaScript = (value: unknown): string => {
   const text = new Printer().print(value);
   return text.length > LIMITS.line ? `${text.slice(0, LIMITS.line)}…` : text;
 };
+
+/**
+ * Formats any value as one short line of JavaScript-like text, which a learner who writes Python sees as Python.
+ * It never throws and runs no getters.
+ */
+export const print = (value: unknown): string => wording.python?.value(value) ?? printJavaScript(value);

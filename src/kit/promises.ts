@@ -1,5 +1,6 @@
 import { print } from './print.ts';
 import { isMarker, onUnhandledRejection, reportedRejections } from './rejections.ts';
+import { inLanguage } from './wording.ts';
 
 const { apply } = Reflect;
 const { then } = Promise.prototype;
@@ -51,12 +52,17 @@ export const outcome = async <T>(promise: Promise<T>): Promise<Outcome<T>> => {
  */
 export const failOnUnhandledRejection = async (body: () => void | Promise<void>): Promise<void> => {
   const rejections: unknown[] = [];
-  const unsubscribe = onUnhandledRejection((reason) => void (isMarker(reason) || rejections.push(reason)));
+  const unsubscribe = onUnhandledRejection((reason) => {
+    if (!isMarker(reason)) rejections.push(reason);
+  });
   try {
     await body();
   } finally {
     await reportedRejections();
     unsubscribe();
   }
-  if (rejections.length > 0) throw new Error(`unhandled promise rejection: ${print(rejections[0])}`);
+  if (rejections.length > 0)
+    throw new Error(
+      `${inLanguage('unhandled promise rejection', 'uncaught exception')}: ${print(rejections[0])}`,
+    );
 };

@@ -40,7 +40,8 @@ const MAX_INDENT = 6;
  * Whether a line from `formatTrace`, trimmed or not, reports a state change, crash or exception. These few
  * lines explain a failure better than the hundreds of messages around them.
  */
-export const isKeyLine = (line: string): boolean => /^ *\d+ ms {2}\S+ (?:changes:|crashes|throws)/.test(line);
+export const isKeyLine = (line: string): boolean =>
+  /^ *\d+ ms {2}\S+ (?:changes:|crashes|throws|raises)/.test(line);
 
 const NO_GAP: Gap = { count: 0 };
 const extendGap = ({ count }: Gap, last: Entry): Gap => ({ count: count + 1, last });
@@ -108,13 +109,16 @@ export class StoryLog {
     if (this.#omitted.push(entry) > 2 * MAX_FULL_LINES)
       this.#forgotten += this.#omitted.splice(0, MAX_FULL_LINES).length;
     if (entry.isKey) return this.#retain({ before: this.#gap, entry });
-    if (entry.depth === 0) [this.#outerCall, this.#gapInCall] = [{ before: this.#gap, entry }, NO_GAP];
-    else this.#gapInCall = extendGap(this.#gapInCall, entry);
+    if (entry.depth === 0) {
+      this.#outerCall = { before: this.#gap, entry };
+      this.#gapInCall = NO_GAP;
+    } else this.#gapInCall = extendGap(this.#gapInCall, entry);
     this.#gap = extendGap(this.#gap, entry);
   }
 
   #retain(keyLine: RetainedEntry): void {
-    [this.#gap, this.#outerCall] = [NO_GAP, undefined];
+    this.#gap = NO_GAP;
+    this.#outerCall = undefined;
     this.#keyLines = [...this.#keyLines, keyLine];
     const [oldest, next, ...others] = this.#keyLines;
     if (this.#keyLines.length <= MAX_KEY_LINES || !oldest || !next) return;

@@ -2,6 +2,7 @@ import { isKeyLine, StoryLog, type StorySize } from './story-log.ts';
 import { print } from './print.ts';
 import { failOnUnhandledRejection } from './promises.ts';
 import { formatCall, logCall, watch } from './watch.ts';
+import { inLanguage, suiteSentence } from './wording.ts';
 
 const { apply, construct, defineProperty, isExtensible } = Reflect;
 const { hasOwn } = Object;
@@ -29,7 +30,8 @@ const create: (log: StoryLog) => Story['create'] =
   (log) =>
   (name, Class, ...args) => {
     if (typeof Class !== 'function') throw new TypeError(`the class for ${name} is missing: is it exported?`);
-    const text = `const ${name} = new ${formatCall(Class.name, args)}`;
+    const call = formatCall(Class.name, args);
+    const text = inLanguage(`const ${name} = new ${call}`, `${name} = ${call}`);
     return watch(
       log,
       name,
@@ -58,9 +60,11 @@ const spy: (log: StoryLog) => Story['spy'] = (log) => (name, body) => {
 };
 
 export const createStory = (log: StoryLog): Story => ({
-  say: (line) => void log.add(line, isKeyLine(line)),
+  say: (line) => {
+    log.add(suiteSentence(line), isKeyLine(line));
+  },
   watch: (name, target, opening) => {
-    if (opening !== undefined) log.add(opening);
+    if (opening !== undefined) log.add(suiteSentence(opening));
     return watch(log, name, target);
   },
   create: create(log),

@@ -1,5 +1,6 @@
 import { settle } from './promises.ts';
 import { EventQueue, type Scheduled } from './sim/engine/event-queue.ts';
+import { inLanguage } from './wording.ts';
 
 /** Virtual time for asynchronous code. Each wait resolves at its scheduled time, and no real time passes. */
 export interface VirtualTime {
@@ -72,9 +73,13 @@ export const virtualTime = (start = 0): VirtualTime => {
         idle = (await step(Infinity)) ? 0 : idle + 1;
         if (isSettled) return promise;
         if (idle === MAX_IDLE_STEPS)
-          throw new Error('a promise never settles: no timer is left that it could be waiting for');
+          throw new Error(
+            `${inLanguage('a promise never settles', 'a call never returns')}: no timer is left that it could be waiting for`,
+          );
       }
-      throw new Error(`a promise has not settled after ${MAX_STEPS} steps (${time - start} ms)`);
+      throw new Error(
+        `${inLanguage('a promise has not settled', 'a call has not returned')} after ${MAX_STEPS} steps (${time - start} ms)`,
+      );
     },
   };
 };

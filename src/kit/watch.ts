@@ -1,5 +1,6 @@
 import type { StoryLine, StoryLog } from './story-log.ts';
 import { print } from './print.ts';
+import { inLanguage, wording } from './wording.ts';
 
 const { apply, get, getOwnPropertyDescriptor, getPrototypeOf, has, set } = Reflect;
 const { defineProperty } = Object;
@@ -10,10 +11,11 @@ const QUERY_METHOD = /^(get|has|is|peek|find|read|first|last|next|at|keys|values
 
 const logPromise = (line: StoryLine, promise: object, showResult: (result: never) => boolean): void => {
   const call = line.text;
-  line.text = `${call} → a promise, pending`;
+  const returned = `${call} → ${inLanguage('a promise', 'an awaitable')}`;
+  line.text = `${returned}, pending`;
   void apply(then, promise, [
-    (value: never) => (line.text = showResult(value) ? `${call} → a promise of ${print(value)}` : call),
-    (error: unknown) => (line.text = `${call} → a promise, rejected with ${print(error)}`),
+    (value: never) => (line.text = showResult(value) ? `${returned} of ${print(value)}` : call),
+    (error: unknown) => (line.text = `${returned}, ${inLanguage('rejected with', 'raised')} ${print(error)}`),
   ]);
 };
 
@@ -31,14 +33,15 @@ export const logCall = <T>(
     else if (showResult(result)) line.text += ` → ${print(result)}`;
     return result;
   } catch (error) {
-    line.text += ` threw ${print(error)}`;
+    line.text += ` ${inLanguage('threw', 'raised')} ${print(error)}`;
     throw error;
   }
 };
 
 const printAll = (args: readonly unknown[]): string => args.map(print).join(', ');
 
-export const formatCall = (name: string, args: readonly unknown[]): string => `${name}(${printAll(args)})`;
+export const formatCall = (name: string, args: readonly unknown[]): string =>
+  wording.python?.call(name, args) ?? `${name}(${printAll(args)})`;
 
 const findProperty = (target: object, key: string): PropertyDescriptor | undefined => {
   for (let at: object | null = target; at; at = getPrototypeOf(at)) {
@@ -84,7 +87,7 @@ export const watch = <T extends object>(log: StoryLog, name: string, target: T):
     }
     return logCall(
       log,
-      `${name}.${key}`,
+      wording.python?.call(`${name}.${key}`) ?? `${name}.${key}`,
       () => true,
       () => get(target, key, target),
     );

@@ -57,7 +57,10 @@ export async function checkPython(
         stopAtFailure: false,
         only: run.only,
       };
-      return { run, report: withSuiteTitles(await grade(pythonRequest(kata.kata, kata.starter, request))) };
+      return {
+        run,
+        report: withSuiteTitles(await grade(pythonRequest(kata.kata, kata.starter, request, starter))),
+      };
     }),
   );
   const of = (subject: string, suites = 'hidden'): Trial[] =>

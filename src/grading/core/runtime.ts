@@ -18,6 +18,8 @@ export interface StageSuite {
 /** The part of a job that says that the learner's code is Python. */
 export interface PythonJob {
   files: Files;
+  /** The kata's starter in Python. It is read for its signatures, and never runs. */
+  starter?: Files | undefined;
   declared?: PythonInterface | undefined;
   /** The time limit for one call of the learner's code. */
   callMs: number;

@@ -1,4 +1,6 @@
 import { print } from '../../kit/print.ts';
+import { wording } from '../../kit/wording.ts';
+import { markDict } from '../python/dicts.ts';
 import { code } from './failure-subject.ts';
 
 /** The kind of comparison: `subset` ignores extra properties, and `same` compares identity. */
@@ -33,7 +35,8 @@ export function firstDifference(
       : [expected, received];
   const isList = Array.isArray(left);
   const descend = equality !== 'same' && isTraversable(left) && isTraversable(right);
-  const isShort = isList && sides.every((side) => side.length <= maxShortListLength && !/type:|…/.test(side));
+  const isShort =
+    isList && sides.every((side) => side.length <= maxShortListLength && !/type:|…|\bto='/.test(side));
   if (!descend || isList !== Array.isArray(right) || (isShort && sides[0] !== sides[1]))
     return sides[0] === sides[1] ? undefined : { parts: [], sides };
   for (const key of keysOf(left, right, equality)) {
@@ -51,7 +54,9 @@ export function firstDifference(
 }
 
 const entriesOf = (map: Map<unknown, unknown>): Values =>
-  Object.fromEntries([...map].map(([key, value]) => [typeof key === 'string' ? key : print(key), value]));
+  markDict(
+    Object.fromEntries([...map].map(([key, value]) => [typeof key === 'string' ? key : print(key), value])),
+  );
 
 type Matcher = {
   asymmetricMatch: (value: unknown) => boolean;
@@ -86,7 +91,8 @@ function messageName(item: unknown): string | undefined {
 }
 
 function partName(container: Values, key: string): string {
-  if (!Array.isArray(container)) return /^[\w$]+$/.test(key) ? code(key) : `“${key}”`;
+  if (!Array.isArray(container))
+    return /^[\w$]+$/.test(key) ? code(wording.python?.field(container, key) ?? key) : `“${key}”`;
   const name =
     messageName(container[Number(key)]) ?? ['first item', 'second item', 'third item'][Number(key)];
   return name === undefined ? `item ${Number(key) + 1}` : `the ${name}`;
@@ -95,7 +101,7 @@ function partName(container: Values, key: string): string {
 function printSides(expected: unknown, received: unknown): [string, string] {
   if (typeof expected === 'string' && typeof received === 'string') return printStrings(expected, received);
   return [
-    isMatcher(expected)
+    isMatcher(expected) && !wording.python
       ? (expected.toAsymmetricMatcher?.() ?? `${String(expected)} ${print(expected.sample)}`)
       : print(expected),
     print(received),

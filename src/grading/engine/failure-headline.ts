@@ -1,5 +1,8 @@
 import { isPlainObject, literal } from '../../kit/literal.ts';
 import { print } from '../../kit/print.ts';
+import { inLanguage, wording } from '../../kit/wording.ts';
+import { isDict, markDict } from '../python/dicts.ts';
+import { describeClaim, describePythonClaim, readClaim } from './failure-claim.ts';
 import { firstDifference, type Difference, type Equality } from './failure-difference.ts';
 import { callsIn, code, nounOf, sentence, shouldBe, subjectOf, type Subject } from './failure-subject.ts';
 
@@ -10,6 +13,8 @@ interface Assertion {
   headline?: unknown;
   /** Whether Python has printed the values already. */
   isPrinted?: unknown;
+  /** Set if the code under test has raised it, and not Vitest. */
+  raisedText?: unknown;
   expected?: unknown;
   actual?: unknown;
   story?: unknown;
@@ -25,14 +30,24 @@ const equalities: readonly [words: RegExp, Equality][] = [
 const assertionMessage =
   /^(|[^]*?: )expected ((?:\B'(?:[^'\\]|\\.)*'|\b'|[^'])*?) (not to|to not|to) ([^]*)$/;
 
+/** Vitest does not escape a backslash in a string, so the quotes may not pair up. */
+const unpairedMessage = /^(|[^]*?: )expected ([^]*?) (not to|to not|to) ([^]*)$/;
+
+/** In JavaScript, Vitest's own message is good enough for that rare case. */
+const readMessage = (message: string): RegExpExecArray | null | undefined =>
+  assertionMessage.exec(message) ?? (wording.python && unpairedMessage.exec(message));
+
 /** A failed assertion as a sentence, with its values in backticks. Undefined for any other error. */
-export function headlineOf({ name, message, expected, actual, story }: Assertion): string | undefined {
-  const match = name === 'AssertionError' && typeof message === 'string' && assertionMessage.exec(message);
-  if (!match) return undefined;
+export function headlineOf(error: Assertion): string | undefined {
+  const { name, message, expected, actual, story } = error;
+  const match = name === 'AssertionError' && typeof message === 'string' && readMessage(message);
+  if (!match || error.raisedText !== undefined) return undefined;
   const [, label = '', shown = '', to, claim = ''] = match;
   const equality = to === 'to' && equalities.find(([pattern]) => pattern.test(claim))?.[1];
   try {
     const subject = subjectOf(label, actual, story);
+    if (wording.python && !equality)
+      return describePythonClaim(wording.python, subject, to !== 'to', claim, shown, error);
     if (claim.startsWith('throw'))
       return sentence(
         subject,
@@ -42,7 +57,7 @@ export function headlineOf({ name, message, expected, actual, story }: Assertion
       return describeClaim(
         subject,
         to !== 'to',
-        claim,
+        readClaim(claim),
         typeof actual === 'object' && actual ? print(actual) : shown,
       );
     const behind = subject.call === undefined && !subject.occasion && callBehind(expected, actual, story);
@@ -106,51 +121,22 @@ function describeDifference(subject: Subject, { parts, sides, item }: Difference
 }
 
 const brief = (printed: string): string =>
-  printed.length <= maxValueLength || !/[\]}…]$/.test(printed)
+  printed.length <= maxValueLength || !/[\]}…]$|^\w+\(.*\)$/.test(printed)
     ? code(printed)
     : printed.startsWith('[')
       ? 'the list below'
       : 'the object below';
-
-const plainWords: Readonly<Record<string, string>> = {
-  'be greater than or equal to': 'be at least',
-  'be less than or equal to': 'be at most',
-  'be type of': 'be of type',
-  'deep equally contain': 'include',
-  'deeply equal': 'be',
-  'strictly equal': 'be',
-};
-
-/** For a matcher other than equality, as in `be less than 3` or `include 'a'`. */
-function describeClaim(subject: Subject, isNegated: boolean, claim: string, received: string): string {
-  const [, words = '', value] =
-    /^([a-z ]*?)(?: (['"[{/\d+-].*?|[A-Z].*?))?(?:,? (?:received|but|\/\/) [^]*)?$/.exec(claim) ?? [
-      '',
-      claim,
-    ];
-  const rule = `${plainWords[words] ?? words}${value === undefined ? '' : ` ${code(value)}`}`;
-  // A suite that accepts several results asserts that their list includes the one that it received.
-  if (
-    /^\w+ (?:allowed|available|possible|valid) /.test(subject.noun ?? '') &&
-    rule.startsWith('include') &&
-    value
-  )
-    return sentence(subject, `${code(value)} is not among ${nounOf(subject)}: ${code(received)}`);
-  if (!isNegated && rule.startsWith('be '))
-    return shouldBe(subject, [], `${rule.slice(3)}, not ${code(received)}`);
-  const found = /but got (.*)/.exec(claim)?.[1] ?? received;
-  return sentence(
-    subject,
-    `${nounOf(subject)} should ${isNegated ? 'not ' : ''}${rule}, but the test found ${code(found)}`,
-  );
-}
 
 /** Normalises text to how it looks: combines accents and removes invisible characters. */
 const visibleForm = (text: string): string =>
   text.normalize('NFKC').replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '');
 
 const escapeNonAscii = (text: string): string =>
-  text.replaceAll(/[^ -~…]/gu, (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`);
+  text.replaceAll(/[^ -~…]/gu, (character) => {
+    const digits = (character.codePointAt(0) ?? 0).toString(16);
+    const python = digits.length > 4 ? `\\U${digits.padStart(8, '0')}` : `\\u${digits.padStart(4, '0')}`;
+    return inLanguage(`\\u{${digits}}`, python);
+  });
 
 /**
  * Sets an error's headline and converts its compared values to text. An assertion's values are printed as code, so
@@ -161,13 +147,25 @@ export function describeComparison(
   error: Assertion,
   inspect: (value: unknown, options: object) => string,
 ): void {
+  const { python } = wording;
+  if (python && error.name === 'AssertionError' && !error.isPrinted) {
+    const claim = readMessage(String(error.message))?.[4] ?? '';
+    const kind = claim.startsWith('match object')
+      ? 'subset'
+      : claim.startsWith('contain')
+        ? 'contain'
+        : 'equal';
+    Object.assign(error, python.compared({ expected: error.expected, actual: error.actual }, kind));
+  }
   error.headline ??= headlineOf(error);
-  const text = (value: unknown): unknown =>
-    typeof value === 'string' && (error.name !== 'AssertionError' || error.isPrinted)
-      ? value
-      : (literal(value, { width: isFlatList(value) ? Infinity : 64, maxValues: 600 }) ??
-        inspect(value, { truncate: 4_000 }));
-  [error.expected, error.actual] = [error.expected, inOrderOf(error.expected, error.actual)].map(text);
+  const text = (value: unknown): unknown => {
+    if (typeof value === 'string' && (error.name !== 'AssertionError' || error.isPrinted)) return value;
+    const width = isFlatList(value) ? Infinity : 64;
+    if (python) return python.wholeValue(value, width);
+    return literal(value, { width, maxValues: 600 }) ?? inspect(value, { truncate: 4_000 });
+  };
+  error.actual = text(inOrderOf(error.expected, error.actual));
+  error.expected = text(error.expected);
 }
 
 const isFlatList = (value: unknown): boolean =>
@@ -176,9 +174,11 @@ const isFlatList = (value: unknown): boolean =>
 /** `value` with its fields in the order of `model`'s, so that a diff marks only real differences. */
 function inOrderOf(model: unknown, value: unknown): unknown {
   if (!model || !value || literal([model, value], { maxValues: 1_200 }) === undefined) return value;
-  const [fields, others] = [value as Record<string, unknown>, model as Record<string, unknown>];
+  const fields = value as Record<string, unknown>;
+  const others = model as Record<string, unknown>;
   if (Array.isArray(value)) return value.map((item, index) => inOrderOf(others[index] ?? others[0], item));
   if (typeof value !== 'object' || !isPlainObject(value)) return value;
   const keys = Object.keys({ ...others, ...fields }).filter((key) => Object.hasOwn(value, key));
-  return Object.fromEntries(keys.map((key) => [key, inOrderOf(others[key], fields[key])]));
+  const ordered = Object.fromEntries(keys.map((key) => [key, inOrderOf(others[key], fields[key])]));
+  return isDict(value) ? markDict(ordered) : ordered;
 }

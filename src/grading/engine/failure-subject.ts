@@ -1,4 +1,5 @@
 import { print } from '../../kit/print.ts';
+import { suiteSentence, wording } from '../../kit/wording.ts';
 
 /** What an assertion is about. With none of these, the headline can only speak of “the result”. */
 export interface Subject {
@@ -16,33 +17,52 @@ export const outlineLabel = /‹([^›]*)›: /g;
 /** Text as code in a message. A backtick inside it would end the code. */
 export const code = (text: string): string => `\`${text.replaceAll('`', '\\x60')}\``;
 
+const javascriptStep =
+  /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{ op: .*?\})(?: → (?:a promise of )?(.*))?$/;
+const pythonStep =
+  /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{'op': .*?\}|.+? in \w+(?= → ))(?: → (?:an awaitable of )?(.*))?$/;
+
 /** The calls that a story's test made itself, each with its printed result. */
 export const callsIn = (story: unknown): { call: string; result: string }[] =>
   (Array.isArray(story) ? story : []).flatMap((line) => {
-    const [, call, result = 'undefined'] =
-      /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{ op: .*?\})(?: → (?:a promise of )?(.*))?$/.exec(
-        String(line),
-      ) ?? [];
-    return call !== undefined && /[.({]/.test(call) ? [{ call, result }] : [];
+    const step = suiteSentence(String(line));
+    const [, call, result = print(undefined)] =
+      (wording.python ? pythonStep : javascriptStep).exec(step) ?? [];
+    return call !== undefined && /^(?! ).*(?:[.({]| in )/.test(call) ? [{ call, result }] : [];
   });
+
+/** Whether a call in a story uses the member `name`. */
+function mentions(call: string, name: string): boolean {
+  if (name === '__len__') return call.startsWith('len(');
+  if (name === '__contains__') return / in \w+$/.test(call);
+  return new RegExp(`\\b${name}(?:[(']|$)`).test(call);
+}
+
+/** Whether a printed object has a field with this printed value. */
+function hasField(result: string, name: string, printed: string): boolean {
+  const starts = wording.python ? [`(${name}=`, ` ${name}=`, `'${name}': `] : [` ${name}: `];
+  const ends = wording.python ? [',', ')', '}'] : [',', ' }'];
+  return starts.some((start) => ends.some((end) => result.includes(start + printed + end)));
+}
 
 /** The subject of an assertion that has `label`, with its colon, and was given `actual`. */
 export function subjectOf(label: string, actual: unknown, story: unknown): Subject {
   const outline = [...label.matchAll(outlineLabel)][0]?.[1];
-  const text = label.slice(0, -2);
+  const text = suiteSentence(label.slice(0, -2));
   if (outline === undefined && text !== '')
     return /^(?:after|at|before|in|on|once|when|while|with) /.test(text)
       ? { occasion: text }
       : { noun: text.replace(/^whether /, 'the check of whether ') };
-  const [, name = '', isCall] = /(\w+)(\(\))?$/.exec(outline ?? '') ?? [];
+  const [, member = '', isCall] = /(\w+)(\(\))?$/.exec(outline ?? '') ?? [];
+  const name = wording.python?.name(member) ?? member;
   const printed = print(actual);
   // A simple value may equal a result by chance, so the assertion must name that call, a helper or a field.
   const calls = callsIn(story);
   for (const { call, result } of calls.slice(-1)) {
-    const isHelper = (outline === undefined || outline === `${name}()`) && actual !== undefined;
-    const isRelated = isHelper || new RegExp(`\\b${name}(?:[(']|$)`).test(call) || /^[[{].{2}/.test(printed);
+    const isHelper = (outline === undefined || outline === `${member}()`) && actual !== undefined;
+    const isRelated = isHelper || mentions(call, name) || /^[[{].{2}|^\w+\(\w+=/.test(printed);
     if (result === printed && (name !== '' || isHelper) && isRelated) return { call };
-    if (!isCall && [',', ' }'].some((end) => result.includes(` ${name}: ${printed}${end}`)))
+    if (!isCall && hasField(result, name, printed))
       return { noun: `${code(name)} in the result of ${code(call)}` };
   }
   const [, object] = /^(\w+\.)\w+\(\)$/.exec(outline ?? '') ?? [];

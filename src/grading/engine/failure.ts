@@ -1,4 +1,5 @@
 import type { Failure, SourceLocation } from '../../domain/report.ts';
+import { wording } from '../../kit/wording.ts';
 import { readTraceback } from '../verdict/traceback.ts';
 import { headlineOf } from './failure-headline.ts';
 import { outlineLabel } from './failure-subject.ts';
@@ -15,6 +16,7 @@ interface ProcessedError {
   headline?: unknown;
   rootCause?: unknown;
   traceback?: unknown;
+  missingExport?: unknown;
   /** Where a program in another language says that it failed. */
   programLocation?: Partial<Record<keyof SourceLocation, unknown>>;
 }
@@ -31,15 +33,18 @@ const maxSteps = 100;
  * the innermost stack frame in one of them. If there is none, because the code returned a wrong value, it is
  * the method that the story called last. A location in a hidden suite is never exposed.
  */
-export function toFailure(error: unknown, sources: Readonly<Record<string, string>>): Failure {
-  const { name, message, stack, expected, actual, story, why, headline, rootCause } = error as ProcessedError;
-  const said = asString(headline) ?? headlineOf(error as ProcessedError) ?? asString(message);
-  const text = stripAnsi(said ?? 'An error without a message was thrown.').replaceAll(outlineLabel, '');
+export function toFailure(thrown: unknown, sources: Readonly<Record<string, string>>): Failure {
+  const error = inLanguageOfCode(thrown as ProcessedError);
+  const { name, message, stack, expected, actual, story, why, headline, rootCause } = error;
+  const said =
+    asString(headline) ?? headlineOf(error) ?? asString(message) ?? 'An error without a message was thrown.';
+  // Python's headline is finished, and may contain any text.
+  const text = wording.python ? said : withoutMarkup(said);
   const steps = Array.isArray(story)
     ? shortenStory(story).map((step) => clip(toText(step) ?? ''))
     : undefined;
-  const kind = kindOf(error as ProcessedError, text);
-  const location = reportedLocation(error as ProcessedError) ?? locate(asString(stack) ?? '', steps, sources);
+  const kind = kindOf(error, text);
+  const location = reportedLocation(error) ?? locate(asString(stack) ?? '', steps, sources);
   // The message of a Python exception, such as a `KeyError`, means little without its name.
   const needsName = steps !== undefined || location?.file.endsWith('.py');
   const isThrown =
@@ -47,8 +52,8 @@ export function toFailure(error: unknown, sources: Readonly<Record<string, strin
     headline === undefined &&
     needsName &&
     isInCodeUnderTest(location);
-  const explained = reworded[kind]?.(text) ?? text;
-  const traceback = readTraceback((error as ProcessedError).traceback);
+  const explained = wording.python ? text : (reworded[kind]?.(text) ?? text);
+  const traceback = readTraceback(error.traceback);
   return {
     kind,
     message: clip(isThrown ? `Your code threw ${asString(name) ?? 'Error'}: ${explained}` : explained),
@@ -61,6 +66,23 @@ export function toFailure(error: unknown, sources: Readonly<Record<string, strin
     ...(rootCause === true && { rootCause }),
   };
 }
+
+function inLanguageOfCode(error: ProcessedError): ProcessedError {
+  if (!wording.python) return error;
+  const { name, message, missingExport } = error;
+  const headline = error.headline ?? headlineOf(error);
+  const isFromVitest = name === 'AssertionError' && typeof message === 'string';
+  const fields = {
+    ...error,
+    name,
+    message: isFromVitest ? withoutMarkup(message) : message,
+    headline,
+    missingExport,
+  };
+  return { ...fields, ...wording.python.explain(fields) };
+}
+
+const withoutMarkup = (message: string): string => stripAnsi(message).replaceAll(outlineLabel, '');
 
 function reportedLocation({ programLocation }: ProcessedError): SourceLocation | undefined {
   const { file, line } = programLocation ?? {};
@@ -84,7 +106,7 @@ const toText = (value: unknown): string | undefined =>
 
 function textField(key: 'expected' | 'received' | 'why', value: unknown): Partial<Failure> {
   const text = value === undefined ? undefined : toText(value);
-  return text === undefined ? {} : { [key]: clip(stripAnsi(text)) };
+  return text === undefined ? {} : { [key]: clip(wording.python ? text : stripAnsi(text)) };
 }
 
 const clip = (text: string): string => (text.length > maxText ? `${text.slice(0, maxText)}…` : text);

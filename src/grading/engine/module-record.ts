@@ -50,10 +50,18 @@ export function addCommonJsExports(record: ModuleRecord, exports: unknown): void
 const isProbe = (key: string | symbol): boolean =>
   typeof key === 'symbol' || key === 'then' || key in Object.prototype;
 
+/** The field `missingExport` of the error for one. */
+export interface MissingExport {
+  path: string;
+  name: string;
+}
+
 function missingExportError(path: string, name: string | symbol, exports: object): Error {
   const names = Object.keys(exports).map((each) => `\`${each}\``);
   const found = names.length > 0 ? `only ${names.join(', ')}` : 'nothing';
-  return new TypeError(`\`${path}\` must export \`${String(name)}\`, but it exports ${found}.`);
+  const error = new TypeError(`\`${path}\` must export \`${String(name)}\`, but it exports ${found}.`);
+  const value: MissingExport = { path, name: String(name) };
+  return Object.defineProperty(error, 'missingExport', { value });
 }
 
 const watchNamespace = (path: string, namespace: Exports, onMissing: OnMissingExport): Exports =>

@@ -9,6 +9,7 @@ import { chosenSeed } from '../../kit/chosen-seed.ts';
 import { earlyFailureHook } from '../../kit/early-failure.ts';
 import type { EarlyFailure } from '../../kit/early-failure.ts';
 import { hiddenSimulationHook } from '../../kit/sim/hidden-simulation.ts';
+import { inLanguage, wording } from '../../kit/wording.ts';
 import { idleIntervalMs } from '../core/events.ts';
 import type { Job, StageSuite } from '../core/runtime.ts';
 import type { ProgramUnderTest } from '../programs/program-under-test.ts';
@@ -75,6 +76,7 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
   host.harden(job.stages.some(({ code }) => usesFetchTypes.test(code)));
   if (job.python) python = await host.startPython?.(job, sandbox);
+  wording.python = python?.wording;
   confine(job.confined === true || python !== undefined);
   setPortableMethods(job.confined === true);
   const restoreGlobals = snapshotGlobals();
@@ -225,7 +227,7 @@ function unhandledFailure(error: unknown, sources: Job['modules']): Failure {
     kind: 'unhandled',
     why:
       failure.why ??
-      'This is an uncaught exception or an unhandled promise rejection: no code caught or awaited it.',
+      `This is an uncaught exception${inLanguage(' or an unhandled promise rejection', '')}: no code caught or awaited it.`,
   };
 }
 

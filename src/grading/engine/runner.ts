@@ -3,6 +3,7 @@ import type { RunnerTestCase, RunnerTestFile, RunnerTestSuite } from 'vitest';
 import { edgeTag } from '../../domain/kata/core-tests.ts';
 import type { Failure, TestOutcome, TestRef } from '../../domain/report.ts';
 import { testCase } from '../../kit/test-case.ts';
+import { wording } from '../../kit/wording.ts';
 import type { FailureDetails } from './failure-details.ts';
 import type { EngineHost } from './host.ts';
 import { toFailure } from './failure.ts';
@@ -145,9 +146,13 @@ function selectTests(all: readonly TestRef[], only: StageRun['only']): TestRef[]
 export function withMissingExport(failures: Failure[], { missingExport, sources }: StageRun): Failure[] {
   if (!missingExport || failures.length === 0) return failures;
   const cause = toFailure(missingExport, sources);
+  // The others would describe what JavaScript did without it.
+  if (wording.python) return [{ ...cause, why: definitionAdvice, rootCause: true }];
   const others = failures.filter(({ message }) => !message.includes('` must export `'));
   return [{ ...cause, why: exportAdvice, rootCause: true }, ...others];
 }
+
+const definitionAdvice = 'The tests import it by this name. Check the spelling, and that it is not indented.';
 
 const exportAdvice =
   'Other files can use only what a file exports. Check the spelling, and the keyword `export`.';

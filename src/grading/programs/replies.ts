@@ -1,4 +1,5 @@
 /** Checks of the lines that a program writes. Each error names the field and what it must be. */
+import { wording } from '../../kit/wording.ts';
 import type { Effect, Fields, NodeReply, ReportedError } from './protocol.ts';
 
 /** A reply that the protocol does not allow. The conversation can continue after it. */
@@ -9,17 +10,28 @@ export class ProtocolError extends Error {
 export const typeOf = (value: unknown): string =>
   value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
 
-/** A value as JSON, short enough for a message. */
+/** A value as JSON or as Python, short enough for a message. */
 export function excerpt(value: unknown, limit = 200): string {
+  if (wording.python && value !== undefined) return wording.python.value(value);
   const text = JSON.stringify(value) as string | undefined;
   return text === undefined ? 'missing' : text.length > limit ? `${text.slice(0, limit)}…` : text;
 }
 
+const pythonTypes: Record<string, string> = {
+  string: 'str',
+  number: 'int or float',
+  boolean: 'bool',
+  array: 'list',
+  object: 'dict',
+  null: 'None',
+};
+
 /** Throws unless `value` has one of the JSON types in `type`, such as `string or null`. */
 export function requireType(value: unknown, type: string, what: string): void {
   if (type === 'any JSON' ? value !== undefined : type.includes(typeOf(value))) return;
+  const name = wording.python ? type.replace(/\w+/g, (word) => pythonTypes[word] ?? word) : type;
   throw new ProtocolError(
-    `${what} must be ${type === 'any JSON' ? '' : 'of type '}${type}, but is ${excerpt(value)}`,
+    `${what} must be ${type === 'any JSON' ? '' : 'of type '}${name}, but is ${excerpt(value)}`,
   );
 }
 

@@ -57,7 +57,6 @@ describe('prose', () => {
     ['getOrLoad throws a RangeError', 'get_or_load raises a ValueError'],
     ['stores undefined, null, 0, false or NaN', 'stores None, 0, False or nan'],
     ["cache.getOrLoad('a', () => …) → a promise", "cache.get_or_load('a', lambda: …) → an awaitable"],
-    ["expected 'resolved', received 'rejected'", "expected 'returned', received 'raised'"],
     ["// last: { from: 'ann' }", "# last: Draft(author='ann')"],
     ['load rejects with an array', 'load fails with a list'],
   ])('writes %s as %s', (javascript, python) => expect(prose(javascript)).toBe(python));
@@ -67,6 +66,7 @@ describe('prose', () => {
     'it has the true size, as JavaScript and iOS do',
     'resolves a collision, and a reload rejects nothing',
     'an array of slots',
+    "stores 'it throws an array', 'ttlMs' and 'new Map()'",
     'a bracket (that is never closed',
   ])('leaves alone: %s', (text) => expect(prose(text)).toBe(text));
 });

@@ -1,7 +1,11 @@
-/** Rewrites the JavaScript in a failure or a brief as Python. It works on text, and leaves alone what it does not recognise. */
+/**
+ * Translates what a kata's author has written: briefs, titles and the words of sentences. It works on text, so it must
+ * never see a learner's data (see `wording/`). It leaves alone quoted strings, and what it does not recognise.
+ */
 import type { Files } from '../../domain/files.ts';
 import type { PythonInterface } from '../../domain/kata/python.ts';
 import { pythonPath } from './request.ts';
+import { readVocabulary, snakeCase, type RecordType } from './wording/vocabulary.ts';
 
 export interface Notation {
   code: (text: string) => string;
@@ -9,12 +13,19 @@ export interface Notation {
   prose: (text: string) => string;
 }
 
-/** A dataclass. `tags` are the fields that only its JSON has, as `type` in `{ type: 'vote' }`. */
-interface RecordType {
-  name: string;
-  fields: string[];
-  optional: string[];
-  tags: Map<string, string>;
+/** Stands in for a value while the words around it are translated. */
+export const slotMark = (position: number): string => `__slot${String(position)}__`;
+export const slotPattern = /__slot(\d+)__/g;
+
+const quoted = /(?<![\w)])'(?:\\.|[^'\\\n])*'(?!\w)|"(?:\\.|[^"\\\n])*"/;
+
+/** As `replace` with a global pattern, but skips quoted strings. */
+function replaceUnquoted(text: string, pattern: RegExp, replacement: string): string {
+  const whole = new RegExp(`(${quoted.source})|${pattern.source}`, `g${pattern.multiline ? 'm' : ''}`);
+  return text.replace(
+    whole,
+    (_, string: string | undefined, group: string) => string ?? replacement.replace('$1', () => group),
+  );
 }
 
 const literals: Record<string, string> = {
@@ -31,8 +42,6 @@ const commonPhrases = {
   'Date.now': 'the system clock',
   'undefined, null': 'None',
   'undefined or null': 'None',
-  "'resolved'": "'returned'",
-  "'rejected'": "'raised'",
   'resolves to': 'returns',
   'rejects with': 'raises',
   '() => ': 'lambda: ',
@@ -48,12 +57,6 @@ const commonPhrases = {
   throws: 'raises',
   thrown: 'raised',
   'Error: ': 'RuntimeError: ',
-  '`[Function]`': 'a function',
-  'must export': 'must define',
-  'it exports': 'it defines',
-  ', `default`': '',
-  'Other files can use only what a file exports. ': '',
-  ', and the keyword `export`': '',
 };
 
 /** Replaces whole words in one pass. Of two phrases that start at the same place, the longer wins. */
@@ -61,7 +64,7 @@ function replacer(phrases: Record<string, string>): (text: string) => string {
   const patterns = Object.keys(phrases)
     .sort((a, b) => b.length - a.length)
     .map((from) => from.replace(/\W/g, '\\$&').replace(/^(?=\w)|(?<=\w)$/g, '\\b'));
-  const pattern = new RegExp(patterns.join('|'), 'g');
+  const pattern = new RegExp([...patterns, quoted.source].join('|'), 'g');
   return (text) => text.replace(pattern, (from) => phrases[from] ?? from);
 }
 
@@ -88,37 +91,9 @@ const closers: Record<string, string> = { '(': ')', '[': ']', '{': '}' };
 /** In a sentence, `true` and `false` are values only after these. */
 const beforeValue = /^$|(?:[→,]|\b(?:expected|to be|equal|received|returned|returns|is|was|not|of|:)) $/;
 
-const snakeCase = (name: string): string =>
-  name.replace(/(?<=[a-z0-9])[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
-
-/** Finds the dataclasses in Python source, with the fields that they inherit. */
-function recordsIn(source: string): RecordType[] {
-  const records: RecordType[] = [];
-  const classes = /^@dataclass.*\s+class (\w+)(?:\[.*?\])?(?:\((\w+).*?\))?:.*((?:\r?\n(?: .*)?)*)/gm;
-  for (const [, name = '', base, body = ''] of source.matchAll(classes)) {
-    const { fields = [], optional = [] } = records.find((record) => record.name === base) ?? {};
-    const record = { name, fields: [...fields], optional: [...optional], tags: new Map() };
-    for (const [, field = '', type = '', value] of body.matchAll(
-      /^ {4}(\w+): ([^=#\n]+)(?:= ([^#\n]+))?/gm,
-    )) {
-      if (type.startsWith('ClassVar')) record.tags.set(field, value?.trim().slice(1, -1));
-      else (value ? record.optional : record.fields).push(field);
-    }
-    records.push(record);
-  }
-  return records;
-}
-
 /** `files` are the Python files, which say what the classes and functions are called. */
 export function createNotation(files: Files, declared?: PythonInterface): Notation {
-  const source = Object.values(files).join('\n');
-  const known = new Set(source.match(/\w+/g));
-  const callables = new Set(
-    Array.from(source.matchAll(/^(?:class|(?:async )?def) (\w+)/gm), ([, name]) => name),
-  );
-  const records = recordsIn(files[declared?.types ?? ''] ?? source);
-  const names = new Map(Object.entries(declared?.names ?? {}));
-  const nameOf = (word: string): string => names.get(word) ?? (/^[a-z]/.test(word) ? snakeCase(word) : word);
+  const { known, callables, records, nameOf } = readVocabulary(files, declared);
 
   /** `items` are the texts between the commas of `{ … }`, and `callee` is the function whose last argument it is. */
   const object = (items: string[], callee: string | undefined): string | undefined => {
@@ -126,6 +101,7 @@ export function createNotation(files: Files, declared?: PythonInterface): Notati
       .filter((item) => item.trim() !== '')
       .map((item) => /^(\s*)(?:(….*)|(["']?)([\w$]+)\3(?:: ([^]*?))?)\s*$/.exec(item));
     if (!entries.every((entry) => entry !== null)) return undefined;
+    if (items.some((item) => item.trim().search(slotPattern) === 0)) return undefined;
     const pairs = entries.map(([, space = '', rest, quote, key = '', value]) => {
       return { space, rest, key, name: quote ? nameOf(key) : key, value: value ?? key };
     });
@@ -142,7 +118,7 @@ export function createNotation(files: Files, declared?: PythonInterface): Notati
       return end ? `${text},${end}` : text.trim();
     };
     if (record) return `${record.name}(${list(({ name, value }) => `${name}=${value}`)})`;
-    if (callables.has(callee)) return list(({ name, value }) => `${name}=${value}`);
+    if (callables.has(callee ?? '')) return list(({ name, value }) => `${name}=${value}`);
     return `{${list(({ key, name, value }) => `'${known.has(name) ? name : key}': ${value}`)}}`;
   };
 
@@ -158,7 +134,7 @@ export function createNotation(files: Files, declared?: PythonInterface): Notati
 
   const convert = (text: string, startsInCode: boolean): string => {
     const parts =
-      text.replace(/\b(?:const|let) (?=[\w[{].* = )|\bnew (?=[A-Z]\w*\()/g, '').match(tokens) ?? [];
+      replaceUnquoted(text, /\b(?:const|let) (?=[\w[{].* = )|\bnew (?=[A-Z]\w*\()/g, '').match(tokens) ?? [];
     let at = 0;
     /** Converts up to `closer`, and returns the texts between the commas. */
     const group = (isCode: boolean, closer?: string, callee?: string): string[] | undefined => {
@@ -166,13 +142,13 @@ export function createNotation(files: Files, declared?: PythonInterface): Notati
       let out = '';
       for (let token = parts[at++]; token !== closer; token = parts[at++]) {
         if (token === undefined) return undefined;
-        if (token === ',' && closer) out = (items.push(out), '');
-        else if (Object.hasOwn(closers, token)) out = bracketed(out, token, isCode, callee);
+        if (token === ',' && closer) {
+          items.push(out);
+          out = '';
+        } else if (Object.hasOwn(closers, token)) out = bracketed(out, token, isCode, callee);
         else if (token.startsWith('`') && token.length > 1) out += `\`${code(token.slice(1, -1))}\``;
         else if (token.startsWith('// ') && (isCode || out.trim() === ''))
           out = `${out.replace(/(?<=\S);? +$/, '  ')}# ${prose(token.slice(3))}`;
-        else if (/^(['"])[a-z]+[A-Z]\w*\1$/.test(token) && known.has(snakeCase(token.slice(1, -1))))
-          out += snakeCase(token);
         else if (token.endsWith('.ts')) out += pythonPath(token);
         else out += /^[a-z]\w*$/i.test(token) ? word(token, out, parts[at], isCode) : token;
       }
@@ -180,11 +156,16 @@ export function createNotation(files: Files, declared?: PythonInterface): Notati
     };
     /** Appends the bracket that starts with `opener` to `out`. A bracket that is never closed is just text. */
     const bracketed = (out: string, opener: string, isCode: boolean, outerCallee?: string): string => {
-      const [start, closer = ''] = [at, closers[opener]];
+      const start = at;
+      const closer = closers[opener] ?? '';
       const isEntries = opener === '[' && outerCallee === 'Map';
       const callee = opener === '(' ? /[\w.]+$/.exec(out)?.[0] : isEntries ? mapEntry : undefined;
       const items = group(isCode || opener !== '(' || callee !== undefined, closer, callee);
-      if (!items) return ((parts[start - 1] = ''), (at = start), out + opener);
+      if (!items) {
+        parts[start - 1] = '';
+        at = start;
+        return out + opener;
+      }
       const inner = items.join(',');
       // `new Map([['a', 1]])` and `new Set([1])`, from the inside out.
       if (opener === '[' && outerCallee === mapEntry)
@@ -210,11 +191,11 @@ export function createNotation(files: Files, declared?: PythonInterface): Notati
       const isLast = /^[,\s]*\)/.test(parts.slice(at, at + 20).join(''));
       return lead + (object(items, isLast ? outerCallee : undefined) ?? `{${inner}}`);
     };
-    return (group(startsInCode) ?? []).join().replace(/([\w.]+)\.__len__/g, 'len($1)');
+    return replaceUnquoted((group(startsInCode) ?? []).join(), /([\w.]+)\.__len__/g, 'len($1)');
   };
 
   const code = (text: string): string =>
-    operators.reduce((result, [from, to]) => result.replace(from, to), convert(text, true));
+    operators.reduce((result, [from, to]) => replaceUnquoted(result, from, to), convert(text, true));
   const reword = replacer({ ...commonPhrases, ...declared?.phrases });
   const prose = (text: string): string => convert(reword(text), false);
   return { code, prose };

@@ -1,8 +1,9 @@
 import type { Files } from '../../domain/files.ts';
 import { isGeneratedPath } from '../../domain/kata/folder.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
-import type { GradeRequest, Runtime } from '../core/runtime.ts';
+import type { GradeRequest, Runtime, StageSuite } from '../core/runtime.ts';
 import { standInFiles } from '../programs/stand-in-files.ts';
+import { tagSentences } from './wording/tag-sentences.ts';
 
 /** The package from which the stand-in files import. */
 export const pythonPackage = 'lockstep/python';
@@ -19,14 +20,16 @@ export const pythonPath = (path: string): string => path.replaceAll('-', '_').re
 
 /**
  * Turns a request whose `files` are Python into one that an engine with Python can run. `starter` is the kata's
- * starter in TypeScript, of which the suites still import the files that Python does not replace.
+ * starter in TypeScript, of which the suites still import the files that Python does not replace. The signatures in
+ * `pythonStarter` explain a missing method or a result of the wrong type. Without it, the learner's own annotations do.
  */
 export function pythonRequest(
   { slug, program, python: declared }: Pick<Kata, 'slug' | 'program' | 'python'>,
   starter: Files,
   { files, stages, limits, ...rest }: GradeRequest,
+  pythonStarter?: Files,
 ): GradeRequest {
-  const own = Object.entries(files).filter(([path]) => path.endsWith('.py') && !isGeneratedPath(path));
+  const own = ownFiles(files);
   const standIns = (declared?.replaces ?? []).map((path) => [
     path,
     `module.exports = require('${pythonPackage}').exportsOf('${pythonPath(path)}');`,
@@ -37,9 +40,16 @@ export function pythonRequest(
   return {
     ...rest,
     files: { ...imported, ...Object.fromEntries(suites) },
-    python: { files: Object.fromEntries(own), declared, callMs },
+    python: {
+      files: Object.fromEntries(own),
+      starter: pythonStarter && Object.fromEntries(ownFiles(pythonStarter)),
+      declared,
+      callMs,
+    },
     program: program && { kata: slug, declared: program },
-    stages: stages.map((stage) => (stage.own ? { ...stage, path: suitePath(stage.path) } : stage)),
+    stages: stages.map((stage) =>
+      stage.own ? { ...stage, path: suitePath(stage.path) } : hiddenSuite(stage),
+    ),
     limits: {
       testMs: slowdown * limits.testMs,
       suiteMs: slowdown * limits.suiteMs,
@@ -53,9 +63,10 @@ export const pythonRuntime = (
   kata: Pick<Kata, 'slug' | 'program' | 'python'>,
   starter: Files,
   inner: Runtime,
+  pythonStarter?: Files,
 ): Runtime => ({
   ...inner,
-  prepare: (request) => pythonRequest(kata, starter, request),
+  prepare: (request) => pythonRequest(kata, starter, request, pythonStarter),
 });
 
 const suitePath = (testFile: string): string => `${testFile}.test.ts`;
@@ -69,3 +80,11 @@ function register([title, ...inner], run) {
   });
 }
 for (const [titles, run] of require('${pythonPackage}').testsIn(${JSON.stringify(testFile)})) register(titles, run);`;
+
+const ownFiles = (files: Files): [string, string][] =>
+  Object.entries(files).filter(([path]) => path.endsWith('.py') && !isGeneratedPath(path));
+
+const hiddenSuite = (stage: StageSuite): StageSuite => ({
+  ...stage,
+  code: tagSentences(stage.code, `require('${pythonPackage}').sentences`),
+});

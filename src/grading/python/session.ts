@@ -1,4 +1,5 @@
 import type { PyProxy } from 'pyodide/ffi';
+import * as kit from '../../kit/index.ts';
 import { collectionHook, growthLimit } from '../../kit/test-case.ts';
 import type { Job, PythonJob } from '../core/runtime.ts';
 import type { EngineHost, PythonSession } from '../engine/host.ts';
@@ -13,7 +14,7 @@ import { standInModule } from './members.ts';
 import { createNodeChannel } from './node-channel.ts';
 import { splitPack } from './pack.ts';
 import { pythonPackage } from './request.ts';
-import { createTranslator } from './translate-events.ts';
+import { createTranslator } from './wording/translator.ts';
 
 const { queueMicrotask, setTimeout } = globalThis;
 
@@ -58,12 +59,20 @@ export async function startPython(
   };
   const program = job.program && connectProgram(job.program, channel, () => undefined);
 
+  const { wording, sentences, translate } = createTranslator(job.python as PythonJob, (name, argument) =>
+    bridge.control(name, argument),
+  );
   const python = {
+    sentences,
     exportsOf: (path: string) => standInModule(bridge, path),
     testsIn: (path: string) => bridge.control('tests_in', path),
   };
   return {
-    packages: { [pythonPackage]: python, ...(program && { [standInPackage]: program.exports }) },
+    packages: {
+      [pythonPackage]: python,
+      'lockstep/kit': { ...kit, print: sentences.print },
+      ...(program && { [standInPackage]: program.exports }),
+    },
     startStage(id) {
       entropy.seed(id);
       bridge.control('start_stage', declared?.types ?? '', program ? 'main.py' : '');
@@ -80,7 +89,8 @@ export async function startPython(
       const failures = program?.finishTest() ?? [];
       return calls.failure ? [calls.failure] : failures;
     },
-    translate: createTranslator(job.python as PythonJob),
+    wording,
+    translate,
   };
 }
 

@@ -2,6 +2,7 @@ import { print } from '../print.ts';
 import { describeFault } from './fault.ts';
 import { samePlain, type PlainData } from './plain.ts';
 import { sendEventOf, type DropReason, type Trace, type TraceEvent } from './trace.ts';
+import { inLanguage } from '../wording.ts';
 
 type Fields = Readonly<Record<string, PlainData | undefined>>;
 
@@ -92,7 +93,9 @@ class EventFormatter {
         return `responds to client request ${event.number}: ${print(event.result)}`;
       case 'throw':
         // Only an exception starts with its name. Other text says what the node did wrong, or why it stopped.
-        return /^\w+(?::|$)/.test(event.error) ? `throws ${event.error}` : `fails: ${event.error}`;
+        return /^\w+(?::|$)/.test(event.error)
+          ? `${inLanguage('throws', 'raises')} ${event.error}`
+          : `fails: ${event.error}`;
     }
   }
 

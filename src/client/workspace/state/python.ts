@@ -21,6 +21,7 @@ const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
 export function openPython(
   kata: PageData['kata'],
   { given, engineUrl, pack }: NonNullable<PageData['python']>,
+  starter: PageData['starter'],
 ): Python {
   const status = signal('');
   const worker = createWorkerRuntime({ ...gradingUrls, engineUrl, onSiteUpdated: showReloadBanner });
@@ -33,11 +34,16 @@ export function openPython(
     const stream = compressed.stream().pipeThrough(new DecompressionStream('gzip'));
     const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
     status.value = '';
-    return pythonRuntime(kata, given, {
-      name: worker.name,
-      run: (job, ...rest) =>
-        worker.run({ ...job, python: job.python && { ...job.python, pack: bytes } }, ...rest),
-    });
+    return pythonRuntime(
+      kata,
+      given,
+      {
+        name: worker.name,
+        run: (job, ...rest) =>
+          worker.run({ ...job, python: job.python && { ...job.python, pack: bytes } }, ...rest),
+      },
+      starter,
+    );
   };
   const load = once(() =>
     download().catch((cause: unknown) => {

@@ -106,7 +106,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   const { kata } = data;
   const language = languageOf(data);
   const work = workIdOf(data);
-  const python = data.python && openPython(kata, data.python);
+  const python = data.python && openPython(kata, data.python, data.starter);
   const notices = createNotices();
   const channel = openTabsChannel(kata.slug);
   const storage = await openKataStorage(data, channel, notices);

@@ -17,7 +17,7 @@ from typing import Any
 
 from lockstep import connection
 
-from . import calls, members, samples, values
+from . import calls, members, results, samples, values
 from .loop import loop
 from .names import WORKSPACE, names, python_name
 
@@ -114,10 +114,16 @@ def node_handler(ask_host: Any) -> object:
     return connection.receive
 
 
+def find_wrong_result(sources: list[str]) -> object:
+    return results.find_wrong_result(sources)
+
+
 def end_line() -> None:
+    results.recent.clear()
     if isinstance(sys.stdout, _Output) and sys.stdout.pending:
         print()
 
 
 def collect_garbage() -> None:
+    results.recent.clear()
     gc.collect()

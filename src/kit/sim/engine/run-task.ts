@@ -4,6 +4,7 @@ import type { SimNode } from '../node.ts';
 import { copyPlain, samePlain } from '../plain.ts';
 import type { Incarnation, NodeProcess, Task } from './node-process.ts';
 import type { Simulation } from './simulation.ts';
+import { inLanguage } from '../../wording.ts';
 
 const { apply, defineProperty } = Reflect;
 const { then } = Promise.prototype;
@@ -94,7 +95,8 @@ const mistakes: readonly [error: RegExp, action: string][] = [
 
 const fail = ({ recorder, clock }: Simulation, { id }: NodeProcess, task: Task, error: unknown): void => {
   const [at, printed] = [clock.now(), print(error)];
-  const [errorName = '', action = 'threw'] = mistakes.find(([pattern]) => pattern.test(printed)) ?? [];
+  const [errorName = '', action = inLanguage('threw', 'raised')] =
+    mistakes.find(([pattern]) => pattern.test(printed)) ?? [];
   const thrown = printed.replace(errorName, '');
   const message = `${id} ${action} ${describeTask(task)} at ${at} ms: ${thrown}`;
   recorder.trace?.add({ at, node: id, kind: 'throw', error: thrown });
