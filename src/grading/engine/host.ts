@@ -1,5 +1,4 @@
 import type { Failure } from '../../domain/report.ts';
-import type { PythonWording } from '../../kit/wording.ts';
 import type { EngineEvent } from '../core/events.ts';
 import type { Job } from '../core/runtime.ts';
 import type { ProgramJob, ProgramUnderTest } from '../programs/program-under-test.ts';
@@ -17,7 +16,6 @@ export interface PythonSession {
   amend(event: EngineEvent): EngineEvent;
   /** Returns the failures that the test itself cannot see. */
   finishTest(): Failure[];
-  wording: PythonWording;
   /** Translates an event's titles, and locates its failures in the Python files. */
   translate(event: EngineEvent): EngineEvent;
 }

@@ -75,8 +75,8 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
   );
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
   host.harden(job.stages.some(({ code }) => usesFetchTypes.test(code)));
+  wording.python = undefined;
   if (job.python) python = await host.startPython?.(job, sandbox);
-  wording.python = python?.wording;
   confine(job.confined === true || python !== undefined);
   setPortableMethods(job.confined === true);
   const restoreGlobals = snapshotGlobals();

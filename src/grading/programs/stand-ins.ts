@@ -1,6 +1,7 @@
 /** Classes and functions that look like the learner's to a suite, and forward everything to a program. */
 import type { NodeInterface, ProgramInterface } from '../../domain/kata/program-interface.ts';
 import type { Env, SimNode } from '../../kit/sim/node.ts';
+import { inLanguage } from '../../kit/wording.ts';
 import type { Answerer, Connection } from './connection.ts';
 import type { CallEvent, Effect, Fields, NodeEvent, NodeEventBody, NodeReply, Splice } from './protocol.ts';
 import { excerpt, ProtocolError, readNodeReply, requireType, toException } from './replies.ts';
@@ -85,10 +86,11 @@ function nodeClass(
   around: Surroundings,
 ): NodeClass {
   const { state = {}, lookups = {}, queries } = declared;
+  const origin = inLanguage('the node’s `state`', 'the result of `observe`');
   const fields = [
     ...Object.entries(state).map(([name, type]) => ({ name, type, isTable: false })),
     ...Object.keys(lookups).map((name) => ({ name, type: 'object', isTable: true })),
-  ].map((field) => ({ ...field, what: `\`${field.name}\` in the node’s \`state\`` }));
+  ].map((field) => ({ ...field, what: `\`${field.name}\` in ${origin}` }));
 
   return class ProgramNode implements SimNode {
     readonly #env: Env;

@@ -1,6 +1,7 @@
 import type { PyProxy } from 'pyodide/ffi';
 import * as kit from '../../kit/index.ts';
 import { collectionHook, growthLimit } from '../../kit/test-case.ts';
+import { wording } from '../../kit/wording.ts';
 import type { Job, PythonJob } from '../core/runtime.ts';
 import type { EngineHost, PythonSession } from '../engine/host.ts';
 import { connectProgram } from '../programs/program-under-test.ts';
@@ -57,11 +58,14 @@ export async function startPython(
       return error as Error;
     }
   };
-  const program = job.program && connectProgram(job.program, channel, () => undefined);
 
-  const { wording, sentences, translate } = createTranslator(job.python as PythonJob, (name, argument) =>
+  const translator = createTranslator(job.python as PythonJob, (name, argument) =>
     bridge.control(name, argument),
   );
+  wording.python = translator.wording;
+  const program = job.program && connectProgram(job.program, channel, () => undefined);
+
+  const { sentences, translate } = translator;
   const python = {
     sentences,
     exportsOf: (path: string) => standInModule(bridge, path),
@@ -89,7 +93,6 @@ export async function startPython(
       const failures = program?.finishTest() ?? [];
       return calls.failure ? [calls.failure] : failures;
     },
-    wording,
     translate,
   };
 }

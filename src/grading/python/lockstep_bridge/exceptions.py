@@ -1,6 +1,7 @@
 """Describes an exception for the suite."""
 
 import re
+from pathlib import Path
 
 from lockstep.errors import traceback_of
 
@@ -16,9 +17,9 @@ def describe_exception(error: BaseException) -> object:
     chain = traceback_of(error)
     name = type(error).__name__
     text = chain[-1]["message"]
-    if isinstance(error, SyntaxError) and error.filename:
+    if isinstance(error, SyntaxError) and (file := _file_of(error)):
         name = "SyntaxError"
-        text = f"`{error.filename.removeprefix(WORKSPACE)}` is not valid Python: {text}"
+        text = f"`{file.removeprefix(WORKSPACE)}` is not valid Python: {text}"
     suite_text = text
     if isinstance(error, ValueError | TypeError):
         # A suite may look for an option and its value here.
@@ -31,3 +32,9 @@ def describe_exception(error: BaseException) -> object:
         "traceback": chain,
         "details": error.__dict__.get("_details"),
     }
+
+
+def _file_of(error: SyntaxError) -> str | None:
+    """Python names no file if the error is a null byte."""
+    with_null = (str(path) for path in Path(WORKSPACE).rglob("*.py") if b"\0" in path.read_bytes())
+    return error.filename or next(with_null, None)

@@ -15,7 +15,7 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-from lockstep import connection
+from lockstep import connection, server
 
 from . import calls, members, results, samples, values
 from .loop import loop
@@ -111,6 +111,7 @@ def tests_in(path: str) -> list[samples.Test]:
 
 def node_handler(ask_host: Any) -> object:
     connection.ask_host = ask_host
+    server.on_result = results.check_result
     return connection.receive
 
 

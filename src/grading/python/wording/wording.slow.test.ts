@@ -6,7 +6,7 @@ import { quote } from '../../../kit/literal.ts';
 import { writeNodeEngine } from '../../../loaders/bundles/engine-bundle.ts';
 import { writePythonPack } from '../../../loaders/bundles/python-pack.ts';
 import { compileModule } from '../../compile/compile.ts';
-import { grade } from '../../core/grade.ts';
+import { grade, type GradeRequest } from '../../core/grade.ts';
 import { createNodeRuntime } from '../../runtimes/node/runtime.ts';
 import { failureText } from '../../verdict/failure-text.ts';
 import { pythonRequest } from '../request.ts';
@@ -40,6 +40,7 @@ def outer():
         inner()
     except KeyError as error:
         raise LookupError("no entry") from error
+def damaged(): import damaged
 def endless(): endless()
 async def later(): inner()
 class Store:
@@ -72,6 +73,7 @@ const cases = {
   method: 'store.dropAll()',
   unannotated: 'store.echo(null).map(String)',
   definition: 'new py.LruCache()',
+  damaged: 'py.damaged()',
   chained: 'py.outer()',
   recursion: 'py.endless()',
   outcome: "expect(await outcome(py.later())).toEqual({ state: 'resolved', value: 1 })",
@@ -97,16 +99,25 @@ const source = [
   ...Object.entries(cases).map(([title, body]) => testOf(`'${title}'`, body)),
 ].join('\n');
 
+const limits = { testMs: 4_000, suiteMs: 30_000, memoryMb: 256 };
+
+const run = async (request: GradeRequest) =>
+  grade(request, createNodeRuntime(await writeNodeEngine(), { pythonPack: await writePythonPack() }));
+
 const report = once(async () => {
   const python = {
     replaces: ['subject.ts'],
     phrases: { "'resolved'": "'returned'", "'rejected'": "'raised'" },
   };
   const stages = [{ id: 'all', path: 'all.test.ts', code: compileModule(source, 'all.test.ts') }];
-  const limits = { testMs: 4_000, suiteMs: 30_000, memoryMb: 256 };
-  const submission = { files: { 'subject.py': subject }, stages, limits, stopAtFailure: false };
+  const submission = {
+    files: { 'subject.py': subject, 'damaged.py': 'x = 1\0' },
+    stages,
+    limits,
+    stopAtFailure: false,
+  };
   const request = pythonRequest({ slug: 'wording', python }, {}, submission, { 'subject.py': starter });
-  return grade(request, createNodeRuntime(await writeNodeEngine(), { pythonPack: await writePythonPack() }));
+  return run(request);
 });
 
 const resultOf = async (title: string) =>
@@ -155,9 +166,13 @@ it.each([
   ['unannotated', 'Your code gave the test `None`, or nothing, where it needs a value.'],
   [
     'definition',
-    '`subject.py` must define `LruCache`, but it defines only `inner`, `outer`, `endless`, `later`, `Store`.',
+    '`subject.py` must define `LruCache`, but it defines only `inner`, `outer`, `damaged`, `endless`, `later`, `Store`.',
   ],
   ['outcome', "`state` should be `'returned'`, not `'raised'`."],
+  [
+    'damaged',
+    'Your code raised SyntaxError: `damaged.py` is not valid Python: source code string cannot contain null bytes',
+  ],
   ['resolves', "Your code raised KeyError: 'a'"],
   ['throws', 'The call should raise an exception, but it raised none.'],
   [
@@ -176,6 +191,34 @@ it('writes options as keyword arguments, and a dataclass by its name', async () 
 
 it('changes no string that a suite sees, and fails no test for a type alone', async () => {
   expect(await resultOf('unchanged')).toMatchObject({ outcome: 'passed' });
+});
+
+it('keeps the data and the exception of a cluster’s node, and shows its traceback', async () => {
+  const main = `import lockstep
+class Refused(Exception): pass
+class Node:
+    def __init__(self, env): self.env = env
+    def start(self):
+        self.env.storage.set("null array", {"ttlMs": None, "text": "it throws"})
+        self.refuse()
+    def refuse(self): raise Refused("null bytes in ttlMs")
+lockstep.serve(Node)
+`;
+  const suite = `import { it } from 'vitest'; import { chaos } from 'lockstep/kit'; import { Node } from './node';
+    const schedules = (seed) => ({ seed, nodes: ['n1'], until: 1 });
+    it('runs', chaos({ why: '', cluster: { create: (env) => new Node(env) }, schedules, runs: 1, check() {} }));`;
+  const stages = [{ id: 'all', path: 'all.test.ts', code: compileModule(suite, 'all.test.ts') }];
+  const program = { nodes: { Node: { file: 'node.ts' } }, example: { nodes: { n1: { kind: 'Node' } } } };
+  const submission = { files: { 'main.py': main }, stages, limits, stopAtFailure: false };
+  const {
+    stages: [stage],
+  } = await run(pythonRequest({ slug: 'wording', program }, {}, submission));
+  const failure = stage?.tests[0]?.failures[0];
+  expect(failure).toMatchObject({
+    message: 'n1 raised while starting at 0 ms: Refused: null bytes in ttlMs',
+    traceback: [{ frames: [{ file: 'main.py', line: 7 }, { line: 8 }] }],
+  });
+  expect(failure?.story?.join()).toContain("n1 writes null array = {'ttlMs': None, 'text': 'it throws'}");
 });
 
 describe('a traceback', () => {
@@ -199,6 +242,6 @@ describe('a traceback', () => {
   });
 
   it('is shown for an exception that the test has caught', async () => {
-    expect((await failureOf('outcome')).traceback).toMatchObject([{ frames: [{ line: 9 }, { line: 2 }] }]);
+    expect((await failureOf('outcome')).traceback).toMatchObject([{ frames: [{ line: 10 }, { line: 2 }] }]);
   });
 });

@@ -17,6 +17,9 @@ from .state import StateTracker
 
 PROTOCOL = 1
 
+on_result: Callable[[object, object], None] | None = None
+"""The sandbox sets this, to explain a function's result of the wrong type."""
+
 
 def serve(*exports: Callable[..., object]) -> None:
     """Runs the program. The tests refer to these classes and functions by name."""
@@ -102,7 +105,10 @@ class _Server:
         arguments = {
             name: self._argument(hints.get(name, Any), value) for name, value in event["arguments"].items()
         }
-        return function(**arguments)
+        result = function(**arguments)
+        if on_result:
+            on_result(function, result)
+        return result
 
     def _argument(self, hint: Any, value: Any) -> object:
         return self._objects[value] if hint in self._exports.values() else decoder(hint)(value)

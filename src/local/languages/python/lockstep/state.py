@@ -2,6 +2,8 @@
 
 import copy
 import dataclasses
+import reprlib
+from collections.abc import Mapping
 from typing import Any
 
 from .codec import encode
@@ -17,6 +19,8 @@ class StateTracker:
         """The `state` and `splice` fields of a reply, each after a comma."""
         if state == self._known:
             return ""
+        if not isinstance(state, Mapping):
+            raise TypeError(f"observe should return a dict, but it returned {reprlib.repr(state)}")
         replaced, spliced = {}, {}
         for name, value in state.items():
             known = self._known.get(name, ...)
