@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { escapeHtml, plural, toPosixPath } from './text.ts';
+import { escapeHtml, fillLines, formatMinutes, paragraphs, plural, toPosixPath } from './text.ts';
 
 it.each([
   [0, '0 tests'],
@@ -21,4 +21,22 @@ it('escapes every character that can end text or an attribute', () => {
 
 it('replaces every backslash in a path', () => {
   expect(toPosixPath('C:\\course\\katas')).toBe('C:/course/katas');
+});
+
+it.each([
+  [89, '89 min'],
+  [90, '1.5 h'],
+  [130, '2 h'],
+  [140, '2.5 h'],
+])('writes %d minutes as %s', (minutes, text) => {
+  expect(formatMinutes(minutes)).toBe(text);
+});
+
+it('fills lines, and gives a word that is too long a line of its own', () => {
+  const words = ['a', 'big', 'elephant', 'is', 'in'];
+  expect(fillLines(words, (line) => line.length <= 5)).toEqual(['a big', 'elephant', 'is in']);
+});
+
+it('separates only the paragraphs that have lines', () => {
+  expect(paragraphs([], ['a', 'b'], [], ['c'])).toEqual(['a', 'b', '', 'c']);
 });

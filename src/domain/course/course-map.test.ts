@@ -32,3 +32,15 @@ test('an edge leads from each lesson to the lessons that require it', () => {
   expect(ways[0]?.path).toBe('M0.5 0.5H1.5');
   expect(ways[1]?.path).toMatch(/^M1\.5 0\.5C.* 0\.5 1\.5$/);
 });
+
+test('an edge goes straight down to the next row, and around the lessons in its way', () => {
+  const parts = [
+    part('a', planned('p'), planned('q'), planned('r', 'a/p')),
+    part('b', planned('s', 'a/p')),
+    part('c', planned('t', 'a/p')),
+  ];
+  const [over, down, around] = layOutMap(parts, orderLessons(parts, [])).ways.map(({ path }) => path);
+  expect(over).toMatch(/^M0\.5 0\.5Q.* 2\.5 0\.5$/);
+  expect(down).toBe('M0.5 0.5V1.5');
+  expect(around).toMatch(/^M0\.5 0\.5C1 .* 0\.5 2\.5$/);
+});

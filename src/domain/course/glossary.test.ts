@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkGlossary, findTerm, termId, termSchema, type Term } from './glossary.ts';
+import { checkGlossary, findTerm, requireTerm, termId, termSchema, type Term } from './glossary.ts';
 
 const term = (name: string, rest: Partial<Term> = {}): Term => ({
   term: name,
@@ -47,4 +47,10 @@ test('a term is explained in one sentence', () => {
   const says = (means: string) => termSchema.safeParse({ term: 'lock', means, lesson: 'a/b' }).success;
   expect(says('Something that one holder has at a time, e.g. a mutex.')).toBe(true);
   expect(says('Something that one holder has. At a time.')).toBe(false);
+});
+
+test('a lesson that uses an unknown term is named in the error', () => {
+  const terms = [term('quorum')];
+  expect(requireTerm(terms, 'Quorums', 'a.mdx')).toBe(terms[0]);
+  expect(() => requireTerm(terms, 'lease', 'a.mdx')).toThrow(/`a.mdx`.*`lease`/);
 });

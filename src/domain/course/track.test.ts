@@ -12,6 +12,9 @@ const katas = [
   { slug: 'stack', title: 'Stack', minutes: 30, lessons: ['a/one'], stages: [{ id: 'push' }] },
   { slug: 'queue', title: 'Queue', lessons: [], stages: [], follows: { kata: 'stack' } },
 ] as unknown as Kata[];
+const challenges = [
+  { slug: 'feed', title: 'Feed', summary: '', difficulty: 'easy', minutes: 10, lessons: ['a/one'] },
+] as const;
 const one = { lesson: 'a/one' };
 const two = { lesson: 'a/two' };
 const stack = { kata: 'stack' };
@@ -30,7 +33,7 @@ const resolve = (...entries: object[]): Track[] =>
         ...entry,
       })),
     ),
-    { places, katas },
+    { places, katas, challenges },
   );
 
 test('the steps of all days form one route, with a total time', () => {
@@ -108,4 +111,16 @@ test.each([
   [[{ days: [{ title: 'One', outcome, units: [unit(two)] }] }], 'each `outcome` belongs in its unit'],
 ])('%j is rejected: %s', (entries, message) => {
   expect(() => resolve(...entries)).toThrow(message);
+});
+
+test('a challenge must exist, and follows its lessons', () => {
+  const feed = { challenge: 'feed' };
+  const tracks = resolve({ steps: [one, feed, two] });
+  expect(positionsOf(tracks, 'lesson', 'a/one')[0]?.after).toEqual({
+    title: 'Feed (challenge)',
+    path: '/challenges/feed/',
+  });
+  expect(positionsOf(tracks, 'challenge', 'challenges/feed')[0]?.after.title).toBe('Lessons');
+  expect(() => resolve({ steps: [feed, one] })).toThrow('before its prerequisite `a/one`');
+  expect(() => resolve({ steps: [{ challenge: 'chat' }] })).toThrow('names `chat`, which is unknown');
 });

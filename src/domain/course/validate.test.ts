@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { kata, stage } from '../kata/kata-fixture.ts';
 import { lesson, part } from './course-fixture.ts';
-import { checkCourse, uncoveredSections, type KnownIds } from './validate.ts';
+import { checkCourse, checkKatas, uncoveredSections, type KnownIds } from './validate.ts';
 import type { Lesson, PlannedLesson } from './lesson.ts';
 import { orderLessons } from './lesson-order.ts';
 
@@ -56,4 +57,11 @@ test('a required section is covered by a written or a planned lesson', () => {
   expect(uncoveredSections(placed({}), known.sections)).toEqual(known.sections);
   expect(uncoveredSections(placed({ covers: ['concepts#caching'] }), known.sections)).toEqual([]);
   expect(uncoveredSections(plan({ covers: ['concepts#caching'] }), known.sections)).toEqual([]);
+});
+
+test('a kata and its stages may name only written lessons', () => {
+  const katas = [kata('cache', { lessons: ['a/one'], stages: [stage('get', { lesson: 'a/two' })] })];
+  expect(() => checkKatas(katas, new Set(['a/one', 'a/two']))).not.toThrow();
+  expect(() => checkKatas(katas, new Set(['a/one']))).toThrow('`stages` names `a/two`');
+  expect(() => checkKatas(katas, new Set(['a/two']))).toThrow('`lessons` names `a/one`');
 });

@@ -118,3 +118,21 @@ it('stores the pending writes that a released version left, and skips a corrupt 
   expect([(await inner.readResults('lru')).passed, await texts(inner)]).toEqual([['first'], ['a']]);
   expect(local.getItem('lockstep:waiting:old')).toBeNull();
 });
+
+it('does not add a pending snapshot that the history already has', async () => {
+  const { inner, disk, open } = browser();
+  const { store, fireRetry } = open('one');
+  await store.addSnapshot(snapshot('a'));
+  await inner.addSnapshot(snapshot('a'));
+  await inner.addSnapshot(snapshot('bb', 'reset'));
+  disk.isFull = false;
+  await fireRetry();
+  expect(await texts(store)).toEqual(['bb', 'a']);
+});
+
+it('keeps the pending results of several katas', async () => {
+  const { store } = browser().open('one');
+  await store.updateResults('lru', pass('first'));
+  await store.updateResults('ring', pass('second'));
+  expect((await store.readAll()).results).toMatchObject([{ passed: ['first'] }, { passed: ['second'] }]);
+});

@@ -61,3 +61,24 @@ it('erases the course’s data and nothing else', async () => {
   expect(await one.store.readAll()).toEqual({ workspaces: [], results: [], snapshots: [] });
   expect([one.local.length, one.local.getItem('another')]).toEqual([1, 'x']);
 });
+
+it('counts a kata once for both languages, and challenges and designs apart', async () => {
+  const one = browser();
+  for (const slug of ['cache', 'cache.python', 'challenges/feed'])
+    await one.store.saveWorkspace({ ...write('mine', 1, 5), slug }, 0);
+  await one.store.saveWorkspace(
+    { ...write('', 1, 5), slug: 'lab/designs', files: { 'a.json': '1', 'b.json': '2' } },
+    0,
+  );
+  expect(await importAll(await exportAll(one, noon), browser())).toMatch(
+    / 1 kata\..* 1 challenge\..* 2 designs /,
+  );
+});
+
+it('exports the work on the page if storage cannot be read', async () => {
+  const store = { ...memoryStore(), readAll: () => Promise.reject(new Error('blocked')) };
+  const broken = { store, local: undefined };
+  const onPage = { workspaces: [write('mine', 1, 5)], results: [], snapshots: [] };
+  expect(JSON.parse(await exportAll(broken, noon, onPage))).toMatchObject(onPage);
+  await expect(exportAll(broken, noon)).rejects.toThrow('blocked');
+});

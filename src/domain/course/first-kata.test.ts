@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { following, kata } from '../kata/kata-fixture.ts';
+import { firstKata } from './first-kata.ts';
+import type { Track } from './track.ts';
+
+const katas = [
+  kata('raft', { difficulty: 'hard' }),
+  kata('sequel', following('raft')),
+  kata('cache', { difficulty: 'medium' }),
+];
+
+it('starts with the first kata on a track', () => {
+  const track = {
+    steps: [
+      { kind: 'lesson', id: 'a/one' },
+      { kind: 'kata', id: 'raft' },
+    ],
+  } as Track;
+  expect(firstKata(katas, [track])?.slug).toBe('raft');
+});
+
+it('otherwise starts with the easiest kata that is no sequel', () => {
+  expect(firstKata(katas, [])?.slug).toBe('cache');
+});
