@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest';
+import { priceList } from '../model/prices.ts';
+import { briefFacts } from './brief-facts.ts';
+import { challengeWith, challengeWithHandlers, clientsWith, scenario } from './challenge-fixture.ts';
+import type { Challenge } from './schema.ts';
+
+const textAbout = (challenge: Challenge, title: string): string | undefined =>
+  briefFacts(challenge, [])
+    .components.find((item) => item.title === title)
+    ?.sentences.join(' ');
+
+it('states the objectives of queues only if a design can have one', () => {
+  const objectivesOf = (components: object): string =>
+    briefFacts(challengeWith(components), []).objectives.join(' ');
+  expect(objectivesOf({})).not.toMatch(/queued|dead letter/);
+  expect(objectivesOf({ jobs: { kind: 'queue' } })).toMatch(
+    /queued messages.* 1 % of writes end as dead letters/,
+  );
+});
+
+it('describes the traffic of clients without operations', () => {
+  const settings = { perSecond: 2_000, writes: 0.1, keys: 50, skew: 0, daily: 0.5 };
+  const [traffic] = briefFacts(challengeWith({ users: { kind: 'clients', settings } }), []).traffic;
+  expect(traffic?.aside).toBe('2,000 requests/s');
+  expect(traffic?.sentences.join(' ')).toMatch(/^10 % .* writes.* 50 keys, all equally popular.* Rises 50 %/);
+});
+
+it('names what an operation needs by its title or its kind', () => {
+  const users = clientsWith({ view: { perSecond: 1, needs: ['app', 'kind:cache'], skew: 1.2 } });
+  const [traffic] = briefFacts(challengeWith({ users, app: { kind: 'service', title: 'Shop' } }), []).traffic;
+  expect(traffic?.sentences.join(' ')).toMatch(/served by Shop and any cache.*Zipf exponent 1.2\)\.$/);
+});
+
+it('names an operation as its handler is named', () => {
+  const users = clientsWith({ 'add-like': { perSecond: 0 } });
+  expect(briefFacts(challengeWithHandlers({ users }), []).traffic).toEqual([
+    { title: 'addLike', aside: 'no rate of its own', sentences: [] },
+  ]);
+});
+
+it('says of each component what is fixed, what is chosen and what it may call', () => {
+  const challenge = challengeWith({
+    app: {
+      kind: 'service',
+      title: 'Shop',
+      required: true,
+      settings: { ms: 7, cores: 2 },
+      choose: { cores: [2, 4] },
+      mayCall: ['app', 'mail'],
+    },
+    mail: { kind: 'service', title: 'Mail', max: 2, mayCall: ['mail'], after: ['app'] },
+  });
+  expect(briefFacts(challenge, []).components.map(({ aside }) => aside)).toEqual([
+    'required',
+    'required',
+    'optional, up to 2',
+  ]);
+  expect(textAbout(challenge, 'Shop')).toMatch(/^Fixed: \D+ 7 ms\. You choose: cores\. It may call: Mail\.$/);
+  expect(textAbout(challenge, 'Mail')).toBe('It may call: Mail. A write may reach it only after: Shop.');
+});
+
+it('lists the prices that apply to a component, with the challenge’s own amounts', () => {
+  const challenge = { ...challengeWithHandlers(), prices: { crossZonePerGb: 7, egressPerGb: 9 } };
+  expect(textAbout(challenge, 'Database')).toContain(`${priceList.crossZonePerGb.title}: $7`);
+  expect(textAbout(challenge, 'Users')).toContain(`${priceList.egressPerGb.title}: $9`);
+  expect(textAbout(challenge, 'Users')).not.toContain('$7');
+});
+
+it('has a fault model only for searches, with their longest pause', () => {
+  const challenge = challengeWithHandlers();
+  const searches = [300, 700].map((pauseMs) => scenario('search', { explore: { pauseMs } }));
+  expect(briefFacts(challenge, searches).faultModel?.faults.join()).toContain('700 ms');
+  expect(briefFacts(challenge, [scenario('peak')]).faultModel).toBeUndefined();
+});

@@ -1,0 +1,79 @@
+import { expect, it, vi } from 'vitest';
+import { admit } from './admit.ts';
+import { challengeWithHandlers, scenario } from './challenge-fixture.ts';
+import { judge, judgeText, type Simulate } from './judge.ts';
+import { applyPhysics, withKinds } from './rules.ts';
+
+const challenge = challengeWithHandlers(
+  { mail: { kind: 'external' } },
+  { correct: ['launch'], scale: ['normal'], faults: ['crash'] },
+);
+const scenarios = [scenario('launch'), scenario('crash'), scenario('secret', { private: true })];
+const parts = { users: { calls: [{ to: 'api' }] }, api: { calls: [{ to: 'mail' }] }, mail: {} };
+const allStages = ['stage:correct', 'stage:scale', 'stage:faults'];
+
+function failing(id: string, cost = 300): Simulate {
+  return async ({ program }) => ({
+    met: program?.scenario !== id,
+    judged: true,
+    violations: [],
+    cost,
+    parts: {},
+  });
+}
+
+it.each([
+  ['nothing', 400, [...allStages, 'solved']],
+  ['nothing', 401, ['stage:correct']],
+  ['launch', 300, []],
+  ['crash', 300, ['stage:correct', 'stage:scale']],
+  ['secret', 300, allStages],
+])('if %s fails at a cost of %d, gives the marks %j', async (id, cost, marks) => {
+  const verdict = await judge(challenge, scenarios, parts, failing(id, cost));
+  expect(verdict.marks).toEqual(marks);
+  expect(verdict.scenarios).toHaveLength(4);
+});
+
+it('can leave out the stages after a failed one', async () => {
+  const verdict = await judge(challenge, scenarios.slice(0, 2), parts, failing('normal'), {
+    stopAtFailure: true,
+  });
+  expect(verdict.scenarios.map(({ id }) => id)).toEqual(['launch', 'normal']);
+});
+
+it.each([
+  ['mine', 'mine'],
+  [undefined, 'the starter'],
+])('for a file with the handlers %j, runs %j', async (handlers, source) => {
+  const simulate = vi.fn(failing('nothing'));
+  await judgeText(challenge, scenarios, JSON.stringify({ parts, handlers }), simulate);
+  expect(simulate.mock.lastCall?.[0].program?.handlers).toBe(source);
+});
+
+it.each([
+  ['call nothing yet', { users: {} }],
+  ['Users cannot call Database', { users: { calls: [{ to: 'db' }] }, db: {} }],
+  ['Service cannot call Service', { api: { calls: [{ to: 'api-2' }] }, 'api-2': {} }],
+  ['only 2 “Cache”', { cache: {}, 'cache-2': {}, 'cache-3': {} }],
+  ['typo', { db: { tables: { posts: { columns: { id: 'string' }, partitionKey: ['typo'] } } } }],
+])('rejects a design before its first stage: %s', (cause, change) => {
+  expect(admit(challenge, { ...parts, ...change }).problems).toEqual([expect.stringContaining(cause)]);
+});
+
+it('leaves it to the handlers when a call is made, and to the invariants what it must achieve', () => {
+  const wiring = { when: 'read', only: ['view'] };
+  const { users, api } = applyPhysics(challenge, {
+    users: { calls: [{ to: 'api', ...wiring }] },
+    api: { calls: [{ to: 'db', ...wiring }] },
+  });
+  expect(users?.calls).toEqual([{ to: 'api', only: ['view'] }]);
+  expect(api?.calls).toEqual([{ to: 'db' }]);
+  expect(users).toHaveProperty('operations.edit.obligation', 'none');
+});
+
+it('gives the components of the palette their kinds and titles', () => {
+  expect(withKinds(challenge, { 'db-2': {}, unknown: {} })).toEqual({
+    'db-2': { kind: 'database', title: 'Database' },
+    unknown: {},
+  });
+});
