@@ -30,3 +30,36 @@ it('tells each test whose output it drops, once', () => {
     `second: ${truncationNotice}`,
   ]);
 });
+
+function outputOf(use: (console: Console) => void): string[] {
+  const lines: string[] = [];
+  use(createConsole((_level, text) => lines.push(text)));
+  return lines;
+}
+
+it('prints only the assertions that fail', () => {
+  const lines = outputOf((console) => {
+    console.assert(true, 'holds');
+    console.assert(false);
+    console.assert(false, '%d left', 2);
+  });
+  expect(lines).toEqual(['Assertion failed', 'Assertion failed: 2 left']);
+});
+
+it('indents groups, and counts by label', () => {
+  const lines = outputOf((console) => {
+    console.group('outer');
+    console.group();
+    console.count('a');
+    console.groupEnd();
+    console.count('a');
+    console.count();
+  });
+  expect(lines).toEqual(['outer', '    a: 1', '  a: 2', '  default: 1']);
+});
+
+it('shortens a long line, and says how long it was', () => {
+  expect(outputOf((console) => console.log('x'.repeat(9_000)))).toEqual([
+    `${'x'.repeat(8_000)}… (9000 characters)`,
+  ]);
+});

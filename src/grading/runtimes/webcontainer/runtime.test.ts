@@ -1,3 +1,4 @@
+import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { encodeEvent } from '../stdio-protocol.ts';
 import type { EngineEvent } from '../../core/events.ts';
@@ -135,4 +136,19 @@ it('requests no new container after a successful kill', async () => {
   await vi.advanceTimersByTimeAsync(10_000);
   expect((await run).how).toBe('died');
   expect(onStuck).not.toHaveBeenCalled();
+});
+
+it('waits for the address of a port, and forgets it when the port closes', async () => {
+  const events = new EventEmitter();
+  const { container } = fakeContainer({ on: events.on.bind(events) as unknown as Container['on'] });
+  const runtime = createWebContainerRuntime(container);
+  const address = runtime.address(3000);
+  events.emit('server-ready', 4000, 'https://other.test');
+  events.emit('server-ready', 3000, 'https://app.test');
+  expect(await address).toBe('https://app.test');
+
+  events.emit('port', 3000, 'close');
+  const outcome = runtime.address(3000).catch(String);
+  await vi.advanceTimersByTimeAsync(11_000);
+  expect(await outcome).toContain('no URL for port 3000');
 });

@@ -1,0 +1,39 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { sharedRealm } from './shared-realm.ts';
+
+const { hypot } = Math;
+afterEach(() => {
+  Math.hypot = hypot;
+  Reflect.deleteProperty(Math, 'double');
+});
+
+function load(source: string) {
+  const onError = vi.fn();
+  const realm = sharedRealm(['process'], onError);
+  const exports: { found?: unknown; run?: () => void } = {};
+  realm.harden(false);
+  realm.compile(source, 'code.ts', ['exports'])(exports);
+  return { exports, realm, onError };
+}
+
+it('hides only the given globals from a file', () => {
+  const { exports } = load(
+    "exports.found = [typeof process, typeof globalThis.process, 'process' in globalThis, globalThis.Map];",
+  );
+  expect(exports.found).toEqual(['undefined', 'undefined', false, Map]);
+});
+
+it('rejects and undoes a change to a built-in while a file loads', () => {
+  expect(() => load('Math.hypot = () => 0;')).toThrow("read only property 'hypot'");
+  expect(Math.hypot(3, 4)).toBe(5);
+  expect(() => load('Math.double = () => 0;')).toThrow('Cannot add property double');
+  expect(Math).not.toHaveProperty('double');
+});
+
+it('reports and undoes a later change when the test ends', async () => {
+  const { exports, realm, onError } = load('exports.run = () => { Math.hypot = () => 0; };');
+  exports.run?.();
+  await realm.settle();
+  expect(onError).toHaveBeenCalledExactlyOnceWith(expect.any(TypeError));
+  expect(Math.hypot(3, 4)).toBe(5);
+});
