@@ -1,9 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import { adjust, readAdjustments, type Adjustment } from './adjustments.ts';
+import { adjust, exerciseOf, flagExcess, readAdjustments, type Adjustment } from './adjustments.ts';
 import type { LoadedExercise } from './exercise.ts';
 import type { Graders } from './graders.ts';
-import type { Ledger, LedgerEntry } from './ledger.ts';
+import type { Ledger } from './ledger.ts';
+import type { LedgerEntry } from './ledger-entry.ts';
 import { openComparison } from './lms/compare-grades.ts';
+import { maxPoints } from './points.ts';
 import { toRow, type GradeRow } from './row.ts';
 import { describeChanges, settingsOf, withRemembered, type Settings } from './settings.ts';
 import { listUnfinished } from './shard.ts';
@@ -42,7 +44,8 @@ export async function openTerm(
   current: Settings,
   expected: readonly Student[] = [],
 ): Promise<Term> {
-  const [all, stored] = [[...earlier, current], ledger.list()];
+  const all = [...earlier, current];
+  const stored = ledger.list();
   const graded = [...new Set(stored.flatMap(({ kata }) => kata ?? []))];
   const [first = current.katas[0] ?? ''] = graded;
   const unknown: Settings = {
@@ -52,8 +55,12 @@ export async function openTerm(
   };
   const ownerOf = (kata = ''): Settings =>
     settingsOf([unknown, ...all], kata) ?? settingsOf([unknown, ...all], first) ?? current;
-  const adjustments = await readAdjustments(ledger.dir);
-  const applied = new Set<Adjustment>();
+  const adjustments = (await readAdjustments(ledger.dir)).map((one) => ({
+    ...one,
+    kata: exerciseOf(one, graders.course.known),
+  }));
+  const matched = new Set<Adjustment>();
+  const withoutPoints = new Set<Adjustment>();
   const open = async (own: Settings): Promise<Assignment> => {
     const katas = own.katas.filter((kata) => ownerOf(kata) === own);
     const before = all.slice(0, Math.max(0, all.indexOf(own)));
@@ -81,16 +88,25 @@ export async function openTerm(
           const mine = adjustments.filter(
             ({ kata, student }) => kata === entry.kata && refersToStudent(student),
           );
-          for (const one of mine) applied.add(one);
-          const adjusted = mine.reduce((last, one) => adjust(last, rowOf(last).points, one), entry);
-          return compare(adjusted, rowOf(adjusted).points);
+          let adjusted = entry;
+          for (const one of mine) {
+            adjusted = adjust(adjusted, rowOf(adjusted).points, one);
+            matched.add(one);
+            if (adjusted.adjusted === undefined) withoutPoints.add(one);
+          }
+          const kata = kataOf(entry);
+          return compare(kata ? flagExcess(adjusted, maxPoints(kata)) : adjusted, rowOf(adjusted).points);
         },
       },
       own === current ? expected : [],
     );
     const isCurrent = own === current;
     return {
-      ...{ settings, exercises, gradebook, rowOf, isCurrent },
+      settings,
+      exercises,
+      gradebook,
+      rowOf,
+      isCurrent,
       isUnknown: own === unknown,
       hasNewRoster:
         isCurrent &&
@@ -98,19 +114,30 @@ export async function openTerm(
       id: katas.includes(first) ? undefined : katas[0],
     };
   };
-  const owners = new Set([...stored.map(({ kata }) => ownerOf(kata)), current]);
+  const whyNotApplied = (one: Adjustment): string[] => {
+    const { student, kata } = one;
+    if (withoutPoints.has(one))
+      return [
+        `“${student}” has no graded submission for \`${kata}\`, so give \`points\` instead of \`change\`.`,
+      ];
+    if (matched.has(one)) return [];
+    const { settings } = assignments.find((assignment) => assignment.settings.katas.includes(kata)) ?? {};
+    if (!settings)
+      return [`that of “${student}” is for \`${kata}\`, which has not been graded into this folder.`];
+    const where = settings.roster
+      ? `on the roster of \`${kata}\` or among its submissions.`
+      : `with a submission for \`${kata}\`. For a student without one, pass \`--roster\`.`;
+    return [`“${student}” is not exactly one student or team ${where}`];
+  };
+  // An assignment whose downloads were all withdrawn still has its adjustments.
+  const owners = new Set([...[...stored, ...adjustments].map(({ kata }) => ownerOf(kata)), current]);
   const assignments = await Promise.all([...owners].map(open));
   return {
     assignments,
     warnings: async () => [
       ...(await Promise.all(assignments.map(({ settings }) => listUnfinished(ledger.dir, settings)))).flat(),
       ...describeChanges(current, earlier),
-      ...adjustments
-        .filter((one) => !applied.has(one))
-        .map(
-          ({ student, kata }) =>
-            `An adjustment was not applied: “${student}” is not exactly one student or team with a row for \`${kata}\`.`,
-        ),
+      ...adjustments.flatMap(whyNotApplied).map((why) => `An adjustment was not applied: ${why}`),
     ],
   };
 }

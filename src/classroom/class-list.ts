@@ -5,19 +5,21 @@ import { findSubmissions } from './submissions/find-submissions.ts';
 import { copyNumber, folderOf, withoutCopyNumber } from './submissions/learner-names.ts';
 import { isExcluded, otherWork, type SearchOptions, type Submission } from './submissions/submission.ts';
 
-/** `order` is as in `LedgerEntry`. */
-export type OrderedSubmission = Submission & { order: number[] };
+/** `order` and `download` are as in `LedgerEntry`. */
+export type OrderedSubmission = Submission & { order: number[]; download: string | undefined };
 
 interface ClassList {
   /** Who handed in each submission. */
   expected: Found[];
   /** A hash of who handed in what, which does not depend on the paths. */
   batch: string;
+  /** The same for each of the paths. */
+  downloads: string[];
   /** Reads the submissions again, one at a time. */
   submissions(): AsyncGenerator<OrderedSubmission>;
 }
 
-type Found = Omit<Submission, 'files' | 'program'> & { download: string };
+type Found = Omit<Submission, 'files' | 'program' | 'alternatives'> & { argument: string };
 
 /**
  * Reads all of `paths` once without keeping the code. A student's row is final only when all their attempts are
@@ -33,10 +35,19 @@ export async function listClass(
   const startedAt = Date.now();
   const found: Found[] = [];
   const hash = createHash('sha256');
-  for await (const { files, program: _, ...rest } of findAll(paths, search)) {
+  const hashes = new Map(paths.map((path) => [path, createHash('sha256')]));
+  for await (const { files, program: _, alternatives = [], ...rest } of findAll(paths, search)) {
     found.push(rest);
-    hash.update(JSON.stringify([rest.student.name, rest.kata, files]));
+    const work = JSON.stringify([
+      rest.student.name,
+      rest.kata,
+      files,
+      ...alternatives.map((one) => one.files),
+    ]);
+    hash.update(work);
+    hashes.get(rest.argument)?.update(work + JSON.stringify([rest.attempt, rest.problem]));
   }
+  const ids = new Map([...hashes].map(([path, own]) => [path, own.digest('hex').slice(0, 8)]));
   const wanted = found.filter(({ kata }) => !isExcluded(kata, search));
   const byStudent = groupBy(wanted, ({ student }) => student.key);
   const byHandIn = groupBy(wanted, ({ handIn }) => handIn);
@@ -50,7 +61,8 @@ export async function listClass(
   );
   /** Decides whose attempt at which kata a submission is. An export can also hold work that is not being graded. */
   const place = <One extends Found>(one: One): One[] => {
-    const { student, handIn, download, notes } = one;
+    const { student, handIn, notes } = one;
+    const download = downloadName(one);
     const main = mains.get(folderOf(handIn)) ?? usual;
     const { kata = main } = one;
     const others = byStudent.get(student.key) ?? [];
@@ -61,9 +73,11 @@ export async function listClass(
       !byHandIn.get(handIn)?.some((other) => other.kata === main);
     if (isExcluded(kata, search) && others.length > 0) return [];
     if (isExcluded(kata, search) || (isUnexpectedKata && isOtherAssignment(kata ?? '', main ?? '')))
-      return [{ ...one, kata: main, version: undefined, files: {}, problem: otherWork([kata ?? '']) }];
+      return [
+        { ...one, kata: main, version: undefined, alternatives: undefined, ...otherWork([kata ?? '']) },
+      ];
     // In `grade monday tuesday`, each section can have its own `alex/`.
-    const hasDuplicateName = !student.lms && others.some((other) => other.download !== download);
+    const hasDuplicateName = !student.lms && others.some((other) => downloadName(other) !== download);
     const own: Student = hasDuplicateName ? { ...student, key: `${student.key}@${download}` } : student;
     const kataNotes = isUnexpectedKata ? [`Others in this download handed in \`${main ?? ''}\`.`] : [];
     return [{ ...one, kata, student: own, notes: [...notes, ...kataNotes] }];
@@ -71,6 +85,7 @@ export async function listClass(
   return {
     expected: found.flatMap(place),
     batch: hash.digest('hex').slice(0, 8),
+    downloads: [...ids.values()],
     async *submissions() {
       const downloads = [...mains.keys()];
       let index = 0;
@@ -78,13 +93,21 @@ export async function listClass(
         for (const submission of place(one)) {
           const { student, handIn, revision, savedAt = 0, problem } = submission;
           const download = student.lms ? downloads.indexOf(folderOf(handIn)) : 0;
-          const within = [revision, Number(problem === undefined), savedAt, (index += 1)];
-          yield { ...submission, order: [startedAt, copyNumber(handIn), download, ...within] };
+          index += 1;
+          const within = [revision, Number(problem === undefined), savedAt, index];
+          yield {
+            ...submission,
+            download: ids.get(one.argument),
+            order: [startedAt, copyNumber(handIn), download, ...within],
+          };
         }
       }
     },
   };
 }
+
+/** Equal for `class.zip`, `class (1).zip` and `class/`. */
+const downloadName = ({ argument }: Found): string => withoutCopyNumber(argument).replace(/\.zip$|\/$/i, '');
 
 const mostCommon = (found: readonly Found[], { slugs }: SearchOptions): string | undefined =>
   [...groupBy(found, ({ kata }) => kata)]
@@ -94,10 +117,9 @@ const mostCommon = (found: readonly Found[], { slugs }: SearchOptions): string |
 async function* findAll(
   paths: readonly string[],
   search: SearchOptions,
-): AsyncGenerator<Submission & { download: string }> {
+): AsyncGenerator<Submission & { argument: string }> {
   for (const path of paths) {
-    const download = withoutCopyNumber(path).replace(/\.zip$|\/$/i, '');
     for await (const submission of findSubmissions(path, search, paths.length > 1))
-      yield { ...submission, download };
+      yield { ...submission, argument: path };
   }
 }

@@ -1,4 +1,5 @@
 import { styleText } from 'node:util';
+import { plural } from '../domain/text.ts';
 import type { GradeRow } from './row.ts';
 
 const marks = {
@@ -20,7 +21,8 @@ export function formatRow(row: GradeRow, points?: number): string {
       : `${String(row.points)} of ${String(points)} points`;
   const name =
     row.id === null || row.submission.endsWith(row.id) ? row.submission : `${row.submission} (${row.id})`;
-  const head = [name, row.kata, state === 'error' ? 'not graded' : progress, row.late ? 'late' : null];
+  const withoutVerdict = row.points === null ? 'not graded' : plural(row.points, 'point');
+  const head = [name, row.kata, state === 'error' ? withoutVerdict : progress, row.late ? 'late' : null];
   const location = [firstFailure?.stage, firstFailure?.test].filter((part) => typeof part === 'string');
   const why = firstFailure ? [location.join(' › '), firstFailure.message].filter((text) => text !== '') : [];
   return [

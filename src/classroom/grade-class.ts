@@ -3,7 +3,8 @@ import { openTerm, type Assignment, type Term } from './assignments.ts';
 import { listClass, type OrderedSubmission } from './class-list.ts';
 import { gradeAgain, gradeSubmission, hasCode, type GradingContext, type Outcome } from './grade-entry.ts';
 import { openGraders, type Graders } from './graders.ts';
-import { listResults, type Ledger, type StoredEntry } from './ledger.ts';
+import { listResults, type Ledger } from './ledger.ts';
+import type { StoredEntry } from './ledger-entry.ts';
 import type { Exercises } from './load-exercises.ts';
 import type { GradeRow } from './row.ts';
 import { readSettings, saveSettings, settingsOf, type GradingOptions, type Settings } from './settings.ts';
@@ -43,11 +44,16 @@ export async function gradeClass(
   const earlier = await readSettings(await listResults(ledger.dir, '.json'));
   const isOtherAssignment = (kata: string, main: string): boolean =>
     settingsOf(earlier, kata)?.katas.includes(main) === false;
-  const { expected, batch, submissions } = await listClass(paths, toSearch(request), isOtherAssignment);
+  const { expected, batch, downloads, submissions } = await listClass(
+    paths,
+    toSearch(request),
+    isOtherAssignment,
+  );
   const settings: Settings = {
     ...request.options,
     katas: [...new Set(expected.map(({ kata = '' }) => kata))],
     shards: { count: shard.count, batch },
+    downloads,
   };
   const graders = await openGraders(request.course ?? request, concurrency);
   const isOurs = ({ student, source }: Pick<StoredEntry, 'student' | 'source'>): boolean =>
@@ -82,6 +88,7 @@ export async function gradeClass(
     }
     if (isCurrent) await run<OrderedSubmission>(stream(submissions(), isOurs), gradeSubmission, printer.add);
     await printer.flush();
+    if (isCurrent && !request.shard) for (const entry of gradebook.withoutSubmission()) onRow(rowOf(entry));
   };
   try {
     const students = expected.map(({ student }) => student);
@@ -110,6 +117,9 @@ function toSearch({
       ...challenges.map(({ challenge }) => challengeId(challenge.slug)),
       ...broken.map(({ kata }) => kata.slug).filter(isChallengeId),
     ],
+    handlers: new Map(
+      challenges.map(({ challenge }) => [challengeId(challenge.slug), challenge.handlers?.starter]),
+    ),
     slugs: new Set(known),
     otherKatas,
     except,
@@ -126,7 +136,8 @@ async function findOutdated(
   for (const one of all) {
     const grader = await graders.find(one.kata ?? '', everyTest);
     if (!grader || grader instanceof Error || grader.standard === one.standard) continue;
-    if (hasCode(await one.load())) outdated.push(one);
+    const entry = await one.load();
+    if (hasCode(entry) || entry.alternatives?.some(hasCode)) outdated.push(one);
   }
   return outdated;
 }

@@ -5,11 +5,14 @@ import { withHandlersFile } from './challenge-grader.ts';
 import type { OrderedSubmission } from './class-list.ts';
 import type { Graders } from './graders.ts';
 import type { KataGrader } from './kata-grader.ts';
-import type { Ledger, LedgerEntry } from './ledger.ts';
+import type { Ledger } from './ledger.ts';
+import type { LedgerEntry } from './ledger-entry.ts';
 import { gradeSubmittedProgram, programKey, programNotRun } from './program-grader.ts';
 import { withBaseline } from './starter-baseline.ts';
 import { anonymise } from './students/names.ts';
+import { isSource } from './submissions/match-kata.ts';
 import { isPython, usesPythonLibrary } from './submissions/python.ts';
+import { isUnrelated } from './submissions/source-names.ts';
 import type { SubmittedProgram } from './submissions/submission.ts';
 
 export interface GradingContext {
@@ -24,21 +27,69 @@ export interface GradingContext {
 /** `isFault`: an engine failed or the kata does not load, so a retry may succeed. Undefined if it was postponed. */
 export type Outcome = { entry: LedgerEntry; isFault?: boolean } | undefined;
 
-export async function gradeSubmission(
-  submission: OrderedSubmission,
-  context: GradingContext,
+/** Grades each of an attempt's `solutions`, and joins them into one entry. */
+async function gradeEach<One>(
+  solutions: readonly One[],
+  grade: (one: One) => Promise<Outcome>,
 ): Promise<Outcome> {
-  const { student, attempt, source, handIn, revision, order, kata, version, notes, problem, program } =
-    submission;
-  const entry: LedgerEntry = {
-    ...{ submission: student.name, source, student, attempt, handIn, revision, order, kata, version },
-    ...{ files: withoutTestFiles(submission.files), notes, problem, isProgram: program && true },
-  };
-  const outcome = await gradeEntry(entry, context, program);
-  if (!outcome || !student.anonymous) return outcome;
-  const { files, report, notes: all, problem: why } = outcome.entry;
-  const hidden = anonymise({ files, report, notes: all, problem: why }, submission.typedName);
-  return { ...outcome, entry: { ...outcome.entry, ...hidden } };
+  const entries: LedgerEntry[] = [];
+  let fault: string | undefined;
+  for (const solution of solutions) {
+    const outcome = await grade(solution);
+    if (!outcome) return undefined;
+    if (outcome.isFault) fault = outcome.entry.problem;
+    entries.push(outcome.entry);
+  }
+  const isFault = fault !== undefined;
+  // The solution that was not run may be the best, so no other may count in its place.
+  const noVerdict = { report: undefined, key: undefined, standard: undefined, problem: fault };
+  const [first, ...alternatives] = isFault ? entries.map((entry) => ({ ...entry, ...noVerdict })) : entries;
+  return first && { entry: { ...first, ...(alternatives.length > 0 && { alternatives }) }, isFault };
+}
+
+export function gradeSubmission(submission: OrderedSubmission, context: GradingContext): Promise<Outcome> {
+  const { student, attempt, handIn, revision, order, download, kata, alternatives = [] } = submission;
+  const shared = { submission: student.name, student, attempt, handIn, revision, kata };
+  const solutions = [submission, ...alternatives];
+  const typedName = solutions.find((one) => one.typedName !== undefined)?.typedName;
+  return gradeEach(solutions, async (one) => {
+    const {
+      source,
+      version,
+      notes,
+      fileNotes,
+      problem,
+      program,
+      label,
+      isStarter,
+      isAssembled,
+      isOtherWork,
+    } = one;
+    const entry: LedgerEntry = {
+      ...shared,
+      ...(one === submission && { order, download }),
+      source,
+      version,
+      notes,
+      fileNotes,
+      problem,
+      label,
+      isStarter,
+      isAssembled,
+      isOtherWork,
+      files: withoutTestFiles(one.files),
+      isProgram: program && true,
+    };
+    const outcome = await gradeEntry(entry, context, program);
+    return outcome && student.anonymous
+      ? { ...outcome, entry: withoutTypedName(outcome.entry, typedName) }
+      : outcome;
+  });
+}
+
+function withoutTypedName(entry: LedgerEntry, name?: string): LedgerEntry {
+  const { files, report, notes, fileNotes, problem } = entry;
+  return { ...entry, ...anonymise({ files, report, notes, fileNotes, problem }, name) };
 }
 
 /** Whether an entry has all that is needed to grade it again. Older results do not mark programs. */
@@ -54,7 +105,15 @@ export function hasCode({ report, files, isProgram }: LedgerEntry): boolean {
 }
 
 /** Grades the stored code of an entry with today's tests. */
-export async function gradeAgain(stored: LedgerEntry, context: GradingContext): Promise<Outcome> {
+export const gradeAgain = (
+  { alternatives = [], ...first }: LedgerEntry,
+  context: GradingContext,
+): Promise<Outcome> =>
+  gradeEach([first, ...alternatives], async (entry) =>
+    hasCode(entry) ? gradeStored(entry, context) : { entry },
+  );
+
+async function gradeStored(stored: LedgerEntry, context: GradingContext): Promise<Outcome> {
   const { report, key: _, standard: __, ...entry } = stored;
   const grader = await context.graders.find(entry.kata ?? '', context.everyTest);
   const old = [redactedNote, ...((report && !(grader instanceof Error) && grader?.notesOn?.(report)) || [])];
@@ -63,6 +122,11 @@ export async function gradeAgain(stored: LedgerEntry, context: GradingContext): 
     notes.push(redactedNote);
   // Only an export records the version that it was written for.
   const version = /\.json$/i.test(entry.source) || entry.student?.anonymous ? entry.version : undefined;
+  // Older releases took any lone source file for an attempt.
+  const kata = context.graders.course.katas.find((one) => one.kata.slug === entry.kata);
+  const starter = { ...kata?.starter, ...kata?.python?.starter };
+  if (entry.label === undefined && isSource(entry.source) && isUnrelated(entry.files, starter))
+    entry.isOtherWork = true;
   return gradeEntry({ ...entry, notes, version, problem: undefined }, context);
 }
 

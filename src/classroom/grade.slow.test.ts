@@ -6,7 +6,7 @@ import { tinyJson, tinyKata, tinyPythonKata, writeFiles } from '../loaders/katas
 import { runLockstep } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { listResults } from './ledger.ts';
-import type { LedgerEntry } from './ledger.ts';
+import type { LedgerEntry } from './ledger-entry.ts';
 import type { GradeRow } from './row.ts';
 import { doneMarkerName, isInShard } from './shard.ts';
 
@@ -230,7 +230,7 @@ it('grades Python in the sandbox, however it is handed in', async () => {
     ada: [100, ''],
     bob: [50, expect.stringContaining('was graded as `counter.py`')],
     cy: [0, expect.stringContaining('only the standard library')],
-    both: [100, expect.stringContaining('That in Python was edited last')],
+    both: [100, expect.stringContaining('the TypeScript in `both.json`')],
   });
 });
 

@@ -2,68 +2,10 @@ import { createHash, randomBytes } from 'node:crypto';
 import { mkdir, open, readdir, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Files } from '../domain/files.ts';
 import type { Report } from '../domain/report.ts';
-import type { Attempt, CountedAttempt, Student } from './students/student.ts';
-
-/** A submission with its verdict. Stored as one line of JSON in `results/`. */
-export interface LedgerEntry extends Assessment {
-  submission: string;
-  source: string;
-  kata?: string | undefined;
-  /** The kata version that the submission was written for. */
-  version?: number | undefined;
-  /** A hash of the code, the kata's version and its suites. Absent if there is no verdict. */
-  key?: string;
-  /** The same without the code, so it is equal for all verdicts from the same tests. Older results do not have it. */
-  standard?: string;
-  report?: Report;
-  /** Only the files that differ from the starter. */
-  files: Files;
-  /** It is in another language, and `files` has only a part of it. */
-  isProgram?: boolean | undefined;
-  notes: string[];
-  /** Why there is no verdict. */
-  problem?: string | undefined;
-  /** Older results do not have the next five. */
-  student?: Student;
-  attempt?: Attempt;
-  /** The path of all that the student handed in, which contains `source`. */
-  handIn?: string;
-  /** Distinguishes the versions of a file within one hand-in. */
-  revision?: number;
-  /** Sorts attempts for which the LMS records no order. The first number is the time of the run. */
-  order?: number[];
-}
-
-/** What the gradebook adds to the entry that counts. It is not stored. */
-export interface Assessment {
-  counted?: CountedAttempt;
-  /** An index in `Roster.rows`. */
-  rosterRow?: number;
-  team?: string | undefined;
-  /** It was never submitted in Moodle. */
-  draft?: boolean;
-  /** One of the student's verdicts is not from today's tests. */
-  isOutdated?: boolean;
-  /** The points after the instructor's adjustments. */
-  adjusted?: number;
-  /** The grade in the LMS or in the last import, if the new one differs. */
-  change?: { before: number | string; after: number; isKept: boolean };
-}
-
-/** What is kept in memory of an entry. */
-export interface StoredEntry extends Pick<
-  LedgerEntry,
-  'submission' | 'source' | 'kata' | 'student' | 'attempt' | 'order' | 'standard' | 'problem'
-> {
-  /** A hash of the submitted code. */
-  digest: string;
-  hasVerdict: boolean;
-  /** A later entry has taken its place. */
-  isReplaced: boolean;
-  load(): Promise<LedgerEntry>;
-}
+import { compareLists } from './compare-lists.ts';
+import type { LedgerEntry, StoredEntry } from './ledger-entry.ts';
+import { downloadOf, isWithdrawn, readWithdrawals, withdrawalEnding } from './withdrawals.ts';
 
 /**
  * The verdicts of a class in append-only files, so an interrupted run loses nothing. Each run writes its own
@@ -78,6 +20,8 @@ export interface Ledger {
   add(entry: LedgerEntry): Promise<StoredEntry>;
   /** Every attempt. The gradebook chooses those that count. */
   list(): StoredEntry[];
+  /** The same, with the entries that later ones have replaced. */
+  history(): StoredEntry[];
   close(): Promise<void>;
 }
 
@@ -104,16 +48,19 @@ export async function listResults(dir: string, ending = '.jsonl'): Promise<strin
     .map((name) => join(resultsFolder(dir), name));
 }
 
-/** Opens or creates the ledger in the output folder `dir`. Truncated and damaged lines are ignored. */
+/** Opens or creates the ledger in the output folder `dir`. Truncated, damaged and withdrawn lines are ignored. */
 export async function openLedger(dir: string): Promise<Ledger> {
   const index = createIndex();
   const handles: FileHandle[] = [];
+  const withdrawalFiles = await listResults(dir, withdrawalEnding);
   for (const path of await listResults(dir)) {
+    // A download counts again if it is graded after its withdrawal.
+    const withdrawals = await readWithdrawals(withdrawalFiles.filter((other) => other > path));
     const file = await open(path);
     handles.push(file);
     for await (const { text, at, length } of readLines(file)) {
       const entry = parse(text);
-      if (entry) index.record(entry, { file, at, length });
+      if (entry && !isWithdrawn(entry, withdrawals)) index.record(entry, { file, at, length });
     }
   }
   let ownFile: Promise<FileHandle> | undefined;
@@ -128,13 +75,17 @@ export async function openLedger(dir: string): Promise<Ledger> {
   return {
     dir,
     async find(key) {
-      return (await index.byKey.get(key)?.load())?.report;
+      const entry = await index.byKey.get(key)?.load();
+      return entry && solutionsOf(entry).find((one) => one.key === key)?.report;
     },
     async add(added) {
       const known = index.findCurrent(added);
-      // An old download does not become the latest by being graded again.
+      // An attempt that is graded again keeps its place, and the download that added it.
+      const isSame = known && (known.digest === digestOf(added) || isOlderReading(known, added));
       const entry =
-        known?.digest === digestOf(added) && known.order ? { ...added, order: known.order } : added;
+        isSame && known.order
+          ? { ...added, order: known.order, download: added.download && downloadOf(known) }
+          : added;
       const text = JSON.stringify(entry);
       if (known && isDeepStrictEqual(await known.load(), JSON.parse(text))) return known;
       const file = await (ownFile ??= createFile());
@@ -147,6 +98,7 @@ export async function openLedger(dir: string): Promise<Ledger> {
       return index.record(entry, location);
     },
     list: index.list,
+    history: () => index.history,
     async close() {
       await Promise.all(handles.map((file) => file.close()));
     },
@@ -155,8 +107,23 @@ export async function openLedger(dir: string): Promise<Ledger> {
 
 const placeOf = (source: string, kata = ''): string => `${kata}\n${source}`;
 
-const digestOf = ({ files }: LedgerEntry): string =>
-  createHash('sha256').update(JSON.stringify(files)).digest('base64').slice(0, 16);
+const solutionsOf = (entry: LedgerEntry): LedgerEntry[] => [entry, ...(entry.alternatives ?? [])];
+
+function digestOf(entry: LedgerEntry): string {
+  const hash = createHash('sha256');
+  for (const { files } of solutionsOf(entry)) hash.update(JSON.stringify(files));
+  return hash.digest('base64').slice(0, 16);
+}
+
+/** Whether `stored` is the same hand-in as an older release read it, with only one of its solutions. */
+const isOlderReading = (stored: StoredEntry, entry: LedgerEntry): boolean =>
+  stored.download === undefined &&
+  entry.alternatives !== undefined &&
+  stored.attempt?.sequence === entry.attempt?.sequence &&
+  solutionsOf(entry).some((one) => stored.digest === digestOf({ ...one, alternatives: [] }));
+
+/** Older results have only this sentence for `isOtherWork`. */
+const olderOtherWork = 'This is work on ';
 
 /** A new download from an LMS can have the same path as the last, and adds attempts. A changed folder replaces one. */
 const versionOf = (entry: LedgerEntry): string =>
@@ -175,6 +142,7 @@ function enclosingPaths(source: string): string[] {
 }
 
 function createIndex() {
+  const history: StoredEntry[] = [];
   const byKey = new Map<string, StoredEntry>();
   /** By kata and source, and then by version. */
   const byPlace = new Map<string, Map<string, StoredEntry>>();
@@ -182,6 +150,11 @@ function createIndex() {
   const olderByPath = new Map<string, StoredEntry[]>();
   const at = (source: string, kata?: string): StoredEntry[] =>
     [...(byPlace.get(placeOf(source, kata))?.values() ?? [])].filter(({ isReplaced }) => !isReplaced);
+  const olderReadings = (entry: LedgerEntry): StoredEntry[] =>
+    solutionsOf(entry)
+      .flatMap(({ source }) => at(source, entry.kata))
+      .filter((one) => isOlderReading(one, entry))
+      .sort((a, b) => compareLists(a.order ?? [], b.order ?? []));
   const replacedBy = (entry: LedgerEntry): StoredEntry[] => [
     // Earlier errors about the same path, or about a zip or folder that contains it.
     ...enclosingPaths(entry.source)
@@ -189,19 +162,22 @@ function createIndex() {
       .filter(
         (one) => !one.hasVerdict && (!one.order || runOf(one) < runOf(entry)) && !isOtherAttempt(one, entry),
       ),
+    ...olderReadings(entry),
     ...(olderByPath.get(entry.handIn ?? '') ?? []).filter(
       ({ kata }) => kata === undefined || kata === entry.kata,
     ),
   ];
   return {
     byKey,
+    history,
     list: (): StoredEntry[] =>
       [...byPlace.values()].flatMap((versions) =>
         [...versions.values()].filter(({ isReplaced }) => !isReplaced),
       ),
     /** The stored entry for the same attempt, unless a later run has found something else at its path. */
     findCurrent(entry: LedgerEntry): StoredEntry | undefined {
-      const known = byPlace.get(placeOf(entry.source, entry.kata))?.get(versionOf(entry));
+      const known =
+        byPlace.get(placeOf(entry.source, entry.kata))?.get(versionOf(entry)) ?? olderReadings(entry).at(-1);
       const rivals = [entry.source, entry.handIn ?? ''].flatMap((path) => [
         ...at(path),
         ...at(path, entry.kata),
@@ -211,15 +187,27 @@ function createIndex() {
         : undefined;
     },
     record(entry: LedgerEntry, location: LineLocation): StoredEntry {
-      const { submission, source, kata, student, attempt, order, key, standard, problem } = entry;
+      const { submission, source, kata, student, attempt, order, handIn, download, problem } = entry;
+      const verdicts = solutionsOf(entry).filter(({ report }) => report !== undefined);
+      const [standard, otherStandard] = new Set(verdicts.map((one) => one.standard));
       const stored = {
-        ...{ submission, source, kata, student, attempt, order, standard, problem },
+        submission,
+        source,
+        kata,
+        student,
+        attempt,
+        order,
+        handIn,
+        download,
+        standard: otherStandard === undefined ? standard : undefined,
+        isOtherWork: entry.isOtherWork ?? problem?.startsWith(olderOtherWork),
         digest: digestOf(entry),
-        hasVerdict: entry.report !== undefined,
+        hasVerdict: verdicts.length > 0,
         isReplaced: false,
         load: () => readEntry(location),
       };
-      if (key !== undefined) byKey.set(key, stored);
+      history.push(stored);
+      for (const { key } of verdicts) if (key !== undefined) byKey.set(key, stored);
       const versions = byPlace.get(placeOf(source, kata)) ?? new Map<string, StoredEntry>();
       for (const old of [...replacedBy(entry), versions.get(versionOf(entry))])
         if (old) old.isReplaced = true;

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { challengeId, isChallengeId } from '../domain/course/challenge.ts';
+import type { Files } from '../domain/files.ts';
 import {
   chooseChallenges,
   listChallenges,
@@ -24,8 +25,8 @@ export interface Exercises {
   katas: readonly ClassKata[];
   challenges?: readonly LoadedChallenge[];
   broken?: readonly BrokenExercise[];
-  /** The main files of the katas that were not chosen. */
-  otherKatas?: readonly KataFiles['kata'][];
+  /** The katas that were not chosen. */
+  otherKatas?: readonly KataFiles[];
 }
 
 /** Loads the exercises that `--kata` and `--challenge` name, or else all. Throws only if none of them loads. */
@@ -42,7 +43,7 @@ export async function loadExercises(
   } else if (known.length === 0) await chooseKatas(folder, []); // Throws, and says how to create a kata.
   const broken: BrokenExercise[] = [];
   const setAside = async (slug: string, error: Error): Promise<never[]> => {
-    const starter = (await readFiles(join(folder, slug, 'starter')).catch(() => undefined)) ?? {};
+    const starter = await readStarter(join(folder, slug));
     const paths = Object.keys(starter);
     const entry = paths.find((path) => path === `${slug}.ts`) ?? paths[0] ?? `${slug}.ts`;
     broken.push({ kata: { slug, entry }, starter, error });
@@ -63,10 +64,16 @@ export async function loadExercises(
   const otherKatas = await Promise.all(
     known
       .filter((slug) => !isChallengeId(slug) && !kataSlugs.includes(slug))
-      .map(async (slug) => ({ slug, entry: await readEntry(join(folder, slug)).catch(() => `${slug}.ts`) })),
+      .map(async (slug) => ({
+        kata: { slug, entry: await readEntry(join(folder, slug)).catch(() => `${slug}.ts`) },
+        starter: await readStarter(join(folder, slug)),
+      })),
   );
   return { known, katas, challenges, broken, otherKatas };
 }
+
+const readStarter = async (dir: string): Promise<Files> =>
+  (await readFiles(join(dir, 'starter')).catch(() => undefined)) ?? {};
 
 const readEntry = async (dir: string): Promise<string> =>
   (JSON.parse(await readFile(join(dir, 'kata.json'), 'utf8')) as KataFiles['kata']).entry.trim();

@@ -27,6 +27,8 @@ export interface Settings extends GradingOptions {
   katas: string[];
   /** `batch` is the same for all shards of one download. Without `--shard`, there is one. */
   shards?: { count: number; batch: string } | undefined;
+  /** The downloads that the command graded, as in `LedgerEntry`. */
+  downloads?: string[] | undefined;
 }
 
 /** Reads the files of settings among `paths`. Older results have none. */

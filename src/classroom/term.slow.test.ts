@@ -1,14 +1,17 @@
 import { appendFile, cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { inspect } from 'node:util';
 import { strFromU8, unzipSync } from 'fflate';
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { CommandOptions } from '../cli/command-options.ts';
 import { gradeCommand } from '../cli/grade-command.ts';
 import { mergeCommand } from '../cli/merge-command.ts';
+import { withdrawCommand } from '../cli/withdraw-command.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from './class-fixture.ts';
 import type { Contents } from './class-fixture.ts';
 import { listResults } from './ledger.ts';
+import type { LedgerEntry } from './ledger-entry.ts';
 import { outputOf, readTable, writeKata } from './term-fixture.ts';
 
 // The verdicts are real, but each is computed once for the whole file.
@@ -159,7 +162,7 @@ it('applies adjustments after grading again, and reports those that fit nobody',
   await writeKata(katas, 'tiny', 1);
   expect(await grade(files)).toContain('not applied: “Eve”');
   expect(await imported()).toEqual(['1: 10', '2: 10.25', '3: 4']);
-  expect(await notesOf('Bo')).toBe('Adjusted from 100 to 102.5: Appeal.');
+  expect(await notesOf('Bo')).toBe('Adjusted from 100 to 102.5: Appeal. This is above the maximum of 100.');
   const { 'bo_2_92_feedback.txt': own } = await feedback('canvas-feedback.zip');
   expect(own).toContain('102.5 of 100 points, as adjusted');
   expect(own).not.toContain('Appeal');
@@ -273,4 +276,100 @@ it('continues a folder that has only verdicts and an import file, as an older re
   );
   expect(await grade({ 'cy_3_93_counter.ts': half }, gradebook('10', '5'))).toContain('Bo (5 → 10)');
   expect(await imported()).toEqual(['1: 10', '2: 10', '3: 10']);
+});
+
+it('counts the best solution in a hand-in, also after the tests change, and names the other files', async () => {
+  const other = full.replace('-= by', '-= by - 1');
+  await grade({ 'ada_1_91_counter.ts': other, 'ada_1_92_hw1.ts': full, 'ada_1_93_essay.pdf': '' });
+  expect(await points()).toEqual(['ada tiny 100']);
+  const [row] = await rows();
+  const page = await readFile(join(out, row?.['feedback'] ?? ''), 'utf8');
+  for (const text of [row?.['notes'], page, ...Object.values(await feedback('canvas-feedback.zip'))])
+    expect(text).toMatch(/best counts: .*hw1\.ts[^]*Not counted: .*counter\.ts.*50 points[^]*essay\.pdf/);
+  await writeKata(katas, 'tiny', 2);
+  await grade({ 'bo_2_94_counter.ts': full });
+  expect(await points()).toEqual(['ada tiny 100', 'bo tiny 50']);
+  expect(await notesOf('ada')).toContain('best counts: `counter.ts`');
+});
+
+it('corrects the attempt of which an older release graded only the starter, and lists that', async () => {
+  const files = {
+    'Di_4_assignsubmission_file/counter.ts': starter,
+    'Di_4_assignsubmission_file/hw1.ts': full,
+  };
+  await grade(files);
+  const [path = ''] = await listResults(out);
+  const entry = JSON.parse(await readFile(path, 'utf8')) as LedgerEntry;
+  await writeFile(path, `${JSON.stringify({ ...entry, alternatives: undefined, download: undefined })}\n`);
+  await merge(out);
+  expect(await grade(files)).toContain('have changed: Di (0 → 100)');
+  expect(await rows()).toMatchObject([{ points: '100', attempts: '1' }]);
+});
+
+it('lets no renamed file about something else displace an attempt', async () => {
+  await grade(onTime);
+  await grade({ 'ada_1_95_hw3.ts': 'export class Queue {}' });
+  expect(await points()).toEqual(['ada tiny 100', 'bo tiny 50']);
+});
+
+const withdraw = (path: string, kata?: string): Promise<string> =>
+  outputOf(() => withdrawCommand(katas, [join(temp, path)], { out, kata, separator: 'comma' }));
+
+it('withdraws one of two downloads with the same name, until it is graded again', async () => {
+  const wrong = { 'ada_1_95_counter.ts': starter, 'bo_2_92_counter.ts': half, 'cy_3_96_counter.ts': half };
+  const shards = join(temp, 'wrong');
+  await grade(onTime, gradebook());
+  const before = await rows();
+  await grade(wrong, undefined, { shard: '1/1', out: shards });
+  for (const marker of await listResults(shards, '.done')) await rm(marker);
+  await merge(shards);
+  const choices = (await withdraw('submissions.zip').catch(inspect)).match(/submissions\.zip@\w+/g) ?? [];
+  expect(await imported()).toEqual(['1: 0', '2: 5', '3: 5']);
+  const output = await withdraw(choices.at(-1) ?? '');
+  expect(output).toMatch(/stays in the LMS: Cy \(had 50\)[^]*Ada \(0 → 10\)/);
+  expect(output).not.toContain('did not finish');
+  await expect(withdraw(choices.at(-1) ?? '')).rejects.toThrow('withdrawn already');
+  await merge(shards);
+  expect(await rows()).toEqual(before);
+  await grade(wrong);
+  expect(await imported()).toEqual(['1: 0', '2: 5', '3: 5']);
+});
+
+it('withdraws one attempt, and then all of one assignment', async () => {
+  await grade(onTime, gradebook());
+  await withdraw('submissions.zip/bo_2_submission');
+  expect(await imported()).toEqual(['1: 10']);
+  await grade({ 'cy_3_96_tally.ts': full }, gradebook(), { kata: 'second' });
+  await withdraw('submissions.zip', 'tiny');
+  expect(await points()).toEqual(['Cy second 100']);
+  await expect(imported()).rejects.toThrow('ENOENT');
+});
+
+it('merges adjustments once, and stops if two folders disagree', async () => {
+  const source = join(temp, 'adjusted');
+  await grade(onTime, gradebook(), { out: source });
+  const text = 'student,kata,change,reason,marker\n2,tiny,-2.5,Late,Kim\n2,tiny,-2.5,Late,Kim\n';
+  await writeFile(join(source, 'adjustments.csv'), text);
+  await merge(source);
+  await appendFile(join(out, 'adjustments.csv'), '1,tiny,90,,Copied\n');
+  await merge(source);
+  expect(await imported()).toEqual(['1: 9', '2: 4.5']);
+  expect(await readFile(join(out, 'adjustments.csv'), 'utf8')).toContain('Late,Kim');
+  await writeFile(join(source, 'adjustments.csv'), text.replace('-2.5', '-4'));
+  await expect(merge(source)).rejects.toThrow('adjust “2” differently');
+});
+
+it('gives points without a submission, and warns of points above the maximum', async () => {
+  const adjustments =
+    'student,kata,points,change,reason\n1,tiny,600,,Typo\n2,tiny,,5,Bonus\nCy,tiny,0,,Absent';
+  await writeContents(out, { 'adjustments.csv': adjustments });
+  const output = await grade({ 'ada_1_91_counter.ts': full }, gradebook(), { json: true });
+  expect(await imported()).toEqual(['1: 60', '3: 0']);
+  expect(output).toMatch(/“2” has no graded submission[^]*maximum of `tiny`: Ada \(600 of 100\)/);
+});
+
+it('finds the gradebook’s columns despite spaces and case', async () => {
+  await grade(onTime, ['Student ,ID , sis user id,SIS Login ID ,Section ', 'Ada,1, s1,u1 ,A']);
+  const [, row = {}] = await readTable(join(out, 'canvas-import-tiny.csv'));
+  expect(Object.values(row)).toEqual(['Ada', '1', 's1', 'u1', 'A', '100']);
 });

@@ -134,6 +134,19 @@ const kataCommands: CommandTable = {
     run: async (folders, options) =>
       (await import('./merge-command.ts')).mergeCommand(await katasFolder(options), folders, options),
   },
+  withdraw: {
+    description: 'take back a download that was graded by mistake, or one student’s attempt in it',
+    arguments: '<path...>',
+    options: [
+      { ...option('--out <folder>', 'the folder that it was graded into (required)'), required: true },
+      option('--kata <slug>', 'withdraw it only from this kata'),
+      ...studentOptions,
+      ...resultOptions,
+      jsonLinesOption,
+    ],
+    run: async (paths, options) =>
+      (await import('./withdraw-command.ts')).withdrawCommand(await katasFolder(options), paths, options),
+  },
   show: {
     description: 'list the impostors of a kata, or show how one differs from the solution',
     arguments: '<slug> [impostor]',

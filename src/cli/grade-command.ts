@@ -3,6 +3,7 @@ import { access, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { courseRoot, realPath } from '../loaders/root.ts';
 import { CourseError } from '../domain/course-error.ts';
+import { readAdjustments } from '../classroom/adjustments.ts';
 import { toExercises } from '../classroom/to-exercises.ts';
 import { loadExercises } from '../classroom/load-exercises.ts';
 import { gradeClass } from '../classroom/grade-class.ts';
@@ -30,7 +31,8 @@ export async function gradeCommand(
   await checkPaths(paths);
   const shard = options.shard === undefined ? undefined : parseShard(options.shard);
   const grading = await readGradingOptions(options);
-  const [concurrency, separator] = [readJobs(options), readSeparator(options)];
+  const concurrency = readJobs(options);
+  const separator = readSeparator(options);
   const loaded = await loadExercises(folder, options);
   warnAboutBroken(loaded);
   exitOnSignals();
@@ -43,9 +45,11 @@ export async function gradeCommand(
       options.shard,
       ...paths.map((path) => resolve(path)),
     ]);
+  const adjustments = await readAdjustments(dir);
   const ledger = await openLedger(dir);
   const chosen = options.challenge === undefined ? options.kata : challengeId(options.challenge);
-  const hasOthers = chosen !== undefined && ledger.list().some(({ kata }) => kata !== chosen);
+  const stored = [...ledger.list(), ...adjustments];
+  const hasOthers = chosen !== undefined && stored.some(({ kata }) => kata !== chosen);
   const course = hasOthers ? await loadExercises(folder, {}) : loaded;
   const katas = new Map(toExercises(course).map(({ kata }) => [kata.slug, kata]));
   const counts = { passed: 0, failed: 0, error: 0 };

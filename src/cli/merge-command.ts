@@ -1,7 +1,8 @@
 import { copyFile, mkdir, readdir } from 'node:fs/promises';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
+import { mergeAdjustments } from '../classroom/adjustments.ts';
 import { openTerm } from '../classroom/assignments.ts';
-import { formatRow } from '../classroom/format-row.ts';
+import { formatRow, withoutControls } from '../classroom/format-row.ts';
 import { openGraders } from '../classroom/graders.ts';
 import { listResults, openLedger, resultsFolder } from '../classroom/ledger.ts';
 import { loadExercises } from '../classroom/load-exercises.ts';
@@ -22,8 +23,8 @@ export async function mergeCommand(
   folders: readonly string[],
   options: CommandOptions,
 ): Promise<boolean> {
-  const { out = '', json = false, kata } = options;
-  const [given, separator] = [await readGradingOptions(options), readSeparator(options)];
+  const { out = '', json = false } = options;
+  const given = await readGradingOptions(options);
   const resultsDir = resultsFolder(resolve(out));
   const found = (await Promise.all(folders.map(findResults))).flat();
   if (found.length === 0) {
@@ -33,30 +34,47 @@ export async function mergeCommand(
       'Use the folders that were passed to `grade --out`.',
     );
   }
+  const outputFolders = new Set(found.map((path) => dirname(dirname(path))));
+  for (const { student, kata } of await mergeAdjustments([...outputFolders], out, readSeparator(options)))
+    console[json ? 'error' : 'log'](withoutControls(`Copied an adjustment of “${student}” for \`${kata}\`.`));
   await mkdir(resultsDir, { recursive: true });
   for (const path of found) {
     const copy = join(resultsDir, basename(path));
     if (copy !== path) await copyFile(path, copy);
   }
+  const merged = await readSettings(found.toSorted((a, b) => (basename(a) < basename(b) ? -1 : 1)));
+  return rewriteReports(folder, options, given, merged.at(-1)?.katas[0]);
+}
+
+/**
+ * Writes the reports of `--out` from its stored results. The `given` options apply to `--kata`, or else to the
+ * assignment of `defaultKata`. Resolves to whether every shard of that assignment is present.
+ */
+export async function rewriteReports(
+  folder: string,
+  options: CommandOptions,
+  given: Partial<Settings>,
+  defaultKata?: string,
+): Promise<boolean> {
+  const { out = '', json = false, kata } = options;
+  const separator = readSeparator(options);
   const loaded = await loadExercises(folder, {});
   warnAboutBroken(loaded);
-  const [ledger, earlier] = [
-    await openLedger(resolve(out)),
-    await readSettings(await listResults(out, '.json')),
-  ];
+  const ledger = await openLedger(resolve(out));
+  const earlier = await readSettings(await listResults(out, '.json'));
   const graded = [...new Set(ledger.list().map((one) => one.kata ?? ''))];
-  if (kata !== undefined && !graded.includes(kata))
+  if (kata !== undefined && !graded.includes(kata) && kata !== defaultKata)
     throw new CourseError(`There are no results for \`${kata}\``, `There are for: ${graded.join(', ')}.`);
-  const merged = await readSettings(found.toSorted((a, b) => (basename(a) < basename(b) ? -1 : 1)));
   const older = graded.filter((one) => !settingsOf(earlier, one));
-  const main = kata ?? merged.at(-1)?.katas[0] ?? older[0] ?? graded[0];
+  const main = kata ?? defaultKata ?? older[0] ?? graded[0];
   const last = settingsOf(earlier, main ?? '');
   const settings: Settings = {
     ...last,
     katas:
       kata === undefined ? (last?.katas.filter((one) => settingsOf(earlier, one) === last) ?? older) : [kata],
     // The stored roster is only a fallback, and `--overwrite` holds for one command.
-    ...{ roster: undefined, overwrite: undefined },
+    roster: undefined,
+    overwrite: undefined,
     ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)),
   };
   const graders = await openGraders(loaded);

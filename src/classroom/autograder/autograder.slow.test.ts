@@ -72,7 +72,8 @@ describe.skipIf(process.platform === 'win32')('Gradescope', () => {
     await writeFiles(join(temp, 'python/tiny'), tinyPythonKata);
     const submit = await install(await gradescopeZip(await loadKata(join(temp, 'python/tiny'))));
     const half = tinyPythonKata['languages/python/solution/counter.py'].replace('- by', '/ 0');
-    expect(await submit({ 'counter.py': half })).toMatchObject({
+    expect(await submit({ 'hw1.py': half, 'counter.ts': `${code.starter}// Abandoned` })).toMatchObject({
+      output: expect.stringContaining('Not counted: `counter.ts`') as string,
       score: 50,
       tests: [
         { status: 'passed' },
@@ -94,14 +95,18 @@ describe.skipIf(process.platform === 'win32')('Gradescope', () => {
         .map((bytes) => strFromU8(bytes))
         .join(),
     ).not.toContain('#value += by');
-    const results = await (await install(zip))({ 'counter.ts': onlyDown });
+    const results = await (
+      await install(zip)
+    )({ 'counter.ts': onlyDown, 'hw1.ts': 'export class Counter {{' });
     expect(results.score).toBe(70);
     expect(results.tests.map(({ score, visibility }) => [score, visibility])).toEqual([
       [undefined, 'visible'],
       [undefined, 'visible'],
       [20, 'after_published'],
       [50, 'after_published'],
+      [undefined, 'after_published'],
     ]);
+    expect(results.output).toContain('Not counted: `hw1.ts`.');
     expect(visiblePart(results)).toContain('1 of 2 tests passed');
     expect(visiblePart(results)).not.toContain('Private tests: ');
     expect(JSON.stringify(results)).not.toMatch(/confidential|987/);
@@ -129,7 +134,8 @@ describe.skipIf(process.platform === 'win32')('Gradescope', () => {
     const zip = await gradescopeZip(likes);
     expect(strFromU8(unzipSync(zip)['assignment.json'] ?? zip)).not.toContain('db.posts');
     const submit = await install(zip);
-    const solved = { 'mine.json': JSON.stringify(likes.references[0]) };
+    const { parts, handlers = '' } = likes.references[0] ?? {};
+    const solved = { 'mine.json': JSON.stringify({ parts }), 'handlers.ts': handlers };
     expect((await submit(solved)).score).toBe(100);
     expect(await submit({ 'mine.json': JSON.stringify(likes.impostors[0]) })).toMatchObject({
       score: 0,

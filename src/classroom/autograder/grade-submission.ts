@@ -9,8 +9,10 @@ import { runHandlersInSandbox } from '../../grading/core/handler-run.ts';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import { measureRun } from '../../lab/engine/measure.ts';
+import { chooseSolution } from '../best-solution.ts';
 import { gradeDesign, startingDesign } from '../challenge-grader.ts';
 import { gradeWorkspace, toPythonRequest, toWorkspace } from '../grade-workspace.ts';
+import { earnedPoints } from '../points.ts';
 import { withBaseline } from '../starter-baseline.ts';
 import { listFolder } from '../submissions/file-entries.ts';
 import { readHandIn } from '../submissions/read-hand-in.ts';
@@ -30,29 +32,62 @@ export async function gradeSubmission(
 ): Promise<GradescopeResults> {
   const all = await readSubmissions(data, dir);
   const own = all.filter(({ kata }) => kata === data.exercise.slug);
-  const work = own
-    .filter(({ problem }) => problem === undefined)
+  const solutionsOf = (one: Submission): Submission[] => [one, ...(one.alternatives ?? [])];
+  const latest = own
+    .filter((one) => solutionsOf(one).some(({ problem }) => problem === undefined))
     .sort((a, b) => a.revision - b.revision || (a.savedAt ?? 0) - (b.savedAt ?? 0))
     .at(-1);
-  if (!work)
-    return notGraded((own[0] ?? all[0])?.problem ?? `These files have no work on “${data.exercise.title}”.`);
-  const python = 'challenge' in data.subject ? undefined : data.subject.python;
-  if (work.program ? !python || !usesPythonLibrary(work.files) : !python && isPython(work.files))
-    return notGraded(
-      `This autograder runs only TypeScript and JavaScript${python ? ', and Python that uses the starter’s library' : ''}.`,
-    );
-  const verdict = await gradeFiles(data, work.files, engine, false);
+  if (!latest) {
+    const { problem = `These files have no work on “${data.exercise.title}”.`, notes = [] } =
+      own[0] ?? all[0] ?? {};
+    return notGraded(problem, notes);
+  }
+  const others = all
+    .filter((one) => one.source !== latest.source || one.revision !== latest.revision)
+    .flatMap(solutionsOf);
+  const labels = new Set(others.flatMap(({ label }) => label ?? []));
+  for (const { label = '' } of solutionsOf(latest)) labels.delete(label);
+  const skipped =
+    labels.size > 0
+      ? [`Only the latest work on this exercise was graded, and not ${[...labels].join(', ')}.`]
+      : [];
+  const gradeBest = async (onlyPublic: boolean): Promise<Graded> => {
+    const graded: Graded[] = [];
+    for (const work of solutionsOf(latest)) graded.push(await gradeSolution(data, work, engine, onlyPublic));
+    const pointsOf = ({ report }: Graded): number | null =>
+      report ? earnedPoints(data.exercise, report) : null;
+    const { best, notes } = chooseSolution(graded, pointsOf, !onlyPublic);
+    return { ...best, notes: [...skipped, ...notes, ...best.notes] };
+  };
+  const { report, problem = '', notes } = await gradeBest(false);
+  if (!report) return notGraded(problem, notes);
+  // The visible choice depends only on public tests, because it would otherwise reveal results of the private ones.
+  const preview = data.publicTests && (await gradeBest(true));
+  return toGradescopeResults(data, { report, notes }, preview);
+}
+
+type Graded = Submission & { report?: Report };
+
+async function gradeSolution(
+  data: AutograderData,
+  work: Submission,
+  engine: string,
+  onlyPublic: boolean,
+): Promise<Graded> {
+  if (work.problem !== undefined) return work;
+  const { subject, exercise } = data;
+  const python = 'challenge' in subject ? undefined : subject.python;
+  if (work.program ? !python || !usesPythonLibrary(work.files) : !python && isPython(work.files)) {
+    const more = python ? ', and Python that uses the starter’s library' : '';
+    return { ...work, problem: `This autograder runs only TypeScript and JavaScript${more}.` };
+  }
+  const report = await gradeFiles(data, work.files, engine, onlyPublic);
+  if (onlyPublic || !exercise.weights || report.state === 'passed') return { ...work, report };
   const starter =
-    'challenge' in data.subject
-      ? startingDesign(data.subject.challenge)
+    'challenge' in subject
+      ? startingDesign(subject.challenge)
       : (isPython(work.files) && python?.starter) || {};
-  const report =
-    data.exercise.weights && verdict.state !== 'passed'
-      ? withBaseline(verdict, await gradeFiles(data, starter, engine, false))
-      : verdict;
-  const publicReport = data.publicTests && (await gradeFiles(data, work.files, engine, true));
-  const notes = own.length > 1 ? ['Of several versions, the latest was graded.', ...work.notes] : work.notes;
-  return toGradescopeResults(data, notes, report, publicReport);
+  return { ...work, report: withBaseline(report, await gradeFiles(data, starter, engine, false)) };
 }
 
 async function readSubmissions(
@@ -62,7 +97,7 @@ async function readSubmissions(
   const search = {
     slugs: new Set([slug]),
     ...('challenge' in subject
-      ? { katas: [], challenges: [slug] }
+      ? { katas: [], challenges: [slug], handlers: new Map([[slug, subject.challenge.handlers?.starter]]) }
       : {
           katas: [{ kata: { slug, entry: subject.entry }, starter: subject.starter, python: subject.python }],
         }),

@@ -26,31 +26,36 @@ const settings = {
 
 export type GradescopeResults = typeof settings & { score: number; output: string; tests: GradescopeTest[] };
 
-export const notGraded = (problem: string): GradescopeResults => ({
+export const notGraded = (problem: string, notes: readonly string[]): GradescopeResults => ({
   ...settings,
   score: 0,
-  output: `Nothing was graded. ${plain(problem)}`,
+  output: [`Nothing was graded. ${problem}`, ...notes].map(plain).join('\n'),
   tests: [],
 });
 
 /**
  * One entry per stage. With private tests, the points are hidden until the grades are published, and students see
- * only `publicReport`. That comes from a run without the private tests, so code cannot copy their inputs into it.
+ * only `publicRun`. That is without the private tests, so code cannot copy their inputs into it.
  */
 export function toGradescopeResults(
   { exercise, publicTests, revealPrivate }: AutograderData,
-  notes: readonly string[],
-  report: Report,
-  publicReport?: Report,
+  { report, notes }: { report: Report; notes: readonly string[] },
+  publicRun?: { report?: Report; notes: readonly string[] },
 ): GradescopeResults {
   const full = toFeedback({ report, files: {} }, exercise, revealPrivate ? undefined : publicTests);
-  const preview = publicReport && toFeedback({ report: publicReport, files: {} }, exercise);
+  const preview = publicRun && toFeedback({ report: publicRun.report, files: {} }, exercise);
   const { failure } = preview ?? full;
   const output = [
-    ...notes.map(plain),
+    ...(publicRun?.notes ?? notes).map(plain),
     ...(preview ? ['Private tests ran too. You will see your points when the grades are published.'] : []),
     ...(failure ? failureLines(failure) : []),
   ];
+  const finalNotes: GradescopeTest = {
+    name: 'Your files, with the private tests',
+    status: 'passed',
+    output: notes.map(plain).join('\n'),
+    visibility: 'after_published',
+  };
   return {
     ...settings,
     score: earnedPoints(exercise, report),
@@ -62,6 +67,7 @@ export function toGradescopeResults(
         score: one.earned,
         max_score: one.max,
       })),
+      ...(publicRun && publicRun.notes.join() !== notes.join() ? [finalNotes] : []),
     ],
   };
 }

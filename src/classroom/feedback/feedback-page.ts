@@ -1,5 +1,6 @@
 import { codeListing } from '../reports/pages/code-listing.ts';
 import { Html, html } from '../reports/pages/html.ts';
+import { withInlineCode } from '../reports/pages/layout.ts';
 import { failureView, stageView } from '../reports/pages/report-page.ts';
 import { formatScore, type Feedback, type StageFeedback } from './feedback.ts';
 
@@ -22,11 +23,11 @@ export const feedbackPage = (name: string, all: readonly Feedback[], css: string
       </body>
     </html> `.text;
 
-const kataView = ({ title, score, failure, stages, files }: Feedback): Html =>
+const kataView = ({ title, score, fileNotes, failure, stages, files }: Feedback): Html =>
   html`<article>
     <h1>${title}</h1>
     <p class="standfirst">${score}</p>
-    ${failure ? failureView(failure) : ''}
+    ${fileNotes.map((note) => html`<p>${withInlineCode(note)}</p>`)} ${failure ? failureView(failure) : ''}
     ${stages.map((one) => stageView(one.stage, one.title, stageSummary(one)))}
     ${
       Object.keys(files).length > 0

@@ -1,18 +1,20 @@
 import type { Files } from '../../domain/files.ts';
 import type { Failure, StageReport } from '../../domain/report.ts';
 import type { Exercise } from '../exercise.ts';
-import type { LedgerEntry } from '../ledger.ts';
+import type { LedgerEntry } from '../ledger-entry.ts';
 import { earnedPoints, maxPoints, roundPoints, stagePoints } from '../points.ts';
 import { hidePrivateTests, type PublicTests } from './private-tests.ts';
 
 /**
- * What a student may see of their verdict on one kata. It has no notes or paths, which can name other students, and
- * nothing about the class.
+ * What a student may see of their verdict on one kata. It has none of the instructor's notes, which can name other
+ * students, and nothing about the class.
  */
 export interface Feedback {
   title: string;
   /** `50 of 100 points`, or `Not graded`. */
   score: string;
+  /** Which of the student's files were graded, and which were not. */
+  fileNotes: readonly string[];
   /** Why nothing was graded, or why the run ended early. */
   failure: Failure | undefined;
   stages: StageFeedback[];
@@ -39,7 +41,8 @@ export function toFeedback(
     problem = 'It was not graded.',
     files,
     adjusted,
-  }: Pick<LedgerEntry, 'report' | 'problem' | 'files' | 'adjusted'>,
+    fileNotes = [],
+  }: Pick<LedgerEntry, 'report' | 'problem' | 'files' | 'adjusted' | 'fileNotes'>,
   kata: Exercise | undefined,
   publicTests: PublicTests = {},
 ): Feedback {
@@ -53,6 +56,7 @@ export function toFeedback(
       title,
       score: own || 'Not graded',
       failure: { kind: 'error', message: forStudent(problem) },
+      fileNotes,
       stages: [],
       files,
     };
@@ -60,6 +64,7 @@ export function toFeedback(
   return {
     title,
     score: own || formatScore(earnedPoints(kata, report), maxPoints(kata)),
+    fileNotes,
     failure: report.death,
     stages: report.stages.map((stage, index) => ({
       title: kata.stages.find(({ id }) => id === stage.id)?.title ?? stage.id,

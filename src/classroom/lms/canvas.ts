@@ -1,8 +1,9 @@
 /** The files that Canvas imports. The rules are those of its `GradebookImporter` and of “Re-Upload Submissions”. */
 import { CourseError } from '../../domain/course-error.ts';
 import type { Exercise } from '../exercise.ts';
-import type { LedgerEntry } from '../ledger.ts';
+import type { LedgerEntry } from '../ledger-entry.ts';
 import { maxPoints } from '../points.ts';
+import { clean, findHeading } from '../students/read-roster.ts';
 import type { Roster } from '../students/roster.ts';
 import {
   listStudents,
@@ -101,14 +102,14 @@ export function canvasImport(
   const isExcused = (one: Graded): boolean =>
     rowOf(one)[assignment?.index ?? -1]?.trim().toUpperCase() === 'EX';
   const ids = new Map(gradebook?.students.map(({ row, id }) => [row, id]));
-  const identifiers = studentColumns.slice(2).map((name) => gradebook?.header.indexOf(name) ?? -1);
+  const identifiers = studentColumns.slice(2).map((name) => findHeading(gradebook?.header ?? [], name));
   const students = listed
     .filter((one) => !isExcused(one))
     .map((one) => [
       // Canvas would take this student's grade for the assignment's maximum.
       one.submission.replaceAll(pointsPossible, pointsPossible.toLowerCase()),
       ids.get(one.rosterRow ?? -1) ?? one.id,
-      ...identifiers.map((index) => rowOf(one)[index] ?? ''),
+      ...identifiers.map((index) => clean(rowOf(one)[index])),
       scalePoints(one, max),
     ]);
   // Canvas sets the assignment's points from this row, and leaves them alone if the cell is empty.

@@ -33,16 +33,16 @@ export function parseGrade(cell = ''): number | undefined {
 export const parseMaximum = (cell?: string): number | undefined => parseGrade(cell) || undefined;
 
 /** A remark that names students, if there are any. */
-export const listStudents = (
+export const listStudents = <One extends Pick<Standing, 'submission'>>(
   text: string,
-  standings: readonly Standing[],
-  detail?: (one: Standing) => string,
+  standings: readonly One[],
+  detail?: (one: One) => string,
 ): string[] =>
   standings.length === 0
     ? []
     : [`${text}: ${standings.map((one) => one.submission + (detail?.(one) ?? '')).join('; ')}.`];
 
-export const importName = (lms: string, { slug }: Exercise): string =>
+export const importName = (lms: string, { slug }: Pick<Exercise, 'slug'>): string =>
   `${lms}-import-${slug.replaceAll('/', '-')}.csv`;
 
 /** No LMS accepts these in the name of a file, or they would make it a folder. */

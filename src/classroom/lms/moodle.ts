@@ -1,5 +1,6 @@
 /** The files that Moodle imports. The rules are those of its feedback plugins `offline` and `file`. */
 import { endsInParentheses, findMaximum } from '../students/moodle-worksheet.ts';
+import { findHeading } from '../students/read-roster.ts';
 import type { Roster } from '../students/roster.ts';
 import {
   listStudents,
@@ -47,10 +48,10 @@ export function moodleImport(graded: readonly Graded[], roster?: Roster): Import
     columns.map((index) => {
       if (index === gradeColumn) return Math.min(max, scalePoints(one, max));
       // The worksheet may have been downloaded after the names were revealed.
-      return one.anonymous && index > 0 && index < gradeColumn ? '' : (rowOf(one)[index] ?? '');
+      return one.anonymous && index > 0 && index < gradeColumn ? '' : (rowOf(one)[index]?.trim() ?? '');
     }),
   );
-  const changeable = header.indexOf('Grade can be changed');
+  const changeable = findHeading(header, 'Grade can be changed');
   return {
     rows: [columns.map((index) => header[index]?.trim() ?? ''), ...students],
     count: students.length,
@@ -62,7 +63,7 @@ export function moodleImport(graded: readonly Graded[], roster?: Roster): Import
       ),
       ...listStudents(
         'Locked, so Moodle will skip them',
-        listed.filter((one) => rowOf(one)[changeable] === 'No'),
+        listed.filter((one) => rowOf(one)[changeable]?.trim() === 'No'),
       ),
     ],
   };

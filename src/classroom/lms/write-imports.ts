@@ -24,7 +24,8 @@ export async function writeImports(
   { exercises, settings: { roster, column }, hasNewRoster }: Assignment,
   standings: readonly Standing[],
 ): Promise<Remarks & { isChanged: boolean }> {
-  const [notes, warnings] = [new Set<string>(), [] as string[]];
+  const notes = new Set<string>();
+  const warnings: string[] = [];
   let isChanged = false;
   for (const { kata } of exercises) {
     const own = standings.filter((one) => one.kata === kata.slug);

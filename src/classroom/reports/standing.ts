@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import type { Exercise } from '../exercise.ts';
-import type { LedgerEntry } from '../ledger.ts';
+import type { LedgerEntry } from '../ledger-entry.ts';
 import { maxPoints } from '../points.ts';
 import { toRow, type GradeRow } from '../row.ts';
 
 /** A submission's summary in the class reports. The code and the full report stay in the ledger. */
-export interface Standing extends GradeRow, Pick<LedgerEntry, 'team' | 'draft' | 'isOutdated' | 'change'> {
+export interface Standing
+  extends GradeRow, Pick<LedgerEntry, 'team' | 'draft' | 'isOutdated' | 'change' | 'adjusted'> {
   source: string;
   /** The path of the submission's page, relative to the output folder. */
   page: string;
@@ -25,7 +26,11 @@ export const toStanding = (entry: LedgerEntry, kata?: Exercise, assignment?: str
   feedback: `feedback/${fileName(entry.submission, entry.rosterRow ?? ownerOf(entry), assignment)}.html`,
   maxPoints: kata ? maxPoints(kata) : null,
   rosterRow: entry.rosterRow,
-  ...{ team: entry.team, draft: entry.draft, isOutdated: entry.isOutdated, change: entry.change },
+  team: entry.team,
+  draft: entry.draft,
+  isOutdated: entry.isOutdated,
+  change: entry.change,
+  adjusted: entry.adjusted,
   anonymous: entry.student?.anonymous ?? false,
 });
 

@@ -7,7 +7,7 @@ import type { Term } from '../assignments.ts';
 import type { LoadedExercise } from '../exercise.ts';
 import type { TestReport } from '../../domain/report.ts';
 import { titleOf } from '../../checks/kata/rules/check-reports.ts';
-import type { LedgerEntry } from '../ledger.ts';
+import type { LedgerEntry } from '../ledger-entry.ts';
 import type { Gradebook } from '../students/gradebook.ts';
 import { rosterCheckCsv, type RosterCheck } from '../students/roster-check.ts';
 import { groupBy } from '../submissions/file-entries.ts';
@@ -21,6 +21,7 @@ import { maxListedPairs } from './pages/similarity-section.ts';
 import { classPage, type FailingTest, type KataOverview } from './pages/class-page.ts';
 import { pairPage } from './pages/pair-page.ts';
 import { reportPage } from './pages/report-page.ts';
+import { reviewGrades } from './review-grades.ts';
 import { sortStandings, toStanding, type Standing } from './standing.ts';
 import { allPassages, winnow } from './winnow.ts';
 
@@ -49,7 +50,9 @@ export async function writeReports(
   await writeAssets(out);
   await createAdjustments(out, separator);
   const feedback = await openFeedback(out, await readStyles(['tokens.css', 'base.css']), assignments);
-  const [overviews, ungraded, all]: [KataOverview[], Standing[], Standing[]] = [[], [], []];
+  const overviews: KataOverview[] = [];
+  const ungraded: Standing[] = [];
+  const all: Standing[] = [];
   const imports: (Remarks & { isNews: boolean })[] = [];
   await writeAtomically(join(out, 'junit.xml'), async (write) => {
     await write(junitFrame.head);
@@ -86,7 +89,7 @@ export async function writeReports(
     ([kata, { length }]) =>
       `\`${kata ?? ''}\` has ${plural(length, 'grade')} that may come from other tests or options. Grade its download again.`,
   );
-  const general = await warnings();
+  const general = [...(await warnings()), ...(await reviewGrades(out, sortStandings(all)))];
   const collect = (some: readonly Remarks[]): Remarks => ({
     notes: [...some.flatMap(({ notes }) => notes), ...zipNotes],
     warnings: [...general, ...doubts, ...some.flatMap((one) => one.warnings)],

@@ -1,10 +1,6 @@
-import type { StoredEntry } from '../ledger.ts';
+import { compareLists } from '../compare-lists.ts';
+import type { StoredEntry } from '../ledger-entry.ts';
 import { spareFolder, splitPath } from '../submissions/learner-names.ts';
-import { isOtherWork } from '../submissions/submission.ts';
-
-/** Compares lists of numbers by their first difference. */
-const compareLists = (one: readonly number[], other: readonly number[]): number =>
-  one.map((value, index) => value - (other[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
 
 /**
  * Sorts one student's attempts, the oldest first: by the LMS's record if each has one, and otherwise in the order of
@@ -13,9 +9,9 @@ const compareLists = (one: readonly number[], other: readonly number[]): number 
 export function orderAttempts(all: readonly StoredEntry[]): StoredEntry[] {
   const hasSequence = all.every(({ attempt }) => attempt?.sequence !== undefined);
   const hasTime = all.every(({ attempt }) => attempt?.submittedAt !== undefined);
-  const position = ({ attempt, order, hasVerdict, source, problem }: StoredEntry): number[] => [
+  const position = ({ attempt, order, hasVerdict, source, isOtherWork }: StoredEntry): number[] => [
     // A download that was graded as the wrong kata must not displace that kata's grades.
-    Number(!isOtherWork({ problem })),
+    Number(!isOtherWork),
     hasSequence ? (attempt?.sequence ?? 0) : 0,
     hasTime ? Date.parse(attempt?.submittedAt ?? '') : 0,
     // Older results have no order, and a row for each folder of a hand-in.

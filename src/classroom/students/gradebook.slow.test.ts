@@ -10,7 +10,7 @@ import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from '../class-fixture.ts';
 import type { Contents } from '../class-fixture.ts';
 import { listResults } from '../ledger.ts';
-import type { LedgerEntry } from '../ledger.ts';
+import type { LedgerEntry } from '../ledger-entry.ts';
 import type { GradeRow } from '../row.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

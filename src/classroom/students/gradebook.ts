@@ -1,19 +1,15 @@
-import { plural } from '../../domain/text.ts';
-import type { LedgerEntry, StoredEntry } from '../ledger.ts';
+import type { LedgerEntry, StoredEntry } from '../ledger-entry.ts';
 import { groupBy } from '../submissions/file-entries.ts';
-import { studentInSource } from '../submissions/lms-file-names.ts';
-import { bestAttempt, orderAttempts } from './attempts.ts';
-import { matchRoster, type RosterMatch } from './match-roster.ts';
-import { anonymise, isSameName } from './names.ts';
+import { anonymousParticipant, studentInSource } from '../submissions/lms-file-names.ts';
+import { countAttempt, type CountingOptions } from './counted-attempt.ts';
+import { matchRoster } from './match-roster.ts';
+import { isSameName } from './names.ts';
 import type { Roster, RosterStudent } from './roster.ts';
-import type { AttemptPolicy, Student } from './student.ts';
+import type { Student } from './student.ts';
 
-export interface GradebookOptions {
+export interface GradebookOptions extends CountingOptions {
+  katas: readonly string[];
   roster?: Roster | undefined;
-  policy?: AttemptPolicy | undefined;
-  /** Null for an attempt without a verdict. */
-  pointsOf: (entry: LedgerEntry) => number | null;
-  isOutdated: (verdict: StoredEntry) => Promise<boolean>;
   /** Completes the entry that counts. `refersToStudent` says whether an ID, a name or a team stands for its student. */
   finish: (entry: LedgerEntry, refersToStudent: (text: string) => boolean) => LedgerEntry;
 }
@@ -31,6 +27,8 @@ export interface Gradebook {
   add(stored: StoredEntry): void;
   /** One owner's entries, each with the attempts that it was chosen from. */
   entriesOf(owner: string): AsyncGenerator<{ entry: LedgerEntry; attempts: readonly StoredEntry[] }>;
+  /** The entries of students who handed in nothing, and have points from an adjustment. `entries` has them too. */
+  withoutSubmission(): LedgerEntry[];
   /** The students on the roster who have no entry for some of `katas`. */
   missing(katas: readonly string[]): { name: string; id: string | undefined; katas: string[] }[];
 }
@@ -77,17 +75,45 @@ export function openGradebook(
   const entriesOf: Gradebook['entriesOf'] = async function* (owner) {
     for (const attempts of attemptsOf(owner)) yield { entry: await toEntry(owner, attempts), attempts };
   };
+  const missingKatas = (owner: string, katas: readonly string[]): string[] => {
+    const own = attemptsOf(owner).flat();
+    return katas.filter((kata) => !own.some((one) => (one.kata ?? kata) === kata));
+  };
+  const isAnonymous = students.some(({ anonymous }) => anonymous);
+  const withoutSubmission = (owner: string): LedgerEntry[] => {
+    const listed = listings.get(owner);
+    // Only a worksheet shows who is missing under anonymous marking.
+    if (!listed || (isAnonymous && roster?.format !== 'moodle')) return [];
+    const { name, id, email, row, teams = [] } = listed;
+    const student = isAnonymous ? anonymousParticipant(id ?? '') : { key: owner, name, id, email };
+    const empty: LedgerEntry = {
+      submission: student.name,
+      student,
+      rosterRow: row,
+      source: '',
+      files: {},
+      notes: [],
+      problem: 'Nothing was handed in.',
+      counted: { number: 0, of: 0, policy: options.policy ?? 'latest' },
+    };
+    const refersToStudent = (text: string): boolean => teams.includes(text) || findOwner(text) === owner;
+    return missingKatas(owner, options.katas)
+      .map((kata) => options.finish({ ...empty, kata }, refersToStudent))
+      .filter(({ adjusted }) => adjusted !== undefined);
+  };
   const bySource = new Map<string, Parameters<typeof toEntry>>();
   return {
     ownersOf,
     add,
     entriesOf,
+    withoutSubmission: () => [...listings.keys()].flatMap(withoutSubmission),
     async *entries() {
-      for (const owner of owners.keys()) {
+      for (const owner of new Set([...owners.keys(), ...listings.keys()])) {
         for await (const { entry, attempts } of entriesOf(owner)) {
           bySource.set(`${entry.kata ?? ''}\n${entry.source}`, [owner, attempts]);
           yield entry;
         }
+        yield* withoutSubmission(owner);
       }
     },
     async read(source, kata) {
@@ -96,8 +122,7 @@ export function openGradebook(
     },
     missing: (all) =>
       [...listings].flatMap(([owner, { name, id }]) => {
-        const own = attemptsOf(owner).flat();
-        const katas = all.filter((kata) => !own.some((one) => (one.kata ?? kata) === kata));
+        const katas = missingKatas(owner, all);
         return katas.length > 0 ? [{ name, id, katas }] : [];
       }),
   };
@@ -144,109 +169,4 @@ function splitByKata(all: readonly StoredEntry[]): StoredEntry[][] {
   const groups = groupBy(stored, ({ kata }) => kata);
   const katas = [...groups.keys()].filter((kata) => kata !== undefined);
   return katas.length === 1 ? [[...stored]] : [...groups.values()];
-}
-
-async function countAttempt(
-  stored: readonly StoredEntry[],
-  { policy = 'latest', pointsOf, isOutdated }: GradebookOptions,
-  studentOf: (one: StoredEntry) => Student,
-  matches?: ReadonlyMap<string, RosterMatch>,
-  listed?: RosterStudent,
-): Promise<LedgerEntry> {
-  const ordered = orderAttempts(stored);
-  const attempts = await Promise.all(
-    ordered.map(async (one) => {
-      const student = studentOf(one);
-      const entry = withStudent(await one.load(), student);
-      return { entry, student, points: pointsOf(entry), late: entry.attempt?.late };
-    }),
-  );
-  const index = policy === 'best' ? bestAttempt(attempts) : attempts.length - 1;
-  const { entry, student } = attempts[index] as (typeof attempts)[number];
-  const { team, problem } = matches?.get(student.key) ?? {};
-  const isLatest = index === attempts.length - 1;
-  const draft = isLatest && listed?.draft !== team ? listed?.draft : undefined;
-  // Only `best` compares the verdicts.
-  const deciding = policy === 'best' ? ordered : ordered.slice(-1);
-  const outdated = await Promise.all(deciding.filter(({ hasVerdict }) => hasVerdict).map(isOutdated));
-  const others = attempts
-    .filter((_, other) => other !== index)
-    .map(({ entry: { source }, points, late }) => {
-      const score = points === null ? 'not graded' : plural(points, 'point');
-      return `\`${source}\` (${score}${late ? ', late' : ''})`;
-    });
-  const member = { ...student, name: listed?.name ?? '', id: undefined, email: undefined };
-  const named = listed ? withListing(entry, team === undefined ? student : member, listed, isLatest) : entry;
-  const notes = [
-    ...(problem === undefined ? [] : [problem]),
-    ...(team === undefined ? typedNameNote(student, listed) : [`Handed in by the team “${team}”.`]),
-    ...(draft === undefined ? [] : [`This work was never submitted: its status in Moodle is “${draft}”.`]),
-    ...(outdated.includes(true) ? [outdatedNote] : []),
-    ...(others.length > 0
-      ? [
-          `Attempt ${String(index + 1)} of ${String(attempts.length)} counts, as the ${policy}. Not counted: ${others.join(', ')}.`,
-        ]
-      : []),
-  ];
-  // Canvas accepts feedback only on a file of the latest attempt.
-  const lmsPrefix = attempts.findLast((one) => one.entry.attempt?.lmsPrefix)?.entry.attempt?.lmsPrefix;
-  return {
-    ...named,
-    ...(lmsPrefix !== undefined && { attempt: { ...named.attempt, lmsPrefix } }),
-    kata: entry.kata ?? stored.find(({ kata }) => kata !== undefined)?.kata,
-    notes: [...notes, ...entry.notes],
-    team,
-    draft: draft !== undefined,
-    isOutdated: outdated.includes(true),
-    counted: { number: index + 1, of: attempts.length, policy },
-  };
-}
-
-const outdatedNote =
-  'This may have been graded with other tests or options than the rest. Grade its download again.';
-
-/** An older result is under the typed name, which may be another student's or break anonymity. */
-function withStudent(entry: LedgerEntry, student: Student): LedgerEntry {
-  if (entry.student) return entry;
-  const { submission, source, files, report } = entry;
-  const named = { ...entry, student, submission: student.name };
-  if (!student.anonymous) return named;
-  return {
-    ...named,
-    ...anonymise({ files, report }, submission),
-    source: studentInSource(source)?.handIn ?? '',
-    notes: [],
-    problem: entry.problem?.replace(/: it contains .*/s, '.'),
-  };
-}
-
-/** Moodle's worksheet describes the student's latest attempt only. */
-function withListing(
-  entry: LedgerEntry,
-  student: Student,
-  listed: RosterStudent,
-  isLatest: boolean,
-): LedgerEntry {
-  const { row, name, id, email, late, submittedAt } = listed;
-  const attempt = { ...(isLatest && { late, submittedAt }), ...entry.attempt };
-  if (student.anonymous) return { ...entry, attempt, rosterRow: row };
-  // A roster that has only IDs must not replace a name.
-  const hasName = !listed.identifiers.includes(name) && !/^Participant \d+$/.test(name);
-  const known = {
-    ...student,
-    name: hasName ? name : student.name,
-    id: student.id ?? id,
-    email: student.email ?? email,
-  };
-  return { ...entry, submission: known.name, student: known, attempt, rosterRow: row };
-}
-
-function typedNameNote(
-  { typedName, name, id, email, aliases = [] }: Student,
-  listed?: RosterStudent,
-): string[] {
-  const known = [name, id, email, ...aliases, listed?.name, ...(listed?.identifiers ?? [])];
-  return typedName === undefined || known.some((one) => one !== undefined && isSameName(one, typedName))
-    ? []
-    : [`The name typed into the file differs: “${typedName}”.`];
 }

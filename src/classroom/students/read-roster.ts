@@ -31,6 +31,10 @@ const headings = {
 
 const plain = (heading: string): string => heading.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 
+/** The index of a column, regardless of the case, spaces and punctuation of its heading; -1 if there is none. */
+export const findHeading = (header: readonly string[], name: string): number =>
+  header.map(plain).indexOf(plain(name));
+
 const isHeading = (cell: string): boolean => Object.values(headings).some((one) => one.test(plain(cell)));
 
 export function parseRoster(bytes: Uint8Array): Roster {
@@ -47,7 +51,8 @@ export function parseRoster(bytes: Uint8Array): Roster {
     .slice(0, 10)
     .flatMap((record, index) => (isHeader(record, index) ? [index] : []))
     .sort((a, b) => width(b) - width(a));
-  const [header = [], rows] = [records[at], records.slice(at + 1)];
+  const header = records[at] ?? [];
+  const rows = records.slice(at + 1);
   const names = header.map(plain);
   const isCanvas =
     (names.includes('id') && names.includes('sisloginid')) ||
@@ -119,14 +124,12 @@ export function parseTable(text: string): { delimiter: string; records: string[]
 function withHeader(values: readonly string[], row: number, names: readonly string[]): RosterStudent {
   const cells = (pattern: RegExp): string[] =>
     values.filter((value, index) => value !== '' && pattern.test(names[index] ?? ''));
-  const [ids, [email], [first], [last], [full], teams] = [
-    cells(headings.id),
-    cells(headings.email),
-    cells(headings.first),
-    cells(headings.last),
-    cells(headings.name),
-    cells(headings.team),
-  ];
+  const ids = cells(headings.id);
+  const [email] = cells(headings.email);
+  const [first] = cells(headings.first);
+  const [last] = cells(headings.last);
+  const [full] = cells(headings.name);
+  const teams = cells(headings.team);
   // Beside a first name, “Name” can be the last name.
   const parts = first !== undefined && !full?.includes(first) ? [first, last ?? full] : [full ?? last];
   const identifiers = [...ids, ...(email === undefined ? [] : [email])];

@@ -11,6 +11,8 @@ export interface FileEntry {
   read: (limit: number) => Promise<Uint8Array>;
   /** The path on disk, unless the file is in a zip. */
   file?: string;
+  /** The path with the number that Canvas or a browser added, if `path` is without it. */
+  sentAs?: string;
   /** What the LMS's name for the file says. */
   attempt?: Attempt;
 }

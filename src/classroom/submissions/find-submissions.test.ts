@@ -75,8 +75,8 @@ describe('an LMS’s download', () => {
     expect(summarise(found)).toEqual(['Eli Elm: full', 'Ida Ivy: full', 'Jo Juno: full']);
     expect(found.map(({ notes }) => notes)).toEqual([
       [containing('text or link')],
-      [containing('not `hw.zip/hw/b/`')],
-      [containing('not `hw.zip/backup/`')],
+      [containing('another version was: `hw.zip/hw/b/counter.ts`')],
+      [containing('another version was: `hw.zip/backup/counter.ts`')],
     ]);
   });
 
@@ -188,7 +188,7 @@ describe('folders and loose files', () => {
     expect(summarise(exports)).toEqual(['Ada: full', 'Bo: half']);
   });
 
-  it('grades JavaScript beside an untouched starter, but not beside a changed one', async () => {
+  it('grades JavaScript beside an untouched starter, and as an alternative to a changed one', async () => {
     const found = await find({
       'hw1-ada/counter.js': half,
       'hw1-ada/counter.ts': full,
@@ -197,8 +197,9 @@ describe('folders and loose files', () => {
       'hw1-gus/counter.mjs': full,
     });
     expect(summarise(found)).toEqual(['hw1-ada: full', 'hw1-fay: full', 'hw1-gus: full']);
+    expect(found[0]?.alternatives).toMatchObject([{ files: { 'counter.ts': half } }]);
     expect(found.map(({ notes, student }) => [notes, student.aliases])).toEqual([
-      [[containing('`counter.js` was not graded')], ['ada']],
+      [[], ['ada']],
       [[containing('the untouched starter')], ['fay']],
       [[containing('in place of')], ['gus']],
     ]);

@@ -44,7 +44,9 @@ export async function* findSubmissions(
   }
 }
 
-const displayPath = (path: string): string => toPosixPath(relative(process.cwd(), resolve(path))) || '.';
+/** A path as results record it. */
+export const displayPath = (path: string): string =>
+  toPosixPath(relative(process.cwd(), resolve(path))) || '.';
 
 async function split(listing: Listing, search: SearchOptions): Promise<HandIn[]> {
   const { handIns, rest } = await splitLmsDownloads(listing.files, listing.source);

@@ -1,9 +1,10 @@
+import { basename } from 'node:path';
 import type { Files } from '../../domain/files.ts';
 
 const squeeze = (text: string): string => text.replace(/\s+/g, '');
 
 /** Editors change line endings and indentation, so white space is ignored. */
-const isUntouched = (text: string | undefined, original: string): boolean =>
+export const isUntouched = (text: string | undefined, original: string): boolean =>
   text === undefined || squeeze(text) === squeeze(original);
 
 const placeholders = (text: string): number =>
@@ -19,9 +20,13 @@ export const isUntouchedStarter = (files: Files, starter: Files): boolean =>
 
 /**
  * Lets `cache.js` take the place of the kata's `cache.ts`, unless the student has changed that too: then the
- * JavaScript is probably the compiler's output.
+ * JavaScript is left out. `replaced` has the file that took each place.
  */
-export function acceptJavaScript(submitted: Files, starter: Files): { files: Files; notes: string[] } {
+export function acceptJavaScript(
+  submitted: Files,
+  starter: Files,
+): { files: Files; notes: string[]; replaced: Map<string, string> } {
+  const replaced = new Map<string, string>();
   const files = new Map(Object.entries(submitted));
   const notes: string[] = [];
   for (const [path, original] of Object.entries(starter)) {
@@ -30,18 +35,16 @@ export function acceptJavaScript(submitted: Files, starter: Files): { files: Fil
       const text = files.get(other);
       if (other === path || text === undefined) continue;
       files.delete(other);
-      if (!isStillStarter(files.get(path), original)) {
-        notes.push(`\`${other}\` was not graded, because there is also \`${path}\`.`);
-        continue;
-      }
+      if (!isStillStarter(files.get(path), original)) continue;
       const why = files.has(path) ? ', which is the untouched starter' : '';
       notes.push(`\`${other}\` was graded in place of \`${path}\`${why}.`);
       files.set(path, text);
+      replaced.set(path, other);
       // An import of `./cache.js` finds `cache.ts`, but one of `./cache.mjs` does not.
       if (extension === '.js') continue;
-      const [from, to] = [other, path].map((name) => `/${name.split('/').at(-1) ?? ''}`) as [string, string];
-      for (const [name, code] of files) files.set(name, code.replaceAll(from, to));
+      for (const [name, code] of files)
+        files.set(name, code.replaceAll(`/${basename(other)}`, `/${basename(path)}`));
     }
   }
-  return { files: Object.fromEntries(files), notes };
+  return { files: Object.fromEntries(files), notes, replaced };
 }

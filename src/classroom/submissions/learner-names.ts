@@ -52,3 +52,7 @@ export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf
 
 /** A file's name without its extension. */
 export const stem = (path: string): string => basename(path, extname(path));
+
+/** Undoes what editors and mail programs do to an extension: `cache.PY` and `cache.py.txt` are `cache.py`. */
+export const sourceName = (path: string): string =>
+  path.replace(/(\.(?:py|[cm]?[jt]s))(?:\.txt)?$/i, (_, extension: string) => extension.toLowerCase());

@@ -1,6 +1,6 @@
 import { folderPaths } from '../../domain/kata/folder.ts';
 import type { FileEntry } from './file-entries.ts';
-import { withoutCopyNumber } from './learner-names.ts';
+import { sourceName, withoutCopyNumber } from './learner-names.ts';
 import { inEveryLanguage } from './python.ts';
 import { findPrograms } from './read-program.ts';
 import type { KataFiles } from './submission.ts';
@@ -23,11 +23,17 @@ export const isCode = (path: string, inPython = false): boolean =>
   (inPython ? /\.py$/ : /\.[cm]?[jt]s$/).test(path) && !testFile.test(path);
 
 const projectFile =
-  /(?:^|\/)(?:(?:package(?:-lock)?|[jt]sconfig[\w.-]*|deno|biome|lockstep(?:-report)?)\.json|[\w.-]+\.(?:config|d)\.[cm]?[jt]s|(?:readme|help|hints|brief|licen[cs]e)(?:\.md|\.txt)?|yarn\.lock|pnpm-lock\.yaml)$/i;
+  /(?:^|\/)(?:(?:package(?:-lock)?|[jt]sconfig[\w.-]*|deno|biome|lockstep(?:-report)?)\.json|[\w.-]+\.(?:config|d)\.[cm]?[jt]s|(?:readme|help|hints|brief|licen[cs]e)(?:\.md|\.txt)?|pytest\.ini|conftest\.py|\w+_test\.py|yarn\.lock|pnpm-lock\.yaml)$/i;
 
 /** Tests, configuration and instructions, which come with an exercise and are never its solution. */
 export const isProjectFile = (path: string): boolean =>
   projectFile.test(path) || testFile.test(path) || `/${path}`.endsWith(`/${folderPaths.launcher}`);
+
+/** A file that can be a part of a solution, in either language. */
+export function isSource(path: string): boolean {
+  const name = sourceName(path);
+  return (isCode(name) || isCode(name, true)) && !isProjectFile(name);
+}
 
 /** Finds the programs, the folders with a kata's files, and the JSON files and zips, which can contain work. */
 export async function locateWork(files: readonly FileEntry[], katas: readonly KataFiles[]) {

@@ -14,3 +14,23 @@ export const usesPythonLibrary = (files: Files): boolean =>
 /** Each kata once for every language in which its files can be handed in. */
 export const inEveryLanguage = (katas: readonly KataFiles[]): KataFiles[] =>
   katas.flatMap((each) => [each, ...(each.python ? [each.python] : [])]);
+
+/** The words of a file's import statements, among which are the modules. A false match is harmless. */
+const importedWords = (text: string): string[] =>
+  (text.match(/^[ \t]*(?:from|import) [^\n(#]*(?:\([^()]*\))?|import_module\(.*/gm) ?? []).flatMap(
+    (statement) => statement.match(/[\p{L}\p{N}_]+/gu) ?? [],
+  );
+
+/** The paths in `roots`, and those of the modules that they import, transitively. */
+export function reachableModules(files: Files, roots: readonly string[]): string[] {
+  const reached = new Set(roots);
+  const words = new Set(['__init__']);
+  for (const path of reached) {
+    for (const word of importedWords(files[path] ?? '')) words.add(word);
+    for (const other of Object.keys(files)) {
+      const parts = other.replace(/\.py$/, '').split('/');
+      if (parts.every((part) => words.has(part))) reached.add(other);
+    }
+  }
+  return [...reached];
+}

@@ -1,6 +1,11 @@
 import { challengeId, designFileName } from '../../domain/course/challenge.ts';
-import { stem, withoutCopyNumber } from './learner-names.ts';
-import { unreadable, type SearchOptions, type Work } from './submission.ts';
+import { readHandlers, readParts } from '../../lab/challenge/admit.ts';
+import type { Candidate } from './candidates.ts';
+import { isUntouched } from './javascript.ts';
+import { sourceName, stem, withoutCopyNumber } from './learner-names.ts';
+import { isCode } from './match-kata.ts';
+import type { Source } from './renamed-files.ts';
+import { unreadable, type Quote, type SearchOptions, type Work } from './submission.ts';
 
 /**
  * Reads a design file from its `text` and parsed `data`; `undefined` if it is something else. The challenge is the one
@@ -21,4 +26,38 @@ export function readDesign(
   if (kata === undefined)
     return [unreadable(path, 'This design does not name its challenge: use `--challenge <slug>`.')];
   return [{ path, kata, files: { [designFileName]: text }, notes: [] }];
+}
+
+const holdsHandlers = ({ path, text }: Source): boolean =>
+  isCode(sourceName(path)) && (/handler/i.test(stem(path)) || /\bexport\s+default\b/.test(text));
+
+/** A design as it was handed in, and with each of the `unused` files that can be its handlers. Other work stays as it is. */
+export function withSeparateHandlers(
+  candidate: Candidate,
+  unused: readonly Source[],
+  search: SearchOptions,
+  quote: Quote,
+): Candidate[] {
+  const { work, used } = candidate;
+  const starter = search.handlers?.get(work.kata ?? '');
+  const design = work.files[designFileName] ?? '';
+  if (starter === undefined || typeof readParts(design) === 'string') return [candidate];
+  const own = readHandlers(design);
+  const assembled = unused
+    .filter((source) => holdsHandlers(source) && !isUntouched(source.text, starter))
+    .map(({ path, text }): Candidate => ({
+      kind: 'assembled',
+      used: [...used, path],
+      work: {
+        ...work,
+        files: { [designFileName]: JSON.stringify({ ...(JSON.parse(design) as object), handlers: text }) },
+        label: `${quote(work.path)} with ${quote(path)}`,
+        notes: [...work.notes, `${quote(path)} was graded as the handlers of ${quote(work.path)}.`],
+        isAssembled: true,
+      },
+    }));
+  const missing =
+    own === undefined ? ['This design has no handlers, so the starting handlers were graded.'] : [];
+  const label = `${quote(work.path)} with ${isUntouched(own, starter) ? 'the starting' : 'its own'} handlers`;
+  return [{ ...candidate, work: { ...work, label, notes: [...work.notes, ...missing] } }, ...assembled];
 }

@@ -2,7 +2,7 @@ import { exportHeaderSchema, exportVersion, workspaceSchema } from '../../domain
 import { checkCount, checkSize, inputLimits } from '../../domain/input/limits.ts';
 import { stopAtFirstIssue } from '../../domain/input/untrusted-json.ts';
 import { kataOfWork } from '../../domain/kata/work-id.ts';
-import { isPython } from './python.ts';
+import { groupBy } from './file-entries.ts';
 import { unreadable, type Work } from './submission.ts';
 
 /**
@@ -31,19 +31,11 @@ export function readExport(data: unknown, path: string): Work[] | undefined {
   if (workspaces.length === 0) return reject('This export contains no work on any kata.');
   checkCount('This file', workspaces.length, inputLimits.workspaces, 'katas');
   const all = workspaces.map((workspace, index) => readWorkspace(workspace, index, path));
-  return all.flatMap(({ updatedAt = 0, ...work }, index) => {
-    const twin = all.findIndex(
-      (other, at) =>
-        at !== index &&
-        other.kata !== undefined &&
-        other.kata === work.kata &&
-        isPython(other.files) !== isPython(work.files),
-    );
-    if (twin < 0) return [signed(work)];
-    const isLater = (updatedAt - (all[twin]?.updatedAt ?? 0) || twin - index) > 0;
-    const note = `This export has code in both languages. That in ${isPython(work.files) ? 'Python' : 'TypeScript'} was edited last, and was graded.`;
-    return isLater ? [signed({ ...work, notes: [note] })] : [];
-  });
+  // Of equally good work in two languages, the first counts.
+  const byKata = groupBy(all, ({ kata }) => kata);
+  return [...byKata.values()]
+    .flatMap((own) => own.toSorted((a, b) => (b.updatedAt ?? 0) - (a.updatedAt ?? 0)))
+    .map(signed);
 }
 
 function readWorkspace(data: unknown, index: number, path: string): Work & { updatedAt?: number } {

@@ -1,4 +1,5 @@
 import { basename, extname } from 'node:path';
+import { inputLimits } from '../../domain/input/limits.ts';
 import type { Student } from '../students/student.ts';
 import { textEntryNote } from './lms-downloads.ts';
 import { inEveryLanguage } from './python.ts';
@@ -11,6 +12,7 @@ import {
   otherWork,
   unreadable,
   type HandIn,
+  type Quote,
   type SearchOptions,
   type Submission,
   type Work,
@@ -19,38 +21,47 @@ import { unpack } from './unpack.ts';
 
 /** Reads one student's files. Each of them is graded, or named in a note, or the reason for a row without a grade. */
 export async function* readHandIn(handIn: HandIn, search: SearchOptions): AsyncGenerator<Submission> {
-  const kataFiles = new Set(inEveryLanguage(search.katas).flatMap(({ starter }) => Object.keys(starter)));
+  const katas = inEveryLanguage(search.katas);
+  const kataFiles = new Set(katas.flatMap(({ starter }) => Object.keys(starter)));
   // Students put their names into the names of files and folders.
   const quote = (path: string): string =>
     !handIn.student.anonymous || kataFiles.has(path)
       ? `\`${path}\``
       : `\`…${kataFiles.has(basename(path)) ? `/${basename(path)}` : (/^\.\w{1,4}$/.exec(extname(path))?.[0] ?? '')}\``;
-  const versions = splitRevisions(handIn, kataFiles);
+  const versions = await splitRevisions(handIn, katas);
   for (const [revision, version] of versions.entries()) {
-    const all = await readVersion(version, search, quote, versions.length === 1);
-    for (const [index, { path, ...work }] of all.entries()) {
-      const { student, attempt, source, parent = source } = version;
-      const rivals = all.slice(0, index).filter(({ kata }) => kata === work.kata).length;
-      const hidden = rivals === 0 ? source : `${source}#${String(rivals + 1)}`;
-      yield {
+    const { student, attempt, source, parent = source } = version;
+    const attempts = await readVersion(version, search, quote, versions.length === 1);
+    for (const [index, solutions] of attempts.entries()) {
+      const [{ kata, typedName } = {}] = solutions;
+      const earlier = attempts.slice(0, index).filter(([first]) => first?.kata === kata).length;
+      const hidden = earlier === 0 ? source : `${source}#${String(earlier + 1)}`;
+      const [first, ...alternatives] = solutions.map(({ path, ...work }): Submission => ({
         ...work,
-        student: identify(version, work.typedName),
+        student: identify(version, typedName),
         ...(attempt && { attempt }),
         source: student.anonymous ? hidden : path === '' ? source : joinSource(parent, path),
         handIn: source,
         revision,
-      };
+      }));
+      if (first) yield { ...first, ...(alternatives.length > 0 && { alternatives }) };
     }
   }
 }
 
+/** Returns each attempt as its solutions. */
 async function readVersion(
   handIn: HandIn,
   search: SearchOptions,
-  quote: (path: string) => string,
+  quoteSent: Quote,
   isOnlyVersion: boolean,
-): Promise<Work[]> {
-  const reject = (problem: string): Work[] => [{ ...unreadable('', problem), notes: handIn.notes }];
+): Promise<Work[][]> {
+  const withNotes = (work: Work, notes: readonly string[] = []): Work => ({
+    ...work,
+    notes: [...work.notes, ...handIn.notes, ...notes],
+    fileNotes: [...work.notes, ...handIn.notes.filter((note) => note === textEntryNote), ...notes],
+  });
+  const reject = (problem: string): Work[][] => [[withNotes(unreadable('', problem))]];
   const id = handIn.source;
   const known = search.rejected?.get(id);
   if (known !== undefined) return reject(known);
@@ -58,31 +69,38 @@ async function readVersion(
   try {
     const { files, damaged } = await unpack(handIn.files, closers);
     // A zip can hold a browser's `cache (1).ts` too.
-    const restored = splitRevisions(
+    const restored = await splitRevisions(
       { ...handIn, student: { key: '', name: '' }, parent: undefined, files },
-      new Set(),
+      inEveryLanguage(search.katas),
     );
     const latest = handIn.parent !== undefined && files.length === 1 ? files : (restored.at(-1)?.files ?? []);
-    const { work, unused } = await readWork(latest, search, quote);
-    const graded = work.filter(({ kata }) => kata !== undefined);
-    const failures = [...damaged, ...work.filter(({ kata }) => kata === undefined)];
-    if (graded.length === 0 && handIn.isOptional && failures.length === 0) return [];
-    // An LMS's download is for one assignment, so a student who sent only other work must not disappear.
-    if (handIn.student.lms && graded.length > 0 && graded.every(({ kata }) => isExcluded(kata, search)))
-      return reject(otherWork(graded.map(({ kata = '' }) => kata)));
-    const paths = files.map(({ path }) => path);
-    const rows =
-      graded.length > 0 ? graded : [failures.shift() ?? unrecognised(handIn, paths, search, quote)];
-    const notes = [
-      ...handIn.notes,
-      ...(restored.length > 1 ? ['A zip holds several versions of a file: the last one was graded.'] : []),
-      ...failures.slice(0, 5).map(({ path, problem = '' }) => `${quote(path)} was not graded. ${problem}`),
-      ...(failures.length > 5 ? [`${String(failures.length - 5)} more could not be read.`] : []),
-      ...(unused.length > 0 && work.length + damaged.length > 0
-        ? [`Not graded, because the solution does not import it: ${formatPaths(unused, quote)}.`]
-        : []),
+    const sentPaths = new Map(latest.map(({ path, sentAs = path }) => [path, sentAs]));
+    const quote: Quote = (path) => (path === '' ? 'The top folder' : quoteSent(sentPaths.get(path) ?? path));
+    const found = await readWork(latest, search, quote);
+    const failures = [...damaged, ...found.failures];
+    const paths = files.map(({ path, sentAs = path }) => sentAs);
+    const katas = found.attempts.flatMap(([first]) => first?.kata ?? []);
+    if (katas.length + failures.length === 0)
+      return handIn.isOptional ? [] : [[withNotes(unrecognised(handIn, paths, search, quoteSent))]];
+    const attempts = katas.length > 0 ? found.attempts : [failures.splice(0, 1)];
+    const kept = new Set(sentPaths.values());
+    const superseded = [
+      ...found.superseded.map(quote),
+      ...paths.filter((path) => !kept.has(path)).map(quoteSent),
     ];
-    return rows.map((row) => ({ ...row, notes: [...row.notes, ...notes] }));
+    const notes = [
+      ...failures.slice(0, 5).map(({ path, problem = '' }) => `${quote(path)} was not graded. ${problem}`),
+      ...notGraded(
+        'it cannot be read',
+        failures.slice(5).map(({ path }) => quote(path)),
+      ),
+      ...notGraded('another version was', superseded),
+      ...notGraded('it is not part of the solution', found.unused.map(quote)),
+    ];
+    // An LMS's download is for one assignment, so a student who sent only other work must not disappear.
+    if (handIn.student.lms && katas.length > 0 && katas.every((kata) => isExcluded(kata, search)))
+      return [[withNotes({ path: '', notes: [], ...otherWork(katas) }, notes)]];
+    return attempts.map((solutions) => solutions.map((work) => withNotes(work, notes)));
   } catch (error) {
     const { message } = error as Error;
     if (isOnlyVersion) search.rejected?.set(id, message);
@@ -92,17 +110,24 @@ async function readVersion(
   }
 }
 
+const notGraded = (reason: string, quoted: readonly string[]): string[] =>
+  quoted.length === 0
+    ? []
+    : [`Not graded, because ${reason}: ${formatPaths(quoted, String, inputLimits.codeFiles)}.`];
+
 function unrecognised(
   { notes }: HandIn,
   paths: readonly string[],
   { katas }: SearchOptions,
-  quote: (path: string) => string,
+  quote: Quote,
 ): Work {
   if (paths.length === 0 && notes.includes(textEntryNote)) return unreadable('', 'No file was handed in.');
   if (paths.length === 1 && /\.json$/i.test(paths.join()))
     return unreadable(paths.join(), 'This file was not exported from Lockstep.');
-  const contents = paths.length === 0 ? 'it is empty' : `it contains ${formatPaths(paths, quote)}`;
-  const wanted = formatPaths(katas.map(({ kata }) => kata.entry));
+  const contents =
+    paths.length === 0 ? 'it is empty' : `it contains ${formatPaths(paths, quote, inputLimits.codeFiles)}`;
+  if (katas.length === 0) return unreadable('', `This submission has no design file: ${contents}.`);
+  const wanted = formatPaths(inEveryLanguage(katas).map(({ kata }) => kata.entry));
   return unreadable('', `No file name matches a kata’s file (${wanted}): ${contents}.`);
 }
 

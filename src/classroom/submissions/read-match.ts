@@ -6,25 +6,19 @@ import { isGeneratedPath } from '../../domain/kata/folder.ts';
 import { importCandidates } from '../../grading/compile/import-paths.ts';
 import { maxCodeBytes, type FileEntry } from './file-entries.ts';
 import { isCode, type KataMatch } from './match-kata.ts';
-import { unreadable, type Work } from './submission.ts';
-
-/** `origins` maps the paths in `files` to those in the hand-in. */
-export interface CodeWork extends Work {
-  origins?: ReadonlyMap<string, string>;
-}
+import { unreadable, type CodeWork, type Quote } from './submission.ts';
 
 export const chooseKataProblem = (slugs: readonly string[]): string =>
   `These files match several katas: choose one with ${slugs.map((slug) => `\`--kata ${slug}\``).join(' or ')}.`;
 
 /**
- * Reads the source files `own` of one match, and whatever they import from the rest of the hand-in, `all`. `quote`
- * formats a path for a message.
+ * Reads the source files `own` of one match, and whatever they import from the rest of the hand-in, `all`.
  */
 export async function readMatch(
   { folder, katas, isPython }: KataMatch,
   own: readonly FileEntry[],
   all: ReadonlyMap<string, FileEntry>,
-  quote: (path: string) => string,
+  quote: Quote,
 ): Promise<CodeWork> {
   const [kata, otherKata] = katas;
   if (otherKata !== undefined) return unreadable(folder, chooseKataProblem(katas));
@@ -45,7 +39,8 @@ export async function readMatch(
       const content = await entry.read(maxCodeBytes).catch((error: Error) => {
         throw new Error(`${quote(path)} cannot be read: ${error.message.replace(/\.$/, '')}.`);
       });
-      checkSize('The code of this submission', (bytes += content.length), inputLimits.totalCodeBytes);
+      bytes += content.length;
+      checkSize('The code of this submission', bytes, inputLimits.totalCodeBytes);
       const { text, assumedEncoding: guess } = decodeText(content);
       if (guess !== undefined) notes.push(`${quote(path)} is not UTF-8: it was read as ${guess}.`);
       origins.set(path, entry.path);
@@ -62,7 +57,8 @@ export async function readMatch(
       });
     }
   } catch (error) {
-    return unreadable(folder, (error as Error).message, kata);
+    for (const { path } of queue) origins.set(workspacePath(path), path);
+    return { ...unreadable(folder, (error as Error).message, kata), origins };
   }
   return { path: folder, files, notes, origins, ...(kata !== undefined && { kata }) };
 }

@@ -3,7 +3,7 @@ import { inputLimits } from '../../domain/input/limits.ts';
 import { manifestSchema, type Program } from '../../domain/kata/folder-schemas.ts';
 import { folderPaths, isGeneratedPath, isLearnerFile } from '../../domain/kata/folder.ts';
 import { maxCodeBytes, type FileEntry } from './file-entries.ts';
-import { unreadable, type Work } from './submission.ts';
+import { unreadable, type CodeWork } from './submission.ts';
 
 /** A folder whose manifest names a program. `folder` has a trailing slash, or is empty for the root. */
 export interface ProgramMatch {
@@ -36,7 +36,7 @@ const isNeeded = (path: string): boolean =>
 export async function readProgram(
   { folder, kata, language, program }: ProgramMatch,
   entries: readonly FileEntry[],
-): Promise<Work> {
+): Promise<CodeWork> {
   const needed = entries.filter(({ path }) => isNeeded(path.slice(folder.length)));
   if (needed.length > inputLimits.codeFiles)
     return unreadable(folder, `This program has more than ${String(inputLimits.codeFiles)} files.`, kata);
@@ -49,7 +49,9 @@ export async function readProgram(
       return unreadable(folder, `A file of this program cannot be read: ${(error as Error).message}.`, kata);
     }
   }
-  const own = [...contents].filter(([path]) => isLearnerFile(path, language));
+  const isOtherLanguage = (path: string): boolean => language === 'python' && /\.[cm]?[jt]s$/.test(path);
+  const own = [...contents].filter(([path]) => isLearnerFile(path, language) && !isOtherLanguage(path));
   const files = Object.fromEntries(own.map(([path, bytes]) => [path, decodeText(bytes).text]));
-  return { path: folder, kata, files, notes: [], program: { commands: program, contents } };
+  const origins = new Map(own.map(([path]) => [path, folder + path]));
+  return { path: folder, kata, files, origins, notes: [], program: { commands: program, contents } };
 }

@@ -1,26 +1,39 @@
 import { basename } from 'node:path';
-import { reachableFiles } from '../../checks/kata/reachable-files.ts';
 import { decodeText } from '../../domain/decode-text.ts';
 import { checkCount, inputLimits } from '../../domain/input/limits.ts';
 import { parseUntrustedJson } from '../../domain/input/untrusted-json.ts';
-import { isGeneratedPath } from '../../domain/kata/folder.ts';
-import { groupBy, maxBytes, type FileEntry } from './file-entries.ts';
-import { acceptJavaScript, isUntouchedStarter } from './javascript.ts';
-import { copyNumber, folderOf, spareFolder, splitPath, stem, withoutCopyNumber } from './learner-names.ts';
-import { enclosingFolder, filesByFolder, isCode, isProjectFile, locateWork } from './match-kata.ts';
-import { isPython } from './python.ts';
-import { readDesign } from './read-design.ts';
+import { folderPaths, isGeneratedPath } from '../../domain/kata/folder.ts';
+import { chooseAttempts, toCandidate, type Candidate } from './candidates.ts';
+import { groupBy, maxBytes, maxCodeBytes, type FileEntry } from './file-entries.ts';
+import { folderOf } from './learner-names.ts';
+import { enclosingFolder, filesByFolder, isProjectFile, isSource, locateWork } from './match-kata.ts';
+import { inEveryLanguage } from './python.ts';
+import { readDesign, withSeparateHandlers } from './read-design.ts';
 import { readExport } from './read-export.ts';
-import { readMatch, type CodeWork } from './read-match.ts';
+import { readMatch } from './read-match.ts';
 import { readProgram } from './read-program.ts';
-import { cannotRead, formatPaths, unreadable, type SearchOptions, type Work } from './submission.ts';
+import { findOtherWork, katasOf, readOnlySource, readRenamed, type Source } from './renamed-files.ts';
+import { definedNames } from './source-names.ts';
+import {
+  cannotRead,
+  isExcluded,
+  unreadable,
+  type CodeWork,
+  type Quote,
+  type SearchOptions,
+  type Work,
+} from './submission.ts';
 import { LimitError } from './unpack.ts';
 
-type Quote = (path: string) => string;
-
-/** What is in one student's files. `unused` are the paths that none of the `work` depends on. */
+/** What is in one student's files. */
 interface Findings {
-  work: Work[];
+  /** Each attempt at an exercise, as its solutions. */
+  attempts: Work[][];
+  /** What is unreadable, or names no exercise. */
+  failures: Work[];
+  /** The paths of spare copies, earlier versions and untouched starters. */
+  superseded: string[];
+  /** The paths that no solution depends on. */
   unused: string[];
 }
 
@@ -47,39 +60,74 @@ export async function readWork(
     exported.push(...(await readJson(file, search)));
     checkCount('This submission', exported.length, inputLimits.workspaces, 'katas');
   }
-  if (code.length === 0 && exported.every(({ kata }) => kata === undefined))
-    code.push(...(await readMisnamed(files, search, quote)));
-  const isAccounted = new Set(exported.map(({ path }) => path));
-  const candidates = [...code, ...exported].map((work: CodeWork): Candidate => {
-    const known = search.katas.find(({ kata }) => kata.slug === work.kata);
-    const { starter = {} } = (isPython(work.files) ? known?.python : known) ?? {};
-    const accepted = work.program ? { files: work.files, notes: [] } : acceptJavaScript(work.files, starter);
-    const reached = isPython(work.files) ? work.files : reachableFiles(accepted.files, Object.keys(starter));
-    const { origins = [], ...rest } = work;
-    for (const [path, origin] of origins)
-      if (path in reached || !(path in accepted.files)) isAccounted.add(origin);
-    return {
-      work: { ...rest, files: accepted.files, notes: [...work.notes, ...accepted.notes] },
-      isExport: exported.includes(work),
-      isStarter:
-        work.problem === undefined &&
-        !work.program &&
-        Object.keys(starter).length > 0 &&
-        isUntouchedStarter(accepted.files, starter),
-    };
-  });
-  const readWhole = new Set(code.filter(({ origins }) => !origins).map(({ path }) => path));
-  const isUnused = (path: string): boolean =>
-    !isAccounted.has(path) &&
-    !isProjectFile(path) &&
-    enclosingFolder(path, readWhole) === undefined &&
-    !isGeneratedPath(path.slice(enclosingFolder(path, folders)?.length));
+  const manifests = files.filter(({ path }) => basename(path) === folderPaths.manifest);
+  const projects = new Set([...folders, ...manifests.map(({ path }) => folderOf(path))]);
+  const relevant = files.filter(
+    ({ path }) =>
+      !isProjectFile(path) && !isGeneratedPath(path.slice(enclosingFolder(path, projects)?.length)),
+  );
+  const named = [
+    ...code.map((work) => toCandidate(work, 'folder', search.katas, quote)),
+    ...exported.map((work) => toCandidate(work, 'export', search.katas, quote)),
+  ];
+  const candidates = await addAssembled(named, await readSources(relevant, code), search, quote);
+  const failures = candidates.filter(({ work }) => work.kata === undefined);
+  const byKata = groupBy(candidates, ({ work }) => work.kata);
+  byKata.delete(undefined);
+  const attempts = [...byKata.values()].flatMap(chooseAttempts);
+  const graded = usedBy([...attempts.flat(), ...failures], search);
+  const inSolutions = usedBy(candidates, search);
+  const rest = relevant.map(({ path }) => path).filter((path) => !graded.has(path));
   return {
-    work: [...groupBy(candidates, ({ work }) => work.kata ?? '')].flatMap(([kata, rivals]) =>
-      kata === '' ? rivals.map(({ work }) => work) : choose(rivals, quote),
-    ),
-    unused: files.map(({ path }) => path).filter(isUnused),
+    attempts: attempts.map((solutions) => solutions.map(({ work }) => work)),
+    failures: failures.map(({ work }) => work),
+    superseded: rest.filter((path) => inSolutions.has(path)),
+    unused: rest.filter((path) => !inSolutions.has(path)),
   };
+}
+
+const usedBy = (candidates: readonly Candidate[], search: SearchOptions): Set<string> =>
+  new Set(candidates.flatMap(({ work, used }) => (isExcluded(work.kata, search) ? [] : used)));
+
+/** Takes a file's text from `code` if it is there. An unreadable file has no text. */
+async function readSources(files: readonly FileEntry[], code: readonly CodeWork[]): Promise<Source[]> {
+  const known = new Map<string, string | undefined>();
+  for (const work of code)
+    for (const [path, origin] of work.origins ?? []) known.set(origin, work.files[path]);
+  const readText = async ({ read }: FileEntry): Promise<string> => decodeText(await read(maxCodeBytes)).text;
+  const sources: Source[] = [];
+  for (const file of files.filter(({ path }) => isSource(path))) {
+    if (sources.length >= inputLimits.codeFiles && !known.has(file.path)) continue;
+    const text = known.get(file.path) ?? (await readText(file).catch(() => ''));
+    sources.push({ ...file, text, names: definedNames(text) });
+  }
+  return sources;
+}
+
+/** Completes the candidates that were found by the names of files with those that only the contents reveal. */
+async function addAssembled(
+  named: readonly Candidate[],
+  sources: readonly Source[],
+  search: SearchOptions,
+  quote: Quote,
+): Promise<Candidate[]> {
+  const assemble = (work: CodeWork): Candidate => toCandidate(work, 'assembled', search.katas, quote);
+  const wanted = named.filter(({ work }) => work.kata !== undefined && !isExcluded(work.kata, search));
+  const isCertain = wanted.some(({ kind, work }) => kind === 'export' || work.program || work.problem);
+  const other = isCertain ? undefined : findOtherWork(sources, search);
+  if (other) return [assemble(other)];
+  const [only, another] = sources;
+  if (only && !another && wanted.length === 0 && named.every(({ kind }) => kind === 'export'))
+    return [...named, ...(await readOnlySource(only, search, quote)).map(assemble)];
+  const used = usedBy(named, search);
+  const unused = sources.filter(({ path }) => !used.has(path));
+  const present = search.katas.filter(({ kata }) => wanted.some(({ work }) => work.kata === kata.slug));
+  const likely = search.katas.length === 1 ? search.katas : katasOf(unused, search.katas);
+  const katas = present.length === 0 && likely.length === 1 ? likely : present;
+  const candidates = named.flatMap((one) => withSeparateHandlers(one, unused, search, quote));
+  for (const kata of inEveryLanguage(katas))
+    candidates.push(...(await readRenamed(unused, kata, sources, quote)).map(assemble));
+  return candidates;
 }
 
 async function readJson({ path, read }: FileEntry, search: SearchOptions): Promise<Work[]> {
@@ -99,84 +147,4 @@ async function readJson({ path, read }: FileEntry, search: SearchOptions): Promi
   } catch (error) {
     return [unreadable(path, (error as Error).message)];
   }
-}
-
-/** A student's only source file is their solution, whatever its name, if it is clear which kata it is for. */
-async function readMisnamed(
-  files: readonly FileEntry[],
-  { katas: all, otherKatas = [] }: SearchOptions,
-  quote: Quote,
-): Promise<CodeWork[]> {
-  const inPython = !files.some(({ path }) => isCode(path) && !isProjectFile(path));
-  const katas = inPython ? all.flatMap(({ python }) => python ?? []) : all;
-  const [file, another] = files.filter(({ path }) => isCode(path, inPython) && !isProjectFile(path));
-  if (!file || another || katas.length === 0) return [];
-  const name = basename(file.path).toLowerCase();
-  const named = katas.filter(({ kata }) => name.includes(kata.slug) || name.includes(stem(kata.entry)));
-  const words = `-${withoutCopyNumber(stem(name)).replace(/[^a-z\d]+/g, '-')}-`;
-  const meant = otherKatas.find(
-    ({ slug, entry }) => words.includes(`-${slug}-`) || words === `-${stem(entry).toLowerCase()}-`,
-  );
-  if (meant && (named.length === 0 || words === `-${meant.slug}-`))
-    return [{ path: file.path, kata: meant.slug, files: {}, notes: [] }];
-  const [only, other] = all.length === 1 ? katas : named;
-  if (!only || other)
-    return [
-      unreadable(file.path, `${quote(file.path)} does not name a kata: choose one with \`--kata <slug>\`.`),
-    ];
-  const { slug, entry } = only.kata;
-  const work = await readMatch(
-    { folder: '', katas: [slug], isPython: inPython },
-    [{ ...file, path: entry }],
-    new Map(),
-    quote,
-  );
-  const notes = [...work.notes, `${quote(file.path)} was graded as \`${entry}\`.`];
-  return [{ ...work, path: file.path, notes, origins: new Map([[entry, file.path]]) }];
-}
-
-interface Candidate {
-  work: Work;
-  isExport: boolean;
-  isStarter: boolean;
-}
-
-/** Lower is better. */
-const rank = ({ work: { path, problem }, isExport, isStarter }: Candidate): number[] => [
-  Number(problem !== undefined),
-  Number(isStarter),
-  Number(splitPath(withoutCopyNumber(folderOf(path))).some((part) => spareFolder.test(part))),
-  Number(isExport),
-  -copyNumber(path),
-  splitPath(path).length,
-];
-
-const byPath = new Intl.Collator('en', { numeric: true });
-
-function compareCandidates(one: Candidate, other: Candidate): number {
-  const theirs = rank(other);
-  const difference = rank(one).map((value, index) => value - (theirs[index] ?? 0));
-  // `v2/` comes before `v1/`.
-  return difference.find((value) => value !== 0) ?? byPath.compare(other.work.path, one.work.path);
-}
-
-/** Picks one of several versions of a kata's solution. Exports record their time, so each of those is an attempt. */
-function choose(rivals: readonly Candidate[], quote: Quote): Work[] {
-  const sorted = rivals.toSorted(compareCandidates);
-  const chosen = sorted
-    .filter((one, index) => index === 0 || (sorted[0]?.isExport && one.isExport && !one.isStarter))
-    .filter((one, index, all) => all.findIndex(({ work }) => work.path === one.work.path) === index)
-    .slice(0, inputLimits.revisions);
-  const place = (path: string): string => (path === '' ? 'the top folder' : quote(path));
-  const others = sorted.filter((one) => !chosen.includes(one)).map(({ work }) => work.path);
-  return chosen.map(({ work, isStarter }) => ({
-    ...work,
-    notes: [
-      ...work.notes,
-      ...(isStarter ? ['This is the untouched starter.'] : []),
-      ...(others.length > 0
-        ? [`Of several versions, ${place(work.path)} was graded, and not ${formatPaths(others, place)}.`]
-        : []),
-    ],
-  }));
 }

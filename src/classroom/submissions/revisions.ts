@@ -1,25 +1,29 @@
+import { decodeText } from '../../domain/decode-text.ts';
 import { inputLimits } from '../../domain/input/limits.ts';
-import { groupBy, type FileEntry } from './file-entries.ts';
+import { groupBy, maxCodeBytes, type FileEntry } from './file-entries.ts';
+import { isUntouched } from './javascript.ts';
 import { copyNumber, folderOf, withoutCopyNumber } from './learner-names.ts';
-import type { HandIn } from './submission.ts';
+import type { HandIn, KataFiles } from './submission.ts';
 
 /** Canvas adds `-1` to the name of a file that the student has uploaded before. */
 const canvasSuffix = /-(\d{1,2})(?=\.\w+$)/;
 
 /**
  * Undoes the renaming by Canvas and browsers. If that leaves several versions of a file, each is an attempt: this
- * returns one hand-in per version, the oldest first. `kataFiles` are names that must stay as they are.
+ * returns one hand-in per version, the oldest first. The names in the starters of `katas` stay as they are.
  */
-export function splitRevisions(handIn: HandIn, kataFiles: ReadonlySet<string>): HandIn[] {
+export async function splitRevisions(handIn: HandIn, katas: readonly KataFiles[]): Promise<HandIn[]> {
   const originalPath = ({ path }: FileEntry): string => {
     const name = path.slice(folderOf(path).length);
-    const isRenamed = handIn.student.lms === 'canvas' && !kataFiles.has(name);
+    const isRenamed = handIn.student.lms === 'canvas' && !katas.some(({ starter }) => name in starter);
     return folderOf(path) + withoutCopyNumber(isRenamed ? name.replace(canvasSuffix, '') : name);
   };
   if (handIn.parent !== undefined) return [handIn];
-  const versions = [...groupBy(handIn.files, originalPath)].map(([path, files]) =>
-    files.toSorted((a, b) => age(a) - age(b)).map((file) => ({ ...file, path })),
-  );
+  const versions: FileEntry[][] = [];
+  for (const [path, copies] of groupBy(handIn.files, originalPath)) {
+    const sorted = copies.length === 1 ? copies : await sortCopies(copies, katas);
+    versions.push(sorted.map((file) => ({ sentAs: file.path, ...file, path })));
+  }
   const count = versions.reduce((most, { length }) => Math.max(most, length), 1);
   const kept = Math.min(count, inputLimits.revisions);
   const notes = count > kept ? [`Only the last ${String(kept)} versions of a file were graded.`] : [];
@@ -28,6 +32,19 @@ export function splitRevisions(handIn: HandIn, kataFiles: ReadonlySet<string>): 
     const attempt = files.toSorted((a, b) => age(a) - age(b)).at(-1)?.attempt ?? handIn.attempt;
     return { ...handIn, files, attempt, notes: [...handIn.notes, ...notes] };
   });
+}
+
+/** The oldest first. An untouched starter is older than any work, even if it was downloaded or attached later. */
+async function sortCopies(copies: readonly FileEntry[], katas: readonly KataFiles[]): Promise<FileEntry[]> {
+  const byAge = copies.toSorted((a, b) => age(a) - age(b));
+  const originals = katas.flatMap(({ starter }) => Object.values(starter));
+  const starters: FileEntry[] = [];
+  for (const copy of byAge.slice(-inputLimits.revisions)) {
+    const { text } = decodeText(await copy.read(maxCodeBytes).catch(() => new Uint8Array()));
+    if (originals.some((original) => isUntouched(text, original))) starters.push(copy);
+  }
+  const sorted = [...starters, ...byAge.filter((copy) => !starters.includes(copy))];
+  return sorted.map((copy, index) => ({ ...copy, attempt: byAge[index]?.attempt }));
 }
 
 const age = ({ attempt, path }: FileEntry): number => attempt?.sequence ?? copyNumber(path);

@@ -6,12 +6,13 @@ import {
   isGenericName,
   nameInFile,
   sharedPrefix,
+  sourceName,
   spareFolder,
   splitPath,
   stem,
   withoutCopyNumber,
 } from './learner-names.ts';
-import { enclosingFolder, isCode, isProjectFile, locateWork } from './match-kata.ts';
+import { enclosingFolder, isProjectFile, isSource, locateWork } from './match-kata.ts';
 import { joinSource, type HandIn, type SearchOptions } from './submission.ts';
 
 /** A folder or zip that is searched. */
@@ -38,7 +39,7 @@ export async function splitByFolder(listing: Listing, search: SearchOptions): Pr
   const shared = new Set(['', ...shortest.flatMap((owner) => prefixesOf(owner).slice(0, -1))]);
   if (owners.length === 0) {
     const paths = files.map(({ path }) => path);
-    const code = paths.filter((path) => isCode(path) || isCode(path, true));
+    const code = paths.filter(isSource);
     const isLooseCode = code.length > 1 && new Set(paths.map(folderOf)).size === 1;
     for (const prefix of prefixesOf(sharedPrefix(paths, '/')))
       if (isLooseCode || classFolder.test(splitPath(prefix).at(-1) ?? '')) shared.add(prefix);
@@ -56,7 +57,10 @@ export async function splitByFolder(listing: Listing, search: SearchOptions): Pr
       isShared && folders.size > 1 && !isGenericName(splitPath(outermost ?? '').at(-1) ?? '', slugs);
     return (isNeighbour ? outermost : undefined) ?? folder;
   };
-  const places = [...groupBy(files, placeOf)].filter(([place]) => isFolder(place) || !isProjectFile(place));
+  const mainFiles = findMainFiles(files.map(placeOf).filter((place) => !isFolder(place)));
+  const places = [...groupBy(files, (file) => mainFiles.get(file.path) ?? placeOf(file))].filter(
+    ([place]) => isFolder(place) || !isProjectFile(place),
+  );
   const names = places.map(([place]) => nameOf(place, places.length === 1, top, slugs));
   const prefix = sharedPrefix(names, '-');
   return places.map(([place, own], index): HandIn => {
@@ -88,6 +92,26 @@ export async function splitByFolder(listing: Listing, search: SearchOptions): Pr
   });
 }
 
+/**
+ * Loose files such as `ada.py` and `ada.ts`, or `ada.json` and `ada-handlers.ts`, are one hand-in. Maps each such source
+ * file to the file that names the hand-in.
+ */
+function findMainFiles(loose: readonly string[]): Map<string, string> {
+  const isJson = (path: string): boolean => /\.json$/i.test(path) && !isProjectFile(path);
+  const jsonByFolder = groupBy(loose.filter(isJson), folderOf);
+  const ownerOf = (path: string): string =>
+    folderOf(path) + stem(sourceName(path)).replace(/(?:^|[ ._-])(?:handlers|design)$/i, '');
+  const mainFiles = new Map<string, string>();
+  for (const [owner, paths] of groupBy(loose, ownerOf)) {
+    const sources = paths.filter(isSource);
+    // A plain `handlers.ts` belongs to the only design in its folder.
+    const designs = jsonByFolder.get(owner) ?? paths.filter(isJson);
+    const main = designs.length === 1 ? designs[0] : sources.at(-1);
+    for (const path of sources) mainFiles.set(path, main ?? path);
+  }
+  return mainFiles;
+}
+
 const isFolder = (place: string): boolean => place === '' || place.endsWith('/');
 
 /** Ends the path of an owner who has loose files instead of a folder. */
@@ -102,7 +126,9 @@ async function findOwners(
   { katas, slugs }: SearchOptions,
 ): Promise<string[]> {
   const { programs, matches, containers } = await locateWork(
-    files.filter(({ path }) => path.length <= maxPathLength),
+    files
+      .filter(({ path }) => path.length <= maxPathLength)
+      .map((file) => ({ ...file, path: sourceName(file.path) })),
     katas,
   );
   const trim = (folder: string, isClass?: (parent: string, child: string) => boolean): string => {

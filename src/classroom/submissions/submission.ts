@@ -17,8 +17,10 @@ export interface SearchOptions {
   /** The IDs of the challenges to grade. If there is only one, a design file need not name it. */
   challenges?: readonly string[];
   slugs: ReadonlySet<string>;
-  /** The main files of the katas that are not being graded. */
-  otherKatas?: readonly KataFiles['kata'][] | undefined;
+  /** The starting handlers of the challenges that have handlers, by ID. */
+  handlers?: ReadonlyMap<string, string | undefined>;
+  /** The katas that are not being graded. */
+  otherKatas?: readonly KataFiles[] | undefined;
   /** Paths to skip: the output folder and the roster. */
   except?: readonly string[];
   /** Why hand-ins were past a limit, by source. It is filled in, so that a second search does not unpack them again. */
@@ -47,8 +49,25 @@ export interface SubmittedProgram {
   contents: ReadonlyMap<string, Uint8Array>;
 }
 
+/** Formats a path in a hand-in for a message. */
+export type Quote = (path: string) => string;
+
+/** What reading a hand-in finds out about a solution in it. Older results have none of this. */
+export interface Solution {
+  /** Names its files in a note. */
+  label?: string | undefined;
+  /** It is the untouched starter. */
+  isStarter?: boolean | undefined;
+  /** It has a renamed file, or handlers from a file of their own. */
+  isAssembled?: boolean | undefined;
+  /** It is for another exercise, so it never displaces an attempt at this one. */
+  isOtherWork?: boolean | undefined;
+  /** The notes that the student sees too: which of their files were graded, and which were not. */
+  fileNotes?: string[] | undefined;
+}
+
 /** Work on one kata, or the reason why it cannot be graded. */
-export interface Work {
+export interface Work extends Solution {
   /** The file or folder within the hand-in. */
   path: string;
   kata?: string;
@@ -65,6 +84,11 @@ export interface Work {
   problem?: string;
 }
 
+/** `origins` maps the paths in `files` to those in the hand-in. */
+export interface CodeWork extends Work {
+  origins?: ReadonlyMap<string, string>;
+}
+
 /** One attempt of one student at one kata. */
 export interface Submission extends Omit<Work, 'path'> {
   student: Student;
@@ -74,6 +98,8 @@ export interface Submission extends Omit<Work, 'path'> {
   handIn: string;
   /** Counts from 0 if the hand-in has several versions of its files. */
   revision: number;
+  /** The hand-in's other solutions of this kata. All are graded, and the best counts. */
+  alternatives?: Submission[] | undefined;
 }
 
 /** Work that was found but cannot be graded. */
@@ -98,17 +124,21 @@ export const isExcluded = (
   !challenges.includes(id) &&
   !katas.some(({ kata }) => kata.slug === id);
 
-export const otherWork = (slugs: readonly string[]): string =>
-  `This is work on ${formatPaths(slugs)}, which is not being graded.`;
-
-export const isOtherWork = ({ problem = '' }: Pick<Work, 'problem'>): boolean =>
-  problem.startsWith('This is work on ');
+export const otherWork = (slugs: readonly string[]): Pick<Work, 'files' | 'problem' | 'isOtherWork'> => ({
+  files: {},
+  problem: `This is work on ${formatPaths(slugs)}, which is not being graded.`,
+  isOtherWork: true,
+});
 
 export const joinSource = (source: string, path: string): string =>
   `${source === '.' ? '' : `${source}/`}${path}`.replace(/\/$/, '') || '.';
 
-/** Names the first few of `paths`. `quote` formats one. */
-export function formatPaths(paths: readonly string[], quote = (path: string) => `\`${path}\``): string {
-  const more = paths.length - 5;
-  return `${paths.slice(0, 5).map(quote).join(', ')}${more > 0 ? ` and ${String(more)} more` : ''}`;
+/** Names the first `limit` of `paths`. */
+export function formatPaths(
+  paths: readonly string[],
+  quote = (path: string) => `\`${path}\``,
+  limit = 5,
+): string {
+  const more = paths.length - limit;
+  return `${paths.slice(0, limit).map(quote).join(', ')}${more > 0 ? ` and ${String(more)} more` : ''}`;
 }

@@ -161,7 +161,7 @@ const ungradedSection = (ungraded: readonly Standing[]): Html =>
               <th scope="row">${submission}</th>
               <td class="why">
                 ${[firstFailure?.message ?? '', ...notes].map((text) => html`<p>${withInlineCode(text)}</p>`)}
-                <p><small>${kata === null ? '' : `${kata}, from `}${source}</small></p>
+                <p><small>${[kata, source].filter(Boolean).join(', from ')}</small></p>
               </td>
             </tr> `,
         )}

@@ -3,7 +3,7 @@ import type { Failure, StageReport, TestReport } from '../../../domain/report.ts
 import { titleOf } from '../../../checks/kata/rules/check-reports.ts';
 import { rootCausesFirst } from '../../../grading/verdict/failure-groups.ts';
 import { splitMessage } from '../../../grading/verdict/failure-text.ts';
-import type { LedgerEntry } from '../../ledger.ts';
+import type { LedgerEntry } from '../../ledger-entry.ts';
 import { maxPoints } from '../../points.ts';
 import type { Standing } from '../standing.ts';
 import { plural } from '../../../domain/text.ts';
@@ -36,10 +36,8 @@ export const verdicts = { passed: 'passed', failed: 'failed', pending: 'not run'
 
 /** `summary` is shown below the heading. */
 export function stageView({ id, state, tests, failures }: StageReport, title: string, summary?: Html): Html {
-  const [notPassed, passing] = [
-    rootCausesFirst(tests).filter(hasNotPassed),
-    tests.filter((test) => !hasNotPassed(test)),
-  ];
+  const notPassed = rootCausesFirst(tests).filter(hasNotPassed);
+  const passing = tests.filter((test) => !hasNotPassed(test));
   return html`<section class="stage" id="stage-${id}">
     <h2><i data-state="${state}"></i> ${title} <small>${verdicts[state]}</small></h2>
     ${summary} ${failures.map(failureView)}

@@ -1,0 +1,49 @@
+import { plural } from '../domain/text.ts';
+import { compareLists } from './compare-lists.ts';
+import type { LedgerEntry } from './ledger-entry.ts';
+import type { Solution } from './submissions/submission.ts';
+
+type GradedSolution = Solution & Pick<LedgerEntry, 'report' | 'problem'>;
+
+/**
+ * Chooses among the solutions in one hand-in, of which there is at least one. `notes` tell the instructor and the
+ * student what became of the others. Without `showsPoints`, they reveal no score.
+ */
+export function chooseSolution<One extends GradedSolution>(
+  all: readonly One[],
+  pointsOf: (one: One) => number | null,
+  showsPoints = true,
+): { best: One; notes: string[] } {
+  const merit = (one: One): number[] => {
+    const tests = one.report?.stages.flatMap((stage) => stage.tests) ?? [];
+    return [
+      Number(!one.isStarter),
+      pointsOf(one) ?? -1,
+      tests.filter(({ outcome }) => outcome === 'passed').length,
+      // If neither earns anything, the file with the starter's name is probably an older starter.
+      Number(one.isAssembled === true && pointsOf(one) === 0),
+    ];
+  };
+  const [best, ...others] = all.toSorted((a, b) => compareLists(merit(b), merit(a))) as [One, ...One[]];
+  const describe = (one: One): string => {
+    const { label = '', isStarter, problem } = one;
+    if (isStarter) return `Not graded, because it is the untouched starter: ${label}.`;
+    // Both have this problem if the exercise does not load, and students must not see why.
+    if (problem !== undefined) return `Not graded: ${label}.${problem === best.problem ? '' : ` ${problem}`}`;
+    const score = showsPoints ? ` (${plural(pointsOf(one) ?? 0, 'point')})` : '';
+    return `Not counted: ${label}${score}.`;
+  };
+  const hasChoice = best.report && others.some(({ isStarter }) => !isStarter);
+  const choice = hasChoice ? [`Of several solutions, the best counts: ${best.label ?? ''}.`] : [];
+  return { best, notes: [...choice, ...others.map(describe)] };
+}
+
+/** An attempt as its best solution. The choice is not stored, because the scoring can change. */
+export function withBestSolution(
+  { alternatives = [], ...first }: LedgerEntry,
+  pointsOf: (entry: LedgerEntry) => number | null,
+): LedgerEntry {
+  if (alternatives.length === 0) return first;
+  const { best, notes } = chooseSolution([first, ...alternatives], pointsOf);
+  return { ...best, notes: [...notes, ...best.notes], fileNotes: [...notes, ...(best.fileNotes ?? [])] };
+}

@@ -1,0 +1,130 @@
+import { plural } from '../../domain/text.ts';
+import { withBestSolution } from '../best-solution.ts';
+import type { LedgerEntry, StoredEntry } from '../ledger-entry.ts';
+import { studentInSource } from '../submissions/lms-file-names.ts';
+import { bestAttempt, orderAttempts } from './attempts.ts';
+import type { RosterMatch } from './match-roster.ts';
+import { anonymise, isSameName } from './names.ts';
+import type { RosterStudent } from './roster.ts';
+import type { AttemptPolicy, Student } from './student.ts';
+
+export interface CountingOptions {
+  policy?: AttemptPolicy | undefined;
+  /** Null for an attempt without a verdict. */
+  pointsOf: (entry: LedgerEntry) => number | null;
+  isOutdated: (verdict: StoredEntry) => Promise<boolean>;
+}
+
+/** The one of a student's `stored` attempts that counts, with notes on the others and on the roster. */
+export async function countAttempt(
+  stored: readonly StoredEntry[],
+  { policy = 'latest', pointsOf, isOutdated }: CountingOptions,
+  studentOf: (one: StoredEntry) => Student,
+  matches?: ReadonlyMap<string, RosterMatch>,
+  listed?: RosterStudent,
+): Promise<LedgerEntry> {
+  const ordered = orderAttempts(stored);
+  const attempts = await Promise.all(
+    ordered.map(async (one) => {
+      const student = studentOf(one);
+      const entry = withStudent(withBestSolution(await one.load(), pointsOf), student);
+      return {
+        entry,
+        student,
+        isOtherWork: one.isOtherWork,
+        points: pointsOf(entry),
+        late: entry.attempt?.late,
+      };
+    }),
+  );
+  const index = policy === 'best' ? bestAttempt(attempts) : attempts.length - 1;
+  const { entry, student } = attempts[index] as (typeof attempts)[number];
+  const { team, problem } = matches?.get(student.key) ?? {};
+  const isLatest = index === attempts.length - 1;
+  const draft = isLatest && listed?.draft !== team ? listed?.draft : undefined;
+  // Only `best` compares the verdicts.
+  const deciding = policy === 'best' ? ordered : ordered.slice(-1);
+  const outdated = await Promise.all(deciding.filter(({ hasVerdict }) => hasVerdict).map(isOutdated));
+  const uncounted = attempts.filter((_, other) => other !== index);
+  const others = uncounted.map(({ entry: { source, handIn, label }, points, late, isOtherWork }) => {
+    const score = points === null ? 'not graded' : plural(points, 'point');
+    const place = handIn === entry.handIn && label && label !== entry.label ? label : `\`${source}\``;
+    return `${place} (${isOtherWork ? 'work on another exercise' : score}${late ? ', late' : ''})`;
+  });
+  const choice = `Attempt ${String(index + 1)} of ${String(attempts.length)} counts, as the ${policy}.`;
+  // The student does not see the paths of the instructor's downloads.
+  const otherFiles = attempts.flatMap(({ entry: { label } }, other) =>
+    other === index || label === undefined ? [] : [`Not counted: ${label} of attempt ${String(other + 1)}.`],
+  );
+  const member = { ...student, name: listed?.name ?? '', id: undefined, email: undefined };
+  const named = listed ? withListing(entry, team === undefined ? student : member, listed, isLatest) : entry;
+  const notes = [
+    ...(problem === undefined ? [] : [problem]),
+    ...(team === undefined ? typedNameNote(student, listed) : [`Handed in by the team “${team}”.`]),
+    ...(draft === undefined ? [] : [`This work was never submitted: its status in Moodle is “${draft}”.`]),
+    ...(outdated.includes(true) ? [outdatedNote] : []),
+    ...(others.length > 0 ? [`${choice} Not counted: ${others.join(', ')}.`] : []),
+  ];
+  // Canvas accepts feedback only on a file of the latest attempt.
+  const lmsPrefix = attempts.findLast((one) => one.entry.attempt?.lmsPrefix)?.entry.attempt?.lmsPrefix;
+  return {
+    ...named,
+    ...(lmsPrefix !== undefined && { attempt: { ...named.attempt, lmsPrefix } }),
+    kata: entry.kata ?? stored.find(({ kata }) => kata !== undefined)?.kata,
+    notes: [...notes, ...entry.notes],
+    fileNotes: [...(others.length > 0 ? [choice, ...otherFiles] : []), ...(entry.fileNotes ?? [])],
+    team,
+    draft: draft !== undefined,
+    isOutdated: outdated.includes(true),
+    counted: { number: index + 1, of: attempts.length, policy },
+  };
+}
+
+const outdatedNote =
+  'This may have been graded with other tests or options than the rest. Grade its download again.';
+
+/** An older result is under the typed name, which may be another student's or break anonymity. */
+function withStudent(entry: LedgerEntry, student: Student): LedgerEntry {
+  if (entry.student) return entry;
+  const { submission, source, files, report } = entry;
+  const named = { ...entry, student, submission: student.name };
+  if (!student.anonymous) return named;
+  return {
+    ...named,
+    ...anonymise({ files, report }, submission),
+    source: studentInSource(source)?.handIn ?? '',
+    notes: [],
+    problem: entry.problem?.replace(/: it contains .*/s, '.'),
+  };
+}
+
+/** Moodle's worksheet describes the student's latest attempt only. */
+function withListing(
+  entry: LedgerEntry,
+  student: Student,
+  listed: RosterStudent,
+  isLatest: boolean,
+): LedgerEntry {
+  const { row, name, id, email, late, submittedAt } = listed;
+  const attempt = { ...(isLatest && { late, submittedAt }), ...entry.attempt };
+  if (student.anonymous) return { ...entry, attempt, rosterRow: row };
+  // A roster that has only IDs must not replace a name.
+  const hasName = !listed.identifiers.includes(name) && !/^Participant \d+$/.test(name);
+  const known = {
+    ...student,
+    name: hasName ? name : student.name,
+    id: student.id ?? id,
+    email: student.email ?? email,
+  };
+  return { ...entry, submission: known.name, student: known, attempt, rosterRow: row };
+}
+
+function typedNameNote(
+  { typedName, name, id, email, aliases = [] }: Student,
+  listed?: RosterStudent,
+): string[] {
+  const known = [name, id, email, ...aliases, listed?.name, ...(listed?.identifiers ?? [])];
+  return typedName === undefined || known.some((one) => one !== undefined && isSameName(one, typedName))
+    ? []
+    : [`The name typed into the file differs: “${typedName}”.`];
+}

@@ -1,0 +1,114 @@
+/** A hand-in can hold several solutions of one exercise. This decides which of them are graded. */
+import { reachableFiles } from '../../checks/kata/reachable-files.ts';
+import { inputLimits } from '../../domain/input/limits.ts';
+import { compareLists } from '../compare-lists.ts';
+import { groupBy } from './file-entries.ts';
+import { acceptJavaScript, isUntouched, isUntouchedStarter } from './javascript.ts';
+import { copyNumber, folderOf, spareFolder, splitPath, withoutCopyNumber } from './learner-names.ts';
+import { isPython, reachableModules, usesPythonLibrary } from './python.ts';
+import { formatPaths, type CodeWork, type KataFiles, type Quote, type Work } from './submission.ts';
+
+export interface Candidate {
+  work: Work;
+  /** `export` includes design files. An `assembled` one has a renamed file, or handlers from a file of their own. */
+  kind: 'folder' | 'export' | 'assembled';
+  /** The paths in the hand-in that it depends on. */
+  used: string[];
+}
+
+export function toCandidate(
+  { origins = new Map(), ...work }: CodeWork,
+  kind: Candidate['kind'],
+  katas: readonly KataFiles[],
+  quote: Quote,
+): Candidate {
+  const known = katas.find(({ kata }) => kata.slug === work.kata);
+  const inPython = isPython(work.files);
+  const { starter = {} } = (inPython ? known?.python : known) ?? {};
+  const isForeign = work.program !== undefined && !usesPythonLibrary(work.files);
+  const { files, notes, replaced } = acceptJavaScript(work.files, isForeign ? {} : starter);
+  const roots = Object.keys(starter);
+  const reached = inPython ? reachableModules(files, roots) : Object.keys(reachableFiles(files, roots));
+  const originsOf = (paths: readonly string[]): string[] => [
+    ...new Set(paths.flatMap((path) => origins.get(replaced.get(path) ?? path) ?? [])),
+  ];
+  const isReadable = work.problem === undefined;
+  const isStarter = isReadable && !isForeign && roots.length > 0 && isUntouchedStarter(files, starter);
+  // A note names these already.
+  const displaced = [...replaced.keys()].flatMap((path) => origins.get(path) ?? []);
+  const used = isForeign || !isReadable ? [...origins.values()] : originsOf(reached);
+  const changed = originsOf(reached.filter((path) => !isUntouched(files[path], starter[path] ?? '')));
+  const language = known?.python && isReadable ? `the ${inPython ? 'Python' : 'TypeScript'} in ` : '';
+  const named = isForeign || changed.length === 0 ? used : changed;
+  const label =
+    named.length > 0 ? formatPaths(named, quote, inputLimits.codeFiles) : language + quote(work.path);
+  return {
+    kind,
+    used: [work.path, ...used, ...displaced],
+    work: {
+      ...work,
+      files,
+      label,
+      notes: [...work.notes, ...notes, ...(isStarter ? ['This is the untouched starter.'] : [])],
+      ...(isStarter && { isStarter }),
+      ...(kind === 'assembled' && { isAssembled: true }),
+    },
+  };
+}
+
+const isSpare = ({ work }: Candidate): boolean =>
+  splitPath(withoutCopyNumber(folderOf(work.path))).some((part) => spareFolder.test(part));
+
+const isWork = ({ work }: Candidate): boolean => work.problem === undefined && !work.isStarter;
+
+/** Lower is better. The first candidate identifies the attempt in stored results, so this order must stay. */
+const rank = (one: Candidate): number[] => [
+  Number(one.kind === 'assembled'),
+  Number(one.work.problem !== undefined),
+  Number(one.work.isStarter ?? false),
+  Number(isSpare(one)),
+  Number(one.kind === 'export'),
+  -copyNumber(one.work.path),
+  splitPath(one.work.path).length,
+];
+
+const byPath = new Intl.Collator('en', { numeric: true });
+
+/** `v2/` comes before `v1/`. */
+const compareCandidates = (one: Candidate, other: Candidate): number =>
+  compareLists(rank(one), rank(other)) || byPath.compare(other.work.path, one.work.path);
+
+/** Equal for successive versions of one solution: exports in one language, or folders that differ in a number. */
+function seriesOf({ kind, work }: Candidate): string {
+  const places = {
+    export: '',
+    folder: withoutCopyNumber(work.path).replace(/\d+/g, ''),
+    assembled: work.label,
+  };
+  return JSON.stringify([kind, isPython(work.files), work.isStarter, places[kind]]);
+}
+
+/**
+ * The attempts among the candidates for one exercise, each as the solutions to grade. Only the tests can tell real work
+ * from an abandoned start or an older starter, so only spare copies and earlier versions are left out.
+ */
+export function chooseAttempts(all: readonly Candidate[]): Candidate[][] {
+  const sorted = all.toSorted(compareCandidates);
+  const hasCurrentWork = sorted.some((one) => isWork(one) && !isSpare(one));
+  // An export's other language has no file that a note could name, so it stays even if it is the starter.
+  const isInFirstExport = ({ kind, work }: Candidate): boolean =>
+    kind === 'export' && work.path === sorted[0]?.work.path;
+  const isSuperseded = (one: Candidate): boolean => one.work.isStarter ?? (hasCurrentWork && isSpare(one));
+  const eligible = sorted.filter((one, index) => index === 0 || isInFirstExport(one) || !isSuperseded(one));
+  const series = [...groupBy(eligible, seriesOf).values()];
+  // Exports record their time, so each of those is an attempt.
+  if (series.length === 1 && sorted[0]?.kind === 'export') {
+    const byFile = groupBy(eligible, ({ work }) => work.path);
+    return [...byFile.values()].slice(0, inputLimits.revisions).map(([first]) => [first]);
+  }
+  const savedAt = ({ work }: Candidate): number => work.savedAt ?? 0;
+  const latest = series.flatMap((versions) =>
+    versions.toSorted((a, b) => savedAt(b) - savedAt(a)).slice(0, 1),
+  );
+  return [latest.slice(0, inputLimits.revisions)];
+}

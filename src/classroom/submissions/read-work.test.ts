@@ -1,0 +1,116 @@
+import { expect, it } from 'vitest';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
+import { writeContents, zip, type Contents } from '../class-fixture.ts';
+import { findSubmissions } from './find-submissions.ts';
+import type { SearchOptions, Submission } from './submission.ts';
+
+const starter = { 'lock.ts': 'export class Lock {\n}\n', 'retry.ts': 'export function retry() {}\n' };
+const pythonStarter = { 'lock.py': 'class Lock:\n    pass\n' };
+const search: SearchOptions = {
+  katas: [
+    {
+      kata: { slug: 'lock', entry: 'lock.ts' },
+      starter,
+      python: { kata: { slug: 'lock', entry: 'lock.py' }, starter: pythonStarter },
+    },
+  ],
+  otherKatas: [
+    { kata: { slug: 'queue', entry: 'queue.ts' }, starter: { 'queue.ts': 'export class Queue {}' } },
+  ],
+  challenges: ['challenges/likes'],
+  handlers: new Map([['challenges/likes', 'export default {};']]),
+  slugs: new Set(['lock', 'queue', 'challenges/likes']),
+};
+
+const ts = 'export class Lock { held = false; }';
+const py = 'class Lock:\n    held = False\n';
+const design = '{"parts":{}}';
+const handlers = 'export default { like() {} };';
+
+async function find(files: Contents): Promise<Submission[]> {
+  const dir = tempFolderForTest();
+  await writeContents(dir, files);
+  const found: Submission[] = [];
+  for await (const submission of findSubmissions(dir, search)) found.push(submission);
+  return found;
+}
+
+const handIn = (files: Contents): Promise<Submission[]> => find({ 'ada_1_9_hw.zip': zip(files) });
+
+const namesIn = (text = ''): string =>
+  (text.match(/(?<=`(?:hw\.zip\/)?)(?!hw\.zip)[\w/() .-]+\.\w+(?=`)/g) ?? []).join('+');
+
+/** The files of each solution that can count. */
+const solutionsOf = (one: Submission): string[] =>
+  [one, ...(one.alternatives ?? [])].filter(({ isStarter }) => !isStarter).map(({ label }) => namesIn(label));
+
+it.each<[string, Contents, string[], string]>([
+  ['two languages', { 'lock.ts': ts, 'lock.py': py }, ['lock.ts', 'lock.py'], ''],
+  ['a starter with CRLF', { 'lock.ts': ts, 'lock.py': 'class Lock:\r\n\tpass' }, ['lock.ts'], 'lock.py'],
+  ['a renamed file', { ...pythonStarter, 'hw1.py': py, 'try.py': 'print(1)' }, ['hw1.py'], 'try.py'],
+  ['a renamed file in the other language', { ...pythonStarter, 'hw1.ts': ts }, ['hw1.ts'], ''],
+  ['a renamed starter', { 'lock.ts': ts, 'given.ts': starter['lock.ts'] }, ['lock.ts'], 'given.ts'],
+  [
+    'a starter that was downloaded again',
+    { 'lock.ts': ts, 'lock (1).ts': starter['lock.ts'] },
+    ['lock.ts'],
+    'lock (1).ts',
+  ],
+  ['two renamed files', { 'a.ts': ts, 'b.ts': 'export const retry = 1;' }, ['b.ts+a.ts'], ''],
+  [
+    'a helper module',
+    { 'hw1.py': `from lib import (\nclock)\n${py}`, 'lib/clock.py': 'now = 0' },
+    ['hw1.py+lib/clock.py'],
+    '',
+  ],
+  ['an extension in capitals', { 'lock.PY': py }, ['lock.PY'], ''],
+  ['a second extension', { ...starter, 'lock.ts.txt': ts }, ['lock.ts.txt'], ''],
+  ['numbered folders', { 'v1/lock.ts': ts, 'v2/lock.ts': ts }, ['v2/lock.ts'], 'v1/lock.ts'],
+  [
+    'a whole folder',
+    { 'lockstep.json': '{}', 'pytest.ini': '', 'lockstep/plugin.py': '', 'hw1.py': py },
+    ['hw1.py'],
+    '',
+  ],
+  ['another kata’s file too', { 'hw1.py': py, 'hw0.py': 'class Queue: pass' }, ['hw1.py'], 'hw0.py'],
+  ['separate handlers', { 'd.json': design, 'mine.js': handlers }, ['d.json', 'd.json+mine.js'], ''],
+  [
+    'the starting handlers',
+    { 'd.json': design, 'handlers.ts': 'export default {};\r\n' },
+    ['d.json'],
+    'handlers.ts',
+  ],
+])('finds the work, and names the rest, in a hand-in with %s', async (_, files, solutions, notGraded) => {
+  const found = await handIn(files);
+  expect(found.map(solutionsOf)).toEqual([solutions]);
+  expect(namesIn(found[0]?.fileNotes?.filter((note) => note.startsWith('Not graded')).join())).toBe(
+    notGraded,
+  );
+});
+
+it.each<Contents>([
+  { 'hw3.py': 'class Queue: pass' },
+  { 'lock.ts': 'export class Queue {}' },
+  { 'hw3.ts': 'export class Queue {}', 'list.ts': 'export class List {}' },
+])('recognises another kata in %j', async (files) => {
+  expect(await handIn(files)).toMatchObject([
+    { isOtherWork: true, problem: expect.stringContaining('`queue`') as string },
+  ]);
+});
+
+it('keeps one student’s loose files together', async () => {
+  const found = await find({
+    'ada.py': py,
+    'ada.ts': ts,
+    'bo.json': design,
+    'bo-handlers.ts': handlers,
+    'cy.ts': ts,
+  });
+  expect(found.map(solutionsOf)).toEqual([
+    ['ada.ts', 'ada.py'],
+    ['bo.json', 'bo.json+bo-handlers.ts'],
+    ['cy.ts'],
+  ]);
+  const alone = await find({ 'mine.json': design, 'handlers.ts': handlers });
+  expect(alone.map(solutionsOf)).toEqual([['mine.json', 'mine.json+handlers.ts']]);
+});

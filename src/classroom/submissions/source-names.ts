@@ -1,0 +1,40 @@
+/** Tells what a source file is for by the names that it defines. It uses no parser, because the code may not compile. */
+import type { Files } from '../../domain/files.ts';
+
+const definition =
+  /^ {0,2}(?:(?:export|default|abstract|async) +)*(?:class|function\*?|def|const|let|var) +(\w+)/gm;
+const exportedDefinition = /^export (?:abstract |async )?(?:class|function\*?|const) (\w+)/gm;
+const pythonDefinition = /^(?:class|def|async def) ([a-zA-Z]\w*)/gm;
+const pythonAssignment = /^(\w+) *=/gm;
+const exportList = /^(?:export|module\.exports *=) *\{([^{}]*)\}/gm;
+
+const captures = (text: string, pattern: RegExp): string[] =>
+  [...text.matchAll(pattern)].map(([, capture = '']) => capture);
+
+const listedExports = (text: string): string[] =>
+  captures(text, exportList)
+    .flatMap((list) => list.match(/\w+/g) ?? [])
+    .filter((word) => word !== 'as' && word !== 'type');
+
+/** The top-level names in a student's file, in TypeScript, JavaScript or Python. */
+export const definedNames = (text: string): Set<string> =>
+  new Set([...captures(text, definition), ...captures(text, pythonAssignment), ...listedExports(text)]);
+
+/** The names that suites can import from a starter's file. */
+export function publicNames(path: string, text = ''): string[] {
+  if (path.endsWith('.py')) return captures(text, pythonDefinition);
+  return [...captures(text, exportedDefinition), ...listedExports(text)];
+}
+
+export const starterNames = (starter: Files): string[] =>
+  Object.entries(starter).flatMap(([path, text]) => publicNames(path, text));
+
+/** Whether `files` are code about something else: they define names, but none of the starter's. */
+export function isUnrelated(files: Files, starter: Files): boolean {
+  const defined = definedNames(Object.values(files).join('\n'));
+  const wanted = starterNames(starter);
+  return defined.size > 0 && wanted.length > 0 && !wanted.some((name) => defined.has(name));
+}
+
+/** A name without what differs between languages and people: `LruCache`, `lru-cache` and `lru_cache` are equal. */
+export const plainName = (name: string): string => name.toLowerCase().replace(/[ _-]/g, '');
