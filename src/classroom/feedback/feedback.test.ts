@@ -94,3 +94,12 @@ it('starts a stage with the failure that explains the others, as text and as a p
   expect(text).toMatch(/partitions[^]*not deterministic[^]*elects/);
   expect(stageView(report, 'Up').text).toMatch(/partitions[^]*<pre>  \^ here<\/pre>[^]*elects/);
 });
+
+it('shows a traceback, as text and as a page', () => {
+  const frames = [{ file: 'counter.py', line: 7, function: 'down', source: 'return steps[by]' }];
+  const traceback = [{ name: 'KeyError', message: '4', frames }];
+  const report = stage('up', { adds: { outcome: 'failed', failures: [failure({ traceback })] } });
+  const text = stageLines({ title: 'Up', stage: report, earned: 0, max: 1 }).join('\n');
+  for (const shown of [text, stageView(report, 'Up').text])
+    expect(shown).toMatch(/line 7.*down[^]*return steps\[by\][^]*KeyError: 4/);
+});

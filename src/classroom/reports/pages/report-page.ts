@@ -1,8 +1,9 @@
 import type { Exercise } from '../../exercise.ts';
-import type { Failure, StageReport, TestReport } from '../../../domain/report.ts';
+import type { Failure, RaisedException, StackFrame, StageReport, TestReport } from '../../../domain/report.ts';
 import { titleOf } from '../../../checks/kata/rules/check-reports.ts';
 import { rootCausesFirst } from '../../../grading/verdict/failure-groups.ts';
 import { splitMessage } from '../../../grading/verdict/failure-text.ts';
+import { exceptionLine, linkTexts, omittedFrames, tracebackLabel } from '../../../grading/verdict/traceback.ts';
 import type { LedgerEntry } from '../../ledger-entry.ts';
 import { maxPoints } from '../../points.ts';
 import type { Standing } from '../standing.ts';
@@ -61,7 +62,7 @@ export function stageView({ id, state, tests, failures }: StageReport, title: st
 
 const hasNotPassed = ({ outcome }: TestReport): boolean => outcome !== 'passed';
 
-export const failureView = ({ message, story, expected, received, why, location }: Failure): Html =>
+export const failureView = ({ message, story, expected, received, why, location, traceback }: Failure): Html =>
   html`<div class="failure">
     ${messageView(splitMessage(message))}
     ${
@@ -76,6 +77,7 @@ export const failureView = ({ message, story, expected, received, why, location 
         ? html`<dl>${value('Expected', expected)}${value('Received', received)}</dl>`
         : ''
     }
+    ${traceback ? html`<p class="soft">${tracebackLabel}</p>${traceback.map(exceptionView)}` : ''}
     ${why === undefined ? '' : html`<p>${withInlineCode(why)}</p>`}
     ${
       location
@@ -85,6 +87,18 @@ export const failureView = ({ message, story, expected, received, why, location 
         : ''
     }
   </div>`;
+
+const exceptionView = (exception: RaisedException): Html =>
+  html`${exception.link ? html`<p class="soft">${linkTexts[exception.link]}</p>` : ''}
+    ${exception.frames.map(frameView)}
+    <pre>${exceptionLine(exception)}</pre>`;
+
+const frameView = ({ file, line, function: name, source, omittedBefore }: StackFrame): Html =>
+  html`${omittedBefore === undefined ? '' : html`<p class="soft">${omittedFrames(omittedBefore)}</p>`}
+    <div class="frame">
+      <a href="#${lineAnchor(file, line)}">${file}, line ${line}</a>, in <code>${name}</code>
+      <pre>${source}</pre>
+    </div>`;
 
 const messageView = ({ headline, output }: ReturnType<typeof splitMessage>): Html =>
   html`<p>${withInlineCode(headline)}</p>
