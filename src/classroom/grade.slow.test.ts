@@ -13,7 +13,8 @@ import { doneMarkerName, isInShard } from './shard.ts';
 const temp = tempFolderForFile();
 
 const correct = tinyKata['solution/counter.ts'];
-const [onlyUp, wrong] = [tinyKata['impostors/one-down/counter.ts'], tinyKata['starter/counter.ts']];
+const onlyUp = tinyKata['impostors/one-down/counter.ts'];
+const wrong = tinyKata['starter/counter.ts'];
 
 const exported = (workspace: object, more: object = {}): string =>
   JSON.stringify({
@@ -205,7 +206,8 @@ it('reports without a stack trace that `--out` names a file', async () => {
 });
 
 it('grades Python in the sandbox, however it is handed in', async () => {
-  const [katas, python] = [join(temp, 'python-katas'), join(temp, 'python-class')];
+  const katas = join(temp, 'python-katas');
+  const python = join(temp, 'python-class');
   await writeFiles(join(katas, 'tiny'), tinyPythonKata);
   const right = tinyPythonKata['languages/python/solution/counter.py'];
   const work = {

@@ -12,7 +12,8 @@ export type Graders = Awaited<ReturnType<typeof openGraders>>;
 /** The graders of a course's exercises, each created when it is first needed. Partial credit needs `everyTest`. */
 export async function openGraders(course: Exercises, concurrency = 1) {
   const engine = await writeNodeEngine();
-  const [runtime, pool] = [createNodeRuntime(engine), openSimulationPool(concurrency)];
+  const runtime = createNodeRuntime(engine);
+  const pool = openSimulationPool(concurrency);
   const create = async (slug: string, everyTest: boolean): Promise<KataGrader | Error | undefined> => {
     const kata = course.katas.find((one) => one.kata.slug === slug);
     const challenge = course.challenges?.find((one) => challengeId(one.challenge.slug) === slug);

@@ -54,7 +54,8 @@ export async function createKataGrader(
     const withPython = createNodeRuntime(await writeNodeEngine(), { pythonPack: await writePythonPack() });
     return gradeWorkspace(toPythonRequest(loaded, files, stages), withPython, options);
   };
-  const [starter, pythonStarter] = [once(() => grade({})), once(() => grade(loaded.python?.starter ?? {}))];
+  const starter = once(() => grade({}));
+  const pythonStarter = once(() => grade(loaded.python?.starter ?? {}));
   return {
     loaded,
     standard: keyOf({}),

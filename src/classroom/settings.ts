@@ -73,6 +73,7 @@ const scoringOf = ({ weights, policy = 'latest' }: GradingOptions): string =>
 /** A forgotten `--partial` changes the points of a whole class. */
 export const describeChanges = (own: Settings, earlier: readonly Settings[]): string[] =>
   own.katas.flatMap((kata) => {
-    const [before, now] = [scoringOf(settingsOf(earlier, kata) ?? own), scoringOf(own)];
+    const before = scoringOf(settingsOf(earlier, kata) ?? own);
+    const now = scoringOf(own);
     return before === now ? [] : [`All of \`${kata}\` is now scored with ${now}, instead of ${before}.`];
   });

@@ -31,7 +31,8 @@ vi.mock(import('./grade-workspace.ts'), async (importOriginal) => {
 vi.setConfig({ testTimeout: 120_000 });
 
 const temp = tempFolderForFile();
-const [katas, out] = [join(temp, 'katas'), join(temp, 'out')];
+const katas = join(temp, 'katas');
+const out = join(temp, 'out');
 const { full, half, starter } = code;
 
 beforeEach(async () => {
@@ -172,7 +173,8 @@ it('applies adjustments after grading again, and reports those that fit nobody',
 
 it('leaves the first assignment alone, and lists who did not hand in each', async () => {
   await grade({ ...onTime, 'cy_3_93_essay.pdf': '' }, gradebook(), { partial: true });
-  const [before, file] = [await rows(), await imported()];
+  const before = await rows();
+  const file = await imported();
   const second = { 'ada_1_95_essay.pdf': '', 'cy_3_96_tally.ts': full };
   expect(await grade(second, gradebook(), { kata: 'second' })).toMatch(/without a submission: 1\n {2}Bo/);
   expect((await rows()).filter(({ kata }) => kata === 'tiny')).toEqual(before);

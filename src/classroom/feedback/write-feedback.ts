@@ -56,7 +56,8 @@ export async function openFeedback(
     };
     const { entry } = parts[0] as Part;
     const { submission, student, attempt, team, rosterRow } = entry;
-    const [own, shared] = [parts.map((part) => part.own), parts.map((part) => part.shared)];
+    const own = parts.map((part) => part.own);
+    const shared = parts.map((part) => part.shared);
     const canvas = canvasFeedbackName(entry);
     if (canvas !== undefined) add('canvas', canvas, feedbackText(team ?? submission, team ? shared : own));
     const isMoodle = student?.lms === 'moodle';
@@ -94,9 +95,8 @@ export async function openFeedback(
       }
       const isHidden = entry.report && !assignment.settings.revealPrivate;
       const publicTests = isHidden ? await loaded?.listPublicTests?.() : undefined;
-      const [own, shared] = [entry, { ...entry, adjusted: undefined }].map((one) =>
-        toFeedback(one, loaded?.kata, publicTests),
-      ) as [Feedback, Feedback];
+      const own = toFeedback(entry, loaded?.kata, publicTests);
+      const shared = toFeedback({ ...entry, adjusted: undefined }, loaded?.kata, publicTests);
       current.parts.push({ entry, own, shared });
       if (hasSeveral && loaded && !assignment.isUnknown)
         addToZips(`-${loaded.kata.slug.replaceAll('/', '-')}`, [{ entry, own, shared }], assignment);

@@ -46,7 +46,8 @@ async function compareKata(
     if (points === null) return entry;
     const notes = [...entry.notes, ...(found && found.max === undefined ? [unscaled[lms]] : [])];
     const id = roster?.format === lms ? ids.get(entry.rosterRow ?? -1) : entry.student?.id;
-    const [cell = '', ours = []] = [cells.get(id), imported.get(id)];
+    const cell = cells.get(id) ?? '';
+    const ours = imported.get(id) ?? [];
     if (/^EX$/i.test(cell) || entry.draft) return { ...entry, notes };
     const grade = scalePoints({ points, maxPoints: maxPoints(kata) }, found?.max ?? maxPoints(kata));
     const isEmpty = /^(?:|-|N\/A)$/.test(cell);

@@ -9,7 +9,8 @@ const lexeme =
 /** The kind of each token, as a number, without comments and docstrings. All names are alike, as are all strings. */
 export function readPythonTokens(source: string): { kind: number; line: number }[] {
   const tokens: { kind: number; line: number }[] = [];
-  let [line, seen] = [1, 0];
+  let line = 1;
+  let seen = 0;
   for (const { 0: token, index, groups } of source.matchAll(lexeme)) {
     for (; seen < index; seen += 1) if (source[seen] === '\n') line += 1;
     if (token.startsWith('#') || groups?.['quote']?.length === 3) continue;

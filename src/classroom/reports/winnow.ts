@@ -55,7 +55,8 @@ function passagesOf(file: string, text: string): Passage[] {
 
 /** 53 bits from two FNV-1a-style hashes, so collisions are rare even among millions of passages. */
 function hash(kinds: readonly number[]): number {
-  let [one, other] = [0x811c9dc5, 0x9e3779b9];
+  let one = 0x811c9dc5;
+  let other = 0x9e3779b9;
   for (const kind of kinds) {
     one = Math.imul(one ^ kind, 0x01000193);
     other = Math.imul(other ^ kind, 0x85ebca6b) ^ (other >>> 15);
@@ -71,7 +72,8 @@ function readTokens(text: string): { kind: number; line: number }[] {
    * For each open brace, whether it is a template substitution, after which the template's text continues.
    */
   const braces: boolean[] = [];
-  let [line, seen] = [1, 0];
+  let line = 1;
+  let seen = 0;
   for (let kind = scanner.scan(); kind !== K.EndOfFileToken; kind = scanner.scan()) {
     if (kind === K.SlashToken && !endsValue.has(tokens.at(-1)?.kind ?? kind))
       kind = scanner.reScanSlashToken();

@@ -55,7 +55,8 @@ export function readWorksheet(
     if (id === undefined) return [];
     const isNamed = student.name !== '' && !student.identifiers.includes(student.name);
     const name = isNamed ? student.name : hasNames ? cells[1] : undefined;
-    const [state = '', modified = ''] = [cells[status], cells[names.indexOf('lastmodifiedsubmission')]];
+    const state = cells[status] ?? '';
+    const modified = cells[names.indexOf('lastmodifiedsubmission')] ?? '';
     const states = status < 0 ? cells.slice(hasNames ? 2 : 1, grade) : [state];
     return {
       ...student,

@@ -56,7 +56,9 @@ export function findOtherWork(
   if (sources.some((source) => definesAny(source, wanted))) return undefined;
   const given = graded.flatMap(({ starter }) => starterNames(starter));
   for (const source of sources.filter((one) => !definesAny(one, given))) {
-    const [other] = katasOf([source], otherKatas);
+    const name = plainName(stem(sourceName(source.path)));
+    const other =
+      katasOf([source], otherKatas)[0] ?? otherKatas.find(({ kata }) => plainName(kata.slug) === name);
     if (other) return workOn(other, source);
   }
   return undefined;

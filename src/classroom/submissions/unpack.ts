@@ -46,10 +46,14 @@ export async function unpack(
   const meter = createMeter(unpackedBytes);
   const files: FileEntry[] = [];
   const damaged: Work[] = [];
-  let [listed, opened] = [0, 0];
+  let listed = 0;
+  let opened = 0;
   const add = async (file: FileEntry, depth: number): Promise<void> => {
     enforce(() => checkCount(subject, splitPath(file.path).length - 1, folderDepth, 'levels of folders'));
-    if (!isZip(file.path)) return void files.push(meter(file));
+    if (!isZip(file.path)) {
+      files.push(meter(file));
+      return;
+    }
     enforce(() => checkCount(subject, depth + 1, zipDepth, 'levels of zips'));
     enforce(() => checkCount(subject, (opened += 1), zips, 'zips'));
     let zip;
@@ -59,7 +63,8 @@ export async function unpack(
       );
     } catch (error) {
       if (error instanceof LimitError) throw error;
-      return void damaged.push(cannotRead(file.path, error));
+      damaged.push(cannotRead(file.path, error));
+      return;
     }
     closers.push(zip.close);
     for (const inner of zip.files) await add({ ...inner, path: `${file.path}/${inner.path}` }, depth + 1);

@@ -40,7 +40,9 @@ export function classPage(
   const all = [...graded, ...ungraded];
   const countWith = (state: Standing['state']): number =>
     all.filter((standing) => standing.state === state).length;
-  const [passed, failed, error] = [countWith('passed'), countWith('failed'), countWith('error')];
+  const passed = countWith('passed');
+  const failed = countWith('failed');
+  const error = countWith('error');
   const body = html`<h1>Class results</h1>
     <p class="standfirst">
       ${plural(all.length, 'submission')}: ${passed} passed, ${failed}

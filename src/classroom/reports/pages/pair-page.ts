@@ -12,7 +12,8 @@ export function pairPage(
   { share }: SimilarPair,
   starterHashes: ReadonlySet<number>,
 ): string {
-  const [ours, theirs] = [allPassages(one.files), allPassages(other.files)];
+  const ours = allPassages(one.files);
+  const theirs = allPassages(other.files);
   const shared = (mine: readonly Passage[], both: readonly Passage[]): Passage[] => {
     const hashes = new Set(both.map(({ hash }) => hash));
     return mine.filter(({ hash }) => hashes.has(hash) && !starterHashes.has(hash));

@@ -1,9 +1,20 @@
 import type { Exercise } from '../../exercise.ts';
-import type { Failure, RaisedException, StackFrame, StageReport, TestReport } from '../../../domain/report.ts';
+import type {
+  Failure,
+  RaisedException,
+  StackFrame,
+  StageReport,
+  TestReport,
+} from '../../../domain/report.ts';
 import { titleOf } from '../../../checks/kata/rules/check-reports.ts';
 import { rootCausesFirst } from '../../../grading/verdict/failure-groups.ts';
 import { splitMessage } from '../../../grading/verdict/failure-text.ts';
-import { exceptionLine, linkTexts, omittedFrames, tracebackLabel } from '../../../grading/verdict/traceback.ts';
+import {
+  exceptionLine,
+  linkTexts,
+  omittedFrames,
+  tracebackLabel,
+} from '../../../grading/verdict/traceback.ts';
 import type { LedgerEntry } from '../../ledger-entry.ts';
 import { maxPoints } from '../../points.ts';
 import type { Standing } from '../standing.ts';
@@ -62,7 +73,15 @@ export function stageView({ id, state, tests, failures }: StageReport, title: st
 
 const hasNotPassed = ({ outcome }: TestReport): boolean => outcome !== 'passed';
 
-export const failureView = ({ message, story, expected, received, why, location, traceback }: Failure): Html =>
+export const failureView = ({
+  message,
+  story,
+  expected,
+  received,
+  why,
+  location,
+  traceback,
+}: Failure): Html =>
   html`<div class="failure">
     ${messageView(splitMessage(message))}
     ${
@@ -77,7 +96,12 @@ export const failureView = ({ message, story, expected, received, why, location,
         ? html`<dl>${value('Expected', expected)}${value('Received', received)}</dl>`
         : ''
     }
-    ${traceback ? html`<p class="soft">${tracebackLabel}</p>${traceback.map(exceptionView)}` : ''}
+    ${
+      traceback
+        ? html`<p class="soft">${tracebackLabel}</p>
+            ${traceback.map(exceptionView)}`
+        : ''
+    }
     ${why === undefined ? '' : html`<p>${withInlineCode(why)}</p>`}
     ${
       location
