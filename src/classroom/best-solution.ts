@@ -27,7 +27,7 @@ export function chooseSolution<One extends GradedSolution>(
   const [best, ...others] = all.toSorted((a, b) => compareLists(merit(b), merit(a))) as [One, ...One[]];
   const describe = (one: One): string => {
     const { label = '', isStarter, problem } = one;
-    if (isStarter) return `Not graded, because it is the untouched starter: ${label}.`;
+    if (isStarter) return `The untouched starter was left out: ${label}.`;
     // Both have this problem if the exercise does not load, and students must not see why.
     if (problem !== undefined) return `Not graded: ${label}.${problem === best.problem ? '' : ` ${problem}`}`;
     const score = showsPoints ? ` (${plural(pointsOf(one) ?? 0, 'point')})` : '';

@@ -91,11 +91,11 @@ async function readVersion(
     const notes = [
       ...failures.slice(0, 5).map(({ path, problem = '' }) => `${quote(path)} was not graded. ${problem}`),
       ...notGraded(
-        'it cannot be read',
+        'they cannot be read',
         failures.slice(5).map(({ path }) => quote(path)),
       ),
       ...notGraded('another version was', superseded),
-      ...notGraded('it is not part of the solution', found.unused.map(quote)),
+      ...notGraded('they are not part of the solution', found.unused.map(quote)),
     ];
     // An LMS's download is for one assignment, so a student who sent only other work must not disappear.
     if (handIn.student.lms && katas.length > 0 && katas.every((kata) => isExcluded(kata, search)))
@@ -113,7 +113,7 @@ async function readVersion(
 const notGraded = (reason: string, quoted: readonly string[]): string[] =>
   quoted.length === 0
     ? []
-    : [`Not graded, because ${reason}: ${formatPaths(quoted, String, inputLimits.codeFiles)}.`];
+    : [`Files not graded, because ${reason}: ${formatPaths(quoted, String, inputLimits.codeFiles)}.`];
 
 function unrecognised(
   { notes }: HandIn,

@@ -83,7 +83,7 @@ it.each<[string, Contents, string[], string]>([
 ])('finds the work, and names the rest, in a hand-in with %s', async (_, files, solutions, notGraded) => {
   const found = await handIn(files);
   expect(found.map(solutionsOf)).toEqual([solutions]);
-  expect(namesIn(found[0]?.fileNotes?.filter((note) => note.startsWith('Not graded')).join())).toBe(
+  expect(namesIn(found[0]?.fileNotes?.filter((note) => note.startsWith('Files not graded')).join())).toBe(
     notGraded,
   );
 });
