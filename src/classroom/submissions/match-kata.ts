@@ -1,8 +1,8 @@
 import { folderPaths } from '../../domain/kata/folder.ts';
-import type { FileEntry } from './file-entries.ts';
+import { groupBy, type FileEntry } from './file-entries.ts';
 import { sourceName, withoutCopyNumber } from './learner-names.ts';
 import { inEveryLanguage } from './python.ts';
-import { findPrograms } from './read-program.ts';
+import { findManifests } from './read-program.ts';
 import type { KataFiles } from './submission.ts';
 
 /** A folder that holds a learner's files for a kata. */
@@ -37,11 +37,20 @@ export function isSource(path: string): boolean {
 
 /** Finds the programs, the folders with a kata's files, and the JSON files and zips, which can contain work. */
 export async function locateWork(files: readonly FileEntry[], katas: readonly KataFiles[]) {
-  const programs = await findPrograms(files);
+  const manifests = await findManifests(files);
+  const programs = manifests.flatMap(({ program, ...rest }) => (program ? [{ ...rest, program }] : []));
   const programFolders = new Set(programs.map(({ folder }) => folder));
   const outside = files.filter(({ path }) => enclosingFolder(path, programFolders) === undefined);
   const containers = outside.filter(({ path }) => /\.(?:json|zip)$/i.test(path) && !isProjectFile(path));
-  return { programs, matches: matchKatas(outside, inEveryLanguage(katas)), containers };
+  const declared = new Map(manifests.map(({ folder, kata }) => [folder, kata]));
+  const byFolder = groupBy(matchKatas(outside, inEveryLanguage(katas)), ({ folder }) => folder);
+  // A solution can include an earlier kata's main file. The manifest then says which kata is meant.
+  const matches = [...byFolder].flatMap(([folder, all]) => {
+    const slug = declared.get(folder) ?? '';
+    const meant = all.filter((match) => match.katas.includes(slug));
+    return meant.length > 0 ? meant.map((match) => ({ ...match, katas: [slug] })) : all;
+  });
+  return { programs, matches, containers };
 }
 
 /** A kata's entry file scores 100, and each of its starter files 1. */

@@ -1,21 +1,18 @@
 import { decodeText } from '../../domain/decode-text.ts';
 import { inputLimits } from '../../domain/input/limits.ts';
-import { manifestSchema, type Program } from '../../domain/kata/folder-schemas.ts';
+import { manifestSchema, type Manifest, type Program } from '../../domain/kata/folder-schemas.ts';
 import { folderPaths, isGeneratedPath, isLearnerFile } from '../../domain/kata/folder.ts';
 import { maxCodeBytes, type FileEntry } from './file-entries.ts';
 import { unreadable, type CodeWork } from './submission.ts';
 
-/** A folder whose manifest names a program. `folder` has a trailing slash, or is empty for the root. */
-export interface ProgramMatch {
-  folder: string;
-  kata: string;
-  language: string;
-  program: Program;
-}
+/** `folder` has a trailing slash, or is empty for the root. */
+type FolderManifest = Manifest & { folder: string };
+
+type ProgramMatch = FolderManifest & { program: Program };
 
 /** A folder with an invalid manifest is not found here, and is matched by its file names instead. */
-export async function findPrograms(entries: readonly FileEntry[]): Promise<ProgramMatch[]> {
-  const matches: ProgramMatch[] = [];
+export async function findManifests(entries: readonly FileEntry[]): Promise<FolderManifest[]> {
+  const matches: FolderManifest[] = [];
   for (const { path, read } of entries.filter((entry) =>
     `/${entry.path}`.endsWith(`/${folderPaths.manifest}`),
   )) {
@@ -23,7 +20,7 @@ export async function findPrograms(entries: readonly FileEntry[]): Promise<Progr
       .then((bytes) => manifestSchema.parse(JSON.parse(decodeText(bytes).text)))
       .catch(() => undefined);
     const folder = path.slice(0, -folderPaths.manifest.length);
-    if (manifest?.program) matches.push({ ...manifest, folder, program: manifest.program });
+    if (manifest) matches.push({ ...manifest, folder });
   }
   return matches;
 }

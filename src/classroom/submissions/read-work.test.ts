@@ -27,11 +27,11 @@ const py = 'class Lock:\n    held = False\n';
 const design = '{"parts":{}}';
 const handlers = 'export default { like() {} };';
 
-async function find(files: Contents): Promise<Submission[]> {
+async function find(files: Contents, katas = search.katas): Promise<Submission[]> {
   const dir = tempFolderForTest();
   await writeContents(dir, files);
   const found: Submission[] = [];
-  for await (const submission of findSubmissions(dir, search)) found.push(submission);
+  for await (const submission of findSubmissions(dir, { ...search, katas })) found.push(submission);
   return found;
 }
 
@@ -113,4 +113,10 @@ it('keeps one student’s loose files together', async () => {
   ]);
   const alone = await find({ 'mine.json': design, 'handlers.ts': handlers });
   expect(alone.map(solutionsOf)).toEqual([['mine.json', 'mine.json+handlers.ts']]);
+});
+
+it('takes the kata from the manifest if a folder has the main files of two', async () => {
+  const files = { 'lockstep.json': '{"kata":"lock"}', 'lock.ts': ts, 'queue.ts': 'export class Queue {}' };
+  const found = await find(files, [...search.katas, ...(search.otherKatas ?? [])]);
+  expect(found.map(({ kata }) => kata)).toEqual(['lock']);
 });
