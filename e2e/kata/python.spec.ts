@@ -34,6 +34,32 @@ function gradeRow(path: string): GradeRow {
   return JSON.parse(execFileSync(process.execPath, command, { encoding: 'utf8' })) as GradeRow;
 }
 
+test('a traceback shows chained exceptions unchanged, and its frames lead to their lines', async ({
+  page,
+}) => {
+  await openKata(page, 'percentiles');
+  await choose(page, 'Python');
+  const source = `def middle(latencies):
+    return latencies[99]
+
+def median(latencies):
+    try:
+        return middle(latencies)
+    except IndexError as error:
+        raise ValueError("null bytes in an array of \`ttl_ms\`") from error
+`;
+  await fillEditor(page, source);
+  await submit(page);
+  const failure = page.locator('#pane-results .failure').first();
+  await expect(failure.locator('.failure-message')).toHaveText(
+    'Your code raised ValueError: null bytes in an array of `ttl_ms`',
+  );
+  await expect(failure.locator('.traceback')).toContainText('IndexError: list index out of range');
+  await failure.getByRole('button', { name: 'percentiles.py, line 2, in middle' }).click();
+  await expect(page.locator('.monaco-editor .active-line-number')).toHaveText('2');
+  expect(await axeViolations(page, '#pane-results')).toEqual([]);
+});
+
 test('Python loads only when chosen, keeps its own code, and its passes count', async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));

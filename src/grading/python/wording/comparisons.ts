@@ -4,6 +4,7 @@ import type { Compared, PythonWording } from '../../../kit/wording.ts';
 import { isDict, markDict } from '../dicts.ts';
 import { isExceptionText } from '../exceptions.ts';
 import type { Notation } from '../notation.ts';
+import type { Sentences } from './sentences.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 type Fields = Record<string, unknown>;
@@ -25,6 +26,7 @@ function labelsOf(declared: PythonInterface | undefined): Map<unknown, string> {
 export function createComparisons(
   { prose, code }: Notation,
   { records, recordOf }: Vocabulary,
+  sentences: Sentences,
   declared: PythonInterface | undefined,
 ): PythonWording['compared'] {
   const labels = labelsOf(declared);
@@ -39,6 +41,8 @@ export function createComparisons(
   const translate = (value: unknown, sides: Compared, isSubset: boolean, depth: number): unknown => {
     const { expected, actual } = sides;
     if (labels.has(expected)) return labels.get(value) ?? value;
+    if (sentences.isPrinted(expected) && sentences.isPrinted(actual)) return sentences.render(String(value));
+    if (typeof value === 'string') return sentences.withNone(value);
     if (depth === maxDepth || expected === actual) return value;
     const inner = (item: unknown, key: string | number): unknown => {
       const parts = { expected: (expected as Fields)[key], actual: (actual as Fields)[key] };

@@ -90,6 +90,18 @@ export class Sentences {
       : this.#renderBuilt(text);
   }
 
+  /** Whether the suite has made this text by printing a list or an object. */
+  isPrinted(text: unknown): boolean {
+    return typeof text === 'string' && /^[[{]/.test(text) && 'value' in (this.#originOf(text) ?? {});
+  }
+
+  /** A result that the suite has put into a template, with `None` for a missing value. Its words stay as they are. */
+  withNone(text: string): string {
+    const origin = this.#originOf(text);
+    if (!origin || 'value' in origin) return text;
+    return String.raw({ raw: origin.words }, ...origin.slots.map((slot) => slot ?? 'None'));
+  }
+
   #remember(text: string, origin: Template | Printed): void {
     if (text.length > maxLength) return;
     if (this.#recent.size >= maxRecent) {

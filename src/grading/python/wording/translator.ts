@@ -52,7 +52,7 @@ export function createTranslator(
     call: (callee, args) => writer.call(callee, args),
     sentence: (text) => sentences.render(text),
     code: notation.code,
-    compared: createComparisons(notation, vocabulary, declared),
+    compared: createComparisons(notation, vocabulary, sentences, declared),
     explain: createExplainer(job, vocabulary, findWrongResult),
   };
 

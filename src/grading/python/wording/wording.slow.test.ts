@@ -74,6 +74,8 @@ const cases = {
   unannotated: 'store.echo(null).map(String)',
   definition: 'new py.LruCache()',
   damaged: 'py.damaged()',
+  printed: 'expect(print([store.echo(null)])).toBe(print([true]))',
+  joined: "expect(`array ${store.echo(null)}`).toBe('array 1')",
   chained: 'py.outer()',
   recursion: 'py.endless()',
   outcome: "expect(await outcome(py.later())).toEqual({ state: 'resolved', value: 1 })",
@@ -173,6 +175,8 @@ it.each([
     'damaged',
     'Your code raised SyntaxError: `damaged.py` is not valid Python: source code string cannot contain null bytes',
   ],
+  ['printed', "The result should be `'[True]'`, not `'[None]'`."],
+  ['joined', "The result should be `'array 1'`, not `'array None'`."],
   ['resolves', "Your code raised KeyError: 'a'"],
   ['throws', 'The call should raise an exception, but it raised none.'],
   [
