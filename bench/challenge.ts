@@ -10,15 +10,16 @@ import { openDesignFile, submitButton, verdictTitle } from '../e2e/support/chall
 import { serveTestSite } from '../e2e/support/serve.ts';
 import type { NamedDesign } from '../src/lab/challenge/schema.ts';
 import { loadChallenges } from '../src/loaders/challenges/challenges.ts';
+import { casesOf, type BenchOptions } from './options.ts';
 import type { Row } from './table.ts';
 
-export default async function benchChallenges(rounds = 3): Promise<Row[]> {
+export default async function benchChallenges(rounds = 3, options: BenchOptions): Promise<Row[]> {
   const server = await serveTestSite(0);
   const origin = `http://localhost:${String((server.address() as AddressInfo).port)}`;
   const browser = await chromium.launch(await findBrowser());
   try {
     const rows: Row[] = [];
-    for (const { challenge, scenarios, references } of await loadChallenges()) {
+    for (const { challenge, scenarios, references } of casesOf(await loadChallenges(), options)) {
       const url = `${origin}/challenges/${challenge.slug}/`;
       const median = async (design: NamedDesign | undefined): Promise<number> => {
         const times: number[] = [];

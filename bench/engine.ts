@@ -13,6 +13,7 @@ import { plainInputEnv } from '../src/grading/runtimes/stdio-protocol.ts';
 import { writeNodeEngine } from '../src/loaders/bundles/engine-bundle.ts';
 import { bundleSuites } from '../src/loaders/bundles/suite-bundle.ts';
 import { katasDir, loadKata } from '../src/loaders/katas/katas.ts';
+import { casesOf, type BenchOptions } from './options.ts';
 import type { Row } from './table.ts';
 
 const workloads = [
@@ -28,10 +29,10 @@ const variants = [
   { name: 'with --single-threaded', useCache: true, extraFlags: ['--single-threaded'] },
 ];
 
-export default async function benchEngine(count = 7): Promise<Row[]> {
+export default async function benchEngine(count = 7, options: BenchOptions): Promise<Row[]> {
   const engine = await writeNodeEngine();
   const rows: Row[] = [];
-  for (const [slug, submission] of workloads) {
+  for (const [slug, submission] of casesOf(workloads, options)) {
     const kata = await loadKata(join(katasDir, slug));
     const { limits } = kata.kata;
     const stages = await bundleSuites(kata);

@@ -35,7 +35,9 @@ export default async function benchGrade(count = 1_000): Promise<Row[]> {
   await mkdir(join(root, '.cache'), { recursive: true });
   const dir = await mkdtemp(join(root, '.cache', 'bench-'));
   const all = generateSubmissions(kata, count);
-  const sample = all.filter(({ kind }) => kind !== 'loop').slice(0, Math.min(maxCompared, count / 2));
+  const sample = all
+    .filter(({ kind }) => kind !== 'loop')
+    .slice(0, Math.min(maxCompared, Math.ceil(count / 2)));
   const sampleDir = join(dir, 'some');
   const classDir = join(dir, 'all');
   try {

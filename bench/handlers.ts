@@ -10,6 +10,7 @@ import { admit } from '../src/lab/challenge/admit.ts';
 import { judge, judgeScenario } from '../src/lab/challenge/judge.ts';
 import type { Measurement } from '../src/lab/engine/measure.ts';
 import { loadChallenges, type LoadedChallenge } from '../src/loaders/challenges/challenges.ts';
+import { casesOf, type BenchOptions } from './options.ts';
 import type { Row } from './table.ts';
 
 interface TimedVerdict {
@@ -19,17 +20,17 @@ interface TimedVerdict {
   ms: number;
 }
 
-export default async function benchHandlers(rounds = 3): Promise<Row[]> {
+export default async function benchHandlers(rounds = 3, options: BenchOptions): Promise<Row[]> {
   const all = (await loadChallenges()).filter(({ challenge }) => challenge.handlers);
   const pool = openSimulationPool();
   try {
     // The first verdict also bundles the sandbox.
-    if (all[0]) await timeVerdict(all[0], pool);
+    if (all[0] && !options.isSmallest) await timeVerdict(all[0], pool);
     const rows: Row[] = [];
-    for (const loaded of all) {
+    for (const loaded of casesOf(all, options)) {
       const timed: TimedVerdict[] = [];
       while (timed.length < rounds) timed.push(await timeVerdict(loaded, pool));
-      const failures = await timeFailures(loaded, pool);
+      const failures = await timeFailures(loaded, pool, options);
       const failureMs = medianOf(failures)?.ms ?? NaN;
       rows.push({ challenge: loaded.challenge.slug, ...medianOf(timed), 'failure, ms': failureMs });
     }
@@ -57,7 +58,11 @@ async function timeVerdict(loaded: LoadedChallenge, pool: SimulationPool): Promi
   return { runs: results.length, requests, histories, ms };
 }
 
-async function timeFailures(loaded: LoadedChallenge, pool: SimulationPool): Promise<{ ms: number }[]> {
+async function timeFailures(
+  loaded: LoadedChallenge,
+  pool: SimulationPool,
+  options: BenchOptions,
+): Promise<{ ms: number }[]> {
   const { challenge, scenarios, references, harmlessMutants } = loaded;
   const [reference] = references;
   const search = scenarios.find(({ explore }) => explore);
@@ -65,7 +70,7 @@ async function timeFailures(loaded: LoadedChallenge, pool: SimulationPool): Prom
   if (!design || !search) return [];
   const harmless = Object.keys(harmlessMutants?.[reference.name] ?? {});
   const timed: { ms: number }[] = [];
-  for (const { name, handlers } of mutantsOf(challenge, reference)) {
+  for (const { name, handlers } of casesOf(mutantsOf(challenge, reference), options)) {
     if (harmless.includes(name)) continue;
     const start = performance.now();
     const { state } = await judgeScenario(challenge, design, search, pool.simulate, { handlers });

@@ -1,6 +1,6 @@
 /**
- * The lab's engine beside that of an earlier release, which tracks no data. Both are bundled, as for the site,
- * and run the same designs in turn in one process, and the medians of their CPU times and of each round's ratio count. `--against` names another commit.
+ * Shows what a change does to the speed of the lab's engine, beside the last commit or the one that `--against` names. Both
+ * are bundled, as for the site, and run the same designs in turn in one process. The figures are medians of CPU time.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import type * as lab from '../src/lab/index.ts';
+import type { BenchOptions } from './options.ts';
 import type { Row } from './table.ts';
 
 type Engine = Pick<typeof lab, 'checkDesign' | 'simulate'>;
@@ -41,7 +42,10 @@ const runs: [what: string, design: object, requests: number][] = [
   ['the same, a figure’s run', site(0.2, 2), 30_000],
 ];
 
-export default async function benchLabBaseline(rounds = 15, commit = 'adc4c62'): Promise<Row[]> {
+export default async function benchLabBaseline(
+  rounds = 15,
+  { against: commit = 'HEAD' }: BenchOptions,
+): Promise<Row[]> {
   const baseline = await load(checkOut(commit), 'baseline');
   const current = await load(root, 'current');
   return runs.map(([what, design, requests]) => {

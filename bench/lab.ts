@@ -14,6 +14,7 @@ import { sandboxPage } from '../src/loaders/bundles/sandbox-page.ts';
 import { siteHeaders } from '../src/integrations/site-headers.ts';
 import { checkDesign } from '../src/lab/index.ts';
 import type { RunConfig } from '../src/lab/engine/figure-api.ts';
+import type { BenchOptions } from './options.ts';
 import type { Row } from './table.ts';
 
 const slug = 'lru-cache';
@@ -51,7 +52,7 @@ const runs: Record<string, RunConfig> = {
   'own LRU cache, sandbox, a figure’s run': { design, load: 1, own },
 };
 
-export default async function benchLab(): Promise<Row[]> {
+export default async function benchLab(_count: unknown, { isSmallest }: BenchOptions): Promise<Row[]> {
   const { solution } = await loadKata(`${katasDir}/${slug}`);
   const files = Object.fromEntries(Object.entries(solution).map(([path, text]) => [`${slug}/${path}`, text]));
   const worker = await bundle('lab-worker.ts');
@@ -60,7 +61,8 @@ export default async function benchLab(): Promise<Row[]> {
     const page = await browser.newPage();
     await open(page, worker);
     const rows: Row[] = [];
-    for (const [what, run] of Object.entries(runs)) {
+    for (const [what, usual] of Object.entries(runs)) {
+      const run = isSmallest ? { ...usual, requests: 1_000 } : usual;
       const speed = await page.evaluate((task) => window.timeLab(task), { run, files });
       rows.push({ what, ...speed, ...(!run.own && { 'peak MB in Node': peakMb(worker, run) }) });
     }

@@ -17,6 +17,7 @@ import type { LoadedKata } from '../src/loaders/katas/katas.ts';
 import { programLanguages, languageProject, languageSolution } from '../src/loaders/katas/languages.ts';
 import { gradeProgram } from '../src/local/programs/grade-program.ts';
 import { prepareProgram } from '../src/local/programs/prepare-program.ts';
+import type { BenchOptions } from './options.ts';
 import type { Row } from './table.ts';
 
 interface Variant {
@@ -71,13 +72,14 @@ async function measure(kata: string, variants: readonly Variant[], count: number
   }));
 }
 
-export default async function benchLanguages(count = 1): Promise<Row[]> {
+export default async function benchLanguages(count = 1, { isSmallest }: BenchOptions): Promise<Row[]> {
   const temp = await realpath(await mkdtemp(join(tmpdir(), 'lockstep-bench-')));
   const rows: Row[] = [];
   try {
     for (const slug of await listKatas(katasDir)) {
       const loaded = await loadKata(join(katasDir, slug));
       if (loaded.kata.program) rows.push(...(await measure(slug, await variantsOf(loaded, temp), count)));
+      if (isSmallest && rows.length > 0) break;
     }
   } finally {
     await rm(temp, { recursive: true, force: true });

@@ -1,16 +1,15 @@
 /**
- * `npm run bench -- <name> [--json] [--count <n>] [--against <folder>]` runs one benchmark and prints a table or
- * JSON. `--count` sets the number of items or rounds, and `--against` names a second checkout for `build`. For
- * example, `npm run bench -- engine --count 5` compares the Node engine's code cache and V8 flags over five rounds
- * (Linux only).
+ * `npm run bench -- <name> [--json] [--count <n>] [--against <folder>] [--smallest]` runs one benchmark and prints a table
+ * or JSON. `--count` sets the number of items or rounds, and `options.ts` describes the others. Without a name,
+ * `--smallest` runs every benchmark.
  */
 import { parseArgs } from 'node:util';
+import type { BenchOptions } from './options.ts';
 import { formatTable, type Row } from './table.ts';
 
-const benches: Record<
-  string,
-  () => Promise<{ default: (count?: number, against?: string) => Promise<Row[]> }>
-> = {
+type Bench = (count: number | undefined, options: BenchOptions) => Promise<Row[]>;
+
+const benches: Record<string, () => Promise<{ default: Bench }>> = {
   verdict: () => import('./verdict.ts'),
   simulate: () => import('./simulate.ts'),
   engine: () => import('./engine.ts'),
@@ -28,17 +27,28 @@ const benches: Record<
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
-  options: { json: { type: 'boolean' }, count: { type: 'string' }, against: { type: 'string' } },
+  options: {
+    json: { type: 'boolean' },
+    count: { type: 'string' },
+    against: { type: 'string' },
+    smallest: { type: 'boolean' },
+  },
 });
-const load = benches[positionals[0] ?? ''];
-if (load) {
-  const rows = await (
-    await load()
-  ).default(values.count === undefined ? undefined : Number(values.count), values.against);
-  console.log(values.json ? JSON.stringify(rows, null, 2) : formatTable(rows));
-} else {
+const { json, against, smallest: isSmallest = false } = values;
+const givenCount = values.count === undefined ? undefined : Number(values.count);
+const chosen = Object.entries(benches).filter(([name]) =>
+  positionals.length > 0 ? name === positionals[0] : isSmallest,
+);
+if (chosen.length === 0) {
   console.error(
     `Name one of: ${Object.keys(benches).join(', ')}. For instance: npm run bench -- verdict --json`,
   );
   process.exitCode = 2;
+}
+for (const [name, load] of chosen) {
+  if (chosen.length > 1) console.log(`\n${name}`);
+  const { default: measure } = await load();
+  const rows = await measure(isSmallest ? 1 : givenCount, { against, isSmallest });
+  if (rows.length === 0) throw new Error(`The benchmark \`${name}\` has measured nothing.`);
+  console.log(json ? JSON.stringify(rows, null, 2) : formatTable(rows));
 }

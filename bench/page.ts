@@ -5,6 +5,7 @@
 import { chromium, type Browser } from '@playwright/test';
 import { findBrowser } from '../e2e/support/browser.ts';
 import { serveTestSite, siteFolder } from '../e2e/support/serve.ts';
+import { casesOf, type BenchOptions } from './options.ts';
 import type { Row } from './table.ts';
 import { serveThrottled, type ThrottledHost } from './page-host.ts';
 import { buildStarlight, starlightVersion } from './page-starlight.ts';
@@ -22,19 +23,12 @@ interface Visit {
   hasServiceWorker?: boolean;
 }
 
-export default async function benchPage(rounds = 5): Promise<Row[]> {
+export default async function benchPage(rounds = 5, options: BenchOptions): Promise<Row[]> {
   const built = process.env['LOCKSTEP_BUILT_SITE'];
   if (!built) (await serveTestSite(0)).close();
-  const starlightHost = await serveThrottled(await buildStarlight(lesson));
   const host = await serveThrottled(built ?? siteFolder);
   const path = `/lessons/${lesson}/`;
   const visits: Visit[] = [
-    {
-      page: `lesson in Starlight ${starlightVersion}`,
-      host: starlightHost,
-      path,
-      content: '.sl-markdown-content > p',
-    },
     { page: 'lesson', host, path, content: '.prose > p' },
     { page: 'lesson and service worker', host, path, content: '.prose > p', hasServiceWorker: true },
     { page: 'home', host, path: '/', content: 'h1' },
@@ -46,17 +40,26 @@ export default async function benchPage(rounds = 5): Promise<Row[]> {
       hasEditor: true,
     },
   ];
+  if (!options.isSmallest) {
+    visits.unshift({
+      page: `lesson in Starlight ${starlightVersion}`,
+      host: await serveThrottled(await buildStarlight(lesson)),
+      path,
+      content: '.sl-markdown-content > p',
+    });
+  }
   const browser = await chromium.launch(await findBrowser());
   try {
-    const measured = new Map(visits.map((visit) => [visit, [] as Record<string, number>[]]));
+    const measured = new Map(
+      casesOf(visits, options).map((visit) => [visit, [] as Record<string, number>[]]),
+    );
     for (let round = 0; round < rounds; round += 1) {
       for (const [visit, samples] of measured) samples.push(await measure(browser, visit));
     }
     return [...measured].map(([{ page }, samples]) => ({ page, ...medians(samples) }));
   } finally {
     await browser.close();
-    host.close();
-    starlightHost.close();
+    for (const each of new Set(visits.map((visit) => visit.host))) each.close();
   }
 }
 

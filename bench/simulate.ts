@@ -7,9 +7,7 @@ import { raft } from '../src/kit/sim/examples/raft.ts';
 import { electionSafety, nodeNames, schedules, simulate } from '../src/kit/sim/index.ts';
 import type { Row } from './table.ts';
 
-const runs = 250;
-
-export default function benchSimulate(): Promise<Row[]> {
+export default function benchSimulate(runs = 250): Promise<Row[]> {
   measure(3, 50); // Warms up the JIT compiler.
   return Promise.resolve([3, 4, 5, 7].map((nodes) => measure(nodes, runs)));
 }

@@ -22,9 +22,8 @@ import type { Row } from './table.ts';
 
 const slug = 'lru-cache';
 const port = 4392;
-const rounds = 7;
 
-export default async function benchVerdict(): Promise<Row[]> {
+export default async function benchVerdict(rounds = 7): Promise<Row[]> {
   const kata = await loadKata(`${katasDir}/${slug}`);
   const [entry] = Object.values(kata.solution);
   const site = await serveTestSite(port);
@@ -89,7 +88,7 @@ async function time(action: () => unknown): Promise<number> {
 }
 
 const runVitest = (): unknown =>
-  execFileSync('vitest', ['run', '--project', 'katas', `katas/${slug}/hidden`], {
+  execFileSync('vitest', ['run', '--project', 'suites', `katas/${slug}/hidden`], {
     cwd: root,
     stdio: 'ignore',
   });
