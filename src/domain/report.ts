@@ -44,6 +44,8 @@ export type RaisedException = z.infer<typeof raisedExceptionSchema>;
  */
 const failureSchema = z.object({
   kind: z.enum(['assertion', 'error', 'timeout', 'unhandled', 'crash', 'syntax', 'tampering']),
+  /** Marks the failures that other code treats specially, so that none has to recognise a message. */
+  code: z.enum(['stage-time-limit', 'no-reply']).optional(),
   message: z.string(),
   story: z.array(z.string()).optional(),
   /** The story with the steps that `story` omits. A failure with a `trace` has none: its replay shows them. */

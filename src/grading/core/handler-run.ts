@@ -72,8 +72,8 @@ for (let slice = 0; slice <= maxSlices; slice += 1) {
 });
 
 function describe(failure: Failure | undefined): HandlerFailure {
-  const { kind, message = 'The run has no result.', location } = failure ?? {};
-  if (kind === 'timeout' && message.includes('exceeded its time limit'))
+  const { kind, code, message = 'The run has no result.', location } = failure ?? {};
+  if (code === 'stage-time-limit')
     return { failure: 'The handlers computed for minutes in total: make them do less for each request.' };
   if (kind === 'timeout')
     return {

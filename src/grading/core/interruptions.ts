@@ -16,6 +16,7 @@ export function timeoutFailure({ scope, afterMs, isWaiting, slowdown }: Overrun)
   }[scope];
   return {
     kind: 'timeout',
+    ...(scope === 'stage' && { code: 'stage-time-limit' }),
     message,
     why: isWaiting ? unsettledHint : slowdown > 1 ? slowMachineHint(slowdown) : loopHint,
   };
@@ -34,6 +35,9 @@ const unsettledHint =
 const loopHint = 'The usual cause is an infinite loop, or an algorithm that is too slow for the input.';
 const slowMachineHint = (slowdown: number): string =>
   `The cause is an infinite loop or a slow algorithm. This computer was ${String(slowdown)} times slower than usual, and the time limit was extended to match.`;
+
+/** How the message for a sandbox that did not start begins. The reason follows. */
+export const notRunPrefix = 'Your code was not run: ';
 
 export const crashFailure = (reason: string): Failure => ({
   kind: 'crash',

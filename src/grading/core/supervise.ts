@@ -1,7 +1,7 @@
 import { coreState } from '../../domain/kata/core-tests.ts';
 import type { Failure, Report, StageReport, TestRef } from '../../domain/report.ts';
 import type { EngineEvent, ReportEvent } from './events.ts';
-import { crashFailure, stoppedFailure, timeoutFailure } from './interruptions.ts';
+import { crashFailure, notRunPrefix, stoppedFailure, timeoutFailure } from './interruptions.ts';
 import type { Exit, Job, Runtime } from './runtime.ts';
 import { startWatchdog, type Overrun, type RunTiming } from './watchdog.ts';
 
@@ -194,6 +194,6 @@ const hasFailedCore = ({ stages }: Report): boolean =>
 
 const startFailure = (end: Exclude<AttemptEnd, { how: 'finished' }>): Failure => ({
   kind: 'crash',
-  message: `Your code was not run: ${end.how === 'died' ? end.reason.replace(/\.?$/, '.') : timeoutFailure(end.what).message}`,
+  message: `${notRunPrefix}${end.how === 'died' ? end.reason.replace(/\.?$/, '.') : timeoutFailure(end.what).message}`,
   why: 'Your code did not cause this. Try again, and reload the page if the problem persists.',
 });

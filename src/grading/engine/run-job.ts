@@ -12,6 +12,7 @@ import { hiddenSimulationHook } from '../../kit/sim/hidden-simulation.ts';
 import { inLanguage, wording } from '../../kit/wording.ts';
 import { idleIntervalMs } from '../core/events.ts';
 import type { Job, StageSuite } from '../core/runtime.ts';
+import { NoReplyError } from '../programs/connection.ts';
 import type { ProgramUnderTest } from '../programs/program-under-test.ts';
 import { standInPackage } from '../programs/stand-in-files.ts';
 import { createConsole } from './console.ts';
@@ -217,7 +218,8 @@ const noTests: Failure = {
 /** Works on a copy, because `processError` mutates the error, which has yet to be thrown. */
 function earlyFailure({ error, ...details }: EarlyFailure, sources: Job['modules']): Failure {
   const copy: unknown = typeof error === 'object' && error ? Object.create(error) : error;
-  return toFailure({ ...(processError(copy) as object), ...details }, sources);
+  const failure = toFailure({ ...(processError(copy) as object), ...details }, sources);
+  return error instanceof NoReplyError ? { ...failure, code: 'no-reply' } : failure;
 }
 
 function unhandledFailure(error: unknown, sources: Job['modules']): Failure {

@@ -148,7 +148,7 @@ export function withMissingExport(failures: Failure[], { missingExport, sources 
   const cause = toFailure(missingExport, sources);
   // The others would describe what JavaScript did without it.
   if (wording.python) return [{ ...cause, why: definitionAdvice, rootCause: true }];
-  const others = failures.filter(({ message }) => !message.includes('` must export `'));
+  const others = failures.filter(({ message }) => !message.includes(missingExport.message));
   return [{ ...cause, why: exportAdvice, rootCause: true }, ...others];
 }
 

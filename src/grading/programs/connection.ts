@@ -34,6 +34,16 @@ type Asked = Hello | NodeEvent | CallEvent;
 /** How the error for a program that stopped replying begins. Only its parent process knows the cause. */
 export const stoppedReplying = 'The program stopped replying';
 
+export class NoReplyError extends Error {
+  /** A program that does not start fails every test. */
+  readonly rootCause: boolean;
+
+  constructor(event: Asked, log: string) {
+    super(`${stoppedReplying} while it was handling ${describeEvent(event)}.\n${log}`.trimEnd());
+    this.rootCause = event.event === 'hello' || event.event === 'start';
+  }
+}
+
 export const helloLine = (kata: string): Hello => ({ event: 'hello', protocol: protocolVersion, kata });
 
 export const strayOutput = (line: string, event: string): string =>
@@ -117,14 +127,11 @@ export class Connection {
     this.channel.write(lines, respond);
     const text = this.#readLine();
     const log = this.channel.takeLog();
-    if (text === undefined)
-      return this.#lose(
-        `${stoppedReplying} while it was handling ${describeEvent(event)}.\n${log}`.trimEnd(),
-      );
+    if (text === undefined) return this.#lose(new NoReplyError(event, log));
     if (log !== '') for (const logged of log.trimEnd().split(/\r?\n/)) this.#hooks.onLog(logged);
     const line = parseLine(text);
     if (line && (typeof line['query'] === 'string' || isReplyTo(event, line))) return line;
-    return this.#lose(strayOutput(text, describeEvent(event)));
+    return this.#lose(new Error(strayOutput(text, describeEvent(event))));
   }
 
   #readLine(): string | undefined {
@@ -132,12 +139,11 @@ export class Connection {
     try {
       return this.channel.readLine();
     } catch (error) {
-      return this.#lose((error as Error).message);
+      return this.#lose(new Error((error as Error).message));
     }
   }
 
-  #lose(message: string): never {
-    const error = new Error(message);
+  #lose(error: Error): never {
     try {
       this.#hooks.onLost?.(error);
     } finally {

@@ -27,9 +27,8 @@ function explain(failure: Failure, cause: Stall | Ending, turnMs: number, dir: s
     ? describeStall(cause, turnMs)
     : { what: describeEnding(cause), why: exitAdvice };
   const message = headline.replace(stoppedReplying, `The program ${what}`);
-  const rootCause = /the event `(?:hello|start)`\.$/.test(headline);
   return withOutput(
-    { ...failure, kind: isStall ? 'timeout' : 'crash', message, why, ...(rootCause && { rootCause }) },
+    { ...failure, kind: isStall ? 'timeout' : 'crash', message, why },
     printed.join('\n'),
     dir,
   );
@@ -89,7 +88,7 @@ export function createProgramRuntime(
         if (!('failures' in event)) return onEvent(event);
         const failures = event.failures.map((failure) => relocate(failure, dir));
         const [failure] = failures;
-        if (event.type === 'test-failing' && failure?.message.startsWith(stoppedReplying))
+        if (event.type === 'test-failing' && failure?.code === 'no-reply')
           unexplained = { id: event.id, failure };
         else onEvent({ ...event, failures });
       };

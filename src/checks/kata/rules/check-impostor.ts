@@ -1,5 +1,6 @@
 import { kindOf } from '../../../domain/kata/core-tests.ts';
 import type { Failure, Report, TestReport } from '../../../domain/report.ts';
+import { lacksSubject } from '../../../grading/engine/failure-subject.ts';
 import { closestMatches } from '../../../loaders/closest-matches.ts';
 import type { LoadedImpostor } from '../../../loaders/katas/impostors.ts';
 import type { Trial } from '../trials.ts';
@@ -107,7 +108,7 @@ export function checkHeadline(
 ): string[] {
   const named = testsIn(report).find((known) => known.stage === stage && titleOf(known) === test);
   const message = kind === 'edge' ? '' : (named?.failures[0]?.message ?? '');
-  return /^(?:expected |(?:The result|The \w+ item|Item \d+) should )|(?:in|from) the result\.$/.test(message)
+  return lacksSubject(message)
     ? [`\`${name}\` fails with “${message}”: give \`expect\` a message, or name the value in \`subjects\``]
     : [];
 }

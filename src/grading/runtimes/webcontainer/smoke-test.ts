@@ -1,6 +1,7 @@
 import type { Files } from '../../../domain/files.ts';
 import type { TestReport } from '../../../domain/report.ts';
 import { grade, type GradeRequest } from '../../core/grade.ts';
+import { notRunPrefix } from '../../core/interruptions.ts';
 import type { Runtime } from '../../core/runtime.ts';
 import { ownSuites } from '../../verdict/submission.ts';
 import { BootError } from './boot-error.ts';
@@ -39,7 +40,7 @@ export async function runSmokeTest(runtime: Runtime): Promise<void> {
   const { death, stages } = await grade(requestToRun({ 'code.ts': code, 'code.test.ts': suite }), runtime);
   const failure = death ?? stages[0]?.failures[0];
   if (failure) {
-    const reason = failure.message.replace('Your code was not run: ', '');
+    const reason = failure.message.replace(notRunPrefix, '');
     throw new BootError('refused', `Its smoke test did not run: ${reason}`);
   }
   for (const [i, [title, , expected]] of tests.entries()) {
