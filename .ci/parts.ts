@@ -52,6 +52,7 @@ const challengeMutants = part('challenge-mutants', `${lockstep} challenge check`
 const browser = part('browser', 'playwright test --project=browser');
 const otherBrowsers = part('other-browsers', 'playwright test --project=other-browsers');
 const slowBrowser = part('browser-slow', 'playwright test --project=slow');
+const benchmarks = { ...part('benchmarks', 'node bench/main.ts --smallest'), needs: ['python3', 'go'] };
 
 const basic = [unit, solutions, journeys, lint];
 const common = [
@@ -63,6 +64,7 @@ const common = [
   challenges,
   browser,
   otherBrowsers,
+  benchmarks,
 ];
 const rest = [...common, katas, challengeMutants, slowBrowser];
 

@@ -31,6 +31,7 @@ jobs:
           - test:browser
           - test:other-browsers
           - test:browser-slow
+          - test:benchmarks
         include:
           - { os: macos-latest, script: test }
           - { os: macos-latest, script: 'test:integration' }
@@ -43,8 +44,8 @@ jobs:
     continue-on-error: ${{ matrix.os != 'ubuntu-latest' }}
     timeout-minutes: 45
     env:
-      # One browser test needs Go.
-      TOOLCHAINS: ${{ endsWith(matrix.script, 'languages') || matrix.script == 'test:browser-slow' }}
+      # One browser test and one benchmark need Go.
+      TOOLCHAINS: ${{ endsWith(matrix.script, 'languages') || matrix.script == 'test:browser-slow' || matrix.script == 'test:benchmarks' }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
