@@ -5,7 +5,6 @@ import { readLesson } from '../../src/loaders/lessons/lesson-files.ts';
 import { parseMdx } from '../../src/loaders/lessons/mdx-tree.ts';
 import { readSqlBlocks } from '../../src/loaders/sql/blocks.ts';
 import { runSqlJob } from '../../src/loaders/sql/postgres.ts';
-import { recordBlock } from '../../src/loaders/sql/record.ts';
 
 const cursor = "WHERE created_at < '2026-12-01 10:25' ORDER BY created_at DESC, id DESC LIMIT 20";
 
@@ -13,9 +12,10 @@ const cursor = "WHERE created_at < '2026-12-01 10:25' ORDER BY created_at DESC, 
 const changes: [string, string, string, RegExp][] = [
   ['data/indexes', 'n % 4 ', 'n % 4 ', /Index Only Scan.* 1\d pages.*Index Searches: 6/],
   ['data/indexes', 'n % 4 ', 'n % 4000 ', /Seq Scan on tickets 16\d pages/],
+  ['data/indexes', '(hall, day, id)', '(day)', /Scan.* on tickets 8\d pages/],
   ['data/indexes', 'OFFSET 15000', 'OFFSET 15000', /Index Scan.* 15,020 rows/],
-  ['data/indexes', 'OFFSET 15000', `; SELECT * FROM orders ${cursor}`, /returns the wrong rows/],
-  ['data/indexes', "lower(email) = 'b", "email = 'B", /Index Scan.*Goal not met/],
+  ['data/indexes', 'OFFSET 15000', `; SELECT * FROM orders ${cursor}`, /id email created_at 4999 /],
+  ['data/indexes', "lower(email) = 'b", "email = 'B", /Index Scan/],
   ['data/storage-engines', 'BY n;', 'BY n;', /percent_full 55 90/],
   ['data/storage-engines', 'BY n;', 'BY random();', /percent_full 73 /],
   ['data/storage-engines', 'BY n;', 'BY n DESC;', /percent_full 98 /],
@@ -43,7 +43,7 @@ const changes: [string, string, string, RegExp][] = [
     'LIMIT 10 --',
     /salaries backup report .*waiting 3 worker_2 0 rows/,
   ],
-  ['dataflow/vector-search', 'tenant_id = 1', 'tenant_id = 7', /^id \d+ \d+ Goal not met/],
+  ['dataflow/vector-search', 'tenant_id = 1', 'tenant_id = 7', /^id \d+ \d+$/],
 ];
 
 test.for(changes)(
@@ -54,7 +54,7 @@ test.for(changes)(
     const block = readSqlBlocks(parseMdx(mdx, file), file).shown.find(({ text }) => text.includes(from));
     if (!block) throw new Error(`No cell contains ${from}`);
     const text = block.text.replace(from, to);
-    const output = await runSqlJob({ ...(await recordBlock(block)).job, text });
+    const output = await runSqlJob({ setup: block.setup.map((script) => script.text), text });
     const html = output ? resultsHtml(output, text) : '';
     expect(htmlText(html.replaceAll('<', ' <')).replaceAll(/ +/g, ' ').trim()).toMatch(expected);
   },

@@ -1,6 +1,6 @@
 import { collectProblems } from '../../loaders/problems.ts';
-import { readSqlBlocks } from '../../loaders/sql/blocks.ts';
-import { findRejected, recordBlock, runSolution } from '../../loaders/sql/record.ts';
+import { readSqlBlocks, type ShownBlock } from '../../loaders/sql/blocks.ts';
+import { findRejected, proveAnswer, recordBlock } from '../../loaders/sql/record.ts';
 import type { CheckRecorder } from '../check-results.ts';
 import type { ParsedText } from './site-map.ts';
 
@@ -15,6 +15,7 @@ export async function checkSql(
 ): Promise<void> {
   const problems: string[] = [];
   const rejected = isStrict ? problems : [];
+  const unproven: string[] = [];
   for (const { file, tree } of texts) {
     const blocks = await collectProblems(problems, async () => readSqlBlocks(tree, file));
     if (!blocks) continue;
@@ -22,14 +23,30 @@ export async function checkSql(
     rejected.push(...(errors ?? []).map(({ message }) => message.replaceAll('\n', '\n  ')));
     if (file.endsWith('.md') && blocks.shown.length + blocks.hidden.length > 0)
       problems.push(`\`${file}\`: in a \`.md\` file, the only option of an SQL block is \`skip\``);
-    for (const block of blocks.shown)
-      await collectProblems(problems, async () => {
-        const { job } = await recordBlock(block);
-        // A second run of the solution finds a check that depends on the time or on random values.
-        if (job.goal) await runSolution(block, job);
-      });
+    for (const block of blocks.shown) {
+      await checkBlock(block, problems);
+      const { goal, line } = block;
+      if (goal && (goal.rightAnswers.length < 2 || goal.tricks.length < 2))
+        unproven.push(`\`${file}:${String(line)}\`: ${proofAdvice}`);
+    }
   }
   record('SQL runs on PostgreSQL, and the goals of cells can be met', [...new Set(problems)]);
   const advice = 'To make these warnings errors, add `"strictSql": true` to `content/site.json`.';
   if (!isStrict && rejected.length > 0) remind('PostgreSQL accepts every SQL block', [...rejected, advice]);
+  if (unproven.length > 0) remind('every SQL goal is proven with right answers and tricks', unproven);
+}
+
+const proofAdvice = 'give the goal at least two `sql right` blocks and two `sql trick` blocks';
+
+async function checkBlock(block: ShownBlock, problems: string[]): Promise<void> {
+  const recorded = await collectProblems(problems, () => recordBlock(block));
+  if (!recorded || !block.goal?.solution) return;
+  const { job } = recorded;
+  const { solution, rightAnswers, tricks } = block.goal;
+  // Any second run finds a check that depends on the time or on random values.
+  if (rightAnswers.length === 0)
+    await collectProblems(problems, () => proveAnswer(block, job, solution, 'solution'));
+  for (const answer of rightAnswers)
+    await collectProblems(problems, () => proveAnswer(block, job, answer, 'right answer'));
+  for (const trick of tricks) await collectProblems(problems, () => proveAnswer(block, job, trick, 'trick'));
 }

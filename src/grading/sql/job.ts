@@ -8,16 +8,49 @@ export interface SqlJob {
   goal?: SqlGoal | undefined;
   /** Run `text` on the database that the previous job left. */
   continues?: boolean;
+  /** Only judge `text`, which saves starting one database. */
+  skipsOutput?: boolean;
 }
 
 export interface SqlGoal {
-  /** Runs after the job's text. `:query` stands for the text's last statement. */
-  check: string;
-  /** The last statement of `check` must read fewer pages, and the text must not change the data. */
+  checks: SqlCheck[];
+  solution: string;
+  /** The last statement of each check must read fewer pages. */
   pages?: number | undefined;
-  /** The outcomes of `check` after the author's solution. */
-  expected?: string[] | undefined;
+  /** The tables whose rows the text must not change. With `pages`, the default is all of them. */
+  keeps?: string[] | undefined;
+  /** The goal is about the form of a result: only the last statement counts, with exactly the solution's columns. */
+  isExact?: boolean;
+  /** How each check goes with the solution. Without it, the solution runs first. */
+  expected?: CheckRun[] | undefined;
 }
+
+export interface SqlCheck {
+  /** Runs on a database of its own. `content/guide/writing-lessons.md` describes `:script`, `:result` and `:query`. */
+  text: string;
+  /** Completes the sentence “Checked …”, or is empty. */
+  situation: string;
+}
+
+/** What happened in one check of a script. */
+export interface CheckRun {
+  /** The first error of the statements before `:script`. */
+  dataError?: SqlError | undefined;
+  /** The script's own errors. */
+  errors: SqlError[];
+  isUncommitted: boolean;
+  changedTables: string[];
+  changedSchema: string[];
+  /** One for each statement after `:script`. */
+  steps: Outcome[];
+  pages?: number | undefined;
+}
+
+export interface Outcome extends Pick<StatementResult, 'tag' | 'columns' | 'rows' | 'rowCount' | 'error'> {
+  isOrdered: boolean;
+}
+
+export type Row = (string | null)[];
 
 export interface SqlError {
   /** The SQLSTATE, such as `23505`. */
@@ -37,7 +70,7 @@ export interface StatementResult extends Statement {
   tag: string;
   columns?: { name: string; isNumeric: boolean }[];
   /** The first rows, in PostgreSQL's text format. */
-  rows: (string | null)[][];
+  rows: Row[];
   rowCount: number;
   notices: string[];
   error?: SqlError;
@@ -49,13 +82,16 @@ export interface SqlRun {
   results: StatementResult[];
   isInTransaction: boolean;
   verdict?: Verdict;
+  /** The goal's `expected`, if the job had none. */
+  expected?: CheckRun[];
 }
 
 export interface Verdict {
   isMet: boolean;
   /** The number of pages read, or why the goal is not met. */
   reason: string;
-  outcomes: string[];
+  /** A syntax error or an unknown name in the script, which alone does not decide the verdict. */
+  mistake?: SqlError | undefined;
 }
 
 /** A message from the Worker to the page. */

@@ -23,8 +23,8 @@ export function resultsHtml(
         `Not shown: ${plural(results.length - shown.length, 'statement')} before the last.`,
       ),
     isInTransaction && paragraph('sql-note', 'The last transaction was not committed.'),
-    verdict &&
-      paragraph('sql-verdict', `${verdict.isMet ? '✓ Goal met.' : 'Goal not met yet.'} ${verdict.reason}`),
+    verdict && paragraph('sql-verdict', verdict.isMet ? '✓ Goal met.' : 'Goal not met yet.'),
+    verdict?.reason && paragraph('sql-reason', verdict.reason),
   ]
     .filter(Boolean)
     .join('');

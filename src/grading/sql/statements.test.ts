@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bindParameters, splitStatements } from './statements.ts';
+import { bindParameters, splitStatements, withoutExplain } from './statements.ts';
 
 test.for([
   "SELECT ';', 'it''s;'",
@@ -29,3 +29,17 @@ test('parameters are replaced, but not in casts, strings, comments or longer nam
     "('$&', 7, $10, :ids, a::id, ':id') -- :id",
   );
 });
+
+test.for(['\n', '\r\n'])('the data of COPY is not read as SQL, with the line ending %j', (end) => {
+  const script = ['COPY t FROM stdin; TABLE a; -- rows:', "it's; /*", '\\.', 'TABLE b'].join(end);
+  expect(splitStatements(script)).toEqual([
+    { text: 'COPY t FROM stdin', start: 0, input: `it's; /*${end}` },
+    { text: 'TABLE a', start: script.indexOf('TABLE a') },
+    { text: 'TABLE b', start: script.indexOf('TABLE b') },
+  ]);
+});
+
+test.for(['', 'EXPLAIN ', 'explain /* ) */ analyse verbose -- a\n', 'EXPLAIN(ANALYZE, COSTS off)'])(
+  'the prefix %j is removed from a query',
+  (prefix) => expect(withoutExplain(`${prefix}(SELECT 1)`)).toBe('(SELECT 1)'),
+);

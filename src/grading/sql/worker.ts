@@ -12,8 +12,9 @@ addEventListener('message', ({ ports: [port] }) => {
   addEventListener('unhandledrejection', ({ reason }) => fail(reason));
   port.onmessage = ({ data: archive }: MessageEvent<Uint8Array>) => {
     const runner = createSqlRunner(archive);
-    port.onmessage = ({ data: job }: MessageEvent<SqlJob>) =>
-      void runner.then(async (run) => post({ type: 'ran', run: await run(job) })).catch(fail);
+    port.onmessage = ({ data: job }: MessageEvent<SqlJob>) => {
+      runner.then(async (run) => post({ type: 'ran', run: await run(job) })).catch(fail);
+    };
     post({ type: 'ready' });
   };
 });

@@ -1,4 +1,5 @@
 import { CourseError } from '../../domain/course-error.ts';
+import type { SqlCheck } from '../../grading/sql/job.ts';
 import { bindParameters } from '../../grading/sql/statements.ts';
 import { descendants, type MdxNode } from '../lessons/mdx-tree.ts';
 
@@ -15,7 +16,19 @@ export interface ShownBlock extends Script {
   setup: Script[];
   /** The SQLSTATEs of the errors that it must cause, in order. */
   errors: string[];
-  goal?: { title: string; pages: number | undefined; check?: Script; solution?: Script };
+  goal?: Goal;
+}
+
+export interface Goal {
+  title: string;
+  pages: number | undefined;
+  keeps: string[] | undefined;
+  checks: (Script & SqlCheck)[];
+  solution?: Script;
+  /** Further answers that must meet the goal. */
+  rightAnswers: Script[];
+  /** Answers that must miss it. */
+  tricks: Script[];
 }
 
 /** The SQL of one file, as `content/guide/writing-lessons.md` describes it. */
@@ -42,7 +55,7 @@ export function readSqlBlocks(tree: MdxNode, file: string): SqlBlocks {
     const value = file.endsWith('.md') ? code.replaceAll(/\\(?=[<{])/g, '') : code;
     const matches = [...(meta ?? '').matchAll(/([^\s=]+)(?:=(?:"([^"]*)"|(\S*)))?/g)];
     const options = new Map(matches.map(([, name = '', quoted, bare]) => [name, quoted ?? bare ?? '']));
-    const part = (['check', 'solution'] as const).find((name) => options.has(name));
+    const part = (['check', 'solution', 'right', 'trick'] as const).find((name) => options.has(name));
     if (options.has('skip')) continue;
     if (part || options.has('hidden') || options.has('parameters')) blocks.hidden.push(line);
     if (options.has('parameters')) {
@@ -56,20 +69,30 @@ export function readSqlBlocks(tree: MdxNode, file: string): SqlBlocks {
       }
     } else if (part) {
       const goal = blocks.shown.at(-1)?.goal ?? fail(line, `the \`${part}\` follows no goal`, goalHint);
-      goal[part] = { line, text: value };
+      const script = { line, text: value };
+      if (part === 'check') goal.checks.push({ ...script, situation: options.get('check') ?? '' });
+      else if (part === 'right') goal.rightAnswers.push(script);
+      else if (part === 'trick') goal.tricks.push(script);
+      else goal.solution = script;
     } else if (options.has('run') || options.has('error') || options.has('goal')) {
-      const [title, isCell] = [options.get('goal'), options.has('run') || options.has('goal')];
+      const title = options.get('goal');
+      const isCell = options.has('run') || options.has('goal');
       const pages = options.has('pages') ? Number(options.get('pages')) : undefined;
       if (pages !== undefined && !(pages > 0 && title))
         fail(line, '`pages` needs a number and a goal', goalHint);
       const text = isCell ? value : bindParameters(value, parameters);
       const errors = options.get('error')?.split(',') ?? [];
-      const goal = title === undefined ? {} : { goal: { title, pages } };
+      const keeps = options.get('keeps')?.split(/, */);
+      const goal =
+        title === undefined
+          ? {}
+          : { goal: { title, pages, keeps, checks: [], rightAnswers: [], tricks: [] } };
       blocks.shown.push({ file, line, text, isCell, setup: [...blocks.setup], errors, ...goal });
     } else blocks.setup.push({ line, text: bindParameters(value, parameters) });
   }
   for (const { goal, line } of blocks.shown)
-    if (goal && !(goal.title && goal.check && goal.solution)) fail(line, 'the goal is incomplete', goalHint);
+    if (goal && !(goal.title && goal.checks.length > 0 && goal.solution))
+      fail(line, 'the goal is incomplete', goalHint);
   return blocks;
 }
 

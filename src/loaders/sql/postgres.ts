@@ -37,10 +37,15 @@ const shared = ((globalThis as { lockstepPostgres?: Shared }).lockstepPostgres ?
 
 /** Runs `work` after all earlier work. An idle thread does not keep the process alive, and soon frees its memory. */
 function enqueue<T>(work: () => Promise<T>): Promise<T> {
-  const result = shared.queue.then(() => (clearTimeout(shared.idleTimer), work()));
+  const result = shared.queue.then(() => {
+    clearTimeout(shared.idleTimer);
+    return work();
+  });
   shared.queue = Promise.allSettled([result]).then(() => {
     shared.thread?.unref();
-    shared.idleTimer = setTimeout(() => void stopThread(), 10_000).unref();
+    shared.idleTimer = setTimeout(() => {
+      void stopThread();
+    }, 10_000).unref();
   });
   return result;
 }
@@ -59,7 +64,8 @@ async function startThread(): Promise<Worker> {
     workerData: { archivePath: cached('archive.zip') },
   });
   await once(thread, 'message');
-  return (shared.thread = thread);
+  shared.thread = thread;
+  return thread;
 }
 
 /** PostgreSQL as the page downloads it. */

@@ -1,7 +1,8 @@
 import { CourseError } from '../../domain/course-error.ts';
-import { isMistake, type SqlError, type SqlJob, type SqlRun } from '../../grading/sql/job.ts';
+import { isMistake, type SqlError, type SqlGoal, type SqlJob, type SqlRun } from '../../grading/sql/job.ts';
+import { partsOf } from '../../grading/sql/run-check.ts';
 import { positionAt } from '../../grading/sql/statements.ts';
-import type { Script, ShownBlock } from './blocks.ts';
+import type { Goal, Script, ShownBlock } from './blocks.ts';
 import { runSqlJob, timeLimitSeconds } from './postgres.ts';
 
 const setupHint =
@@ -23,12 +24,7 @@ async function run(file: string, line: number, job: SqlJob): Promise<SqlRun> {
   const result = await runSqlJob(job);
   if (result) return result;
   const problem = `the SQL up to this block crashed PostgreSQL or did not finish in ${String(timeLimitSeconds)} s`;
-  throw errorAt(
-    file,
-    line,
-    problem,
-    'Use fewer rows, or ```sql skip for a statement that waits for a lock or for input.',
-  );
+  throw errorAt(file, line, problem, 'Use fewer rows, or ```sql skip for a statement that waits for a lock.');
 }
 
 /** Runs the blocks of a file in order, and returns an error for each that PostgreSQL rejects. */
@@ -48,14 +44,13 @@ export async function findRejected(file: string, setup: readonly Script[]): Prom
 export async function recordBlock(block: ShownBlock): Promise<{ job: SqlJob; output: SqlRun }> {
   const { file, line, text, goal } = block;
   const job: SqlJob = { setup: block.setup.map((script) => script.text), text };
-  if (goal?.check && goal.solution) {
-    job.goal = { check: goal.check.text, pages: goal.pages };
-    const { verdict } = await runSolution(block, job);
-    const mistake = verdict?.outcomes.find((outcome) => outcome.startsWith('mistake'));
-    if (mistake) throw errorAt(file, goal.check.line, `the check has a ${mistake}`, 'Correct it.');
-    job.goal = { ...job.goal, expected: verdict?.outcomes };
+  if (goal) job.goal = await recordGoal(block, goal, job);
+  let output = await runAfterSetup(block, job);
+  if (output.verdict?.isMet && job.goal?.checks.every((check) => !partsOf(check).hasMarker)) {
+    // Release 1.0.0 compared results exactly, so one of its goals may ask for nothing but other columns.
+    job.goal = { ...job.goal, isExact: true };
+    output = await runAfterSetup(block, job);
   }
-  const output = await runAfterSetup(block, job);
   const errors = output.results.flatMap(({ error }) => error ?? []);
   const unexpected = errors.find(({ code }, index) => code !== block.errors[index]);
   if (unexpected) throw rejection(file, block, unexpected, 'Correct it.');
@@ -72,17 +67,54 @@ export async function recordBlock(block: ShownBlock): Promise<{ job: SqlJob; out
   return { job, output };
 }
 
-/** Throws a `CourseError` unless the block's solution runs without errors and meets the goal of `job`. */
-export async function runSolution(block: ShownBlock, job: SqlJob): Promise<SqlRun> {
-  const { line, text } = block.goal?.solution ?? block;
-  const output = await runAfterSetup(block, { ...job, text });
-  const { verdict, results } = output;
-  // A solution may end with the statement that it makes PostgreSQL reject, but not with a mistake.
-  const mistake = results.find(({ error }) => error && isMistake(error))?.error;
-  const reason = mistake?.message ?? (verdict?.isMet ? undefined : verdict?.reason);
-  if (reason === undefined) return output;
-  const hint = 'Correct the solution or the goal. The check must give the same results in every run.';
-  throw errorAt(block.file, line, `the solution misses its goal: ${reason}`, hint);
+/** Runs the checks with the solution, whose outcomes every answer must match. */
+async function recordGoal(block: ShownBlock, goal: Goal, job: SqlJob): Promise<SqlGoal> {
+  const { pages, keeps, solution = block } = goal;
+  const checks = goal.checks.map(({ text, situation }) => ({ text, situation }));
+  const unrecorded = { checks, pages, keeps, solution: solution.text };
+  const output = await runAfterSetup(block, {
+    ...job,
+    text: solution.text,
+    goal: unrecorded,
+    skipsOutput: true,
+  });
+  for (const [index, check] of goal.checks.entries()) {
+    const { dataError, steps = [] } = output.expected?.[index] ?? {};
+    const mistake = dataError ?? steps.flatMap(({ error }) => error ?? []).find(isMistake);
+    if (mistake && (dataError || !output.verdict?.mistake))
+      throw errorAt(block.file, check.line, `the check has a mistake: ${mistake.message}`, checkHint);
+    if (steps.length === 0) throw errorAt(block.file, check.line, 'the check compares nothing', checkHint);
+  }
+  requireVerdict(block.file, solution, 'solution', output);
+  return { ...unrecorded, expected: output.expected };
+}
+
+const checkHint =
+  'A check prepares its data, has `:script;` once, and ends with the statements whose outcomes are compared.';
+
+type AnswerKind = 'solution' | 'right answer' | 'trick';
+
+/** Throws a `CourseError` unless a trick misses the goal of `job`, or any other answer meets it. */
+export async function proveAnswer(
+  block: ShownBlock,
+  job: SqlJob,
+  answer: Script,
+  kind: AnswerKind,
+): Promise<void> {
+  const output = await run(block.file, answer.line, { ...job, text: answer.text, skipsOutput: true });
+  requireVerdict(block.file, answer, kind, output);
+}
+
+function requireVerdict(file: string, { line }: Script, kind: AnswerKind, { verdict }: SqlRun): void {
+  const { isMet = false, reason = '', mistake } = verdict ?? {};
+  // An answer may contain a statement that it makes PostgreSQL reject, but one with a typo proves nothing.
+  if (mistake) throw errorAt(file, line, `the ${kind} has a mistake: ${mistake.message}`, 'Correct it.');
+  if (kind === 'trick' && isMet)
+    throw errorAt(file, line, 'the trick meets the goal', 'Add a check with data on which it goes wrong.');
+  if (kind !== 'trick' && !isMet) {
+    const hint = `Correct the ${kind} or the goal. A check must give the same results in every run.`;
+    throw errorAt(file, line, `the ${kind} misses its goal: ${reason}`, hint);
+  }
 }
 
 async function runAfterSetup({ file, line, setup }: ShownBlock, job: SqlJob): Promise<SqlRun> {
