@@ -50,3 +50,19 @@ test('a Raft bug is located with the replay, and copied as a test that fails unt
   await page.getByRole('button', { name: 'Run', exact: true }).first().click();
   await expect(copied).toHaveAttribute('data-standing', 'passed');
 });
+
+test('the replay of a timer that was not reset opens on the request that should have reset it @slow', async ({
+  page,
+}) => {
+  const reset = /(?<=votedFor: candidate \}\);[^}]*)this\.#resetElectionTimer\(\);/;
+  await openKata(page, 'raft-election');
+  await fillEditor(page, (solution['raft-node.ts'] ?? '').replace(reset, ''));
+  await submit(page);
+  await page.getByRole('heading', { name: /up next/ }).click();
+  await page.getByRole('button', { name: 'Open the replay' }).first().click();
+  const replay = page.getByRole('dialog', { name: 'Replay' });
+  const node = replay.getByRole('region', { name: 'Node n1' });
+  await expect(replay.locator('.figure-said')).toContainText("n1 receives { type: 'request-vote'");
+  await page.keyboard.press('Shift+ArrowRight');
+  await expect(node).toContainText(/Timers: election \(\d+ ms, set at 0\)/);
+});

@@ -63,6 +63,7 @@ test('a failed simulation opens in a replay that works by keyboard and survives 
   await expect(replay.getByRole('heading', { name: 'n2 down' })).toBeVisible();
   await page.keyboard.press('End');
   await expect(replay.locator('.replay-nodes').getByText("role: 'leader'")).toHaveCount(2);
+  await expect(replay.getByRole('region', { name: 'Node n1' })).toContainText('Timers: none');
 
   await replay.getByText(/Full trace as text/).click();
   await expect(replay.locator('.tl-told pre')).toContainText("is woken by timer 'lead'");

@@ -140,3 +140,12 @@ lists-the-failures:
     crawler.ts:
       - find: 'page.status !== 429 && page.status < 500'
         put: '![429, 500, 503].includes(page.status)'
+
+remembers-recent-urls:
+  stage: deduplicate
+  test: still knows the first URL after 300 others
+  belief: Links lead back only to recent pages.
+  edits:
+    crawler.ts:
+      - find: host.seen.has(url)
+        put: '[...host.seen].slice(-100).includes(url)'

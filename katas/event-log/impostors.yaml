@@ -1032,3 +1032,14 @@ points-to-an-unsynced-snapshot:
         put: |-
           if (later.some((addition) => addition.version === -version - 1)) return { file, version: 0, entries: [] };
           const current = later
+
+remembers-100-producers:
+  stage: crash
+  test: deduplicates a retry after 300 other producers and a restart
+  belief: Only recent producers retry.
+  edits:
+    event-log.ts:
+      - find: this.#partition(partition).append(record);
+        put: |-
+          this.#partition(partition).append(record);
+          if (this.#producers.size > 100) this.#producers.delete([...this.#producers.keys()][0]);

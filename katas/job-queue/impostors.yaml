@@ -915,3 +915,12 @@ clears-storage-to-recover:
           env.storage.set('state', undefined);
           env.storage.set('state', this.#state);
           env.storage.sync();
+
+lists-100-dead-jobs:
+  stage: again
+  test: keeps 120 dead jobs
+  belief: Only recent dead jobs are of interest.
+  edits:
+    job-queue.ts:
+      - find: return this.#state.deadLetters;
+        put: return this.#state.deadLetters.slice(-100);

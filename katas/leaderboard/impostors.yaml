@@ -155,3 +155,14 @@ finds-the-player-by-scanning:
     leaderboard.ts:
       - find: return this.#byPlayer.get(player)?.score;
         put: return this.#sorted.find((entry) => entry.player === player)?.score;
+
+keeps-the-best-1000:
+  stage: rank
+  test: ranks the last of 1,200 players
+  belief: Only the best 1,000 entries need to stay sorted.
+  edits:
+    leaderboard.ts:
+      - find: this.#byPlayer.set(player, entry);
+        put: |-
+          this.#byPlayer.set(player, entry);
+          this.#sorted.splice(1_000);

@@ -122,3 +122,30 @@ removes-large-inputs-first:
         put: |-
           if (level >= 2) for (const table of inputs.splice(0)) disk.remove(table);
           const hasOlderTables =
+
+bounds-in-locale-order:
+  stage: read
+  test: compares the bounds of a scan as < does
+  belief: localeCompare gives the same order as <.
+  edits:
+    lsm-store.ts:
+      - find: from <= key && key < to
+        put: from.localeCompare(key) <= 0 && key.localeCompare(to) < 0
+
+merges-unicode-forms:
+  stage: read
+  test: keeps keys apart that differ only in case, spaces or Unicode form
+  belief: localeCompare returns 0 only for identical strings.
+  edits:
+    lsm-store.ts:
+      - find: if (!newest.has(key))
+        put: if (![...newest.keys()].some((other) => other.localeCompare(key) === 0))
+
+reads-seven-levels:
+  stage: compact
+  test: keeps old keys through 1,024 flushes
+  belief: A store never has more than seven levels.
+  edits:
+    lsm-store.ts:
+      - find: of this.#levels.flat())
+        put: of this.#levels.slice(0, 7).flat())

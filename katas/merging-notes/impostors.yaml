@@ -890,3 +890,18 @@ vector-keeps-10-replicas:
     live-edits.ts:
       - find: 'seen: [...this.#seen]'
         put: 'seen: [...this.#seen].slice(-10)'
+
+rebuilds-after-many-deletions:
+  stage: write
+  test: merges with an offline replica after most of a long text was deleted
+  belief: A text with many tombstones can be written anew without them.
+  edits:
+    shared-text.ts:
+      - find: for (const node of visible.slice(at, at + count)) node.char = null;
+        put: |-
+          for (const node of visible.slice(at, at + count)) node.char = null;
+          if (this.#nodes.size - visible.length + count <= 1_000) return;
+          const text = this.toString();
+          this.#nodes.clear();
+          this.#root.after.length = 0;
+          this.insert(0, text);

@@ -270,3 +270,59 @@ aborts-after-any-commit:
     mvcc-store.ts:
       - find: '[...written, ...this.#readKeys, ...scanned]'
         put: 'table.keys()'
+
+bounds-in-locale-order:
+  stage: scans
+  test: compares the bounds of a scan as < does
+  belief: localeCompare gives the same order as <.
+  edits:
+    mvcc-store.ts:
+      - find: from <= key && key < to
+        put: from.localeCompare(key) <= 0 && key.localeCompare(to) < 0
+
+validates-in-locale-order:
+  stage: serializable
+  test: validates a range in the same order as it scans it
+  belief: localeCompare gives the same order as <.
+  edits:
+    mvcc-store.ts:
+      - find: '=> table.keys(from, to));'
+        put: '=> table.keys().filter((key) => from.localeCompare(key) <= 0 && key.localeCompare(to) < 0));'
+
+timestamps-as-text:
+  stage: conflicts
+  test: detects a conflict in each of 12 rounds
+  belief: Timestamps can be compared as text.
+  edits:
+    mvcc-store.ts:
+      - find: newest.timestamp > this.snapshot
+        put: String(newest.timestamp) > String(this.snapshot)
+
+checks-recent-commits:
+  stage: conflicts
+  test: detects a conflict that is 300 commits old
+  belief: Only the last 100 commits can conflict.
+  edits:
+    mvcc-store.ts:
+      - find: newest.timestamp > this.snapshot
+        put: newest.timestamp > Math.max(this.snapshot, this.#shared.lastCommit - 100)
+
+horizon-sorted-as-text:
+  stage: collect
+  test: keeps an old snapshot through collections during 300 commits
+  belief: sort() puts the smallest number first.
+  edits:
+    mvcc-store.ts:
+      - find: const [oldest] = open;
+        put: const [oldest] = [...open].map(({ snapshot }) => snapshot).sort();
+      - find: oldest?.snapshot
+        put: oldest
+
+keeps-100-commits:
+  stage: collect
+  test: keeps an old snapshot through collections during 300 commits
+  belief: No transaction stays open for 100 commits.
+  edits:
+    mvcc-store.ts:
+      - find: oldest?.snapshot ?? lastCommit
+        put: Math.max(oldest?.snapshot ?? lastCommit, lastCommit - 100)

@@ -561,3 +561,21 @@ clears-the-log-to-add-a-decision:
         put: |-
           if (order.message.type === 'decision') this.#env.storage.set('orders', undefined);
           if (mustPersist(order)) this.#save();
+
+service-stores-recent-orders:
+  stage: service
+  test: remembers its first orders after 150 others and a crash
+  belief: Only recent orders can still get a message.
+  edits:
+    service.ts:
+      - find: '[...this.#reservations])'
+        put: '[...this.#reservations].slice(-100))'
+
+shop-stores-recent-orders:
+  stage: shop
+  test: remembers its first outcome after 120 other orders and a crash
+  belief: Clients retry only recent orders.
+  edits:
+    shop.ts:
+      - find: "'orders', kept"
+        put: "'orders', kept.slice(-100)"

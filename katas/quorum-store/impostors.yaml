@@ -554,3 +554,21 @@ clears-the-key-list-to-rebuild-it:
         put: |-
           if (!this.#copies.has(key)) this.#storage.set(KEY_LIST, []);
           if (!this.#copies.has(key)) this.#storage.set(KEY_LIST,
+
+keeps-100-hints:
+  stage: handoff
+  test: delivers the oldest of 120 hints
+  belief: Old hints can make room for new ones.
+  edits:
+    hints.ts:
+      - find: this.all = hints;
+        put: this.all = hints.slice(-100);
+
+caps-siblings:
+  stage: versions
+  test: keeps 25 concurrent writes
+  belief: The oldest siblings can go when there are many.
+  edits:
+    versions.ts:
+      - find: '[...kept, ...added]'
+        put: '[...kept, ...added].slice(-10)'

@@ -814,3 +814,45 @@ deletes-in-place-with-empty-merge:
             const postings = this.#postings.get(word) ?? [];
             postings.splice(postings.findIndex((posting) => posting.doc === doc), 1);
           }
+
+hangul-stays-decomposed:
+  stage: words
+  kind: edge
+  test: tokenizes decomposed Hangul as whole syllables
+  belief: Korean has no accents, so it needs no normalisation.
+  edits:
+    words.ts:
+      - find: ".normalize('NFD')"
+        put: '.replace(/\P{Script=Hangul}+/gu, (run) => run.normalize(''NFD''))'
+      - find: ".normalize('NFC')"
+        put: '.replace(/\P{Script=Hangul}+/gu, (run) => run.normalize(''NFC''))'
+
+drops-voicing-marks:
+  stage: words
+  kind: edge
+  test: tokenizes decomposed kana as whole characters
+  belief: A separate voicing mark is an accent.
+  edits:
+    words.ts:
+      - find: '.toLowerCase()'
+        put: '.toLowerCase().replace(/[\u3099\u309a]/g, '''')'
+
+folds-compatible-letters:
+  stage: words
+  kind: edge
+  test: tokenizes ligatures and full-width letters as they are
+  belief: For letters, NFKC is the same as NFC.
+  edits:
+    words.ts:
+      - find: ".normalize('NFC')"
+        put: '.normalize(''NFC'').replace(/\p{L}/gu, (letter) => letter.normalize(''NFKC''))'
+
+only-latin-accents:
+  stage: words
+  kind: edge
+  test: tokenizes Greek and Cyrillic without accents
+  belief: Only Latin letters have accents.
+  edits:
+    words.ts:
+      - find: '/[\u0300-\u036f]/g'
+        put: '/(?<=[a-z])[\u0300-\u036f]+/g'

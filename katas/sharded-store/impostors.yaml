@@ -402,3 +402,12 @@ resends-only-the-first-transfer:
           this.#sendFrozenShards(true);
           this.#queryNext();
           this.#env.setTimer('retry', RETRY_MS);
+
+configurations-as-text:
+  stage: recover
+  test: finishes a move in configuration 10 while the new owner is still in 9
+  belief: Configuration numbers can be compared as text.
+  edits:
+    group.ts:
+      - find: config > this.config.number
+        put: String(config) > String(this.config.number)

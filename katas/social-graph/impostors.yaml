@@ -163,3 +163,12 @@ ten-hops:
         put: |-
           if (pathTo(start.frontier[0] ?? from, start.parents).length + pathTo(end.frontier[0] ?? to, end.parents).length > 11) return null;
           expand(side, await fetchLists
+
+visits-1000-users:
+  stage: path
+  test: finds a path through one of 3,000 friends
+  belief: A search that has seen 1,000 users will find nothing.
+  edits:
+    social-graph.ts:
+      - find: if (side.parents.has(friend))
+        put: if (side.parents.has(friend) || side.parents.size > 1_000)

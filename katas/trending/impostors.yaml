@@ -119,3 +119,12 @@ remembers-evicted-terms:
             this.candidates.delete(weakest.term);
             this.#evicted.add(weakest.term);
           }
+
+counts-in-16-bits:
+  stage: sketch
+  test: counts a term 70,000 times
+  belief: No term occurs more than 65,535 times.
+  edits:
+    trending.ts:
+      - find: '(row[column] ?? 0) + 1'
+        put: '((row[column] ?? 0) + 1) & 0xffff'

@@ -144,3 +144,21 @@ own-entry-by-prefix:
         put: |-
           if (node !== this.id && node.startsWith(this.id)) continue;
           this.#counts.set(node, Math.max(
+
+prunes-entries:
+  stage: vector
+  test: keeps the entries of 150 nodes
+  belief: Ten entries are enough for any vector.
+  edits:
+    clocks.ts:
+      - find: Object.entries(sent)
+        put: Object.entries(sent).slice(-10)
+
+caps-siblings:
+  stage: compare
+  test: keeps 120 concurrent versions
+  belief: The oldest siblings can go when there are many.
+  edits:
+    clocks.ts:
+      - find: return kept;
+        put: return kept.slice(-10);

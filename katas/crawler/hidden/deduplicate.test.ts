@@ -107,3 +107,16 @@ it(
     expect((await run(s, [shop], {})).crawled).toEqual([shop]);
   }),
 );
+
+it(
+  'still knows the first URL after 300 others',
+  story(
+    'The last page of an archive links to the first. A crawler that has forgotten it starts again.',
+    async (s) => {
+      const urls = Array.from({ length: 301 }, (_, page) => `https://shop.example/${page}`);
+      const web = (url: string) => ({ links: [urls[(urls.indexOf(url) + 1) % urls.length]] });
+      const { requested } = await run(s, [urls[0]], web, {}, 310);
+      expect(requested, 'the URLs requested').toEqual(urls.toSorted());
+    },
+  ),
+);

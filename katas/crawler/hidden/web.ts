@@ -30,18 +30,27 @@ const defaults: Limits = { delayMs: 100, maxConnections: 4, maxUrlsPerHost: 1_00
 const MAX_REQUESTS = 100;
 
 /** Crawls a simulated web in virtual time. Unlisted URLs respond with 200 and have no links. */
-export async function run(s: Story, seeds: string[], web: Web, changes: Partial<Limits> = {}) {
-  const [time, limits] = [virtualTime(), { ...defaults, ...changes }];
+export async function run(
+  s: Story,
+  seeds: string[],
+  web: Web,
+  changes: Partial<Limits> = {},
+  maxRequests = MAX_REQUESTS,
+) {
+  const time = virtualTime();
+  const limits = { ...defaults, ...changes };
   const requests: Request[] = [];
   const fetchPage = async (url: string): Promise<Page> => {
-    if (requests.length === MAX_REQUESTS) return new Promise(() => undefined);
+    if (requests.length === maxRequests) return new Promise(() => undefined);
     const resource = (typeof web === 'function' ? web(url) : web[url]) ?? {};
     const { links = [], status = 200, ms = 10, failures = [] } = resource;
     const earlier = requests.filter((request) => request.url === url).length;
     const failure = failures.at(earlier);
     const page = failure === 'reset' ? undefined : { links: [...links], status, ...failure };
     const backoff = Math.max(limits.delayMs * 2 ** (earlier + 1), page?.retryAfterMs ?? 0);
-    const [start, end, host] = [time.now(), time.now() + ms, new URL(url).hostname];
+    const start = time.now();
+    const end = start + ms;
+    const host = new URL(url).hostname;
     const pauseMs = failure ? backoff : limits.delayMs;
     requests.push({ url, host, start, end, pauseMs, isFailure: failure !== undefined, page });
     const retryAfter = page?.retryAfterMs ? `, Retry-After ${page.retryAfterMs} ms` : '';
@@ -59,8 +68,8 @@ export async function run(s: Story, seeds: string[], web: Web, changes: Partial<
     },
   );
   const crawled = await time.finish(crawling).catch((error: unknown) => {
-    if (requests.length < MAX_REQUESTS) throw error;
-    return expect.fail(`the crawl has not ended after ${MAX_REQUESTS} requests`);
+    if (requests.length < maxRequests) throw error;
+    return expect.fail(`the crawl has not ended after ${maxRequests} requests`);
   });
   const requested = requests.map(({ url }) => url).sort();
   return { limits, requests, requested, crawled };

@@ -152,3 +152,16 @@ it(
     for (let i = 0; i < 2; i++) expect(log.append({ value: 'c', producer: '', number: 1 }).offset).toBe(0);
   }),
 );
+
+it(
+  'deduplicates a retry after 300 other producers and a restart',
+  story('A producer may be offline for a long time before it retries.', (s) => {
+    const machine = new Machine(s);
+    const record = { value: 'pay 100', producer: 'till 0', number: 1 };
+    const place = machine.log.append(record);
+    s.say('300 other producers each append a record');
+    for (let till = 1; till <= 300; till++) machine.unwatched.append({ ...record, producer: `till ${till}` });
+    expect(machine.log.append(record)).toEqual(place);
+    expect(machine.losePower().append(record)).toEqual(place);
+  }),
+);

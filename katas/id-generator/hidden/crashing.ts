@@ -25,7 +25,13 @@ it(
 const noKeyTwice: RunCheck = (run) => {
   const [key] = duplicates(keysIn(run));
   if (key === undefined) return undefined;
-  return { rule: 'unique keys', at: run.schedule.until, message: `The key ${print(key)} was issued twice.` };
+  const [, culprit] = run.operations.filter(({ result }) => result === key);
+  return {
+    rule: 'unique keys',
+    at: culprit?.returnedAt ?? run.schedule.until,
+    culprit,
+    message: `The key ${print(key)} was issued twice.`,
+  };
 };
 
 for (const block of [1, 3]) {

@@ -105,3 +105,16 @@ it(
     },
   ),
 );
+
+it(
+  'keeps 120 dead jobs',
+  withQueue(
+    'One bad release kills many jobs. An operator can rerun only those that are still listed.',
+    (queue) => {
+      queue.putMany(120);
+      queue.failAll(queue.takeMany(120));
+      expect(queue.dead().length, 'the number of dead jobs').toBe(120);
+    },
+    { tries: 1 },
+  ),
+);

@@ -134,3 +134,13 @@ it(
     },
   ),
 );
+
+it(
+  'ranks the last of 1,200 players',
+  story('Most players are far from the top, and they look up their rank too.', (s) => {
+    const board = new Leaderboard(highestFirst);
+    s.say('the players p1 to p1200 score 1 to 1,200');
+    for (let score = 1; score <= 1_200; score++) board.set(`p${score}`, score);
+    expect(s.watch('board', board).rank('p1')).toBe(1_200);
+  }),
+);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fc, property, story } from 'lockstep/kit';
+import { fc, lookalikes, property, story } from 'lockstep/kit';
 import { compareWithMap, open, operations } from './open';
 
 it(
@@ -140,6 +140,20 @@ it(
     ({ memtableSize, mergeWidth, steps, space }, s) => {
       const { store, state } = open(s, memtableSize, mergeWidth);
       compareWithMap(store, steps, (index) => (state.writesLeft = space.at(index) ?? Infinity));
+    },
+  ),
+);
+
+it(
+  'keeps old keys through 1,024 flushes',
+  story(
+    'A key that is never written again takes part in merge after merge, down to the deepest level.',
+    (s) => {
+      const { store } = open(s, 1, 2);
+      for (const key of lookalikes) store.put(key, key);
+      for (let count = 1; count <= 1_024; count++) store.put('count', String(count));
+      expect(store.get('count')).toBe('1024');
+      for (const key of lookalikes) expect(store.get(key)).toBe(key);
     },
   ),
 );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fc, property, story } from 'lockstep/kit';
+import { fc, lookalikes, property, story } from 'lockstep/kit';
 import { compareWithMap, open, operations } from './open';
 
 it(
@@ -85,6 +85,34 @@ it(
     ]);
     write('c=null');
     expect(store.scan('c', 'd')).toEqual([]);
+  }),
+);
+
+it(
+  'compares the bounds of a scan as < does',
+  story('Tables are sorted by code unit. Bounds in any other order select the wrong keys.', (s) => {
+    const sorted = ['10', '9', 'B', 'Z', '_', 'a', 'a-b', 'a_b', 'z', 'é'];
+    const { store } = open(s, 100);
+    const expectRanges = () => {
+      for (const [start, from] of sorted.entries())
+        for (const [end, to] of sorted.entries())
+          if (start < end)
+            expect(store.scan(from, to)).toEqual(sorted.slice(start, end).map((key) => [key, 'v']));
+    };
+    for (const key of sorted.toReversed()) store.put(key, 'v');
+    expectRanges();
+    store.flush();
+    expectRanges();
+  }),
+);
+
+it(
+  'keeps keys apart that differ only in case, spaces or Unicode form',
+  story('If two different keys count as one, a write to either hides the other.', (s) => {
+    const { store } = open(s, 3);
+    for (const key of lookalikes) store.put(key, key);
+    for (const key of lookalikes) expect(store.get(key)).toBe(key);
+    expect(store.scan('', '\uFFFF')).toEqual(lookalikes.toSorted().map((key) => [key, key]));
   }),
 );
 

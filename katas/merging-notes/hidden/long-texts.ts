@@ -43,3 +43,25 @@ it(
     },
   ),
 );
+
+it(
+  'merges with an offline replica after most of a long text was deleted',
+  story(
+    'An offline replica still refers to the old characters. If they get new IDs or lose their tombstones, its merge duplicates or restores text.',
+    (s) => {
+      const { ann, bob, plain, merge } = phones(s, SharedText, 'ann', 'bob');
+      ann.insert(0, '[]');
+      s.say('ann inserts 100 dots at position 1, 12 times');
+      for (let i = 0; i < 12; i++) plain('ann').insert(1, '.'.repeat(100));
+      merge('bob', 'ann');
+      bob.insert(650, 'map');
+      s.say('ann deletes the 1,200 dots, 100 at a time');
+      for (let i = 0; i < 12; i++) plain('ann').delete(1, 100);
+      ann.insert(2, '!');
+      merge('ann', 'bob');
+      expect(ann.toString()).toBe('[map]!');
+      merge('bob', 'ann');
+      expect(bob.toString()).toBe('[map]!');
+    },
+  ),
+);

@@ -1,7 +1,7 @@
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
 import { histories } from './histories';
-import { expectTransactionsReleased } from './open';
+import { expectTransactionsReleased, open } from './open';
 import { schedule } from './schedule';
 
 it(
@@ -85,4 +85,21 @@ it(
   story('A server runs millions of transactions between restarts.', (s) =>
     expectTransactionsReleased(s, 'snapshot'),
   ),
+);
+
+it(
+  'keeps an old snapshot through collections during 300 commits',
+  story('A backup reads one snapshot for hours, while newer transactions come and go.', (s) => {
+    const { store, begin, write } = open(s);
+    for (let count = 1; count <= 3; count++) write(`setup${count}`, ['a', 'old']);
+    const backup = begin('backup');
+    for (let count = 1; count <= 300; count++) {
+      write(`writer${count}`, ['a', String(count)]);
+      if (count % 10 !== 0) continue;
+      const reader = begin(`reader${count}`);
+      store.collect();
+      expect(backup.get('a')).toBe('old');
+      reader.abort();
+    }
+  }),
 );

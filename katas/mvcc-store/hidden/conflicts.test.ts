@@ -120,3 +120,34 @@ it(
     },
   ),
 );
+
+it(
+  'detects a conflict in each of 12 rounds',
+  story('Timestamps are numbers. As text, 10 would come before 9, and an update would be lost.', (s) => {
+    const { begin, write } = open(s);
+    for (let round = 1; round <= 12; round++) {
+      const slow = begin(`slow${round}`);
+      slow.put('a', 'slow');
+      expect(write(`fast${round}`, ['a', 'fast'])).toBe(true);
+      expect(slow.commit()).toBe(false);
+    }
+  }),
+);
+
+it(
+  'detects a conflict that is 300 commits old',
+  story(
+    'A batch job stays open while many others commit. Only their keys decide whether it conflicts.',
+    (s) => {
+      const { begin, write } = open(s);
+      const conflicting = begin('conflicting');
+      const unrelated = begin('unrelated');
+      write('first', ['a', '1']);
+      for (let count = 1; count <= 300; count++) write(`t${count}`, [`key${count}`, '1']);
+      conflicting.put('a', '2');
+      expect(conflicting.commit()).toBe(false);
+      unrelated.put('b', '2');
+      expect(unrelated.commit()).toBe(true);
+    },
+  ),
+);

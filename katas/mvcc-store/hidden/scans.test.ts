@@ -107,3 +107,12 @@ it(
     expect(begin('t2').scan('', '\uFFFF')).toEqual(entries);
   }),
 );
+
+it(
+  'compares the bounds of a scan as < does',
+  schedule(
+    'The table orders keys by code unit. A key must be in the same ranges before and after its commit.',
+    `T1 put Z 30, T1 put é 40, T1 put 10 50, T1 scan a z, T1 scan B a, T1 scan 1 9, T1 commit
+     T2 scan a z, T2 scan B a, T2 scan 1 9`,
+  ),
+);

@@ -119,3 +119,11 @@ it(
     expectTransactionsReleased(s, 'serializable'),
   ),
 );
+
+it(
+  'validates a range in the same order as it scans it',
+  serializable(
+    'By code unit, Y and Z lie between B and a. A validation in alphabetical order misses both inserts.',
+    'T1 scan B a, T2 scan B a, T1 put Y 30, T2 put Z 40, T1 commit, T2 commit',
+  ),
+);

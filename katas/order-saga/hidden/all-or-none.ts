@@ -80,7 +80,12 @@ export const allOrNone: RunCheck = ({ schedule, trace }) => {
   for (const event of (trace as Trace).events) {
     const message = auditor.see(event);
     if (message)
-      return { rule: event.at > auditor.settledAt ? 'settling' : 'atomicity', at: event.at, message };
+      return {
+        rule: event.at > auditor.settledAt ? 'settling' : 'atomicity',
+        at: event.at,
+        culprit: event,
+        message,
+      };
   }
   return undefined;
 };

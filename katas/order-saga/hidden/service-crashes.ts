@@ -65,3 +65,20 @@ it(
     check: allOrNone,
   }),
 );
+
+it(
+  'remembers its first orders after 150 others and a crash',
+  withService(
+    'A duplicate can arrive at any time. A service that has forgotten the order holds a unit for it again.',
+    (open) => {
+      const lab = open(2);
+      lab.answers('prepare', 1, 'yes');
+      lab.answers('commit', 1, 'ack');
+      for (let order = 2; order <= 152; order++) lab.answers('abort', order, 'ack');
+      lab.crash();
+      lab.answers('prepare', 2, 'no');
+      lab.answers('commit', 1, 'ack');
+      lab.shows(1, 0, 1);
+    },
+  ),
+);

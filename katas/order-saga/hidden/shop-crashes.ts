@@ -80,3 +80,19 @@ it(
     check: allOrNone,
   }),
 );
+
+it(
+  'remembers its first outcome after 120 other orders and a crash',
+  withShop('A client may retry however late. A shop that has forgotten the order sells it again.', (open) => {
+    const lab = open(['stock']);
+    for (let order = 1; order <= 121; order++) {
+      lab.buy('commit', order);
+      lab.deliver('stock', 'yes', order);
+      lab.deliver('stock', 'ack', order);
+    }
+    lab.crash();
+    const answer = lab.buy('commit', 1);
+    lab.deliver('stock', 'ack', 1);
+    expect(answer(), 'the response to the retry').toBe('done');
+  }),
+);

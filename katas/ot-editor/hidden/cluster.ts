@@ -138,10 +138,13 @@ class Person implements SimNode {
   }
 }
 
+const harnessFields: (keyof Seen)[] = ['settled', 'erased', 'shown', 'overtook'];
+
 /** Reliable, ordered connections. */
 export const reliable: Cluster<Hub | Person> = {
   create: (env) => (env.id === 'server' ? new Hub(env) : new Person(env, false)),
   observe: ({ seen }) => seen,
+  harnessFields,
   network: { ordered: true, latency: { low: 5, high: 120, shape: 'long-tail' } },
 };
 
@@ -149,5 +152,6 @@ export const reliable: Cluster<Hub | Person> = {
 export const unreliable: Cluster<Hub | Person> = {
   create: (env) => (env.id === 'server' ? new Hub(env) : new Person(env, true)),
   observe: ({ seen }) => seen,
+  harnessFields,
   network: { latency: { low: 1, high: 20 } },
 };

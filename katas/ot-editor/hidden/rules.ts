@@ -1,13 +1,27 @@
 /** Invariants of a simulated run. Every inserted character is unique, so they do not need the code under test. */
-import { allOf, convergence, print, quietAt, statesAt, type RunCheck, type Run } from 'lockstep/kit';
+import {
+  allOf,
+  convergence,
+  print,
+  quietAt,
+  statesAt,
+  type RunCheck,
+  type Run,
+  type StateChange,
+} from 'lockstep/kit';
 import { START, type Edit, type Seen } from './cluster';
 
 /** The time allowed for convergence after the last fault and edit, in ms of virtual time. */
 export const CALM = 800;
 
 /** Every observed state, in time order. */
-const observations = ({ history }: Run): { at: number; node: string; seen: Seen }[] =>
-  history.map(({ at, node, state }) => ({ at, node, seen: state as unknown as Seen }));
+const observations = ({ history }: Run): { at: number; node: string; seen: Seen; change: StateChange }[] =>
+  history.map((change) => ({
+    at: change.at,
+    node: change.node,
+    seen: change.state as unknown as Seen,
+    change,
+  }));
 
 /** The initial text and the insert of each edit. */
 const writesOf = ({ operations }: Run): string[] => [
@@ -28,6 +42,7 @@ const returnsAppliedOperation: RunCheck = (run) => {
     offender && {
       rule: 'what receive returns',
       at: offender.at,
+      culprit: offender.change,
       message: `${offender.node} has a text that differs from the result of its edits and the operations that receive returned`,
       expected: offender.seen.shown as string,
       received: offender.seen.text,
@@ -41,6 +56,7 @@ const oneInFlight: RunCheck = (run) => {
     offender && {
       rule: 'one in flight',
       at: offender.at,
+      culprit: offender.change,
       message: `${offender.node} sent an operation before the one in flight was acknowledged`,
       expected: 'one operation in flight',
       received: 'two',
@@ -61,6 +77,7 @@ const followsTheServer: RunCheck = (run) => {
   return {
     rule: 'one text for each revision',
     at: offender.at,
+    culprit: offender.change,
     message: `${offender.node} has no pending edits at revision ${revision}, but its text differs from the server’s`,
     expected: revisions.get(revision) ?? 'a text',
     received: text,
@@ -93,7 +110,7 @@ const flawOf = (text: string, origins: ReturnType<typeof originsOf>): string | u
 const keepsCharactersInOrder: RunCheck = (run) => {
   const origins = originsOf(run);
   const known = new Set<string>();
-  for (const { at, node, seen } of observations(run)) {
+  for (const { at, node, seen, change } of observations(run)) {
     if (known.has(seen.text)) continue;
     known.add(seen.text);
     const flaw = flawOf(seen.text, origins);
@@ -102,6 +119,7 @@ const keepsCharactersInOrder: RunCheck = (run) => {
       return {
         rule: 'character order',
         at,
+        culprit: change,
         message,
         expected: 'each once, as written',
         received: seen.text,
@@ -119,7 +137,8 @@ const losesNothing: RunCheck = (run) => {
   const expected = new Set([...writesOf(run).join('')].filter((char) => !erased.has(char)));
   for (const [node, state] of statesAt(run, at)) {
     const { text } = state as unknown as Seen;
-    const [there, wrong] = [new Set(text), { rule: 'nothing lost', at, received: text }];
+    const there = new Set(text);
+    const wrong = { rule: 'nothing lost', at, received: text };
     const lost = [...expected].find((char) => !there.has(char));
     const back = [...there].find((char) => !expected.has(char));
     const words = `in the text of ${node}, ${CALM} ms after the last edit and fault`;

@@ -170,3 +170,20 @@ it(
     expect(cluster.hinted('n4')).toEqual([]);
   }),
 );
+
+it(
+  'delivers the oldest of 120 hints',
+  clusterTest(
+    'Hints pile up during a long outage. Each is a write that the replica has missed.',
+    (newCluster) => {
+      const cluster = newCluster(hinting);
+      const others = Array.from({ length: 119 }, (_, i) => put('ink', `cart ${i}`));
+      cluster.during(down('n3'), () => {
+        cluster.put('n1', 'pen');
+        cluster.askAll('n1', others);
+      });
+      cluster.wait(55);
+      expect(cluster.stored('n3'), 'the values on n3').toEqual(['pen']);
+    },
+  ),
+);

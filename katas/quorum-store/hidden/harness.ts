@@ -70,6 +70,7 @@ export class Harness extends LoggedWorld {
   #served(node: string, request: Request): Answer {
     const operation = this.ask(node, request);
     this.wait(10);
+    this.checked = operation;
     if (answerOf(operation)?.ok !== true)
       expect(status(operation), `the ${request.op}, after 10 ms`).toBe('ok: true');
     return answerOf(operation) as Answer;
@@ -93,13 +94,14 @@ export function withClusters(s: Story, body: (newCluster: NewCluster) => void): 
   let lines: string[] = [];
   try {
     body((setup) => {
-      [cluster, lines] = [undefined, []];
+      cluster = undefined;
+      lines = [];
       return (cluster = new Harness({ ...s, say: (line) => lines.push(line) }, setup));
     });
   } catch (error) {
     for (const line of lines) s.say(line);
     if (error instanceof Error && cluster && cluster.trace.events.length <= DRAWN)
-      Reflect.set(error, 'trace', cluster.trace);
+      Reflect.set(error, 'trace', cluster.failureTrace);
     throw error;
   }
 }

@@ -113,3 +113,13 @@ it(
     }
   }),
 );
+
+it(
+  'keeps 25 concurrent writes',
+  clusterTest('Every sibling is an acknowledged write. A limit on their number loses some.', (newCluster) => {
+    const cluster = newCluster();
+    const values = Array.from({ length: 25 }, (_, i) => `v${i}`);
+    for (const value of values) cluster.put('n1', value);
+    expect(cluster.get('n2').values, 'the values read').toEqual(values.toSorted());
+  }),
+);

@@ -1,4 +1,4 @@
-import { nodeNames, print, startWorld, statesAt, formatSchedule } from 'lockstep/kit';
+import { nodeNames, print, startWorld, statesAt, formatSchedule, traceWithCulprit } from 'lockstep/kit';
 import type { CrashMidway, Operation, PlainData, Story, Trace, World } from 'lockstep/kit';
 import { clusterOf, fieldOf, ringOf, type Look, type Setup } from './cluster';
 import { down, type UntimedFault } from './faults';
@@ -23,10 +23,13 @@ export class LoggedWorld {
   readonly #world: World;
   readonly #story: Story;
   #logged = 0;
+  /** The operation whose response the test is checking, until it waits or looks at a node. */
+  protected checked: Operation | undefined;
 
   constructor(story: Story, setup: Setup = {}) {
     const { size = 3, nodes = nodeNames(size), keys = ['cart'], latency = 1, ...given } = setup;
-    const [options, ring] = [{ n: 3, r: 2, w: 2, ...given }, ringOf(nodes)];
+    const options = { n: 3, r: 2, w: 2, ...given };
+    const ring = ringOf(nodes);
     this.nodes = nodes;
     this.owners = (key) => ring.getN(key, options.n);
     this.#story = story;
@@ -47,11 +50,17 @@ export class LoggedWorld {
     return this.#world.run().trace as Trace;
   }
 
+  /** The trace for a failure. Its replay opens on the response that was being checked, if there is one. */
+  get failureTrace(): Trace {
+    return traceWithCulprit(this.#world.run(), { at: this.now, culprit: this.checked });
+  }
+
   say(line: string, at = this.now): void {
     this.#story.say(`at ${at} ms: ${line}`);
   }
 
   wait(ms: number): void {
+    this.checked = undefined;
     this.#world.advance(this.now + ms);
     const { failure, trace } = this.#world.run();
     const { events } = trace as Trace;
@@ -139,6 +148,7 @@ export class LoggedWorld {
   }
 
   #look(node: string, look: Look, key: string): string[] {
+    this.checked = undefined;
     const state = statesAt(this.#world.run(), this.now).get(node) as Record<string, string[]>;
     const field = fieldOf(look, key);
     this.say(`${node}.${look}(${print(key)}) → ${print(state[field])}`);

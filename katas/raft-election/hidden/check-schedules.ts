@@ -1,5 +1,5 @@
-import { simulate, story, formatSchedule, formatTrace } from 'lockstep/kit';
-import type { RunCheck, Cluster, Schedule, SimNode, Trace } from 'lockstep/kit';
+import { simulate, story, formatSchedule, formatTrace, traceWithCulprit } from 'lockstep/kit';
+import type { RunCheck, Cluster, Schedule, SimNode } from 'lockstep/kit';
 
 interface Runs<N extends SimNode> {
   readonly why: string;
@@ -15,8 +15,9 @@ export const checkSchedules = <N extends SimNode>({ why, check, schedules, withi
       const run = simulate(within, schedule);
       const broken = run.failure ?? check(run);
       if (!broken) continue;
-      const { trace } = simulate(within, { ...schedule, until: broken.at }, { trace: true });
-      for (const line of [...formatSchedule(schedule), ...formatTrace(trace as Trace)]) s.say(line);
+      const traced = simulate(within, { ...schedule, until: broken.at }, { trace: true });
+      const trace = traceWithCulprit(traced, check(traced) ?? broken);
+      for (const line of [...formatSchedule(schedule), ...formatTrace(trace)]) s.say(line);
       const { error, message, expected, received: actual } = broken;
       throw error ?? Object.assign(new Error(message), { expected, actual, trace });
     }

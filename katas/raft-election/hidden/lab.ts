@@ -1,5 +1,5 @@
-import { nodeNames, puppet, startWorld, story, formatTrace } from 'lockstep/kit';
-import type { Cluster, CrashMidway, SimNode, Trace, World } from 'lockstep/kit';
+import { nodeNames, puppet, startWorld, story, formatTrace, traceWithCulprit } from 'lockstep/kit';
+import type { Cluster, CrashMidway, SimNode, Trace, TraceEvent, World } from 'lockstep/kit';
 import { RaftNode, type LogEnd, type Message } from './raft-node';
 
 export interface LabOptions {
@@ -35,6 +35,9 @@ const clusterOf = (log: LogEnd | undefined): Cluster => ({
 const formatLog = ({ lastLogIndex, lastLogTerm }: LogEnd): string =>
   `; its log ends with entry ${lastLogIndex} of term ${lastLogTerm}`;
 
+/** The events that make a node run. */
+const INPUTS = ['start', 'restart', 'deliver', 'timer'] as const;
+
 const isAboutIt = (line: string): boolean => / ms {2}(n1 |\{.* finds n1 down)/.test(line);
 
 /** One of the learner’s nodes among puppets, with a zero-latency network and a disk that keeps only synced writes. */
@@ -42,6 +45,10 @@ export class Lab {
   readonly #world: World;
   readonly #opening: string;
   #read = 0;
+  /** What the test has looked at last. */
+  #checked: 'state' | 'send' = 'state';
+  /** The event whose later effects are being checked. */
+  #cause: TraceEvent | undefined;
 
   constructor({ size = 3, peers, seed = 1, log }: LabOptions = {}) {
     const nodes = peers ? ['n1', ...peers] : nodeNames(size);
@@ -60,6 +67,7 @@ export class Lab {
 
   /** The observable state of n1; undefined while it is down. */
   get state(): ReturnType<typeof observe> | undefined {
+    this.#checked = 'state';
     const node = this.#world.node('n1') as RaftNode | undefined;
     return node && observe(node);
   }
@@ -103,6 +111,7 @@ export class Lab {
 
   /** What n1 has sent since an index in the trace, in order. */
   history(from = 0): Sent[] {
+    this.#checked = 'send';
     const found: Sent[] = [];
     for (const event of this.trace.events.slice(from))
       if (event.kind === 'send' && event.node === 'n1')
@@ -112,11 +121,26 @@ export class Lab {
 
   /** Waits until n1 starts an election, and returns the elapsed ms. Throws after 600 ms without one. */
   nextElection(): number {
-    const [from, before] = [this.now, this.term];
+    const from = this.now;
+    const before = this.term;
     for (let ms = 1; ms <= 600 && !(this.term > before); ms++) this.#world.advance(from + ms);
     this.#rethrow();
     if (this.term > before) return this.now - from;
     throw new Error(`n1 did not start an election after ${this.now - from} ms without messages`);
+  }
+
+  /** Checks the later effects of the last event that n1 has handled. If that fails, the replay opens on the event. */
+  checkLastEvent(check: () => void): void {
+    this.#cause = this.#lastEvent(INPUTS);
+    check();
+    this.#cause = undefined;
+  }
+
+  /** The trace for a failure. It opens on the state or message under test, or on the input that caused none. */
+  failureTrace(): Trace {
+    const run = this.#world.run();
+    const culprit = this.#cause ?? this.#lastEvent([...INPUTS, this.#checked]);
+    return traceWithCulprit(run, run.failure ?? { at: this.now, culprit });
   }
 
   /** Pauses n1, which delays its timers and incoming messages. */
@@ -136,6 +160,10 @@ export class Lab {
     crashMidway(this.#world, { nodes: ['n1'], within, downFor: 1 });
   }
 
+  #lastEvent(kinds: readonly TraceEvent['kind'][]): TraceEvent | undefined {
+    return this.trace.events.findLast(({ node, kind }) => node === 'n1' && kinds.includes(kind));
+  }
+
   /** An error in n1 ends the simulation, and must also end the test. */
   #rethrow(): void {
     const { failure } = this.#world.run();
@@ -153,6 +181,7 @@ export const inLab = (why: string, body: (newLab: (options?: LabOptions) => Lab)
         body((options) => (lab = new Lab(options)));
       } catch (error) {
         for (const line of lab?.tell() ?? []) s.say(line);
+        if (lab && error instanceof Error) Reflect.set(error, 'trace', lab.failureTrace());
         throw error;
       }
     },

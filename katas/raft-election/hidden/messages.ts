@@ -37,6 +37,17 @@ interface TimerCase extends Omit<LabOptions, 'seed'> {
   readonly does: (lab: Lab) => void;
 }
 
+/** n1 starts an election 150 to 300 ms after its last event. Returns that time. */
+export const expectFullTimeout = (lab: Lab): number => {
+  const from = lab.now;
+  lab.checkLastEvent(() => {
+    const waited = lab.nextElection();
+    expect(waited, 'the time until the next election, in ms').toBeGreaterThanOrEqual(150);
+    expect(waited, 'the time until the next election, in ms').toBeLessThanOrEqual(300);
+  });
+  return lab.now - from;
+};
+
 /** The event resets n1’s election timer to a new timeout of 150 to 300 ms. */
 export const expectTimerReset = (newLab: NewLab, { first, does, ...options }: TimerCase): void => {
   const waits: number[] = [];
@@ -45,10 +56,8 @@ export const expectTimerReset = (newLab: NewLab, { first, does, ...options }: Ti
     first?.(lab);
     lab.wait(seed + 60);
     does(lab);
-    waits.push(lab.nextElection());
+    waits.push(expectFullTimeout(lab));
   }
-  expect(Math.min(...waits), 'the shortest of 50 timeouts, in ms').toBeGreaterThanOrEqual(150);
-  expect(Math.max(...waits), 'the longest of 50 timeouts, in ms').toBeLessThanOrEqual(300);
   expect(Math.max(...waits) - Math.min(...waits), 'the range of 50 timeouts, in ms').toBeGreaterThan(100);
   expect(new Set(waits).size, 'distinct values among 50 timeouts').toBeGreaterThan(25);
 };
@@ -78,7 +87,11 @@ export const expectNoTimerReset = (newLab: NewLab, { first, does, ...given }: Ti
     does(lab);
     lab.wait(20);
     does(lab);
-    lab.nextElection();
-    expect(lab.now - from, 'the time from the last valid timer reset to the next election, in ms').toBe(wait);
+    lab.checkLastEvent(() => {
+      lab.nextElection();
+      expect(lab.now - from, 'the time from the last valid timer reset to the next election, in ms').toBe(
+        wait,
+      );
+    });
   }
 };

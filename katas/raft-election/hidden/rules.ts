@@ -21,6 +21,7 @@ export const oneKnownLeader: RunCheck = ({ history }) => {
     return {
       rule: 'one known leader',
       at: change.at,
+      culprit: change,
       message: `${change.node} believes that ${leader} leads term ${term}, but ${known} already did`,
       expected: `only ${known} leads term ${term}`,
       received: `${leader} does`,
@@ -45,6 +46,7 @@ export const leadersHaveTheLog =
       return {
         rule: 'election restriction',
         at,
+        culprit: change,
         message: `${node} is leader, although the logs of ${better.join(', ')} are more up to date`,
         expected: 'a leader whose log is at least as up to date as those of a majority',
         received: `${node}, with fewer entries or earlier terms than ${better.length} of ${nodes.length}`,

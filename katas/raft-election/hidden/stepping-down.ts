@@ -1,6 +1,16 @@
 import { expect, it } from 'vitest';
 import { inLab, type Lab } from './lab';
-import { requestVote, beat, appendReply, elect, expectTimerReset, grant, no, yes } from './messages';
+import {
+  requestVote,
+  beat,
+  appendReply,
+  elect,
+  expectFullTimeout,
+  expectTimerReset,
+  grant,
+  no,
+  yes,
+} from './messages';
 
 const higher: [
   what: string,
@@ -75,9 +85,7 @@ it(
       ['n3', no(2)],
     ]);
     expect(lab.state).toEqual({ role: 'follower', term: 2, votedFor: null, leader: null });
-    const waited = lab.nextElection();
-    expect(waited, 'the time until the next election, in ms').toBeGreaterThanOrEqual(150);
-    expect(waited, 'the time until the next election, in ms').toBeLessThanOrEqual(300);
+    expectFullTimeout(lab);
   }),
 );
 

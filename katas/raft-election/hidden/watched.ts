@@ -141,6 +141,7 @@ export const watchedCluster = (options: WatchOptions): Cluster<Watched> => {
   return {
     create: (env) => new Watched(env, options, memories),
     observe: ({ node, mistake }) => (mistake ? { ...observe(node), mistake } : observe(node)),
+    harnessFields: ['mistake'],
     storage: 'buffered',
     ...(options.network && { network: options.network }),
   };
@@ -148,13 +149,15 @@ export const watchedCluster = (options: WatchOptions): Cluster<Watched> => {
 
 /** Every node matches the model at every step. */
 export const matchesModel: RunCheck = ({ history }) => {
-  for (const { at, node, state } of history) {
+  for (const change of history) {
+    const { at, node, state } = change;
     const { mistake } = (state ?? {}) as { readonly mistake?: Mistake };
     if (!mistake) continue;
     const { when, expected, received } = mistake;
     return {
       rule: 'the brief',
       at,
+      culprit: change,
       message: `${node} breaks a rule of the brief ${when}`,
       expected,
       received,

@@ -60,6 +60,7 @@ const neverLeads =
     return {
       rule: 'no quorum',
       at,
+      culprit: change,
       message: `${node} leads a minority`,
       expected,
       received: `${node} leads`,

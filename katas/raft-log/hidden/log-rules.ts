@@ -15,7 +15,12 @@ type Seen = ReturnType<typeof observe>;
 
 const seenIn = ({ state }: StateChange): Seen | undefined => state as (Seen & PlainData) | undefined;
 
-const broken = (rule: string, { at }: StateChange, message: string): Violation => ({ rule, at, message });
+const broken = (rule: string, culprit: StateChange, message: string): Violation => ({
+  rule,
+  at: culprit.at,
+  culprit,
+  message,
+});
 
 /** Combines an entry's index and term into one number. */
 const keyOf = (index: number, term: number): number => index * 1_000_000 + term;

@@ -70,12 +70,13 @@ export const linearizable: RunCheck = ({ operations }) => {
     .sort((a, b) => a.returned - b.returned);
   const violations = [...new Set(allReads.map((read) => writeOf(read).key))].flatMap((key) => {
     const isOfKey = (operation: Operation) => writeOf(operation).key === key;
-    const [writes, reads] = [allWrites.filter(isOfKey), allReads.filter(isOfKey)];
+    const writes = allWrites.filter(isOfKey);
+    const reads = allReads.filter(isOfKey);
     const holdsFor = (count: number) => isLinearizable([...writes, ...reads.slice(0, count)], oneKey);
     if (holdsFor(reads.length)) return [];
     const read = reads.find((_, i) => !holdsFor(i + 1)) as Operation;
     const message = explain(read, writes, attempts.filter(isOfKey));
-    return [{ rule: 'linearizability', at: read.returnedAt ?? 0, message }];
+    return [{ rule: 'linearizability', at: read.returnedAt ?? 0, culprit: read, message }];
   });
   return violations.sort((a, b) => a.at - b.at)[0];
 };

@@ -1,4 +1,4 @@
-import { healedAt, print, startWorld, story } from 'lockstep/kit';
+import { healedAt, print, startWorld, story, traceWithCulprit } from 'lockstep/kit';
 import type { Fault, PlainData, Story, Trace, TraceEvent } from 'lockstep/kit';
 import { cluster, CONTROLLER, isGroup, latestConfig, MOVE_MS, NETWORK, NO_CONFIG, shardOf } from './cluster';
 import type { Moves } from './cluster';
@@ -53,7 +53,8 @@ export class Lab {
   /** Waits as long as the brief allows after the faults that have begun. Every owner must then be serving. */
   settle(): void {
     const { world } = this;
-    const [start, allowed] = [world.now(), MOVE_MS * Math.max(1, this.#backlog)];
+    const start = world.now();
+    const allowed = MOVE_MS * Math.max(1, this.#backlog);
     const remaining = () => {
       const { schedule } = world.run();
       const faults = schedule.faults?.filter(({ at }) => at <= world.now());
@@ -168,7 +169,7 @@ function runLab(s: Story, script: (lab: Lab) => void): Lab {
   if (!violation && !error) return lab;
   const whole = run.trace as Trace;
   const { schedule, events, logs } = whole;
-  // The replay opens in the trace's last millisecond. For a move that is stuck, that is its last sign of life.
+  // The replay ends at the violation or, for a move that is stuck, at its last sign of life.
   const isSignOfLife = (event: TraceEvent) =>
     isGroup(event.node) && (event.kind === 'request' || isNotable(whole, event));
   const until = violation?.at ?? events.findLast(isSignOfLife)?.at ?? schedule.until;
@@ -177,6 +178,7 @@ function runLab(s: Story, script: (lab: Lab) => void): Lab {
     schedule: { ...schedule, until },
     events: events.filter(isPast),
     logs: logs?.filter(isPast),
+    culprit: traceWithCulprit(run, violation ?? { at: until }).culprit,
   };
   for (const line of storyOf(run, violation ? trace : whole)) s.say(line);
   if (violation?.error) throw violation.error;

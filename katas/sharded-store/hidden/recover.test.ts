@@ -145,6 +145,18 @@ for (const [sender, role] of [
   );
 
 it(
+  'finishes a move in configuration 10 while the new owner is still in 9',
+  inLab('Configuration numbers are numbers. As text, 10 looks older than 9.', (lab) => {
+    for (let shard = 1; shard <= 9; shard++) lab.publish({ [shard]: 'g1' });
+    lab.settle();
+    lab.write('g1', 'a');
+    lab.inject({ kind: 'cut', from: [CONTROLLER], to: ['g2'], for: MOVE_MS });
+    lab.move({ 1: 'g2' });
+    lab.read('a');
+  }),
+);
+
+it(
   'survives a crash at every step of a move',
   inLabs(
     'At every moment, some disk must have the shard, and at most one may say that it is being served.',

@@ -5,7 +5,8 @@ import type { Write } from './messages';
 
 const oneServerPerShard: RunCheck = ({ history }) => {
   const served = new Map<string, readonly number[]>();
-  for (const { at, node, state } of history) {
+  for (const change of history) {
+    const { at, node, state } = change;
     if (!isGroup(node)) continue;
     const { serving = [] } = (state ?? {}) as Partial<GroupState>;
     served.delete(node);
@@ -13,7 +14,7 @@ const oneServerPerShard: RunCheck = ({ history }) => {
       const shard = serving.find((each) => shards.includes(each));
       if (shard === undefined) continue;
       const message = `Two groups serve shard ${shard}: ${node} starts serving it while ${other} still does.`;
-      return { rule: 'one server per shard', at, message };
+      return { rule: 'one server per shard', at, culprit: change, message };
     }
     served.set(node, serving);
   }

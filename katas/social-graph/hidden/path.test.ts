@@ -3,6 +3,7 @@ import { property, story, type Story } from 'lockstep/kit';
 import {
   expectShortest,
   friendships,
+  graphOf,
   hopsBetween,
   levelsFrom,
   longChain,
@@ -81,4 +82,13 @@ it(
       for (const to of users) search(s, graph, 'u10', to);
     },
   ),
+);
+
+it(
+  'finds a path through one of 3,000 friends',
+  story('A search that gives up after many users reports that two connected people are strangers.', (s) => {
+    s.say('// ann has the friends f0 to f2999, and f1500 knows bob');
+    const chains = Array.from({ length: 3_000 }, (_, i) => `ann-f${i}`);
+    search(s, graphOf([...chains, 'f1500-bob']), 'ann', 'bob');
+  }),
 );

@@ -121,3 +121,13 @@ it(
     },
   ),
 );
+
+it(
+  'counts a term 70,000 times',
+  story('A 16-bit counter overflows on exactly the terms that are trending.', (s) => {
+    const { sketch, quiet } = openSketch(s, 2, 100);
+    s.say("sketch.add('goal'), 70,000 times");
+    for (let count = 0; count < 70_000; count++) quiet.add('goal');
+    expect(sketch.estimate('goal')).toBe(70_000);
+  }),
+);

@@ -139,3 +139,12 @@ it(
     },
   ),
 );
+
+it(
+  'keeps 120 concurrent versions',
+  story('Each sibling is a write that no other has replaced. Dropping one loses it.', (s) => {
+    const versions = Array.from({ length: 120 }, (_, i) => ({ value: i, vector: { [`node${i}`]: 1 } }));
+    s.say('120 nodes each write a version, and none knows of another');
+    expect(siblings(versions).length, 'the number of siblings').toBe(120);
+  }),
+);

@@ -106,3 +106,13 @@ it(
     },
   ),
 );
+
+it(
+  'keeps the entries of 150 nodes',
+  story('A clock that drops old entries reports conflicts with writes that it has already seen.', (s) => {
+    const clock = s.create('b', VectorClock, 'b');
+    const sent = Object.fromEntries(Array.from({ length: 150 }, (_, i) => [`node${i}`, i + 1]));
+    clock.receive({ ...sent });
+    expect(withoutZeros(clock.tick())).toEqual({ ...sent, b: 2 });
+  }),
+);

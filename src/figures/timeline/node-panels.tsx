@@ -4,7 +4,7 @@ import { samePlain, type PlainData } from '../../kit/sim/plain.ts';
 import { storedValues } from '../../kit/sim/stored-values.ts';
 import type { Trace, TraceEvent } from '../../kit/sim/trace.ts';
 import { isRecord } from './checks.ts';
-import { snapshot } from './snapshot.ts';
+import { snapshot, type Timer } from './snapshot.ts';
 
 /** A whole value as code, broken into lines of about `width` characters. */
 export const wholeValue = (value: unknown, width: number): string =>
@@ -30,6 +30,8 @@ const nodesAt = (trace: Trace, index: number) =>
 const hasData = (event: TraceEvent): boolean =>
   event.kind === 'state' ? event.state !== null : event.kind === 'write' || event.kind === 'set-timer';
 
+const formatTimer = ({ name, setAt, ms }: Timer): string => `${name} (${ms} ms, set at ${setAt})`;
+
 interface NodePanelsProps {
   trace: Trace;
   /** The indices of the first and the last event of the current step. */
@@ -50,12 +52,7 @@ export function NodePanels({ trace, first, last }: NodePanelsProps) {
               <h3>
                 {id} <span data-status={is}>{is}</span>
               </h3>
-              {timers.length > 0 && (
-                <p class="replay-note">
-                  Timers:{' '}
-                  {timers.map(({ name, setAt, ms }) => `${name} (${ms} ms, set at ${setAt})`).join(', ')}
-                </p>
-              )}
+              <p class="replay-note">Timers: {timers.map(formatTimer).join(', ') || 'none'}</p>
               <ValueList title="State" values={state} before={before[i]?.state} />
               <ValueList title="Storage" values={storage} before={before[i]?.storage} />
             </section>

@@ -59,7 +59,7 @@ const test = { id: 'stage › a', stage: 'stage' };
 
 const suiteOf = (body: string) => {
   const source = `import { expect, it } from 'vitest';
-    import { chaos, deferred, fc, property, puppet, schedules, settle, startWorld, story } from 'lockstep/kit';
+    import { chaos, deferred, fc, property, puppet, schedules, settle, startWorld, traceWithCulprit, story } from 'lockstep/kit';
     import { Cache, Counter, createApp, Loader, Voter } from './code';
     import * as code from './code';
     it('a', ${body});`;
@@ -280,15 +280,15 @@ it('gives a failed scripted test a trace with the states and console output of i
   expect(trace?.logs).toMatchObject([1, 2].map(() => ({ at: 2, node: 'n1', text: 'from n2' })));
 });
 
-it('adds private fields to an observed state, and finds the event that made the value wrong', async () => {
+it('adds private fields to an observed state, and keeps the event that the test reports', async () => {
   const failure = await failureOf(`() => {
     const cluster = { create: (env) => (env.id === 'n1' ? new Counter(env) : puppet(env)), observe: ({ count = 0 }) => ({ count }) };
     const requests = [10, 30, 50].map((at) => ({ at, node: 'n2', request: { to: 'n1', message: {} } }));
     const world = startWorld({ ...cluster, network: { latency: { low: 0, high: 0 } } }, { seed: 1, nodes: ['n1', 'n2'], until: 0, requests }, { trace: true });
     world.advance(40);
-    const { count } = world.node('n1');
+    const culprit = world.run().history.at(-1);
     world.advance(60);
-    expect({ count }).toEqual({ count: 1 });
+    throw Object.assign(new Error('counted twice'), { trace: traceWithCulprit(world.run(), { at: 60, culprit }) });
   }`);
   const { events = [], culprit = -1 } = readTrace(failure?.trace ?? '') ?? {};
   expect(events[culprit]).toEqual({

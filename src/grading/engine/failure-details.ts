@@ -1,5 +1,4 @@
 import type { Failure } from '../../domain/report.ts';
-import { findCulprit } from '../../kit/sim/culprit.ts';
 import { traceOf, withNodeStates } from '../../kit/sim/replay-trace.ts';
 import type { Trace } from '../../kit/sim/trace.ts';
 import { testCase } from '../../kit/test-case.ts';
@@ -8,7 +7,7 @@ import { fitTrace } from './fit-trace.ts';
 /** The bulky parts of a failure, which a reader opens on request. */
 export type FailureDetails = Pick<Failure, 'trace' | 'fullStory'>;
 
-type Fields = Partial<Record<'trace' | 'fullStory' | 'headline' | 'message', unknown>>;
+type Fields = Partial<Record<'trace' | 'fullStory', unknown>>;
 
 /**
  * In characters. A failure may use half of what is left of a job's `total`, but always `atLeast`: every
@@ -16,8 +15,8 @@ type Fields = Partial<Record<'trace' | 'fullStory' | 'headline' | 'message', unk
  */
 const limits = { total: 600_000, atLeast: 16_000 };
 
-/** The error's own trace, or else that of the test's last simulation, with the nodes' fields and the culprit. */
-function traceFor({ trace: attached, headline, message }: Fields, limit: number): unknown {
+/** The error's own trace, or else that of the test's last simulation, with the nodes' fields. */
+function traceFor({ trace: attached }: Fields, limit: number): unknown {
   const { simulation } = testCase.current;
   if (!simulation) return attached;
   try {
@@ -25,11 +24,7 @@ function traceFor({ trace: attached, headline, message }: Fields, limit: number)
     if (!plain) return undefined;
     const inspected = withNodeStates(simulation.sim, plain);
     // The whole run with the observed states says more than its end with every field.
-    const trace =
-      simulation.sim.cluster.observe && JSON.stringify(inspected).length > limit ? plain : inspected;
-    // The trace of a violation ends in the millisecond of that violation.
-    const since = attached ? trace.schedule.until : 0;
-    return { ...trace, culprit: findCulprit(trace, String(headline ?? message), since) };
+    return simulation.sim.cluster.observe && JSON.stringify(inspected).length > limit ? plain : inspected;
   } catch {
     return attached;
   }

@@ -11,7 +11,8 @@ const draw = schedules({ clusters: [nodeNames(5)], until: 5_000, pace: 300 });
 const traceOf = (seed: number) => simulate(raft, draw(seed), { trace: true }).trace as Trace;
 
 const finalState = (trace: Trace) =>
-  snapshot(trace, trace.events.length - 1).map(({ id, is, state }) => ({
+  snapshot(trace, trace.events.length - 1).map(({ id, is, state, timers }) => ({
+    timers,
     is,
     state,
     stored: storedValues(trace.events, id, trace.events.length - 1),
@@ -21,7 +22,7 @@ it('leaves a trace that fits unchanged', () => {
   expect(fitTrace(traceOf(1), Infinity)).toBe(JSON.stringify(traceOf(1)));
 });
 
-it('keeps the end of a long trace, with the state and storage of every node', () => {
+it('keeps the end of a long trace, with the state, timers and storage of every node', () => {
   for (let seed = 1; seed <= 10; seed++) {
     const whole = traceOf(seed);
     const text = fitTrace(whole, 16_000) ?? '';
@@ -31,6 +32,22 @@ it('keeps the end of a long trace, with the state and storage of every node', ()
     expect(formatTrace(tail).slice(-20)).toEqual(formatTrace(whole).slice(-20));
     expect(finalState(tail)).toEqual(finalState(whole));
   }
+});
+
+it('keeps a pending timer that was set before the cut', () => {
+  const whole = simulate(raft, { seed: 1, nodes: nodeNames(3), until: 5_000 }, { trace: true })
+    .trace as Trace;
+  const first = whole.events.findIndex(({ kind }) => kind === 'state');
+  const events = whole.events.with(first, {
+    at: 0,
+    node: 'n1',
+    kind: 'set-timer',
+    name: 'daily',
+    ms: 86_400_000,
+  });
+  const tail = readTrace(fitTrace({ ...whole, events }, 16_000) ?? '') as Trace;
+  expect(tail.completeFrom).toBeGreaterThan(0);
+  expect(finalState(tail)[0]?.timers).toContainEqual({ name: 'daily', setAt: 0, ms: 86_400_000 });
 });
 
 it('omits a value that is not an object, is not serialisable, or is too large and not a trace', () => {

@@ -14,6 +14,18 @@ const groups: Partial<Record<TraceEvent['kind'], string>> = {
 /** The replay draws crashes from their events, and other faults from the schedule. */
 const maxCrashEvents = 60;
 
+/** The events that set the timers which are still pending after `events`. */
+function pendingTimers(events: readonly TraceEvent[], node: string): TraceEvent[] {
+  const pending = new Map<string, TraceEvent>();
+  for (const event of events) {
+    if (event.node !== node) continue;
+    if (event.kind === 'set-timer') pending.set(event.name, event);
+    else if (event.kind === 'clear-timer' || event.kind === 'timer') pending.delete(event.name);
+    else if (event.kind === 'crash') pending.clear();
+  }
+  return [...pending.values()];
+}
+
 /** The events before index `from` that show a crash, explain the nodes' state there, or cause a later event. */
 function contextOf({ schedule, events }: Trace, from: number): Set<TraceEvent | undefined> {
   const latest = new Map<string, TraceEvent>();
@@ -23,6 +35,7 @@ function contextOf({ schedule, events }: Trace, from: number): Set<TraceEvent | 
     ...latest.values(),
     ...events.filter(({ kind }) => kind === 'crash' || kind === 'restart').slice(-maxCrashEvents),
     ...schedule.nodes.flatMap((node) => storedValues(events, node, from - 1)),
+    ...schedule.nodes.flatMap((node) => pendingTimers(events.slice(0, from), node)),
     ...events.slice(from).flatMap((event) => ('cause' in event ? [events[event.cause]] : [])),
   ]);
 }

@@ -1,38 +1,38 @@
-import { formattedEventIndices, formatTrace } from './format-trace.ts';
-import type { Trace, TraceEvent } from './trace.ts';
+import type { Culprit, Operation, Run, StateChange, Violation } from './run.ts';
+import type { Trace } from './trace.ts';
 
-const wordsIn = (text: string): string[] => text.match(/[\w-]+/g) ?? [];
+/** Kept beside the history, so that a run has the same history with and without a trace. */
+export const eventIndexOfChange = new WeakMap<StateChange, number>();
 
-/**
- * The index of the event that most likely broke the rule: a node's last action, from time `since` on, that has the
- * most words in common with what the failure's `message` says was wrong. Undefined if the last event is as good.
- */
-export function findCulprit(trace: Trace, message: string, since: number): number | undefined {
-  const { events } = trace;
-  if (/^(?:throw|exhausted)$/.test(events.at(-1)?.kind ?? '') || / missing from /.test(message))
-    return undefined;
-  const [, field = '', wrong = message] =
-    /^(`\w+`)?.*(?: should .*, not|here is an extra) (.*?)(?: in |$)/.exec(message) ?? [];
-  const wanted = wordsIn(wrong).filter((word) => !/^(?:to|from|is|a|by|at|ms)$/.test(word));
-  // A broken rule often names two nodes, and so does every message between them.
-  const isAboutState = since > 0 && wrong === message && !/\bsen[dt]/.test(message);
-  const actions = isAboutState ? /^(?:state|reply|write)$/ : /^(?:state|send|reply|write)$/;
-  const lines = formatTrace(trace);
-  let best: { index?: number; score: number } = { score: wrong === message ? 2 : 1 };
-  for (const [step, index] of formattedEventIndices(trace).entries()) {
-    const { at, kind } = events[index] as TraceEvent;
-    if (at < Math.max(since, 1) || !actions.test(kind)) continue;
-    const words = wordsIn((lines[step] ?? '').replaceAll(/^ *\d+ ms|(?:'[^']*'|\[[^→]*\]|\S+) →/g, ''));
-    const matches = wanted.filter(
-      (word) => words.includes(word) || words.includes(word.replace(/s$/, '')),
-    ).length;
-    // Later messages repeat a wrong state, so the change itself wins a tie.
-    const score =
-      matches &&
-      matches +
-        Number(` ${words.join(' ')} `.includes(` ${field.slice(1, -1)} ${wanted[0]} `)) +
-        (kind === 'state' ? 0.5 : 0);
-    if (score >= best.score) best = { index, score };
-  }
-  return best.index;
+/** Responses have the same order in the trace as their sequence numbers. */
+function indexOfResponse({ operations }: Run, { events }: Trace, operation: Operation): number | undefined {
+  const { returned } = operation;
+  if (returned === undefined) return undefined;
+  const earlier = operations.filter((other) => (other.returned ?? Infinity) < returned);
+  const replies = events.flatMap(({ kind }, index) => (kind === 'reply' ? [index] : []));
+  return replies[earlier.length];
+}
+
+function indexOfCulprit(run: Run, trace: Trace, culprit: Culprit): number | undefined {
+  if ('called' in culprit) return indexOfResponse(run, trace, culprit);
+  if (!('kind' in culprit)) return eventIndexOfChange.get(culprit);
+  const index = trace.events.indexOf(culprit);
+  return index < 0 ? undefined : index;
+}
+
+/** For a check that reports only a time: the last response or state change at that time, or else the last event. */
+function indexAtTime({ events }: Trace, time: number): number | undefined {
+  const outcome = events.findLastIndex(
+    ({ at, kind }) => at === time && ['reply', 'state', 'throw', 'exhausted'].includes(kind),
+  );
+  const index = outcome < 0 ? events.findLastIndex(({ at }) => at <= time) : outcome;
+  return index < 0 ? undefined : index;
+}
+
+/** The trace of a traced run, with the index of the event that a check of that run has reported. */
+export function traceWithCulprit(run: Run, { at, culprit }: Pick<Violation, 'at' | 'culprit'>): Trace {
+  const { trace } = run;
+  if (!trace) throw new TypeError('the run has no trace: start it with `{ trace: true }`');
+  const reported = culprit && indexOfCulprit(run, trace, culprit);
+  return { ...trace, culprit: reported ?? indexAtTime(trace, at) };
 }

@@ -3,6 +3,7 @@ export { atEveryCrash, type CrashMidway, type CrashWindow } from './search/at-ev
 export { chaos, findViolation, type ChaosOptions, type Counterexample } from './search/chaos.ts';
 export { convergence, type ConvergenceOptions } from './checks/convergence.ts';
 export { crashPoints } from './search/crash-points.ts';
+export { traceWithCulprit } from './culprit.ts';
 export { everyCrash, type EveryCrashOptions } from './search/every-crash.ts';
 export type { Fault, FaultKind } from './fault.ts';
 export { happensBefore, vectorClocks } from './happens-before.ts';
@@ -18,6 +19,7 @@ export { queue, register } from './checks/specifications.ts';
 export {
   allOf,
   statesAt,
+  type Culprit,
   type RunCheck,
   type Operation,
   type Run,

@@ -68,6 +68,8 @@ export interface Cluster<N extends SimNode = SimNode> {
    * history contains every state that a node was left in.
    */
   observe?(node: N): unknown;
+  /** Fields of the observed state that are the suite's own notes. Checks see them, but traces do not show them. */
+  harnessFields?: readonly string[];
   network?: NetworkOptions;
   /**
    * With `durable` (the default), every write survives a crash. With `buffered`, a crash may lose writes that

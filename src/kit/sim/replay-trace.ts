@@ -58,6 +58,16 @@ const recordedNode = (env: Env, calls: Iterator<TraceEvent[], undefined>): SimNo
   return { start: next, receive: next, timer: next, request: next };
 };
 
+/** The index of a trace's culprit among `others`: the events of the same run, with more state changes. */
+const culpritAmong = (others: readonly TraceEvent[], { events, culprit }: Trace): number | undefined => {
+  if (culprit === undefined) return undefined;
+  const sharedSoFar = events.slice(0, culprit + 1).filter(({ kind }) => kind !== 'state').length;
+  const sharedIndices = others.flatMap(({ kind }, index) => (kind === 'state' ? [] : [index]));
+  if (events[culprit]?.kind !== 'state') return sharedIndices[sharedSoFar - 1];
+  // A state change ends its handler, so it directly precedes the next shared event.
+  return (sharedIndices[sharedSoFar] ?? others.length) - 1;
+};
+
 /** Copying every field after every event is slow, and a cluster with `observe` has a state without it. */
 const MAX_OBSERVED_EVENTS = 5_000;
 
@@ -83,7 +93,8 @@ export const withNodeStates = ({ cluster, processes }: Simulation, trace: Trace)
   };
   const observe = (node: SimNode): PlainData => {
     if (doubles.has(node)) return null;
-    const [observed, own] = [cluster.observe?.(node), learnersPart(node) ?? (cluster.observe ? {} : node)];
+    const observed = cluster.observe?.(node);
+    const own = learnersPart(node) ?? (cluster.observe ? {} : node);
     if (observed !== undefined && !isPlainObject(Object(observed ?? 0) as object))
       return observed as PlainData;
     return { ...(observed as object), ...fieldsOf(own), ...(observed as object) };
@@ -91,5 +102,6 @@ export const withNodeStates = ({ cluster, processes }: Simulation, trace: Trace)
   const inspected = repeat({ ...cluster, create, observe }, schedule).trace as Trace;
   const course = (all: readonly TraceEvent[]): string =>
     all.flatMap(({ at, kind }) => (kind === 'state' ? [] : [at, kind])).join();
-  return course(inspected.events) === course(events) ? inspected : trace;
+  if (course(inspected.events) !== course(events)) return trace;
+  return { ...inspected, culprit: culpritAmong(inspected.events, trace) };
 };

@@ -1,6 +1,6 @@
 import type { PlainData } from './plain.ts';
 import type { Schedule } from './schedule.ts';
-import type { Trace } from './trace.ts';
+import type { Trace, TraceEvent } from './trace.ts';
 
 /** A change in a node's observed state. `state` is absent if the node has crashed. */
 export interface StateChange {
@@ -24,10 +24,15 @@ export interface Operation {
   returned?: number;
 }
 
+/** What broke a rule: an entry of a run's `history`, of its `operations` or of its trace's `events`. */
+export type Culprit = StateChange | Operation | TraceEvent;
+
 /** Which rule was violated, when (in ms of virtual time) and how. `error` is set if a node threw. */
 export interface Violation {
   readonly rule: string;
   readonly at: number;
+  /** The replay opens here. Omit it if the violation is that something did not happen in time. */
+  readonly culprit?: Culprit;
   readonly message: string;
   readonly expected?: string;
   readonly received?: string;

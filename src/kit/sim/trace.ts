@@ -61,7 +61,7 @@ export interface Trace {
   readonly logs?: readonly NodeLog[];
   /** Set if a report had no room for the whole trace: most events before this time, in ms, are missing. */
   readonly completeFrom?: number;
-  /** In a failure's trace, the index of the event that most likely broke the rule. By default it is the last. */
+  /** In a failure's trace, the index of the event that the check reported. By default it is the last. */
   readonly culprit?: number;
 }
 

@@ -26,7 +26,8 @@ export const linearizability =
     const completed = operations.filter(({ returned }) => returned !== undefined);
     completed.sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0));
     // Every prefix of a linearizable history is linearizable, so binary search finds the first bad response.
-    let [low, high] = [0, completed.length - 1];
+    let low = 0;
+    let high = completed.length - 1;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (isLinearizable(prefixAt(operations, completed[middle]?.returned ?? 0), specification))
@@ -40,6 +41,7 @@ export const linearizability =
     return {
       rule: 'linearizability',
       at: culprit.returnedAt ?? 0,
+      culprit,
       message: `no order of the operations explains ${formatOperation(culprit)}`,
       expected: 'each operation takes effect once, between its request and its response',
       received: [...others, culprit].map(formatOperation).join('\n'),

@@ -1,5 +1,12 @@
 import { ballotOf, type Ballot } from './raft-safety.ts';
-import { requireHistory, statesAt, type RunCheck, type Run, type Violation } from '../run.ts';
+import {
+  requireHistory,
+  statesAt,
+  type RunCheck,
+  type Run,
+  type StateChange,
+  type Violation,
+} from '../run.ts';
 import { healedAt, type Schedule } from '../schedule.ts';
 
 /**
@@ -44,12 +51,13 @@ const noLeader = (deadline: number, ballots: ReadonlyMap<string, Ballot>): Viola
   received: formatBallots(ballots),
 });
 
-const newTerm = (at: number, node: string, term: number): Violation => ({
+const newTerm = (culprit: StateChange, term: number): Violation => ({
   rule,
-  at,
-  message: `${node} started a new term, although the leader of term ${term} was healthy`,
+  at: culprit.at,
+  culprit,
+  message: `${culprit.node} started a new term, although the leader of term ${term} was healthy`,
   expected: `all nodes stay in term ${term}`,
-  received: `${node} moves to a later term`,
+  received: `${culprit.node} moves to a later term`,
 });
 
 /**
@@ -62,12 +70,13 @@ export const leadershipAfterHealing =
   (run) => {
     requireHistory(run, rule);
     const { schedule, history, failure } = run;
-    const [deadline, alive] = [healedAt(schedule) + within, survivors(schedule)];
+    const deadline = healedAt(schedule) + within;
+    const alive = survivors(schedule);
     const size = schedule.nodes.length;
     if (failure || schedule.until < deadline || alive.length <= size / 2) return undefined;
     const ballots = ballotsAt(run, deadline, alive);
     const term = settledTerm([...ballots.values()], size);
     if (term === undefined) return noLeader(deadline, ballots);
     const later = history.find(({ at, state }) => at > deadline && (ballotOf(state)?.term ?? 0) > term);
-    return later && newTerm(later.at, later.node, term);
+    return later && newTerm(later, term);
   };

@@ -1,5 +1,5 @@
 import type { PlainData } from '../plain.ts';
-import { requireHistory, type RunCheck, type Violation } from '../run.ts';
+import { requireHistory, type RunCheck, type StateChange, type Violation } from '../run.ts';
 
 /** The fields that a cluster's `observe` must return for the Raft checks. */
 export interface Ballot {
@@ -25,19 +25,21 @@ export const ballotOf = (state: PlainData | undefined): Ballot | undefined => {
 export const electionSafety: RunCheck = (run) => {
   requireHistory(run, 'election safety');
   const leaders = new Map<number, string>();
-  for (const { at, node, state } of run.history) {
+  for (const change of run.history) {
+    const { node, state } = change;
     const ballot = ballotOf(state);
     if (ballot?.role !== 'leader') continue;
     const other = leaders.get(ballot.term) ?? node;
     leaders.set(ballot.term, other);
-    if (other !== node) return twoLeaders(at, ballot.term, other, node);
+    if (other !== node) return twoLeaders(change, ballot.term, other, node);
   }
   return undefined;
 };
 
-const twoLeaders = (at: number, term: number, one: string, other: string): Violation => ({
+const twoLeaders = (culprit: StateChange, term: number, one: string, other: string): Violation => ({
   rule: 'election safety',
-  at,
+  at: culprit.at,
+  culprit,
   message: `${one} and ${other} were both leaders in term ${term}`,
   expected: `at most one leader in term ${term}`,
   received: `${one} and ${other}`,
@@ -47,20 +49,22 @@ const twoLeaders = (at: number, term: number, one: string, other: string): Viola
 export const monotonicTerms: RunCheck = (run) => {
   requireHistory(run, 'monotonic terms');
   const terms = new Map<string, number>();
-  for (const { at, node, state } of run.history) {
+  for (const change of run.history) {
+    const { node, state } = change;
     const ballot = ballotOf(state);
     if (!ballot) continue;
     const before = terms.get(node) ?? 0;
     // The negated comparison also catches a term that is not a number.
-    if (!(ballot.term >= before)) return fallenTerm(at, node, before, ballot.term);
+    if (!(ballot.term >= before)) return fallenTerm(change, node, before, ballot.term);
     terms.set(node, ballot.term);
   }
   return undefined;
 };
 
-const fallenTerm = (at: number, node: string, before: number, term: number): Violation => ({
+const fallenTerm = (culprit: StateChange, node: string, before: number, term: number): Violation => ({
   rule: 'monotonic terms',
-  at,
+  at: culprit.at,
+  culprit,
   message: `the term of ${node} decreased from ${before} to ${term}`,
   expected: `a term of ${before} or more`,
   received: `${term}`,
@@ -74,20 +78,22 @@ const fallenTerm = (at: number, node: string, before: number, term: number): Vio
 export const oneVotePerTerm: RunCheck = (run) => {
   requireHistory(run, 'one vote per term');
   const votes = new Map<string, string>();
-  for (const { at, node, state } of run.history) {
+  for (const change of run.history) {
+    const { node, state } = change;
     const { term, votedFor } = ballotOf(state) ?? {};
     if (term === undefined || votedFor === undefined || votedFor === null) continue;
     const key = `${node} in term ${term}`;
     const before = votes.get(key) ?? votedFor;
     votes.set(key, before);
-    if (before !== votedFor) return secondVote(at, key, before, votedFor);
+    if (before !== votedFor) return secondVote(change, key, before, votedFor);
   }
   return undefined;
 };
 
-const secondVote = (at: number, key: string, one: string, other: string): Violation => ({
+const secondVote = (culprit: StateChange, key: string, one: string, other: string): Violation => ({
   rule: 'one vote per term',
-  at,
+  at: culprit.at,
+  culprit,
   message: `${key} voted for ${one} and then for ${other}`,
   expected: `one vote by ${key}`,
   received: `a vote for ${one} and one for ${other}`,

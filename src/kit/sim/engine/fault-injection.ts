@@ -15,8 +15,8 @@ export const crash = (sim: Simulation, { process, fault, order, after }: CrashDe
   process.pendingRequests.clear();
   process.cancelTimers();
   const lost = process.disk.crash(fault.kept ?? 0);
-  sim.recorder.changeState(at, process, undefined);
   sim.recorder.trace?.add({ at, node: process.id, kind: 'crash', ...(after && { after }), lost });
+  sim.recorder.changeState(at, process, undefined);
 };
 
 interface CrashDetails {

@@ -1,3 +1,4 @@
+import { eventIndexOfChange } from '../culprit.ts';
 import type { PlainData } from '../plain.ts';
 import type { NodeProcess } from './node-process.ts';
 import type { Operation, StateChange, Violation } from '../run.ts';
@@ -40,9 +41,11 @@ export class Recorder {
     return ++this.#sequence;
   }
 
-  /** Records a node's observed state. Undefined means that the node is down. */
+  /** Records a node's observed state, after the event that shows it. Undefined means that the node is down. */
   changeState(at: number, process: NodeProcess, state: PlainData | undefined): void {
     process.state = state;
-    this.history.push({ at, node: process.id, ...(state !== undefined && { state }) });
+    const change = { at, node: process.id, ...(state !== undefined && { state }) };
+    this.history.push(change);
+    if (this.trace) eventIndexOfChange.set(change, this.trace.events.length - 1);
   }
 }

@@ -1,7 +1,7 @@
 import { print } from '../../print.ts';
 import { createEnv } from './env.ts';
-import type { SimNode } from '../node.ts';
-import { copyPlain, samePlain } from '../plain.ts';
+import type { Cluster, SimNode } from '../node.ts';
+import { copyPlain, samePlain, type PlainData } from '../plain.ts';
 import type { Incarnation, NodeProcess, Task } from './node-process.ts';
 import type { Simulation } from './simulation.ts';
 import { inLanguage } from '../../wording.ts';
@@ -47,13 +47,23 @@ const requireSynchronous = (result: unknown): void => {
   throw new TypeError('the node returned a promise: its handlers must be synchronous');
 };
 
+const withoutHarnessFields = ({ harnessFields }: Cluster, state: PlainData): PlainData => {
+  if (!harnessFields || typeof state !== 'object' || state === null || Array.isArray(state)) return state;
+  return Object.fromEntries(Object.entries(state).filter(([field]) => !harnessFields.includes(field)));
+};
+
 const observeState = ({ cluster, clock, recorder }: Simulation, { process, instance }: Incarnation): void => {
   if (!cluster.observe) return;
   const observed = cluster.observe(instance as SimNode);
   if (samePlain(observed, process.state)) return;
   const state = copyPlain(observed, 'the observed state of a node');
+  if (recorder.trace) {
+    const shown = withoutHarnessFields(cluster, state);
+    const before = process.state && withoutHarnessFields(cluster, process.state);
+    if (!samePlain(shown, before))
+      recorder.trace.add({ at: clock.now(), node: process.id, kind: 'state', state: shown });
+  }
   recorder.changeState(clock.now(), process, state);
-  recorder.trace?.add({ at: clock.now(), node: process.id, kind: 'state', state });
 };
 
 /** A message's `type` is enough if it has one, because the story shows the rest. */
@@ -94,7 +104,8 @@ const mistakes: readonly [error: RegExp, action: string][] = [
 ];
 
 const fail = ({ recorder, clock }: Simulation, { id }: NodeProcess, task: Task, error: unknown): void => {
-  const [at, printed] = [clock.now(), print(error)];
+  const at = clock.now();
+  const printed = print(error);
   const [errorName = '', action = inLanguage('threw', 'raised')] =
     mistakes.find(([pattern]) => pattern.test(printed)) ?? [];
   const thrown = printed.replace(errorName, '');

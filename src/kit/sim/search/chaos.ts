@@ -3,6 +3,7 @@ import { runLabel } from '../../run-label.ts';
 import { failOnUnhandledRejection } from '../../promises.ts';
 import { withStory } from '../../story.ts';
 import { earlyFailureHook } from '../../early-failure.ts';
+import { traceWithCulprit } from '../culprit.ts';
 import type { SimNode } from '../node.ts';
 import type { Violation } from '../run.ts';
 import { formatSchedule, type Schedule } from '../schedule.ts';
@@ -67,7 +68,8 @@ const counterexampleOf = <N extends SimNode>(
   const run = simulate(cluster, schedule, { trace: true });
   const replayed = run.failure ?? check(run);
   const isSame = replayed?.rule === violation.rule && replayed.at === violation.at;
-  return { schedule, violation: isSame ? replayed : nondeterminism(violation.at), trace: run.trace as Trace };
+  const reported = isSame ? replayed : nondeterminism(violation.at);
+  return { schedule, violation: reported, trace: traceWithCulprit(run, reported) };
 };
 
 const search = <N extends SimNode>(

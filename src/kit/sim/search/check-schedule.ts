@@ -1,4 +1,5 @@
 import { withStory } from '../../story.ts';
+import { traceWithCulprit } from '../culprit.ts';
 import type { Cluster, SimNode } from '../node.ts';
 import type { RunCheck, Violation } from '../run.ts';
 import { formatSchedule, type Schedule } from '../schedule.ts';
@@ -8,11 +9,16 @@ import type { Trace } from '../trace.ts';
 import { simulate } from '../world.ts';
 
 /** The error for a violation, with the trace up to that point. */
-const failureError = ({ schedule, events, logs }: Trace, violation: Violation, why: string): object => {
+const failureError = (
+  { schedule, events, logs, culprit }: Trace,
+  violation: Violation,
+  why: string,
+): object => {
   const { at: until } = violation;
   const trace = {
     schedule: { ...schedule, until },
     events: events.filter(({ at }) => at <= until),
+    culprit,
     ...(logs && { logs: logs.filter(({ at }) => at <= until) }),
   };
   const story = [
@@ -29,6 +35,6 @@ export const checkSchedule = <N extends SimNode>(
 ): Trace => {
   const run = simulate(cluster, schedule, { trace: true });
   const violation = run.failure ?? check(run);
-  if (violation) throw failureError(run.trace as Trace, violation, why);
+  if (violation) throw failureError(traceWithCulprit(run, violation), violation, why);
   return run.trace as Trace;
 };
