@@ -18,14 +18,14 @@ await writeFiles(join(katas, 'tiny'), tinyKata);
 const lockstep = (...args: string[]) => runLockstep(['--course', temp, ...args], { cwd: temp, env: {} });
 const solved = { 'counter.ts': tinyKata['solution/counter.ts'] };
 
-it('makes a folder of at most 3 MB for every kata and language', async () => {
+it('makes a folder with at most 3 MB of text for every kata and language', async () => {
   for (const loaded of await loadKatas()) {
     const { languages } = await kataProject(loaded);
     for (const language of starterLanguages.filter((name) => name in languages)) {
       const folder = await starterFolder(loaded, language);
       const files = Object.values(folder);
       expect(folder['README.md']).toContain(
-        `[the kata’s page](http://localhost:4321/katas/${loaded.kata.slug}/)`,
+        `[the kata’s page](http://localhost:4321/katas/${loaded.kata.slug}/${language === 'python' ? 'python/' : ''})`,
       );
       expect(folder['README.md']).not.toMatch(/press \*\*|_ tab\b/i);
       const [, protocol = ''] = /\[the node protocol\]\((.*?)\)/.exec(folder['README.md'] ?? '') ?? [];

@@ -1,14 +1,15 @@
 /** What the command line adds to a folder's own runner: it creates folders, and grades them with its own engine. */
-import { lstat, mkdir, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Files } from '../domain/files.ts';
 import type { Kata } from '../domain/kata/kata.ts';
 import type { FolderKata } from '../domain/kata/folder-schemas.ts';
 import { folderPaths, languageLabels, starterLanguages } from '../domain/kata/folder.ts';
 import { bundleEngine } from '../loaders/bundles/engine-bundle.ts';
+import { pythonVersion, writeCompressedPythonPack, writePythonPack } from '../loaders/bundles/python-pack.ts';
 import { bundleNodeScript } from '../loaders/bundles/runner-files.ts';
 import { chooseKatas } from '../loaders/katas/choose-katas.ts';
-import { folderKata, starterFolder } from '../loaders/katas/kata-project.ts';
+import { folderKata, needsPythonRuntime, starterFolder } from '../loaders/katas/kata-project.ts';
 import { katasDir, listKatas, type LoadedKata } from '../loaders/katas/katas.ts';
 import { loadPublishedKatas } from '../loaders/katas/published-katas.ts';
 import { root } from '../loaders/root.ts';
@@ -48,10 +49,12 @@ export async function startCommand(
       `There are no starters in \`${name}\`. Choose one of: ${starterLanguages.join(', ')}.`,
     );
   const loaded = await findKata(katas, slug);
-  const files = {
+  const files: Record<string, string | Uint8Array> = {
     ...(await starterFolder(loaded, language, { site: homePage() })),
     ...moreFiles?.(loaded.kata),
   };
+  if (language === 'python' && needsPythonRuntime(loaded))
+    files[folderPaths.python] = await readFile(await writeCompressedPythonPack());
   const existing: string[] = [];
   for (const path of Object.keys(files).sort())
     if (await lstat(join(dir, path)).catch(() => undefined)) existing.push(path);
@@ -59,9 +62,9 @@ export async function startCommand(
     const names = existing.filter((path) => !path.startsWith('.lockstep/')).join(', ') || '.lockstep/';
     throw new LocalError(`\`${dir}\` already contains ${names}. Nothing was changed. Name another folder.`);
   }
-  for (const [path, text] of Object.entries(files)) {
+  for (const [path, content] of Object.entries(files)) {
     await mkdir(dirname(join(dir, path)), { recursive: true });
-    await writeFile(join(dir, path), text, { flag: 'wx' });
+    await writeFile(join(dir, path), content, { flag: 'wx' });
   }
   return `Created \`${dir}\`: ${loaded.kata.title}, in ${languageLabels[language]}.
 Read README.md there, and run the tests in that folder with:
@@ -79,4 +82,9 @@ async function courseKata(slug: string): Promise<FolderKata> {
 }
 
 export const openFolder = (path = '.'): Promise<LearnerFolder> =>
-  readFolder(path, { engine: () => bundleEngine('node-script'), node: bundleNodeScript, kata: courseKata });
+  readFolder(path, {
+    engine: () => bundleEngine('node-script'),
+    node: bundleNodeScript,
+    python: { version: pythonVersion, path: writePythonPack },
+    kata: courseKata,
+  });

@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdir, readFile, realpath } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { decodeText } from '../domain/decode-text.ts';
 import { describeIssue } from '../domain/describe-issue.ts';
 import type { Files } from '../domain/files.ts';
@@ -33,6 +35,8 @@ export interface LearnerFolder extends Omit<FolderKata, 'suites'> {
   engine(): Promise<string>;
   /** The path of the script of a node's process under `run`. */
   node(): Promise<string>;
+  /** The path of the Python runtime that belongs to the engine. */
+  pythonPack(): Promise<string>;
 }
 
 /** What an installed Lockstep contributes. A folder's own runner has only the folder. */
@@ -41,6 +45,8 @@ export interface Installation {
   engine(): Promise<string>;
   /** The code of a node's process under `run`, for the same reason. */
   node(): Promise<string>;
+  /** The engine's Python runtime. It takes seconds to build, so the folder's is used if it has this version. */
+  python: { version(): Promise<string>; path(): Promise<string> };
   /** Used if the folder has no data on its kata. */
   kata(slug: string): Promise<FolderKata>;
 }
@@ -66,15 +72,62 @@ export async function readFolder(path: string, installation?: Installation): Pro
     if (code === undefined) throw missingFileError(folderPaths[name]);
     return cacheScript(dir, code);
   };
+  const pythonPack = async (): Promise<string> => {
+    const path = join(dir, folderPaths.python);
+    const isCurrent = existsSync(path) && (await installation?.python.version()) === data.python?.version;
+    return installation && !isCurrent ? installation.python.path() : unpackPython(path);
+  };
   return {
-    ...data,
+    ...(isSandboxedPython(manifest) ? inPython(data) : data),
     dir,
     manifest,
     files: await readLearnerFiles(dir, manifest.language),
     suites: once(() => unseal(data.suites)),
     engine: once(() => script('engine')),
     node: once(() => script('node')),
+    pythonPack,
   };
+}
+
+/** Whether the folder's code runs in the page's Python, and not as a program. */
+export const isSandboxedPython = ({ language, program }: Manifest): boolean =>
+  language === 'python' && !program;
+
+function inPython(data: FolderKata): FolderKata {
+  const { kata, python, page } = data;
+  if (kata.program)
+    throw new LocalError(
+      `\`${folderPaths.manifest}\`: \`program\` is missing: a cluster needs it, as in \`{ "run": ["python3", "main.py"] }\`.`,
+    );
+  if (!python)
+    throw new LocalError(
+      `This folder cannot run Python. If the kata has a Python starter, create a folder with \`lockstep start ${kata.slug} --lang python\`, or download it from the kata’s page.`,
+    );
+  const stages = kata.stages.map((stage) => ({ ...stage, goals: python.goals[stage.id] }));
+  return { ...data, kata: { ...kata, stages }, page: page && `${page}python/` };
+}
+
+/** `--watch` unpacks the runtime only once. */
+const unpacked = new Map<string, string>();
+
+/** The runtime is too large to leave in a folder that learners zip and hand in, so it lasts only for this process. */
+async function unpackPython(compressed: string): Promise<string> {
+  const known = unpacked.get(compressed);
+  if (known !== undefined) return known;
+  const bytes = await readFile(compressed).catch(ignoreMissing);
+  if (!bytes) throw missingFileError(folderPaths.python);
+  let pack: Uint8Array;
+  try {
+    pack = gunzipSync(bytes, { chunkSize: 1_048_576 });
+  } catch {
+    throw new LocalError(`\`${folderPaths.python}\` is corrupt. ${restoreHint}`);
+  }
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-python-')));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const path = join(folder, 'python');
+  writeFileSync(path, pack);
+  unpacked.set(compressed, path);
+  return path;
 }
 
 const missingFileError = (path: string): LocalError =>

@@ -38,14 +38,9 @@ export const languageOf = ({ python }: Pick<PageData, 'python'>): PageLanguage =
 export const workIdOf = (data: Pick<PageData, 'kata' | 'python'>): string =>
   workId(data.kata.slug, languageOf(data));
 
-/** Whether the kata has a folder in the page's language. */
-export const hasFolder = ({ python, kata }: Pick<PageData, 'kata' | 'python'>): boolean =>
-  !python || kata.program !== undefined;
-
 export const missingPanes = (data: PageData): Pane[] => [
   ...(data.scene === undefined ? ['figure' as const] : []),
   ...(data.server === undefined ? ['requests' as const] : []),
-  ...(hasFolder(data) ? [] : ['terminal' as const]),
 ];
 
 /** What to read and solve after a kata. */

@@ -15,9 +15,10 @@ export const manifestSchema = z
     language: z.string().min(1).max(40).default('typescript'),
     program: programSchema.optional(),
   })
-  .refine(({ language, program }) => language === 'typescript' || program !== undefined, {
+  .refine(({ language, program }) => ['typescript', 'python'].includes(language) || program !== undefined, {
     path: ['program'],
-    message: 'must be given for a language other than TypeScript, as in `{ "run": ["python3", "main.py"] }`',
+    message:
+      'must be given for a language other than TypeScript and Python, as in `{ "run": ["ruby", "main.rb"] }`',
   });
 export type Manifest = z.infer<typeof manifestSchema>;
 
@@ -44,8 +45,18 @@ export const folderKataSchema = z.object({
   kata: kataSchema,
   /** The address of the kata's page, if the site's address is known. */
   page: z.string().optional(),
-  /** The starter files that the suites import even if the solution is a program. */
+  /** The starter files that the suites import even if the solution is in another language. */
   given: z.record(z.string(), z.string()).optional(),
+  /** Set if Python solves the kata in the sandbox, and not as a program. */
+  python: z
+    .object({
+      /** Of the runtime in the folder. */
+      version: z.string(),
+      starter: z.record(z.string(), z.string()),
+      /** The goals of each stage, with Python's names. */
+      goals: z.record(z.string(), z.record(z.string(), z.array(z.string())).optional()),
+    })
+    .optional(),
   /** The sealed hidden suites and their key, both in base64. */
   suites: z.object({ sealed: z.string(), key: z.string() }),
   run: runBundleSchema.optional(),

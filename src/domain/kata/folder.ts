@@ -26,6 +26,8 @@ export const folderPaths = {
   engine: '.lockstep/engine.cjs',
   /** The script of a node's process under `run`. */
   node: '.lockstep/node.cjs',
+  /** The page's Python runtime, in gzip. Only a Python folder without a program has it. */
+  python: '.lockstep/python.bin',
   protocol: '.lockstep/node-protocol.md',
   cache: '.lockstep/cache',
   data: '.lockstep/data',
@@ -41,6 +43,8 @@ export const folderLimits = { files: 200, fileBytes: 1_048_576 };
 export interface FolderTemplate {
   common: Files;
   languages: Partial<Record<StarterLanguage, Files>>;
+  /** On the site: the address of `folderPaths.python`, if the kata's Python folder has that file. */
+  pythonUrl?: string | undefined;
 }
 
 /** Combines the runner's template and a kata's into the files for one language. */
@@ -50,7 +54,8 @@ export const assembleFolder = (templates: readonly FolderTemplate[], language: S
   );
 
 /** Lockstep's library, build output and virtual environments. */
-const generatedFolder = /^(?:lockstep|target|build|dist|coverage|venv)(?:\/|$)|(?:^|\/)__pycache__(?:\/|$)/;
+const generatedFolder =
+  /^(?:lockstep|target|build|dist|coverage|venv)(?:\/|$)|(?:^|\/)(?:__pycache__|site-packages)(?:\/|$)/;
 
 /** Whether a file or folder, relative to the learner's folder, never holds their work. */
 export const isGeneratedPath = (path: string): boolean =>

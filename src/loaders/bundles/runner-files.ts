@@ -3,11 +3,13 @@ import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { folderPaths, type FolderTemplate } from '../../domain/kata/folder.ts';
 import { once } from '../../domain/once.ts';
 import { backgroundResult } from '../background/jobs.ts';
+import { readFiles } from '../files/folder.ts';
 import { jsonFile, launcher, typescriptFiles } from '../katas/project-files.ts';
 import { packageFolder, root } from '../root.ts';
 import { editorTypes } from './editor-types.ts';
 import { bundleEngine } from './engine-bundle.ts';
 import { licenceNotices, packageOf } from './licence-notices.ts';
+import { pythonLicence } from './python-pack.ts';
 
 /** The files that are the same in every kata's folder. The site serves them once, for all katas. */
 export async function runnerFiles(): Promise<FolderTemplate> {
@@ -19,7 +21,12 @@ export async function runnerFiles(): Promise<FolderTemplate> {
     [folderPaths.node]: scripts.node,
     '.lockstep/licences.txt': scripts.licences,
   };
-  return { common, languages: { typescript: { ...typescriptFiles, ...kitPackage(scripts.kit) } } };
+  const typescript = { ...typescriptFiles, ...kitPackage(scripts.kit) };
+  const python = {
+    ...(await readFiles(join(root, 'src/local/languages/pytest'))),
+    '.lockstep/python-licences.txt': await licenceNotices([pythonLicence], [packageFolder('pyodide')]),
+  };
+  return { common, languages: { typescript, python } };
 }
 
 /** The declarations that `tsconfig.json` refers to. They take seconds to generate, and only an editor needs them. */

@@ -9,6 +9,7 @@ import {
   type FolderTemplate,
   type StarterLanguage,
 } from '../../domain/kata/folder.ts';
+import { pythonVersion } from '../bundles/python-pack.ts';
 import { bundleRun } from '../bundles/run-bundle.ts';
 import { declarationFiles, runnerFiles } from '../bundles/runner-files.ts';
 import { givenFiles } from '../../grading/programs/stand-in-files.ts';
@@ -17,9 +18,15 @@ import { readSourceFile } from '../files/read-source.ts';
 import { root } from '../root.ts';
 import { briefMarkdown } from './brief-markdown.ts';
 import type { LoadedKata } from './katas.ts';
-import { programLanguages, languageProject } from './languages.ts';
+import { programLanguages, languageProject, readPart } from './languages.ts';
 import { gitignore, jsonFile, packageJson } from './project-files.ts';
 import { projectReadme } from './project-readme.ts';
+import { hasPython, pythonText } from './python-kata.ts';
+import { pythonView } from './python-view.ts';
+
+/** Whether the kata's Python folder needs the page's runtime. A cluster's nodes use the learner's own Python. */
+export const needsPythonRuntime = (loaded: LoadedKata): boolean =>
+  loaded.kata.python !== undefined && hasPython(loaded);
 
 /**
  * The files of a learner's folder that depend on the kata, except its TypeScript starter and samples, for which the
@@ -28,26 +35,43 @@ import { projectReadme } from './project-readme.ts';
 export async function kataProject(loaded: LoadedKata, site?: string): Promise<FolderTemplate> {
   const { kata, dir } = loaded;
   const data = await folderKata(loaded, site);
-  const brief = briefMarkdown((await readSourceFile(join(dir, 'brief.mdx'))) ?? '', kata, site);
-  const settings = (language: StarterLanguage, { program, notes, ignored }: LanguageSettings): Files => ({
-    'README.md': projectReadme({
-      kata,
-      language,
-      page: data.page,
-      brief,
-      runnable: loaded.runnable,
-      ...(notes && { notes }),
-    }),
-    [folderPaths.manifest]: jsonFile({ kata: kata.slug, language, program } satisfies Manifest),
-    'package.json': packageJson(kata.slug, language, loaded.runnable),
-    '.gitignore': gitignore(ignored),
-  });
+  const original = (await readSourceFile(join(dir, 'brief.mdx'))) ?? '';
+  const settings = (language: StarterLanguage, own: LanguageSettings): Files => {
+    const { program, notes, ignored, brief = original } = own;
+    const runnable = loaded.runnable && (language === 'typescript' || program !== undefined);
+    const manifest: Manifest = { kata: kata.slug, language, program };
+    return {
+      'README.md': projectReadme({
+        kata: own.kata ?? kata,
+        language,
+        page: data.page,
+        brief: briefMarkdown(brief, kata, site),
+        runnable,
+        ...(notes && { notes }),
+      }),
+      [folderPaths.manifest]: jsonFile(manifest),
+      'package.json': packageJson(manifest, runnable),
+      '.gitignore': gitignore(ignored),
+    };
+  };
   const languages: FolderTemplate['languages'] = {
     typescript: settings('typescript', { ignored: ['node_modules/'] }),
   };
   for (const language of await programLanguages(loaded)) {
     const project = await languageProject(loaded, language);
-    languages[language] = { ...project.starter, ...project.library, ...settings(language, project) };
+    const samples = await readPart(loaded, language, 'samples');
+    languages[language] = {
+      ...project.starter,
+      ...samples,
+      ...project.library,
+      ...settings(language, project),
+    };
+  }
+  if (needsPythonRuntime(loaded)) {
+    const view = await pythonView(loaded);
+    const brief = await pythonText(loaded, 'brief.mdx');
+    const generated = settings('python', { kata: view.kata, brief, ignored: ['__pycache__/'] });
+    languages.python = { ...view.starter, ...view.samples, ...generated };
   }
   const protocol = kata.program && { [folderPaths.protocol]: await nodeProtocol() };
   return { common: { [folderPaths.kata]: jsonFile(data), ...protocol }, languages };
@@ -61,6 +85,9 @@ const nodeProtocol = async (): Promise<string> =>
   );
 
 interface LanguageSettings {
+  /** The kata and its brief in MDX, where they differ from TypeScript's. */
+  kata?: LoadedKata['kata'];
+  brief?: string | undefined;
   program?: Manifest['program'];
   notes?: string;
   /** Lines for `.gitignore`. */
@@ -74,13 +101,20 @@ export async function folderKata(loaded: LoadedKata, site?: string): Promise<Fol
     kata: loaded.kata,
     ...(site && { page: new URL(`katas/${loaded.kata.slug}/`, site).href }),
     ...(loaded.kata.program && { given: givenFiles(loaded.kata.program, loaded.starter) }),
+    ...(needsPythonRuntime(loaded) && (await pythonData(loaded))),
     suites: { sealed: Buffer.from(bytes).toString('base64'), key },
     ...(loaded.runnable && { run: await bundleRun(loaded) }),
   };
 }
 
+async function pythonData(loaded: LoadedKata): Promise<Pick<FolderKata, 'given' | 'python'>> {
+  const { kata, starter, given } = await pythonView(loaded);
+  const goals = Object.fromEntries(kata.stages.map((stage) => [stage.id, stage.goals]));
+  return { given, python: { version: await pythonVersion(), starter, goals } };
+}
+
 /**
- * All files of a new folder, as the kata's page assembles them. Tests that open no editor can save seconds by
+ * All text files of a new folder, as the kata's page assembles them. Tests that open no editor can save seconds by
  * leaving out the declarations.
  */
 export async function starterFolder(

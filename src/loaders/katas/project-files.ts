@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Files } from '../../domain/files.ts';
-import { folderPaths, type StarterLanguage } from '../../domain/kata/folder.ts';
+import type { Manifest } from '../../domain/kata/folder-schemas.ts';
+import { folderPaths } from '../../domain/kata/folder.ts';
 import { packageFolder } from '../root.ts';
 
 export const jsonFile = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
@@ -33,19 +34,18 @@ const versionOf = (name: string): string =>
     .version;
 
 /** The runner needs none of the dependencies. They are for learners who want Vitest's or TypeScript's own tools. */
-export function packageJson(slug: string, language: StarterLanguage, runnable = false): string {
+export function packageJson({ kata, language, program }: Manifest, runnable = false): string {
   const runner = `node ${folderPaths.launcher}`;
   const isTypeScript = language === 'typescript';
   return jsonFile({
-    name: slug,
+    name: kata,
     private: true,
     type: 'module',
     scripts: {
       test: `${runner} test`,
       ...(runnable && { start: `${runner} run` }),
-      ...(isTypeScript
-        ? { samples: `${runner} test --samples`, types: 'tsc' }
-        : { conform: `${runner} conform` }),
+      ...(program ? { conform: `${runner} conform` } : { samples: `${runner} test --samples` }),
+      ...(isTypeScript && { types: 'tsc' }),
     },
     ...(isTypeScript && {
       devDependencies: {

@@ -16,16 +16,19 @@ interface ReadmeParts {
 /** The README of a learner's folder: how to use the runner, then the brief. */
 export function projectReadme({ kata, language, page, notes, brief, runnable }: ReadmeParts): string {
   const isTypeScript = language === 'typescript';
+  const isPython = language === 'python';
+  const isProgram = !isTypeScript && kata.program !== undefined;
+  const address = `${page ?? `http://localhost:4321/katas/${kata.slug}/`}${isPython ? 'python/' : ''}`;
   const commands = [
     ['test', 'run the hidden tests, up to the first stage that fails'],
     ['test --watch', 'run them again whenever you save a file'],
     ['test --stage 1', 'run one stage'],
+    isProgram
+      ? ['conform', 'check that your program follows the node protocol']
+      : ['test --samples', `run the ${isPython ? 'test_*.py' : '*.test.ts'} files in this folder`],
     ...(isTypeScript
-      ? [
-          ['test --samples', 'run the *.test.ts files in this folder'],
-          ['test --test 1.2 --debug', 'run one test under a debugger; in VS Code, press F5'],
-        ]
-      : [['conform', 'check that your program follows the node protocol']]),
+      ? [['test --test 1.2 --debug', 'run one test under a debugger; in VS Code, press F5']]
+      : []),
     ...(runnable ? [['run', 'run your solution for real: see the end of this file']] : []),
   ];
   const lines = commands.map(
@@ -34,18 +37,23 @@ export function projectReadme({ kata, language, page, notes, brief, runnable }: 
   const sections = [
     `# ${kata.title}`,
     kata.summary,
-    `${isTypeScript ? `Start in \`${kata.stages[0]?.file ?? kata.entry}\`. ` : ''}The runner needs Node 20 or newer. It installs nothing and works offline.`,
+    `${!isProgram ? `Start in \`${kata.stages[0]?.file ?? kata.entry}\`. ` : ''}The runner needs Node 20 or newer. It installs nothing and works offline.`,
     ['```sh', ...lines, '```'].join('\n'),
     `The exit code is 0 when the core tests of all stages pass. Each run writes \`${folderPaths.report}\`. Open that file on\n` +
-      `[the kata’s page](${page ?? `http://localhost:4321/katas/${kata.slug}/`}) to replay a failed simulation, or import this folder to continue there. If the kata has hints, they are on that page.` +
+      `[the kata’s page](${address}) to replay a failed simulation, or import this folder to continue there. If the kata has hints, they are on that page.` +
       (page ? '' : '\nThat link works while `npm start` serves the course on this computer.'),
-    isTypeScript &&
+    !isProgram &&
       'Where a comment mentions the page’s buttons, _Run_ is `test --samples` and _Submit_ is `test`.',
     isTypeScript &&
       'To run your own tests with Vitest itself, use `npm install` and then `npx vitest`. That needs Node 22.12 or newer.',
+    isPython &&
+      !isProgram &&
+      'The runner brings the same Python as the page, which has only the standard library.',
+    isPython &&
+      'To run or debug your own tests with pytest itself, install it and use `python3 -m pytest`. That needs Python 3.10 or newer.',
     kata.program &&
       `You can write the node in any language: see [the node protocol](${folderPaths.protocol}).`,
-    isTypeScript && kata.follows && sequelNote(kata.follows),
+    !isProgram && kata.follows && sequelNote(kata.follows),
     notes,
     notes && '## The brief',
     brief,

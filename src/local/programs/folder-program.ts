@@ -2,7 +2,7 @@ import type { LearnerFolder } from '../folder.ts';
 import { LocalError } from '../local-error.ts';
 import { unsupportedKata, type ProgramSubmission } from './grade-program.ts';
 
-/** The folder's program; undefined if the folder is in TypeScript. Throws a `LocalError` if its kata takes none. */
+/** The folder's program; undefined if its code runs in the sandbox. Throws a `LocalError` if its kata takes none. */
 export async function programOf(folder: LearnerFolder): Promise<ProgramSubmission | undefined> {
   const { kata, manifest, dir, given = {} } = folder;
   if (!manifest.program) return undefined;

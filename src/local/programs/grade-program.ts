@@ -29,7 +29,7 @@ export type ProgramRequest = Omit<GradeRequest, 'files' | 'limits' | 'program'>;
 const slowdown = 10;
 
 export const unsupportedKata = (slug: string): string =>
-  `The kata \`${slug}\` can be solved only in TypeScript: its \`kata.json\` has no \`program\`.`;
+  `The kata \`${slug}\` cannot be solved by a program that you start yourself: its \`kata.json\` has no \`program\`.`;
 
 /** The events and the report of a run that ends before its first stage. */
 function reportDeath(

@@ -4,6 +4,7 @@ import type { ProgramInterface } from '../../domain/kata/program-interface.ts';
 import { compileFiles } from '../../grading/compile/compile.ts';
 import { standInFiles } from '../../grading/programs/stand-in-files.ts';
 import type { LocalOptions, OpenFolder } from '../command-input.ts';
+import { isSandboxedPython } from '../folder.ts';
 import { LocalError, UsageError } from '../local-error.ts';
 import { programOf } from '../programs/folder-program.ts';
 import type { ProgramSubmission } from '../programs/grade-program.ts';
@@ -28,6 +29,7 @@ export async function runCommand(open: OpenFolder, options: LocalOptions): Promi
     throw new LocalError(
       `The kata \`${kata.slug}\` is neither a cluster nor a server that \`run\` can start.`,
     );
+  if (isSandboxedPython(manifest)) throw new LocalError('`run` can start this kata only in TypeScript.');
   if (!run.cluster && options.nodes !== undefined)
     throw new UsageError('--nodes is for clusters, and this kata is a single server.');
 

@@ -3,10 +3,11 @@ import type { ReportFile } from '../../domain/kata/folder-schemas.ts';
 import type { Report } from '../../domain/report.ts';
 import type { RunEvent } from '../../grading/core/events.ts';
 import { grade, type GradeRequest } from '../../grading/core/grade.ts';
+import { pythonRuntime } from '../../grading/python/request.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import { gradedFiles, ownSuites } from '../../grading/verdict/submission.ts';
-import type { LearnerFolder } from '../folder.ts';
-import { LocalError } from '../local-error.ts';
+import { isSandboxedPython, type LearnerFolder } from '../folder.ts';
+import { LocalError, UsageError } from '../local-error.ts';
 import { programOf } from '../programs/folder-program.ts';
 import { gradeProgram } from '../programs/grade-program.ts';
 import { createDebugRuntime, waitForDebugger } from './debug-runtime.ts';
@@ -33,8 +34,10 @@ export async function gradeFolder(
   signal?: AbortSignal,
 ): Promise<ReportFile> {
   const { samples = false, seed, debugPort } = options;
+  checkOptions(folder, options);
   const all = stagesOf(folder, samples);
-  if (all.length === 0) throw new LocalError('This folder has no test files: their names end in `.test.ts`.');
+  const rule = folder.manifest.language === 'python' ? 'start with `test_`' : 'end in `.test.ts`';
+  if (all.length === 0) throw new LocalError(`This folder has no test files: their names ${rule}.`);
   const stages = options.stage === undefined ? all : [selectStage(all, options.stage)];
   const { files } = folder;
   const gradeRequest = await graderOf(folder, signal);
@@ -68,13 +71,23 @@ export async function gradeFolder(
   return toReportFile(folder, report, samples, selection);
 }
 
+function checkOptions({ manifest }: LearnerFolder, { samples, debugPort }: TestOptions): void {
+  if (manifest.language !== 'python') return;
+  if (manifest.program && samples)
+    throw new UsageError('This folder uses your own Python. Run its tests with `python3 -m pytest`.');
+  if (!manifest.program && debugPort !== undefined)
+    throw new UsageError(
+      'No debugger can attach to the runner’s Python. Copy the failure’s steps into a test of your own, and run `python3 -m pytest --pdb`.',
+    );
+}
+
 type Grader = (
   request: GradeRequest,
   onEvent?: (event: RunEvent) => void,
   debugPort?: number,
 ) => Promise<Report>;
 
-/** Grades the folder's TypeScript files, or its program. */
+/** Grades the folder's files in the sandbox, or its program. */
 async function graderOf(folder: LearnerFolder, signal?: AbortSignal): Promise<Grader> {
   const program = await programOf(folder);
   if (program)
@@ -83,6 +96,11 @@ async function graderOf(folder: LearnerFolder, signal?: AbortSignal): Promise<Gr
       return gradeProgram({ ...program, onStart }, request, onEvent, signal);
     };
   const engine = await folder.engine();
+  if (isSandboxedPython(folder.manifest)) {
+    const node = createNodeRuntime(engine, { pythonPack: await folder.pythonPack() });
+    const runtime = pythonRuntime(folder.kata, folder.given ?? {}, node);
+    return (request, onEvent) => grade(request, runtime, onEvent, signal);
+  }
   return (request, onEvent, debugPort) => {
     const runtime =
       debugPort === undefined ? createNodeRuntime(engine) : createDebugRuntime(engine, folder.dir, debugPort);

@@ -25,7 +25,9 @@ const sizeWarning =
 export async function testCommand(open: OpenFolder, flags: LocalOptions): Promise<boolean> {
   const options = parseOptions(flags);
   // A signal's default action would skip the exit handlers, which end an engine that is in a loop.
-  process.once('SIGINT', () => process.exit(130)).once('SIGTERM', () => process.exit(143));
+  process.once('SIGHUP', () => process.exit(129));
+  process.once('SIGINT', () => process.exit(130));
+  process.once('SIGTERM', () => process.exit(143));
   const folder = await open();
   if (!flags.watch) return runOnce(folder, options, flags);
   process.stdout.once('error', () => process.exit());
@@ -90,8 +92,9 @@ function createPrinter(folder: LearnerFolder, options: TestOptions, verbose: boo
   let report = emptyReport('', []);
   let isAfterEmptyLine = true;
   // Wrapping is off while the line is written, so that a narrow terminal can erase it again.
-  const showProgress = (text: string): void =>
-    void (showsProgress && process.stdout.write(`\r\u001B[K\u001B[?7l${text}\u001B[?7h`));
+  const showProgress = (text: string): void => {
+    if (showsProgress) process.stdout.write(`\r\u001B[K\u001B[?7l${text}\u001B[?7h`);
+  };
   const print = (lines: readonly string[]): void => {
     showProgress('');
     console.log(lines.join('\n'));

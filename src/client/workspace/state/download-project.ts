@@ -1,6 +1,7 @@
-import type { Files } from '../../../domain/files.ts';
+import { withoutTestFiles, type Files } from '../../../domain/files.ts';
 import {
   assembleFolder,
+  folderPaths,
   unknownSite,
   type FolderTemplate,
   type StarterLanguage,
@@ -15,14 +16,32 @@ import type { CodeState } from './code.ts';
 
 const fetchRunner = once(() => fetchSiteJson<FolderTemplate[]>('/runner.json'));
 
-/** The files of the kata's folder. For TypeScript they lack the learner's own files. Rejects with a `FetchError`. */
-export async function fetchFolder(
-  { project }: Pick<PageData, 'project'>,
-  language: StarterLanguage,
-): Promise<Files> {
+async function fetchTemplates({ project }: Pick<PageData, 'project'>): Promise<FolderTemplate[]> {
   const [runner, kata] = await Promise.all([fetchRunner(), fetchFile(project)]);
   const text = (await kata.text()).replaceAll(unknownSite, () => new URL(siteBase, location.href).href);
-  return assembleFolder([...runner, JSON.parse(text) as FolderTemplate], language);
+  return [...runner, JSON.parse(text) as FolderTemplate];
+}
+
+/** The text files of the kata's folder. For TypeScript they lack the learner's own files. Rejects with a `FetchError`. */
+export const fetchFolder = async (
+  data: Pick<PageData, 'project'>,
+  language: StarterLanguage,
+): Promise<Files> => assembleFolder(await fetchTemplates(data), language);
+
+/** The folder's text files and, if it needs that, the Python runtime. */
+async function fetchProject(
+  data: PageData,
+  language: StarterLanguage,
+  notices: Notices,
+): Promise<{ folder: Files; python?: Uint8Array }> {
+  const templates = await fetchTemplates(data);
+  const folder = assembleFolder(templates, language);
+  const url = templates.at(-1)?.pythonUrl;
+  if (language !== 'python' || url === undefined) return { folder };
+  const waiting = { text: 'Downloading Python for the folder…' };
+  notices.show(waiting);
+  const file = await fetchFile(url).finally(() => notices.dismiss(waiting));
+  return { folder, python: new Uint8Array(await file.arrayBuffer()) };
 }
 
 /** Returns a function that downloads the kata's folder as a zip. In the page's language it contains the learner's work. */
@@ -33,17 +52,20 @@ export function createProjectDownload(
 ): (language: StarterLanguage) => Promise<void> {
   let latest: StarterLanguage = 'typescript';
   const load = loaderWithNotice(notices, 'The project', () =>
-    Promise.all([fetchFolder(data, latest), import('../../storage/export/zip.ts')]),
+    Promise.all([fetchProject(data, latest, notices), import('../../storage/export/zip.ts')]),
   );
   return async (language) => {
     latest = language;
     const loaded = await load();
     if (!loaded) return;
-    const [folder, { inFolder, zip }] = loaded;
+    const [{ folder, python }, { inFolder, zip }] = loaded;
     const isTypeScript = language === 'typescript';
     const name = isTypeScript ? data.kata.slug : `${data.kata.slug}-${language}`;
-    const files = { ...folder, ...(language === languageOf(data) && autosave.session.files) };
+    // A sample test that the learner has deleted or renamed does not come back.
+    const files =
+      language === languageOf(data) ? { ...withoutTestFiles(folder), ...autosave.session.files } : folder;
+    const compressed = python && { [`${name}/${folderPaths.python}`]: python };
     const now = new Date();
-    downloadFile(zip(inFolder(name, files), now), now, `${name}.zip`);
+    downloadFile(zip(inFolder(name, files), now, compressed), now, `${name}.zip`);
   };
 }

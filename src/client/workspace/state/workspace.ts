@@ -20,15 +20,7 @@ import { showReloadBanner } from '../../loading/reload-banner.ts';
 import { jsonItem } from '../../storage/stored-item.ts';
 import { openLayout, type Layout } from '../layout/layout.ts';
 import { isBoolean, persistedSignal } from '../layout/persisted-signal.ts';
-import {
-  hasFolder,
-  languageOf,
-  missingPanes,
-  tabOrder,
-  workIdOf,
-  type NextSteps,
-  type PageData,
-} from '../page-data.ts';
+import { languageOf, missingPanes, tabOrder, workIdOf, type NextSteps, type PageData } from '../page-data.ts';
 import type { RequestConsole } from '../requests/request-console.ts';
 import { fileOfStage, passesOf } from '../verdict/stages.ts';
 import type { GradeKind, TestSelection } from '../../../grading/verdict/submission.ts';
@@ -58,8 +50,6 @@ export interface Workspace {
   work: string;
   /** Only on the Python page. */
   python: Python | undefined;
-  /** Whether the kata can be downloaded in this language. */
-  hasFolder: boolean;
   code: CodeState;
   verdicts: Verdicts;
   runtimes: Runtimes;
@@ -171,7 +161,6 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     language,
     work,
     python,
-    hasFolder: hasFolder(data),
     derived,
     live:
       data.scene === undefined ? undefined : createLiveFigure(data.scene, data, code.session, python?.load),

@@ -41,8 +41,7 @@ export function WorkMenu({ workspace }: { workspace: Workspace }) {
         {workspace.solution && entry('Our solution…', () => openDialog('solution'))}
         {entry('Reset to the starter code…', () => openDialog('reset'))}
         {entry('Hand in…', () => openDialog('hand-in'))}
-        {workspace.hasFolder &&
-          entry('Download as a project', () => void workspace.downloadProject(workspace.language))}
+        {entry('Download as a project', () => void workspace.downloadProject(workspace.language))}
         {workspace.languages.map((language) =>
           entry(
             `Download the ${languageLabels[language]} starter`,
@@ -51,7 +50,7 @@ export function WorkMenu({ workspace }: { workspace: Workspace }) {
         )}
         {entry('Export everything', () => void workspace.exportActions.exportAll())}
         {entry('Import a file…', () => file.current?.click())}
-        {workspace.hasFolder && entry('Import a folder…', () => folder.current?.click())}
+        {entry('Import a folder…', () => folder.current?.click())}
         {entry('Open a local run’s report…', () => report.current?.click())}
         {entry('Keyboard shortcuts…', showShortcutHelp)}
         <li>

@@ -2,10 +2,17 @@ import type { APIRoute } from 'astro';
 import { kataPaths } from '../../../components/kata/kata-paths.ts';
 import { unknownSite } from '../../../domain/kata/folder.ts';
 import { siteUrl } from '../../../domain/site/url.ts';
-import { kataProject } from '../../../loaders/katas/kata-project.ts';
+import { pythonSiteFiles } from '../../../loaders/bundles/python-site-files.ts';
+import { kataProject, needsPythonRuntime } from '../../../loaders/katas/kata-project.ts';
 
 export const getStaticPaths = () => kataPaths();
 
 /** The files of a learner's folder that depend on the kata. */
-export const GET: APIRoute = async ({ props, site }) =>
-  Response.json(await kataProject(props.loaded, site ? new URL(siteUrl('/'), site).href : unknownSite));
+export const GET: APIRoute = async ({ props, site }) => {
+  const project = await kataProject(props.loaded, site ? new URL(siteUrl('/'), site).href : unknownSite);
+  if (needsPythonRuntime(props.loaded)) {
+    const { pack } = await pythonSiteFiles();
+    project.pythonUrl = siteUrl(`/${pack.path}`);
+  }
+  return Response.json(project);
+};

@@ -26,7 +26,7 @@ export function TerminalPane({ workspace }: { workspace: Workspace }) {
               Download this kata’s folder
             </button>{' '}
             with your code, extract it, and run the hidden tests there. You need only Node 20 or newer
-            {workspace.python && ', and Python 3.10 or newer'}.
+            {workspace.python && workspace.kata.program && ', and Python 3.10 or newer'}.
           </p>
           <pre class="value">{`cd ${workspace.work.replace('.', '-')}\nnode ${folderPaths.launcher} test`}</pre>
           <p>To bring your code or a test report back, drop the folder on this page.</p>
