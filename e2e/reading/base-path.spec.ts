@@ -34,6 +34,9 @@ test('under a base path, a lesson runs its code, search results link correctly, 
   await page.locator('.search-results a', { hasText: 'Consistent hash ring' }).click();
   await expect(page).toHaveURL(new RegExp(`${base}katas/hash-ring/$`));
   await expect(page.locator('.monaco-editor').first()).toBeVisible();
+  await page.goto(`${host.origin}${base}katas/hash-ring/python/`);
+  // The switch appears when the language server runs.
+  await page.getByLabel('Type errors').waitFor();
   expect(missing).toEqual([]);
 });
 

@@ -10,7 +10,7 @@ import { listEveryFile } from '../loaders/files/folder.ts';
 import { hashedFiles } from './hashed-files.ts';
 import { hashKataFiles, isHashedKataFile, isUnhashedKataFile } from '../loaders/katas/hashed-kata-files.ts';
 
-/** Scripts up to this size are precached. The code editor and the diagram library are cached on first use. */
+/** Scripts up to this size are precached. The code editor, Python and the diagram library are cached on first use. */
 const maxPrecacheBytes = 250 * 1024;
 
 /** After a build, lists its files and writes the service worker that caches them (`src/client/offline/`). */
@@ -19,7 +19,9 @@ export const offlineFiles = (): AstroIntegration => {
   return {
     name: 'lockstep:offline',
     hooks: {
-      'astro:config:setup': ({ updateConfig }) => void updateConfig({ vite: { plugins: [hashedFiles()] } }),
+      'astro:config:setup': ({ updateConfig }) => {
+        updateConfig({ vite: { plugins: [hashedFiles()] } });
+      },
       'astro:config:done': ({ config }) => {
         base = config.base.replace(/\/?$/, '/');
       },
@@ -55,7 +57,7 @@ async function writeOfflineFiles(site: string, base: string): Promise<{ files: n
 /** Whether a page may need a file long after it was opened. */
 const isPrecached = ({ url, bytes }: SiteFile, base: string): boolean => {
   const path = url.slice(base.length);
-  if (isHashedKataFile(path) || path.startsWith('_astro/diagram-paper.')) return false;
+  if (isHashedKataFile(path) || /^_astro\/(diagram-paper|python)\./.test(path)) return false;
   if (/^_astro\/.*\.(js|css|html)$/.test(path))
     return bytes < maxPrecacheBytes || /\/(grading-engine|lab-scene|lab-handlers)\./.test(path);
   // Cached pages of earlier releases may refer to the sandbox without a hash.
@@ -65,7 +67,7 @@ const isPrecached = ({ url, bytes }: SiteFile, base: string): boolean => {
 /** Files that no page needs offline; most are for crawlers, servers and other sites. */
 const isOnlineOnly = (path: string): boolean =>
   isUnhashedKataFile(path) ||
-  /^_astro\/(postgres|python)\.\w{8}\.(js|zip|bin)$/.test(path) || // Large, so they are cached only when used.
+  /^_astro\/postgres\.\w{8}\.(js|zip|bin)$/.test(path) || // Large, so they are cached only when used.
   /^(_headers|\.nojekyll|404\.html|offline\.js|files\.json|runner\.json|engine\/worker\.js|lab\/(scene|handlers)\.js|editor\/types\.json)$|^previews\/|\.(txt|xml|mjs)$/.test(
     path,
   );

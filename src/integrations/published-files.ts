@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
 import { licenceNotices, packageOf } from '../loaders/bundles/licence-notices.ts';
+import { languageServerNotices, languageServerPackage } from '../loaders/bundles/python-language-server.ts';
 import { pythonLicence } from '../loaders/bundles/python-pack.ts';
 import { findPackage } from '../loaders/root.ts';
 
@@ -29,8 +30,9 @@ export const publishedFiles = (): AstroIntegration => {
   return {
     name: 'lockstep:published-files',
     hooks: {
-      'astro:config:setup': ({ updateConfig }) =>
-        void updateConfig({ vite: { plugins: [collectPackages(packages)] } }),
+      'astro:config:setup': ({ updateConfig }) => {
+        updateConfig({ vite: { plugins: [collectPackages(packages)] } });
+      },
       'astro:build:done': async ({ dir }) => {
         const site = fileURLToPath(dir);
         for (const name of extraPackages) packages.add(findPackage(name) ?? '');
@@ -40,8 +42,8 @@ export const publishedFiles = (): AstroIntegration => {
           for (const name of postgresPackages) packages.add(findPackage(name) ?? '');
         }
         if (globSync('_astro/python.*.bin', { cwd: site }).length > 0) {
-          ownFiles.push(pythonLicence);
-          packages.add(findPackage('pyodide') ?? '');
+          ownFiles.push(pythonLicence, ...languageServerNotices());
+          for (const name of ['pyodide', languageServerPackage]) packages.add(findPackage(name) ?? '');
         }
         const notices = await licenceNotices(ownFiles, [...packages]);
         await writeFile(join(site, 'licences.txt'), notices);

@@ -18,3 +18,17 @@ it.only('b', () => {});`;
     { line: 9, name: 'b' },
   ]);
 });
+
+it('names a Python test after its classes, and skips local functions', () => {
+  const text = `class TestCache:
+    class TestEmpty(Base):
+        def test_get(self): ...
+    async def test_load(self):
+        def test_loader(): ...
+def test_café(): ...`;
+  expect(findTests(text)).toEqual([
+    { line: 3, name: 'TestCache › TestEmpty › test_get' },
+    { line: 4, name: 'TestCache › test_load' },
+    { line: 6, name: 'test_café' },
+  ]);
+});

@@ -1,8 +1,13 @@
-/** `line` is 1-based. `name` joins the titles of the enclosing `describe` blocks and the test's own. */
+/** `line` is 1-based. `name` joins the titles of the enclosing `describe` blocks or classes and the test's own. */
 export interface TestLocation {
   line: number;
   name: string;
 }
+
+export const findTests = (text: string): TestLocation[] => [
+  ...findVitestTests(text),
+  ...findPythonTests(text),
+];
 
 const testCall = /^( *)(describe|it|test)(?:\.only)?\( *(['"`])((?:(?!\3)[^\\$])+)\3/;
 
@@ -10,12 +15,10 @@ const testCall = /^( *)(describe|it|test)(?:\.only)?\( *(['"`])((?:(?!\3)[^\\$])
  * Finds the tests whose titles are string literals. Nesting is inferred from indentation.
  * The second test with the same name ends in ` #2`, as in reports.
  */
-export function findTests(text: string): TestLocation[] {
+function findVitestTests(text: string): TestLocation[] {
   const suites: { indent: number; title: string }[] = [];
   const nameCounts = new Map<string, number>();
   return text.split('\n').flatMap((source, index) => {
-    const pythonTest = /^ *(?:async )?def (test\w*)\(/.exec(source)?.[1];
-    if (pythonTest !== undefined) return [{ line: index + 1, name: pythonTest }];
     const [, { length: indent } = '', kind, , title = ''] = testCall.exec(source) ?? [];
     if (kind === undefined) return [];
     while ((suites.at(-1)?.indent ?? -1) >= indent) suites.pop();
@@ -27,5 +30,19 @@ export function findTests(text: string): TestLocation[] {
     const count = (nameCounts.get(name) ?? 0) + 1;
     nameCounts.set(name, count);
     return [{ line: index + 1, name: count === 1 ? name : `${name} #${String(count)}` }];
+  });
+}
+
+const pythonDefinition = /^(\s*)(?:async )?(def|class) ([^\s(:[]+)/;
+
+function findPythonTests(text: string): TestLocation[] {
+  const scopes: { indent: number; name: string; isClass: boolean }[] = [];
+  return text.split('\n').flatMap((source, index) => {
+    const [, { length: indent } = '', kind, name] = pythonDefinition.exec(source) ?? [];
+    if (name === undefined) return [];
+    while ((scopes.at(-1)?.indent ?? -1) >= indent) scopes.pop();
+    const isTest = kind === 'def' && name.startsWith('test') && scopes.every(({ isClass }) => isClass);
+    scopes.push({ indent, name, isClass: kind === 'class' });
+    return isTest ? [{ line: index + 1, name: scopes.map((scope) => scope.name).join(' › ') }] : [];
   });
 }

@@ -12,6 +12,8 @@ export interface FileModels {
   all(): [path: string, model: editor.ITextModel][];
   /** Updates the models to match `files`, as one undoable edit per file or by `direction`. Does not call `onChange`. */
   setFiles(files: Files, direction?: UndoDirection): void;
+  /** Calls `listener` when any file is edited, added or removed. Returns a function that unsubscribes. */
+  watch(listener: () => void): () => void;
   dispose(): void;
 }
 
@@ -25,6 +27,7 @@ export function createFileModels(
   onChange: (path: string, text: string, direction?: UndoDirection) => void,
 ): FileModels {
   const models = new Map<string, editor.ITextModel>();
+  const changes = new monaco.Emitter<void>();
   let isSettingFiles = false;
 
   const open = (path: string, text: string) => {
@@ -33,7 +36,9 @@ export function createFileModels(
     const model = monaco.editor.createModel(withoutBom(text), language, uri);
     if (language === 'python') model.updateOptions({ tabSize: 4, indentSize: 4, insertSpaces: true });
     model.onDidChangeContent((event) => {
-      if (!isSettingFiles) onChange(path, model.getValue(), directionOf(event));
+      if (isSettingFiles) return;
+      onChange(path, model.getValue(), directionOf(event));
+      changes.fire();
     });
     if (language === 'typescript') markUnsupportedSyntax(monaco, model);
     models.set(path, model);
@@ -56,7 +61,9 @@ export function createFileModels(
       else open(path, text);
     }
     isSettingFiles = false;
-    if (hasChanges) monaco.typeChecker.recheck();
+    if (!hasChanges) return;
+    monaco.typeChecker.recheck();
+    changes.fire();
   };
 
   for (const [path, text] of Object.entries(files)) open(path, text);
@@ -64,6 +71,10 @@ export function createFileModels(
     get: (path) => models.get(path),
     all: () => [...models],
     setFiles,
+    watch(listener) {
+      const subscription = changes.event(listener);
+      return () => subscription.dispose();
+    },
     dispose: () => [...models.keys()].forEach(close),
   };
 }

@@ -10,6 +10,8 @@ import type { Monaco } from './set-up.ts';
 import { addRunTestButtons } from './run-test-buttons.ts';
 import { watchDiagnostics, type Diagnostic } from './diagnostics.ts';
 import { appendContainer, baseOptions } from './options.ts';
+import { attachLanguageServer } from './python/language-client.ts';
+import type { LanguageServer } from './python/language-server.ts';
 import { shareUndo, type UndoDirection } from './undo-steps.ts';
 
 export interface WorkspaceEditorOptions {
@@ -42,6 +44,8 @@ export interface WorkspaceEditor {
   /** Highlights a line of the open file and scrolls to it, without moving the caret or the focus. */
   markCurrentLine(line: number | undefined): void;
   showTypeErrors(isOn: boolean): void;
+  /** Adds completion, signatures, hover and diagnostics for Python. Returns a function that removes them. */
+  attachLanguageServer(server: LanguageServer, showsTypeErrors: boolean): () => void;
   /** `top` is in pixels. */
   scrollTo(top: number): void;
   /** Formats the open file. The learner can undo it. */
@@ -98,6 +102,8 @@ export async function createWorkspaceEditor(
     markFailures: createFailureMarker(models),
     markCurrentLine: createLineMarker(monaco, instance),
     showTypeErrors: monaco.typeChecker.showTypeErrors,
+    attachLanguageServer: (server, showsTypeErrors) =>
+      attachLanguageServer(monaco, models, server, showsTypeErrors),
     scrollTo: (top) => instance.setScrollTop(top),
     format: async () => instance.getAction('editor.action.formatDocument')?.run(),
     focus: () => instance.focus(),

@@ -30,6 +30,16 @@ export async function fetchFile(url: string | URL, onProgress?: (bytes: number) 
   }
 }
 
+/** Downloads and decompresses a file. `onProgress` counts compressed bytes. */
+export async function fetchGzippedFile(
+  url: string,
+  onProgress?: (bytes: number) => void,
+): Promise<ArrayBuffer> {
+  const compressed = await fetchFile(url, onProgress);
+  const stream = compressed.stream().pipeThrough(new DecompressionStream('gzip'));
+  return new Response(stream).arrayBuffer();
+}
+
 /** Downloads one of the site's JSON files. `path` is relative to the site's base path. */
 export async function fetchSiteJson<T>(path: string): Promise<T> {
   const file = await fetchFile(siteUrl(path));

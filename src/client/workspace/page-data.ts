@@ -4,6 +4,7 @@ import type { StarterLanguage } from '../../domain/kata/folder.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
 import { workId, type PageLanguage } from '../../domain/kata/work-id.ts';
 import type { Pane } from './layout/layout.ts';
+import type { LanguageServerUrls } from './state/python-language-server.ts';
 
 /** The data that a kata's page passes to the workspace, as JSON in a script element. */
 export interface PageData {
@@ -27,7 +28,14 @@ export interface PageData {
   /** The languages besides TypeScript in which the project has a starter. */
   languages?: StarterLanguage[];
   /** Only on the Python page. `given` are the TypeScript files that the suites still import. */
-  python?: undefined | { given: Files; engineUrl: string; pack: { url: string; bytes: number } };
+  python?:
+    | undefined
+    | {
+        given: Files;
+        engineUrl: string;
+        pack: { url: string; bytes: number };
+        languageServerUrls: LanguageServerUrls;
+      };
   next: NextSteps;
 }
 

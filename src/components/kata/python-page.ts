@@ -9,7 +9,7 @@ export async function pythonPageData(
   loaded: PublishedKata,
 ): Promise<Pick<PageData, 'kata' | 'starter' | 'samples' | 'python'>> {
   const { kata, starter, samples, given } = await pythonView(loaded);
-  const { engine, pack } = await pythonSiteFiles();
+  const { engine, pack, languageServer, environment } = await pythonSiteFiles();
   return {
     kata,
     starter,
@@ -18,6 +18,10 @@ export async function pythonPageData(
       given,
       engineUrl: siteUrl(`/${engine.path}`),
       pack: { url: siteUrl(`/${pack.path}`), bytes: pack.content.length },
+      languageServerUrls: {
+        scriptUrl: siteUrl(`/${languageServer.path}`),
+        environmentUrl: siteUrl(`/${environment.path}`),
+      },
     },
   };
 }

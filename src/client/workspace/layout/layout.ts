@@ -1,4 +1,5 @@
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
+import { workId, type PageLanguage } from '../../../domain/kata/work-id.ts';
 import { jsonItem } from '../../storage/stored-item.ts';
 import { isBoolean, oneOf, persistedSignal, within } from './persisted-signal.ts';
 
@@ -70,12 +71,18 @@ function mediaSignal(query: string): ReadonlySignal<boolean> {
 const storedShare = (name: ShareName): Signal<number> =>
   persistedSignal(jsonItem(name), defaultShares[name], within(shareRange.min, shareRange.max));
 
+/** Off at first in Python, where correct code without annotations often has type errors. */
+const storedTypeErrors = (language: PageLanguage): Signal<boolean> =>
+  language === 'python'
+    ? persistedSignal(jsonItem('type-errors', language), false, isBoolean)
+    : persistedSignal(jsonItem('type-errors'), true, isBoolean);
+
 /**
- * `work` is the ID of the stored code. `firstFile` is the one of `files` that is open on the first visit. `missing` are the panes that this kata lacks.
+ * `firstFile` is the one of `files` that is open on the first visit. `missing` are the panes that this kata lacks.
  */
 export function openLayout(
   slug: string,
-  work: string,
+  language: PageLanguage,
   files: readonly string[],
   firstFile: string,
   missing: readonly Pane[],
@@ -95,11 +102,11 @@ export function openLayout(
     isReportShown: signal(false),
     unfolded: signal([]),
     briefTarget: signal(),
-    activeFile: persistedSignal(jsonItem('shown', work), firstFile, oneOf(...files)),
+    activeFile: persistedSignal(jsonItem('shown', workId(slug, language)), firstFile, oneOf(...files)),
     shares: { 'brief-share': storedShare('brief-share'), 'wide-share': storedShare('wide-share') },
     shareName: computed(() => (large.value && side.value !== 'brief' ? 'wide-share' : 'brief-share')),
     isPaired,
-    typeErrors: persistedSignal(jsonItem('type-errors'), true, isBoolean),
+    typeErrors: storedTypeErrors(language),
     narrow,
     isVisible(wanted) {
       if (narrow.value) return pane.value === wanted;

@@ -4,9 +4,10 @@ import type { Runtime } from '../../../grading/core/runtime.ts';
 import { pythonRuntime } from '../../../grading/python/request.ts';
 import { gradingUrls } from '../../../grading/runtimes/site.ts';
 import { createWorkerRuntime } from '../../../grading/runtimes/worker/runtime.ts';
-import { FetchError, fetchFile } from '../../loading/fetch-file.ts';
+import { FetchError, fetchGzippedFile } from '../../loading/fetch-file.ts';
 import { showReloadBanner } from '../../loading/reload-banner.ts';
 import type { PageData } from '../page-data.ts';
+import { openLanguageServer, type LanguageServerState } from './python-language-server.ts';
 
 /** Python on a kata's page. */
 export interface Python {
@@ -14,25 +15,27 @@ export interface Python {
   status: ReadonlySignal<string>;
   /** Downloads Python, once. Rejects with a message for the learner, and the next call tries again. */
   load: () => Promise<Runtime>;
+  /** Loads Python and then the language server, which would otherwise take bandwidth from the first verdict. */
+  preload: () => void;
+  languageServer: LanguageServerState;
 }
 
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
 
 export function openPython(
   kata: PageData['kata'],
-  { given, engineUrl, pack }: NonNullable<PageData['python']>,
+  { given, engineUrl, pack, languageServerUrls }: NonNullable<PageData['python']>,
   starter: PageData['starter'],
 ): Python {
   const status = signal('');
   const worker = createWorkerRuntime({ ...gradingUrls, engineUrl, onSiteUpdated: showReloadBanner });
-  const showProgress = (bytes: number): void =>
-    void (status.value = `Loading Python: ${megabytes(bytes)} of ${megabytes(pack.bytes)} MB`);
+  const showProgress = (bytes: number): void => {
+    status.value = `Loading Python: ${megabytes(bytes)} of ${megabytes(pack.bytes)} MB`;
+  };
   const download = async (): Promise<Runtime> => {
     showProgress(0);
     worker.warm();
-    const compressed = await fetchFile(pack.url, showProgress);
-    const stream = compressed.stream().pipeThrough(new DecompressionStream('gzip'));
-    const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+    const bytes = new Uint8Array(await fetchGzippedFile(pack.url, showProgress));
     status.value = '';
     return pythonRuntime(
       kata,
@@ -54,6 +57,10 @@ export function openPython(
       throw new Error(`${status.value} ${reason} Your code is safe; try again.`, { cause });
     }),
   );
-  addEventListener('online', () => void load().catch(() => undefined));
-  return { status, load };
+  const languageServer = openLanguageServer(languageServerUrls);
+  const preload = (): void => {
+    void Promise.allSettled([load()]).then(languageServer.start);
+  };
+  addEventListener('online', preload);
+  return { status, load, preload, languageServer };
 }

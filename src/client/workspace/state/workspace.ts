@@ -104,7 +104,13 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   void offerEarlierSolution(data, store, code, notices);
 
   const files = tabOrder(Object.keys(code.session.value.files), kata.entry);
-  const layout = openLayout(kata.slug, work, files, fileOfStage(kata, kata.stages[0]), missingPanes(data));
+  const layout = openLayout(
+    kata.slug,
+    language,
+    files,
+    fileOfStage(kata, kata.stages[0]),
+    missingPanes(data),
+  );
   const runtimes = openRuntimes(kata);
   const initialFiles = code.session.value.files;
   const stopWaiting = effect(() => {
@@ -121,7 +127,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   const hiddenSuites = fetchHiddenSuites(data.suite);
   // Prefetch after the editor, so that the first Submit does not wait. That Submit retries and reports any failure.
   void Promise.allSettled([loadMonaco()]).then(() => {
-    if (python) python.load().catch(() => undefined);
+    if (python) python.preload();
     else workerRuntime().warm();
     hiddenSuites().catch(() => undefined);
   });

@@ -84,6 +84,10 @@ async function attachEditor(host: HTMLElement, workspace: Workspace): Promise<()
     code.adopted.subscribe(() => editor.setFiles(code.session.peek().files)),
     effect(() => editor.show(layout.activeFile.value)),
     effect(() => editor.showTypeErrors(layout.typeErrors.value)),
+    effect(() => {
+      const server = workspace.python?.languageServer.server.value;
+      return server && editor.attachLanguageServer(server, layout.typeErrors.value);
+    }),
     effect(() => markFailures(editor, workspace)),
   ];
   workspace.editor.value = editor;

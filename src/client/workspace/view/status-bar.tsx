@@ -1,4 +1,5 @@
 import { leaveEditorHint } from '../../editor/tab-focus.ts';
+import type { Python } from '../state/python.ts';
 import type { Workspace } from '../state/workspace.ts';
 import { evictsStorageAfterAWeek } from '../../storage/persistence.ts';
 import { openDialog } from './dialogs/dialogs.tsx';
@@ -14,9 +15,12 @@ export function StatusBar({ workspace }: { workspace: Workspace }) {
       <SaveState workspace={workspace} />
       <RuntimeChooser workspace={workspace} />
       {workspace.python ? (
-        <span class="soft python-status">{workspace.python.status}</span>
+        <PythonStatus python={workspace.python} layout={workspace.layout} />
       ) : (
-        <TypeErrorsSwitch layout={workspace.layout} />
+        <TypeErrorsSwitch
+          layout={workspace.layout}
+          hint="Turn this off to write plain JavaScript. Syntax errors are always shown."
+        />
       )}
       {workspace.problems.value.length > 0 && (
         <button type="button" class="link" onClick={() => openDialog('problems')}>
@@ -28,9 +32,33 @@ export function StatusBar({ workspace }: { workspace: Workspace }) {
   );
 }
 
-function TypeErrorsSwitch({ layout: { typeErrors } }: Pick<Workspace, 'layout'>) {
+function PythonStatus({ python, layout }: Pick<Workspace, 'layout'> & { python: Python }) {
+  const { status, start } = python.languageServer;
   return (
-    <label class="switch" title="Turn this off to write plain JavaScript. Syntax errors are always shown.">
+    <>
+      <span class="soft python-status">{python.status}</span>
+      {status.value === 'loading' && <span class="soft">Loading completion…</span>}
+      {status.value === 'running' && (
+        <TypeErrorsSwitch
+          layout={layout}
+          hint="Turn this on if your code has type annotations. Syntax errors and unknown names are always shown."
+        />
+      )}
+      {status.value === 'failed' && (
+        <span class="soft">
+          No completion or diagnostics.{' '}
+          <button type="button" class="link" onClick={start}>
+            Retry
+          </button>
+        </span>
+      )}
+    </>
+  );
+}
+
+function TypeErrorsSwitch({ layout: { typeErrors }, hint }: Pick<Workspace, 'layout'> & { hint: string }) {
+  return (
+    <label class="switch" title={hint}>
       <input
         type="checkbox"
         checked={typeErrors.value}

@@ -4,10 +4,10 @@ import type { Workspace } from '../../state/workspace.ts';
 export const formatProblemCount = ({ length }: Workspace['problems']['value']): string =>
   plural(length, 'problem');
 
-/** TypeScript's diagnostics for all files, each linked to its location. */
+/** The editor's diagnostics for all files, each linked to its location. */
 export function Problems({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
   const problems = workspace.problems.value;
-  if (problems.length === 0) return <p>TypeScript found no problems.</p>;
+  if (problems.length === 0) return <p>The editor found no problems.</p>;
   return (
     <ul class="problems">
       {problems.map(({ path, line, column, message, kind }) => (
