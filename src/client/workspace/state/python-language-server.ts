@@ -20,6 +20,16 @@ export interface LanguageServerState {
   start: () => void;
 }
 
+/**
+ * Runs before the server, which waits for diagnostics on a port that it never starts. Node starts a port when a listener
+ * is added, but browsers do not.
+ */
+const startPortsScript = `MessagePort.prototype.addEventListener = function (...args) {
+  EventTarget.prototype.addEventListener.apply(this, args);
+  this.start();
+};
+`;
+
 export function openLanguageServer({ scriptUrl, environmentUrl }: LanguageServerUrls): LanguageServerState {
   const server = signal<LanguageServer>();
   const status = signal<LanguageServerState['status']['value']>('waiting');
@@ -31,7 +41,7 @@ export function openLanguageServer({ scriptUrl, environmentUrl }: LanguageServer
       fetchFile(environmentUrl),
     ]);
     const environment = JSON.parse(await environmentFile.text()) as PythonEnvironment;
-    const url = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
+    const url = URL.createObjectURL(new Blob([startPortsScript, script], { type: 'text/javascript' }));
     try {
       server.value = await startLanguageServer(() => new Worker(url, { name: 'basedpyright' }), environment);
       status.value = 'running';
