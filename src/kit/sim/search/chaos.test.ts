@@ -63,7 +63,9 @@ it('finds the two leaders of a Raft that forgets its votes, and shrinks them to 
   expect(found.schedule.until).toBe(found.violation.at);
   // The trace is a complete run, which the schedule alone reproduces.
   const schedule = JSON.parse(JSON.stringify(found.schedule)) as Counterexample['schedule'];
-  expect(simulate(forgetfulRaft, schedule, { trace: true }).trace).toEqual(found.trace);
+  const { culprit = NaN, ...run } = found.trace;
+  expect(simulate(forgetfulRaft, schedule, { trace: true }).trace).toEqual(run);
+  expect(run.events[culprit]).toMatchObject({ kind: 'state', state: { role: 'leader' } });
 });
 
 const reads = schedules({
