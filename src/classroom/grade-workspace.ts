@@ -55,8 +55,10 @@ export function gradeWorkspace(
   { everyTest = false, othersWaiting = () => false }: WorkspaceOptions,
 ): Promise<Report | undefined> {
   const maxTimeouts = everyTest ? Infinity : timeoutsBeforeStop;
+  // One interpreter remembers an endless loop, and so does not wait for it again in each stage.
+  const stopAtFailure = !(everyTest && request.python);
   const run = (stages: StageSuite[]): Promise<Report | undefined> =>
-    gradeOrPostpone({ ...request, stages, stopAtFailure: true }, runtime, othersWaiting, maxTimeouts);
+    gradeOrPostpone({ ...request, stages, stopAtFailure }, runtime, othersWaiting, maxTimeouts);
   return everyTest ? gradeEveryStage(request.stages, run) : run(request.stages);
 }
 
@@ -88,6 +90,7 @@ const timeoutsBeforeStop = 3;
 /** Console output does not count as progress. */
 const progressEvents = new Set<EngineEvent['type']>([
   'ready',
+  'busy',
   'stage-started',
   'test-started',
   'test-finished',

@@ -1,5 +1,6 @@
 /** Connects `LongCalls` to the interpreter and to the engine's events. */
 import type { PyodideInterface } from 'pyodide';
+import type { TestRef } from '../../domain/report.ts';
 import type { EngineEvent } from '../core/events.ts';
 import { readTraceback } from '../verdict/traceback.ts';
 import { LongCalls } from './long-calls.ts';
@@ -21,6 +22,7 @@ export function limitCalls(
   limitMs: number,
   emit: (event: EngineEvent) => void,
 ): CallLimit {
+  let tests: readonly TestRef[] = [];
   let runningTest: string | undefined;
   const calls = new LongCalls(limitMs, {
     onBusy: (call) => emit({ type: 'busy', call }),
@@ -48,7 +50,11 @@ export function limitCalls(
   return {
     calls,
     amend(event) {
-      if (event.type === 'test-started') runningTest = event.id;
+      if (event.type === 'stage-started') tests = event.tests;
+      if (event.type === 'test-started') {
+        runningTest = event.id;
+        calls.startTest(tests.some(({ id, edge }) => id === event.id && edge));
+      }
       if (!('failures' in event)) return event;
       const amended = calls.failure ? { ...event, failures: [calls.failure] } : event;
       if (event.type === 'test-failing') return amended;

@@ -19,7 +19,7 @@ const maxGapMs = 2_000;
 const minSamples = 4;
 /** After one endless loop, other code gets this share of the limit. */
 const laterShare = 1 / 5;
-/** A call that stays on the lines of an endless loop gets this share, halved after each further stop. */
+/** A call that stays on the lines of an endless loop gets this share. For the same function, each stop halves it. */
 const sameLoopShare = 1 / 20;
 
 interface Listener {
@@ -53,6 +53,9 @@ export class LongCalls {
   #slowdown: number | undefined;
   #stops = 0;
   readonly #loopLines = new Set<string>();
+  readonly #stuckFunctions = new Set<string | undefined>();
+  #isEdgeTest = false;
+  #hasFailedCore = false;
 
   constructor(
     limitMs: number,
@@ -64,6 +67,11 @@ export class LongCalls {
     this.#listener = listener;
     this.#now = now;
     this.#measure = measure;
+  }
+
+  /** A slow edge test must not cost a core test, so those keep the whole limit until one of them has been stopped. */
+  startTest(isEdge: boolean): void {
+    this.#isEdgeTest = isEdge;
   }
 
   /** A call that is made during another one is part of that one. */
@@ -138,6 +146,7 @@ export class LongCalls {
     // Not every test is stuck, so the next may have real work to do on the same lines.
     if (!wasOverdue) this.#stops = Math.min(this.#stops, manyStops);
     this.#isOverdue = false;
+    this.#isEdgeTest = false;
     this.failure = undefined;
     this.#callNumber += 1;
     return wasOverdue;
@@ -145,6 +154,8 @@ export class LongCalls {
 
   #rememberLoop(): void {
     this.#stops += 1;
+    this.#hasFailedCore ||= !this.#isEdgeTest;
+    this.#stuckFunctions.add(this.#samples.name);
     for (const line of this.#samples.lines) this.#loopLines.add(line);
   }
 
@@ -154,12 +165,16 @@ export class LongCalls {
   }
 
   #share(): number {
-    if (this.#stops === 0) return 1;
-    return this.#isInKnownLoop() ? sameLoopShare / 2 ** (this.#stops - 1) : laterShare;
+    const mayBeShortened = this.#stops > 0 && (this.#isEdgeTest || this.#hasFailedCore);
+    if (!mayBeShortened) return 1;
+    if (!this.#isInKnownLoop()) return laterShare;
+    // The lines may belong to a correct helper that the loop has called.
+    if (!this.#stuckFunctions.has(this.#samples.name)) return sameLoopShare;
+    return sameLoopShare / 2 ** (this.#stops - 1);
   }
 
   #reason(): string {
-    if (this.#isInKnownLoop())
+    if (this.#share() <= sameLoopShare)
       return 'It was stopped early, because an earlier call was stuck on the same lines.';
     const seconds = (this.#limitMs * this.#share() * (this.#slowdown ?? 1)) / 1_000;
     return `It was still running after ${Number(seconds.toFixed(1))} s.`;

@@ -98,7 +98,7 @@ async function graderOf(folder: LearnerFolder, signal?: AbortSignal): Promise<Gr
   const engine = await folder.engine();
   if (isSandboxedPython(folder.manifest)) {
     const node = createNodeRuntime(engine, { pythonPack: await folder.pythonPack() });
-    const runtime = pythonRuntime(folder.kata, folder.given ?? {}, node);
+    const runtime = pythonRuntime(folder.kata, folder.given ?? {}, node, folder.python?.starter);
     return (request, onEvent) => grade(request, runtime, onEvent, signal);
   }
   return (request, onEvent, debugPort) => {
