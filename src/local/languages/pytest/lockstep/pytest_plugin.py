@@ -3,9 +3,13 @@
 import asyncio
 import functools
 import inspect
+import sys
 import types
 from collections.abc import Iterator
 from typing import Any
+
+# Importing a cluster's `lockstep` has sent all output to the node's log, where pytest's report does not belong.
+sys.stdout = sys.__stdout__
 
 _loop = asyncio.new_event_loop()
 
