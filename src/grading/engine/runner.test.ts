@@ -1,0 +1,88 @@
+import { beforeEach, expect, it, type RunnerTestCase, type RunnerTestFile } from 'vitest';
+import { edgeTag } from '../../domain/kata/core-tests.ts';
+import { testCase } from '../../kit/test-case.ts';
+import type { EngineEvent } from '../core/events.ts';
+import { createRunner, type StageRun } from './runner.ts';
+
+beforeEach(() => {
+  const outer = testCase.current;
+  testCase.current = {};
+  return () => {
+    testCase.current = outer;
+  };
+});
+
+const task = (name: string, fields: object = {}): RunnerTestCase =>
+  ({ type: 'test', name, mode: 'run', meta: {}, result: { state: 'pass' }, ...fields }) as RunnerTestCase;
+const failing = { result: { state: 'fail', errors: [{ name: 'Error', message: 'wrong' }] } };
+const skipping = { meta: { skipReason: 'later' }, result: { state: 'skip' } };
+
+/** Calls the runner's hooks as Vitest would for tests with these results. */
+async function run(tasks: RunnerTestCase[], options: Partial<StageRun> = {}) {
+  const events: EngineEvent[] = [];
+  const host = { emit: (event: EngineEvent) => events.push(event), settle: () => Promise.resolve() };
+  const stage = {
+    id: 's',
+    decided: new Set(),
+    sources: {},
+    unhandled: [],
+    detailsOf: () => ({}),
+    host,
+    ...options,
+  };
+  const runner = createRunner(stage as StageRun, {});
+  const suite = { type: 'suite', name: '', tasks };
+  runner.onCollected([{ tasks: [suite] } as RunnerTestFile]);
+  for (const each of suite.tasks) {
+    await runner.onBeforeRunTask(each);
+    if (each.mode === 'run') await runner.onAfterRunTask(each);
+  }
+  runner.reportRemaining();
+  return {
+    started: events.filter((event) => event.type === 'test-started').map(({ id }) => id.replace('s › ', '')),
+    finished: events.filter((event) => event.type === 'test-finished'),
+    passed: runner.hasPassedCore(),
+  };
+}
+
+it('runs edge tests last, and passes the core without them', async () => {
+  const tasks = [
+    task('edge', { ...failing, tags: [edgeTag] }),
+    task('out', { tags: [edgeTag, 'js'] }),
+    task('a', { tags: ['js'] }),
+    task('a'),
+  ];
+  expect(await run(tasks, { leftOutTag: 'js' })).toMatchObject({
+    started: ['a', 'a #2', 'edge'],
+    passed: true,
+  });
+  expect(await run([task('a', failing)])).toMatchObject({ passed: false });
+});
+
+it.each<[Partial<StageRun>, string[]]>([
+  [{ only: 's › a' }, ['a']],
+  [{ only: 's › b' }, ['b[1]', 'b[2]']],
+  [{ only: 's › gone' }, ['a', 'b[1]', 'b[2]']],
+  [{ only: null }, []],
+  [{ decided: new Set(['s › a']) }, ['b[1]', 'b[2]']],
+])('with %o, starts %j', async (options, started) => {
+  expect(await run([task('a'), task('b[1]'), task('b[2]')], options)).toMatchObject({ started });
+});
+
+it.each<[string, object, Partial<StageRun>, object]>([
+  ['a value', { meta: { value: '7' } }, {}, { outcome: 'passed', value: '7' }],
+  ['an own test that skips itself', skipping, { isOwn: true }, { outcome: 'skipped', skipReason: 'later' }],
+  ['a hidden test that skips itself', skipping, {}, { outcome: 'failed' }],
+  ['a test that never ran', { mode: 'todo' }, {}, { outcome: 'skipped' }],
+  ['an unhandled error', {}, { unhandled: [{ kind: 'unhandled', message: 'lost' }] }, { outcome: 'failed' }],
+  ['a timeout', {}, { finishTest: () => [{ kind: 'timeout', message: 'slow' }] }, { outcome: 'timeout' }],
+  ['the drafts of a failure', failing, { draftTests: () => ['draft'] }, { value: '["draft"]' }],
+  [
+    'a missing export first',
+    failing,
+    { missingExport: new Error('no Cache') },
+    { failures: [{ rootCause: true }, { kind: 'error' }] },
+  ],
+])('reports %s', async (_, fields, options, event) => {
+  expect(await run([task('a', fields)], options)).toMatchObject({ finished: [event] });
+});
