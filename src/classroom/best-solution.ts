@@ -1,9 +1,9 @@
 import { plural } from '../domain/text.ts';
 import { compareLists } from './compare-lists.ts';
-import type { LedgerEntry } from './ledger-entry.ts';
+import { hasLoadError, type LedgerEntry } from './ledger-entry.ts';
 import type { Solution } from './submissions/submission.ts';
 
-type GradedSolution = Solution & Pick<LedgerEntry, 'report' | 'problem'>;
+type GradedSolution = Solution & Pick<LedgerEntry, 'report' | 'problem' | 'isLoadError'>;
 
 /**
  * Chooses among the solutions in one hand-in, of which there is at least one. `notes` tell the instructor and the
@@ -28,7 +28,7 @@ export function chooseSolution<One extends GradedSolution>(
   const describe = (one: One): string => {
     const { label = '', isStarter, problem } = one;
     if (isStarter) return `The untouched starter was left out: ${label}.`;
-    // Both have this problem if the exercise does not load, and students must not see why.
+    if (hasLoadError(one)) return `Not graded: ${label}.`;
     if (problem !== undefined) return `Not graded: ${label}.${problem === best.problem ? '' : ` ${problem}`}`;
     const score = showsPoints ? ` (${plural(pointsOf(one) ?? 0, 'point')})` : '';
     return `Not counted: ${label}${score}.`;

@@ -33,17 +33,25 @@ async function gradeEach<One>(
   grade: (one: One) => Promise<Outcome>,
 ): Promise<Outcome> {
   const entries: LedgerEntry[] = [];
-  let fault: string | undefined;
+  let fault: LedgerEntry | undefined;
   for (const solution of solutions) {
     const outcome = await grade(solution);
     if (!outcome) return undefined;
-    if (outcome.isFault) fault = outcome.entry.problem;
+    if (outcome.isFault) fault = outcome.entry;
     entries.push(outcome.entry);
   }
   const isFault = fault !== undefined;
   // The solution that was not run may be the best, so no other may count in its place.
-  const noVerdict = { report: undefined, key: undefined, standard: undefined, problem: fault };
-  const [first, ...alternatives] = isFault ? entries.map((entry) => ({ ...entry, ...noVerdict })) : entries;
+  const noVerdict = {
+    report: undefined,
+    key: undefined,
+    standard: undefined,
+    problem: fault?.problem,
+    isLoadError: fault?.isLoadError,
+  };
+  const [first, ...alternatives] = entries.map((entry) =>
+    isFault && entry.problem === undefined ? { ...entry, ...noVerdict } : entry,
+  );
   return first && { entry: { ...first, ...(alternatives.length > 0 && { alternatives }) }, isFault };
 }
 
@@ -127,7 +135,7 @@ async function gradeStored(stored: LedgerEntry, context: GradingContext): Promis
   const starter = { ...kata?.starter, ...kata?.python?.starter };
   if (entry.label === undefined && isSource(entry.source) && isUnrelated(entry.files, starter))
     entry.isOtherWork = true;
-  return gradeEntry({ ...entry, notes, version, problem: undefined }, context);
+  return gradeEntry({ ...entry, notes, version, problem: undefined, isLoadError: undefined }, context);
 }
 
 const noPython = 'This is Python, in which this exercise cannot be solved.';
@@ -145,7 +153,7 @@ async function gradeEntry(
   if (given.problem !== undefined) return { entry: given };
   if (grader instanceof Error) {
     const problem = `\`${slug}\` does not load: ${grader.message.replace(/\s+/g, ' ')}`;
-    return { entry: { ...given, problem }, isFault: true };
+    return { entry: { ...given, problem, isLoadError: true }, isFault: true };
   }
   if (!grader) return { entry: { ...given, problem: unknownKata(slug, graders.course.known) } };
   const kata = graders.course.katas.find((one) => one.kata.slug === slug);

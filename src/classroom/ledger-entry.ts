@@ -22,6 +22,8 @@ export interface LedgerEntry extends Assessment, Solution {
   notes: string[];
   /** Why there is no verdict. */
   problem?: string | undefined;
+  /** `problem` says why the exercise does not load. That can quote hidden files, so students must not see it. */
+  isLoadError?: boolean | undefined;
   /** Older results do not have the next five. */
   student?: Student;
   attempt?: Attempt;
@@ -36,6 +38,14 @@ export interface LedgerEntry extends Assessment, Solution {
   /** The other solutions in the same hand-in. The best of all counts. */
   alternatives?: LedgerEntry[];
 }
+
+/** Older results have only this wording for `isLoadError`. */
+const olderLoadError = /^`[^`]*` does not load: /;
+
+export const hasLoadError = ({
+  isLoadError,
+  problem = '',
+}: Pick<LedgerEntry, 'isLoadError' | 'problem'>): boolean => isLoadError ?? olderLoadError.test(problem);
 
 /** What the gradebook adds to the entry that counts. It is not stored. */
 export interface Assessment {

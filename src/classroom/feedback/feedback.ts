@@ -1,7 +1,7 @@
 import type { Files } from '../../domain/files.ts';
 import type { Failure, StageReport } from '../../domain/report.ts';
 import type { Exercise } from '../exercise.ts';
-import type { LedgerEntry } from '../ledger-entry.ts';
+import { hasLoadError, type LedgerEntry } from '../ledger-entry.ts';
 import { earnedPoints, maxPoints, roundPoints, stagePoints } from '../points.ts';
 import { hidePrivateTests, type PublicTests } from './private-tests.ts';
 
@@ -41,8 +41,9 @@ export function toFeedback(
     problem = 'It was not graded.',
     files,
     adjusted,
+    isLoadError,
     fileNotes = [],
-  }: Pick<LedgerEntry, 'report' | 'problem' | 'files' | 'adjusted' | 'fileNotes'>,
+  }: Pick<LedgerEntry, 'report' | 'problem' | 'files' | 'adjusted' | 'isLoadError' | 'fileNotes'>,
   kata: Exercise | undefined,
   publicTests: PublicTests = {},
 ): Feedback {
@@ -55,7 +56,7 @@ export function toFeedback(
     return {
       title,
       score: own || 'Not graded',
-      failure: { kind: 'error', message: forStudent(problem) },
+      failure: { kind: 'error', message: hasLoadError({ isLoadError, problem }) ? testsNotRun : problem },
       fileNotes,
       stages: [],
       files,
@@ -76,8 +77,4 @@ export function toFeedback(
   };
 }
 
-/** The reason why a kata does not load can quote its hidden files. */
-const forStudent = (problem: string): string =>
-  /^`[^`]*` does not load: /.test(problem)
-    ? 'The tests could not be run. Your code did not cause this.'
-    : problem;
+const testsNotRun = 'The tests could not be run. Your code did not cause this.';
