@@ -125,7 +125,9 @@ async function gradeStored(stored: LedgerEntry, context: GradingContext): Promis
   const { report, key: _, standard: __, ...entry } = stored;
   const grader = await context.graders.find(entry.kata ?? '', context.everyTest);
   const old = [redactedNote, ...((report && !(grader instanceof Error) && grader?.notesOn?.(report)) || [])];
-  const notes = entry.notes.filter((note) => !old.includes(note) && !note.startsWith('Written for version'));
+  // Older results have only this wording for `versionNote`.
+  const onVersion = entry.versionNote ?? entry.notes.find((note) => note.startsWith('Written for version'));
+  const notes = entry.notes.filter((note) => !old.includes(note) && note !== onVersion);
   if (entry.student?.anonymous && Object.values(entry.files).some((text) => text.includes('anonymous')))
     notes.push(redactedNote);
   // Only an export records the version that it was written for.
@@ -180,7 +182,13 @@ function forGrader(entry: LedgerEntry, { loaded: { kata, starter } }: KataGrader
   const { version = kata.version } = entry;
   const notes = version === kata.version ? [] : [versionNote(version, kata.version, kata.slug)];
   const files = isChallengeId(kata.slug) ? withHandlersFile(entry.files) : entry.files;
-  return { ...entry, version, files: changedFiles(files, starter), notes: [...entry.notes, ...notes] };
+  return {
+    ...entry,
+    version,
+    versionNote: notes[0],
+    files: changedFiles(files, starter),
+    notes: [...entry.notes, ...notes],
+  };
 }
 
 function unknownKata(slug: string, known: readonly string[]): string {

@@ -10,6 +10,8 @@ export interface LedgerEntry extends Assessment, Solution {
   kata?: string | undefined;
   /** The kata version that the submission was written for. */
   version?: number | undefined;
+  /** The one of `notes` that says that `version` is not the kata's. Grading again replaces it. */
+  versionNote?: string | undefined;
   /** A hash of the code, the kata's version and its suites. Absent if there is no verdict. */
   key?: string;
   /** The same without the code, so it is equal for all verdicts from the same tests. Older results do not have it. */
