@@ -39,6 +39,7 @@ export async function gradeClass(
   request: ClassRequest,
   ledger: Ledger,
   onRow: (row: GradeRow) => void,
+  createGraders: typeof openGraders = openGraders,
 ): Promise<{ ok: boolean; term: Term }> {
   const { paths, concurrency, shard = { index: 1, count: 1 }, runPrograms } = request;
   const earlier = await readSettings(await listResults(ledger.dir, '.json'));
@@ -55,7 +56,7 @@ export async function gradeClass(
     shards: { count: shard.count, batch },
     downloads,
   };
-  const graders = await openGraders(request.course ?? request, concurrency);
+  const graders = await createGraders(request.course ?? request, concurrency);
   const isOurs = ({ student, source }: Pick<StoredEntry, 'student' | 'source'>): boolean =>
     isInShard(shard, student?.key ?? source);
   let ok = true;

@@ -1,0 +1,120 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Files } from '../domain/files.ts';
+import type { Report, StageReport, TestOutcome } from '../domain/report.ts';
+import { tinyJson } from '../loaders/katas/kata-fixture.ts';
+import { tempFolderForTest } from '../testing/temp-folder.ts';
+import { writeContents, zip, type Contents } from './class-fixture.ts';
+import { gradeClass } from './grade-class.ts';
+import type { Graders } from './graders.ts';
+import { hash, type KataGrader } from './kata-grader.ts';
+import { openLedger } from './ledger.ts';
+import type { ClassKata } from './python-exercise.ts';
+import { writeReports } from './reports/write-reports.ts';
+import type { GradeRow } from './row.ts';
+import type { GradingOptions } from './settings.ts';
+import { checkRoster } from './students/roster-check.ts';
+import { readTable } from './term-fixture.ts';
+
+/** Code for the fake grader, which passes each test whose word it contains. */
+export const work = (words: string): string => `export class Counter { words = '${words}'; }`;
+export const full = work('one two three');
+export const half = work('one two');
+
+export const tiny = {
+  kata: JSON.parse(tinyJson({})) as unknown,
+  starter: { 'counter.ts': work('') } as Files,
+} as ClassKata;
+
+export function stageOf(id: string, outcomes: Record<string, TestOutcome>): StageReport {
+  const tests = Object.entries(outcomes).map(([name, outcome]) => ({
+    id: name,
+    stage: id,
+    path: [name],
+    outcome,
+    console: [],
+    failures: outcome === 'failed' ? [{ kind: 'assertion' as const, message: `Lacks ${name}` }] : [],
+  }));
+  const state = tests.every(({ outcome }) => outcome === 'passed') ? 'passed' : 'failed';
+  return { id, state, tests, failures: [], console: [] };
+}
+
+export function reportOf(...stages: StageReport[]): Report {
+  return { run: '', state: stages.every(({ state }) => state === 'passed') ? 'passed' : 'failed', stages };
+}
+
+/** A class with its own output folder. Everything is real except the grader, which runs no code. */
+export class FakeClass {
+  readonly dir = tempFolderForTest();
+  readonly out = join(this.dir, 'out');
+  /** What the second stage looks for. Changing it changes the tests. */
+  lastWord = 'three';
+  /** The engine crashes on code with this word. */
+  crashWord = 'crash';
+  loadError: Error | undefined;
+  runs = 0;
+
+  #judge(files: Files): Report {
+    const text = files['counter.ts'] ?? '';
+    if (text.includes(this.crashWord))
+      return { ...reportOf(), state: 'failed', death: { kind: 'crash', message: 'No engine' } };
+    const check = (word: string): TestOutcome => (text.includes(word) ? 'passed' : 'failed');
+    return reportOf(
+      stageOf('up', { one: check('one'), two: check('two') }),
+      stageOf('down', { last: check(this.lastWord) }),
+    );
+  }
+
+  #grader(everyTest: boolean): KataGrader {
+    const standard = hash([this.lastWord, everyTest]);
+    return {
+      loaded: tiny,
+      standard,
+      keyOf: (files) => hash([standard, files]),
+      gradeStarter: async () => this.#judge({}),
+      grade: async (files) => {
+        this.runs += 1;
+        return this.#judge(files);
+      },
+    };
+  }
+
+  /** Grades a download, and writes the reports. `printed` and `table` are the rows in the terminal and in `grades.csv`. */
+  async grade(files: Contents, options: GradingOptions = {}) {
+    const course = { known: ['tiny'], katas: [tiny] };
+    const graders: Graders = {
+      course,
+      engine: '',
+      find: async (slug, everyTest) =>
+        slug === 'tiny' ? (this.loadError ?? this.#grader(everyTest)) : undefined,
+      isCurrent: async (_, everyTest, standard) => this.#grader(everyTest).standard === standard,
+      close: () => Promise.resolve(),
+    };
+    await writeContents(this.dir, { 'class.zip': zip(files) });
+    const request = { ...course, paths: [join(this.dir, 'class.zip')], concurrency: 1, options };
+    const printed: GradeRow[] = [];
+    const ledger = await openLedger(this.out);
+    try {
+      const { ok, term } = await gradeClass(
+        request,
+        ledger,
+        (row) => printed.push(row),
+        async () => graders,
+      );
+      const withRoster = term.assignments.filter(({ settings }) => settings.roster);
+      const checks = await Promise.all(withRoster.map(checkRoster));
+      const { warnings } = await writeReports(this.out, term, checks, 'comma');
+      const table = await readTable(join(this.out, 'grades.csv'));
+      const points = table.map((row) => [row['submission'], row['points']].join(' ').trim());
+      return { ok, printed, table, points, warnings: warnings.join('\n') };
+    } finally {
+      await ledger.close();
+    }
+  }
+
+  /** The text of an output file, without markup. */
+  async read(path = ''): Promise<string> {
+    const text = await readFile(join(this.out, path), 'utf8');
+    return text.replace(/<(style|script)[^]*?<\/\1>|<[^>]*>/g, '').replace(/\s+/g, ' ');
+  }
+}

@@ -1,0 +1,155 @@
+import { expect, it } from 'vitest';
+import { handIn, zip } from './class-fixture.ts';
+import { FakeClass, full, half, work } from './fake-class-fixture.ts';
+
+const onTime = { 'ada_1_91_counter.ts': full, 'bo_2_92_counter.ts': half };
+
+it('gives each student a row, and runs the same code only once', async () => {
+  const room = new FakeClass();
+  const files = { ...onTime, 'cy_3_93_counter.ts': full, 'di_4_94_essay.pdf': '' };
+  const first = await room.grade(files);
+  expect(first).toMatchObject({ ok: true, warnings: '', points: ['ada 100', 'bo 50', 'cy 100', 'di'] });
+  expect(first.printed).toMatchObject([
+    { state: 'passed', lms: 'canvas', id: '1', late: false, notes: [], firstFailure: null },
+    {
+      state: 'failed',
+      stages: [{ passed: 2 }, { passed: 0 }],
+      firstFailure: { stage: 'down', test: 'last' },
+    },
+    { state: 'passed' },
+    { state: 'error', points: null },
+  ]);
+  expect(await room.grade(files)).toEqual(first);
+  expect(room.runs).toBe(2);
+});
+
+it('counts the latest attempt even if it is unreadable, or else the best that was on time', async () => {
+  const room = new FakeClass();
+  await room.grade(onTime);
+  const late = { 'ada_LATE_1_95_counter.ts': `${full}\n// Again`, 'bo_2_96_essay.pdf': '' };
+  const latest = await room.grade(late);
+  expect(latest.printed).toMatchObject([
+    { points: 100, late: true, attempt: 2 },
+    { points: null, attempt: 2 },
+  ]);
+  expect(latest.warnings).toMatch(/^No longer graded.*: bo \(had 50\)\.?$/);
+  expect((await room.grade(onTime)).points).toEqual(['ada 100', 'bo']);
+  const best = await room.grade(late, { policy: 'best' });
+  expect(best.printed).toMatchObject([
+    { points: 100, late: false, attempt: 1, notes: [expect.stringContaining('(100 points, late)')] },
+    { points: 50, attempts: 2, notes: [expect.stringContaining('(not graded)')] },
+  ]);
+  expect(best.warnings).toContain('best attempt, instead of');
+  expect(await room.read(best.table[0]?.['feedback'])).toContain('counter.ts of attempt 2');
+});
+
+it.each([
+  ['Ada_1_assignsubmission_file', 2],
+  ['ada', 1],
+])('after a change in %s, has %i attempts', async (folder, attempts) => {
+  const room = new FakeClass();
+  await room.grade({ [`${folder}/counter.ts`]: full });
+  const { printed } = await room.grade({ [`${folder}/counter.ts`]: half });
+  expect(printed).toMatchObject([{ points: 50, attempts }]);
+});
+
+it('holds stored attempts to changed tests, and lists only the grades that change', async () => {
+  const room = new FakeClass();
+  await room.grade(onTime);
+  room.lastWord = 'two';
+  const { points, warnings } = await room.grade({ 'cy_3_93_counter.ts': half });
+  expect(points).toEqual(['ada 100', 'bo 100', 'cy 100']);
+  expect(warnings).toMatch(/^.*changes 1 grade: bo \(50 → 100\)\.?$/);
+});
+
+it('applies partial credit to earlier rows too', async () => {
+  const room = new FakeClass();
+  expect((await room.grade({ 'cy_3_93_counter.ts': work('one three') })).points).toEqual(['cy 0']);
+  const { points, warnings } = await room.grade(onTime, { weights: { core: 1, edge: 1 } });
+  expect(points).toEqual(['ada 100', 'bo 50', 'cy 75']);
+  expect(warnings).not.toContain('other tests');
+});
+
+it('gives no grade until every solution has run, and then counts the best', async () => {
+  const room = new FakeClass();
+  const files = { 'cy_3_93_counter.ts': half, 'cy_3_94_hw1.ts': full };
+  room.crashWord = 'three';
+  const crashed = await room.grade(files);
+  expect(crashed).toMatchObject({ ok: false, points: ['cy'], table: [{ reason: 'No engine' }] });
+  expect(crashed.warnings).toContain('`tiny` did not finish');
+  room.crashWord = 'crash';
+  const { ok, printed, table } = await room.grade(files);
+  expect(ok).toBe(true);
+  expect(printed).toMatchObject([{ points: 100, attempts: 1 }]);
+  expect(await room.read(table[0]?.['feedback'])).toMatch(
+    /best counts: hw1.ts.*Not counted: counter.ts \(50 points\)/,
+  );
+});
+
+it('notes another typed name and another version once, also after grading again', async () => {
+  const room = new FakeClass();
+  const older = handIn('Eve', full).replace('"kataVersion":1', '"kataVersion":7');
+  const first = await room.grade({ 'ada_1_91_work.json': older, 'bo_2_92_work.json': handIn('Bo', full) });
+  expect(first.printed).toMatchObject([
+    { notes: [expect.stringContaining('Eve'), expect.stringContaining('version 7 of this kata')] },
+    { notes: [] },
+  ]);
+  room.lastWord = 'two';
+  const { table } = await room.grade({ 'cy_3_93_counter.ts': half });
+  expect(table.slice(0, 2)).toEqual(first.table);
+});
+
+it('removes an anonymous student’s name from the listed code', async () => {
+  const room = new FakeClass();
+  const { points, table } = await room.grade({
+    'Participant_7_assignsubmission_file/work.json': handIn('Zora Quill', `// Zora Quill\n${half}`),
+  });
+  expect(points).toEqual(['Participant 7 50']);
+  const page = await room.read(table[0]?.['feedback']);
+  expect(page).toContain('Counter');
+  expect(page).not.toContain('Zora');
+});
+
+it('summarises the class on its page', async () => {
+  const room = new FakeClass();
+  await room.grade({ ...onTime, 'cy_3_93_counter.ts': work('one'), 'di_4_94_essay.pdf': '' });
+  const page = await room.read('index.html');
+  expect(page).toContain('4 submissions: 1 passed, 2 failed, and 1 could not be graded');
+  expect(page).toContain('Going up 2 of 3 Going down 1 of 3');
+  expect(page).toContain('Failed by two Going up 1 Submissions');
+  expect(page).toMatch(
+    /ada 2 of 2 100 of 100 bo 1 of 2 50 of 100 last ?Lacks last.*Not graded Name Reason di/,
+  );
+  expect(page).not.toContain('Check before you import');
+});
+
+it('never tells a student why the kata did not load, even after it is repaired', async () => {
+  const room = new FakeClass();
+  room.loadError = new Error('A secret test');
+  const folders = zip({ 'a/counter.ts': full, 'b/counter.ts': half.padEnd(2 ** 20 + 1) });
+  const broken = await room.grade({ 'al_3_93_hw.zip': folders });
+  expect(broken.ok).toBe(false);
+  expect(broken.table[0]?.['reason']).toContain('secret');
+  expect(await room.read(broken.table[0]?.['feedback'])).not.toContain('secret');
+  room.loadError = undefined;
+  const { points, table } = await room.grade({ 'bo_2_92_counter.ts': half });
+  expect(points).toEqual(['al 100', 'bo 50']);
+  expect(table[0]?.['notes']).toMatch(/Not graded: `hw.zip.b.counter.ts`. .*1 Mi?B/);
+  expect(await room.read(table[0]?.['feedback'])).not.toContain('secret');
+});
+
+it('runs neither a program without permission nor work on an unknown kata, and says why', async () => {
+  const room = new FakeClass();
+  const manifest = JSON.stringify({ kata: 'tiny', language: 'go', program: { run: ['./node'] } });
+  const { table } = await room.grade({
+    'ada_1_91_hw.zip': zip({ 'lockstep.json': manifest, 'main.go': 'package main' }),
+    'bo_2_92_work.json': handIn('Bo', full).replace('"tiny"', '"huge"'),
+    'cy_3_93_work.json': handIn('Cy', full).slice(0, -5),
+  });
+  expect(table.map(({ reason }) => reason)).toEqual([
+    expect.stringContaining('--run-programs'),
+    expect.stringMatching(/no kata `huge`.*`tiny`/),
+    expect.stringContaining('damaged'),
+  ]);
+  expect(room.runs).toBe(0);
+});
