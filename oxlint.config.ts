@@ -107,6 +107,10 @@ export default defineConfig({
     'import/no-cycle': ['error', { ignoreTypes: false }],
   },
   overrides: [
+    {
+      files: ['{.ci,bench,bin,content,e2e,src}/**', ...courseFigures],
+      rules: { 'lockstep/one-step-a-line': 'error' },
+    },
     { files: ['src/**'], excludeFiles: [tests], rules: { 'lockstep/layers': 'error' } },
     {
       files: ['src/**', ...courseFigures],

@@ -30,7 +30,7 @@ window.gradeInWorker = (request) =>
 
 let python: Python | undefined;
 window.gradePython = async ({ kata, python: files }, request) => {
-  python ??= files && openPython(kata, files);
+  python ??= files && openPython(kata, files, data.starter);
   return grade(request, await (python as Python).load());
 };
 

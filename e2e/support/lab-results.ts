@@ -7,7 +7,7 @@ import { normalScenario, scenarioRun } from '../../src/lab/challenge/judge.ts';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { readDesigns } from '../../src/loaders/design-files.ts';
 import { designAt } from '../../src/lab/model/change.ts';
-import { describeSearch } from '../../src/lab/model/search-summary.ts';
+import { describeSearch } from '../../src/lab/model/analysis/search-summary.ts';
 import { measureRun } from '../../src/lab/engine/figure-api.ts';
 import { siteFolder } from './serve.ts';
 import { expectText, navigate, type JourneyPage } from './whole-journey.ts';

@@ -25,8 +25,12 @@ export interface Trace {
   broken?: string;
 }
 
-const [ANN, SERVER, BEN] = [0, 1, 2];
-const [RETRY_AT, HEARTBEAT_AT, END] = [8, 12, 16];
+const ANN = 0;
+const SERVER = 1;
+const BEN = 2;
+const RETRY_AT = 8;
+const HEARTBEAT_AT = 12;
+const END = 16;
 /** Keeps the picture small if the code floods the network. */
 const MAX_PACKETS = 60;
 
@@ -34,7 +38,8 @@ const MAX_PACKETS = 60;
 export function play(fault: Input): Trace {
   const trace: Trace = { packets: [], sent: [], stored: [], shown: [] };
   const due: (() => void)[][] = [];
-  let [now, ids] = [0, 0];
+  let now = 0;
+  let ids = 0;
   const transmit = (name: string, from: number, to: number, deliver: () => void): void => {
     if (trace.packets.length === MAX_PACKETS) throw new Error(`more than ${MAX_PACKETS} packets were sent`);
     const isFaulty = name === fault.packet && trace.packets.every((packet) => packet.name !== name);

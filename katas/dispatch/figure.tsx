@@ -40,7 +40,10 @@ export function Figure({ source, first }: { source: Source<Input, Trace>; first?
 
 function marksOf({ rider, listed = [...drivers], searched, found }: Trace): Mark[] {
   const cells = searched.map(({ col, row }): Mark => {
-    const [left, right, bottom, top] = [col * CELL, (col + 1) * CELL, row * CELL, (row + 1) * CELL];
+    const left = col * CELL;
+    const right = (col + 1) * CELL;
+    const bottom = row * CELL;
+    const top = (row + 1) * CELL;
     return {
       kind: 'area',
       hue: 'soft',

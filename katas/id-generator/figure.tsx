@@ -38,12 +38,19 @@ export function Figure({ source, machine = 7 }: Start & { source: Source<Input, 
             key={move}
             main={move === 'id'}
             disabled={moves.value.length >= maxMoves}
-            onPress={() => void (moves.value = [...moves.value, move])}
+            onPress={() => {
+              moves.value = [...moves.value, move];
+            }}
           >
             {name}
           </Button>
         ))}
-        <Button disabled={moves.value.length === 0} onPress={() => void (moves.value = [])}>
+        <Button
+          disabled={moves.value.length === 0}
+          onPress={() => {
+            moves.value = [];
+          }}
+        >
           Start over
         </Button>
       </Controls>

@@ -34,10 +34,15 @@ function open(now: () => number): (request: Request) => unknown {
 /** Delivers the messages of a lab queue to its workers. The lab itself retries failed messages. */
 export const queue = ({ now }: { now: () => number }) => {
   let send = open(now);
-  let [put, taken] = [0, 0];
+  let put = 0;
+  let taken = 0;
   return {
     put: (job: number): void => {
-      if (put === taken && put >= maxJobs) [send, put, taken] = [open(now), 0, 0];
+      if (put === taken && put >= maxJobs) {
+        send = open(now);
+        put = 0;
+        taken = 0;
+      }
       put += 1;
       send({ op: 'put', job });
     },

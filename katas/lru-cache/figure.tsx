@@ -27,17 +27,25 @@ export const caption =
 /** Shows how requests reorder the recency list, and compares other policies on the same requests. */
 export function Figure({ source, ...start }: Start & { source: Source<Input, Trace> }) {
   const model = useMemo(() => createModel(start), []);
-  const [capacity, keys, position] = [model.capacity.value, model.keys.value, model.position.value];
+  const capacity = model.capacity.value;
+  const keys = model.keys.value;
+  const position = model.position.value;
   const scene = useScene(source, { capacity, keys });
   const player = usePlayer(model.step, 650);
-  const afterPausing = (action: () => void) => () => (player.pause(), action());
+  const afterPausing = (action: () => void) => () => {
+    player.pause();
+    action();
+  };
   const done = position >= keys.length;
   const { trace, busy } = scene;
   useAutoplay(
     !busy && trace !== undefined && trace.broken === undefined && !firstFault(trace.steps, capacity),
     {
       ...player,
-      play: () => (done && model.goTo(0), player.play()),
+      play: () => {
+        if (done) model.goTo(0);
+        player.play();
+      },
     },
   );
   return (

@@ -27,7 +27,10 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
   const player = usePlayer(model.step, 1_100);
   useAutoplay(!scene.busy && scene.trace?.broken === undefined && !scene.trace?.flaw, {
     ...player,
-    play: () => (model.goTo(0), player.play()),
+    play: () => {
+      model.goTo(0);
+      player.play();
+    },
   });
   return (
     <div class="figure-body">
@@ -36,7 +39,10 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
           label="Notes"
           options={situations}
           value={model.situation.value}
-          onChange={(id) => (player.pause(), model.selectSituation(id))}
+          onChange={(id) => {
+            player.pause();
+            model.selectSituation(id);
+          }}
         />
       </Controls>
       {scene.trace?.moments[0] ? (
@@ -65,7 +71,10 @@ function Playback({ trace, model, player, isAhead }: PlaybackProps) {
   const last = trace.moments.length - 1;
   const position = Math.min(last, model.position.value);
   const snapshot = trace.moments[position] as Snapshot;
-  const goTo = (to: number) => (player.pause(), model.goTo(to));
+  const goTo = (to: number) => {
+    player.pause();
+    model.goTo(to);
+  };
   const isAtEnd = position >= last;
   return (
     <>
@@ -74,18 +83,33 @@ function Playback({ trace, model, player, isAhead }: PlaybackProps) {
         input={model.input.value}
         isAhead={isAhead}
         flaw={trace.flaw && trace.flaw.place <= position ? trace.flaw : undefined}
-        act={(action) => (player.pause(), model.act(action))}
+        act={(action) => {
+          player.pause();
+          model.act(action);
+        }}
       />
       <StepSummary trace={trace} position={position} isQuiet={player.playing.value} onShow={goTo} />
       <Scrubber label="Step" last={last} position={position} words={snapshot.words} onMove={goTo} />
       <Controls>
-        <Button main disabled={isAtEnd} onPress={() => (player.pause(), model.step())}>
+        <Button
+          main
+          disabled={isAtEnd}
+          onPress={() => {
+            player.pause();
+            model.step();
+          }}
+        >
           Step
         </Button>
         <Button disabled={isAtEnd} onPress={player.playing.value ? player.pause : player.play}>
           {player.playing.value ? 'Pause' : 'Play'}
         </Button>
-        <Button onPress={() => (player.pause(), model.selectSituation(model.situation.value))}>
+        <Button
+          onPress={() => {
+            player.pause();
+            model.selectSituation(model.situation.value);
+          }}
+        >
           Start over
         </Button>
       </Controls>

@@ -21,7 +21,8 @@ export const caption =
   'The versions in your table, and what each reader gets. Which versions can be collected while R1 is open, and which after it has ended?';
 
 /** As many as fit on a phone, and into the kata's pane. */
-const [maxCommits, maxReaders] = [8, 3];
+const maxCommits = 8;
+const maxReaders = 3;
 
 export function Figure({ source }: { source: Source<Input, Trace> }) {
   const [actions, setActions] = useState(opening);

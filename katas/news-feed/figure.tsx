@@ -25,7 +25,9 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
   const input = useSignal<Input>({ ...defaultInput, ...start });
   const scene = useScene(source, input.value, first);
   const { trace } = scene;
-  const change = (part: Partial<Input>) => void (input.value = { ...input.value, ...part });
+  const change = (part: Partial<Input>) => {
+    input.value = { ...input.value, ...part };
+  };
   const add = (action: Action) => () => change({ actions: [...input.value.actions, action] });
   const followsBob = trace?.followsBob ?? true;
   return (

@@ -31,7 +31,10 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
   const play = usePlayback(scene.trace, model);
   useAutoplay(!scene.busy && scene.trace?.broken === undefined && !scene.trace?.flaw, {
     ...play,
-    play: () => (model.goTo(0), play.play()),
+    play: () => {
+      model.goTo(0);
+      play.play();
+    },
   });
   return (
     <div class="figure-body">
@@ -40,7 +43,10 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
           label="Situation"
           options={situations}
           value={situation.value}
-          onChange={(id) => (play.pause(), model.choose(id))}
+          onChange={(id) => {
+            play.pause();
+            model.choose(id);
+          }}
         />
       </Controls>
       {scene.trace?.moments[0] ? (
@@ -166,10 +172,23 @@ function PlaybackControls({ play, isOver, model }: { play: Playback; isOver: boo
       <Button main disabled={isOver && !play.isPlaying} onPress={play.isPlaying ? play.pause : play.play}>
         {play.isPlaying ? 'Pause' : 'Play'}
       </Button>
-      <Button disabled={isOver} onPress={() => (play.pause(), play.step())}>
+      <Button
+        disabled={isOver}
+        onPress={() => {
+          play.pause();
+          play.step();
+        }}
+      >
         Step
       </Button>
-      <Button onPress={() => (play.pause(), model.choose(model.situation.value))}>Start over</Button>
+      <Button
+        onPress={() => {
+          play.pause();
+          model.choose(model.situation.value);
+        }}
+      >
+        Start over
+      </Button>
       <span class="ot-speed">{SLOWDOWN} times slower than life</span>
     </Controls>
   );

@@ -40,7 +40,8 @@ function Comparison({ trace }: { trace: Trace }) {
   );
   const rules = rows.slice(0, 2).flatMap(({ label, ms: x, isWrong }, i): Mark[] => {
     if (x === undefined || x <= 0) return [];
-    const [name, side] = [isWrong ? `${label} ✗` : label, x > 500 ? 'left' : 'right'] as const;
+    const name = isWrong ? `${label} ✗` : label;
+    const side = x > 500 ? 'left' : 'right';
     return [
       { kind: 'rule', x, hue: isWrong ? 'other' : 'own', dash: isWrong, name, at: [x, 75 - 10 * i], side },
     ];

@@ -29,7 +29,10 @@ interface FigureModel {
 }
 
 function createModel({ kind: firstKind = 'bucket', from = 500 }: Start): FigureModel {
-  const [kind, pattern, limit, burst] = [signal(firstKind), signal('turn'), signal(5), signal(2)];
+  const kind = signal(firstKind);
+  const pattern = signal('turn');
+  const limit = signal(5);
+  const burst = signal(2);
   const timesOf = (id: string) => trafficPatterns.find((one) => one.id === id)?.times ?? [];
   const input = computed(() => ({
     kind: kind.value,
@@ -62,20 +65,26 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
           label="Limiter"
           options={kinds}
           value={kind.value}
-          onChange={(id) => void (kind.value = id as Input['kind'])}
+          onChange={(id) => {
+            kind.value = id as Input['kind'];
+          }}
         />
         <Select
           label="Requests"
           options={trafficPatterns}
           value={pattern.value}
-          onChange={(id) => void (pattern.value = id)}
+          onChange={(id) => {
+            pattern.value = id;
+          }}
         />
         <Slider
           label="Limit per second"
           min={1}
           max={10}
           value={limit.value}
-          onChange={(next) => void (limit.value = next)}
+          onChange={(next) => {
+            limit.value = next;
+          }}
         />
         {kind.value === 'bucket' && (
           <Slider
@@ -83,7 +92,9 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
             min={1}
             max={10}
             value={burst.value}
-            onChange={(next) => void (burst.value = next)}
+            onChange={(next) => {
+              burst.value = next;
+            }}
           />
         )}
       </Controls>
@@ -94,7 +105,8 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
 
 /** What each limiter allowed, as a chart, a sentence and numbers. */
 function Comparison({ trace, model }: { trace: Trace; model: FigureModel }) {
-  const [input, from] = [model.input.value, model.from.value];
+  const input = model.input.value;
+  const from = model.from.value;
   const counter = fixedWindowDecisions(input);
   const wrongIndex = firstWrongDecision(input, trace.allowed);
   const rows = [
@@ -111,7 +123,9 @@ function Comparison({ trace, model }: { trace: Trace; model: FigureModel }) {
           max={(DURATION_MS - 1_000) / FRAME_STEP_MS}
           value={from / FRAME_STEP_MS}
           text={`${(from / 1_000).toFixed(2)} s`}
-          onChange={(next) => void (model.from.value = next * FRAME_STEP_MS)}
+          onChange={(next) => {
+            model.from.value = next * FRAME_STEP_MS;
+          }}
         />
       </Controls>
       <FigureSummary>

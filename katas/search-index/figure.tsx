@@ -25,7 +25,9 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
   const inputSignal = useSignal<Input>({ ...defaultInput, ...start });
   const input = inputSignal.value;
   const scene = useScene(source, input, first);
-  const change = (part: Partial<Input>) => void (inputSignal.value = { ...input, ...part });
+  const change = (part: Partial<Input>) => {
+    inputSignal.value = { ...input, ...part };
+  };
   const options = [...new Set([...queries, input.query])].map((query) => ({ id: query, title: query }));
   return (
     <div class="figure-body search-figure">

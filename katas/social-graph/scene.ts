@@ -9,7 +9,8 @@ function questionFor({ friends, hops }: Input): Question {
   const graph = new Map(Array.from({ length: USERS }, (_, id) => [`u${id}`, new Set<string>()]));
   const users = [...graph.keys()];
   for (let edge = 0; edge < (USERS * friends) / 2; edge++) {
-    const [a, b] = [rng.pick(users), rng.pick(users)];
+    const a = rng.pick(users);
+    const b = rng.pick(users);
     if (a === b) continue;
     graph.get(a)?.add(b);
     graph.get(b)?.add(a);

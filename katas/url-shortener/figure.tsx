@@ -24,7 +24,8 @@ export const caption =
 /** The path of requests through two instances of the app and their store. `first` is a precomputed initial trace. */
 export function Figure({ source, first, ...start }: Start & { source: Source<Input, Trace>; first?: Trace }) {
   const model = useMemo(() => createModel(start), []);
-  const [moves, letters] = [model.moves.value, model.letters.value];
+  const moves = model.moves.value;
+  const letters = model.letters.value;
   const scene = useScene(source, { moves, letters }, first);
   const total = countMessages(scene.trace);
   const position = Math.min(model.position.value, total);
@@ -35,10 +36,16 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
     return model.position.value < end.current;
   };
   const player = usePlayer(advance, 600);
-  const show = (next: number) => (player.pause(), model.showUpTo(next));
+  const show = (next: number) => {
+    player.pause();
+    model.showUpTo(next);
+  };
   useAutoplay(!scene.busy && scene.trace?.broken === undefined, {
     ...player,
-    play: () => (model.showUpTo(0), player.play()),
+    play: () => {
+      model.showUpTo(0);
+      player.play();
+    },
   });
   const isNew = useRef(false);
   const onMove = (move: Move): void => {
@@ -76,7 +83,13 @@ export function Figure({ source, first, ...start }: Start & { source: Source<Inp
         <Button disabled={position >= total} onPress={player.playing.value ? player.pause : player.play}>
           {player.playing.value ? 'Pause' : 'Play'}
         </Button>
-        <Button disabled={moves.length === 0} onPress={() => (player.pause(), model.restart())}>
+        <Button
+          disabled={moves.length === 0}
+          onPress={() => {
+            player.pause();
+            model.restart();
+          }}
+        >
           Start over
         </Button>
         <Slider label="Message" min={0} max={total} value={position} onChange={show} />

@@ -28,10 +28,8 @@ it('blames a syntax error on the student, but not a sandbox that does not start'
 });
 
 it('has another standard after a change to the workload or the sandbox', async () => {
-  const [loaded, edited] = [
-    await loadLikes(),
-    await loadLikes({ 'workload.ts': ['int(1, 50)', 'int(1, 60)'] }),
-  ];
+  const loaded = await loadLikes();
+  const edited = await loadLikes({ 'workload.ts': ['int(1, 50)', 'int(1, 60)'] });
   const graders = await Promise.all([
     graderOf(loaded),
     graderOf(await loadLikes()),

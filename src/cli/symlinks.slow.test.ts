@@ -9,7 +9,8 @@ const temp = tempFolderForFile();
 
 // At different depths, like `/var` and `/private/var` on macOS, so a relative path from one is wrong from the
 // other.
-const [real, link] = [join(temp, 'private/var'), join(temp, 'var')];
+const real = join(temp, 'private/var');
+const link = join(temp, 'var');
 
 beforeAll(async () => {
   await mkdir(join(real, 'tmp'), { recursive: true });

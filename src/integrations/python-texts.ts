@@ -18,7 +18,8 @@ export const pythonTexts = (): Plugin => ({
     filter: { id: [/^virtual:python-texts$/, textId] },
     async handler(id) {
       if (id === index) return indexModule();
-      const [dir, name] = [dirname(id), `${textId.exec(id)?.[1]}.mdx` as (typeof textNames)[number]];
+      const dir = dirname(id);
+      const name = `${textId.exec(id)?.[1]}.mdx` as (typeof textNames)[number];
       const sources = [name, `languages/python/${name}`, 'languages/python/texts.yaml'].map((path) =>
         join(dir, path),
       );

@@ -12,7 +12,8 @@ it('moves only when advanced, and never backwards', () => {
 });
 
 it('advances both system clocks, even under fake timers', () => {
-  const [date, running] = [Date.now(), performance.now()];
+  const date = Date.now();
+  const running = performance.now();
   vi.useFakeTimers();
   passRealTime(3);
   vi.useRealTimers();

@@ -26,7 +26,8 @@ it('stops early when filling is what scans', () => {
 
 /** The verdict on a step that takes `cost` ms on a fake clock. */
 async function verdictOn(cost: (isLarge: boolean, attempt: number) => number) {
-  let [time, attempt] = [0, 0];
+  let time = 0;
+  let attempt = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (time += 1e-6));
   vi.resetModules();
   const { step } = (await import('./growth.ts')).growth({

@@ -65,7 +65,9 @@ const withRejectionCheck = async <Result extends { failed: boolean }>(
 ): Promise<Result> => {
   let result!: Result;
   try {
-    await failOnUnhandledRejection(async () => void (result = await tryCases(async (body) => body())));
+    await failOnUnhandledRejection(async () => {
+      result = await tryCases(async (body) => body());
+    });
     return result;
   } catch (rejection) {
     const retried = await tryCases(failOnUnhandledRejection);

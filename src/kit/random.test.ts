@@ -26,8 +26,10 @@ it('gives the same sequence for a seed, and different ones for adjacent seeds', 
 });
 
 it('splits off a child whose numbers do not depend on what the parent draws later', () => {
-  const [one, two] = [random(5), random(5)];
-  const [childOne, childTwo] = [one.split(), two.split()];
+  const one = random(5);
+  const two = random(5);
+  const childOne = one.split();
+  const childTwo = two.split();
   two.uint32();
   expect([childOne.uint32(), childOne.uint32()]).toEqual([childTwo.uint32(), childTwo.uint32()]);
   expect(random(5).split().uint32()).not.toBe(one.uint32());

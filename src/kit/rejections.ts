@@ -44,7 +44,9 @@ const awaitMarker = (): Promise<void> =>
       resolve();
     };
     const timer = setTimeout(done, MARKER_TIMEOUT_MS);
-    const unsubscribe = onUnhandledRejection((reason) => void (reason === marker && done()));
+    const unsubscribe = onUnhandledRejection((reason) => {
+      if (reason === marker) done();
+    });
     markers.add(marker);
     void Promise.reject(marker);
   });

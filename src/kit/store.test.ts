@@ -48,7 +48,8 @@ it('rejects calls during an outage, but applies a call whose response is lost', 
   const lines: string[] = [];
   const outage = { kind: 'outage', at: 2, for: 2, client: 'a' } as const;
   const store = sharedStore(time, { latency, faults: [outage], tell: (line) => void lines.push(line) });
-  const [a, b] = [store.client('a'), store.client('b')];
+  const a = store.client('a');
+  const b = store.client('b');
   await expect(time.finish(a.compareAndSet('k', undefined, 1))).rejects.toThrow('did not respond');
   await expect(time.finish(a.compareAndSet('k', 1, 2))).rejects.toThrow('did not respond');
   expect(await time.finish(b.get('k'))).toEqual({ value: 1, now: 5 });

@@ -121,7 +121,8 @@ class ClientLink {
   /** Waits for a one-way transmission and returns whether it arrived. */
   async transmit(isResponse: boolean): Promise<boolean> {
     const { float } = this.#random;
-    const [delay, roll] = [drawLatency(this.#latency, float()), float()];
+    const delay = drawLatency(this.#latency, float());
+    const roll = float();
     const slow = isResponse ? this.#sum((fault) => (fault.kind === 'slow' ? fault.by : 0)) : 0;
     await this.#time.wait(delay + slow);
     const loss = this.#sum((fault) => (fault.kind === 'loss' ? fault.rate : Number(fault.kind === 'outage')));
@@ -161,7 +162,8 @@ export const sharedStore = (time: VirtualTime, options: StoreOptions = {}): Shar
       get: (key) => call(`get(${print(key)})`, () => ({ value: copyOf(entries.get(key)), now: now() })),
       compareAndSet: async (key, expected, value, ttlMs = Infinity) => {
         requireTtl(ttlMs);
-        const [before, after] = [copyOf(expected), copyPlain(value, 'a store')];
+        const before = copyOf(expected);
+        const after = copyPlain(value, 'a store');
         return call(`compareAndSet(${[key, before, after].map(print).join(', ')})`, () =>
           entries.compareAndSet(key, before, after, ttlMs),
         );

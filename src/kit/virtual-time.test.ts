@@ -26,7 +26,10 @@ it('resolves waits in order, each at its scheduled time', async () => {
 
 it('advances until a promise settles, and no further', async () => {
   const time = virtualTime();
-  const late = async () => (await time.wait(50), time.now());
+  const late = async () => {
+    await time.wait(50);
+    return time.now();
+  };
   void time.wait(80);
   expect(await time.finish(late())).toBe(50);
   await expect(time.finish(late().then(() => Promise.reject(new Error('no'))))).rejects.toThrow('no');

@@ -42,7 +42,8 @@ const requireMs = (ms: number): void => {
  */
 export const virtualTime = (start = 0): VirtualTime => {
   const waiting = new EventQueue<Sleeper>();
-  let [time, order] = [start, 0];
+  let time = start;
+  let order = 0;
   /** Advances to the next wait that is due by `until`. Returns whether there was one. */
   const step = async (until: number): Promise<boolean> => {
     await settle();
@@ -67,9 +68,12 @@ export const virtualTime = (start = 0): VirtualTime => {
     },
     finish: async (promise) => {
       let isSettled = false;
-      const onSettled = () => void (isSettled = true);
+      const onSettled = () => {
+        isSettled = true;
+      };
       Promise.resolve(promise).then(onSettled, onSettled);
-      for (let [steps, idle] = [0, 0]; steps < MAX_STEPS; steps++) {
+      let idle = 0;
+      for (let steps = 0; steps < MAX_STEPS; steps++) {
         idle = (await step(Infinity)) ? 0 : idle + 1;
         if (isSettled) return promise;
         if (idle === MAX_IDLE_STEPS)

@@ -11,7 +11,7 @@ export type * from './model/findings.ts';
 export type * from './model/call.ts';
 export { checkDesign } from './model/check-design.ts';
 export { designLimits } from './model/design-limits.ts';
-export { describeActivity } from './model/blame.ts';
+export { describeActivity } from './model/analysis/blame.ts';
 export { findLimit } from './engine/find-limit.ts';
 export type * from './model/learner-code.ts';
 export * from './model/prices.ts';

@@ -5,7 +5,8 @@ export interface Input {
 }
 
 /** The filter's size. It is small, so that words share slots. */
-export const [SLOTS, HASHES] = [48, 3];
+export const SLOTS = 48;
+export const HASHES = 3;
 
 export const WORDS =
   'apple pear plum cherry fig lemon mango melon grape peach lime kiwi date olive guava papaya'.split(' ');
@@ -50,8 +51,10 @@ export function runFilter(code: Code, { added, removed }: Input): Trace {
       return undefined;
     }
   };
-  const [slots, expected] = [new Uint8Array(SLOTS), new Uint8Array(SLOTS)];
-  const [filter, rebuilt] = [code.create(slots, HASHES), code.create(expected, HASHES)];
+  const slots = new Uint8Array(SLOTS);
+  const expected = new Uint8Array(SLOTS);
+  const filter = code.create(slots, HASHES);
+  const rebuilt = code.create(expected, HASHES);
   const members: string[] = [];
   attempt(() => {
     for (const word of WORDS.slice(0, added)) {

@@ -43,12 +43,16 @@ const messageOf = (error: unknown): string => (error instanceof Error ? error.me
 /** Five clients call the service just as it fails. Each has its own random numbers and its own clock. */
 export async function runRetries(run: typeof retry): Promise<Trace> {
   const trace: Trace = { lanes: [1, 2, 3, 4, 5].map((n) => `client ${n}`), calls: [] };
-  const [attempts, baseMs, capMs] = [8, 200, 800];
+  const attempts = 8;
+  const baseMs = 200;
+  const capMs = 800;
   const unavailable = new Error('503');
   for (const lane of trace.lanes) {
     const time = virtualTime(outage.from);
-    const [draws, expectedDraws] = [random(1).fork(lane), random(1).fork(lane)];
-    let [retries, lastAt] = [-1, 0];
+    const draws = random(1).fork(lane);
+    const expectedDraws = random(1).fork(lane);
+    let retries = -1;
+    let lastAt = 0;
     const call = (): Promise<void> => {
       const at = time.now();
       if (retries >= attempts - 1) throw new Error(`retry made more than ${attempts} attempts`);
@@ -60,7 +64,8 @@ export async function runRetries(run: typeof retry): Promise<Trace> {
         result: resultAt(at),
         ...(Math.abs(at - lastAt - expectedMs) > 1 && { wrong }),
       });
-      [retries, lastAt] = [retries + 1, at];
+      retries = retries + 1;
+      lastAt = at;
       return resultAt(at) === 'success' ? Promise.resolve() : Promise.reject(unavailable);
     };
     const options = {

@@ -16,7 +16,9 @@ export interface Trace {
   broken?: string;
 }
 
-export const [CELL, SIDE, MAX_DISTANCE] = [100, 800, 1_200];
+export const CELL = 100;
+export const SIDE = 800;
+export const MAX_DISTANCE = 1_200;
 export const start: Input = { x: 390, y: 350 };
 export const drivers: readonly Driver[] = [
   { id: 'ann', x: 230, y: 240 },

@@ -35,9 +35,17 @@ export function createModel({ acts: script = 'abacbabca>' }: Start): FigureModel
   return {
     input: computed(() => ({ acts: acts.value })),
     canUndo: computed(() => acts.value.length > 0),
-    add: (act) => void (acts.value = [...acts.value, act].slice(0, maxActions)),
-    undo: () => void (acts.value = acts.value.slice(0, -1)),
-    restart: () => void (acts.value = parseActions(script)),
-    goTo: (step) => void (acts.value = acts.value.slice(0, step)),
+    add: (act) => {
+      acts.value = [...acts.value, act].slice(0, maxActions);
+    },
+    undo: () => {
+      acts.value = acts.value.slice(0, -1);
+    },
+    restart: () => {
+      acts.value = parseActions(script);
+    },
+    goTo: (step) => {
+      acts.value = acts.value.slice(0, step);
+    },
   };
 }

@@ -99,7 +99,10 @@ function perform(broker: Broker, act: Action, value: string): Pick<Step, 'text' 
   if (act.act !== 'append' && act.act !== 'power') return { missed: [] };
   const record = { key: act.key, value };
   const sent = { text: act.key + value, missed: [] };
-  if (act.act === 'power') return (broker.losePower(() => log.append(record)), sent);
+  if (act.act === 'power') {
+    broker.losePower(() => log.append(record));
+    return sent;
+  }
   const { partition, offset } = log.append(record);
   return { ...sent, place: { partition: Number(partition), offset: Number(offset) } };
 }

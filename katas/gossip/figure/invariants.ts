@@ -25,7 +25,8 @@ function turnsOf({ events }: Trace): Turn[] {
   const states = new Map<string, unknown>();
   for (const event of events) {
     if (event.node === undefined) continue;
-    const [turn, before] = [turns.at(-1), event.kind === 'restart' ? undefined : states.get(event.node)];
+    const turn = turns.at(-1);
+    const before = event.kind === 'restart' ? undefined : states.get(event.node);
     if (['start', 'restart', 'request', 'deliver', 'timer'].includes(event.kind))
       turns.push({ event, before, sent: [], replies: 0, after: before });
     else if (event.kind === 'send') turn?.sent.push(event);

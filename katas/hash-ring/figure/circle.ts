@@ -29,7 +29,8 @@ export function buildPoints(
 
 /** Yields the node of every point, once around the ring, starting at the first point at or after `position`. */
 export function* ownersFrom(points: readonly Point[], position: number): Generator<string> {
-  let [low, high] = [0, points.length];
+  let low = 0;
+  let high = points.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if ((points[middle] as Point).at < position) low = middle + 1;

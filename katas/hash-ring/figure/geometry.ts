@@ -32,7 +32,8 @@ export function arcsPath(arcs: readonly Arc[], radius: number): string {
 
 /** A full circle needs two segments, because SVG does not draw an arc that ends where it starts. */
 function arcPath({ from, to }: Arc, radius: number): string {
-  const [half, isWhole] = [(from + to) / 2, to - from >= RING_SIZE];
+  const half = (from + to) / 2;
+  const isWhole = to - from >= RING_SIZE;
   const ends = isWhole ? [half, to] : [to];
   const large = !isWhole && to - from > RING_SIZE / 2 ? 1 : 0;
   const segments = ends.map(

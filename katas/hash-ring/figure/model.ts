@@ -34,7 +34,9 @@ export function createModel({ nodes = 'ABCD', vnodes = 1, keys = 1000 }: Start):
   const vnodeCount = signal(vnodes);
   const keyCount = signal(keys);
   const bounded = signal(false);
-  const pushChange = (change: Change) => void (changes.value = [...changes.value, change]);
+  const pushChange = (change: Change) => {
+    changes.value = [...changes.value, change];
+  };
   const nextNode = computed(() => {
     const members = membersAfter(changes.value).map(({ node }) => node);
     return NODE_NAMES.find((name) => !members.includes(name));
@@ -51,11 +53,9 @@ export function createModel({ nodes = 'ABCD', vnodes = 1, keys = 1000 }: Start):
     join: () => nextNode.value !== undefined && pushChange(addNode(nextNode.value)),
     leave: (node) => pushChange({ act: 'remove', node }),
     setWeight: (node, weight) => pushChange(addNode(node, weight)),
-    undo: () =>
-      void (changes.value = changes.value.slice(
-        0,
-        Math.max(initialChanges.length, changes.value.length - 1),
-      )),
+    undo: () => {
+      changes.value = changes.value.slice(0, Math.max(initialChanges.length, changes.value.length - 1));
+    },
     restart: () =>
       batch(() => {
         changes.value = initialChanges;
@@ -63,8 +63,14 @@ export function createModel({ nodes = 'ABCD', vnodes = 1, keys = 1000 }: Start):
         keyCount.value = keys;
         bounded.value = false;
       }),
-    setVnodes: (value) => void (vnodeCount.value = value),
-    setKeys: (value) => void (keyCount.value = value),
-    setBounded: (value) => void (bounded.value = value),
+    setVnodes: (value) => {
+      vnodeCount.value = value;
+    },
+    setKeys: (value) => {
+      keyCount.value = value;
+    },
+    setBounded: (value) => {
+      bounded.value = value;
+    },
   };
 }

@@ -10,7 +10,10 @@ const weights = [0.5, 1, 2, 4];
 export function NodeTable({ trace, loads, model }: { trace: Trace; loads: number[]; model: FigureModel }) {
   const tableRef = useRef<HTMLTableElement>(null);
   // The pressed button is removed with its row, so the focus moves to the table.
-  const leave = (node: string) => (model.leave(node), tableRef.current?.focus());
+  const leave = (node: string) => {
+    model.leave(node);
+    tableRef.current?.focus();
+  };
   const mean = trace.after.length / Math.max(1, loads.length);
   const fullScale = Math.max(2 * mean, ...loads);
   return (

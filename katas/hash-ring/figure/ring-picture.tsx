@@ -70,16 +70,14 @@ const ARROW_RADIUS = INSIDE.from - 6;
 function OwnerArrow({ trace }: { trace: Trace }) {
   const { places: positions, points, names, right: expected } = trace;
   const [key = -1] = misplacedKeys(trace);
-  const [from, node] = [positions[key] ?? 0, names[expected[key] ?? -1]];
+  const from = positions[key] ?? 0;
+  const node = names[expected[key] ?? -1];
   const ownerPoints = points.filter((point) => point.node === node);
   const [first] = ownerPoints;
   if (!first) return null;
   const to = ownerPoints.find(({ at }) => at >= from)?.at ?? first.at + RING_SIZE;
-  const [start, ...end] = [
-    pointAt(from, INSIDE.to),
-    pointAt(to, ARROW_RADIUS),
-    pointAt(to, BAND.radius - BAND.width),
-  ];
+  const start = pointAt(from, INSIDE.to);
+  const end = [pointAt(to, ARROW_RADIUS), pointAt(to, BAND.radius - BAND.width)];
   return (
     <g class="ring-way">
       <path d={`M${start.join(' ')}L${pointAt(from, ARROW_RADIUS).join(' ')}`} />

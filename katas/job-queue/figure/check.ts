@@ -104,7 +104,9 @@ class FencingChecker {
 
 /** Returns the first violation by the queue or the guard, if there is one. */
 export function findViolations({ events }: Trace): readonly Violation[] {
-  const [leases, fencing, liveness] = [new LeaseChecker(), new FencingChecker(), new LivenessChecker()];
+  const leases = new LeaseChecker();
+  const fencing = new FencingChecker();
+  const liveness = new LivenessChecker();
   const checkInput = (event: TraceEvent): Violation | undefined => {
     const sendEvent = event.kind === 'deliver' ? events[event.cause] : undefined;
     const [message, from] =

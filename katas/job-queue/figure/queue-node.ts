@@ -21,7 +21,9 @@ export class QueueNode implements SimNode {
 
   constructor(env: Env, Queue: QueueClass) {
     this.#env = env;
-    const reply = (_: number, response: unknown) => void (this.#response = response);
+    const reply = (_: number, response: unknown) => {
+      this.#response = response;
+    };
     this.#queue = new Queue({ ...env, reply }, { leaseMs, tries: 99, zone: () => 0 });
   }
 

@@ -2,7 +2,8 @@ import type { Env, SimNode } from 'lockstep/kit';
 import type { Message } from './messages.ts';
 
 /** The processing time of an invoice, and the timeout for a response. */
-const [workMs, timeoutMs] = [120, 60];
+const workMs = 120;
+const timeoutMs = 60;
 
 /**
  * Leases, processes, prints and acknowledges invoices. It never checks the clock, because it could pause right

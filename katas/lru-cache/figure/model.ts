@@ -39,7 +39,11 @@ export function createModel({
   const keys = signal(streamKeys(id));
   const position = signal(Math.min(at, keys.value.length));
   const capacity = signal(initialCapacity);
-  const restart = () => batch(() => ((keys.value = streamKeys(stream.value)), (position.value = 0)));
+  const restart = () =>
+    batch(() => {
+      keys.value = streamKeys(stream.value);
+      position.value = 0;
+    });
   return {
     stream,
     keys,
@@ -56,8 +60,16 @@ export function createModel({
         position.value += 1;
       }),
     restart,
-    goTo: (next) => void (position.value = next),
-    selectStream: (next) => batch(() => ((stream.value = next), restart())),
-    resize: (next) => void (capacity.value = next),
+    goTo: (next) => {
+      position.value = next;
+    },
+    selectStream: (next) =>
+      batch(() => {
+        stream.value = next;
+        restart();
+      }),
+    resize: (next) => {
+      capacity.value = next;
+    },
   };
 }

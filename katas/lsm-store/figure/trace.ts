@@ -30,7 +30,10 @@ export function record(
   const disk = createDisk();
   const trace: Trace = { input, tables: [], reads: [] };
   let lookups = 0;
-  const lookup = (table: number, key: string) => (lookups++, disk.lookup(table, key));
+  const lookup = (table: number, key: string) => {
+    lookups++;
+    return disk.lookup(table, key);
+  };
   try {
     const store = create({ disk: { ...disk, lookup }, memtableSize: 2, mergeWidth: input.mergeWidth });
     for (const [key, value] of writes.slice(0, input.steps))

@@ -104,7 +104,8 @@ const findViolation = (
 ): Violation | undefined => {
   for (const [place, { phones, seen }] of moments.entries()) {
     for (const [who, { shown }] of phones.entries()) {
-      const [name, seenEdits] = [people[who] ?? '', seen[who] ?? new Set<EditRecord>()];
+      const name = people[who] ?? '';
+      const seenEdits = seen[who] ?? new Set<EditRecord>();
       const finding = checkReplica(kind, name, shown, seenEdits);
       if (finding) return { place, who, ...finding };
       const divergentPeer = phones.findIndex(
@@ -123,7 +124,8 @@ const findViolation = (
 };
 
 /** The starts of two Unicode private use areas, with one and two UTF-16 code units per character. */
-const [BMP_PRIVATE_USE, ASTRAL_PRIVATE_USE] = [0xe000, 0xf0000];
+const BMP_PRIVATE_USE = 0xe000;
+const ASTRAL_PRIVATE_USE = 0xf0000;
 
 /**
  * Makes every written character unique, so that it can be tracked through merges. Each keeps its UTF-16 length,

@@ -105,10 +105,8 @@ const describeEdit = (edit: Edit): string => {
     case 'delete':
       return 'deletes the driver';
     case 'write': {
-      const [written, direction] = [
-        `writes ${quote(edit.text)}`,
-        edit.isBackwards ? ', typing backwards' : '',
-      ];
+      const written = `writes ${quote(edit.text)}`;
+      const direction = edit.isBackwards ? ', typing backwards' : '';
       if (edit.erase === 0) return written + direction;
       const erased = `deletes ${edit.erase} character${edit.erase === 1 ? '' : 's'}`;
       return edit.text === '' ? erased : `${erased} and ${written}${direction}`;

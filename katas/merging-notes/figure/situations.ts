@@ -7,7 +7,9 @@ interface Situation extends Input {
   readonly at: number;
 }
 
-const [ANN, BOB, CEM] = [0, 1, 2];
+const ANN = 0;
+const BOB = 1;
+const CEM = 2;
 const editsBy = (who: number, ...edits: readonly Edit[]): Action[] =>
   edits.map((edit) => ({ who, does: 'edit', edit }));
 const disconnect = (who: number): Action => ({ who, does: 'connect', isConnected: false });

@@ -26,10 +26,8 @@ test.each([100, 1_000])(
 );
 
 test('treating Zoe as a celebrity saves writes, adds reads and returns the same pages', async () => {
-  const [fanOutOnRead, fanOutOnWrite] = [
-    await play(defaultInput),
-    await play({ ...defaultInput, famous: 1_000 }),
-  ];
+  const fanOutOnRead = await play(defaultInput);
+  const fanOutOnWrite = await play({ ...defaultInput, famous: 1_000 });
   expect(fanOutOnWrite.steps[4]?.written).toBeGreaterThanOrEqual(300);
   expect(fanOutOnRead.steps[4]?.written).toBe(0);
   expect(fanOutOnRead.steps[0]?.read).toBeGreaterThan(fanOutOnWrite.steps[0]?.read ?? Infinity);

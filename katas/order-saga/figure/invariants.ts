@@ -24,7 +24,8 @@ class ExpectedState {
   }
 
   apply(message: unknown): void {
-    const [type, id] = [fieldOf(message, 'type'), orderIdOf(message)];
+    const type = fieldOf(message, 'type');
+    const id = orderIdOf(message);
     if (type === 'decision' || type === 'undo')
       this.statuses.set(id, fieldOf(message, 'commit') === true ? 'taken' : 'none');
     else if (this.statuses.has(id)) return;
@@ -105,7 +106,8 @@ class InvariantChecker {
     if (event.kind === 'request') this.#requests.set(event.number, event.request);
     if (event.kind === 'reply') this.#checkReply(this.#requests.get(event.number), event.result === 'done');
     if (event.kind !== 'send') return;
-    const [type, id] = [fieldOf(event.message, 'type'), orderIdOf(event.message)];
+    const type = fieldOf(event.message, 'type');
+    const id = orderIdOf(event.message);
     if (type === 'decision') this.#checkOutcome(id, fieldOf(event.message, 'commit') === true);
     if (type === 'undo') this.#checkUndo(id, event.to);
   }
@@ -145,7 +147,8 @@ class InvariantChecker {
 
   #checkUnits(): void {
     for (const [node, expected] of this.#expected) {
-      const [reported, required] = [formatUnits(this.#reported.get(node)), formatUnits(expected.units)];
+      const reported = formatUnits(this.#reported.get(node));
+      const required = formatUnits(expected.units);
       if (this.#reported.has(node) && reported !== required)
         this.#report(
           `${node} shows ${reported}. According to the messages that it received, it should have ${required}.`,

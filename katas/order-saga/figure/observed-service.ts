@@ -47,7 +47,8 @@ export class ObservedService implements SimNode {
 
   /** The unit counts, and how long (`waited`) any unit has been held, rounded down to 100 ms. */
   observe(): PlainData {
-    const [{ id }, now] = [this.#env, this.#env.now()];
+    const { id } = this.#env;
+    const now = this.#env.now();
     this.#service.request?.('look', 0);
     const units = unitsIn(this.#response);
     if (units.held === 0) this.#heldSince.delete(id);

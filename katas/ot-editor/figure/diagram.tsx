@@ -7,7 +7,8 @@ const TOP = 26;
 /** The x offset of the lane labels, in px. */
 const LABEL_X = -52;
 /** The minimum and maximum time span displayed, in ms. */
-const [MIN_SPAN_MS, MAX_SPAN_MS] = [400, 1_000];
+const MIN_SPAN_MS = 400;
+const MAX_SPAN_MS = 1_000;
 
 /** The displayed time span, in ms. */
 interface TimeWindow {
@@ -137,7 +138,8 @@ function Arrow({ message, span }: { message: MessageRecord; span: TimeWindow }) 
   const y = start + ((end - start) * (stop - sentAt)) / (arrivesAt - sentAt);
   const clamp = (at: number) => Math.min(span.to, Math.max(span.from, at));
   const yAt = (at: number) => start + ((y - start) * (at - sentAt)) / Math.max(1, stop - sentAt);
-  const [from, to] = [clamp(sentAt), clamp(stop)];
+  const from = clamp(sentAt);
+  const to = clamp(stop);
   return (
     <g class="ot-arrow" data-author={author}>
       <line x1={x(from)} y1={yAt(from)} x2={x(to)} y2={yAt(to)} />

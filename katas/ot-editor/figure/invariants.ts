@@ -16,7 +16,8 @@ interface TaggedInput {
 }
 
 /** The first code points of the Unicode private use areas: one UTF-16 code unit long, and two. */
-const [BMP_START, ASTRAL_START] = [0xe000, 0xf0000];
+const BMP_START = 0xe000;
+const ASTRAL_START = 0xf0000;
 
 /**
  * Makes every character of a script unique, so that each can be tracked through the code. A surrogate pair
@@ -57,14 +58,16 @@ type Finding = Pick<Violation, 'label' | 'words'>;
  * real one too.
  */
 export const runAndCheck = (input: Input, code: Implementation): Trace => {
-  const [real, tagged] = [new Simulation(input, code).run(), tagCharacters(input)];
+  const real = new Simulation(input, code).run();
+  const tagged = tagCharacters(input);
   const flaw = findViolation(real, new Simulation(tagged.input, code).run(), tagged);
   return flaw ? { ...real, flaw } : real;
 };
 
 /** Checks the invariants on the tagged run, and that the real run produced the same texts. */
 const findViolation = (real: Trace, tagged: Trace, { input, untag }: TaggedInput): Violation | undefined => {
-  const [written, erased] = [new Set(input.text), new Set<string>()];
+  const written = new Set(input.text);
+  const erased = new Set<string>();
   const replicas = [undefined, ...input.people.keys()].map((who): Replica => {
     const owner = who === undefined ? 'the server' : (input.people[who] ?? '');
     return { owner, who, present: new Set(input.text), removed: new Set() };

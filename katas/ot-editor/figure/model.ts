@@ -52,6 +52,8 @@ export function createModel({ situation: id = 'two-words', at }: Start): FigureM
       const past = actions.value.filter((old) => old.at <= time.value && !replaces(action, old));
       actions.value = [...past, action];
     },
-    goTo: (to) => void (time.value = to),
+    goTo: (to) => {
+      time.value = to;
+    },
   };
 }

@@ -39,7 +39,10 @@ export function usePlayback(trace: Trace | undefined, { time, goTo }: FigureMode
   return {
     isPlaying: frames.playing.value || steps.playing.value,
     play: () => (wantsLessMotion() ? steps : frames).play(),
-    pause: () => (frames.pause(), steps.pause()),
+    pause: () => {
+      frames.pause();
+      steps.pause();
+    },
     step,
   };
 }

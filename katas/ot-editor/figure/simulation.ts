@@ -136,7 +136,8 @@ export class Simulation {
 
   #submit(who: number, submission: unknown): void {
     const content = plainCopy(submission);
-    const [number, label] = [fieldOf(content, 'number'), describeOperation(fieldOf(content, 'operation'))];
+    const number = fieldOf(content, 'number');
+    const label = describeOperation(fieldOf(content, 'operation'));
     const user = this.#user(who);
     if (user.submitted?.number !== number) user.waiting = 0;
     user.submitted = { number, label };
@@ -182,7 +183,8 @@ export class Simulation {
 
   #deliverToClient(user: User, change: unknown): string {
     const { name, client, id } = user;
-    const [revision, author] = [String(fieldOf(change, 'revision')), fieldOf(change, 'client')];
+    const revision = String(fieldOf(change, 'revision'));
+    const author = fieldOf(change, 'client');
     if (author === id && fieldOf(change, 'number') === user.submitted?.number) user.submitted = undefined;
     this.#activity = `${name} received revision ${revision}`;
     const before = numberOf(client.revision);
@@ -202,7 +204,8 @@ export class Simulation {
     const desks = this.#users.map((user) => this.#stateOf(user));
     const isQuiescent = this.#network.isIdle && desks.every(({ isOnline }) => isOnline);
     const isDiverged = isQuiescent && desks.some(({ text }) => text !== server.text);
-    const [wrong, edit] = [this.#problem, this.#edited];
+    const wrong = this.#problem;
+    const edit = this.#edited;
     this.#problem = this.#edited = undefined;
     this.#snapshots.push({
       at: this.#now,

@@ -33,7 +33,8 @@ export function Replicas({ nodes }: { nodes: readonly NodeSnapshot[] }) {
 }
 
 function StoredValues({ node: { id, state } }: { node: NodeSnapshot }) {
-  const [values, owners] = [stringsOf(state, 'stored'), stringsOf(state, 'hinted')];
+  const values = stringsOf(state, 'stored');
+  const owners = stringsOf(state, 'hinted');
   if (values.length + owners.length === 0) return <>{OWNERS.includes(id) ? 'no value' : 'not a replica'}</>;
   return (
     <>

@@ -6,12 +6,14 @@ import { grantedVoteTerm, sendEventOf, messageTerm, type Invariant } from './eve
 /** The vote that a message or state reveals. `candidate` is null if the state shows that the node has not voted. */
 const voteIn = (event: TraceEvent): { term: number; candidate: string | null } | undefined => {
   if (event.kind === 'send') {
-    const [own, granted] = [messageTerm(event.message, 'request-vote'), grantedVoteTerm(event.message)];
+    const own = messageTerm(event.message, 'request-vote');
+    const granted = grantedVoteTerm(event.message);
     if (own !== undefined) return { term: own, candidate: event.node };
     return granted === undefined ? undefined : { term: granted, candidate: event.to };
   }
   if (event.kind !== 'state' || !isRecord(event.state)) return undefined;
-  const [term, candidate] = [termOf(event.state), event.state['votedFor']];
+  const term = termOf(event.state);
+  const candidate = event.state['votedFor'];
   const isVote = candidate === null || typeof candidate === 'string';
   return term !== undefined && isVote ? { term, candidate } : undefined;
 };

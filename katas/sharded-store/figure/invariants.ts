@@ -24,7 +24,8 @@ class Model {
     );
     const known = this.#keys.get(key);
     if (op === 'get') {
-      const [value, expected] = [fieldAt(response, 'value'), known?.value ?? null];
+      const value = fieldAt(response, 'value');
+      const expected = known?.value ?? null;
       if (value === expected) return undefined;
       return `returns ${print(value)} for key ${String(key)}, but the acknowledged writes give ${print(expected)}.`;
     }

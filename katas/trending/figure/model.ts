@@ -22,7 +22,8 @@ export function compare({ input, counts, estimates, top }: Trace) {
   const posts = recentPosts(input);
   const rows = TOPICS.map((term, index) => {
     const actual = posts.filter((post) => post === term).length;
-    const [count, estimate] = [counts.value?.[index], estimates.value?.[index]];
+    const count = counts.value?.[index];
+    const estimate = estimates.value?.[index];
     const isCountWrong = count !== undefined && count !== actual;
     const isTooLow = estimate !== undefined && !(estimate >= actual);
     return { term, actual, count, estimate, isCountWrong, isTooLow };

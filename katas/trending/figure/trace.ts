@@ -4,7 +4,9 @@ export interface Input {
   width: number;
 }
 
-export const [WINDOW_MINUTES, DEPTH, K] = [3, 3, 3];
+export const WINDOW_MINUTES = 3;
+export const DEPTH = 3;
+export const K = 3;
 export const TOPICS = ['coffee', 'goal', 'quake', 'rain'];
 
 /** A class's results, or the error that it threw. */

@@ -121,7 +121,10 @@ test('reports a permanent redirect, and a redirect to a normalised URL', async (
 
 test('reports a response that is sent before the visit is counted', async () => {
   const fireAndForget = (env: Env): App => {
-    const increment: Store['increment'] = (key) => (void env.store.increment(key), Promise.resolve(1));
+    const increment: Store['increment'] = (key) => {
+      void env.store.increment(key);
+      return Promise.resolve(1);
+    };
     return createApp({ ...env, store: { ...env.store, increment } });
   };
   const step = last(await runMoves(fireAndForget, { moves: [shorten, visitBoth], letters: 2 }));
@@ -135,8 +138,11 @@ test('only one of two requests for an alias succeeds, and it is reported if both
   expect(right.links).toMatchObject([{ code: 'guide', faults: [] }]);
   expect(faultsAfter(right)).toEqual([]);
   const checkThenPut = (store: Store): Partial<Store> => ({
-    putIfAbsent: async (key, value) =>
-      (await store.get(key)) === undefined && (await store.put(key, value), true),
+    putIfAbsent: async (key, value) => {
+      if ((await store.get(key)) !== undefined) return false;
+      await store.put(key, value);
+      return true;
+    },
   });
   const wrong = last(await onBrokenStore(checkThenPut, [both]));
   expect(wrong.messages.at(-1)).toMatchObject({ fault: 'one of the two should get /guide' });

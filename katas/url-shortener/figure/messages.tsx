@@ -63,7 +63,8 @@ const rowClass = ({ fault }: Message, index: number, shown: number): string =>
     .join(' ');
 
 function Arrow({ message: { from, to } }: { message: Message }) {
-  const [x1, x2] = [laneCentre(from), laneCentre(to)];
+  const x1 = laneCentre(from);
+  const x2 = laneCentre(to);
   const tip = x1 < x2 ? -7 : 7;
   return (
     <svg class="url-lanes" viewBox="0 0 200 20" aria-hidden="true">

@@ -44,9 +44,22 @@ export function createModel({ moves: initialMoves = defaultMoves, letters: lengt
         moves.value = [...moves.value, move];
         position.value = shown;
       }),
-    showUpTo: (next) => void (position.value = next),
-    pick: (next) => void (link.value = next),
-    setLetters: (next) => batch(() => ((letters.value = next), (position.value = Infinity))),
-    restart: () => batch(() => ((moves.value = []), (position.value = Infinity), (link.value = 0))),
+    showUpTo: (next) => {
+      position.value = next;
+    },
+    pick: (next) => {
+      link.value = next;
+    },
+    setLetters: (next) =>
+      batch(() => {
+        letters.value = next;
+        position.value = Infinity;
+      }),
+    restart: () =>
+      batch(() => {
+        moves.value = [];
+        position.value = Infinity;
+        link.value = 0;
+      }),
   };
 }

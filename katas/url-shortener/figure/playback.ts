@@ -16,7 +16,8 @@ export const countMessages = (trace: Trace | undefined): number =>
 
 /** The state after `position` messages. A step without messages, whose link did not exist, is skipped. */
 export function playbackAt({ acts }: Trace, position: number): PlaybackState {
-  let [remaining, links]: [number, readonly LinkState[]] = [position, []];
+  let remaining: number = position;
+  let links: readonly LinkState[] = [];
   let playback: PlaybackState = { step: undefined, shown: 0, isOver: true, links };
   for (const step of acts) {
     if (step.messages.length === 0) continue;

@@ -10,7 +10,10 @@ interface PendingCall {
 const nextMacrotask = (): Promise<void> =>
   new Promise((done) => {
     const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => (port1.close(), done());
+    port1.onmessage = () => {
+      port1.close();
+      done();
+    };
     port2.postMessage(null);
   });
 
@@ -56,7 +59,8 @@ export class SharedBackend {
       increment: (key, by = 1) =>
         call('increment', key, () => {
           const sum = Number(this.#get(key) ?? 0) + by;
-          return (this.#set(key, sum), sum);
+          this.#set(key, sum);
+          return sum;
         }),
       delete: (key) => call('delete', key, () => this.#values.delete(key)),
     };

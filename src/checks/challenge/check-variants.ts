@@ -48,7 +48,8 @@ export async function checkVariants(loaded: LoadedChallenge, simulate: Simulate)
     tricksOf(from.parts, isKept).map((trick) => ({ ...trick, from })),
   );
   const solving = tricks.map(async ({ name, parts, from }) => {
-    const [design, original] = [designOf(parts), designOf(from.parts)];
+    const design = designOf(parts);
+    const original = designOf(from.parts);
     if (!design || !original) return [];
     if (/^(repeat|move) /.test(name) && writeOrder(design) === writeOrder(original)) return [];
     const order = name.startsWith('drop')

@@ -53,6 +53,8 @@ export function openSimulationPool(size = availableParallelism()): SimulationPoo
               throw (failure = error);
             }
           }),
-    close: async () => void (await Promise.all(workers.map((worker) => worker.terminate()))),
+    close: async () => {
+      await Promise.all(workers.map((worker) => worker.terminate()));
+    },
   };
 }

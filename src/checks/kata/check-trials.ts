@@ -45,10 +45,8 @@ export async function checkTrials(
   const solution = await trialsOf('solution');
   record('the solution passes every stage', checkSolution(solution));
   if (depth === 'smoke') return [];
-  const [samples, starterSamples] = [
-    await trialsOf('solution', 'samples'),
-    await trialsOf('starter', 'samples'),
-  ];
+  const samples = await trialsOf('solution', 'samples');
+  const starterSamples = await trialsOf('starter', 'samples');
   if (samples.length > 0)
     record(
       'the samples pass on the solution, and at least one fails on the starter',

@@ -112,10 +112,8 @@ describe('matching students to a roster', () => {
   });
 
   it('prefers an exact ID to a similar one', () => {
-    const [folders, users] = [
-      ['7', '007'].map((id) => folder(id)),
-      ['ab', 'AB'].map((id) => lmsStudent('blackboard', id, id)),
-    ];
+    const folders = ['7', '007'].map((id) => folder(id));
+    const users = ['ab', 'AB'].map((id) => lmsStudent('blackboard', id, id));
     expect(rowsOf('Name,ID\nAda,007\nBo,7', folders)).toEqual([1, 0]);
     expect(rowsOf('Name,ID\nAda,007', folders)).toEqual([undefined, 0]);
     expect(rowsOf('Name,ID\nAda,AB\nBo,ab', users)).toEqual([1, 0]);

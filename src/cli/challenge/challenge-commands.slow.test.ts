@@ -36,7 +36,8 @@ it('`judge` explains a failure, and `search` prints a cheaper design', async () 
 
 it('`grade` judges exports and design files again, and ignores stored marks', async () => {
   const { challenge, references } = await loadExample();
-  const [good, bad] = [references[0]?.parts, challenge.start];
+  const good = references[0]?.parts;
+  const bad = challenge.start;
   const exported = (name: string, parts: unknown): string =>
     JSON.stringify({
       format: 'lockstep',
@@ -116,7 +117,8 @@ describe('with handlers', () => {
     await appendFile(join(dir, 'scenarios.yaml'), `covert: { ${covert} }\n`);
     const { challenge, references, impostors } = await loadChallenge('likes', dir);
     expect(JSON.stringify(challenge)).not.toContain('covert');
-    const [good, racy] = [references[0], impostors[0]];
+    const good = references[0];
+    const racy = impostors[0];
     const files = { 'design.json': JSON.stringify(good) };
     const workspaces = [{ slug: 'challenges/likes', files, kataVersion: 1, revision: 1, updatedAt: 0 }];
     await writeFiles(join(course, 'likers'), {

@@ -6,7 +6,7 @@ import { judge, judgeScenario, normalScenario, type ScenarioVerdict } from '../.
 import type { Measurement } from '../../lab/engine/measure.ts';
 import { formatStory } from '../../lab/handlers/story/story-text.ts';
 import { formatDuration, formatNumber, formatPercent } from '../../lab/model/format.ts';
-import { describeSearch } from '../../lab/model/search-summary.ts';
+import { describeSearch } from '../../lab/model/analysis/search-summary.ts';
 import { chooseChallenges, loadChallenge } from '../../loaders/challenges/challenges.ts';
 import { plainLine } from '../../local/terminal.ts';
 import type { CommandOptions } from '../command-options.ts';

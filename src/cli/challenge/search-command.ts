@@ -65,7 +65,8 @@ function formatSearch({ from, steps, runs, isExhausted }: SearchResult & { from:
 /** The `parts` of an entry in `references.yaml` or `impostors.yaml`. */
 function formatChange(start: Parts, parts: Parts): string {
   const lines = Object.keys({ ...start, ...parts }).flatMap((id) => {
-    const [before, after] = [start[id], parts[id]];
+    const before = start[id];
+    const after = parts[id];
     if (!after) return [`    ${id}: null`];
     const changed = Object.keys({ ...before, ...after })
       .filter(

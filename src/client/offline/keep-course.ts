@@ -52,7 +52,8 @@ class KeepCourse extends HTMLElement {
 
   async #download(): Promise<void> {
     const bar = queryRequired<HTMLProgressElement>(this, 'progress');
-    const [start, stop] = [queryRequired(this, '.keep-start'), queryRequired(this, '.keep-stop')];
+    const start = queryRequired(this, '.keep-start');
+    const stop = queryRequired(this, '.keep-stop');
     this.#controller = new AbortController();
     bar.hidden = stop.hidden = false;
     start.hidden = true;

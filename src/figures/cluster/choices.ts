@@ -98,7 +98,8 @@ export const openChoices = (start: ClusterState & { readonly chosen?: readonly s
     goTo,
     act(act) {
       const { faults, nodes } = input.value;
-      const [added, at] = [faultsOf(act, chosen.value, nodes, nextMs()), nextMs()];
+      const added = faultsOf(act, chosen.value, nodes, nextMs());
+      const at = nextMs();
       if (faults.length + added.length <= LIMITS.faults) change([...faults, ...added], at);
     },
     heal: (ended) => change(heal(input.value.faults, ended, nextMs()), nextMs()),

@@ -43,7 +43,8 @@ const parseFault = (text: string): Fault | undefined => {
   const [from, to] = times.split('-');
   const at = parseInteger(from, 0, LIMITS.until);
   const end = to === undefined ? undefined : parseInteger(to, (at ?? 0) + 1, 2 * LIMITS.until);
-  const [group, others] = [parseNodes(first), parseNodes(second)];
+  const group = parseNodes(first);
+  const others = parseNodes(second);
   const node = group?.[0];
   if (at === undefined || node === undefined || (to !== undefined && end === undefined)) return undefined;
   const timing = { at, ...(end !== undefined && { for: end - at }) };
@@ -53,7 +54,8 @@ const parseFault = (text: string): Fault | undefined => {
   if (group?.length !== 1) return undefined;
   if (kind === 'slow') return by === undefined ? undefined : { kind, node, by, ...timing };
   if (kind === 'crash' && second !== undefined) {
-    const [after, within] = [parseInteger(second, 1, 99), parseInteger(third, 1, LIMITS.until)];
+    const after = parseInteger(second, 1, 99);
+    const within = parseInteger(third, 1, LIMITS.until);
     return after && within ? { kind, node, ...timing, midway: { after, within } } : undefined;
   }
   return kind === 'crash' || kind === 'pause' ? { kind, node, ...timing } : undefined;

@@ -92,7 +92,10 @@ it('reports when a fault last started or ended', () => {
     at: 0,
     faults: [{ kind: 'crash', node: 'n1', at: 100, for: 50 }],
   });
-  const at = (time: number) => (choices.goTo(time), choices.settledAt.value);
+  const at = (time: number) => {
+    choices.goTo(time);
+    return choices.settledAt.value;
+  };
   expect([50, 100, 149, 150, 700].map(at)).toEqual([0, 100, 100, 150, 150]);
 });
 

@@ -10,7 +10,8 @@ export function Links({
   places: ReadonlyMap<string, ClusterPoint>;
 }) {
   return links.map(({ a, b, cutAb, cutBa }) => {
-    const [from, to] = [places.get(a), places.get(b)];
+    const from = places.get(a);
+    const to = places.get(b);
     if (!from || !to) return null;
     const cross = cutAb === cutBa ? undefined : cutAb ? between(from, to, 0.86) : between(to, from, 0.86);
     return (

@@ -34,7 +34,8 @@ interface MessagesProps {
 /** Draws the messages in flight, and a cross for each one that was just lost. */
 export function Messages({ flights, places, types }: MessagesProps) {
   return flights.map(({ arrow, way, isLost }, i) => {
-    const [from, to] = [places.get(arrow.from), places.get(arrow.to)];
+    const from = places.get(arrow.from);
+    const to = places.get(arrow.to);
     if (!from || !to || from === to) return null;
     const { x, y } = between(from, to, way);
     return (

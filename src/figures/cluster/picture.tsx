@@ -108,7 +108,8 @@ interface NodeButtonProps {
 
 function NodeButton({ node, at, note, isSlow, isChosen, isAlarmed, onChoose }: NodeButtonProps) {
   const { id, is, state } = node;
-  const [role, term] = [roleOf(state), termOf(state)];
+  const role = roleOf(state);
+  const term = termOf(state);
   if (!at) return null;
   return (
     <button

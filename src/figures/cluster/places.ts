@@ -21,10 +21,12 @@ const sideOffset = 1.4;
 
 /** The point at `progress` (0 to 1) from the edge of one node to the edge of another. */
 export const between = (from: ClusterPoint, to: ClusterPoint, progress: number): ClusterPoint => {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
   const distance = RADII.node + progress * (length - 2 * RADII.node);
-  const [ux, uy] = [dx / length, dy / length];
+  const ux = dx / length;
+  const uy = dy / length;
   return { x: from.x + ux * distance - uy * sideOffset, y: from.y + uy * distance + ux * sideOffset };
 };
 

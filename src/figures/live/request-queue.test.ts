@@ -20,7 +20,10 @@ function setUp() {
     asker: queue,
     asked: requests,
     answers: responses,
-    answer: (trace: string) => (pending.resolve({ trace }), settle()),
+    answer: (trace: string) => {
+      pending.resolve({ trace });
+      return settle();
+    },
   };
 }
 

@@ -22,14 +22,16 @@ export function ticksOf(axis: Axis, count = 5): readonly number[] {
   if (axis.ticks) return axis.ticks;
   if (axis.log) return powersIn(axis.min, axis.max);
   const step = roundStep((axis.max - axis.min) / count);
-  const [first, last] = [Math.ceil(axis.min / step), Math.floor(axis.max / step)];
+  const first = Math.ceil(axis.min / step);
+  const last = Math.floor(axis.max / step);
   return Array.from({ length: last - first + 1 }, (_, index) =>
     Number(((first + index) * step).toPrecision(12)),
   );
 }
 
 function powersIn(min: number, max: number): number[] {
-  const [first, last] = [Math.ceil(Math.log10(min) - 1e-9), Math.floor(Math.log10(max) + 1e-9)];
+  const first = Math.ceil(Math.log10(min) - 1e-9);
+  const last = Math.floor(Math.log10(max) + 1e-9);
   return Array.from({ length: last - first + 1 }, (_, index) => 10 ** (first + index));
 }
 

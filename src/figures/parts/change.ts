@@ -7,7 +7,8 @@ export interface Replacement {
 
 /** The shortest single replacement that turns `before` into `after`. */
 export const replacementBetween = (before: string, after: string): Replacement => {
-  const [from, to] = [[...before], [...after]];
+  const from = [...before];
+  const to = [...after];
   const maxCommon = Math.min(from.length, to.length);
   let place = 0;
   while (place < maxCommon && from[place] === to[place]) place++;

@@ -63,7 +63,8 @@ interface MessageRowProps {
 }
 
 function MessageRow({ message: { from, to, label, wrong }, parties, is }: MessageRowProps) {
-  const [first, last] = [Math.min(from, to), Math.max(from, to)];
+  const first = Math.min(from, to);
+  const last = Math.max(from, to);
   const span = last - first + 1;
   const direction = from === to ? 'self' : from < to ? 'right' : 'left';
   const towards = from === to ? '' : ` to ${parties[to]?.name ?? ''}`;

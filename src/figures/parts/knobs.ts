@@ -17,7 +17,8 @@ export interface NumberKnob extends Knob<number> {
 
 /** A knob that ranges from the first to the last of `steps`, which must be ascending. */
 export function numberKnob(start: number, steps: readonly number[]): NumberKnob {
-  const [min = start, max = start] = [steps[0], steps.at(-1)];
+  const min = steps[0] ?? start;
+  const max = steps.at(-1) ?? start;
   const holds = (value: unknown): value is number =>
     typeof value === 'number' && value >= min && value <= max;
   return {
@@ -50,7 +51,8 @@ export function evenly(min: number, max: number, step: number): number[] {
 
 /** Each of `digits` times each power of ten, from `min` to `max`: 1, 2, 5, 10, 20, … */
 export function decades(min: number, max: number, digits: readonly number[] = [1, 2, 5]): number[] {
-  const [first, last] = [Math.floor(Math.log10(min)), Math.floor(Math.log10(max))];
+  const first = Math.floor(Math.log10(min));
+  const last = Math.floor(Math.log10(max));
   return evenly(first, last, 1)
     .flatMap((power) => digits.map((digit) => roundOff(digit * 10 ** power)))
     .filter((value) => value >= min && value <= max);

@@ -60,8 +60,12 @@ export function useFrames(move: (ms: number) => boolean): Player {
   }, [playing.value]);
   return {
     playing,
-    play: () => void (playing.value = true),
-    pause: () => void (playing.value = false),
+    play: () => {
+      playing.value = true;
+    },
+    pause: () => {
+      playing.value = false;
+    },
   };
 }
 

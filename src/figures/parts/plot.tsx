@@ -96,7 +96,8 @@ function Shape({ mark, x, y }: ShapeProps) {
   if (mark.kind === 'line')
     return <path class={`plot-line hue-${mark.hue}${dashed}`} d={line(mark.points)} />;
   if (mark.kind === 'area') {
-    const [first, last] = [mark.points[0]?.[0] ?? 0, mark.points.at(-1)?.[0] ?? 0];
+    const first = mark.points[0]?.[0] ?? 0;
+    const last = mark.points.at(-1)?.[0] ?? 0;
     const floor = `V100H${xPercent(x, first)}Z`;
     return (
       <path class={`plot-fill hue-${mark.hue}`} d={`${line(mark.points)}H${xPercent(x, last)}${floor}`} />
@@ -115,7 +116,8 @@ function Shape({ mark, x, y }: ShapeProps) {
 /** The HTML part of a mark: its label and, for a dot, the dot itself. */
 function MarkOverlay({ mark, x, y }: ShapeProps) {
   const [px, py] = mark.at ?? defaultLabelPoint(mark, x, y);
-  const [left, top] = [placeOn(x, px), 100 - placeOn(y, py)];
+  const left = placeOn(x, px);
+  const top = 100 - placeOn(y, py);
   if (left < -1 || left > 101 || top < -1 || top > 101) return null;
   const position = { left: `${fixed(left)}%`, top: `${fixed(top)}%` };
   const side = mark.side ?? (left > 70 ? 'left' : 'right');

@@ -62,7 +62,10 @@ export function useWidget<K extends Knobs>(
     link,
     misfits,
     set,
-    reset: () => (setState(start), setMisfits([])),
+    reset: () => {
+      setState(start);
+      setMisfits([]);
+    },
     bind: (field) => ({
       steps: (knobs[field] as unknown as NumberKnob).steps,
       value: state[field] as number,

@@ -41,11 +41,23 @@ export function WidgetFrame({ of: { id, link, reset, undo }, children }: WidgetF
           Link to this state
         </a>
         {undo && (
-          <button type="button" onClick={() => (undo(), setStatus(''))}>
+          <button
+            type="button"
+            onClick={() => {
+              undo();
+              setStatus('');
+            }}
+          >
             Undo
           </button>
         )}
-        <button type="button" onClick={() => (reset(), setStatus(''))}>
+        <button
+          type="button"
+          onClick={() => {
+            reset();
+            setStatus('');
+          }}
+        >
           Start over
         </button>
         <span role="status">{status}</span>

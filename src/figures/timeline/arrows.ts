@@ -23,7 +23,8 @@ const lostFraction = 0.4;
 
 /** The start and end points of an arrow, at the edges of the rows' bars. */
 export const endsOf = (arrow: Arrow, { y }: Geometry, scale: Scale): [Point, Point] => {
-  const [from, to] = [y(arrow.from), y(arrow.to)];
+  const from = y(arrow.from);
+  const to = y(arrow.to);
   const edge = Math.sign(to - from) * (SIZE.bar + 2);
   const start = { x: arrow.sentAt * scale, y: from + edge };
   const end = { x: arrow.endsAt * scale, y: to - edge };
@@ -42,8 +43,10 @@ const coordinates = ({ x, y }: Point): string => `${fixed(x)} ${fixed(y)}`;
 
 const arrowhead = (a: Point, b: Point): string => {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-  const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
-  const [backX, backY] = [b.x - ux * 6, b.y - uy * 6];
+  const ux = (b.x - a.x) / length;
+  const uy = (b.y - a.y) / length;
+  const backX = b.x - ux * 6;
+  const backY = b.y - uy * 6;
   return `M${fixed(backX - uy * 2.6)} ${fixed(backY + ux * 2.6)}L${coordinates(b)}L${fixed(backX + uy * 2.6)} ${fixed(backY - ux * 2.6)}`;
 };
 

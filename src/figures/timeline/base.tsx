@@ -106,7 +106,8 @@ interface BandProps {
 }
 
 function BandShape({ band: { from, to, fault, lane, labelFrom, text }, nodes, geometry, scale }: BandProps) {
-  const [x, width] = [from * scale, Math.max(1, (to - from) * scale)];
+  const x = from * scale;
+  const width = Math.max(1, (to - from) * scale);
   const y = lane * SIZE.lane;
   return (
     <g class="tl-band">

@@ -16,7 +16,8 @@ export const causalFrontier = (
 ): ReadonlyMap<string, number> => {
   const frontier = new Map<string, number>();
   for (let i = 0; i <= index; i++) {
-    const [node, at] = [trace.events[i]?.node, times[i]];
+    const node = trace.events[i]?.node;
+    const at = times[i];
     if (node !== undefined && at !== undefined && (i === index || precedes(i, index))) frontier.set(node, at);
   }
   return frontier;

@@ -36,9 +36,13 @@ const spreadSimultaneous = (trace: Trace): Trace => {
     const at = events[index]?.at ?? 0;
     counts.set(at, (counts.get(at) ?? 0) + 1);
   }
-  let [last, rank] = [-1, -1];
+  let last = -1;
+  let rank = -1;
   const spread = events.map((event, index) => {
-    if (event.at !== last) [last, rank] = [event.at, -1];
+    if (event.at !== last) {
+      last = event.at;
+      rank = -1;
+    }
     if (told.has(index)) rank += 1;
     return { ...event, at: event.at + Math.max(0, rank) / (counts.get(event.at) ?? 1) };
   });
@@ -66,7 +70,8 @@ export const modelOf = (trace: Trace, spreadEvents = false): TraceModel => {
 
 /** The last step at or before `time` (ms), or -1 if there is none. */
 export const stepAt = ({ trace, told }: TraceModel, time: number): number => {
-  let [low, high] = [0, told.length];
+  let low = 0;
+  let high = told.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((trace.events[told[middle] ?? 0]?.at ?? 0) <= time) low = middle + 1;

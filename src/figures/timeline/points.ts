@@ -25,11 +25,15 @@ export const nearestStep = (
   x: number,
   y: number,
 ): number => {
-  let [nearest, minDistance] = [0, Infinity];
+  let nearest = 0;
+  let minDistance = Infinity;
   for (const [step, index] of model.told.entries()) {
     const point = pointOf(model, geometry, scale, index);
     const distance = 2 * Math.abs(point.x - x) + Math.abs(point.y - y);
-    if (distance <= minDistance) [nearest, minDistance] = [step, distance];
+    if (distance <= minDistance) {
+      nearest = step;
+      minDistance = distance;
+    }
   }
   return nearest;
 };

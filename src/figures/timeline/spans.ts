@@ -28,7 +28,8 @@ const charWidth = 6.4;
 /** The longest label that fits in `maxChars`: term and role, the term alone, or none. */
 const labelOf = (state: PlainData | undefined, maxChars: number): string | undefined => {
   if (state === undefined || state === null) return undefined;
-  const [term, role] = [termOf(state), roleOf(state)];
+  const term = termOf(state);
+  const role = roleOf(state);
   const long = term === undefined ? print(state) : role === undefined ? `${term}` : `${term} ${role}`;
   if (long.length <= maxChars) return long;
   return term !== undefined && `${term}`.length <= maxChars ? `${term}` : undefined;

@@ -73,7 +73,8 @@ it('distinguishes the causal past of an event from events that are merely earlie
 });
 
 it('selects the event that is clicked', () => {
-  const [geometry, scale] = [geometryOf(model), 3];
+  const geometry = geometryOf(model);
+  const scale = 3;
   for (const [step, index] of model.told.entries()) {
     const { x, y } = pointOf(model, geometry, scale, index);
     const found = pointOf(model, geometry, scale, model.told[nearestStep(model, geometry, scale, x, y)] ?? 0);

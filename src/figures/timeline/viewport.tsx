@@ -47,7 +47,8 @@ export function TimelineView(props: TimelineViewProps) {
   const zoomBy = (direction: 1 | -1) => () => setChosenScale(zoom(scale, direction, drawn.until, width));
   const pick = (event: MouseEvent & { currentTarget: SVGSVGElement }) => {
     const box = event.currentTarget.getBoundingClientRect();
-    const [x, y] = [event.clientX - box.left - SIZE.pad, event.clientY - box.top];
+    const x = event.clientX - box.left - SIZE.pad;
+    const y = event.clientY - box.top;
     onPick(nearestStep(model, geometry, scale, x, y));
   };
   const place = told[step] ?? 0;

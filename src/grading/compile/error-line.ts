@@ -17,7 +17,8 @@ export function findErrorLine(source: string, message: string, parse: (source: s
       return (error as Error).message === message;
     }
   };
-  let [low, high] = [1, lines.length];
+  let low = 1;
+  let high = lines.length;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     const prefix = lines.slice(0, middle).join('\n');

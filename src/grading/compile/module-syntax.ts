@@ -20,7 +20,10 @@ interface Rewrite {
 export function rewriteModuleSyntax(source: string): string {
   const tokens = tokenize(source, 'javascript');
   const exported = new Map<string, string>();
-  let [head, body, copied, headEnd] = ['', '', 0, 0];
+  let head = '';
+  let body = '';
+  let copied = 0;
+  let headEnd = 0;
   for (const [index, { text, start, isKeyword }] of tokens.entries()) {
     if (!isKeyword || (text !== 'import' && text !== 'export') || start < copied) continue;
     const rewrite = text === 'import' ? rewriteImport(tokens, index) : rewriteExport(tokens, index);

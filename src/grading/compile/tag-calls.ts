@@ -7,7 +7,9 @@ import { tokenize } from './tokens.ts';
 export function tagCalls(source: string, tag: string): string {
   const tokens = tokenize(source).filter(({ isType }) => !isType);
   const isTagged: boolean[] = [];
-  let [code, copied, line] = ['', 0, 1];
+  let code = '';
+  let copied = 0;
+  let line = 1;
   for (const [index, { text, start, end }] of tokens.entries()) {
     if (text !== '(' && text !== ')') continue;
     const before = source.slice(copied, start);

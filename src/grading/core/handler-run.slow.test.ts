@@ -15,7 +15,8 @@ let reference = '';
 beforeAll(async () => {
   const { challenge, scenarios, references } = await loadChallenge('pastebin');
   const design = admit(challenge, references[0]?.parts ?? {}).design as Design;
-  const [simulator, runtime] = [await bundleHandlerEngine(), createNodeRuntime(await writeNodeEngine())];
+  const simulator = await bundleHandlerEngine();
+  const runtime = createNodeRuntime(await writeNodeEngine());
   reference = references[0]?.handlers ?? '';
   run = (handlers, options) =>
     runHandlersInSandbox(

@@ -99,9 +99,10 @@ it('gives no headline for an error that is not an assertion', () => {
 });
 
 it('handles cyclic values and values that throw when inspected', () => {
-  const [one, other]: Record<string, unknown>[] = [{ n: 1 }, { n: 1 }];
-  Object.assign(one as object, { self: one });
-  Object.assign(other as object, { self: other, z: 1 });
+  const one = { n: 1 };
+  const other = { n: 1 };
+  Object.assign(one, { self: one });
+  Object.assign(other, { self: other, z: 1 });
   const error = { name: 'AssertionError', message: 'expected {} to deeply equal {}' };
   expect(headlineOf({ ...error, expected: one, actual: other })).toBe('`z` should be `undefined`, not `1`.');
   const ownKeys = (): never => {

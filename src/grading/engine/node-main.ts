@@ -160,7 +160,9 @@ function createHost<Event>(secret: string): EngineHost<Event> {
     compile,
     settle: reportedRejections,
     onUnhandledError: (listener) => {
-      onError = (error) => void (isMarker(error) || listener(error));
+      onError = (error) => {
+        if (!isMarker(error)) listener(error);
+      };
       for (const name of ['unhandledRejection', 'uncaughtException'])
         process.removeAllListeners(name).on(name, onError);
     },

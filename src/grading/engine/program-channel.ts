@@ -4,7 +4,9 @@ import type { Channel } from '../programs/connection.ts';
 import { maxLineBytes } from '../programs/protocol.ts';
 
 /** The descriptors that this process inherits: the program's input and output, and the file with its log. */
-const [input, output, log] = [3, 4, 5];
+const input = 3;
+const output = 4;
+const log = 5;
 
 /** One turn's log is cut in the middle if it is longer than this, in bytes. */
 const maxTurnLog = 6_000;
@@ -47,7 +49,8 @@ function createLineReader(): Channel['readLine'] {
       if (end >= 0) {
         const whole = partial.length > 0 ? Buffer.concat([...partial, buffer.subarray(0, end)]) : undefined;
         lines = (whole?.toString() ?? buffer.toString('utf8', 0, end)).split('\n');
-        [partial, partialBytes] = [[], 0];
+        partial = [];
+        partialBytes = 0;
       }
       if (end + 1 < length) partial.push(Buffer.from(buffer.subarray(end + 1, length)));
       partialBytes += length - end - 1;
@@ -68,12 +71,16 @@ function createLogReader(): Channel['takeLog'] {
     let text = buffer.toString('utf8', 0, length);
     position += length;
     if (length === maxTurnLog) {
-      const [head, half] = [buffer.toString('utf8', 0, maxTurnLog / 2), maxTurnLog / 2];
+      const head = buffer.toString('utf8', 0, maxTurnLog / 2);
+      const half = maxTurnLog / 2;
       position = fstatSync(log).size;
       text = `${head}\n…\n${buffer.toString('utf8', 0, readSync(log, buffer, 0, half, position - half))}`;
     }
     if (position > maxLogFile) {
-      attempt(() => (ftruncateSync(log), 0));
+      attempt(() => {
+        ftruncateSync(log);
+        return 0;
+      });
       position = fstatSync(log).size;
     }
     return text;

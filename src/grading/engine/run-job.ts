@@ -141,7 +141,9 @@ function prepareStage(
     forSuite: { ...forSuite, ...standIns, ...confined },
     forCode: { ...forCode, ...standIns },
     compile: host.compile,
-    onMissingExport: (error: Error): void => void (stage.missingExport ??= error),
+    onMissingExport: (error: Error): void => {
+      stage.missingExport ??= error;
+    },
   };
   const environment = job.record ? recordingEnvironment(plain) : plain;
   hiddenSimulationHook.run = (test, schedule) =>

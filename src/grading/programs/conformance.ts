@@ -83,7 +83,8 @@ export function conformanceChecks(
   const startWith = (extra: Fields): void => {
     const [id = '', ...peers] = Object.keys(example.nodes);
     const { kind, options: given } = example.nodes[id] as Example['nodes'][string];
-    const [instance, options] = [connection.newInstance(), { ...declared.nodes[kind]?.options, ...given }];
+    const instance = connection.newInstance();
+    const options = { ...declared.nodes[kind]?.options, ...given };
     const fields = {
       instance,
       now: 0,

@@ -30,7 +30,8 @@ export function firstDifference(one: unknown, other: unknown, path = ''): string
   if (samePlain(one, other as PlainData)) return undefined;
   const type = typeOf(one);
   if (type !== typeOf(other) || (type !== 'object' && type !== 'array')) return path;
-  const [left, right] = [one as Fields, other as Fields];
+  const left = one as Fields;
+  const right = other as Fields;
   for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
     const inner = type === 'array' ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`;
     const found = firstDifference(left[key], right[key], inner);

@@ -78,7 +78,8 @@ export function connectProgram(
 
   /** Prints what earlier turns have logged, and keeps it out of the current trace. */
   const flushLog = (): void => {
-    const [log, outer] = [takeLog(), testCase.current];
+    const log = takeLog();
+    const outer = testCase.current;
     testCase.current = {};
     if (log !== '') console.log(log.trimEnd());
     testCase.current = outer;

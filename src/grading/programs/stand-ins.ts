@@ -70,7 +70,8 @@ function perform(env: Env, effect: Effect): void {
 function spliced(name: string, items: unknown, change: Splice | null): unknown[] {
   requireType(items, 'array', `\`${name}\`, which the reply splices,`);
   requireType(change?.add, 'array', `\`add\` in the splice of \`${name}\``);
-  const [old, { keep, add }] = [items as unknown[], change as Splice];
+  const old = items as unknown[];
+  const { keep, add } = change as Splice;
   if (Number.isInteger(keep) && keep >= 0 && keep <= old.length) return [...old.slice(0, keep), ...add];
   throw new ProtocolError(
     `\`keep\` in the splice of \`${name}\` must be from 0 to ${old.length}, but is ${excerpt(keep)}`,
@@ -139,7 +140,9 @@ function nodeClass(
       this.#instance = connection.newInstance();
       this.#context = around.onNode(this.#env, this.#instance);
       const { storage, hasCrashed = false } = this.#context;
-      const [restart, seed, options] = [isRestart || hasCrashed, random.uint32(), this.#options];
+      const restart = isRestart || hasCrashed;
+      const seed = random.uint32();
+      const options = this.#options;
       const body: NodeEventBody = { event: 'start', kind, id, peers, restart, seed, options, storage };
       this.#turn({ ...body, instance: this.#instance, now: this.#env.now() });
     }

@@ -55,7 +55,9 @@ it.each([
 ])(
   'given “%s” and then “%s”, returns the %s’s report; disagreement: %s',
   async (first, second, shown, differs) => {
-    const [container, onDisagreement, events] = [scripted('webcontainer', first), vi.fn(), [] as RunEvent[]];
+    const container = scripted('webcontainer', first);
+    const onDisagreement = vi.fn();
+    const events = [] as RunEvent[];
     const grade = confirmingFailures(scripted('worker', second), onDisagreement);
     const report = await grade(request, container, (event) => events.push(event));
     expect(report.runtime).toBe(shown);
@@ -83,7 +85,8 @@ it('sees no disagreement in a syntax error', async () => {
 it.each(['webcontainer', 'worker'])(
   'sees no disagreement in a run that is stopped in the %s',
   async (name) => {
-    const [onDisagreement, controller] = [vi.fn(), new AbortController()];
+    const onDisagreement = vi.fn();
+    const controller = new AbortController();
     const grade = confirmingFailures(scripted('worker', 'pass pass'), onDisagreement);
     const stop = (event: RunEvent) =>
       event.type === 'started' && event.runtime === name && controller.abort();

@@ -18,12 +18,15 @@ const maxEditLength = 800;
 
 /** Compares two formatted values line by line, and paired lines word by word. */
 export function diffLines(expected: string, received: string): DiffLine[] {
-  const [left, right] = [expected.split('\n'), received.split('\n')];
+  const left = expected.split('\n');
+  const right = received.split('\n');
   const lines: DiffLine[] = [];
-  let [onlyLeft, onlyRight]: [string[], string[]] = [[], []];
+  let onlyLeft: string[] = [];
+  let onlyRight: string[] = [];
   const flush = () => {
     lines.push(...pairLines(onlyLeft, onlyRight));
-    [onlyLeft, onlyRight] = [[], []];
+    onlyLeft = [];
+    onlyRight = [];
   };
   for (const step of align(left, right)) {
     if (step.side === 'expected') onlyLeft.push(step.text);

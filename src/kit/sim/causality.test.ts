@@ -31,7 +31,8 @@ const closure = ({ events }: Trace): boolean[][] => {
 it('orders exactly the events that program order and messages order', () => {
   for (const seed of [1, 2, 3]) {
     const trace = traceOf(seed);
-    const [before, expected] = [happensBefore(trace), closure(trace)];
+    const before = happensBefore(trace);
+    const expected = closure(trace);
     const size = trace.events.length;
     expect(size).toBeGreaterThan(20);
     const actual = expected.map((row, a) => row.map((_, b) => before(a, b)));

@@ -12,7 +12,8 @@ const isFields = (state: PlainData | undefined): state is Fields =>
 /** The fields that differ. Nested ones are named by their path. */
 const changesOf = (before: Fields, after: Fields, prefix = ''): string[] =>
   Object.keys({ ...before, ...after }).flatMap((field) => {
-    const [was, is] = [before[field], after[field]];
+    const was = before[field];
+    const is = after[field];
     if (isFields(was) && isFields(is)) return changesOf(was, is, `${prefix}${field}.`);
     return samePlain(was, is) ? [] : [`${prefix}${field} ${print(was)} → ${print(is)}`];
   });

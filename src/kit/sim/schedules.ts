@@ -94,7 +94,9 @@ const drawLag = ({ rng, durations, end }: FaultContext, interval: Interval): num
 
 const drawFault = (context: FaultContext): Fault[] => {
   const { rng, nodes, kinds } = context;
-  const [kind, interval, node] = [rng.pick(kinds), drawInterval(context), rng.pick(nodes)];
+  const kind = rng.pick(kinds);
+  const interval = drawInterval(context);
+  const node = rng.pick(nodes);
   switch (kind) {
     case 'crash':
       return victims(context).map((victim) => drawCrash(context, interval, victim));

@@ -148,7 +148,10 @@ it('stops infinite loops of events, and names the busiest node', () => {
   const timers = alone((env) => ({ start: () => env.setTimer('t', 0), timer: () => env.setTimer('t', 0) }));
   const storm = alone((env) => ({
     start: () => env.send('n1', 'echo'),
-    receive: () => (env.send('n1', 'echo'), env.send('n1', 'echo')),
+    receive: () => {
+      env.send('n1', 'echo');
+      env.send('n1', 'echo');
+    },
   }));
   const burst = alone((env) => ({
     start: () => {

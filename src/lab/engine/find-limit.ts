@@ -1,6 +1,6 @@
 import type { Design } from '../model/design.ts';
 import { simulate, type SimulationOptions } from './simulate.ts';
-import { componentThatThrew, findBottleneck } from '../model/blame.ts';
+import { componentThatThrew, findBottleneck } from '../model/analysis/blame.ts';
 import { ratePerSecond } from '../model/run-length.ts';
 import type { LoadLimit, SimulationResult } from '../model/result.ts';
 

@@ -1,6 +1,6 @@
 import { sum } from '../../domain/sum.ts';
 import type { Design } from './design.ts';
-import { footprintOf } from './footprint.ts';
+import { footprintOf } from './analysis/footprint.ts';
 import { formatNumber } from './format.ts';
 import { machineCount } from './kinds.ts';
 import { largestMachine } from './machines.ts';

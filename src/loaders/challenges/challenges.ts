@@ -157,7 +157,8 @@ export async function loadChallenge(slug: string, dir = join(challengesDir, slug
       handlers: edits,
     }: { from: string; parts: Change['parts']; handlers: HandlerEdit[] },
   ): Promise<NamedDesign> => {
-    const [place, base] = [`\`${folder}.yaml\`, \`${name}\``, bases.get(from)];
+    const place = `\`${folder}.yaml\`, \`${name}\``;
+    const base = bases.get(from);
     const parts = withKinds(challenge, applyChange({ parts: base?.parts ?? {} }, { parts: change }).parts);
     if (bases.has(name)) report(place, ['this name is taken: choose another.']);
     report(

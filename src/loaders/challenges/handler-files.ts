@@ -9,7 +9,8 @@ export async function readHandlerCode(
   readText: (name: string) => Promise<string>,
   problems: string[],
 ): Promise<HandlerCode> {
-  const [api, starter] = [await readText('api.ts'), await readText('handlers.ts')];
+  const api = await readText('api.ts');
+  const starter = await readText('handlers.ts');
   const workload = await bundleWorkload(await readText('workload.ts'), problems);
   return { api, starter, workload };
 }

@@ -1,7 +1,7 @@
 import { draftAt } from '../../lab/model/change.ts';
 import type { DesignFile } from '../../lab/model/design.ts';
 import { resolveDesign, measureRun, type Measurement } from '../../lab/engine/figure-api.ts';
-import { readMetric, metricNames } from '../../lab/model/named-metrics.ts';
+import { readMetric, metricNames } from '../../lab/model/analysis/named-metrics.ts';
 import type { LessonFile } from './lesson-files.ts';
 
 /** A lab result that a lesson quotes: `[210 ms](#w-news-feed=load=1.5,step=1 "p99")`. */

@@ -50,6 +50,7 @@ export async function createArchive(): Promise<Uint8Array> {
   for (const name of ['template0', 'template1']) await database.exec(`DROP DATABASE ${name}`);
   const cluster = new Uint8Array(await (await database.dumpDataDir('none')).arrayBuffer());
   await database.close();
-  const [wasm, data] = [readFileSync(join(dist, 'pglite.wasm')), readFileSync(join(dist, 'pglite.data'))];
+  const wasm = readFileSync(join(dist, 'pglite.wasm'));
+  const data = readFileSync(join(dist, 'pglite.data'));
   return zipSync({ wasm, data, cluster }, { level: 4 });
 }

@@ -83,7 +83,8 @@ function greet(
 ): Promise<Failure | undefined> {
   const started = startProcess(run, dir, 'pipe');
   const { stdin, stdout, stderr } = started.child;
-  const [output, log] = [collect(stdout), collect(stderr)];
+  const output = collect(stdout);
+  const log = collect(stderr);
   const hasLine = (): boolean => output().includes('\n') || output().length >= 64_000;
   const replied = new Promise<void>((resolve) => stdout?.on('data', () => hasLine() && resolve()));
   const failure = (message: string, why?: string): Failure =>

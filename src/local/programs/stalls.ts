@@ -50,7 +50,9 @@ export function watchForStall(
   limitMs: number,
   onStall: (stall: Stall) => void,
 ): { progress(): void; stop(): void } {
-  let [unsampledMs, silentMs, waitingMs] = [0, 0, 0];
+  let unsampledMs = 0;
+  let silentMs = 0;
+  let waitingMs = 0;
   const stop = startTicker((ms) => {
     unsampledMs += ms;
     if (unsampledMs < sampleMs) return;
@@ -62,5 +64,12 @@ export function watchForStall(
     stop();
     onStall(stall);
   });
-  return { progress: () => void ([unsampledMs, silentMs, waitingMs] = [0, 0, 0]), stop };
+  return {
+    progress: () => {
+      unsampledMs = 0;
+      silentMs = 0;
+      waitingMs = 0;
+    },
+    stop,
+  };
 }

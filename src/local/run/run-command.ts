@@ -38,7 +38,8 @@ export async function runCommand(open: OpenFolder, options: LocalOptions): Promi
   const program = await programOf(folder);
   const files = withoutTests(folder.files);
   if (!run.cluster) {
-    const [engine, { limits }] = [await folder.engine(), kata];
+    const engine = await folder.engine();
+    const { limits } = kata;
     await runServer({ folder: folder.dir, engine, files, serve: run.code, limits, port: Number(port) });
     return true;
   }

@@ -51,7 +51,10 @@ const withoutTimes = (report: Report): unknown =>
 function startRunner(dir: string, ...args: string[]) {
   const child = spawn(plainNode, ['lockstep.mjs', 'test', ...args], { cwd: dir, env: {} });
   const closed = once(child, 'close');
-  onTestFinished(async () => void (child.kill(), await closed));
+  onTestFinished(async () => {
+    child.kill();
+    await closed;
+  });
   const linesOf = (input: NodeJS.ReadableStream) => {
     const lines = createInterface({ input })[Symbol.asyncIterator]();
     return async (): Promise<string> => String((await lines.next()).value);

@@ -7,10 +7,12 @@ export default ((world) => {
     likes.push({ post, user, sent: await world.call('like', { post, user }) });
   }
   async function check(post: number): Promise<void> {
-    const [all, read] = [likes.filter((one) => one.post === post), await world.call('count', { post })];
+    const all = likes.filter((one) => one.post === post);
+    const read = await world.call('count', { post });
     const usersIn = (some: typeof likes): number => new Set(some.map(({ user }) => user)).size;
     // A request that failed may have taken effect.
-    const [min, max] = [usersIn(all.filter(({ sent }) => sent.ok)), usersIn(all)];
+    const min = usersIn(all.filter(({ sent }) => sent.ok));
+    const max = usersIn(all);
     if (!read.ok || (read.output >= min && read.output <= max)) return;
     const evidence = [...all.map(({ sent }) => sent), read];
     world.fail('counted-once', `The count of post ${post} must be ${min}, but is ${read.output}.`, evidence);

@@ -65,7 +65,8 @@ function* claimsOf(recording: Recording, claim: Claim, depth = 0): Generator<Cla
   if (typeof expected === 'string' && expected.includes(' '))
     yield { ...claim, matcher: actual === undefined ? 'toBeDefined' : 'toBeUndefined', args: [] };
   if (!isContainer(actual) || !isContainer(expected)) return;
-  const [actualIds, expectedIds] = [leadingIds(actual), leadingIds(expected)];
+  const actualIds = leadingIds(actual);
+  const expectedIds = leadingIds(expected);
   if (actualIds && expectedIds) yield { actual: actualIds, matcher: 'toEqual', args: [expectedIds] };
   if (Array.isArray(actual) && Array.isArray(expected) && actual.length !== expected.length)
     yield { actual: actual.length, matcher: 'toBe', args: [expected.length], key: 'length' };
@@ -126,7 +127,8 @@ export function assertionScripts(recording: Recording, observations: readonly Ob
     .flatMap((observation) => [...partsOf({ observation, path: '', value: observation.value, depth: 0 })])
     .map((part) => ({ ...part, text: recording.codeOf(part.value) }));
   const scripts = [...claimsOf(recording, recording.assertion)].flatMap(({ actual, matcher, args, key }) => {
-    const [text, list] = [recording.codeOf(actual), recording.argumentsOf(args)];
+    const text = recording.codeOf(actual);
+    const list = recording.argumentsOf(args);
     if (text === undefined || list === undefined) return [];
     // A small value such as `false` is everywhere. A part must have the right name, unless it is an item of a list.
     const isNamed = ({ observation, path }: Part): boolean =>

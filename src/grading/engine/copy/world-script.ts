@@ -19,7 +19,8 @@ const code = (value: unknown): string => literal(value, { width: 150 }) ?? 'unde
 function puppetSchedule({ schedule, events }: Trace, isLearners: (node: string) => boolean) {
   const requests: ClientRequest[] = [];
   const delays: number[] = [];
-  let [lastSentAt, lastInputAt] = [-1, 0];
+  let lastSentAt = -1;
+  let lastInputAt = 0;
   for (const event of events) {
     const { at, node, kind } = event;
     if (kind === 'request' || kind === 'refuse' || kind === 'crash' || kind === 'fault') lastInputAt = at;

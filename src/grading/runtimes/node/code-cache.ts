@@ -51,7 +51,8 @@ const job: Job = {
 export function launchFiles(engine: string, flags: readonly string[]): string[] {
   const key = JSON.stringify([process.version, process.arch, flags, launcher, warmUpSuite]);
   const stem = `${engine}.${createHash('sha256').update(key).digest('hex').slice(0, 16)}`;
-  const [start, cache] = [`${stem}.cjs`, `${stem}.bin`];
+  const start = `${stem}.cjs`;
+  const cache = `${stem}.bin`;
   if (!existsSync(cache)) {
     writeFileAtomically(start, launcher);
     const { status, output } = spawnSync(process.execPath, [...flags, start, engine], {

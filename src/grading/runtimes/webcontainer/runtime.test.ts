@@ -27,7 +27,11 @@ function fakeContainer(overrides: Partial<Container> = {}) {
     output: new ReadableStream<string>({
       start: (controller) => void child.print.mockImplementation((text) => controller.enqueue(text)),
     }),
-    input: new WritableStream<string>({ write: (text) => void (child.received += text) }),
+    input: new WritableStream<string>({
+      write: (text) => {
+        child.received += text;
+      },
+    }),
     exit: new Promise<number>((resolve) => child.end.mockImplementation(resolve)),
     kill: child.kill,
     resize: () => undefined,

@@ -84,7 +84,8 @@ async function attempt<Event>(
   [job, onEvent, signal]: RunArguments<Event>,
 ): Promise<Exit> {
   try {
-    const [engine, secret] = [`${folder}/engine.mjs`, createSecret()];
+    const engine = `${folder}/engine.mjs`;
+    const secret = createSecret();
     let count = 0;
     const write = (data: object): Promise<void> =>
       container.fs.writeFile(inputFile(folder, count++), encodeInput(data));

@@ -159,7 +159,8 @@ it('agrees with the definition on random histories', () => {
       const history = drawn.map(({ request, result, won, from, takes }, i) => {
         const answer = request.op === 'read' ? result : request.op === 'swap' ? won : null;
         // Sequence numbers must be unique.
-        const [called, returned] = [10 * from + i, takes && 10 * (from + takes) + i];
+        const called = 10 * from + i;
+        const returned = takes && 10 * (from + takes) + i;
         return op(request, answer, called, returned);
       });
       const expected = bruteForce(history, register(0));

@@ -18,7 +18,9 @@ const linkFaultsOf = (faults: readonly Fault[]): LinkFaults => {
 };
 
 const applyToProcess = (process: NodeProcess, faults: readonly Fault[], now: number): void => {
-  let [rate, lag, paused] = [1, 0, false];
+  let rate = 1;
+  let lag = 0;
+  let paused = false;
   for (const fault of faults) {
     if (!('node' in fault) || fault.node !== process.id) continue;
     if (fault.kind === 'drift') rate *= fault.rate;

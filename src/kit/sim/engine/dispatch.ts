@@ -58,7 +58,8 @@ const startIncarnation = (process: NodeProcess): Incarnation | undefined => {
 };
 
 const traceTask = ({ clock, recorder }: Simulation, { kind, process, data, cause }: Task): void => {
-  const [at, node] = [clock.now(), process.id];
+  const at = clock.now();
+  const node = process.id;
   if (kind === 'start')
     recorder.trace?.add({ at, node, kind: process.incarnations > 1 ? 'restart' : 'start' });
   if (kind === 'deliver') recorder.trace?.add({ at, node, kind, cause });

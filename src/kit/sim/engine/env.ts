@@ -71,7 +71,9 @@ const send = (sim: Simulation, incarnation: Incarnation, to: string, message: un
   const target = processOf(sim, to);
   const data = copyPlain(message, 'a message');
   beginAction(sim, incarnation);
-  const [{ process }, { trace }, at] = [incarnation, sim.recorder, sim.clock.now()];
+  const { process } = incarnation;
+  const { trace } = sim.recorder;
+  const at = sim.clock.now();
   process.sent++;
   const cause = trace?.add({ at, node: process.id, kind: 'send', to, message: copyPlain(data, 'a message') });
   transmit(sim, process, target, data, cause ?? -1);

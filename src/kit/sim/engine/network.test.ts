@@ -8,7 +8,8 @@ it('draws latencies within bounds, and mostly near the minimum for a long tail',
     Array.from({ length: 10_000 }, () => drawLatency({ low: 10, high: 1_000, shape }, rng.float())).sort(
       (a, b) => a - b,
     );
-  const [even, tailed] = [draw('uniform'), draw('long-tail')];
+  const even = draw('uniform');
+  const tailed = draw('long-tail');
   expect([even[0], even.at(-1)]).toEqual([10, 1_000]);
   expect(even[5_000]).toBeGreaterThan(450);
   expect(tailed[0]).toBe(10);

@@ -85,10 +85,8 @@ export class Network {
     const { linkFaults } = this;
     const { uint32 } = link.random;
     const roll = { loss: uint32() / 2 ** 32, duplication: uint32() / 2 ** 32 };
-    const [first, second] = [
-      this.#delay(latency, uint32, linkFaults),
-      this.#delay(latency, uint32, linkFaults),
-    ];
+    const first = this.#delay(latency, uint32, linkFaults);
+    const second = this.#delay(latency, uint32, linkFaults);
     if (roll.loss < loss + linkFaults.loss) return [];
     const arrival = this.#inOrder(link, now + first);
     if (roll.duplication >= duplication + linkFaults.duplication) return [arrival];

@@ -54,13 +54,17 @@ class RaftNode implements SimNode {
   #stepDown(term: number): void {
     if (this.role === 'leader') this.#resetElectionTimer();
     this.#env.clearTimer('heartbeat');
-    [this.role, this.term, this.votedFor] = ['follower', term, null];
+    this.role = 'follower';
+    this.term = term;
+    this.votedFor = null;
     this.save();
   }
 
   #startElection(): void {
     const { id } = this.#env;
-    [this.role, this.term, this.votedFor] = ['candidate', this.term + 1, id];
+    this.role = 'candidate';
+    this.term = this.term + 1;
+    this.votedFor = id;
     this.save();
     this.#votes.clear();
     this.#countVote(id, true);

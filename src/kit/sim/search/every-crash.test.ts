@@ -75,7 +75,9 @@ it('tries each pair of crashes once, and only on the listed nodes', async () => 
     cluster: { create: puppet },
     schedules: [{ ...transfer, nodes: ['a', 'b', 'c'], requests }],
   };
-  const [x, y, z] = ['a 10 send -0', 'b 20 send -0', 'a 30 send -0'];
+  const x = 'a 10 send -0';
+  const y = 'b 20 send -0';
+  const z = 'a 30 send -0';
   expect(await tried({ ...options, crashes: 2 })).toEqual([
     '',
     x,

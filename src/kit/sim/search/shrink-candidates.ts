@@ -31,7 +31,8 @@ const restrictTo = (fault: Fault, nodes: readonly string[]): Fault[] => {
   if (kept.length === nodesOf(fault).length) return [fault];
   if (fault.kind === 'partition') return kept.length > 0 ? [{ ...fault, side: kept }] : [];
   if (fault.kind !== 'cut') return [];
-  const [from, to] = [left(fault.from), left(fault.to)];
+  const from = left(fault.from);
+  const to = left(fault.to);
   return from.length > 0 && to.length > 0 ? [{ ...fault, from, to }] : [];
 };
 

@@ -35,7 +35,8 @@ const costs = ({ schedule, steps }: FailingRun): number[] => {
 };
 
 const isCheaper = (one: FailingRun, other: FailingRun): boolean => {
-  const [a, b] = [costs(one), costs(other)];
+  const a = costs(one);
+  const b = costs(other);
   const index = a.findIndex((cost, i) => cost !== b[i]);
   return index >= 0 && (a[index] as number) < (b[index] as number);
 };
@@ -97,7 +98,9 @@ export const shrink = <N extends SimNode>(trial: Trial<N>, failing: FailingRun):
   let best = tighten(failing);
   for (let idleRounds = 0; idleRounds < MAX_IDLE_ROUNDS && remaining > 0; idleRounds++)
     for (const pass of shrinkPasses)
-      for (let better = firstCheaper(best, pass); better; better = firstCheaper(best, pass))
-        [best, idleRounds] = [better, 0];
+      for (let better = firstCheaper(best, pass); better; better = firstCheaper(best, pass)) {
+        best = better;
+        idleRounds = 0;
+      }
   return best;
 };

@@ -1,10 +1,10 @@
-import { findBottleneck } from '../../model/blame.ts';
+import { findBottleneck } from '../../model/analysis/blame.ts';
 import type { Design, Fault } from '../../model/design.ts';
 import type { TimeBreakdown, Violation } from '../../model/findings.ts';
-import { footprintOf } from '../../model/footprint.ts';
+import { footprintOf } from '../../model/analysis/footprint.ts';
 import { formatDuration } from '../../model/format.ts';
-import { findAmplification, withLimitsHit } from '../../model/limits-hit.ts';
-import { findComponentViolations } from '../../model/objective.ts';
+import { findAmplification, withLimitsHit } from '../../model/analysis/limits-hit.ts';
+import { findComponentViolations } from '../../model/analysis/objective.ts';
 import { applyPrices, type Prices } from '../../model/prices.ts';
 import type { Failure, IntervalResult, SimulationResult } from '../../model/result.ts';
 import type { LogEntry } from '../core/state.ts';

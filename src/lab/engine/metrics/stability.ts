@@ -1,7 +1,7 @@
 import type { Fault, Objective } from '../../model/design.ts';
 import type { Stability, Violation, WindowResult } from '../../model/findings.ts';
 import { formatDuration, formatPercent, formatPeriod, overLimit } from '../../model/format.ts';
-import { clearlyExceeds } from '../../model/objective.ts';
+import { clearlyExceeds } from '../../model/analysis/objective.ts';
 import { ratio } from './component-result.ts';
 import { mergeTallies, sumOf, type Tally } from './operation-metrics.ts';
 

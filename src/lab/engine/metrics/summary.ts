@@ -1,6 +1,6 @@
 import type { Design, Fault } from '../../model/design.ts';
 import type { Violation, WriteStory } from '../../model/findings.ts';
-import { findDataViolations } from '../../model/objective.ts';
+import { findDataViolations } from '../../model/analysis/objective.ts';
 import type { OperationResult } from '../../model/result.ts';
 import { tellStaleRead, tellWrite } from '../data/stories.ts';
 import { ratio } from './component-result.ts';

@@ -6,7 +6,7 @@ import type { ScenarioVerdict } from '../../challenge/judge.ts';
 import type { Scenario, Stage } from '../../challenge/schema.ts';
 import type { Measurement } from '../../engine/measure.ts';
 import type { HandlerStory } from '../../model/handler-findings.ts';
-import { describeSearch } from '../../model/search-summary.ts';
+import { describeSearch } from '../../model/analysis/search-summary.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import { withoutStories } from '../results/verdict.ts';
 import type { ChallengePage } from './page-data.ts';

@@ -3,7 +3,7 @@ import { Button } from '../../../figures/parts/button.tsx';
 import { rounded } from '../../../figures/parts/quantity.ts';
 import type { Measurement } from '../../engine/measure.ts';
 import type { CallCost, HandlerStory } from '../../model/handler-findings.ts';
-import { describeSearch } from '../../model/search-summary.ts';
+import { describeSearch } from '../../model/analysis/search-summary.ts';
 import { formatMs, formatShare } from '../results/labels.ts';
 import { MetricsTable } from '../results/metrics-table.tsx';
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { InlineCode } from '../../../client/workspace/view/inline-code.tsx';
 import { counted, exact } from '../../../figures/parts/quantity.ts';
-import { describeActivity } from '../../model/blame.ts';
+import { describeActivity } from '../../model/analysis/blame.ts';
 import type { Design } from '../../model/design.ts';
 import type { DataResult, TimeBreakdown, WriteStory, TimelineEntry } from '../../model/findings.ts';
 import type { SimulationResult } from '../../model/result.ts';

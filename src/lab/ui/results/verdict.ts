@@ -3,8 +3,8 @@ import type { Design } from '../../model/design.ts';
 import type { Violation } from '../../model/findings.ts';
 import type { SimulationResult } from '../../model/result.ts';
 import { ratePerSecond } from '../../model/run-length.ts';
-import { saturatedUtilisation } from '../../model/objective.ts';
-import { describeSearch } from '../../model/search-summary.ts';
+import { saturatedUtilisation } from '../../model/analysis/objective.ts';
+import { describeSearch } from '../../model/analysis/search-summary.ts';
 import type { Measurement } from '../../engine/figure-api.ts';
 import { formatMs, formatShare, titleOf } from './labels.ts';
 

@@ -5,7 +5,7 @@ import { Scrubber } from '../../../../figures/parts/scrubber.tsx';
 import type { Challenge, Scenario } from '../../../challenge/schema.ts';
 import type { Measurement } from '../../../engine/measure.ts';
 import type { HandlerStory } from '../../../model/handler-findings.ts';
-import { describeSearch } from '../../../model/search-summary.ts';
+import { describeSearch } from '../../../model/analysis/search-summary.ts';
 import { message } from '../findings.tsx';
 import { FaultSign, WriteSign } from './step-lanes.tsx';
 import { actorOf, compareRow, findLastWrite, summariseStep } from './story-layout.ts';

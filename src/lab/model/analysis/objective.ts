@@ -1,6 +1,6 @@
-import type { Component } from './components.ts';
-import type { Design, Objective } from './design.ts';
-import type { Violation, WriteStory } from './findings.ts';
+import type { Component } from '../components.ts';
+import type { Design, Objective } from '../design.ts';
+import type { Violation, WriteStory } from '../findings.ts';
 import {
   displayName,
   formatCount,
@@ -8,10 +8,10 @@ import {
   formatNumber,
   formatPercent,
   overLimit,
-} from './format.ts';
-import { machineCount } from './kinds.ts';
-import { largestMachine } from './machines.ts';
-import type { ComponentResult, OperationResult, SimulationResult } from './result.ts';
+} from '../format.ts';
+import { machineCount } from '../kinds.ts';
+import { largestMachine } from '../machines.ts';
+import type { ComponentResult, OperationResult, SimulationResult } from '../result.ts';
 
 /** The utilisation at which a component counts as saturated. */
 export const saturatedUtilisation = 0.97;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { measureRun } from '../engine/figure-api.ts';
-import { checkDesign } from './check-design.ts';
+import { measureRun } from '../../engine/figure-api.ts';
+import { checkDesign } from '../check-design.ts';
 import { readMetric } from './named-metrics.ts';
 
 const design = checkDesign(

@@ -1,7 +1,7 @@
-import type { Design } from './design.ts';
-import type { Measurement } from '../engine/figure-api.ts';
-import type { ComponentResult, SimulationResult } from './result.ts';
-import { displayName } from './format.ts';
+import type { Design } from '../design.ts';
+import type { Measurement } from '../../engine/figure-api.ts';
+import type { ComponentResult, SimulationResult } from '../result.ts';
+import { displayName } from '../format.ts';
 
 /**
  * The overall metrics that a lesson can quote, by their labels in the figure. Times are in ms, shares from 0 to

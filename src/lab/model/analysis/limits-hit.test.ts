@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clients, expectNear, run } from '../engine/run-fixture.ts';
+import { clients, expectNear, run } from '../../engine/run-fixture.ts';
 
 const always = { atMs: 0, forMs: 60_000 };
 const blameOf = (...args: Parameters<typeof run>): string => run(...args).explanation.blame?.how ?? '';

@@ -1,8 +1,8 @@
-import type { Design } from './design.ts';
-import { hasRole } from './kinds.ts';
-import { defaultEntryKb } from './machines.ts';
-import type { ComponentResult } from './result.ts';
-import { countCalls, flowsOf, trafficOf } from './traffic.ts';
+import type { Design } from '../design.ts';
+import { hasRole } from '../kinds.ts';
+import { defaultEntryKb } from '../machines.ts';
+import type { ComponentResult } from '../result.ts';
+import { countCalls, flowsOf, trafficOf } from '../traffic.ts';
 
 const kbPerGb = 1e6;
 const secondsPerDay = 86_400;

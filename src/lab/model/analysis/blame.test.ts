@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { clients, run, type RunOptions } from '../engine/run-fixture.ts';
+import { clients, run, type RunOptions } from '../../engine/run-fixture.ts';
 
 const service = (calls: object[], settings: object = {}): object => ({ kind: 'service', calls, ...settings });
 const database = { kind: 'database' };

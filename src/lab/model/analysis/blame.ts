@@ -1,10 +1,10 @@
 import { blameData, blameMissingCall, blameMissingStore } from './data-blame.ts';
-import type { Design } from './design.ts';
-import type { Activity, Blame, TimeBreakdown, Violation } from './findings.ts';
-import { displayName, formatPercent, formatPeriod } from './format.ts';
-import { isProxy } from './kinds.ts';
+import type { Design } from '../design.ts';
+import type { Activity, Blame, TimeBreakdown, Violation } from '../findings.ts';
+import { displayName, formatPercent, formatPeriod } from '../format.ts';
+import { isProxy } from '../kinds.ts';
 import { saturatedUtilisation } from './objective.ts';
-import type { ComponentResult, Failure, IntervalResult, SimulationResult } from './result.ts';
+import type { ComponentResult, Failure, IntervalResult, SimulationResult } from '../result.ts';
 import {
   describeOutage,
   describeUtilisation,
@@ -13,7 +13,7 @@ import {
   peakOf,
   utilisationOf,
 } from './saturation.ts';
-import { callersFirst, trafficOf } from './traffic.ts';
+import { callersFirst, trafficOf } from '../traffic.ts';
 
 const latencyRules: readonly Violation['rule'][] = ['p99Ms', 'faultP99Ms'];
 const errorRules: readonly Violation['rule'][] = ['errors', 'faultErrors'];

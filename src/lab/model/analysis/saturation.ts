@@ -1,6 +1,6 @@
 /** When a component was saturated. A mean over the whole run hides a saturation that lasts for a part of it. */
-import { formatPercent, formatPeriod } from './format.ts';
-import type { IntervalResult, SimulationResult } from './result.ts';
+import { formatPercent, formatPeriod } from '../format.ts';
+import type { IntervalResult, SimulationResult } from '../result.ts';
 
 /** From this utilisation on, queueing at a component explains why its callers wait. */
 export const highUtilisation = 0.9;

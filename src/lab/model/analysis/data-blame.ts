@@ -1,9 +1,9 @@
 /** Explains work that requests have skipped, and what went wrong with their data. */
-import type { Design } from './design.ts';
-import type { Blame, Violation, WriteStory } from './findings.ts';
-import { displayName } from './format.ts';
-import { hasRole } from './kinds.ts';
-import { flowsOf, trafficOf, type Flow, type Traffic } from './traffic.ts';
+import type { Design } from '../design.ts';
+import type { Blame, Violation, WriteStory } from '../findings.ts';
+import { displayName } from '../format.ts';
+import { hasRole } from '../kinds.ts';
+import { flowsOf, trafficOf, type Flow, type Traffic } from '../traffic.ts';
 
 const duties = {
   needs: 'must serve them before the response',

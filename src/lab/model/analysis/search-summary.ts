@@ -1,4 +1,4 @@
-import type { SearchSummary } from './handler-findings.ts';
+import type { SearchSummary } from '../handler-findings.ts';
 
 function count(number: number, one: string, many: string): string {
   return `${number.toLocaleString('en')} ${number === 1 ? one : many}`;
