@@ -69,13 +69,7 @@ async function takeTurn(
   const current = (session ??= startSession(data.engineUrl, archive));
   const stop = (): void => current.stop('stopped');
   signal.addEventListener('abort', stop);
-  const stopTimer = setSuspendAwareTimeout(
-    () =>
-      current.stop(
-        `no result after ${String(timeLimitSeconds)} s. A statement may be waiting for a lock, or the device may lack memory`,
-      ),
-    timeLimitSeconds * 1_000,
-  );
+  const stopTimer = setSuspendAwareTimeout(() => current.stop(timeoutReason), timeLimitSeconds * 1_000);
   const event = await current.run({ setup: data.job.setup, text, goal, continues });
   stopTimer();
   signal.removeEventListener('abort', stop);
@@ -93,8 +87,10 @@ async function takeTurn(
   return { state: state.filter(Boolean).join(' · '), html: resultsHtml(event.run, text, true), errors };
 }
 
+const timeoutReason = `no result after ${String(timeLimitSeconds)} s. A statement may be waiting for a lock, or the device may lack memory`;
+
 const describeFailure = (reason: string): string =>
-  /memory|allocat/i.test(reason) && !reason.startsWith('no result')
+  /memory|allocat/i.test(reason) && reason !== timeoutReason
     ? 'This device does not have enough free memory. PostgreSQL needs about 500 MB, and more for large tables. Close other tabs and run again.'
     : `PostgreSQL has stopped: ${reason.replace(/\.$/, '')}. The next run starts from the lesson’s data.`;
 
