@@ -13,6 +13,7 @@ const noVitestInternals = {
   group: ['vitest/internal/*'],
   message: 'Only grading/engine uses Vitest’s internals.',
 };
+const noViews = { group: ['**/view/**'], message: 'Views import the state, and never the reverse.' };
 const publicOnly = {
   regex: '^(\\.\\./)+src/',
   message: 'Import `lockstep/figures/…` or `lockstep/kit`, as the author of any other course does.',
@@ -33,6 +34,11 @@ const packageBans = [
       ...(['domain', 'kit'].includes(layer.name) ? [pure] : []),
     ],
   })),
+  {
+    files: ['src/client/workspace/state/**'],
+    ignores: [tests],
+    patterns: [noVitestInternals, nodeOnly, noViews],
+  },
   { files: ['src/grading/runtimes/node/**'], ignores: [], patterns: [noVitestInternals] },
   { files: courseFigures, ignores: [tests], patterns: [nodeOnly, publicOnly] },
   { files: [`src/${tests}`], ignores: ['src/grading/engine/**'], patterns: [noVitestInternals] },

@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
-import { adjust, exerciseOf, flagExcess, readAdjustments, type Adjustment } from './adjustments.ts';
+import { adjust, exerciseOf, flagExcess, readAdjustments, type Adjustment } from './results/adjustments.ts';
 import type { LoadedExercise } from './exercise.ts';
-import type { Graders } from './graders.ts';
-import type { Ledger } from './ledger.ts';
-import type { LedgerEntry } from './ledger-entry.ts';
+import type { Graders } from './graders/graders.ts';
+import type { Ledger } from './results/ledger.ts';
+import type { LedgerEntry } from './results/ledger-entry.ts';
 import { openComparison } from './lms/compare-grades.ts';
 import { maxPoints } from './points.ts';
 import { toRow, type GradeRow } from './row.ts';
-import { describeChanges, settingsOf, withRemembered, type Settings } from './settings.ts';
+import { describeChanges, settingsOf, withRemembered, type Settings } from './results/settings.ts';
 import { listUnfinished } from './shard.ts';
 import { openGradebook, type Gradebook } from './students/gradebook.ts';
 import { withTeams } from './students/roster.ts';

@@ -1,6 +1,6 @@
 import { plural } from '../domain/text.ts';
 import { compareLists } from './compare-lists.ts';
-import { hasLoadError, type LedgerEntry } from './ledger-entry.ts';
+import { hasLoadError, type LedgerEntry } from './results/ledger-entry.ts';
 import type { Solution } from './submissions/submission.ts';
 
 type GradedSolution = Solution & Pick<LedgerEntry, 'report' | 'problem' | 'isLoadError'>;

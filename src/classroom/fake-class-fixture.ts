@@ -6,13 +6,13 @@ import { tinyJson } from '../loaders/katas/kata-fixture.ts';
 import { tempFolderForTest } from '../testing/temp-folder.ts';
 import { writeContents, zip, type Contents } from './class-fixture.ts';
 import { gradeClass } from './grade-class.ts';
-import type { Graders } from './graders.ts';
-import { hash, type KataGrader } from './kata-grader.ts';
-import { openLedger } from './ledger.ts';
+import type { Graders } from './graders/graders.ts';
+import { hash, type KataGrader } from './graders/kata-grader.ts';
+import { openLedger } from './results/ledger.ts';
 import type { ClassKata } from './python-exercise.ts';
 import { writeReports } from './reports/write-reports.ts';
 import type { GradeRow } from './row.ts';
-import type { GradingOptions } from './settings.ts';
+import type { GradingOptions } from './results/settings.ts';
 import { checkRoster } from './students/roster-check.ts';
 import { readTable } from './term-fixture.ts';
 

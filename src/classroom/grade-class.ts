@@ -2,16 +2,22 @@ import { challengeId, isChallengeId } from '../domain/course/challenge.ts';
 import { openTerm, type Assignment, type Term } from './assignments.ts';
 import { listClass, type OrderedSubmission } from './class-list.ts';
 import { gradeAgain, gradeSubmission, hasCode, type GradingContext, type Outcome } from './grade-entry.ts';
-import { openGraders, type Graders } from './graders.ts';
-import { listResults, type Ledger } from './ledger.ts';
-import type { StoredEntry } from './ledger-entry.ts';
+import { openGraders, type Graders } from './graders/graders.ts';
+import { listResults, type Ledger } from './results/ledger.ts';
+import type { StoredEntry } from './results/ledger-entry.ts';
 import type { Exercises } from './load-exercises.ts';
 import type { GradeRow } from './row.ts';
-import { readSettings, saveSettings, settingsOf, type GradingOptions, type Settings } from './settings.ts';
+import {
+  readSettings,
+  saveSettings,
+  settingsOf,
+  type GradingOptions,
+  type Settings,
+} from './results/settings.ts';
 import { isInShard, markShard, type Shard } from './shard.ts';
 import { createRowPrinter } from './students/row-printer.ts';
 import type { SearchOptions } from './submissions/submission.ts';
-import { runInPool } from './worker-pool.ts';
+import { runInPool } from './graders/worker-pool.ts';
 
 interface ClassRequest extends Exercises {
   paths: readonly string[];

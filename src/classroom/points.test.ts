@@ -3,7 +3,7 @@ import { failure, report, stage } from '../checks/kata/trial-fixture.ts';
 import type { StageReport } from '../domain/report.ts';
 import type { Exercise, Weights } from './exercise.ts';
 import { earnedPoints } from './points.ts';
-import { withBaseline } from './starter-baseline.ts';
+import { withBaseline } from './graders/starter-baseline.ts';
 
 const kata: Exercise = {
   slug: 'cache',

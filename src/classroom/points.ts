@@ -3,7 +3,7 @@ import { kindOf } from '../domain/kata/core-tests.ts';
 import type { Report, StageReport, TestReport } from '../domain/report.ts';
 import { sum } from '../domain/sum.ts';
 import { budgetTest, type Exercise, type Weights } from './exercise.ts';
-import { withoutFreePasses } from './starter-baseline.ts';
+import { withoutFreePasses } from './graders/starter-baseline.ts';
 
 /** Rounds to two decimals, as gradebooks show points. */
 export const roundPoints = (points: number): number => Math.round(points * 100) / 100;

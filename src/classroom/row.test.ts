@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { report, stage } from '../checks/kata/trial-fixture.ts';
 import type { Kata } from '../domain/kata/kata.ts';
 import type { Failure, Report } from '../domain/report.ts';
-import type { LedgerEntry } from './ledger-entry.ts';
+import type { LedgerEntry } from './results/ledger-entry.ts';
 import { toRow } from './row.ts';
 
 it.each([

@@ -3,7 +3,7 @@ import type { Exercise } from './exercise.ts';
 import type { Failure, Report, StageReport } from '../domain/report.ts';
 import { firstLine, titleOf } from '../checks/kata/rules/check-reports.ts';
 import { rootCausesFirst } from '../grading/verdict/failure-groups.ts';
-import type { LedgerEntry } from './ledger-entry.ts';
+import type { LedgerEntry } from './results/ledger-entry.ts';
 import { earnedPoints } from './points.ts';
 import type { AttemptPolicy, Lms } from './students/student.ts';
 

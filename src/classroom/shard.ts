@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { CourseError } from '../domain/course-error.ts';
-import { listResults, resultsFolder } from './ledger.ts';
-import type { Settings } from './settings.ts';
+import { listResults, resultsFolder } from './results/ledger.ts';
+import type { Settings } from './results/settings.ts';
 import { formatPaths } from './submissions/submission.ts';
 
 /** One part of a class that is graded on several machines. `index` runs from 1 to `count`. */

@@ -8,12 +8,12 @@ import { gradeCommand } from '../cli/grade-command.ts';
 import { mergeCommand } from '../cli/merge-command.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { code, writeContents, zip } from './class-fixture.ts';
-import { listResults } from './ledger.ts';
+import { listResults } from './results/ledger.ts';
 import { entries, outputOf, readTable, writeKata } from './term-fixture.ts';
 import type { Slug } from './term-fixture.ts';
 
 // The verdict follows from the code and the version of the suite, as the engine's would. No process is needed for that.
-vi.mock(import('./grade-workspace.ts'), async (original) => ({
+vi.mock(import('./graders/grade-workspace.ts'), async (original) => ({
   ...(await original()),
   gradeWorkspace({ files, stages }, _, { everyTest }) {
     const [text] = Object.values(files);

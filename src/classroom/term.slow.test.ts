@@ -10,12 +10,12 @@ import { withdrawCommand } from '../cli/withdraw-command.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from './class-fixture.ts';
 import type { Contents } from './class-fixture.ts';
-import { listResults } from './ledger.ts';
-import type { LedgerEntry } from './ledger-entry.ts';
+import { listResults } from './results/ledger.ts';
+import type { LedgerEntry } from './results/ledger-entry.ts';
 import { outputOf, readTable, writeKata } from './term-fixture.ts';
 
 // The verdicts are real, but each is computed once for the whole file.
-vi.mock(import('./grade-workspace.ts'), async (importOriginal) => {
+vi.mock(import('./graders/grade-workspace.ts'), async (importOriginal) => {
   const original = await importOriginal();
   const verdicts = new Map<string, ReturnType<typeof original.gradeWorkspace>>();
   return {

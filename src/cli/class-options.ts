@@ -3,7 +3,7 @@ import { requireColumn } from '../classroom/lms/canvas.ts';
 import type { Exercises } from '../classroom/load-exercises.ts';
 import type { Separator } from '../classroom/reports/csv.ts';
 import { writeReports } from '../classroom/reports/write-reports.ts';
-import type { GradingOptions } from '../classroom/settings.ts';
+import type { GradingOptions } from '../classroom/results/settings.ts';
 import { readRoster } from '../classroom/students/read-roster.ts';
 import { checkRoster, formatRosterCheck } from '../classroom/students/roster-check.ts';
 import { CourseError } from '../domain/course-error.ts';

@@ -1,12 +1,12 @@
 import { copyFile, mkdir, readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { mergeAdjustments } from '../classroom/adjustments.ts';
+import { mergeAdjustments } from '../classroom/results/adjustments.ts';
 import { openTerm } from '../classroom/assignments.ts';
 import { formatRow, withoutControls } from '../classroom/format-row.ts';
-import { openGraders } from '../classroom/graders.ts';
-import { listResults, openLedger, resultsFolder } from '../classroom/ledger.ts';
+import { openGraders } from '../classroom/graders/graders.ts';
+import { listResults, openLedger, resultsFolder } from '../classroom/results/ledger.ts';
 import { loadExercises } from '../classroom/load-exercises.ts';
-import { readSettings, saveSettings, settingsOf, type Settings } from '../classroom/settings.ts';
+import { readSettings, saveSettings, settingsOf, type Settings } from '../classroom/results/settings.ts';
 import { listUnfinished } from '../classroom/shard.ts';
 import { CourseError } from '../domain/course-error.ts';
 import { plural } from '../domain/text.ts';

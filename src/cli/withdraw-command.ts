@@ -1,11 +1,16 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readAdjustments } from '../classroom/adjustments.ts';
+import { readAdjustments } from '../classroom/results/adjustments.ts';
 import { withoutControls } from '../classroom/format-row.ts';
-import { listResults, newResultsName, openLedger, resultsFolder } from '../classroom/ledger.ts';
+import { listResults, newResultsName, openLedger, resultsFolder } from '../classroom/results/ledger.ts';
 import { importName } from '../classroom/lms/import-file.ts';
-import { readSettings, settingsOf } from '../classroom/settings.ts';
-import { describeDownload, findWithdrawal, isWithdrawn, withdrawalEnding } from '../classroom/withdrawals.ts';
+import { readSettings, settingsOf } from '../classroom/results/settings.ts';
+import {
+  describeDownload,
+  findWithdrawal,
+  isWithdrawn,
+  withdrawalEnding,
+} from '../classroom/results/withdrawals.ts';
 import { writeFileAtomically } from '../grading/runtimes/node/code-cache.ts';
 import { readGradingOptions } from './class-options.ts';
 import type { CommandOptions } from './command-options.ts';

@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import * as http from 'node:http';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { sendRequest } from '../../../src/grading/engine/http-client.ts';
+import { sendRequest } from '../../../src/grading/engine/http/http-client.ts';
 import { cleanUp, createFolder, eventually, Run } from './running-kata.ts';
 
 afterEach(cleanUp);

@@ -4,7 +4,7 @@ import { Zip, ZipDeflate } from 'fflate';
 import { plural } from '../../domain/text.ts';
 import type { Assignment } from '../assignments.ts';
 import type { LoadedExercise } from '../exercise.ts';
-import type { LedgerEntry } from '../ledger-entry.ts';
+import type { LedgerEntry } from '../results/ledger-entry.ts';
 import { canvasFeedbackName } from '../lms/canvas.ts';
 import { moodleFeedbackName } from '../lms/moodle.ts';
 import type { Standing } from '../reports/standing.ts';

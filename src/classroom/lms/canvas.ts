@@ -1,7 +1,7 @@
 /** The files that Canvas imports. The rules are those of its `GradebookImporter` and of “Re-Upload Submissions”. */
 import { CourseError } from '../../domain/course-error.ts';
 import type { Exercise } from '../exercise.ts';
-import type { LedgerEntry } from '../ledger-entry.ts';
+import type { LedgerEntry } from '../results/ledger-entry.ts';
 import { maxPoints } from '../points.ts';
 import { clean, findHeading } from '../students/read-roster.ts';
 import type { Roster } from '../students/roster.ts';

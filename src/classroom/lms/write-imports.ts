@@ -2,7 +2,7 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plural } from '../../domain/text.ts';
 import type { Assignment } from '../assignments.ts';
-import { listResults, newResultsName, resultsFolder } from '../ledger.ts';
+import { listResults, newResultsName, resultsFolder } from '../results/ledger.ts';
 import { toImportCsv } from '../reports/csv.ts';
 import type { Standing } from '../reports/standing.ts';
 import { canvasImport } from './canvas.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Failure } from '../../domain/report.ts';
 import { reportOf, stageOf, tiny } from '../fake-class-fixture.ts';
 import { formatRow } from '../format-row.ts';
-import type { LedgerEntry } from '../ledger-entry.ts';
+import type { LedgerEntry } from '../results/ledger-entry.ts';
 import { toRow } from '../row.ts';
 import { junitSuite } from './junit.ts';
 import { reportPage } from './pages/report-page.ts';

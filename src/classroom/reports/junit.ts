@@ -1,6 +1,6 @@
 import type { Failure, TestReport } from '../../domain/report.ts';
 import { failuresIn, firstLine, titleOf } from '../../checks/kata/rules/check-reports.ts';
-import type { LedgerEntry } from '../ledger-entry.ts';
+import type { LedgerEntry } from '../results/ledger-entry.ts';
 import { escapeMarkup } from './pages/html.ts';
 
 /** The XML before and after the suites. */

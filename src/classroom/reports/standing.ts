@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Exercise } from '../exercise.ts';
-import type { LedgerEntry } from '../ledger-entry.ts';
+import type { LedgerEntry } from '../results/ledger-entry.ts';
 import { maxPoints } from '../points.ts';
 import { toRow, type GradeRow } from '../row.ts';
 

@@ -2,12 +2,12 @@ import { mkdir, open, rename, writeFile, copyFile, readFile } from 'node:fs/prom
 import { join, basename } from 'node:path';
 import { createRequire } from 'node:module';
 import { plural } from '../../domain/text.ts';
-import { createAdjustments } from '../adjustments.ts';
+import { createAdjustments } from '../results/adjustments.ts';
 import type { Term } from '../assignments.ts';
 import type { LoadedExercise } from '../exercise.ts';
 import type { TestReport } from '../../domain/report.ts';
 import { titleOf } from '../../checks/kata/rules/check-reports.ts';
-import type { LedgerEntry } from '../ledger-entry.ts';
+import type { LedgerEntry } from '../results/ledger-entry.ts';
 import type { Gradebook } from '../students/gradebook.ts';
 import { rosterCheckCsv, type RosterCheck } from '../students/roster-check.ts';
 import { groupBy } from '../submissions/file-entries.ts';

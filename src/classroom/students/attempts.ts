@@ -1,5 +1,5 @@
 import { compareLists } from '../compare-lists.ts';
-import type { StoredEntry } from '../ledger-entry.ts';
+import type { StoredEntry } from '../results/ledger-entry.ts';
 import { spareFolder, splitPath } from '../submissions/learner-names.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { plural } from '../../domain/text.ts';
 import { withBestSolution } from '../best-solution.ts';
-import type { LedgerEntry, StoredEntry } from '../ledger-entry.ts';
+import type { LedgerEntry, StoredEntry } from '../results/ledger-entry.ts';
 import { studentInSource } from '../submissions/lms-file-names.ts';
 import { bestAttempt, orderAttempts } from './attempts.ts';
 import type { RosterMatch } from './match-roster.ts';

@@ -9,8 +9,8 @@ import { tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
 import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from '../class-fixture.ts';
 import type { Contents } from '../class-fixture.ts';
-import { listResults } from '../ledger.ts';
-import type { LedgerEntry } from '../ledger-entry.ts';
+import { listResults } from '../results/ledger.ts';
+import type { LedgerEntry } from '../results/ledger-entry.ts';
 import type { GradeRow } from '../row.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

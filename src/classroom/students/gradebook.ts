@@ -1,4 +1,4 @@
-import type { LedgerEntry, StoredEntry } from '../ledger-entry.ts';
+import type { LedgerEntry, StoredEntry } from '../results/ledger-entry.ts';
 import { groupBy } from '../submissions/file-entries.ts';
 import { anonymousParticipant, studentInSource } from '../submissions/lms-file-names.ts';
 import { countAttempt, type CountingOptions } from './counted-attempt.ts';

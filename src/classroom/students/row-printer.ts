@@ -1,4 +1,4 @@
-import type { LedgerEntry, StoredEntry } from '../ledger-entry.ts';
+import type { LedgerEntry, StoredEntry } from '../results/ledger-entry.ts';
 import type { Gradebook, Origin } from './gradebook.ts';
 
 /** Passes each student's entries to `print` as soon as all of their `expected` attempts are graded. */

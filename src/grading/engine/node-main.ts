@@ -24,7 +24,7 @@ import type { EngineHost } from './host.ts';
 import { createOutput } from './node-output.ts';
 import { createProgramChannel } from './program-channel.ts';
 import { runJob } from './run-job.ts';
-import { serveHttp } from './serve-http.ts';
+import { serveHttp } from './http/serve-http.ts';
 import { sharedRealm } from './shared-realm.ts';
 import { bufferShim } from './buffer-shim.ts';
 

@@ -4,9 +4,9 @@ import { edgeTag } from '../../domain/kata/core-tests.ts';
 import type { Failure, TestOutcome, TestRef } from '../../domain/report.ts';
 import { testCase } from '../../kit/test-case.ts';
 import { wording } from '../../kit/wording.ts';
-import type { FailureDetails } from './failure-details.ts';
+import type { FailureDetails } from './failures/failure-details.ts';
 import type { EngineHost } from './host.ts';
-import { toFailure } from './failure.ts';
+import { toFailure } from './failures/failure.ts';
 
 /** The state of a running stage. */
 export interface StageRun {

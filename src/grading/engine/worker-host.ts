@@ -8,9 +8,9 @@ import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.
 import { harden } from './harden.ts';
 import type { EngineHost } from './host.ts';
 import { runJob, warmUp } from './run-job.ts';
-import { fromResponse, toRequest } from './http-data.ts';
-import { loadAndReport, prepareSandbox } from './serve-app.ts';
-import type { App } from './serve-app.ts';
+import { fromResponse, toRequest } from './http/http-data.ts';
+import { loadAndReport, prepareSandbox } from './http/serve-app.ts';
+import type { App } from './http/serve-app.ts';
 
 const scope = globalThis as unknown as Record<string, unknown> & {
   addEventListener(type: string, listener: (event: never) => void): void;

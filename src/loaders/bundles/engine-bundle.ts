@@ -53,8 +53,8 @@ const shared: BuildOptions = {
   conditions: ['import', 'module'],
   inject: [
     join(engineDir, 'vault.ts'),
-    join(engineDir, 'failure-headline.ts'),
-    join(engineDir, 'thrown-value.ts'),
+    join(engineDir, 'failures/failure-headline.ts'),
+    join(engineDir, 'failures/thrown-value.ts'),
   ],
   banner: { js: '"use strict";' },
   absWorkingDir: root,

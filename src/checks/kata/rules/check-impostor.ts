@@ -1,6 +1,6 @@
 import { kindOf } from '../../../domain/kata/core-tests.ts';
 import type { Failure, Report, TestReport } from '../../../domain/report.ts';
-import { lacksSubject } from '../../../grading/engine/failure-subject.ts';
+import { lacksSubject } from '../../../grading/engine/failures/failure-subject.ts';
 import { closestMatches } from '../../../loaders/closest-matches.ts';
 import type { LoadedImpostor } from '../../../loaders/katas/impostors.ts';
 import type { Trial } from '../trials.ts';

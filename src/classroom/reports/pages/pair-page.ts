@@ -1,5 +1,5 @@
 import type { SimilarPair } from '../similarity.ts';
-import type { LedgerEntry } from '../../ledger-entry.ts';
+import type { LedgerEntry } from '../../results/ledger-entry.ts';
 import { allPassages, type Passage } from '../winnow.ts';
 import { codeListing } from './code-listing.ts';
 import { html } from './html.ts';

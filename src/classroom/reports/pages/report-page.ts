@@ -15,7 +15,7 @@ import {
   omittedFrames,
   tracebackLabel,
 } from '../../../grading/verdict/traceback.ts';
-import type { LedgerEntry } from '../../ledger-entry.ts';
+import type { LedgerEntry } from '../../results/ledger-entry.ts';
 import { maxPoints } from '../../points.ts';
 import type { Standing } from '../standing.ts';
 import { plural } from '../../../domain/text.ts';

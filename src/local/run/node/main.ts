@@ -1,6 +1,6 @@
 /** The entry of a node's process. The runner starts it and controls it over IPC. */
 import { compileFunction } from 'node:vm';
-import { toFailure } from '../../../grading/engine/failure.ts';
+import { toFailure } from '../../../grading/engine/failures/failure.ts';
 import { evaluateModule, type ModuleEnvironment } from '../../../grading/engine/modules.ts';
 import { createProgramChannel } from '../../../grading/engine/program-channel.ts';
 import { Connection } from '../../../grading/programs/connection.ts';

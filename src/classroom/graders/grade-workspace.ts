@@ -1,0 +1,142 @@
+import { reachableFiles } from '../../checks/kata/reachable-files.ts';
+import { withoutTestFiles, type Files } from '../../domain/files.ts';
+import type { Report } from '../../domain/report.ts';
+import { measureSlowdown } from '../../grading/core/cpu-calibration.ts';
+import type { EngineEvent, RunEvent } from '../../grading/core/events.ts';
+import { grade, type GradeRequest } from '../../grading/core/grade.ts';
+import type { Runtime, StageSuite } from '../../grading/core/runtime.ts';
+import type { Kata } from '../../domain/kata/kata.ts';
+import { pythonRequest } from '../../grading/python/request.ts';
+import type { KataFiles } from '../submissions/submission.ts';
+
+/**
+ * The submitted `files` over the starter. `solutionPaths` are the other files that suites may import. Files that the
+ * suites cannot reach, such as a scratch script, are neither compiled nor graded.
+ */
+export const toWorkspace = (files: Files, starter: Files, solutionPaths: readonly string[]): Files =>
+  reachableFiles(withoutTestFiles({ ...starter, ...files }), [...Object.keys(starter), ...solutionPaths]);
+
+/** The request for submitted Python `files`, which go over the Python starter. */
+export const toPythonRequest = (
+  {
+    kata,
+    starter,
+    python,
+  }: {
+    kata: Parameters<typeof pythonRequest>[0] & Pick<Kata, 'limits'>;
+    starter: Files;
+    python?: KataFiles | undefined;
+  },
+  files: Files,
+  stages: StageSuite[],
+): GradeRequest =>
+  pythonRequest(
+    kata,
+    starter,
+    {
+      files: withoutTestFiles({ ...python?.starter, ...files }),
+      stages,
+      limits: kata.limits,
+      stopAtFailure: true,
+    },
+    python?.starter,
+  );
+
+interface WorkspaceOptions {
+  /** For partial credit: continues after a failed stage, and after any number of timeouts. */
+  everyTest?: boolean | undefined;
+  othersWaiting?: () => boolean;
+}
+
+/** Grades one workspace, as `KataGrader.grade` describes. */
+export function gradeWorkspace(
+  request: Omit<GradeRequest, 'stopAtFailure'>,
+  runtime: Runtime,
+  { everyTest = false, othersWaiting = () => false }: WorkspaceOptions,
+): Promise<Report | undefined> {
+  const maxTimeouts = everyTest ? Infinity : timeoutsBeforeStop;
+  // One interpreter remembers an endless loop, and so does not wait for it again in each stage.
+  const stopAtFailure = !(everyTest && request.python);
+  const run = (stages: StageSuite[]): Promise<Report | undefined> =>
+    gradeOrPostpone({ ...request, stages, stopAtFailure }, runtime, othersWaiting, maxTimeouts);
+  return everyTest ? gradeEveryStage(request.stages, run) : run(request.stages);
+}
+
+/**
+ * Starts a new run after each failed stage. Within one run, timeouts would shorten the time limits of the later
+ * stages, and correct code could fail there.
+ */
+export async function gradeEveryStage(
+  suites: StageSuite[],
+  run: (suites: StageSuite[]) => Promise<Report | undefined>,
+): Promise<Report | undefined> {
+  const report = await run(suites);
+  if (!report || report.death) return report;
+  const next = report.stages.findIndex(({ state }) => state === 'pending');
+  if (next <= 0) return report;
+  const rest = await gradeEveryStage(suites.slice(next), run);
+  return rest && { ...report, stages: [...report.stages.slice(0, next), ...rest.stages], death: rest.death };
+}
+
+/**
+ * Code that makes no progress for this share of the test timeout is probably looping, unless the machine is
+ * slow.
+ */
+const stallShare = 1 / 4;
+
+/** After this many timeouts the stage has failed, and the remaining tests would probably loop too. */
+const timeoutsBeforeStop = 3;
+
+/** Console output does not count as progress. */
+const progressEvents = new Set<EngineEvent['type']>([
+  'ready',
+  'busy',
+  'stage-started',
+  'test-started',
+  'test-finished',
+  'stage-finished',
+]);
+
+async function gradeOrPostpone(
+  request: GradeRequest,
+  runtime: Runtime,
+  othersWaiting: () => boolean,
+  maxTimeouts: number,
+): Promise<Report | undefined> {
+  const stop = new AbortController();
+  let hasStarted = false;
+  let isPostponed = false;
+  let stalledTicks = 0;
+  let timeouts = 0;
+  const timer = setInterval(() => {
+    if (!hasStarted || !othersWaiting()) return;
+    stalledTicks += 1;
+    if (stalledTicks < measureSlowdown()) return;
+    isPostponed = true;
+    stop.abort();
+  }, request.limits.testMs * stallShare);
+  const countTimeouts = (event: RunEvent): void => {
+    if (event.type === 'test-finished' && event.outcome === 'timeout') timeouts += 1;
+    if (timeouts === maxTimeouts) stop.abort();
+  };
+  const watched: Runtime = {
+    name: runtime.name,
+    run(job, onEvent, signal) {
+      hasStarted = false; // A loaded machine can be slow to start an engine, which is not a stall.
+      const listen = (event: EngineEvent): void => {
+        if (progressEvents.has(event.type)) {
+          hasStarted = true;
+          stalledTicks = 0;
+          timer.refresh();
+        }
+        onEvent(event);
+      };
+      return runtime.run(job, listen, signal);
+    },
+  };
+  const report = await grade(request, watched, countTimeouts, stop.signal);
+  clearInterval(timer);
+  if (isPostponed) return undefined;
+  // The abort is not a failure in itself: the tests that timed out explain the verdict.
+  return stop.signal.aborted ? { ...report, death: undefined } : report;
+}

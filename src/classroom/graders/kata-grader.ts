@@ -1,0 +1,72 @@
+import { createHash } from 'node:crypto';
+import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
+import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
+import { pythonVersion, writePythonPack } from '../../loaders/bundles/python-pack.ts';
+import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
+import type { Files } from '../../domain/files.ts';
+import { once } from '../../domain/once.ts';
+import type { Report } from '../../domain/report.ts';
+import type { Runtime } from '../../grading/core/runtime.ts';
+import type { LoadedExercise } from '../exercise.ts';
+import { gradeWorkspace, toPythonRequest, toWorkspace } from './grade-workspace.ts';
+import type { ClassKata } from '../python-exercise.ts';
+import { isPython } from '../submissions/python.ts';
+
+export interface KataGrader {
+  loaded: LoadedExercise;
+  /** A hash of what all verdicts depend on: the engine, the tests and the starter. */
+  standard: string;
+  /** A hash of everything that the verdict on these files depends on. */
+  keyOf(files: Files): string;
+  /**
+   * Returns the verdict that the site would give, except that a stage is cut short after several timeouts. If
+   * the code stalls while `othersWaiting` is true, returns undefined, and the submission should be retried
+   * later.
+   */
+  grade(files: Files, othersWaiting: () => boolean): Promise<Report | undefined>;
+  /** The verdict on the untouched starter in the language of `files`, which is computed once. */
+  gradeStarter(files?: Files): Promise<Report | undefined>;
+  /** Remarks on a verdict, for the instructor. */
+  notesOn?(report: Report): string[];
+}
+
+/**
+ * Bundles a kata's suites once for all submissions. `engine` identifies the engine's version in the keys. Partial
+ * credit needs `everyTest` to run.
+ */
+export async function createKataGrader(
+  loaded: ClassKata,
+  runtime: Runtime,
+  engine: string,
+  everyTest = false,
+): Promise<KataGrader> {
+  const { version, limits, python: declared } = loaded.kata;
+  const stages = await bundleSuites(loaded);
+  const python = loaded.python ? [await pythonVersion(), loaded.python.starter, declared] : [];
+  const common = hash([engine, version, limits, stages, ...(everyTest ? ['every test'] : []), ...python]);
+  const workspaceOf = (files: Files): Files =>
+    isPython(files) ? files : toWorkspace(files, loaded.starter, Object.keys(loaded.solution));
+  const keyOf = (files: Files): string => hash([common, Object.entries(workspaceOf(files)).sort()]);
+  const grade = async (files: Files, othersWaiting = () => false): Promise<Report | undefined> => {
+    const options = { everyTest, othersWaiting };
+    if (!isPython(files))
+      return gradeWorkspace({ files: workspaceOf(files), stages, limits }, runtime, options);
+    const withPython = createNodeRuntime(await writeNodeEngine(), { pythonPack: await writePythonPack() });
+    return gradeWorkspace(toPythonRequest(loaded, files, stages), withPython, options);
+  };
+  const starter = once(() => grade({}));
+  const pythonStarter = once(() => grade(loaded.python?.starter ?? {}));
+  return {
+    loaded,
+    standard: keyOf({}),
+    keyOf,
+    grade,
+    gradeStarter: (files = {}) => (isPython(files) ? pythonStarter() : starter()),
+    notesOn: (report) => (/No module named/.test(JSON.stringify(report)) ? [missingModule] : []),
+  };
+}
+
+const missingModule = 'A Python module was not found. The sandbox has only the standard library.';
+
+export const hash = (value: unknown): string =>
+  createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 32);

@@ -1,0 +1,45 @@
+import { createHash } from 'node:crypto';
+import { mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import type { Report } from '../../domain/report.ts';
+import type { StageSuite } from '../../grading/core/runtime.ts';
+import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
+import type { LoadedKata } from '../../loaders/katas/katas.ts';
+import { gradeProgram } from '../../local/programs/grade-program.ts';
+import { gradeEveryStage } from './grade-workspace.ts';
+import type { SubmittedProgram } from '../submissions/submission.ts';
+
+export const programNotRun =
+  'This is a program that the sandbox cannot run, and it would run with your rights. To grade it, pass `--run-programs`, in a container.';
+
+/** A program's key in the ledger. `common` identifies the engine and the kata's suites. */
+export function programKey(common: string, { commands, contents }: SubmittedProgram): string {
+  const hash = createHash('sha256').update(JSON.stringify([common, commands]));
+  for (const [path, bytes] of contents) hash.update(JSON.stringify([path, bytes.length])).update(bytes);
+  return hash.digest('hex').slice(0, 32);
+}
+
+/** Builds and runs a copy of the program, **without any isolation**. `engine` is the path of the Node engine. */
+export async function gradeSubmittedProgram(
+  loaded: LoadedKata,
+  { commands, contents }: SubmittedProgram,
+  engine: string,
+  everyTest = false,
+): Promise<Report | undefined> {
+  const dir = await realpath(await mkdtemp(join(tmpdir(), 'lockstep-program-')));
+  try {
+    for (const [path, bytes] of contents) {
+      await mkdir(dirname(join(dir, path)), { recursive: true });
+      // A zip may have lost a script's permission to execute.
+      await writeFile(join(dir, path), bytes, { mode: 0o755 });
+    }
+    const submission = { kata: loaded.kata, starter: loaded.starter, program: { ...commands, dir }, engine };
+    const run = (stages: StageSuite[]): Promise<Report> =>
+      gradeProgram(submission, { stages, stopAtFailure: true });
+    const suites = await bundleSuites(loaded);
+    return await (everyTest ? gradeEveryStage(suites, run) : run(suites));
+  } finally {
+    await rm(dir, { recursive: true, force: true });
+  }
+}

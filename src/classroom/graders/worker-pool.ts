@@ -1,0 +1,27 @@
+import { forEachLimit } from '../../domain/for-each-limit.ts';
+
+/**
+ * Runs one task. Resolves to `false` to postpone it, which it should do only while `othersWaiting` is true.
+ */
+export type Work<Task> = (task: Task, othersWaiting: () => boolean) => Promise<boolean>;
+
+/**
+ * Runs all tasks with the given concurrency. Postponed tasks run again after all the others, with as much
+ * time as they need, so a slow task does not delay the rest.
+ */
+export async function runInPool<Task>(
+  tasks: AsyncIterable<Task>,
+  concurrency: number,
+  work: Work<Task>,
+): Promise<void> {
+  const postponed: Task[] = [];
+  let isDrained = false;
+  const untilDrained = async function* (): AsyncGenerator<Task> {
+    yield* tasks;
+    isDrained = true;
+  };
+  await forEachLimit(untilDrained(), concurrency, async (task) => {
+    if (!(await work(task, () => !isDrained))) postponed.push(task);
+  });
+  await forEachLimit(postponed, concurrency, (task) => work(task, () => false));
+}

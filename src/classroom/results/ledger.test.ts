@@ -1,0 +1,83 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { tempFolderForTest } from '../../testing/temp-folder.ts';
+import { writeContents } from '../class-fixture.ts';
+import { openLedger, type Ledger } from './ledger.ts';
+import type { LedgerEntry } from './ledger-entry.ts';
+import { describeDownload, findWithdrawal } from './withdrawals.ts';
+
+const entry = (name: string, more: Partial<LedgerEntry> = {}): LedgerEntry => ({
+  submission: name,
+  student: { key: name, name, lms: 'moodle' },
+  source: `hw.zip/${name}/a.ts`,
+  handIn: `hw.zip/${name}`,
+  kata: 'tiny',
+  files: { 'a.ts': name },
+  notes: [],
+  key: name,
+  report: { run: name, state: 'passed', stages: [] },
+  order: [1],
+  download: 'aa',
+  ...more,
+});
+
+const lines = (...entries: LedgerEntry[]): string =>
+  entries.map((one) => `${JSON.stringify(one)}\n`).join('');
+const names = (ledger: Ledger): string[] => ledger.list().map(({ submission }) => submission);
+
+async function open(files: Record<string, string>): Promise<Ledger> {
+  const dir = tempFolderForTest();
+  await writeContents(`${dir}/results`, files);
+  const ledger = await openLedger(dir);
+  onTestFinished(() => ledger.close());
+  return ledger;
+}
+
+it('finds verdicts after long and damaged lines, and ignores a truncated one', async () => {
+  const long = entry('ada', { notes: ['é'.repeat(70_000)] });
+  const several = entry('bo', { alternatives: [entry('python')] });
+  const ledger = await open({ '1.jsonl': `${lines(long)}{\n${lines(several, entry('cy')).trim()}` });
+  expect(names(ledger)).toEqual(['ada', 'bo']);
+  expect(await ledger.find('python')).toMatchObject({ run: 'python' });
+});
+
+it('stores a repeated attempt once, and keeps its place when its verdict changes', async () => {
+  const ledger = await open({ '1.jsonl': lines(entry('ada')) });
+  await ledger.add(entry('ada', { order: [2], download: 'bb' }));
+  expect(ledger.history()).toHaveLength(1);
+  await ledger.add(entry('ada', { order: [3], download: 'cc', standard: 'new' }));
+  expect(ledger.list()).toMatchObject([{ order: [1], download: 'aa', standard: 'new' }]);
+});
+
+it.each<[string, Partial<LedgerEntry>]>([
+  ['an error about the whole zip', { source: 'hw.zip', kata: undefined, report: undefined }],
+  ['a result without a student', { source: 'hw.zip/ada/src', student: undefined }],
+  ['a reading with only one solution', { download: undefined }],
+])('replaces %s', async (_, older) => {
+  const ledger = await open({ '1.jsonl': lines(entry('ada', { ...older, submission: 'older' })) });
+  await ledger.add(entry('ada', { order: [2], alternatives: [entry('python')] }));
+  expect(names(ledger)).toEqual(['ada']);
+});
+
+const stored = lines(entry('al'), entry('ali'), entry('bo', { download: 'bb', kata: 'second' }));
+
+it.each([
+  ['hw.zip@aa', undefined, ['bo']],
+  ['hw.zip/al', undefined, ['ali', 'bo']],
+  ['hw.zip/al/other.py', undefined, ['ali', 'bo']],
+  ['hw.zip', 'second', ['al', 'ali']],
+])('withdraws %s (kata: %s) until it is graded again', async (path, kata, left) => {
+  const before = await open({ '1.jsonl': stored });
+  const files = {
+    '1.jsonl': stored,
+    '2.withdrawn': JSON.stringify([findWithdrawal(path, before.history(), kata)]),
+  };
+  expect(names(await open(files))).toEqual(left);
+  expect(names(await open({ ...files, '3.jsonl': stored }))).toHaveLength(3);
+});
+
+it('does not guess which download to withdraw', async () => {
+  const history = (await open({ '1.jsonl': stored })).history();
+  expect(() => findWithdrawal('hw.zip', history)).toThrow('Several downloads');
+  expect(() => findWithdrawal('hw', history)).toThrow('No attempt');
+  expect(describeDownload(history)).toContain('3 students, tiny, second, graded');
+});

@@ -1,0 +1,79 @@
+import { mkdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
+import type { Weights } from '../exercise.ts';
+import { newResultsName, resultsFolder, type Ledger } from './ledger.ts';
+import { withoutNames } from '../students/moodle-worksheet.ts';
+import type { Roster } from '../students/roster.ts';
+import type { AttemptPolicy, Student } from '../students/student.ts';
+
+/** The options that decide an assignment's grades and files. */
+export interface GradingOptions {
+  roster?: Roster | undefined;
+  /** The students' teams, if the roster does not have them. */
+  groups?: Roster | undefined;
+  /** The assignment in Canvas's gradebook. */
+  column?: string | undefined;
+  policy?: AttemptPolicy | undefined;
+  /** Set for partial credit. */
+  weights?: Weights | undefined;
+  revealPrivate?: boolean | undefined;
+  /** Whether the import replaces grades that were changed in the LMS. */
+  overwrite?: boolean | undefined;
+}
+
+/** The options of one command, which hold for its `katas` until these are graded again. A JSON file in `results/`. */
+export interface Settings extends GradingOptions {
+  katas: string[];
+  /** `batch` is the same for all shards of one download. Without `--shard`, there is one. */
+  shards?: { count: number; batch: string } | undefined;
+  /** The downloads that the command graded, as in `LedgerEntry`. */
+  downloads?: string[] | undefined;
+}
+
+/** Reads the files of settings among `paths`. Older results have none. */
+export const readSettings = (paths: readonly string[]): Promise<Settings[]> =>
+  Promise.all(
+    paths
+      .filter((path) => path.endsWith('.json'))
+      .map(async (path) => JSON.parse(await readFile(path, 'utf8')) as Settings),
+  );
+
+/** Under anonymous marking, the roster is stored without its names. `expected` are not yet in the ledger. */
+export async function saveSettings(
+  ledger: Ledger,
+  own: Settings,
+  expected: readonly Student[] = [],
+): Promise<void> {
+  const stored = ledger
+    .list()
+    .flatMap(({ kata = '', student }) => (own.katas.includes(kata) && student) || []);
+  const isAnonymous = [...stored, ...expected].some(({ anonymous }) => anonymous);
+  const settings = isAnonymous ? { ...own, roster: withoutNames(own.roster), groups: undefined } : own;
+  const { dir } = ledger;
+  await mkdir(resultsFolder(dir), { recursive: true });
+  writeFileAtomically(join(resultsFolder(dir), newResultsName('.json')), JSON.stringify(settings));
+}
+
+/** The settings that hold for a kata. */
+export const settingsOf = (all: readonly Settings[], kata: string): Settings | undefined =>
+  all.findLast(({ katas }) => katas.includes(kata));
+
+/** Takes the roster, the groups and the column from an `earlier` command for the same katas, unless `own` has them. */
+export function withRemembered(own: Settings, earlier: readonly Settings[]): Settings {
+  const all = [...earlier.filter(({ katas }) => own.katas.every((kata) => katas.includes(kata))), own];
+  const last = <Key extends keyof Settings>(key: Key): Settings[Key] | undefined =>
+    all.findLast((one) => one[key] !== undefined)?.[key];
+  return { ...own, roster: last('roster'), groups: last('groups'), column: last('column') };
+}
+
+const scoringOf = ({ weights, policy = 'latest' }: GradingOptions): string =>
+  `${weights ? `\`--weights ${String(weights.core)}:${String(weights.edge)}\`` : 'no partial credit'} and the ${policy} attempt`;
+
+/** A forgotten `--partial` changes the points of a whole class. */
+export const describeChanges = (own: Settings, earlier: readonly Settings[]): string[] =>
+  own.katas.flatMap((kata) => {
+    const before = scoringOf(settingsOf(earlier, kata) ?? own);
+    const now = scoringOf(own);
+    return before === now ? [] : [`All of \`${kata}\` is now scored with ${now}, instead of ${before}.`];
+  });

@@ -1,0 +1,72 @@
+import { readFile } from 'node:fs/promises';
+import { CourseError } from '../../domain/course-error.ts';
+import { plural } from '../../domain/text.ts';
+import type { StoredEntry } from './ledger-entry.ts';
+import { groupBy } from '../submissions/file-entries.ts';
+import { displayPath } from '../submissions/find-submissions.ts';
+
+/** Hides the attempts of one download that were stored before it, at or below `path`. Nothing is deleted. */
+export interface Withdrawal {
+  path: string;
+  download: string;
+  /** By default, attempts at all katas are hidden. */
+  kata?: string | undefined;
+}
+
+/** A file in `results/` with this ending has a list of withdrawals, as JSON. */
+export const withdrawalEnding = '.withdrawn';
+
+export async function readWithdrawals(paths: readonly string[]): Promise<Withdrawal[]> {
+  const texts = await Promise.all(paths.map((path) => readFile(path, 'utf8')));
+  return texts.flatMap((text) => JSON.parse(text) as Withdrawal[]);
+}
+
+type Origin = Pick<StoredEntry, 'source' | 'handIn' | 'kata' | 'download' | 'order'>;
+
+/** Older results record only the time of the command that added an attempt. */
+export const downloadOf = ({ download, order }: Origin): string => download ?? String(order?.[0] ?? 0);
+
+const contains = (outer: string, inner: string): boolean =>
+  outer === '.' || `${inner}/`.startsWith(`${outer}/`);
+
+/** A file stands for its whole hand-in, because a row names the file of whichever solution counts. */
+function isAt({ source, handIn = source, kata }: Origin, place: Omit<Withdrawal, 'download'>): boolean {
+  if (place.kata !== undefined && place.kata !== kata) return false;
+  return contains(place.path, source) || place.path === handIn || place.path.startsWith(`${handIn}/`);
+}
+
+export const isWithdrawn = (entry: Origin, withdrawals: readonly Withdrawal[]): boolean =>
+  withdrawals.some((one) => one.download === downloadOf(entry) && isAt(entry, one));
+
+/**
+ * Finds what the instructor means by `submissions.zip` or `submissions.zip@1f2e3d4c`. Throws a `CourseError` unless
+ * that is exactly one download in `history`.
+ */
+export function findWithdrawal(text: string, history: readonly StoredEntry[], kata?: string): Withdrawal {
+  const [, typed = text, id] = /^(.+)@([\da-f]+)$/.exec(text) ?? [];
+  const path = displayPath(typed);
+  const entries = history.filter(
+    (one) => isAt(one, { path, kata }) && (id === undefined || id === downloadOf(one)),
+  );
+  const downloads = groupBy(entries, downloadOf);
+  const [download, another] = downloads.keys();
+  if (download === undefined)
+    throw new CourseError(
+      `No attempt comes from \`${text}\`, or it is withdrawn already`,
+      'Give the start of a path in the column `file` or `notes` of `grades.csv`.',
+    );
+  if (another === undefined) return { path, download, kata };
+  const choices = [...downloads].map(([own, all]) => `  ${path}@${own}  ${describeDownload(all)}`);
+  throw new CourseError(
+    `Several downloads were graded as \`${path}\``,
+    `Nothing was withdrawn. Name one of these, of which the last is the newest:\n${choices.join('\n')}`,
+  );
+}
+
+export function describeDownload(entries: readonly StoredEntry[]): string {
+  const students = new Set(entries.map(({ student, submission }) => student?.key ?? submission));
+  const katas = new Set(entries.flatMap(({ kata }) => kata ?? []));
+  const time = entries.reduce((latest, { order }) => Math.max(latest, order?.[0] ?? 0), 0);
+  const when = time === 0 ? [] : [`graded ${new Date(time).toLocaleString('en-GB')}`];
+  return [plural(students.size, 'student'), ...katas, ...when].join(', ');
+}

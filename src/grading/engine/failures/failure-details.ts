@@ -1,0 +1,56 @@
+import type { Failure } from '../../../domain/report.ts';
+import { traceOf, withNodeStates } from '../../../kit/sim/replay-trace.ts';
+import type { Trace } from '../../../kit/sim/trace.ts';
+import { testCase } from '../../../kit/test-case.ts';
+import { fitTrace } from './fit-trace.ts';
+
+/** The bulky parts of a failure, which a reader opens on request. */
+export type FailureDetails = Pick<Failure, 'trace' | 'fullStory'>;
+
+type Fields = Partial<Record<'trace' | 'fullStory', unknown>>;
+
+/**
+ * In characters. A failure may use half of what is left of a job's `total`, but always `atLeast`: every
+ * failure keeps the end of its trace, and a report with many failures stays small.
+ */
+const limits = { total: 600_000, atLeast: 16_000 };
+
+/** The error's own trace, or else that of the test's last simulation, with the nodes' fields. */
+function traceFor({ trace: attached }: Fields, limit: number): unknown {
+  const { simulation } = testCase.current;
+  if (!simulation) return attached;
+  try {
+    const plain = (attached as Trace | undefined) ?? traceOf(simulation);
+    if (!plain) return undefined;
+    const inspected = withNodeStates(simulation.sim, plain);
+    // The whole run with the observed states says more than its end with every field.
+    return simulation.sim.cluster.observe && JSON.stringify(inspected).length > limit ? plain : inspected;
+  } catch {
+    return attached;
+  }
+}
+
+/** The last lines of a story that fit into `limit` characters. */
+function fitStory(lines: unknown, limit: number): string[] | undefined {
+  if (!Array.isArray(lines)) return undefined;
+  const texts = lines.filter((line) => typeof line === 'string');
+  let left = limit;
+  const cut = texts.findLastIndex((line) => (left -= line.length + 3) < 0) + 1;
+  return cut === 0 ? texts : [`(the first ${String(cut)} lines were not kept)`, ...texts.slice(cut)];
+}
+
+/**
+ * Returns a function that extracts the details of the errors of one job. Call it before the next test starts.
+ * The details of a provisional failure are replaced later, so they use up no room.
+ */
+export function createDetailsReader(): (error: unknown, isProvisional?: boolean) => FailureDetails {
+  let left = limits.total;
+  return (error, isProvisional = false) => {
+    const fields = error as Fields;
+    const limit = Math.max(limits.atLeast, left / 2);
+    const trace = fitTrace(traceFor(fields, limit), limit);
+    const fullStory = trace === undefined ? fitStory(fields.fullStory, limit) : undefined;
+    if (!isProvisional) left -= (trace ?? fullStory?.join() ?? '').length;
+    return { ...(trace !== undefined && { trace }), ...(fullStory && { fullStory }) };
+  };
+}

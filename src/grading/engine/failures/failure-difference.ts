@@ -1,0 +1,121 @@
+import { print } from '../../../kit/print.ts';
+import { wording } from '../../../kit/wording.ts';
+import { markDict } from '../../python/dicts.ts';
+import { code } from './failure-subject.ts';
+
+/** The kind of comparison: `subset` ignores extra properties, and `same` compares identity. */
+export type Equality = 'deep' | 'subset' | 'same';
+
+/** The first place at which two values differ. */
+export interface Difference {
+  /** The steps that lead there, in words, outermost first. */
+  parts: string[];
+  /** Expected and received, printed. */
+  sides: [string, string];
+  /** Set if the place is a list with an item too few or too many. */
+  item?: { isMissing: boolean; name: string | undefined; printed: string };
+}
+
+/** An array is shown whole up to this many characters, because its order says more than a single item. */
+const maxShortListLength = 48;
+
+/** Undefined if no difference is visible, as with a copy where identity was expected. */
+export function firstDifference(
+  expected: unknown,
+  received: unknown,
+  equality: Equality,
+  ancestors: readonly unknown[] = [],
+): Difference | undefined {
+  if (Object.is(expected, received) || accepts(expected, received) || ancestors.includes(expected))
+    return undefined;
+  const sides = printSides(expected, received);
+  const [left, right] =
+    expected instanceof Map && received instanceof Map
+      ? [entriesOf(expected), entriesOf(received)]
+      : [expected, received];
+  const isList = Array.isArray(left);
+  const descend = equality !== 'same' && isTraversable(left) && isTraversable(right);
+  const isShort =
+    isList && sides.every((side) => side.length <= maxShortListLength && !/type:|…|\bto='/.test(side));
+  if (!descend || isList !== Array.isArray(right) || (isShort && sides[0] !== sides[1]))
+    return sides[0] === sides[1] ? undefined : { parts: [], sides };
+  for (const key of keysOf(left, right, equality)) {
+    if (isList && Object.hasOwn(left, key) !== Object.hasOwn(right, key)) {
+      const isMissing = Object.hasOwn(left, key);
+      const item = (isMissing ? (left as Values) : right)[key];
+      return { parts: [], sides, item: { isMissing, name: messageName(item), printed: print(item) } };
+    }
+    const found = firstDifference(left[key], right[key], equality, [...ancestors, expected]);
+    // The only item of a list needs no name.
+    const isOnly = isList && left.length === 1 && right['length'] === 1 && !messageName(right[key]);
+    if (found) return isOnly ? found : { ...found, parts: [partName(right, key), ...found.parts] };
+  }
+  return undefined;
+}
+
+const entriesOf = (map: Map<unknown, unknown>): Values =>
+  markDict(
+    Object.fromEntries([...map].map(([key, value]) => [typeof key === 'string' ? key : print(key), value])),
+  );
+
+type Matcher = {
+  asymmetricMatch: (value: unknown) => boolean;
+  toAsymmetricMatcher?: () => string;
+  sample?: unknown;
+};
+
+const isMatcher = (value: unknown): value is Matcher =>
+  typeof (value as Partial<Matcher> | null | undefined)?.asymmetricMatch === 'function';
+
+const accepts = (expected: unknown, received: unknown): boolean =>
+  isMatcher(expected) && expected.asymmetricMatch(received);
+
+type Values = Readonly<Record<string, unknown>>;
+
+/** Whether to compare a value property by property. A `Set`, a `Date` or a matcher is printed whole instead. */
+const isTraversable = (value: unknown): value is Values =>
+  typeof value === 'object' &&
+  value !== null &&
+  !isMatcher(value) &&
+  ![Map, Set, Date, RegExp, Error, Promise].some((Class) => value instanceof Class);
+
+const keysOf = (expected: Values, received: Values, equality: Equality): string[] => {
+  const isSubset = equality === 'subset' && !Array.isArray(expected);
+  return [...new Set([...Object.keys(expected), ...(isSubset ? [] : Object.keys(received))])];
+};
+
+/** A message of a simulated cluster is named by its type and its recipient. */
+function messageName(item: unknown): string | undefined {
+  const { type, to } = (item ?? {}) as Values;
+  return typeof type === 'string' && typeof to === 'string' ? `${code(type)} message to ${to}` : undefined;
+}
+
+function partName(container: Values, key: string): string {
+  if (!Array.isArray(container))
+    return /^[\w$]+$/.test(key) ? code(wording.python?.field(container, key) ?? key) : `“${key}”`;
+  const name =
+    messageName(container[Number(key)]) ?? ['first item', 'second item', 'third item'][Number(key)];
+  return name === undefined ? `item ${Number(key) + 1}` : `the ${name}`;
+}
+
+function printSides(expected: unknown, received: unknown): [string, string] {
+  if (typeof expected === 'string' && typeof received === 'string') return printStrings(expected, received);
+  return [
+    isMatcher(expected) && !wording.python
+      ? (expected.toAsymmetricMatcher?.() ?? `${String(expected)} ${print(expected.sample)}`)
+      : print(expected),
+    print(received),
+  ];
+}
+
+/** The number of characters shown before the first difference between two long strings. */
+const contextLength = 20;
+
+/** `print` truncates long strings, so both start shortly before their first difference. */
+function printStrings(expected: string, received: string): [string, string] {
+  let same = 0;
+  while (same < expected.length && expected[same] === received[same]) same += 1;
+  const from = same > 2 * contextLength ? same - contextLength : 0;
+  const cut = (text: string): string => print(from > 0 ? `…${text.slice(from)}` : text);
+  return [cut(expected), cut(received)];
+}

@@ -1,0 +1,184 @@
+import { isPlainObject, literal } from '../../../kit/literal.ts';
+import { print } from '../../../kit/print.ts';
+import { inLanguage, wording } from '../../../kit/wording.ts';
+import { isDict, markDict } from '../../python/dicts.ts';
+import { describeClaim, describePythonClaim, readClaim } from './failure-claim.ts';
+import { firstDifference, type Difference, type Equality } from './failure-difference.ts';
+import { callsIn, code, nounOf, sentence, shouldBe, subjectOf, type Subject } from './failure-subject.ts';
+
+/** A failed assertion, with the values that it compared and the kit's story. */
+interface Assertion {
+  name?: unknown;
+  message?: unknown;
+  headline?: unknown;
+  /** Whether Python has printed the values already. */
+  isPrinted?: unknown;
+  /** Set if the code under test has raised it, and not Vitest. */
+  raisedText?: unknown;
+  expected?: unknown;
+  actual?: unknown;
+  story?: unknown;
+}
+
+const equalities: readonly [words: RegExp, Equality][] = [
+  [/^(?:deeply|strictly) equal /, 'deep'],
+  [/^match object /, 'subset'],
+  [/^be [^]* \/\/ Object\.is equality/, 'same'],
+];
+
+/** Vitest's message: the assertion's label, the value, and what it should do. Quoted text may contain “ to ”. */
+const assertionMessage =
+  /^(|[^]*?: )expected ((?:\B'(?:[^'\\]|\\.)*'|\b'|[^'])*?) (not to|to not|to) ([^]*)$/;
+
+/** Vitest does not escape a backslash in a string, so the quotes may not pair up. */
+const unpairedMessage = /^(|[^]*?: )expected ([^]*?) (not to|to not|to) ([^]*)$/;
+
+/** In JavaScript, Vitest's own message is good enough for that rare case. */
+const readMessage = (message: string): RegExpExecArray | null | undefined =>
+  assertionMessage.exec(message) ?? (wording.python && unpairedMessage.exec(message));
+
+/** A failed assertion as a sentence, with its values in backticks. Undefined for any other error. */
+export function headlineOf(error: Assertion): string | undefined {
+  const { name, message, expected, actual, story } = error;
+  const match = name === 'AssertionError' && typeof message === 'string' && readMessage(message);
+  if (!match || error.raisedText !== undefined) return undefined;
+  const [, label = '', shown = '', to, claim = ''] = match;
+  const equality = to === 'to' && equalities.find(([pattern]) => pattern.test(claim))?.[1];
+  try {
+    const subject = subjectOf(label, actual, story);
+    if (wording.python && !equality)
+      return describePythonClaim(wording.python, subject, to !== 'to', claim, shown, error);
+    if (claim.startsWith('throw'))
+      return sentence(
+        subject,
+        `${subject.noun ? `the call for ${subject.noun}` : 'the call'} should ${to === 'to' ? '' : 'not '}${claim.replace("didn't", 'did not')}`,
+      );
+    if (!equality)
+      return describeClaim(
+        subject,
+        to !== 'to',
+        readClaim(claim),
+        typeof actual === 'object' && actual ? print(actual) : shown,
+      );
+    const behind = subject.call === undefined && !subject.occasion && callBehind(expected, actual, story);
+    const difference = behind ? behind.difference : firstDifference(expected, actual, equality);
+    if (difference) return describeDifference(behind || subject, difference);
+    const wanted = equality === 'same' ? 'the same object' : 'the expected value';
+    return shouldBe(subject, [], `${wanted}, not another that looks the same`);
+  } catch {
+    return undefined; // A hostile value, such as a Proxy that throws: keep the original message.
+  }
+}
+
+/** If a list or an object collects the results of the story's last calls, the first call whose result is wrong. */
+function callBehind(expected: unknown, actual: unknown, story: unknown) {
+  if (typeof actual !== 'object' || Object.keys(actual ?? {}).join() !== Object.keys(expected ?? {}).join())
+    return undefined;
+  const [wanted = [], results = []] = [expected, actual].map((all): unknown[] => Object.values(all ?? {}));
+  const calls = callsIn(story).slice(-results.length);
+  const isCollected = results.every((value, index) => calls[index]?.result === print(value));
+  // One item is no evidence that a list was collected, and a call without a result is no evidence at all.
+  const isEvident =
+    (results.length > 1 || !Array.isArray(actual)) && results.some((value) => value !== undefined);
+  if (!isCollected || !isEvident) return undefined;
+  return calls
+    .map(({ call }, index) => ({
+      call,
+      difference: firstDifference(wanted[index], results[index], 'subset'),
+    }))
+    .find(({ difference }) => difference);
+}
+
+/** A longer value is left to the diff below the headline. */
+const maxValueLength = 70;
+
+function describeDifference(subject: Subject, { parts, sides, item }: Difference): string {
+  const noun = nounOf(subject, parts);
+  if (item) {
+    const name = item.name ?? (item.printed.length > maxValueLength ? 'item' : `item ${code(item.printed)}`);
+    return sentence(
+      subject,
+      item.isMissing
+        ? `${name === 'item' ? 'an' : 'the'} ${name} is missing from ${noun}`
+        : `there is an extra ${name} in ${noun}`,
+    );
+  }
+  // The verdicts of the kit's `growth` and `retention`.
+  if (sides[0] === "'flat'") {
+    const found = sides[1].startsWith("'over")
+      ? `is ${sides[1].slice(1, -1)}`
+      : 'even adding an entry gets slower';
+    return sentence(subject, `${parts.at(-1) ?? noun} should be about as fast at any size, but ${found}`);
+  }
+  if (sides[0] === "'collected'")
+    return sentence(
+      subject,
+      `${parts.at(-1) ?? noun} should be released, but the test found them still in memory`,
+    );
+  const escape = visibleForm(sides[0]) === visibleForm(sides[1]) ? escapeNonAscii : String;
+  const [expected, received] = sides.map((side) => brief(escape(side)));
+  return shouldBe(subject, parts, `${expected}, not ${received}`);
+}
+
+const brief = (printed: string): string =>
+  printed.length <= maxValueLength || !/[\]}…]$|^\w+\(.*\)$/.test(printed)
+    ? code(printed)
+    : printed.startsWith('[')
+      ? 'the list below'
+      : 'the object below';
+
+/** Normalises text to how it looks: combines accents and removes invisible characters. */
+const visibleForm = (text: string): string =>
+  text.normalize('NFKC').replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '');
+
+const escapeNonAscii = (text: string): string =>
+  text.replaceAll(/[^ -~…]/gu, (character) => {
+    const digits = (character.codePointAt(0) ?? 0).toString(16);
+    const python = digits.length > 4 ? `\\U${digits.padStart(8, '0')}` : `\\u${digits.padStart(4, '0')}`;
+    return inLanguage(`\\u{${digits}}`, python);
+  });
+
+/**
+ * Sets an error's headline and converts its compared values to text. An assertion's values are printed as code, so
+ * that 1 and "1" differ, and on several lines if they are long. Strings on other errors were written for people and
+ * are left unchanged.
+ */
+export function describeComparison(
+  error: Assertion,
+  inspect: (value: unknown, options: object) => string,
+): void {
+  const { python } = wording;
+  if (python && error.name === 'AssertionError' && !error.isPrinted) {
+    const claim = readMessage(String(error.message))?.[4] ?? '';
+    const kind = claim.startsWith('match object')
+      ? 'subset'
+      : claim.startsWith('contain')
+        ? 'contain'
+        : 'equal';
+    Object.assign(error, python.compared({ expected: error.expected, actual: error.actual }, kind));
+  }
+  error.headline ??= headlineOf(error);
+  const text = (value: unknown): unknown => {
+    if (typeof value === 'string' && (error.name !== 'AssertionError' || error.isPrinted)) return value;
+    const width = isFlatList(value) ? Infinity : 64;
+    if (python) return python.wholeValue(value, width);
+    return literal(value, { width, maxValues: 600 }) ?? inspect(value, { truncate: 4_000 });
+  };
+  error.actual = text(inOrderOf(error.expected, error.actual));
+  error.expected = text(error.expected);
+}
+
+const isFlatList = (value: unknown): boolean =>
+  Array.isArray(value) && value.every((item) => typeof item !== 'object');
+
+/** `value` with its fields in the order of `model`'s, so that a diff marks only real differences. */
+function inOrderOf(model: unknown, value: unknown): unknown {
+  if (!model || !value || literal([model, value], { maxValues: 1_200 }) === undefined) return value;
+  const fields = value as Record<string, unknown>;
+  const others = model as Record<string, unknown>;
+  if (Array.isArray(value)) return value.map((item, index) => inOrderOf(others[index] ?? others[0], item));
+  if (typeof value !== 'object' || !isPlainObject(value)) return value;
+  const keys = Object.keys({ ...others, ...fields }).filter((key) => Object.hasOwn(value, key));
+  const ordered = Object.fromEntries(keys.map((key) => [key, inOrderOf(others[key], fields[key])]));
+  return isDict(value) ? markDict(ordered) : ordered;
+}

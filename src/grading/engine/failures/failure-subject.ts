@@ -1,0 +1,100 @@
+import { print } from '../../../kit/print.ts';
+import { suiteSentence, wording } from '../../../kit/wording.ts';
+
+/** What an assertion is about. With none of these, the headline can only speak of “the result”. */
+export interface Subject {
+  /** A call in the story that returned the value: `cache.get('a')`. */
+  call?: string;
+  /** A noun phrase: `the messages shown`. */
+  noun?: string;
+  /** When the value was checked: `after the crash`. */
+  occasion?: string;
+}
+
+/** The label that `label-assertions.ts` gives to an assertion without a subject. */
+export const outlineLabel = /‹([^›]*)›: /g;
+
+/** Text as code in a message. A backtick inside it would end the code. */
+export const code = (text: string): string => `\`${text.replaceAll('`', '\\x60')}\``;
+
+const javascriptStep =
+  /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{ op: .*?\})(?: → (?:a promise of )?(.*))?$/;
+const pythonStep =
+  /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{'op': .*?\}|.+? in \w+(?= → ))(?: → (?:an awaitable of )?(.*))?$/;
+
+/** The calls that a story's test made itself, each with its printed result. */
+export const callsIn = (story: unknown): { call: string; result: string }[] =>
+  (Array.isArray(story) ? story : []).flatMap((line) => {
+    const step = suiteSentence(String(line));
+    const [, call, result = print(undefined)] =
+      (wording.python ? pythonStep : javascriptStep).exec(step) ?? [];
+    return call !== undefined && /^(?! ).*(?:[.({]| in )/.test(call) ? [{ call, result }] : [];
+  });
+
+/** Whether a call in a story uses the member `name`. */
+function mentions(call: string, name: string): boolean {
+  if (name === '__len__') return call.startsWith('len(');
+  if (name === '__contains__') return / in \w+$/.test(call);
+  return new RegExp(`\\b${name}(?:[(']|$)`).test(call);
+}
+
+/** Whether a printed object has a field with this printed value. */
+function hasField(result: string, name: string, printed: string): boolean {
+  const starts = wording.python ? [`(${name}=`, ` ${name}=`, `'${name}': `] : [` ${name}: `];
+  const ends = wording.python ? [',', ')', '}'] : [',', ' }'];
+  return starts.some((start) => ends.some((end) => result.includes(start + printed + end)));
+}
+
+/** The subject of an assertion that has `label`, with its colon, and was given `actual`. */
+export function subjectOf(label: string, actual: unknown, story: unknown): Subject {
+  const outline = [...label.matchAll(outlineLabel)][0]?.[1];
+  const text = suiteSentence(label.slice(0, -2));
+  if (outline === undefined && text !== '')
+    return /^(?:after|at|before|in|on|once|when|while|with) /.test(text)
+      ? { occasion: text }
+      : { noun: text.replace(/^whether /, 'the check of whether ') };
+  const [, member = '', isCall] = /(\w+)(\(\))?$/.exec(outline ?? '') ?? [];
+  const name = wording.python?.name(member) ?? member;
+  const printed = print(actual);
+  // A simple value may equal a result by chance, so the assertion must name that call, a helper or a field.
+  const calls = callsIn(story);
+  for (const { call, result } of calls.slice(-1)) {
+    const isHelper = (outline === undefined || outline === `${member}()`) && actual !== undefined;
+    const isRelated = isHelper || mentions(call, name) || /^[[{].{2}|^\w+\(\w+=/.test(printed);
+    if (result === printed && (name !== '' || isHelper) && isRelated) return { call };
+    if (!isCall && hasField(result, name, printed))
+      return { noun: `${code(name)} in the result of ${code(call)}` };
+  }
+  const [, object] = /^(\w+\.)\w+\(\)$/.exec(outline ?? '') ?? [];
+  if (object && calls.some(({ call }) => call.startsWith(object))) return { call: `${object}${name}(…)` };
+  return !isCall && outline?.includes('.') && name !== 'length' && name !== '' ? { noun: code(name) } : {};
+}
+
+/** What a value is, as a noun phrase. `parts` lead to it from the subject's value. */
+export function nounOf({ call, noun }: Subject, parts: readonly string[] = []): string {
+  // A phrase such as “the delays, in ms” needs a closing comma.
+  const closed = noun?.replace(/^[^,`]+(?:,\d[^,]*)*, (?!and )[^,`]*(?:,\d[^,]*)*$/, '$&,');
+  const whole = call === undefined ? closed : `the result of ${code(call)}`;
+  const part = parts.toReversed().join(' of ');
+  return part && whole ? `${part} in ${whole}` : part || (whole ?? 'the result');
+}
+
+/** Whether a headline fails to say which value is wrong. It judges the text, because a suite may write its own. */
+export const lacksSubject = (headline: string): boolean =>
+  /^(?:expected |(?:The result|The \w+ item|Item \d+) should )|(?:in|from) the result\.$/.test(headline);
+
+/** Completes a sentence about a subject. Only common words get a capital, because the first word may be a name. */
+export const sentence = ({ occasion }: Subject, text: string): string =>
+  `${occasion ? `${occasion}, ` : ''}${text.replace(/,$/, '')}.`.replace(
+    /^[a-z]+(?=[ ,-])(?<!^ms)/,
+    (word) => `${word.charAt(0).toUpperCase()}${word.slice(1)}`,
+  );
+
+/** `… should be 1, not 2`, or `… should return 1, not 2` for the whole result of a call. */
+export const shouldBe = (subject: Subject, parts: readonly string[], rest: string): string =>
+  sentence(
+    subject,
+    subject.call !== undefined && parts.length === 0
+      ? `${code(subject.call)} should ${/[({]/.test(subject.call) ? 'return' : 'be'} ${rest}`
+      : `${nounOf(subject, parts)} should be ${rest}`,
+  );

@@ -1,0 +1,177 @@
+import type { Failure, SourceLocation } from '../../../domain/report.ts';
+import { wording } from '../../../kit/wording.ts';
+import { readTraceback } from '../../verdict/traceback.ts';
+import { headlineOf } from './failure-headline.ts';
+import { outlineLabel } from './failure-subject.ts';
+
+/** A thrown value after Vitest's `processError`, with the kit's `story`, `why` and `headline`. */
+interface ProcessedError {
+  name?: unknown;
+  message?: unknown;
+  stack?: unknown;
+  expected?: unknown;
+  actual?: unknown;
+  story?: unknown;
+  why?: unknown;
+  headline?: unknown;
+  rootCause?: unknown;
+  traceback?: unknown;
+  missingExport?: unknown;
+  /** Where a program in another language says that it failed. */
+  programLocation?: Partial<Record<keyof SourceLocation, unknown>>;
+}
+
+const maxText = 8_000;
+/**
+ * The kit produces fewer steps than this. A longer story is cut in the middle, because the failure is at its
+ * end.
+ */
+const maxSteps = 100;
+
+/**
+ * Converts a processed error to a `Failure`. `sources` are the workspace's compiled modules. The location is
+ * the innermost stack frame in one of them. If there is none, because the code returned a wrong value, it is
+ * the method that the story called last. A location in a hidden suite is never exposed.
+ */
+export function toFailure(thrown: unknown, sources: Readonly<Record<string, string>>): Failure {
+  const error = inLanguageOfCode(thrown as ProcessedError);
+  const { name, message, stack, expected, actual, story, why, headline, rootCause } = error;
+  const said =
+    asString(headline) ?? headlineOf(error) ?? asString(message) ?? 'An error without a message was thrown.';
+  // Python's headline is finished, and may contain any text.
+  const text = wording.python ? said : withoutMarkup(said);
+  const steps = Array.isArray(story)
+    ? shortenStory(story).map((step) => clip(toText(step) ?? ''))
+    : undefined;
+  const kind = kindOf(error, text);
+  const location = reportedLocation(error) ?? locate(asString(stack) ?? '', steps, sources);
+  // The message of a Python exception, such as a `KeyError`, means little without its name.
+  const needsName = steps !== undefined || location?.file.endsWith('.py');
+  const isThrown =
+    (kind === 'error' || kind === 'syntax') &&
+    headline === undefined &&
+    needsName &&
+    isInCodeUnderTest(location);
+  const explained = wording.python ? text : (reworded[kind]?.(text) ?? text);
+  const traceback = readTraceback(error.traceback);
+  return {
+    kind,
+    message: clip(isThrown ? `Your code threw ${asString(name) ?? 'Error'}: ${explained}` : explained),
+    ...(steps && { story: steps }),
+    ...textField('expected', expected),
+    ...textField('received', actual),
+    ...textField('why', why),
+    ...(location && { location }),
+    ...(traceback && { traceback }),
+    ...(rootCause === true && { rootCause }),
+  };
+}
+
+function inLanguageOfCode(error: ProcessedError): ProcessedError {
+  if (!wording.python) return error;
+  const { name, message, missingExport } = error;
+  const headline = error.headline ?? headlineOf(error);
+  const isFromVitest = name === 'AssertionError' && typeof message === 'string';
+  const fields = {
+    ...error,
+    name,
+    message: isFromVitest ? withoutMarkup(message) : message,
+    headline,
+    missingExport,
+  };
+  return { ...fields, ...wording.python.explain(fields) };
+}
+
+const withoutMarkup = (message: string): string => stripAnsi(message).replaceAll(outlineLabel, '');
+
+function reportedLocation({ programLocation }: ProcessedError): SourceLocation | undefined {
+  const { file, line } = programLocation ?? {};
+  return typeof file === 'string' && Number.isInteger(line)
+    ? { file: clip(file), line: line as number, column: 1 }
+    : undefined;
+}
+
+const shortenStory = (story: readonly unknown[]): readonly unknown[] =>
+  story.length <= maxSteps ? story : [...story.slice(0, 9), '…', ...story.slice(10 - maxSteps)];
+
+const asString = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
+
+/**
+ * Converts a primitive to text. Vitest prints the values that it compared. Other objects (as with
+ * `toBeInstanceOf`) arrive as copies without a prototype, which `String` rejects; the message describes them
+ * instead.
+ */
+const toText = (value: unknown): string | undefined =>
+  typeof value === 'object' || typeof value === 'function' ? undefined : String(value);
+
+function textField(key: 'expected' | 'received' | 'why', value: unknown): Partial<Failure> {
+  const text = value === undefined ? undefined : toText(value);
+  return text === undefined ? {} : { [key]: clip(wording.python ? text : stripAnsi(text)) };
+}
+
+const clip = (text: string): string => (text.length > maxText ? `${text.slice(0, maxText)}…` : text);
+
+/** Assertion messages may carry terminal colours. */
+const stripAnsi = (text: string): string => text.replace(/\u001B\[[\d;]*m/g, '');
+
+function kindOf({ name, expected, stack }: ProcessedError, message: string): Failure['kind'] {
+  if (/^(Test|Hook) timed out in \d+ms/.test(message)) return 'timeout';
+  if (name === 'AssertionError') return 'assertion';
+  if (name === 'SyntaxError') return 'syntax';
+  const frozen = /^Cannot (assign to read only|redefine|delete) property|object is not extensible/.test(
+    message,
+  );
+  if (name === 'TypeError' && frozen && asString(stack) !== undefined) return 'tampering';
+  return expected === undefined ? 'error' : 'assertion';
+}
+
+/** Explains the engine's messages to a learner, who sees only their own code. */
+const reworded: Partial<Record<Failure['kind'], (message: string) => string>> = {
+  error: (message) =>
+    /^(?:Maximum call stack size exceeded|too much recursion)/.test(message)
+      ? `${message}. Either calls are nested too deeply, as in infinite recursion, or one call has too many arguments, as in \`push(...hugeArray)\`.`
+      : message,
+  tampering: (message) =>
+    `${message}. The object is frozen or read-only. During grading, JavaScript’s built-ins and the values shared with the tests are frozen too.`,
+  timeout: (message) => {
+    const [, what = 'test', ms = ''] = /^(Test|Hook) timed out in (\d+)ms/.exec(message) ?? [];
+    return `This ${what.toLowerCase()} was still waiting after ${ms} ms: a promise was never settled.`;
+  },
+};
+
+/** Whether a location comes from a stack frame in the code under test. */
+const isInCodeUnderTest = (location: SourceLocation | undefined): boolean =>
+  location !== undefined && location.method === undefined && !isTestFile(location.file);
+
+const isTestFile = (file: string): boolean => file.includes('.test.');
+
+function locate(
+  stack: string,
+  story: string[] | undefined,
+  sources: Readonly<Record<string, string>>,
+): SourceLocation | undefined {
+  // Under a debugger, the learner's files have their real URLs.
+  for (const [, file, line, column] of stack.matchAll(
+    /(?:file:\/\/\S*|workspace)\/([\w./-]+):(\d+):(\d+)/g,
+  )) {
+    if (file !== undefined && Object.hasOwn(sources, file)) {
+      return { file, line: Number(line), column: Number(column) };
+    }
+  }
+  const method = story
+    ?.map((step) => /^\s*\w+\.(\w+)/.exec(step)?.[1])
+    .findLast((name) => name !== undefined);
+  return method === undefined ? undefined : findMethod(method, sources);
+}
+
+function findMethod(method: string, sources: Readonly<Record<string, string>>): SourceLocation | undefined {
+  const definition = new RegExp(String.raw`^([ \t]+(?:(?:async|get|static)\s+)*\*?)${method}\s*\(.*\{`, 'm');
+  for (const [file, code] of Object.entries(sources)) {
+    if (isTestFile(file)) continue;
+    const found = definition.exec(code);
+    if (!found) continue;
+    const before = code.slice(0, found.index + (found[1] as string).length).split('\n');
+    return { file, line: before.length, column: (before.at(-1) as string).length + 1, method };
+  }
+  return undefined;
+}

@@ -1,0 +1,48 @@
+/** Converts between plain data and `Request` and `Response` objects. */
+import type { HttpRequest, HttpResponse } from '../../../domain/http.ts';
+
+/** Only this much of a body is passed on as text; the request console shows no more. */
+const maxBodyBytes = 1_000_000;
+
+/** Builds a `Request`. `dropped` lists the headers that this browser or Node omitted from it. */
+export function toRequest({ method, target, headers, body }: HttpRequest, baseUrl: string) {
+  const bytes =
+    body === '' || method === 'GET' || method === 'HEAD' ? undefined : new TextEncoder().encode(body);
+  const request = new Request(`${new URL(baseUrl).origin}${target}`, {
+    method,
+    headers: headers.map(([name, value]) => [name, value] as [string, string]),
+    ...(bytes && { body: bytes }),
+  });
+  const dropped = headers.map(([name]) => name).filter((name) => !request.headers.has(name));
+  return { request, dropped };
+}
+
+/** Reads a whole response. Rejects if its body was already consumed or its stream fails. */
+export async function fromResponse(response: Response): Promise<HttpResponse> {
+  const bytes = new Uint8Array(await response.arrayBuffer());
+  const { status, statusText } = response;
+  return { status, statusText, headers: [...response.headers], ...readBody(bytes) };
+}
+
+/** Decodes a body as UTF-8. A binary body is reported only by its size. */
+export function readBody(bytes: Uint8Array): Pick<HttpResponse, 'body' | 'bytes'> {
+  try {
+    const body = new TextDecoder('utf-8', { fatal: true }).decode(bytes.subarray(0, maxBodyBytes));
+    return { body, bytes: bytes.length };
+  } catch {
+    return { bytes: bytes.length };
+  }
+}
+
+/** All bytes of a stream. */
+export async function readAll(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array<ArrayBuffer>> {
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of stream) chunks.push(chunk);
+  const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const chunk of chunks) {
+    bytes.set(chunk, at);
+    at += chunk.length;
+  }
+  return bytes;
+}

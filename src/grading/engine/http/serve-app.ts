@@ -1,0 +1,134 @@
+import * as kit from 'lockstep/kit';
+import { processError } from 'vitest/internal/browser';
+import type { Failure, SourceLocation } from '../../../domain/report.ts';
+import type { ServeEvent, ServeJob } from '../../core/serve-protocol.ts';
+import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
+import type { Timers } from '../../core/suspend-aware-timer.ts';
+import { createConsole } from '../console.ts';
+import { toFailure } from '../failures/failure.ts';
+import type { EngineHost } from '../host.ts';
+import { evaluateModule } from '../modules.ts';
+
+/** A learner's server, loaded in this sandbox. */
+export interface App {
+  /** The source location of its `fetch` handler, if it can be found. */
+  handler: SourceLocation | undefined;
+  /**
+   * Calls the handler and passes its response to `read`. Rejects if the handler throws, returns no `Response`
+   * or times out.
+   */
+  handle<T>(request: Request, read: (response: Response) => Promise<T>): Promise<T>;
+  toFailure(error: unknown): Failure;
+}
+
+type Handler = (request: Request) => unknown;
+
+// Captured before any learner code is loaded.
+const { setTimeout, clearTimeout } = globalThis;
+const clock: Timers = {
+  // Browsers throw if a timer function is called as a method of another object.
+  setTimeout: (action, ms) => setTimeout(action, ms),
+  clearTimeout: (timer) => clearTimeout(timer),
+  now: performance.now.bind(performance),
+};
+const apply = Reflect.apply;
+const sourceOf = Function.prototype.toString;
+
+/** Hardens the sandbox as for grading, and forwards console output and unhandled errors to the host. */
+export function prepareSandbox(job: ServeJob, host: EngineHost<ServeEvent>): void {
+  host.onUnhandledError((error) => host.emit({ type: 'stray', failure: describeError(error, job.modules) }));
+  const console = createConsole((level, text) => host.emit({ type: 'console', line: { level, text } }));
+  Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
+  host.harden(true);
+}
+
+/** Throws if the learner's files fail to load or provide no `fetch` handler. */
+function loadApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App {
+  const builtins = { 'lockstep/kit': kit };
+  const world = { modules: job.modules, forSuite: builtins, forCode: builtins, compile: host.compile };
+  const { serve } = evaluateModule(world, 'serve.ts', job.serve) as { serve: (baseUrl: string) => unknown };
+  const app = serve(baseUrl) as { fetch?: Handler } | undefined;
+  const fetch = app?.fetch;
+  if (typeof fetch !== 'function') {
+    throw new TypeError(`The server must be an object with a \`fetch\` method, but it is ${kit.print(app)}.`);
+  }
+  const handler = locateFunction(fetch, job.modules);
+  return {
+    handler,
+    handle: (request, read) => {
+      const respond = async () => read(requireResponse(await apply(fetch, app, [request])));
+      return withTimeout(job.limits.testMs, respond());
+    },
+    toFailure(error) {
+      const failure = describeError(error, job.modules);
+      if (!(error instanceof InvalidResponseError)) return { ...failure, why: failure.why ?? threwHint };
+      return { ...failure, kind: error.kind, why: error.why, ...(handler && { location: handler }) };
+    },
+  };
+}
+
+/** Loads the server and emits `ready`, or `unready` with the failure. */
+export function loadAndReport(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App | undefined {
+  try {
+    const app = loadApp(job, baseUrl, host);
+    host.emit({ type: 'ready', ...(app.handler && { handler: app.handler }) });
+    return app;
+  } catch (error) {
+    host.emit({ type: 'unready', failure: describeError(error, job.modules) });
+    return undefined;
+  }
+}
+
+const describeError = (error: unknown, sources: ServeJob['modules']): Failure =>
+  toFailure(processError(error), sources);
+
+/** The handler returned something other than a `Response`, or timed out. */
+class InvalidResponseError extends Error {
+  readonly why: string;
+  readonly kind: Failure['kind'];
+  constructor(message: string, why: string, kind: Failure['kind'] = 'error') {
+    super(message);
+    this.why = why;
+    this.kind = kind;
+  }
+}
+
+const threwHint = 'The client never sees an exception that a handler throws: it only receives status 500.';
+const notResponseHint = 'A handler must return a `Response` for every request, including errors such as 404.';
+const unsettledHint =
+  'The usual cause is a promise that never settles. The client would wait until its timeout.';
+
+function requireResponse(response: unknown): Response {
+  if (response instanceof Response && response.type !== 'error') return response;
+  const message = `\`fetch\` must return a \`Response\`, but it returned ${kit.print(response)}.`;
+  throw new InvalidResponseError(message, notResponseHint);
+}
+
+async function withTimeout<T>(ms: number, promise: Promise<T>): Promise<T> {
+  let stop = (): void => undefined;
+  const timeout = new Promise<never>((_, reject) => {
+    const message = `The handler had not responded after ${String(ms)} ms.`;
+    stop = setSuspendAwareTimeout(
+      () => reject(new InvalidResponseError(message, unsettledHint, 'timeout')),
+      ms,
+      clock,
+    );
+  });
+  try {
+    return await Promise.race([promise, timeout]);
+  } finally {
+    stop();
+  }
+}
+
+/** Locates a function by searching the compiled files for its text. Their line numbers match the source. */
+function locateFunction(fn: Handler, sources: ServeJob['modules']): SourceLocation | undefined {
+  const text = apply(sourceOf, fn, []);
+  for (const [file, code] of Object.entries(sources)) {
+    const index = code.indexOf(text);
+    if (index < 0) continue;
+    const before = code.slice(0, index).split('\n');
+    return { file, line: before.length, column: (before.at(-1) ?? '').length + 1, method: 'fetch' };
+  }
+  return undefined;
+}
