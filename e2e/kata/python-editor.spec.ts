@@ -15,13 +15,15 @@ test('Python has completion, signatures, hover, and diagnostics that follow the 
   await expect(page.locator('.suggest-widget .focused')).toContainText('_entries');
   await page.keyboard.press('Tab');
   await page.keyboard.type('.setdefault(');
-  await expect(page.locator('.parameter-hints-widget .parameter.active')).toContainText('key');
+  const parameter = page.locator('.parameter-hints-widget .parameter.active');
+  await expect(parameter).toContainText('key');
+  await expect(parameter).toHaveCSS('display', 'inline');
   await page.keyboard.press('Escape');
 
   await page.getByRole('tab', { name: 'test_lru_cache.py' }).click();
-  await fillEditor(page, 'from sizes import size\nprint(len(size))\n');
+  await fillEditor(page, 'from sizes import size\nlen(size)\n');
   await expect(problems(page)).toHaveText('1 problem');
-  await page.locator('.view-line').getByText('len', { exact: true }).hover();
+  await page.locator('.view-line', { hasText: 'len(' }).hover({ position: { x: 12, y: 8 } });
   await expect(page.locator('.monaco-hover:visible')).toContainText('number of items');
 
   await page.getByRole('button', { name: 'Files…' }).click();
