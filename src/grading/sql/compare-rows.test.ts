@@ -31,6 +31,7 @@ test.for([
   ['a b / 1 10 / 2 20 / 2 20', 'Not expected: (a = 2, b = 20).'],
   ['a b / 1 10 / 2 -', 'returns (a = 2, b = NULL) instead of (a = 2, b = 20).'],
   ['a b / 2 21 / 1 11', 'returns (a = 1, b = 11) instead of (a = 1, b = 10).'],
+  ['a b / 2 10 / 1 20', 'returns (a = 1, b = 20) instead of (a = 1, b = 10).'],
   ['a b / 1 20 / 2 10', 'instead of (a = 1, b = 10). 1 more row differs.'],
   ['b a / 1 10 / 2 20', 'returns (a = 10, b = 1)'],
 ])('%s differs: %s', ([actual = '', message = '']) => expect(compare(wanted, actual)).toContain(message));

@@ -115,7 +115,11 @@ function describeReplacement(wanted: Column[], actual: Column[]): string {
   const [missing = 0, ...alsoMissing] = surplusRows(wanted, actual);
   const likeness = (row: number): number =>
     actual.filter(({ values }, index) => values[row] === wanted[index]?.values[missing]).length;
-  const [unexpected = 0] = surplusRows(actual, wanted).sort((a, b) => likeness(b) - likeness(a));
+  // The first column is usually the key.
+  const sharesKey = (row: number): number => Number(actual[0]?.values[row] === wanted[0]?.values[missing]);
+  const byLikeness = (a: number, b: number): number =>
+    sharesKey(b) - sharesKey(a) || likeness(b) - likeness(a);
+  const [unexpected = 0] = surplusRows(actual, wanted).sort(byLikeness);
   const difference = `returns ${showRow(actual, unexpected)} instead of ${showRow(wanted, missing)}.`;
   if (alsoMissing.length === 0) return difference;
   return `${difference} ${plural(alsoMissing.length, 'more row differs', 'more rows differ')}.`;
