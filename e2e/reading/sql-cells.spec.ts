@@ -70,7 +70,7 @@ test('a huge result is cut, markup stays text, and a crash affects one run @slow
   await expect(output.locator('img, hr')).toHaveCount(0);
   await run(cell, 'CREATE TABLE t (a int); COPY t FROM STDIN;\n1\n2\n\\.');
   await expect(output).toContainText('COPY 2');
-  await run(cell, 'SELECT pg_terminate_backend(pg_backend_pid())');
+  await run(cell, "SELECT repeat('[', 1000000)::json"); // Overflows the stack.
   await expect(state(cell)).toContainText('PostgreSQL has stopped');
   await expect(await run(cell, 'SELECT 6 * 7')).toContainText('42');
 });
