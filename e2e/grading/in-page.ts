@@ -29,8 +29,8 @@ window.gradeInWorker = (request) =>
   });
 
 let python: Python | undefined;
-window.gradePython = async ({ kata, python: files }, request) => {
-  python ??= files && openPython(kata, files, data.starter);
+window.gradePython = async ({ kata, python: files, starter }, request) => {
+  python ??= files && openPython(kata, files, starter);
   return grade(request, await (python as Python).load());
 };
 
