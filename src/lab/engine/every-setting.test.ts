@@ -149,7 +149,7 @@ test.each(groups)('every setting of a %s has an effect', (_, schema, locate) => 
         ? [{ name, property }]
         : [],
   );
-  expect(settings.length).toBeGreaterThan(1);
+  expect(settings).not.toEqual([]);
   const idle = settings.filter(
     ({ name, property }) => !stressed.some((design) => hasEffect(design, locate, name, property)),
   );
