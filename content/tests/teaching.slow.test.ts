@@ -36,9 +36,9 @@ test.skipIf(process.platform === 'win32')(
       await cp(join(root, folder), join(copy, folder), { recursive: true });
     await cp(join(root, 'src/cli/templates/course/package.json'), join(copy, 'package.json'));
     await linkCommand(copy);
-    // With the results that `course check` has cached for the original, it does not repeat every simulation.
-    const cache = '.cache/course-check.json';
-    if (existsSync(join(root, cache))) await cp(join(root, cache), join(copy, cache));
+    // With the results that `course check` has cached for the original, it does not repeat every simulation and query.
+    for (const cache of ['.cache/course-check.json', '.cache/postgres'])
+      if (existsSync(join(root, cache))) await cp(join(root, cache), join(copy, cache), { recursive: true });
     // A build takes minutes. `e2e/kata/assignment.spec.ts` builds a small course with private tests.
     const steps = (await guideSteps(page)).filter(({ text }) => !text.includes('npm run build'));
     await follow(copy, steps);

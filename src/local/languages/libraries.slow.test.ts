@@ -108,7 +108,13 @@ it('Python converts annotated types, copies values, and sees changes deep inside
         { effect: 'reply', number: 1, result: [null, []] },
       ],
     },
-    { effects: [], error: { message: expect.stringContaining('is not one of Record | Other') as string } },
+    {
+      effects: [],
+      error: {
+        message: expect.stringContaining('is not one of Record | Other') as string,
+        traceback: [expect.objectContaining({ name: 'TypeError', frames: [] })],
+      },
+    },
   ]);
 });
 

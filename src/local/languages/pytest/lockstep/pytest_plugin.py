@@ -8,7 +8,7 @@ import types
 from collections.abc import Iterator
 from typing import Any
 
-# Importing a cluster's `lockstep` has sent all output to the node's log, where pytest's report does not belong.
+# Importing a cluster's `lockstep` has sent all output, including pytest's report, to standard error.
 sys.stdout = sys.__stdout__
 
 _loop = asyncio.new_event_loop()
