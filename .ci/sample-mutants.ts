@@ -45,13 +45,13 @@ function conditionsIn(file: string): ts.Node[] {
   return [...conditions];
 }
 
-async function passes(tests: readonly string[], limitMs = timeLimitMs): Promise<boolean> {
+async function passes(tests: readonly string[], { isBaseline = false } = {}): Promise<boolean> {
   if (tests.length === 0) return true;
   const args = ['node_modules/vitest/vitest.mjs', 'run', '--bail=1', ...tests];
   // In a process group of its own, so that a worker in an endless loop can be ended too.
-  const child = spawn(process.execPath, args, { stdio: 'ignore', detached: true });
+  const child = spawn(process.execPath, args, { stdio: isBaseline ? 'inherit' : 'ignore', detached: true });
   const stop = (): boolean => process.kill(-Number(child.pid), 'SIGKILL');
-  const timer = setTimeout(stop, limitMs);
+  const timer = setTimeout(stop, isBaseline ? 5 * timeLimitMs : timeLimitMs);
   process.on('exit', stop);
   const [code] = await once(child, 'exit');
   process.off('exit', stop);
@@ -87,7 +87,7 @@ const conditions = sources.flatMap(conditionsIn);
 const sample = random(Number(values.seed)).shuffle(conditions).slice(0, Number(values.count));
 const importers = readImporters();
 const testsOf = (condition: ts.Node): string[] => nearestTests(condition.getSourceFile().fileName, importers);
-if (!(await passes([...new Set(sample.flatMap(testsOf))], 5 * timeLimitMs)))
+if (!(await passes([...new Set(sample.flatMap(testsOf))], { isBaseline: true })))
   throw new Error(
     'The tests fail or take too long without a mutant, so they would seem to notice every one.',
   );
