@@ -32,6 +32,7 @@ _depth = 0
 def handle(target: int, name: str, request: str | None, *bare_arguments: object) -> object:
     """Returns a bare result, or a reply in JSON. `request` is None if the arguments are bare."""
     global _depth
+    outer_depth = _depth
     _depth += 1
     changed = None
     threw = False
@@ -62,9 +63,10 @@ def handle(target: int, name: str, request: str | None, *bare_arguments: object)
         reply: object = dump([threw, wire, take_released(), changed])
     else:
         reply = wire if type(wire) in _BARE else dump([threw, wire])
-    if ready and _depth == 1:
+    if ready and outer_depth == 0:
         loop.run_ready()
-    _depth -= 1
+    # Stopping an endless loop can end a nested call at any line, before it has counted itself out.
+    _depth = outer_depth
     return reply
 
 
