@@ -894,7 +894,7 @@ vector-keeps-10-replicas:
 rebuilds-after-many-deletions:
   stage: write
   test: merges with an offline replica after most of a long text was deleted
-  belief: A text with many tombstones can be written anew without them.
+  belief: A text with many tombstones can be rebuilt without them.
   edits:
     shared-text.ts:
       - find: for (const node of visible.slice(at, at + count)) node.char = null;

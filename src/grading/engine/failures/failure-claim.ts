@@ -66,7 +66,7 @@ const pythonTypes: Readonly<Record<string, string>> = {
   undefined: '`None`',
 };
 
-/** Writes the values anew where the error has them. `shown` is Vitest's text for the value that was checked. */
+/** Rewrites the values where the error has them. `shown` is Vitest's text for the value that was checked. */
 export function describePythonClaim(
   python: PythonWording,
   subject: Subject,

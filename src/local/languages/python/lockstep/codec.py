@@ -74,7 +74,7 @@ def _to_plain(value: Any) -> object:
 _quote = json.encoder.encode_basestring_ascii
 _enclosing: dict[int, object] = {}  # The containers being written, by which a cycle is detected.
 _chunks: Callable[[object, Any], abc.Iterable[str]]
-# `JSONEncoder` builds CPython's encoder anew for each value, which takes longer than a message does.
+# `JSONEncoder` rebuilds CPython's encoder for each value, which takes longer than a message does.
 if _make_encoder := getattr(json.encoder, "c_make_encoder", None):
     _chunks = _make_encoder(_enclosing, _to_plain, _quote, None, ":", ",", False, False, False)
 else:
