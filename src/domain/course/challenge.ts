@@ -59,6 +59,13 @@ export const challengeId = (slug: string): string => prefix + slug;
 
 export const isChallengeId = (id: string): boolean => id.startsWith(prefix);
 
+/** A mock interview has its own design and results, so that it starts from an empty canvas. */
+export const interviewId = (slug: string): string => `${challengeId(slug)}/interview`;
+
+export const interviewPath = (slug: string): string => `/challenges/${slug}/interview/`;
+
+export const interviewMinutes = 45;
+
 /** The only file in a challenge's workspace. */
 export const designFileName = 'design.json';
 
