@@ -32,6 +32,7 @@ export const keyAreas = {
   read: 'local', // <lesson>: when it was marked as read
   place: 'local', // <lesson>: the section being read
   quiz: 'local', // <lesson>/<question>: when it was answered, and in how many tries
+  mistake: 'local', // <lesson>/<question>: when it was answered wrongly, or corrected
   skip: 'local', // <lesson>, <kata> or challenges/<challenge>: when it was skipped on a track
   card: 'local', // <card>: its review schedule
 

@@ -13,6 +13,7 @@ const timestampParsers: Readonly<Record<string, (value: string) => number | unde
   [portableKey('read', '')]: isoTimestamp,
   [portableKey('place', '')]: isoTimestamp,
   [portableKey('quiz', '')]: isoTimestamp,
+  [portableKey('mistake', '')]: isoTimestamp,
   [portableKey('skip', '')]: isoTimestamp,
   [portableKey('card', '')]: (value) => parseReview(value)?.last,
 };

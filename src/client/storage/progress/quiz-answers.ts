@@ -2,6 +2,11 @@ import { portableKey } from '../storage-names.ts';
 import type { ItemStorage } from '../course-storage.ts';
 import { parseTimestamped, formatTimestamped } from './timestamped.ts';
 
+interface Answer {
+  at: Date;
+  tries: number;
+}
+
 const keyOf = (lesson: string, question: number): string => portableKey('quiz', `${lesson}/${question}`);
 
 /** Records how many tries the right answer took. `question` counts from 0. */
@@ -9,9 +14,15 @@ export function saveAnswer(
   storage: ItemStorage,
   lesson: string,
   question: number,
-  { at, tries }: { at: Date; tries: number },
+  { at, tries }: Answer,
 ): void {
   storage.setItem(keyOf(lesson, question), formatTimestamped({ at, detail: String(tries) }));
+}
+
+/** The latest right answer, if there is one. */
+export function answerTo(storage: ItemStorage, lesson: string, question: number): Answer | undefined {
+  const stored = parseTimestamped(storage.getItem(keyOf(lesson, question)));
+  return stored && { at: stored.at, tries: Number(stored.detail) };
 }
 
 /** The dates of the latest answers, for those of the lesson's current `questions` that were answered. */

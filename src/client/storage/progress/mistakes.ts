@@ -1,0 +1,48 @@
+import type { ItemStorage } from '../course-storage.ts';
+import { portableKey } from '../storage-names.ts';
+import { answerTo } from './quiz-answers.ts';
+import { formatTimestamped, parseTimestamped } from './timestamped.ts';
+
+/** A question of a lesson. `question` counts from 0. */
+export interface QuestionRef {
+  lesson: string;
+  question: number;
+}
+
+/** `at` is the time of the latest wrong answer or, if the mistake is no longer open, of its correction. */
+interface Mistake {
+  at: Date;
+  isOpen: boolean;
+}
+
+/** A correction is stored with its date, or an older export would bring the mistake back. */
+const corrected = 'corrected';
+
+const keyOf = ({ lesson, question }: QuestionRef): string => portableKey('mistake', `${lesson}/${question}`);
+
+/** Undefined if the question was never answered wrongly. */
+export function mistakeOn(storage: ItemStorage, ref: QuestionRef): Mistake | undefined {
+  const stored = parseTimestamped(storage.getItem(keyOf(ref)));
+  if (stored) return { at: stored.at, isOpen: stored.detail !== corrected };
+  // Earlier releases stored only the number of tries.
+  const answer = answerTo(storage, ref.lesson, ref.question);
+  return answer && answer.tries > 1 ? { at: answer.at, isOpen: true } : undefined;
+}
+
+/** Throws if storage is full or blocked. */
+export function recordMistake(storage: ItemStorage, ref: QuestionRef, now: Date): void {
+  storage.setItem(keyOf(ref), now.toISOString());
+}
+
+/** Does nothing unless the question has an open mistake. Throws if storage is full or blocked. */
+export function correctMistake(storage: ItemStorage, ref: QuestionRef, now: Date): void {
+  if (!mistakeOn(storage, ref)?.isOpen) return;
+  storage.setItem(keyOf(ref), formatTimestamped({ at: now, detail: corrected }));
+}
+
+export const questionsOf = (lesson: string, count: number): QuestionRef[] =>
+  Array.from({ length: count }, (_, question) => ({ lesson, question }));
+
+/** Those of the lesson's `count` questions that were answered wrongly and not corrected since. */
+export const openMistakesIn = (storage: ItemStorage, lesson: string, count: number): QuestionRef[] =>
+  questionsOf(lesson, count).filter((ref) => mistakeOn(storage, ref)?.isOpen);
