@@ -1,40 +1,55 @@
 import { tryStorage } from '../storage/course-storage.ts';
 import { queryRequired } from './query-required.ts';
+import { correctMistake, mistakeOn, recordMistake, type QuestionRef } from '../storage/progress/mistakes.ts';
 import { saveAnswer } from '../storage/progress/quiz-answers.ts';
 import { progressStorage } from '../storage/progress/progress-storage.ts';
 
 /**
  * A quiz question, answered by opening a choice. That works without this script, which announces the result and
- * stores the number of tries.
+ * stores the number of tries and any mistake.
  */
 class QuizQuestion extends HTMLElement {
   #tried = new Set<Element>();
 
   connectedCallback(): void {
-    // `toggle` does not bubble, so listen in the capture phase.
-    this.addEventListener('toggle', ({ target }) => this.#answer(target), { capture: true });
+    // Not `toggle`: the browser also opens a choice in which it finds a search term.
+    for (const choice of this.querySelectorAll<HTMLDetailsElement>('.quiz-choice'))
+      queryRequired(choice, 'summary').addEventListener('click', () => this.#answer(choice));
   }
 
-  #answer(choice: EventTarget | null): void {
-    if (!(choice instanceof HTMLDetailsElement) || !choice.open || this.#tried.has(choice)) return;
-    const isFirstRight = choice.dataset.right !== undefined && this.#score.hidden;
+  #answer(choice: HTMLDetailsElement): void {
+    if (choice.open || this.#tried.has(choice)) return;
+    const isRight = choice.dataset.right !== undefined;
     this.#tried.add(choice);
-    if (isFirstRight) {
+    // After the right answer, reading the other explanations is no mistake.
+    if (this.#score.hidden) tryStorage(() => this.#save(isRight));
+    if (isRight) {
       this.#score.textContent = scoreMessage(this.#tried.size);
       this.#score.hidden = false;
-      this.#save();
     }
     const explanation = choice.querySelector('.quiz-why')?.textContent?.replace(/\s+/g, ' ').trim() ?? '';
-    this.#status.textContent = isFirstRight ? `${explanation} ${this.#score.textContent}` : explanation;
+    this.#status.textContent = isRight ? `${explanation} ${this.#score.textContent}` : explanation;
   }
 
-  #save(): void {
+  #save(isRight: boolean): void {
+    const ref = this.#ref;
+    const now = new Date();
+    if (!ref) return;
+    if (!isRight) return recordMistake(progressStorage, ref, now);
+    // On the day of the mistake, the reader may remember no more than the right choice's position.
+    const missedToday = mistakeOn(progressStorage, ref)?.at.toDateString() === now.toDateString();
+    if (this.#tried.size === 1 && !missedToday) correctMistake(progressStorage, ref, now);
+    saveAnswer(progressStorage, ref.lesson, ref.question, { at: now, tries: this.#tried.size });
+  }
+
+  /** Undefined outside a lesson. */
+  get #ref(): QuestionRef | undefined {
     const lesson = this.closest<HTMLElement>('[data-lesson]');
     const id = lesson?.dataset.lesson;
-    if (!lesson || !id) return;
+    if (!lesson || !id) return undefined;
     const position = [...lesson.querySelectorAll('quiz-question')].indexOf(this);
     const question = this.dataset.number ? Number(this.dataset.number) - 1 : position;
-    tryStorage(() => saveAnswer(progressStorage, id, question, { at: new Date(), tries: this.#tried.size }));
+    return { lesson: id, question };
   }
 
   get #score(): HTMLElement {

@@ -14,14 +14,19 @@ import { readTerms } from '../glossary-files.ts';
 import { readLessons, type LessonFile } from '../lessons/lesson-files.ts';
 import { rebase } from '../rebase.ts';
 
+/** `questions` has a card for every question, in numbered order. Those that are not in `cards` join after a wrong answer. */
+interface LessonDeck extends LessonCards {
+  questions: Card[];
+}
+
 /** A part of the course with the cards of its written lessons. */
-export interface PartCards {
+export interface PartCards<Lesson = LessonCards> {
   part: Part;
-  lessons: LessonCards[];
+  lessons: Lesson[];
 }
 
 /** All cards in reading order, generated from each lesson's quizzes and glossary terms. */
-export const readCards = cachedInBuild(async (): Promise<PartCards[]> => {
+export const readCards = cachedInBuild(async (): Promise<PartCards<LessonDeck>[]> => {
   const [plan, files, terms] = await Promise.all([readPlan(), readLessons(), readTerms()]);
   const byId = new Map(files.map((file) => [file.id, file]));
   return plan.map((part) => ({
@@ -34,10 +39,7 @@ export const readCards = cachedInBuild(async (): Promise<PartCards[]> => {
 });
 
 /** The cards of one lesson; `terms` is the whole glossary. */
-export function lessonCards(
-  { id, data, mdx }: Omit<LessonFile, 'file'>,
-  terms: readonly Term[],
-): LessonCards {
+export function lessonCards({ id, data, mdx }: Omit<LessonFile, 'file'>, terms: readonly Term[]): LessonDeck {
   const tree = mdxToHast(mdx, { features: { smartPunctuation: true }, position: false }) as LessonNode;
   const firstId = firstIdOf({ id, data });
   const questions = inNumberedOrder(findComponents(tree, 'Question'), id).flatMap((question) =>
@@ -51,8 +53,15 @@ export function lessonCards(
       'Give each `<Question>` its own `id`.',
     );
   const taught = terms.filter(({ lesson }) => lesson === id).map((term) => termCard(term, firstId));
-  return { lesson: id, topic: data.topic, cards: chooseCards(questions, taught) };
+  return { lesson: id, topic: data.topic, cards: chooseCards(questions, taught), questions };
 }
+
+/** Every card of a lesson that a learner can meet. */
+export const withAllQuestions = ({ lesson, topic, cards, questions }: LessonDeck): LessonCards => ({
+  lesson,
+  topic,
+  cards: [...new Set([...cards, ...questions])],
+});
 
 /** Adds the site's base path to the links in a lesson's cards. */
 export const rebaseCards = (lesson: LessonCards, base: string): LessonCards => ({

@@ -1,12 +1,12 @@
 import type { APIRoute, GetStaticPaths } from 'astro';
-import { readCards, rebaseCards, type PartCards } from '../../loaders/cards/cards.ts';
+import { readCards, rebaseCards, withAllQuestions, type PartCards } from '../../loaders/cards/cards.ts';
 import { siteBase } from '../../domain/site/url.ts';
 
 /** The cards of one part. */
 export const getStaticPaths = (async () =>
   (await readCards()).map(({ part, lessons }) => ({
     params: { part: part.id },
-    props: { lessons },
+    props: { lessons: lessons.map(withAllQuestions) },
   }))) satisfies GetStaticPaths;
 
 export const GET: APIRoute<Pick<PartCards, 'lessons'>> = ({ props }) =>

@@ -1,4 +1,7 @@
 import { siteUrl } from '../../../domain/site/url.ts';
+import { tryStorage } from '../../storage/course-storage.ts';
+import { recordChoice } from '../../storage/progress/mistakes.ts';
+import { progressStorage } from '../../storage/progress/progress-storage.ts';
 import { queryRequired } from '../query-required.ts';
 import type { LessonCard } from './load.ts';
 
@@ -6,7 +9,7 @@ const correct = '<div data-right><p class="quiz-verdict">Correct.</p></div>';
 const incorrect = (objection: string): string =>
   `<p class="quiz-verdict">Incorrect.</p><div>${objection}</div><p>The right answer is:</p>`;
 
-/** Renders a card's question and, on request or after a choice, its answer. */
+/** Renders a card's question and, on request or after a choice, its answer. The markup is in `CardFace.astro`. */
 export class CardFace {
   readonly #element: HTMLElement;
 
@@ -14,7 +17,14 @@ export class CardFace {
     this.#element = element;
   }
 
-  showQuestion({ lesson, topic, ask, choices = [], objections = [], answer }: LessonCard): void {
+  /** A choice is stored as an answer to the lesson's question before `onChoice` is called. */
+  showQuestion(card: LessonCard, onChoice: (isRight: boolean) => void): void {
+    const { lesson, question, topic, ask, choices = [], objections = [], answer } = card;
+    const choose = (isRight: boolean): void => {
+      if (question !== undefined)
+        tryStorage(() => recordChoice(progressStorage, { lesson, question }, isRight, new Date()));
+      onChoice(isRight);
+    };
     const from = queryRequired<HTMLAnchorElement>(this.#element, '.card-from a');
     from.href = siteUrl(`/lessons/${lesson}/`);
     from.textContent = topic;
@@ -24,7 +34,11 @@ export class CardFace {
     // Shuffled, so that the reader remembers the answer and not its position.
     const buttons: HTMLButtonElement[] = [];
     for (const [at, text] of choices.entries())
-      buttons.splice(Math.floor(Math.random() * (at + 1)), 0, this.#choiceButton(text, objections[at]));
+      buttons.splice(
+        Math.floor(Math.random() * (at + 1)),
+        0,
+        this.#choiceButton(text, objections[at], choose),
+      );
     queryRequired(this.#element, '.card-choices').replaceChildren(...buttons);
     this.#setRevealed(false);
   }
@@ -35,7 +49,11 @@ export class CardFace {
     queryRequired(this.#element, '.card-answer').focus();
   }
 
-  #choiceButton(text: string, objection: string | null | undefined): HTMLButtonElement {
+  #choiceButton(
+    text: string,
+    objection: string | null | undefined,
+    choose: (isRight: boolean) => void,
+  ): HTMLButtonElement {
     const button = document.createElement('button');
     button.className = 'button';
     button.textContent = text;
@@ -44,15 +62,15 @@ export class CardFace {
       const answer = queryRequired(this.#element, '.card-answer');
       if (objection === null) answer.insertAdjacentHTML('afterbegin', correct);
       if (objection) answer.insertAdjacentHTML('afterbegin', incorrect(objection));
-      queryRequired(this.#element, '[data-show]').click();
+      choose(objection === null);
     });
     return button;
   }
 
   #setRevealed(isRevealed: boolean): void {
     queryRequired<HTMLFieldSetElement>(this.#element, '.card-choices').disabled = isRevealed;
-    queryRequired(this.#element, '[data-show]').hidden = isRevealed;
+    this.#element.querySelector('[data-show]')?.toggleAttribute('hidden', isRevealed);
     queryRequired(this.#element, '.card-answer').hidden = !isRevealed;
-    queryRequired(this.#element, '.card-ratings').hidden = !isRevealed;
+    queryRequired(this.#element, '[data-after-answer]').hidden = !isRevealed;
   }
 }

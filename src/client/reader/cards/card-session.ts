@@ -2,8 +2,8 @@ import { plural } from '../../../domain/text.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { queryRequired } from '../query-required.ts';
 import { CardFace } from './card-face.ts';
-import { loadCard, loadIndex } from './load.ts';
-import { chosenLessons, dueToday, type CardIndex, type DailyQueue } from './queue.ts';
+import { loadCard, loadDeck } from './load.ts';
+import { chosenLessons, dueToday, type Deck, type DailyQueue } from './queue.ts';
 import { reviewOf, saveReview, type Review } from '../../storage/progress/reviews.ts';
 import { previewRatings, ratings, type CardRating } from './schedule.ts';
 import { formatDay, formatInterval } from './format.ts';
@@ -24,7 +24,7 @@ const spaceActivated = 'button, a, summary'; // These handle the space bar thems
  * tabs. The markup is in `CardSession.astro`.
  */
 class CardSession extends HTMLElement {
-  #index: CardIndex = {};
+  #deck: Deck = { cards: {}, questions: {} };
   #ratings: GivenRating[] = [];
   #currentCard = '';
   #previews: Record<CardRating, Review> | undefined;
@@ -51,7 +51,7 @@ class CardSession extends HTMLElement {
     this.#loading?.abort();
     const { signal } = (this.#loading = new AbortController());
     const load = async (): Promise<void> => {
-      this.#index = await loadIndex();
+      this.#deck = await loadDeck();
       await this.#next();
     };
     await loadWithRetry('The cards', load, () => this.#setView('failed'), signal);
@@ -59,8 +59,8 @@ class CardSession extends HTMLElement {
 
   /** Shows the next card, or the summary if there is none. */
   async #next(): Promise<void> {
-    const chosen = chosenLessons(this.#index, location.search);
-    const today = dueToday(this.#index, progressStorage, new Date(), chosen);
+    const chosen = chosenLessons(this.#deck.cards, location.search);
+    const today = dueToday(this.#deck, progressStorage, new Date(), chosen);
     const scope = chosen ? `from ${plural(chosen.length, 'lesson')}` : 'today';
     queryRequired(this, '#cards-done').textContent =
       `You are done ${chosen ? 'with these cards' : 'for today'}`;
@@ -75,7 +75,7 @@ class CardSession extends HTMLElement {
     const card = await loadCard(id);
     this.#currentCard = id;
     this.#previews = undefined;
-    this.#face?.showQuestion(card);
+    this.#face?.showQuestion(card, () => this.#revealAnswer());
     this.#setView('card');
     this.#setStatus(status);
   }

@@ -1,11 +1,16 @@
 import type { Card, LessonCards } from '../../../domain/course/card.ts';
 import { FetchError, fetchSiteJson } from '../../loading/fetch-file.ts';
-import type { CardIndex } from './queue.ts';
+import { openMistakesIn, questionsOf, type QuestionRef } from '../../storage/progress/mistakes.ts';
+import { tryStorage } from '../../storage/course-storage.ts';
+import { progressStorage } from '../../storage/progress/progress-storage.ts';
+import type { CardIndex, Deck } from './queue.ts';
 
 /** A card with the lesson that it comes from. */
 export interface LessonCard extends Card {
   lesson: string;
   topic: string;
+  /** The question's number in the lesson, from 0. Undefined for a glossary term. */
+  question: number | undefined;
 }
 
 const fetched = new Map<string, Promise<unknown>>();
@@ -18,19 +23,50 @@ function load<T>(name: string): Promise<T> {
   return request;
 }
 
-export const loadIndex = (): Promise<CardIndex> => load('index');
+export async function loadDeck(): Promise<Deck> {
+  const [cards, questions] = await Promise.all([
+    load<CardIndex>('index'),
+    load<CardIndex>('questions/index'),
+  ]);
+  return { cards, questions };
+}
 
-/** Rejects if the card does not exist. The caller should then load the index again. */
+/** Rejects if the card does not exist. The caller should then load the deck again. */
 export async function loadCard(id: string): Promise<LessonCard> {
+  const { cards, questions } = await loadDeck();
   // The ID of a card names the part in which its lesson was first published, which may not be its current part.
-  const [owner = id] = Object.entries(await loadIndex()).find(([, cards]) => cards.includes(id)) ?? [];
-  const [part = ''] = owner.split('/');
-  const lessons = await load<LessonCards[]>(part);
-  const found = lessons
-    .flatMap(({ lesson, topic, cards }) => cards.map((card) => ({ ...card, lesson, topic })))
-    .find((card) => card.id === id);
-  if (found) return found;
-  // The index predates a deployment.
-  fetched.clear();
-  throw new FetchError(`There is no card ${id}.`);
+  const lists = [...Object.entries(cards), ...Object.entries(questions)];
+  const [lesson = id] = lists.find(([, ids]) => ids.includes(id)) ?? [];
+  const [part = ''] = lesson.split('/');
+  const owner = (await load<LessonCards[]>(part)).find((each) => each.lesson === lesson);
+  const card = owner?.cards.find((each) => each.id === id);
+  if (!owner || !card) {
+    // The deck predates a deployment.
+    fetched.clear();
+    throw new FetchError(`There is no card ${id}.`);
+  }
+  const number = questions[lesson]?.indexOf(id) ?? -1;
+  return { ...card, lesson, topic: owner.topic, question: number < 0 ? undefined : number };
+}
+
+export async function loadQuestionCard({ lesson, question }: QuestionRef): Promise<LessonCard> {
+  const id = (await loadDeck()).questions[lesson]?.[question];
+  if (id === undefined) throw new Error(`The lesson ${lesson} has no question ${question + 1}.`);
+  // A question that is repeated word for word shares its card, but has its own number.
+  return { ...(await loadCard(id)), question };
+}
+
+/** All questions of these lessons. */
+export async function loadQuestions(lessons: readonly string[]): Promise<QuestionRef[]> {
+  const { questions } = await loadDeck();
+  return lessons.flatMap((lesson) => questionsOf(lesson, questions[lesson]?.length ?? 0));
+}
+
+/** The questions of these lessons that were answered wrongly and not corrected since. */
+export async function loadOpenMistakes(lessons: readonly string[]): Promise<QuestionRef[]> {
+  const { questions } = await loadDeck();
+  return lessons.flatMap(
+    (lesson) =>
+      tryStorage(() => openMistakesIn(progressStorage, lesson, questions[lesson]?.length ?? 0)) ?? [],
+  );
 }

@@ -1,9 +1,16 @@
 import { isMarkedUnread, readDateOf } from '../../storage/progress/read-marks.ts';
-import { reviewOf } from '../../storage/progress/reviews.ts';
+import { mistakeOn, type Mistake } from '../../storage/progress/mistakes.ts';
+import { reviewOf, type Review } from '../../storage/progress/reviews.ts';
 import type { ItemStorage } from '../../storage/course-storage.ts';
 
-/** Card IDs by lesson: the contents of `/cards/index.json`. */
+/** Card IDs by lesson. */
 export type CardIndex = Readonly<Record<string, readonly string[]>>;
+
+/** The regular cards of each lesson, and the cards of all its questions in numbered order. */
+export interface Deck {
+  cards: CardIndex;
+  questions: CardIndex;
+}
 
 export interface DailyQueue {
   /** Card IDs, in the order in which they are shown. */
@@ -18,21 +25,25 @@ export interface DailyQueue {
 export const backlogPerDay = 20;
 
 /**
- * Today's cards: overdue cards, then new cards in the order in which their lessons were read, then cards that are
- * due later today. The limit on new cards grows with the reader's pace. If `chosen` names lessons, the cards come
- * from those lessons only, read or not, and there is no limit.
+ * Today's cards: wrong answers, overdue cards, new cards in the order in which their lessons were read, then cards
+ * that are due later today. The limit on new cards grows with the reader's pace. If `chosen` names lessons, the cards
+ * come from those lessons only, read or not, and there is no limit.
  */
-export function dueToday(index: CardIndex, storage: ItemStorage, now: Date, chosen?: string[]): DailyQueue {
+export function dueToday(deck: Deck, storage: ItemStorage, now: Date, chosen?: string[]): DailyQueue {
   const today = startOfDay(now, 0);
   const tomorrow = startOfDay(now, 1);
   const reviewed: { id: string; due: number }[] = [];
+  const missed: string[] = [];
   const fresh: string[] = [];
   let limit = chosen ? Infinity : backlogPerDay;
-  for (const lesson of chosen ?? inReadingOrder(index, storage)) {
+  for (const lesson of chosen ?? inReadingOrder(deck.cards, storage)) {
     const readAt = readDateOf(storage, lesson)?.getTime();
-    for (const id of index[lesson] ?? []) {
+    const mistakes = mistakesByCard(deck, storage, lesson);
+    for (const id of new Set([...(deck.cards[lesson] ?? []), ...mistakes.keys()])) {
       const review = reviewOf(storage, id);
-      if (review) reviewed.push({ id, due: review.due });
+      const mistake = mistakes.get(id);
+      if (mistake && isAwaitingReview(mistake, review, now)) missed.push(id);
+      else if (review) reviewed.push({ id, due: review.due });
       else if (chosen || readAt) fresh.push(id);
       if (readAt && readAt >= startOfDay(now, -1)) limit += 1;
       if (review && review.first >= today) limit -= 1;
@@ -43,10 +54,27 @@ export function dueToday(index: CardIndex, storage: ItemStorage, now: Date, chos
     reviewed.filter(({ due }) => due > from && due <= to).map(({ id }) => id);
   const allowed = fresh.slice(0, Math.max(0, limit));
   return {
-    due: [...ids(-Infinity, now.getTime()), ...allowed, ...ids(now.getTime(), tomorrow - 1)],
+    due: [...missed, ...ids(-Infinity, now.getTime()), ...allowed, ...ids(now.getTime(), tomorrow - 1)],
     postponed: fresh.length - allowed.length,
     next: nextDay(reviewed.map(({ due }) => due).filter((due) => due >= tomorrow)),
   };
+}
+
+function isAwaitingReview(mistake: Mistake, review: Review | undefined, now: Date): boolean {
+  // A corrected mistake still needs a first rating, which schedules its card.
+  if (!review) return true;
+  // No rating could follow a mistake that a wrong clock has dated in the future.
+  return mistake.isOpen && mistake.at.getTime() > review.last && mistake.at <= now;
+}
+
+/** The cards of the questions that were ever answered wrongly, with their mistakes. */
+function mistakesByCard(deck: Deck, storage: ItemStorage, lesson: string): Map<string, Mistake> {
+  const mistakes = new Map<string, Mistake>();
+  for (const [question, id] of (deck.questions[lesson] ?? []).entries()) {
+    const mistake = mistakeOn(storage, { lesson, question });
+    if (mistake) mistakes.set(id, mistake);
+  }
+  return mistakes;
 }
 
 /** Includes lessons without a mark, because their cards may have been rated as `chosen` ones. */
@@ -73,5 +101,5 @@ function nextDay(dueTimes: readonly number[]): DailyQueue['next'] {
 }
 
 /** Local midnight, `days` days after `date`. */
-const startOfDay = (date: Date, days: number): number =>
+export const startOfDay = (date: Date, days: number): number =>
   new Date(date.getFullYear(), date.getMonth(), date.getDate() + days).getTime();

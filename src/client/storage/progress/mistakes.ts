@@ -1,6 +1,6 @@
 import type { ItemStorage } from '../course-storage.ts';
 import { portableKey } from '../storage-names.ts';
-import { answerTo } from './quiz-answers.ts';
+import { answerTo, saveAnswer } from './quiz-answers.ts';
 import { formatTimestamped, parseTimestamped } from './timestamped.ts';
 
 /** A question of a lesson. `question` counts from 0. */
@@ -10,7 +10,7 @@ export interface QuestionRef {
 }
 
 /** `at` is the time of the latest wrong answer or, if the mistake is no longer open, of its correction. */
-interface Mistake {
+export interface Mistake {
   at: Date;
   isOpen: boolean;
 }
@@ -38,6 +38,14 @@ export function recordMistake(storage: ItemStorage, ref: QuestionRef, now: Date)
 export function correctMistake(storage: ItemStorage, ref: QuestionRef, now: Date): void {
   if (!mistakeOn(storage, ref)?.isOpen) return;
   storage.setItem(keyOf(ref), formatTimestamped({ at: now, detail: corrected }));
+}
+
+/** Records the only choice that a question allows outside its lesson. Throws if storage is full or blocked. */
+export function recordChoice(storage: ItemStorage, ref: QuestionRef, isRight: boolean, now: Date): void {
+  if (!isRight) return recordMistake(storage, ref, now);
+  correctMistake(storage, ref, now);
+  if (!answerTo(storage, ref.lesson, ref.question))
+    saveAnswer(storage, ref.lesson, ref.question, { at: now, tries: 1 });
 }
 
 export const questionsOf = (lesson: string, count: number): QuestionRef[] =>

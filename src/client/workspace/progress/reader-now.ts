@@ -2,7 +2,7 @@ import { workId } from '../../../domain/kata/work-id.ts';
 import { siteUrl } from '../../../domain/site/url.ts';
 import { plural } from '../../../domain/text.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import { loadIndex } from '../../reader/cards/load.ts';
+import { loadDeck } from '../../reader/cards/load.ts';
 import { dueToday } from '../../reader/cards/queue.ts';
 import { formatDay } from '../../reader/cards/format.ts';
 import { nextToRead } from '../../reader/resume.ts';
@@ -76,7 +76,7 @@ function lessonLine(): Line {
 
 async function cardsLine(): Promise<Line> {
   const now = new Date();
-  const { due, next } = dueToday(await loadIndex(), progressStorage, now);
+  const { due, next } = dueToday(await loadDeck(), progressStorage, now);
   if (due.length > 0) return [link('/cards/', plural(due.length, 'card')), ' today'];
   return next ? [`${plural(next.count, 'card')} ${formatDay(next.day, now)}`] : ['No cards yet'];
 }
