@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { tracksSchema } from '../../src/domain/course/track.ts';
+import { tracksSchema } from '../../src/domain/course/track-schema.ts';
 import { root } from '../../src/loaders/root.ts';
 import { follow, guideSteps, linkCommand } from '../../src/testing/follow-guide.ts';
 import { tempFolderForTest } from '../../src/testing/temp-folder.ts';

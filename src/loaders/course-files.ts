@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { courseSchema, sectionSchema, type Part, type Section } from '../domain/course/lesson.ts';
-import { tracksSchema, type TrackEntry } from '../domain/course/track.ts';
+import { tracksSchema, type TrackEntry } from '../domain/course/track-schema.ts';
 import { siteSchema, type Site } from '../domain/site/site.ts';
 import { cachedInBuild } from './build-cache.ts';
 import { requireJsonFile } from './files/data-file.ts';
@@ -27,7 +27,7 @@ export const readOutline = async (dir = contentDir): Promise<Section[]> =>
 /** Reads `tracks.json`, the recommended routes through the course. The file is optional. */
 export const readTracks = async (dir = contentDir): Promise<TrackEntry[]> =>
   existsSync(join(dir, 'tracks.json'))
-    ? readCourseJson(dir, 'tracks.json', tracksSchema, 'src/domain/course/track.ts')
+    ? readCourseJson(dir, 'tracks.json', tracksSchema, 'src/domain/course/track-schema.ts')
     : [];
 
 /** Reads `site.json`, or Lockstep's own if the course has none. */

@@ -53,8 +53,8 @@ export const missingPanes = (data: PageData): Pane[] => [
 
 /** What to read and solve after a kata. */
 export interface NextSteps {
-  /** The next step on each track that contains this kata. After a unit's last step, it is the unit's recap. */
-  tracks: { id: string; label: string; href: string; title: string }[];
+  /** The ways on along each track that contains this kata: see `waysFrom`. */
+  tracks: { id: string; label: string; href: string; title: string; lesson?: string | undefined }[];
   lesson?: { href: string; title: string } | undefined;
   /** The other katas best suggestion first. `stages` are IDs, and `effort` is the level and the estimated time. */
   katas: {

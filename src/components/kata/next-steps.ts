@@ -19,12 +19,15 @@ export async function nextSteps(kata: Kata): Promise<NextSteps> {
   const lesson = neighbours(places, places[lastLessonIndex(inOrder[position] ?? kata)]?.id ?? '').after;
   const others = [...inOrder.slice(position + 1), ...inOrder.slice(0, position)];
   return {
-    tracks: positionsOf(tracks, 'kata', kata.slug).map(({ track, after }) => ({
-      id: track.id,
-      label: 'Continue',
-      href: siteUrl(after.path),
-      title: after.title,
-    })),
+    tracks: positionsOf(tracks, 'kata', kata.slug).flatMap(({ track, ways }) =>
+      ways.map((way) => ({
+        id: track.id,
+        label: 'Continue',
+        href: siteUrl(way.path),
+        title: way.title,
+        lesson: way.lesson,
+      })),
+    ),
     lesson: lesson && { href: siteUrl(`/lessons/${lesson.id}/`), title: lesson.topic },
     katas: suggestionsAfter(kata, others).map((other) => ({
       slug: other.slug,

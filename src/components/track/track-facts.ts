@@ -1,10 +1,10 @@
-import { totalMinutes, type TrackStep } from '../../domain/course/track.ts';
+import { kindName, totalMinutes, type TrackStep } from '../../domain/course/track.ts';
 import { formatMinutes, plural } from '../../domain/text.ts';
 
 /** “34 lessons, 2 katas, about 7 h”. */
 export function formatSteps(steps: readonly TrackStep[]): string {
   const counts = [...new Set(steps.map(({ kind }) => kind))].map((kind) =>
-    plural(steps.filter((step) => step.kind === kind).length, kind),
+    plural(steps.filter((step) => step.kind === kind).length, kindName(kind)),
   );
   const minutes = totalMinutes(steps);
   return [...counts, ...(minutes > 0 ? [`about ${formatMinutes(minutes)}`] : [])].join(', ');

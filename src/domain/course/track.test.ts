@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { Kata } from '../kata/kata.ts';
 import { lesson, part } from './course-fixture.ts';
 import { orderLessons } from './lesson-order.ts';
-import { positionsOf, resolveTracks, totalMinutes, tracksSchema, type Track } from './track.ts';
+import { tracksSchema } from './track-schema.ts';
+import { positionsOf, resolveTracks, totalMinutes, type Track } from './track.ts';
 
 const places = orderLessons(
   [part('a', { slug: 'one' }, { slug: 'two' })],
@@ -14,6 +15,15 @@ const katas = [
 ] as unknown as Kata[];
 const challenges = [
   { slug: 'feed', title: 'Feed', summary: '', difficulty: 'easy', minutes: 10, lessons: ['a/one'] },
+  {
+    slug: 'shop',
+    title: 'Shop',
+    summary: '',
+    difficulty: 'easy',
+    minutes: 10,
+    lessons: ['a/one'],
+    handlers: {},
+  },
 ] as const;
 const one = { lesson: 'a/one' };
 const two = { lesson: 'a/two' };
@@ -47,7 +57,11 @@ test('the steps of all days form one route, with a total time', () => {
   expect(steps.map(({ path }) => path)).toEqual(['/lessons/a/one/', '/katas/stack/', '/lessons/a/two/']);
   expect(totalMinutes(steps)).toBe(40);
   expect(positionsOf(tracks, 'kata', 'stack')).toMatchObject([
-    { label: 'Day 2, 1 of 2', before: { id: 'a/one' }, after: { path: '/lessons/a/two/' } },
+    {
+      label: 'Day 2, 1 of 2',
+      before: { id: 'a/one' },
+      ways: [{ lesson: 'a/two' }, { path: '/tracks/basics/day-2/' }],
+    },
   ]);
 });
 
@@ -64,7 +78,7 @@ test('a position counts the steps of the whole day, and the last step of a unit 
     ['Day 2', '/tracks/basics/day-2/'],
   ]);
   expect(positionsOf(tracks, 'lesson', 'a/two')).toMatchObject([
-    { label: 'Day 1, 3 of 3', after: { path: '/tracks/basics/day-1-2/' } },
+    { label: 'Day 1, 3 of 3', ways: [{ path: '/tracks/basics/day-1-2/' }] },
   ]);
 });
 
@@ -86,7 +100,7 @@ test.each([
 test('a lesson has a position only on the tracks that contain it, and a track may omit a prerequisite', () => {
   const tracks = resolve({ steps: [one] }, { id: 'short', steps: [two] });
   expect(positionsOf(tracks, 'lesson', 'a/two')).toMatchObject([
-    { track: tracks[1], before: undefined, after: { path: '/tracks/short/unit-1/' } },
+    { track: tracks[1], before: undefined, ways: [{ path: '/tracks/short/unit-1/' }] },
   ]);
 });
 
@@ -109,6 +123,12 @@ test.each([
   [[{ days: [{ title: 'One' }] }], 'must have either `steps` or `units`'],
   [[{ days: [{ title: 'One', steps: [one], units: [unit(two)] }] }], 'must have either `steps` or `units`'],
   [[{ days: [{ title: 'One', outcome, units: [unit(two)] }] }], 'each `outcome` belongs in its unit'],
+  [[{ days: [{ title: 'One', optional: [one], units: [unit(two)] }] }], 'belong in a unit'],
+  [[{ units: [{ ...unit(one), optional: [one] }] }], 'lists `a/one` twice'],
+  [[{ units: [{ ...unit(one), formerIds: ['unit-2'] }, unit(two)] }], 'two units with the ID `unit-2`'],
+  [[{ units: [{ ...unit(one), formerIds: ['summary'] }] }], 'must be a unit’s ID'],
+  [[{ steps: [{ interview: 'chat' }] }], 'names `chat`, which is unknown'],
+  [[{ steps: [{ interview: 'feed' }] }], 'not a design from an empty canvas'],
 ])('%j is rejected: %s', (entries, message) => {
   expect(() => resolve(...entries)).toThrow(message);
 });
@@ -116,11 +136,32 @@ test.each([
 test('a challenge must exist, and follows its lessons', () => {
   const feed = { challenge: 'feed' };
   const tracks = resolve({ steps: [one, feed, two] });
-  expect(positionsOf(tracks, 'lesson', 'a/one')[0]?.after).toEqual({
+  expect(positionsOf(tracks, 'lesson', 'a/one')[0]?.ways[0]).toEqual({
     title: 'Feed (challenge)',
     path: '/challenges/feed/',
   });
-  expect(positionsOf(tracks, 'challenge', 'challenges/feed')[0]?.after.title).toBe('Lessons');
+  expect(positionsOf(tracks, 'challenge', 'challenges/feed')[0]?.ways[0].title).toBe('Lessons');
   expect(() => resolve({ steps: [feed, one] })).toThrow('before its prerequisite `a/one`');
   expect(() => resolve({ steps: [{ challenge: 'chat' }] })).toThrow('names `chat`, which is unknown');
+});
+
+test('a mock interview, and a challenge that says so, may come before their lessons', () => {
+  const [track] = resolve({
+    steps: [{ challenge: 'shop', beforeLessons: true }, { interview: 'shop' }, one],
+  });
+  expect(track?.steps.slice(0, 2)).toMatchObject([
+    { id: 'challenges/shop', minutes: 10 },
+    { id: 'challenges/shop/interview', path: '/challenges/shop/interview/', minutes: 45 },
+  ]);
+});
+
+test('an optional step is not on the route, may be a prerequisite, and leads back to the track', () => {
+  const tracks = resolve({ units: [{ ...unit(two), optional: [one] }] });
+  expect(tracks[0]?.steps).toMatchObject([{ id: 'a/two' }]);
+  expect(positionsOf(tracks, 'lesson', 'a/two')).toMatchObject([
+    { label: 'Unit 1, 1 of 1', ways: [{ path: '/tracks/basics/unit-1/' }] },
+  ]);
+  expect(positionsOf(tracks, 'lesson', 'a/one')).toMatchObject([
+    { label: 'Unit 1, optional', before: undefined, ways: [{ path: '/tracks/basics/' }] },
+  ]);
 });

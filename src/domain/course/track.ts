@@ -1,59 +1,19 @@
 import { checkAll, CourseError } from '../course-error.ts';
 import type { Kata } from '../kata/kata.ts';
-import { z } from '../zod.ts';
-import { challengeId, type ChallengeSummary } from './challenge.ts';
+import {
+  challengeId,
+  interviewId,
+  interviewMinutes,
+  interviewPath,
+  kindOfChallenge,
+  type ChallengeSummary,
+} from './challenge.ts';
 import type { OrderedLesson } from './lesson-order.ts';
+import type { PeriodEntry, StepEntry, TrackEntry } from './track-schema.ts';
 
-const stepsSchema = z
-  .array(
-    z.union(
-      [
-        z.strictObject({ lesson: z.string() }),
-        z.strictObject({ kata: z.string() }),
-        z.strictObject({ challenge: z.string() }),
-      ],
-      {
-        error:
-          'must be `{ "lesson": "<part>/<lesson>" }`, `{ "kata": "<slug>" }` or `{ "challenge": "<slug>" }`',
-      },
-    ),
-  )
-  .min(1);
-type StepEntry = z.infer<typeof stepsSchema>[number];
-
-const titleSchema = z.string().min(3).max(60);
-const sentenceSchema = z.string().min(20).max(240);
-const unitsSchema = z
-  .array(z.strictObject({ title: titleSchema, outcome: sentenceSchema, steps: stepsSchema }))
-  .min(1);
-const contents = { steps: stepsSchema.optional(), units: unitsSchema.optional() };
-
-const periodSchema = z
-  .strictObject({ title: titleSchema, outcome: sentenceSchema.optional(), ...contents })
-  .refine(({ steps, units }) => !steps !== !units, 'must have either `steps` or `units`')
-  .refine(({ outcome, units }) => !(outcome && units), 'has `units`, so each `outcome` belongs in its unit');
-
-const trackSchema = z
-  .strictObject({
-    id: z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens'),
-    title: titleSchema,
-    about: sentenceSchema,
-    ...contents,
-    days: z.array(periodSchema).min(1).optional(),
-    weeks: z.array(periodSchema).min(1).optional(),
-  })
-  .refine(
-    ({ steps, days, weeks, units }) => [steps, days, weeks, units].filter(Boolean).length === 1,
-    'must have either `steps` or `days` or `weeks` or `units`',
-  );
-export type TrackEntry = z.infer<typeof trackSchema>;
-
-/** The schema of `content/tracks.json`. */
-export const tracksSchema = z.array(trackSchema);
-
-/** A lesson, kata or challenge on a track. */
+/** A lesson, kata, challenge or mock interview on a track. */
 export interface TrackStep {
-  kind: 'lesson' | 'kata' | 'challenge';
+  kind: 'lesson' | 'kata' | 'challenge' | 'interview';
   id: string;
   title: string;
   /** The page's path from the site root. */
@@ -62,6 +22,8 @@ export interface TrackStep {
   minutes: number;
   /** The IDs of a kata's stages. */
   stages?: string[];
+  /** Set for a challenge that is attempted before the lessons that give its answer. */
+  beforeLessons?: boolean | undefined;
 }
 
 /** Steps for one sitting. */
@@ -74,11 +36,18 @@ export interface TrackUnit {
   label: string;
   /** The page that ends the unit. */
   path: string;
+  /** The page that asks the questions of its lessons in advance. Undefined if it has no lessons. */
+  questionsPath: string | undefined;
   steps: TrackStep[];
+  /** Further steps on its subject, which count in neither progress nor time. */
+  optional: TrackStep[];
+  /** IDs whose addresses and anchors now lead to this unit. */
+  formerIds: string[];
 }
 
 /** A recommended route through the course. */
 export interface Track extends Pick<TrackEntry, 'id' | 'title' | 'about'> {
+  /** Without the optional ones. */
   steps: TrackStep[];
   units: TrackUnit[];
   /** The same by day or week, with a `label` such as “Day 1”. Without days or weeks, each unit is a period. */
@@ -113,30 +82,49 @@ function resolveTrack({ id, title, about, ...entry }: TrackEntry, course: Course
   const location = `${file}: the track \`${id}\``;
   const resolve = (step: StepEntry): TrackStep => resolveStep(step, course, location);
   const name = entry.weeks ? 'Week' : entry.days ? 'Day' : 'Unit';
-  const entries: z.infer<typeof periodSchema>[] = entry.weeks ??
-    entry.days ??
-    entry.units ?? [{ title, steps: entry.steps }];
+  const entries: PeriodEntry[] = entry.weeks ?? entry.days ?? entry.units ?? [{ title, steps: entry.steps }];
   const periods = entries.map((period, index) => {
     const anchor = `${name.toLowerCase()}-${index + 1}`;
     const label = `${name} ${index + 1}`;
     const units = (period.units ?? [period]).map(({ steps = [], ...unit }, at, { length }) => {
       const unitId = length > 1 ? `${anchor}-${at + 1}` : anchor;
+      const path = `/tracks/${id}/${unitId}/`;
       return {
         ...unit,
         id: unitId,
         label: length > 1 ? `${label}, unit ${at + 1} of ${length}` : label,
-        path: `/tracks/${id}/${unitId}/`,
+        path,
+        questionsPath: steps.some((step) => 'lesson' in step) ? `${path}questions/` : undefined,
         steps: steps.map(resolve),
+        optional: (unit.optional ?? []).map(resolve),
+        formerIds: unit.formerIds ?? [],
       };
     });
     const steps = units.flatMap((unit) => unit.steps);
     return { id: anchor, label, title: `${label}: ${period.title}`, steps, units };
   });
   const steps = periods.flatMap((period) => period.steps);
+  const units = periods.flatMap((period) => period.units);
+  const track = { id, title, about, steps, periods, units };
+  checkUnique(track, location);
+  checkOrder(steps, course, location);
+  return track;
+}
+
+const findRepeated = (ids: readonly string[]): string | undefined =>
+  ids.find((id, index) => ids.indexOf(id) !== index);
+
+function checkUnique({ units }: Track, location: string): void {
+  const step = findRepeated(units.flatMap(allStepsOf).map(({ id }) => id));
+  if (step) throw new CourseError(`${location} lists \`${step}\` twice`, 'Remove the duplicate.');
+  const unit = findRepeated(units.flatMap(({ id, formerIds }) => [id, ...formerIds]));
+  if (unit)
+    throw new CourseError(`${location} has two units with the ID \`${unit}\``, 'Remove it from `formerIds`.');
+}
+
+function checkOrder(steps: readonly TrackStep[], course: CourseContents, location: string): void {
   const ids = steps.map((step) => step.id);
   for (const [index, step] of steps.entries()) {
-    if (ids.indexOf(step.id) !== index)
-      throw new CourseError(`${location} lists \`${step.id}\` twice`, 'Remove the duplicate.');
     const later = prerequisitesOf(step, course).find((needed) => ids.indexOf(needed) > index);
     if (later)
       throw new CourseError(
@@ -144,7 +132,6 @@ function resolveTrack({ id, title, about, ...entry }: TrackEntry, course: Course
         'Change the order of the steps.',
       );
   }
-  return { id, title, about, steps, periods, units: periods.flatMap((period) => period.units) };
 }
 
 function resolveStep(step: StepEntry, course: CourseContents, location: string): TrackStep {
@@ -161,7 +148,32 @@ function resolveStep(step: StepEntry, course: CourseContents, location: string):
     const challenge = challenges.find(({ slug }) => slug === step.challenge);
     if (!challenge) throw unknown(step.challenge, 'Name a folder of `content/challenges/`.');
     const { slug, title, minutes } = challenge;
-    return { kind: 'challenge', id: challengeId(slug), title, path: `/challenges/${slug}/`, minutes };
+    const { beforeLessons } = step;
+    return {
+      kind: 'challenge',
+      id: challengeId(slug),
+      title,
+      path: `/challenges/${slug}/`,
+      minutes,
+      beforeLessons,
+    };
+  }
+  if ('interview' in step) {
+    const challenge = challenges.find(({ slug }) => slug === step.interview);
+    if (!challenge) throw unknown(step.interview, 'Name a folder of `content/challenges/`.');
+    const { slug, title } = challenge;
+    if (kindOfChallenge(challenge) !== 'design')
+      throw new CourseError(
+        `${location} has an interview on \`${slug}\`, which is not a design from an empty canvas`,
+        'Name a challenge that has `handlers` and no `investigation`.',
+      );
+    return {
+      kind: 'interview',
+      id: interviewId(slug),
+      title,
+      path: interviewPath(slug),
+      minutes: interviewMinutes,
+    };
   }
   const kata = katas.find(({ slug }) => slug === step.kata);
   if (!kata) throw unknown(step.kata, 'Name a folder of `katas/`.');
@@ -169,44 +181,72 @@ function resolveStep(step: StepEntry, course: CourseContents, location: string):
   return { kind: 'kata', id, title, path: `/katas/${id}/`, minutes, stages: stages.map((stage) => stage.id) };
 }
 
-function prerequisitesOf({ kind, id }: TrackStep, course: CourseContents): readonly string[] {
+function prerequisitesOf({ kind, id, beforeLessons }: TrackStep, course: CourseContents): readonly string[] {
   const { places, katas, challenges = [] } = course;
+  if (kind === 'interview' || beforeLessons) return [];
   if (kind === 'challenge') return challenges.find(({ slug }) => challengeId(slug) === id)?.lessons ?? [];
   if (kind === 'lesson') return places.find((place) => place.id === id)?.prerequisites ?? [];
   const { lessons = [], follows } = katas.find(({ slug }) => slug === id) ?? {};
   return follows ? [...lessons, follows.kata] : lessons;
 }
 
+/** A link that leads on along a track. */
+export interface WayOn {
+  title: string;
+  path: string;
+  /** The ID of the lesson that it opens, if any. */
+  lesson?: string;
+}
+
 /** A step's place on one track. */
 export interface TrackPosition {
   track: Track;
   unit: TrackUnit;
-  /** “Day 1, 5 of 11”. */
+  /** “Day 1, 5 of 11” or “Day 1, optional”. */
   label: string;
+  isOptional: boolean;
   before: TrackStep | undefined;
-  /** The next step of the unit, or the page that ends the unit. */
-  after: Pick<TrackStep, 'title' | 'path'>;
+  /** Where to continue: see `waysFrom`. An optional step leads back to the track's page. */
+  ways: [WayOn, ...WayOn[]];
+}
+
+/**
+ * The unit's steps from `index` up to its next exercise or its recap. A learner continues with the first of these
+ * that is not a skipped lesson.
+ */
+export function waysFrom(unit: TrackUnit, index: number): TrackPosition['ways'] {
+  const step = unit.steps[index];
+  if (!step) return [{ title: 'Recap of this unit', path: unit.path }];
+  const way = { title: stepName(step), path: step.path };
+  return step.kind === 'lesson' ? [{ ...way, lesson: step.id }, ...waysFrom(unit, index + 1)] : [way];
 }
 
 /** The position of a step on each track that contains it. */
 export const positionsOf = (tracks: readonly Track[], kind: TrackStep['kind'], id: string): TrackPosition[] =>
-  tracks.flatMap((track) => {
-    const step = track.steps.find((each) => each.kind === kind && each.id === id);
-    const period = step && track.periods.find(({ steps }) => steps.includes(step));
-    const unit = step && track.units.find(({ steps }) => steps.includes(step));
-    if (!period || !unit) return [];
-    const next = unit.steps[unit.steps.indexOf(step) + 1];
+  tracks.flatMap((track): TrackPosition | [] => {
+    const isStep = (each: TrackStep): boolean => each.kind === kind && each.id === id;
+    const unit = track.units.find((each) => allStepsOf(each).some(isStep));
+    const period = unit && track.periods.find(({ units }) => units.includes(unit));
+    if (!period) return [];
+    const isOptional = unit.optional.some(isStep);
+    const place = isOptional ? 'optional' : `${period.steps.findIndex(isStep) + 1} of ${period.steps.length}`;
+    const back = { title: 'Back to your track', path: `/tracks/${track.id}/` };
     return {
       track,
       unit,
-      label: `${period.label}, ${period.steps.indexOf(step) + 1} of ${period.steps.length}`,
-      before: track.steps[track.steps.indexOf(step) - 1],
-      after: { title: next ? stepName(next) : 'Recap of this unit', path: (next ?? unit).path },
+      label: `${period.label}, ${place}`,
+      isOptional,
+      before: isOptional ? undefined : track.steps[track.steps.findIndex(isStep) - 1],
+      ways: isOptional ? [back] : waysFrom(unit, unit.steps.findIndex(isStep) + 1),
     };
   });
 
+export const allStepsOf = ({ steps, optional }: TrackUnit): TrackStep[] => [...steps, ...optional];
+
+export const kindName = (kind: TrackStep['kind']): string => (kind === 'interview' ? 'mock interview' : kind);
+
 export const stepName = ({ kind, title }: TrackStep): string =>
-  kind === 'lesson' ? title : `${title} (${kind})`;
+  kind === 'lesson' ? title : `${title} (${kindName(kind)})`;
 
 export const totalMinutes = (steps: readonly TrackStep[]): number =>
   steps.reduce((sum, { minutes }) => sum + minutes, 0);

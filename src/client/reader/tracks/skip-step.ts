@@ -1,8 +1,25 @@
+import type { WayOn } from '../../../domain/course/track.ts';
+import { siteUrl } from '../../../domain/site/url.ts';
 import { tryStorage } from '../../storage/course-storage.ts';
 import { progressStorage } from '../../storage/progress/progress-storage.ts';
 import { markSkipped } from '../../storage/progress/skips.ts';
 import { onFollow } from '../on-follow.ts';
+import { isWayOn } from './way-on.ts';
 
 onFollow('[data-skip]', ({ dataset }) =>
   tryStorage(() => markSkipped(progressStorage, dataset.skip ?? '', new Date())),
 );
+
+/** In each element with `data-ways`, points the link `data-way-link` and the text `data-way-title` past skipped lessons. */
+function passSkippedLessons(): void {
+  for (const element of document.querySelectorAll<HTMLElement>('[data-ways]')) {
+    const ways = JSON.parse(element.dataset.ways ?? '[]') as WayOn[];
+    const way = ways.find(isWayOn);
+    if (!way) continue;
+    element.querySelector('[data-way-link]')?.setAttribute('href', siteUrl(way.path));
+    element.querySelector('[data-way-title]')?.replaceChildren(way.title);
+  }
+}
+
+passSkippedLessons();
+for (const kind of ['storage', 'pageshow']) addEventListener(kind, passSkippedLessons);

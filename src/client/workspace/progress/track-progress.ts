@@ -12,12 +12,12 @@ import { readChallengeMarks } from './challenge-progress.ts';
 import { readKataProgress } from './kata-progress.ts';
 
 /** `position` is the step's place on the track: “Day 1, 5 of 11”. */
-export type ListedStep = TrackStep & { position: string };
+export type ListedStep = TrackStep & { position: string; isOptional?: boolean };
 
-/** A lesson is done when it is marked as read, and a kata or challenge when it is solved. Without storage, nothing is done. */
+/** A lesson is done when it is marked as read, and an exercise when it is solved. Without storage, nothing is done. */
 async function isDone({ kind, id, stages = [] }: ListedStep): Promise<boolean> {
   if (kind === 'lesson') return tryStorage(() => readDateOf(progressStorage, id)) !== undefined;
-  if (kind === 'challenge') return readChallengeMarks(id).then(Boolean, () => false);
+  if (kind === 'challenge' || kind === 'interview') return readChallengeMarks(id).then(Boolean, () => false);
   return readKataProgress(id, stages).then(
     ({ solved }) => solved,
     () => false,
@@ -35,7 +35,9 @@ async function stateOf(step: ListedStep): Promise<StepState> {
  */
 class TrackProgress extends HTMLElement {
   connectedCallback(): void {
-    const render = (): void => void this.#render();
+    const render = (): void => {
+      void this.#render();
+    };
     // Progress changes in other tabs, and while this page is in the back/forward cache.
     for (const kind of ['storage', 'lockstep:stored', 'pageshow', 'focus']) addEventListener(kind, render);
     // The browser cannot scroll to a list that is still hidden.
@@ -43,14 +45,16 @@ class TrackProgress extends HTMLElement {
   }
 
   async #render(): Promise<void> {
-    const steps = JSON.parse(this.dataset.steps ?? '[]') as ListedStep[];
-    const states = await Promise.all(steps.map(stateOf));
+    const listed = JSON.parse(this.dataset.steps ?? '[]') as ListedStep[];
+    const listedStates = await Promise.all(listed.map(stateOf));
+    const steps = listed.filter(({ isOptional }) => !isOptional);
+    const states = listedStates.filter((_, index) => !listed[index]?.isOptional);
     const count = (state: StepState): number => states.filter((each) => each === state).length;
     const next = steps[nextStepIndex(states)];
     const all = <T extends HTMLElement>(selector: string): T[] => [...this.querySelectorAll<T>(selector)];
     for (const element of all('[data-of]')) {
       const ids = element.dataset.of?.split(' ') ?? [];
-      const own = states.filter((_, index) => ids.includes(steps[index]?.id ?? ''));
+      const own = listedStates.filter((_, index) => ids.includes(listed[index]?.id ?? ''));
       element.dataset.state = own.includes('open') ? 'open' : own.includes('skipped') ? 'skipped' : 'done';
       element.toggleAttribute('data-next', next !== undefined && ids.includes(next.id));
     }

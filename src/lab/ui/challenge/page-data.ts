@@ -6,6 +6,8 @@ import type { LabKata } from '../../model/lab-kata.ts';
 export interface NextStep {
   /** Set if it applies only to learners who follow this track. */
   track?: string;
+  /** Set if it opens a lesson, which the learner may have skipped. */
+  lesson?: string | undefined;
   label: string;
   title: string;
   href: string;

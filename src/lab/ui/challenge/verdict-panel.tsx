@@ -1,4 +1,5 @@
 import { chosenTrack } from '../../../client/reader/tracks/chosen-track.ts';
+import { isWayOn } from '../../../client/reader/tracks/way-on.ts';
 import { countStages } from '../../../domain/course/challenge.ts';
 import { sum } from '../../../domain/sum.ts';
 import { describeCost, dollars, optimisedCost } from '../../challenge/describe.ts';
@@ -59,7 +60,9 @@ export function VerdictPanel(props: VerdictPanelProps) {
   const passed = verdict ? countStages(verdict.marks) : soFar.length;
   const isAdvance = verdict !== undefined && passed > countStages(submission?.earlier ?? []);
   const isSolved = verdict?.marks.includes('solved') ?? false;
-  const next = isSolved && page.next.find(({ track }) => track === undefined || track === chosenTrack.read());
+  const next =
+    isSolved &&
+    page.next.filter(isWayOn).find(({ track }) => track === undefined || track === chosenTrack.read());
   const searches = finished.flatMap(({ result }) => result?.handlers?.search ?? []);
   const isOverBudget = (verdict?.cost ?? 0) > challenge.budget;
   const list = (stage?: Stage, has = (id: string) => stage?.scenarios.includes(id) ?? true) => (

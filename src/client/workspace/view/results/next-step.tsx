@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { passesCore } from '../../../../domain/kata/core-tests.ts';
 import type { Report } from '../../../../domain/report.ts';
 import { chosenTrack } from '../../../reader/tracks/chosen-track.ts';
+import { isWayOn } from '../../../reader/tracks/way-on.ts';
 import type { NextSteps } from '../../page-data.ts';
 import { sectionOf, showInBrief } from '../../page/current-stage.ts';
 import type { Workspace } from '../../state/workspace.ts';
@@ -80,7 +81,7 @@ function Ending({ workspace, report }: NextStepProps) {
   // The suggestion is left out if storage cannot be read.
   useEffect(() => void nextUnsolved().then(setKata, () => undefined), []);
   const { lesson } = next;
-  const onTrack = next.tracks.find(({ id }) => id === chosenTrack.read());
+  const onTrack = next.tracks.filter(isWayOn).find(({ id }) => id === chosenTrack.read());
   return (
     <>
       {solution?.built && <p class="ending-built">{solution.built}</p>}

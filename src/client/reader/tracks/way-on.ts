@@ -1,0 +1,10 @@
+import { tryStorage } from '../../storage/course-storage.ts';
+import { progressStorage } from '../../storage/progress/progress-storage.ts';
+import { readDateOf } from '../../storage/progress/read-marks.ts';
+import { wasSkipped } from '../../storage/progress/skips.ts';
+
+/** Whether a link that leads on is worth following: it does not open a lesson that the learner has skipped. */
+export function isWayOn({ lesson }: { lesson?: string | undefined }): boolean {
+  if (lesson === undefined) return true;
+  return !tryStorage(() => wasSkipped(progressStorage, lesson) && !readDateOf(progressStorage, lesson));
+}
