@@ -6,10 +6,11 @@ import { descendants, parseMdx, type MdxNode } from '../../src/loaders/lessons/m
 
 const lessons = await readLessons();
 const firstTen = new Set(
-  (await readTracks()).flatMap((track) =>
+  (await readTracks()).flatMap((track) => {
     // Whichever way a track is divided, its lessons appear in order.
-    [...JSON.stringify(track).matchAll(/"lesson":"([^"]+)"/g)].slice(0, 10).map(([, id]) => id),
-  ),
+    const route = JSON.stringify(track, (key, value: unknown) => (key === 'optional' ? undefined : value));
+    return [...route.matchAll(/"lesson":"([^"]+)"/g)].slice(0, 10).map(([, id]) => id);
+  }),
 );
 const openers = lessons.filter(({ id }) => firstTen.has(id));
 

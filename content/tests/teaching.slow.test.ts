@@ -22,7 +22,8 @@ test('the guide’s syllabus is the track’s', async () => {
   ).toEqual(
     weeks.map((week) => {
       const all = (week.units ?? [week]).flatMap((unit) => unit.steps ?? []);
-      return [week.title, all.filter((step) => 'kata' in step), all.filter((step) => 'challenge' in step)];
+      const challenges = all.flatMap((step) => ('challenge' in step ? { challenge: step.challenge } : []));
+      return [week.title, all.filter((step) => 'kata' in step), challenges];
     }),
   );
 });

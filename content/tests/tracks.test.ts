@@ -1,6 +1,14 @@
-import { expect, test } from 'vitest';
+import { readFile } from 'node:fs/promises';
+import { describe, expect, test } from 'vitest';
+import {
+  challengeId,
+  interviewId,
+  kindOfChallenge,
+  type ChallengeKind,
+  type ChallengeSummary,
+} from '../../src/domain/course/challenge.ts';
 import { orderLessons } from '../../src/domain/course/lesson-order.ts';
-import { resolveTracks, totalMinutes } from '../../src/domain/course/track.ts';
+import { allStepsOf, resolveTracks, totalMinutes, type TrackStep } from '../../src/domain/course/track.ts';
 import { loadChallenges } from '../../src/loaders/challenges/challenges.ts';
 import { readPlan, readTracks } from '../../src/loaders/course-files.ts';
 import { loadKatas } from '../../src/loaders/katas/katas.ts';
@@ -12,8 +20,17 @@ const katas = (await loadKatas()).map(({ kata }) => kata);
 const tracks = resolveTracks(await readTracks(), { places, katas, challenges });
 const units = tracks.flatMap((track) => track.units);
 
+const idsOf = (steps: readonly TrackStep[]): string[] => steps.map(({ id }) => id);
+const challengeOf = ({ id }: TrackStep): ChallengeSummary | undefined =>
+  challenges.find(({ slug }) => id === challengeId(slug) || id === interviewId(slug));
+
+function kindOf(step: TrackStep): ChallengeKind | undefined {
+  const challenge = challengeOf(step);
+  return challenge && kindOfChallenge(challenge);
+}
+
 test('every unit has an outcome, and takes about an hour unless it is one long exercise', () => {
-  const isAboutAnHour = (minutes: number): boolean => minutes >= 25 && minutes <= 85;
+  const isAboutAnHour = (minutes: number): boolean => minutes >= 25 && minutes <= 90;
   const wrong = units.filter(
     ({ outcome, steps }) =>
       !outcome ||
@@ -23,11 +40,59 @@ test('every unit has an outcome, and takes about an hour unless it is one long e
   expect(wrong.map(({ path, steps }) => [path, totalMinutes(steps)])).toEqual([]);
 });
 
-test('the first day of the interview track has a design and a challenge, with all their prerequisites', () => {
-  const ids = tracks.find(({ id }) => id === 'interview')?.periods[0]?.steps.map(({ id }) => id) ?? [];
-  const needed = [
-    ...places.filter(({ id }) => ids.includes(id)).flatMap(({ prerequisites }) => prerequisites),
-    ...(challenges.find(({ slug }) => slug === 'blog')?.lessons ?? []),
-  ];
-  expect(ids).toEqual(expect.arrayContaining(['thinking/first-design', 'challenges/blog', ...needed]));
+test.each(tracks)('$id has at most four lessons in a row', ({ steps }) => {
+  const runsOfFive = steps.slice(4).map((_, index) => steps.slice(index, index + 5));
+  const onlyLessons = runsOfFive.filter((run) => run.every(({ kind }) => kind === 'lesson'));
+  expect(onlyLessons.map(idsOf)).toEqual([]);
+});
+
+test('every challenge is on a track', () => {
+  const offered = new Set(units.flatMap(allStepsOf).map((step) => challengeOf(step)?.slug));
+  expect(challenges.map(({ slug }) => slug).filter((slug) => !offered.has(slug))).toEqual([]);
+});
+
+test('every released unit still has an address', async () => {
+  const file = new URL('../../e2e/support/stored/7fdbb7b/anchors.json', import.meta.url);
+  const pages = Object.keys(JSON.parse(await readFile(file, 'utf8')) as object);
+  const released = pages.filter((path) => /^\/tracks\/.+-\d+\/$/.test(path));
+  const current = tracks.flatMap((track) =>
+    track.units.flatMap(({ id, formerIds }) => [id, ...formerIds]).map((id) => `/tracks/${track.id}/${id}/`),
+  );
+  expect(released).toContain('/tracks/interview/day-1-2/');
+  expect(released.filter((path) => !current.includes(path))).toEqual([]);
+});
+
+describe('the interview track', () => {
+  const days = tracks.find(({ id }) => id === 'interview')?.periods ?? [];
+  const route = days.flatMap(({ steps }) => steps);
+
+  test.each(days)('$label has a design, a review or an incident, within 90 minutes', ({ steps }) => {
+    expect(totalMinutes(steps)).toBeLessThanOrEqual(90);
+    expect(steps.map(kindOf).filter((kind) => kind && kind !== 'repair')).not.toEqual([]);
+  });
+
+  test('the first day teaches the method, and its first exercise is an empty canvas', () => {
+    const steps = days[0]?.steps ?? [];
+    const first = steps.findIndex(({ kind }) => kind !== 'lesson');
+    expect(steps.map(kindOf)[first]).toBe('design');
+    expect(idsOf(steps.slice(0, first))).toContain('interview/system-design-interview');
+  });
+
+  test('each design comes before the lesson that gives its answer', () => {
+    const designs = route.filter((step) => kindOf(step) === 'design');
+    const readTooEarly = designs.flatMap((step) => {
+      const earlier = idsOf(route.slice(0, route.indexOf(step)));
+      return earlier.filter((id) => id.startsWith('designs/') && challengeOf(step)?.lessons.includes(id));
+    });
+    expect(readTooEarly).toEqual([]);
+  });
+
+  test('both weeks end with mock interviews, on designs that the track uses nowhere else', () => {
+    const isInterview = ({ kind }: TrackStep): boolean => kind === 'interview';
+    const withInterview = days.filter(({ steps }) => steps.some(isInterview));
+    expect(withInterview.map(({ id }) => id)).toEqual(['day-7', 'day-13', 'day-14']);
+    const offered = days.flatMap((day) => day.units).flatMap(allStepsOf);
+    for (const interview of route.filter(isInterview))
+      expect(offered.filter((step) => challengeOf(step) === challengeOf(interview))).toEqual([interview]);
+  });
 });
