@@ -17,6 +17,8 @@ export const verdictSchema = z.object({
 export const designVerdictSchema = z.object({
   at: z.number(),
   judgeId: z.string(),
+  /** The titles of the scenarios that failed in the last submission that was solved or failed. */
+  failed: z.array(z.string()).optional(),
   /** Absent if there was no room for it. */
   packed: z.string().optional(),
 });

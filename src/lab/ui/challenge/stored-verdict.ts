@@ -18,6 +18,13 @@ export interface JudgedDesign {
   note?: string | undefined;
 }
 
+/** The titles of what failed. Undefined if the design was rejected or not judged, which puts nothing right. */
+export function failedTitles({ state, scenarios, answer }: Verdict<unknown>): string[] | undefined {
+  if (state !== 'solved' && state !== 'failed') return undefined;
+  const judged = answer ? [answer, ...scenarios] : scenarios;
+  return judged.filter((each) => each.state === 'failed').map(({ title }) => title);
+}
+
 /** In characters. A verdict on four scenarios takes about 40,000. */
 const maxPackedLength = 500_000;
 

@@ -54,15 +54,17 @@ export async function storeResults(
   marks: readonly string[],
   verdict: DesignVerdict,
 ): Promise<void> {
-  const { at, judgeId } = verdict;
+  const { at, judgeId, failed, packed } = verdict;
   const passedAt = Object.fromEntries(marks.map((mark) => [mark, at]));
   const earned = { ...emptyResults(slug), passed: [...marks], passedAt };
   // The earlier verdict goes in any case: it is no longer the last.
   await store.updateResults(slug, (stored) => ({
     ...mergeResults(stored, earned),
-    designVerdict: { at, judgeId },
+    designVerdict: { at, judgeId, failed: failed ?? stored.designVerdict?.failed },
   }));
   await store.updateResultsIfPossible(slug, (stored) =>
-    stored.designVerdict?.at === at ? { ...stored, designVerdict: verdict } : stored,
+    stored.designVerdict?.at === at
+      ? { ...stored, designVerdict: { ...stored.designVerdict, packed } }
+      : stored,
   );
 }

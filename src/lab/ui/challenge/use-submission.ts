@@ -17,7 +17,7 @@ import type { LearnerKatas } from '../use-learner-katas.ts';
 import { sizeProblem } from './challenge-sheet.ts';
 import type { ChallengePage } from './page-data.ts';
 import { createSimulator } from './simulate-in-workers.ts';
-import { packVerdict, unpackVerdict, type JudgedDesign } from './stored-verdict.ts';
+import { failedTitles, packVerdict, unpackVerdict, type JudgedDesign } from './stored-verdict.ts';
 import type { SavedDesign } from './use-saved-design.ts';
 
 export interface Submission extends Omit<JudgedDesign, 'verdict'> {
@@ -142,9 +142,10 @@ export function useSubmission(
         : verdict;
     const note = verdict.state === 'solved' && marks.length === 0 ? builtInOnly : undefined;
     const judged = { ...submitted, verdict: { ...verdict, marks }, note };
+    const failed = failedTitles(verdict);
     const packed = await packVerdict(judged);
     judgedAt.current = Date.now();
-    const storing = saved.record(sheet, marks, { at: judgedAt.current, judgeId, packed });
+    const storing = saved.record(sheet, marks, { at: judgedAt.current, judgeId, packed, failed });
     await Promise.race([storing, new Promise((resolve) => setTimeout(resolve, storageWaitMs))]);
     update(() => judged);
   };
