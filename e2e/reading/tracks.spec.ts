@@ -83,12 +83,12 @@ test('a skipped step is listed, survives an export, and stops being skipped when
 });
 
 test('a challenge can be skipped, and leads on once it is solved @slow', async ({ page }) => {
-  await joinAt(page, 'interview', '/challenges/blog/');
-  await expect(position(page)).toContainText('Day 1, 9 of 11');
+  await joinAt(page, 'foundations', '/challenges/blog/');
+  await expect(position(page)).toContainText('Unit 2, 4 of 6');
   await submitButton(page).waitFor();
   await link(page, 'Skip ahead').click();
   await page.waitForURL('/lessons/performance/queues/');
-  await page.goto('/tracks/interview/day-1-2/');
+  await page.goto('/tracks/foundations/unit-2/');
   await expect(page.locator('li[data-state=skipped]')).toHaveCount(1);
   await expect(page.getByText('What you can now do')).toBeHidden();
 
@@ -97,7 +97,7 @@ test('a challenge can be skipped, and leads on once it is solved @slow', async (
   await submitButton(page).click();
   await link(page, /^Continue: /).click();
   await page.waitForURL('/lessons/performance/queues/');
-  await page.goto('/tracks/interview/day-1-2/');
+  await page.goto('/tracks/foundations/unit-2/');
   await expect(page.locator('li[data-state=done]')).toHaveText(/A blog/);
 });
 
@@ -105,14 +105,14 @@ test('an open lesson follows another tab that switches tracks or leaves one @slo
   page,
   context,
 }) => {
-  await page.goto('/lessons/performance/event-loop/');
+  await page.goto('/lessons/concurrency/races/');
   await expect(position(page)).toBeHidden();
   const other = await context.newPage();
   await joinAt(other, 'foundations', '/lessons/caching/lru/');
-  await expect(position(page)).toContainText('Unit 4, 4 of 7');
+  await expect(position(page)).toContainText('Unit 4, 4 of 6');
   await joinAt(other, 'interview', '/lessons/caching/lru/');
-  await expect(position(page)).toContainText('Day 2, 4 of 13');
-  await expect(finish(other)).toHaveAttribute('href', '/katas/lru-cache/');
+  await expect(position(page)).toContainText('Day 2, 1 of 6');
+  await expect(finish(other)).toHaveAttribute('href', '/lessons/partitioning/consistent-hashing/');
 
   await page.goto('/tracks/interview/');
   await finish(other).click();

@@ -22,7 +22,7 @@ export interface TrackStep {
   minutes: number;
   /** The IDs of a kata's stages. */
   stages?: string[];
-  /** Set for a challenge that is attempted before the lessons that give its answer. */
+  /** Set for an exercise that may be attempted before the lessons that give its answer. */
   beforeLessons?: boolean | undefined;
 }
 
@@ -173,6 +173,7 @@ function resolveStep(step: StepEntry, course: CourseContents, location: string):
       title,
       path: interviewPath(slug),
       minutes: interviewMinutes,
+      beforeLessons: true,
     };
   }
   const kata = katas.find(({ slug }) => slug === step.kata);
@@ -183,7 +184,7 @@ function resolveStep(step: StepEntry, course: CourseContents, location: string):
 
 function prerequisitesOf({ kind, id, beforeLessons }: TrackStep, course: CourseContents): readonly string[] {
   const { places, katas, challenges = [] } = course;
-  if (kind === 'interview' || beforeLessons) return [];
+  if (beforeLessons) return [];
   if (kind === 'challenge') return challenges.find(({ slug }) => challengeId(slug) === id)?.lessons ?? [];
   if (kind === 'lesson') return places.find((place) => place.id === id)?.prerequisites ?? [];
   const { lessons = [], follows } = katas.find(({ slug }) => slug === id) ?? {};

@@ -6,9 +6,10 @@ import { markSkipped } from '../../storage/progress/skips.ts';
 import { onFollow } from '../on-follow.ts';
 import { isWayOn } from './way-on.ts';
 
-onFollow('[data-skip]', ({ dataset }) =>
-  tryStorage(() => markSkipped(progressStorage, dataset.skip ?? '', new Date())),
-);
+onFollow('[data-skip]', ({ dataset }) => {
+  for (const step of dataset.skip?.split(' ') ?? [])
+    tryStorage(() => markSkipped(progressStorage, step, new Date()));
+});
 
 /** In each element with `data-ways`, points the link `data-way-link` and the text `data-way-title` past skipped lessons. */
 function passSkippedLessons(): void {
@@ -22,4 +23,4 @@ function passSkippedLessons(): void {
 }
 
 passSkippedLessons();
-for (const kind of ['storage', 'pageshow']) addEventListener(kind, passSkippedLessons);
+for (const kind of ['storage', 'lockstep:stored', 'pageshow']) addEventListener(kind, passSkippedLessons);

@@ -50,7 +50,7 @@ class TrackProgress extends HTMLElement {
     const steps = listed.filter(({ isOptional }) => !isOptional);
     const states = listedStates.filter((_, index) => !listed[index]?.isOptional);
     const count = (state: StepState): number => states.filter((each) => each === state).length;
-    const next = steps[nextStepIndex(states)];
+    const next = steps[nextStepIndex(states, steps)];
     const all = <T extends HTMLElement>(selector: string): T[] => [...this.querySelectorAll<T>(selector)];
     for (const element of all('[data-of]')) {
       const ids = element.dataset.of?.split(' ') ?? [];

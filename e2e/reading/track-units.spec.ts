@@ -1,0 +1,93 @@
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import type { LessonCards } from '../../src/domain/course/card.ts';
+import { axeViolations } from '../support/axe.ts';
+import { restoreStorage } from '../support/stored-data.ts';
+
+const main = (page: Page): Locator => page.locator('main .button-main:visible');
+const link = (page: Page, name: string): Locator => page.getByRole('link', { name });
+
+/** Answers the question that is shown, correctly unless it is from the lesson `toMiss`. */
+async function answer(page: Page, toMiss?: string): Promise<void> {
+  const buttons = page.locator('.card-choices button');
+  await expect(buttons.first()).toBeEnabled();
+  const shown = await buttons.allTextContents();
+  const path = (await page.locator('.card-from a').getAttribute('href')) ?? '';
+  const response = await page.request.get(`/cards/${path.split('/')[2] ?? ''}.json`);
+  const owner = ((await response.json()) as LessonCards[]).find(
+    ({ lesson }) => path === `/lessons/${lesson}/`,
+  );
+  const card = owner?.cards.find(({ choices }) => choices?.every((choice) => shown.includes(choice)));
+  const right = card?.choices?.find((_, index) => card.objections?.[index] === null);
+  const isToMiss = owner?.lesson === toMiss;
+  await buttons.nth(shown.findIndex((choice) => (choice === right) !== isToMiss)).click();
+  await main(page).click();
+}
+
+/** Starts the round whose number of questions the page announces, and answers them all. */
+async function answerAll(page: Page, toMiss?: string): Promise<void> {
+  const announcement = await page.getByText(/\d+ questions? (to answer|in this unit)/).innerText();
+  const count = Number(/\d+/.exec(announcement)?.[0]);
+  await main(page).click();
+  for (let asked = 0; asked < count; asked++) await answer(page, toMiss);
+}
+
+test('known lessons are skipped; a missed one remains, and its questions return in the recap', async ({
+  page,
+}) => {
+  await page.goto('/tracks/interview/');
+  await page.locator('[data-start]').click();
+  await link(page, 'Know this unit?').click();
+  await answerAll(page, 'thinking/envelope');
+  const result = page.getByText('You know 3 lessons already. You have 1 lesson left');
+  await expect(result).toBeFocused();
+  await expect(link(page, 'Skip the exercise')).toBeHidden();
+  expect(await axeViolations(page, 'main')).toEqual([]);
+
+  await page.goto('/tracks/interview/day-1/');
+  await answerAll(page);
+  await expect(page.getByText(/^(\d+) of \1 correct this time/)).toBeVisible();
+  await expect(main(page)).toHaveAttribute('href', '/lessons/concurrency/races/');
+
+  // The corrected answers have earned no skip.
+  await page.goto('/tracks/interview/day-1/questions/');
+  await expect(result).toBeVisible();
+  await main(page).click();
+  await page.waitForURL('/lessons/thinking/envelope/');
+  await expect(link(page, 'Finish and continue')).toHaveAttribute('href', '/challenges/pastebin/');
+});
+
+test('the questions continue after a reload, and a known unit can be skipped whole @slow', async ({
+  page,
+}) => {
+  await page.goto('/tracks/interview/day-8/');
+  await link(page, 'Answer its questions').click();
+  await page.getByRole('button', { name: 'Start the questions' }).click();
+  await answer(page);
+  await page.reload();
+  await answerAll(page);
+  await expect(main(page)).toHaveAttribute('href', '/challenges/chat/');
+  await link(page, 'Skip the exercise too').click();
+  await page.waitForURL('/tracks/interview/day-9/');
+  await expect(page.locator('li[data-state=skipped]')).toHaveCount(3);
+});
+
+test('an optional step is ticked but not counted, and leads back to the track', async ({ page }) => {
+  const lesson = '/lessons/thinking/tiers/';
+  await page.goto('/tracks/interview/');
+  await page.locator('#day-1 summary').click();
+  await page.locator(`a[href="${lesson}"]`).click();
+  await page.waitForURL(lesson);
+  await expect(link(page, 'Day 1, optional').first()).toBeVisible();
+  await link(page, 'Finish and continue').click();
+  await expect(page.locator('li[data-state=done] a')).toHaveAttribute('href', lesson);
+  await expect(page.locator('.track-meter')).toHaveText(/^\s*0 of/);
+});
+
+test('the progress, unit addresses and anchors of release 1.0.0 carry over @slow', async ({ page }) => {
+  await restoreStorage(page, '7fdbb7b');
+  await page.goto('/tracks/interview/#day-11-2');
+  await expect(page.getByRole('heading', { name: 'Payments' })).toBeInViewport();
+  await page.goto('/tracks/interview/day-11-2/');
+  await page.waitForURL('/tracks/interview/day-12/');
+  await expect(page.locator('li[data-of="designs/payments"]')).toHaveAttribute('data-state', 'done');
+});
