@@ -101,6 +101,8 @@ export class HandlerDispatcher extends Dispatcher implements Network {
     if (previous?.body === task && previous.state === waitingForSlot) return;
     const message = this.#createMessage(task);
     const instance = task.to.instances[0] as Instance;
+    // A tick carries no message, so nothing is lost if it fails.
+    message.batched = 0;
     this.#ticks.set(task, message);
     if (!instance.up || !instance.admit(message)) this.#sim.requests.release(message);
   }

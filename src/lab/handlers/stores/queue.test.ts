@@ -81,3 +81,23 @@ test('an object store keeps notifying a queue that is unreachable', async () => 
   expect(notified.length).toBeGreaterThan(20);
   expect(missed).toEqual([]);
 });
+
+test.each([0, 3])(
+  'of failing ticks and %d failing messages, only the messages are discarded',
+  async (count) => {
+    let published = 0;
+    const { parts, violations } = await run({
+      parts: { queue: { everyMs: 100, tries: 1 } },
+      handlers: () => ({
+        write: (_, { queue }) => published++ < count && queue.publish(1, { delayMs: 1_500 }),
+        queue: () => undefined,
+      }),
+      workload: (world) => ({ arrivals: { write: () => world.call('write', 1) } }),
+      rates: { read: 0, write: 20 },
+      faults: [{ does: 'err', kind: 'queue', share: 1, atMs: 0, forMs: 1_900 }],
+    });
+    expect(parts['queue']?.failed).toBeGreaterThan(10);
+    expect(parts['queue']?.dropped ?? 0).toBe(count);
+    expect(violations.map(({ rule }) => rule)).toEqual(count > 0 ? ['lost'] : []);
+  },
+);
