@@ -103,3 +103,13 @@ ${reference.replace(
 )}`;
   expect(await run(handlers)).toMatchObject({ met: true, handlers: { log: [] } });
 });
+
+test.concurrent('a helper that its transaction does not await is a mistake', async () => {
+  const body = `const find = async (tx) => { await tx.pastes.get({ id: 'a' }); };
+await db.transaction(async (tx) => { find(tx); });
+await db.pastes.get({ id: 'b' });`;
+  expect(await run(creating(body))).toMatchObject({
+    isMistake: true,
+    failure: expect.stringContaining('ended before `tx.pastes.get` in line 3'),
+  });
+});

@@ -14,6 +14,8 @@ export interface HandlerFailure {
   line?: number | undefined;
   /** Set if the sandbox did not start or was stopped, which says nothing about the handlers. */
   isFault?: true;
+  /** Set if the handlers ran, and made a mistake that fails the scenario. */
+  isMistake?: boolean;
 }
 
 export interface HandlerRunOptions {
@@ -80,6 +82,11 @@ function describe(failure: Failure | undefined): HandlerFailure {
       failure: 'A handler computed for several seconds without waiting for a call: look for an endless loop.',
     };
   const line = location?.file === handlersFile ? location.line : undefined;
-  const what = kind === 'unhandled' ? `A promise that no handler awaits was rejected: ${message}` : message;
-  return { failure: line === undefined ? what : `${what.replace(/\.?$/, '')} (line ${line}).`, line };
+  const isMistake = kind === 'unhandled';
+  const what = isMistake ? `A promise that no handler awaits was rejected: ${message}` : message;
+  return {
+    failure: line === undefined ? what : `${what.replace(/\.?$/, '')} (line ${line}).`,
+    line,
+    isMistake,
+  };
 }

@@ -137,6 +137,13 @@ describe('the verdict', () => {
     });
   });
 
+  it('fails a design whose run is ended by a mistake in its handlers', async () => {
+    const mistaken = () => Promise.resolve({ failure: 'Await it.', line: 4, isMistake: true });
+    const verdict = await judge(priced, scenarios, passing, mistaken);
+    expect(verdict.state).toBe('failed');
+    expect(verdict.scenarios[0]).toMatchObject({ missed: ['Await it.'], line: 4 });
+  });
+
   it('is “not judged” if the engine cuts a run short, or a run has no result', async () => {
     const cutShort = ({ design, load, exact }: RunConfig) =>
       Promise.resolve(runEngine(design, { load, ...exact, maxEvents: 1_000 }));

@@ -13,8 +13,16 @@ export type RunOutcome = Pick<Measurement, 'met' | 'judged' | 'violations' | 'co
   handlers?: Pick<HandlerFindings, 'search'>;
 };
 
-/** Runs `measureRun`, perhaps on another thread. `failure` says why a run has no result. */
-export type Simulate<Result = RunOutcome> = (run: RunConfig) => Promise<Result | { failure: string }>;
+/** Why a run has no result. */
+interface RunFailure {
+  failure: string;
+  line?: number | undefined;
+  /** Set if a mistake in the handlers ended the run, which fails the scenario. */
+  isMistake?: boolean;
+}
+
+/** Runs `measureRun`, perhaps on another thread. */
+export type Simulate<Result = RunOutcome> = (run: RunConfig) => Promise<Result | RunFailure>;
 
 export interface ScenarioVerdict<Result = RunOutcome> {
   id: string;
@@ -23,6 +31,8 @@ export interface ScenarioVerdict<Result = RunOutcome> {
   /** Why it did not pass, as sentences. */
   missed: string[];
   result?: Result;
+  /** The line of the handlers that left the run without a result. */
+  line?: number | undefined;
   /** The sandbox did not start, which says nothing about the design. */
   isFault?: boolean;
 }
@@ -119,8 +129,11 @@ export async function judgeScenario<Result extends RunOutcome>(
   const { id, title } = scenario;
   const measured = await simulate(scenarioRun(challenge, design, scenario, options));
   const isFault = 'isFault' in measured;
-  if ('failure' in measured)
-    return { id, title, state: 'not-judged', missed: [`Not judged: ${measured.failure}`], isFault };
+  if ('failure' in measured) {
+    const { failure, line, isMistake } = measured;
+    if (isMistake) return { id, title, state: 'failed', missed: [failure], line };
+    return { id, title, state: 'not-judged', missed: [`Not judged: ${failure}`], line, isFault };
+  }
   const result = scenario.explore ? measured : withEvasions(challenge, design, scenario, measured);
   const state = !result.judged ? 'not-judged' : result.met ? 'passed' : 'failed';
   return { id, title, state, missed: result.violations.map(({ text }) => text), result };

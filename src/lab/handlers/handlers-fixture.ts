@@ -24,13 +24,24 @@ export interface Setup {
   faults?: object[];
   seconds?: number;
   tries?: number;
+  objective?: object;
+  stopOnMiss?: boolean;
+  /** The story to survey, instead of a search. */
+  surveyed?: string;
   /** Searches the workload's stories. */
   explore?: { pauseMs: number };
 }
 
 /** Service times are constant, so that they can be calculated. */
 export async function run(setup: Setup): Promise<Measurement & Pick<Required<Measurement>, 'handlers'>> {
-  const { rates = { read: 0.01, write: 0.01 }, seconds = 2, tries = 1 } = setup;
+  const {
+    rates = { read: 0.01, write: 0.01 },
+    seconds = 2,
+    tries = 1,
+    stopOnMiss,
+    explore,
+    surveyed,
+  } = setup;
   const operations = Object.entries(rates).map(([name, perSecond]) => [
     name,
     { perSecond, type: name === 'read' ? name : 'write', keys: 100 },
@@ -46,7 +57,7 @@ export async function run(setup: Setup): Promise<Measurement & Pick<Required<Mea
         concepts: ['tests'],
         version: 1,
       },
-      ...{ budget: 1, bestCost: 1, objective: { p99Ms: 1_000 }, start: {} },
+      ...{ budget: 1, bestCost: 1, objective: { p99Ms: 1_000, ...setup.objective }, start: {} },
       components: {
         users: {
           kind: 'clients',
@@ -65,8 +76,11 @@ export async function run(setup: Setup): Promise<Measurement & Pick<Required<Mea
   if (!design) throw new Error(problems.join(' '));
   const faults = (setup.faults ?? []).map((fault) => faultSchema.parse(fault));
   const scales = { dataScale: 1_000, scanScale: 1 };
-  const program = { handlers: '', workload: '', scenario: 'normal', ...scales, explore: setup.explore };
-  const running = runHandlers({ design, load: 1, exact: { seconds, faults }, program }, setup as Code);
+  const program = { handlers: '', workload: '', scenario: 'normal', ...scales, explore, surveyed };
+  const running = runHandlers(
+    { design, load: 1, exact: { seconds, faults, stopOnMiss }, program },
+    setup as Code,
+  );
   for (;;) {
     const { done, value } = await running.next();
     if (done) return value as never;

@@ -332,3 +332,22 @@ test('no call is blamed when the only instance dies', async () => {
   expect([gives?.part, handlers.advice, handlers.stories[0]?.line]).toEqual(['api', undefined, undefined]);
   expect(story).toContain('could not reach api');
 });
+
+test('`stopOnMiss` lets users repeat their requests during a fault whose errors are allowed', async () => {
+  const result = await run({
+    parts: {},
+    handlers: () => ({ write: () => true }),
+    workload: (world) => ({
+      arrivals: {
+        async write() {
+          while (!(await world.call('write', 1)).ok) await world.sleep(10);
+        },
+      },
+    }),
+    rates: { read: 0, write: 20 },
+    faults: [{ does: 'err', kind: 'service', share: 1, atMs: 200, forMs: 1_000 }],
+    objective: { recoverMs: 300 },
+    stopOnMiss: true,
+  });
+  expect(result).toMatchObject({ missed: [], judged: true });
+});

@@ -44,9 +44,16 @@ export function watchForMiss(
     ): ((done: number) => boolean) => {
       // Only a workload sends such an operation, so the number of its requests is unknown.
       if (metrics.operation.traffic.perSecond === 0) return () => false;
-      const most = (margin * peakRate(metrics) * sumOf(period, surgeIn) * intervalMs) / 1_000 + extraRequests;
-      return (done) =>
-        sumOf(period, (index) => (index < done ? count(intervals[index] as Tally) : 0)) > share * most;
+      const mostIn = (some: readonly number[]): number =>
+        (margin * peakRate(metrics) * sumOf(some, surgeIn) * intervalMs) / 1_000 + extraRequests;
+      const expected = mostIn(period);
+      return (done) => {
+        const past = period.filter((index) => index < done).map((index) => intervals[index] as Tally);
+        const toCome = mostIn(period.filter((index) => index >= done));
+        // The users of a workload can exceed the operation's rate, as by repeating failed requests.
+        const most = Math.max(expected, sumOf(past, ({ sent }) => sent) + toCome);
+        return sumOf(past, count) > share * most;
+      };
     };
     const steady = indices.filter((index) => index < from || index >= to);
     const failed = ({ sent, good }: Tally): number => sent - good;

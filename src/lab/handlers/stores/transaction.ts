@@ -66,7 +66,7 @@ export class Transaction extends Session {
     const [write] = writes;
     if (!hasResult || !write) {
       if (this.#state === 'abandoned') return new Promise(() => undefined);
-      for (const each of writes) this.#add(statementOf(each));
+      for (const each of writes) this.#add(call, statementOf(each));
       return undefined;
     }
     const statement = statementOf(write);
@@ -123,7 +123,7 @@ export class Transaction extends Session {
     // A parallel statement of this transaction has written meanwhile, and the commit will run that one first.
     if (reply.writeCount !== this.#writeCount) reply = run();
     call.examined += reply.examined ?? 0;
-    if (this.#accept(describe(reply.value as Value), reply.version)) return reply.value as Value;
+    if (this.#accept(call, describe(reply.value as Value), reply.version)) return reply.value as Value;
     call.step.note = 'does not return, because another request has changed what the transaction read';
     return new Promise(() => undefined);
   }
@@ -140,9 +140,9 @@ export class Transaction extends Session {
   }
 
   /** Adds a statement that ran on a version of the database. Returns false if the attempt is abandoned. */
-  #accept(statement: Statement, version: number): boolean {
+  #accept(call: Call, statement: Statement, version: number): boolean {
     if (this.#state === 'abandoned') return false;
-    this.#add(statement);
+    this.#add(call, statement);
     const earlier = this.#consistentAt ?? version;
     // Of parallel statements, the one that ran first may return last.
     this.#consistentAt = Math.min(earlier, version);
@@ -162,9 +162,13 @@ export class Transaction extends Session {
     return true;
   }
 
-  #add(statement: Statement): void {
-    if (this.#state === 'ended')
-      throw new UsageError('The transaction has ended: `await` each of its calls.');
+  #add({ step }: Call, statement: Statement): void {
+    if (this.#state === 'ended') {
+      const place = step.line === undefined ? '' : ` in line ${step.line}`;
+      throw new UsageError(
+        `The transaction ended before \`${step.call}\`${place}: \`await\` each of its calls, and each function that makes one.`,
+      );
+    }
     if (this.#statements.length === maxStatements)
       throw new LimitError(`A transaction has at most ${maxStatements} reads and written rows.`);
     this.#statements.push(statement);
