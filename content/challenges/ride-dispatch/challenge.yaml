@@ -7,8 +7,9 @@ lessons: [designs/dispatch]
 version: 1
 
 budget: 1500
-bestCost: 748
-prices: { cache: 30, externalPerMillion: 0, queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0 }
+bestCost: 868
+prices:
+  { cache: 30, cachePerGb: 1, externalPerMillion: 0, queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0 }
 seconds: 4
 objective: { p99Ms: 1500, errors: 0.01 }
 
@@ -27,7 +28,7 @@ handlers:
       scenarios: [small-town]
     - id: scale
       title: Scale it
-      about: The whole city is online, with 75 reports for every ride. Stay within the budget.
+      about: The whole city is online, with 75 reports for every ride. Stay within the budget, which also pays for the data that your searches read from a cache.
       scenarios: [normal]
     - id: survive
       title: Survive failures

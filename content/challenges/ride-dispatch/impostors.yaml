@@ -95,3 +95,21 @@ first-page-of-rides:
   from: unique-indexes
   handlers:
     - { replace: '{ lte: Date.now() } }', with: "{ lte: Date.now() } }, { orderBy: 'ride', limit: 20 }" }
+
+large-first-page:
+  belief: A sweep that reads 100 rides reads them all.
+  scenario: every-fault
+  rule: moves-on
+  from: driver-leases
+  handlers:
+    - replace: 'query({ dueAt: { lte: Date.now() } }'
+      with: 'query({ dueAt: { lte: Date.now() } }, { limit: 100 }'
+
+hash-buckets:
+  belief: Any key that spreads the reports over the cache nodes will do.
+  scenario: budget
+  from: driver-leases
+  handlers:
+    - { replace: 'prepend(listOf(x, y)', with: 'prepend(listOf(radius * (hashString(driver) % 32), 0)' }
+    - replace: steps.flatMap((east) => steps.map((north) => listOf(x + east, y + north, secondsAgo)))
+      with: 'Array.from({ length: 32 }, (_, bucket) => listOf(radius * bucket, 0, secondsAgo))'

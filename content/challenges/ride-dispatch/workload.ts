@@ -115,8 +115,12 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     return driver;
   }
 
-  function newRide(pickup: Point, delaysMs: number[] = [], rider = `rider-${rides.size + 1}`): Ride {
-    const id = `ride-${rides.size + 1}`;
+  function newRide(
+    pickup: Point,
+    delaysMs: number[] = [],
+    rider = `rider-${rides.size + 1}`,
+    id = `ride-${rides.size + 1}`,
+  ): Ride {
     const ride = { id, rider, pickup, delaysMs, offers: [], requestedAt: world.now(), endsAt: never };
     rides.set(id, ride);
     return ride;
@@ -425,6 +429,22 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         await report(newDriver(corner));
         await request(newRide(corner, [], 'ann'));
         await world.skip(3_600_000);
+      },
+    },
+    // Calls take no time in a setup, so this tests whether a sweep reaches every ride, and not how fast it is.
+    'A driver comes online for one of 120 waiting riders': {
+      async setup() {
+        for (let count = 0; count < 119; count += 1) await request(newRide({ x: 50 * count, y: 0 }));
+        // It is the last, both by age and in alphabetical order.
+        const ride = newRide(corner, [], 'rider-999', 'ride-999');
+        await request(ride);
+        const driver = newDriver(corner);
+        onPhone(drive(driver));
+        await world.skip(0);
+        driver.offlineAt = world.now();
+        const message = `With 119 other rides waiting, \`${ride.id}\` got no offer, although \`${driver.id}\` was a candidate.`;
+        if (ride.offers.length === 0) fail('moves-on', message, ride.requested);
+        for (const each of rides.values()) await end(each);
       },
     },
   };

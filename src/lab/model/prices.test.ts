@@ -38,7 +38,16 @@ test('an object store charges reads and writes separately', () => {
   expect((files?.cost ?? 0) / (millions * (0.8 * 0.4 + 0.2 * 5))).toBeCloseTo(1, 1);
 });
 
-test.each(priceNames)('the price `%s` affects the cost, with or without a new run', (name) => {
+test('the traffic of a cache is free, unless it is given a price', () => {
+  const measured = { cache: { ...run.parts['cache'], perSecond: 100, kb: 10 } } as typeof run.parts;
+  expect(applyPrices(design, measured, {}).cost).toBe(2 * 160);
+  // 1 MB/s for 730 hours.
+  expect(applyPrices(design, measured, { cachePerGb: 1 }).cost).toBeCloseTo(2 * 160 + 2_628);
+});
+
+const listed = priceNames.filter((name) => name !== 'cachePerGb');
+
+test.each(listed)('the price `%s` affects the cost, with or without a new run', (name) => {
   const prices = { [name]: 0 };
   const { cost } = applyPrices(design, run.parts, prices);
   expect(cost).toBeLessThan(run.cost);

@@ -34,6 +34,7 @@ export const priceList = {
   writesPerMillion: { title: 'Object writes', dollars: 5, per: 'million' },
   externalPerMillion: { title: 'External calls', dollars: 1, per: 'million' },
   memoryPerGb: { title: 'Cache memory', dollars: 10, per: 'GB-month' },
+  cachePerGb: { title: 'Data sent to or read from a cache', dollars: 0, per: 'GB' },
   diskPerGb: { title: 'Database storage', dollars: 0.115, per: 'GB-month' },
   objectsPerGb: { title: 'Object storage', dollars: 0.023, per: 'GB-month' },
   egressPerGb: { title: 'Traffic to clients', dollars: 0.09, per: 'GB' },
@@ -74,7 +75,10 @@ function usageByKind(
     case 'service':
       return { service: ((instances ?? component.instances) * component.cores) / 2 };
     case 'cache':
-      return { cache: component.nodes * component.cores };
+      return {
+        cache: component.nodes * component.cores,
+        ...(kb !== undefined && { cachePerGb: millions * kb }),
+      };
     case 'database':
       return {
         database: (machineCount(component) * component.cores) / 4,
