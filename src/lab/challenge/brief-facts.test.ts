@@ -28,7 +28,9 @@ it('describes the traffic of clients without operations', () => {
 it('names what an operation needs by its title or its kind', () => {
   const users = clientsWith({ view: { perSecond: 1, needs: ['app', 'kind:cache'], skew: 1.2 } });
   const [traffic] = briefFacts(challengeWith({ users, app: { kind: 'service', title: 'Shop' } }), []).traffic;
-  expect(traffic?.sentences.join(' ')).toMatch(/served by Shop and any cache.*Zipf exponent 1.2\)\.$/);
+  expect(traffic?.sentences.join(' ')).toMatch(
+    /served by Shop and any cache.*16 times as often as the tenth\.$/,
+  );
 });
 
 it('names an operation as its handler is named', () => {
@@ -55,8 +57,12 @@ it('says of each component what is fixed, what is chosen and what it may call', 
     'required',
     'optional, up to 2',
   ]);
-  expect(textAbout(challenge, 'Shop')).toMatch(/^Fixed: \D+ 7 ms\. You choose: cores\. It may call: Mail\.$/);
-  expect(textAbout(challenge, 'Mail')).toBe('It may call: Mail. A write may reach it only after: Shop.');
+  expect(textAbout(challenge, 'Shop')).toMatch(
+    /^Fixed: \D+ 7 ms\. You choose: cores \(2 or 4\)\. It may call: Mail\. Each/,
+  );
+  expect(textAbout(challenge, 'Mail')).toBe(
+    'It may call: Mail. A write may reach it only after: Shop. Each machine costs, per month, $60 with 2 cores.',
+  );
 });
 
 it('lists the prices that apply to a component, with the challenge’s own amounts', () => {
@@ -71,4 +77,14 @@ it('has a fault model only for searches, with their longest pause', () => {
   const searches = [300, 700].map((pauseMs) => scenario('search', { explore: { pauseMs } }));
   expect(briefFacts(challenge, searches).faultModel?.faults.join()).toContain('700 ms');
   expect(briefFacts(challenge, [scenario('peak')]).faultModel).toBeUndefined();
+});
+
+it('states and prices the sizes that are offered, and no others', () => {
+  const db = { kind: 'database', settings: { cores: 2, shards: 3 }, choose: { cores: [1, 2] } };
+  const challenge = challengeWithHandlers({ db });
+  expect(textAbout(challenge, 'Database')).toContain('cores (1 or 2)');
+  expect(textAbout(challenge, 'Database')).toContain('$61.50 with 1 core or $123 with 2 cores.');
+  expect(textAbout(challenge, 'Database')).not.toContain('4 cores');
+  expect(textAbout(challenge, 'Queue')).toContain('Each worker costs $30 a month.');
+  expect(textAbout(challenge, 'Service')).toContain('timeout (from 10 ms to 60 s)');
 });

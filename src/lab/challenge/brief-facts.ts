@@ -1,4 +1,6 @@
 /** The part of a brief that is rendered from the challenge's data. */
+import { sum } from '../../domain/sum.ts';
+import { plural } from '../../domain/text.ts';
 import { faultRules, graceMsFor } from '../handlers/search/faults.ts';
 import { codeName } from '../handlers/values.ts';
 import {
@@ -7,9 +9,11 @@ import {
   type ComponentKind,
   type ComponentOf,
 } from '../model/components.ts';
-import { isProxy, kinds } from '../model/kinds.ts';
-import { priceList, priceNames, usageOf } from '../model/prices.ts';
+import { formatNumber } from '../model/format.ts';
+import { isProxy, kinds, machineCount } from '../model/kinds.ts';
+import { priceList, priceNames, usageOf, type PriceName } from '../model/prices.ts';
 import {
+  describeOffer,
   describeObjective,
   describeObligations,
   describeTrouble,
@@ -52,7 +56,7 @@ export function briefFacts(challenge: Challenge, scenarios: readonly Scenario[])
         queuedMs: hasQueue ? objective.queuedMs : undefined,
         deadLetters: hasQueue ? (objective.deadLetters ?? objective.errors) : undefined,
       }),
-      'No component is overloaded, and no backlog keeps growing.',
+      'No component is overloaded, and no backlog (the work that is waiting) keeps growing.',
     ],
     scenarios: scenarios.map((scenario) => {
       const changed = [
@@ -99,19 +103,51 @@ const withDefaults = (rules: ComponentRules): Component =>
     calls: [{ to: 'any' }],
   });
 
-/** The prices that apply to a component. */
-function pricesOf({ prices }: Challenge, rules: ComponentRules): string[] {
+/** The list prices of machines. They are for one size, which a challenge need not offer. */
+const machinePrices: readonly PriceName[] = ['service', 'cache', 'database'];
+
+const priceOf = ({ prices }: Challenge, name: PriceName): number => prices[name] ?? priceList[name].dollars;
+
+/** What one machine of each size that is offered costs. */
+function machinePricesOf(challenge: Challenge, rules: ComponentRules): string[] {
+  const component = withDefaults(rules);
+  const used = usageOf(component);
+  const total = sum(machinePrices.map((name) => (used[name] ?? 0) * priceOf(challenge, name)));
+  if (total === 0) return [];
+  if (component.kind === 'queue') return [`Each worker costs ${money(total / component.workers)} a month.`];
+  if (!('cores' in component)) return [];
+  const perCore = total / machineCount(component) / component.cores;
+  const sizes = rules.choose['cores'] ?? [component.cores];
+  if (!Array.isArray(sizes)) return [`Each core costs ${money(perCore)} a month.`];
+  const offers = sizes.map(Number).map((cores) => `${money(cores * perCore)} with ${plural(cores, 'core')}`);
+  return [`Each machine costs, per month, ${listOf(offers, 'or')}.`];
+}
+
+const money = (amount: number): string =>
+  `$${Number.isInteger(amount) ? exactNumber(amount) : amount.toFixed(2)}`;
+
+/** The other prices that apply to a component. */
+function usagePricesOf(challenge: Challenge, rules: ComponentRules): string[] {
   const used = usageOf(withDefaults(rules), {
+    kb: 1,
     storedGb: 1,
     egressKbPerSecond: rules.kind === 'clients' ? 1 : undefined,
   });
   // A design pays for traffic between zones as soon as it spreads its machines over several.
   if ('zones' in rules.choose) used.crossZonePerGb = 1;
-  return priceNames.flatMap((name) => {
-    const { title, per, dollars } = priceList[name];
-    const price = prices[name] ?? dollars;
-    return name in used && price > 0 ? [`${title}: $${exactNumber(price)} per ${per}.`] : [];
+  const paid = priceNames.filter((name) => name in used && !machinePrices.includes(name));
+  return paid.flatMap((name) => {
+    const { title, per } = priceList[name];
+    const price = priceOf(challenge, name);
+    return price > 0 ? [`${title}: $${exactNumber(price)} per ${per}.`] : [];
   });
+}
+
+/** What a Zipf exponent means for the keys. */
+function describePopularity(keys: number, skew: number): string {
+  if (skew === 0 || keys === 1) return 'all equally popular';
+  const times = formatNumber(Math.min(10, keys) ** skew);
+  return `of which the most popular is requested ${times} times as often as the ${keys < 10 ? 'least popular' : 'tenth'}`;
 }
 
 function trafficOf({ components, handlers }: Challenge, clients: ComponentOf<'clients'>): FactItem[] {
@@ -122,7 +158,7 @@ function trafficOf({ components, handlers }: Challenge, clients: ComponentOf<'cl
       : `any ${kinds[dependency.replace('kind:', '') as ComponentKind].name.toLowerCase()}`;
   };
   const keysOf = ({ keys = clients.keys, skew = clients.skew }): string =>
-    `Uses ${exactNumber(keys)} keys, ${skew === 0 ? 'all equally popular' : `some far more popular than others (Zipf exponent ${exactNumber(skew)})`}.`;
+    `Uses ${exactNumber(keys)} keys, ${describePopularity(keys, skew)}.`;
   const daily =
     clients.daily > 0
       ? [`Rises ${exactNumber(clients.daily * 100)} % above this rate at the daily peak.`]
@@ -156,9 +192,13 @@ function componentFacts(challenge: Challenge, key: string, rules: ComponentRules
     .filter(([name, value]) => typeof value !== 'object' && !Object.hasOwn(rules.choose, name))
     .filter(([name]) => !challenge.handlers || !['kb', 'spread'].includes(name))
     .map(([name, value]) => `${settingLabel(name, schemas[name])} ${describeValue(value, schemas[name])}`);
-  const chosen = Object.keys(rules.choose).map((name) => settingLabel(name, schemas[name]));
+  const chosen = Object.entries(rules.choose).map(([name, choice]) =>
+    describeOffer(name, choice, schemas[name]),
+  );
   const callees = calleesOf(challenge, rules).filter((callee) => callee !== key || rules.max > 1);
-  const chosenInCalls = new Set(callees.flatMap((to) => Object.keys(callRulesOf(challenge, key, to).choose)));
+  const chosenInCalls = callees
+    .flatMap((to) => Object.entries(callRulesOf(challenge, key, to).choose))
+    .map(([name, choice]) => describeOffer(name, choice, callSchemas[name]));
   const proxies = Object.values(challenge.components).filter(
     (other) =>
       other !== rules &&
@@ -171,7 +211,7 @@ function componentFacts(challenge: Challenge, key: string, rules: ComponentRules
     'It may call': callees.flatMap((to) => challenge.components[to] ?? []).map(titleOf),
     'Proxies that may be in between': proxies.map(titleOf),
     'A write may reach it only after': rules.after ? [describeAfter(challenge, rules.after)] : [],
-    'For its calls, you choose': [...chosenInCalls].map((name) => settingLabel(name, callSchemas[name])),
+    'For its calls, you choose': [...new Set(chosenInCalls)],
   };
   return {
     title: titleOf(rules),
@@ -180,7 +220,8 @@ function componentFacts(challenge: Challenge, key: string, rules: ComponentRules
       ...Object.entries(lists).flatMap(([label, items]) =>
         items.length > 0 ? [`${label}: ${listOf(items)}.`] : [],
       ),
-      ...(challenge.handlers ? pricesOf(challenge, rules) : []),
+      ...machinePricesOf(challenge, rules),
+      ...(challenge.handlers ? usagePricesOf(challenge, rules) : []),
     ],
   };
 }

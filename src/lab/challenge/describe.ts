@@ -43,15 +43,23 @@ export function describeValue(value: unknown, schema?: z.ZodType): string {
   return `${exactNumber(value)}${unit === '' || unit.startsWith('/') ? '' : ' '}${unit}`;
 }
 
-export function describeChoice(choice: Choice): string {
+export function describeChoice(choice: Choice, format: (value: unknown) => string = describeValue): string {
   if (choice === 'any') return 'any valid value';
-  if (Array.isArray(choice))
-    return listOf(
-      choice.map((value) => describeValue(value)),
-      'or',
-    );
-  return `from ${exactNumber(choice.min)} to ${exactNumber(choice.max)}`;
+  if (!Array.isArray(choice)) return `from ${format(choice.min)} to ${format(choice.max)}`;
+  const values = choice.map((value) => format(value));
+  return listOf(values, 'or');
 }
+
+/** A setting with the values that a challenge offers: `cores (2 or 4)`. */
+export function describeOffer(name: string, choice: Choice, schema: z.ZodType | undefined): string {
+  const label = settingLabel(name, schema);
+  if (choice === 'any') return label;
+  return `${label} (${describeChoice(choice, (value) => describeSetting(name, value, schema))})`;
+}
+
+/** Like `describeValue`, but also for the settings of a call, whose schemas have no units. */
+export const describeSetting = (name: string, value: unknown, schema: z.ZodType | undefined): string =>
+  name.endsWith('Ms') && typeof value === 'number' ? duration(value) : describeValue(value, schema);
 
 const atMost = (share: number, none: string, some: string): string =>
   share === 0 ? `No ${none}.` : `At most ${percent(share)} of ${some}.`;

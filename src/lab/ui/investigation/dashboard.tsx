@@ -3,7 +3,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { sum } from '../../../domain/sum.ts';
 import type { Mark, Point } from '../../../figures/parts/plot.tsx';
 import { rounded } from '../../../figures/parts/quantity.ts';
-import { describeValue, duration, settingLabel } from '../../challenge/describe.ts';
+import { describeSetting, settingLabel } from '../../challenge/describe.ts';
 import { callRulesOf, rulesOf, settingSchemas } from '../../challenge/rules.ts';
 import type { Challenge, SettingRules } from '../../challenge/schema.ts';
 import type { Measurement } from '../../engine/measure.ts';
@@ -144,9 +144,7 @@ function describeSettings(challenge: Challenge, design: Design, id: string): str
       .filter(([name, value]) => name in { ...settings, ...choose } && typeof value !== 'object')
       .map(([name, value]) => {
         const label = settingLabel(name, schemas[name]).toLowerCase();
-        // The schemas of a call's settings have no units.
-        const isDuration = name.endsWith('Ms') && typeof value === 'number';
-        return `${label} ${isDuration ? duration(value) : describeValue(value, schemas[name])}`;
+        return `${label} ${describeSetting(name, value, schemas[name])}`;
       })
       .join(', ');
   };
