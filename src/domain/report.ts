@@ -60,6 +60,10 @@ const failureSchema = z.object({
   lacksSubject: z.literal(true).optional(),
   /** Set if it can explain the stage's other failures, as a missing export or nondeterminism does. */
   rootCause: z.literal(true).optional(),
+  /** The share of a test's random runs that it took to find the failure. */
+  shareOfRuns: z.number().optional(),
+  /** The seed of a random fault schedule, with which the test fails in its first run. */
+  rerunSeed: z.number().optional(),
   /**
    * The trace of the failed simulation, as JSON text. It comes from the test's error and is untrusted, so it
    * must be validated before use (`src/figures/timeline/read-trace.ts`).

@@ -4,6 +4,9 @@ export interface EarlyFailure {
   story: string[];
   why: string;
   trace?: object;
+  /** As in a report's `Failure`. */
+  readonly rerunSeed?: number;
+  readonly shareOfRuns?: number;
 }
 
 /**

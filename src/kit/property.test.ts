@@ -63,3 +63,12 @@ it('runs all cases even if the code under test tampers with fast-check', async (
   expect(skipping?.message).toBe('fc.pre cannot be used inside a property');
   expect(() => Object.assign(fc, { check: null })).toThrow(TypeError);
 });
+
+it('a failure says what share of the runs it took to find it', async () => {
+  let runs = 0;
+  const failsThird = property({ of: fc.constant(0), runs: 12, seed: 1, why: 'It must hold.' }, () => {
+    runs += 1;
+    if (runs >= 3) throw new Error('wrong');
+  });
+  await expect(failsThird()).rejects.toMatchObject({ shareOfRuns: 0.25 });
+});

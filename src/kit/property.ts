@@ -115,5 +115,6 @@ export const property =
     if (!last) throw new Error(`only ${result.numRuns} of ${numRuns} cases were tried`);
     testCase.current = last.state;
     const header = resultHeader(result, numRuns);
-    throw withStory(last.error, [header, ...last.log.lines()], options.why, fullStoryOf(last.log));
+    const extra = { ...fullStoryOf(last.log), shareOfRuns: result.numRuns / numRuns };
+    throw withStory(last.error, [header, ...last.log.lines()], options.why, extra);
   };

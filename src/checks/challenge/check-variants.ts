@@ -47,14 +47,12 @@ export async function checkVariants(loaded: LoadedChallenge, simulate: Simulate)
   const tricks = references.flatMap((from) =>
     tricksOf(from.parts, isKept).map((trick) => ({ ...trick, from })),
   );
-  const solving = tricks.map(async ({ name, parts, from }) => {
+  const solving = tricks.map(async ({ name, changes, parts, from }) => {
     const design = designOf(parts);
     const original = designOf(from.parts);
     if (!design || !original) return [];
-    if (/^(repeat|move) /.test(name) && writeOrder(design) === writeOrder(original)) return [];
-    const order = name.startsWith('drop')
-      ? all.toSorted((a, b) => losesResponses(b) - losesResponses(a))
-      : all;
+    if (changes === 'order' && writeOrder(design) === writeOrder(original)) return [];
+    const order = changes === 'key' ? all.toSorted((a, b) => losesResponses(b) - losesResponses(a)) : all;
     return (await firstMiss(design, order)) ? [] : [{ name, from: from.name }];
   });
 

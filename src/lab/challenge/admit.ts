@@ -1,6 +1,5 @@
 /** Decides whether a submitted design can be judged. The input is untrusted. */
-import { CourseError } from '../../domain/course-error.ts';
-import { checkDesign } from '../model/check-design.ts';
+import { checkDesign, InvalidDesignError } from '../model/check-design.ts';
 import type { Design } from '../model/design.ts';
 import { isProxy } from '../model/kinds.ts';
 import { findTableProblems } from '../model/tables.ts';
@@ -74,10 +73,9 @@ export function admit(challenge: Challenge, parts: Parts): Admission {
     );
     return problems.length > 0 ? { problems } : { design };
   } catch (error) {
-    if (!(error instanceof CourseError)) throw error;
-    const listed = [...error.message.matchAll(/^ {2}- (.)(.+)$/gm)].slice(0, maxProblems);
-    const problems = listed.map(([, first = '', rest = '']) => first.toUpperCase() + rest);
-    return { problems: problems.length > 0 ? problems : [error.message] };
+    if (!(error instanceof InvalidDesignError)) throw error;
+    const listed = error.problems.slice(0, maxProblems);
+    return { problems: listed.map((text) => text.charAt(0).toUpperCase() + text.slice(1)) };
   }
 }
 

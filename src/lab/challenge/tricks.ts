@@ -5,6 +5,10 @@ import type { NamedDesign, Parts } from './schema.ts';
 
 type Call = Record<string, unknown>;
 
+interface Trick extends NamedDesign {
+  changes: 'components' | 'key' | 'order';
+}
+
 const withCalls = (parts: Parts, id: string, calls: Call[]): Parts => ({
   ...parts,
   [id]: { ...parts[id], calls },
@@ -14,19 +18,20 @@ const withCalls = (parts: Parts, id: string, calls: Call[]): Parts => ({
  * Disconnects and bypasses each component, drops each idempotency key, and repeats and reorders each call that may
  * write. A component that loses its callers is removed, unless `isKept`. A variant may break the rules.
  */
-export function tricksOf(parts: Parts, isKept: (id: string) => boolean = () => true): NamedDesign[] {
+export function tricksOf(parts: Parts, isKept: (id: string) => boolean = () => true): Trick[] {
   const called = new Set(Object.values(parts).flatMap((part) => callsOf(part).map(({ to }) => to)));
-  const tricks: NamedDesign[] = [];
+  const tricks: Trick[] = [];
   for (const [id, part] of Object.entries(parts)) {
     const calls = callsOf(part);
     const left = isKept(id) ? { [id]: part } : {};
     for (const verb of called.has(id) ? ['disconnect', 'bypass'].slice(0, calls.length + 1) : [])
       tricks.push({
         name: `${verb} ${id}`,
+        changes: 'components',
         parts: { ...withoutComponent(parts, id, verb === 'bypass'), ...left },
       });
-    const add = (name: string, changed: Call[]): number =>
-      tricks.push({ name, parts: withCalls(parts, id, changed) });
+    const add = (changes: Trick['changes'], name: string, changed: Call[]): number =>
+      tricks.push({ name, changes, parts: withCalls(parts, id, changed) });
     /** The end of a call and of those that depend on its outcome. */
     const endOf = (at: number): number =>
       ['miss', 'fallback'].includes(String(calls[at + 1]?.when)) ? endOf(at + 1) : at + 1;
@@ -36,13 +41,17 @@ export function tricksOf(parts: Parts, isKept: (id: string) => boolean = () => t
     calls.forEach((call, at) => {
       const name = `${id} → ${String(call.to)}`;
       if (call.idempotent === true)
-        add(`drop the key of ${name}`, calls.with(at, { ...call, idempotent: false }));
+        add('key', `drop the key of ${name}`, calls.with(at, { ...call, idempotent: false }));
       if (!writes.includes(at)) return;
-      add(`repeat ${name}`, calls.toSpliced(endOf(at), 0, { ...call, when: 'write' }));
+      add('order', `repeat ${name}`, calls.toSpliced(endOf(at), 0, { ...call, when: 'write' }));
       const moved = calls.slice(at, endOf(at));
       const others = calls.toSpliced(at, endOf(at) - at);
       for (const earlier of writes.filter((other) => other < at))
-        add(`move ${name} before ${String(calls[earlier]?.to)}`, others.toSpliced(earlier, 0, ...moved));
+        add(
+          'order',
+          `move ${name} before ${String(calls[earlier]?.to)}`,
+          others.toSpliced(earlier, 0, ...moved),
+        );
     });
   }
   return tricks;

@@ -1,11 +1,11 @@
 /** What pages and figures use to validate and measure a design. */
 import type { Draft } from '../model/change.ts';
-import { checkDesign } from '../model/check-design.ts';
+import { checkDesign, InvalidDesignError } from '../model/check-design.ts';
 import type { Design } from '../model/design.ts';
 import { measureRun, type Measurement, type RunConfig } from './measure.ts';
 import { displayName } from '../model/format.ts';
 
-export { measureRun, type Measurement, type RunConfig };
+export { InvalidDesignError, measureRun, type Measurement, type RunConfig };
 
 /** Validates a draft and gives every component a title. Throws a `CourseError`. */
 export function resolveDesign(draft: Draft): Design {

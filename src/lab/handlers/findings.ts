@@ -49,7 +49,7 @@ export function addFindings(design: Design, result: SimulationResult, run: Ended
   // What a run has measured before it was cut short says little, unless its own work has cut it short.
   const isCutShort = !result.judged && !state.meter.isExhausted && found.length > 0;
   const measured = isCutShort ? [] : result.violations;
-  const ofData = found.map(([violation]) => violation);
+  const ofData = violationsOf(found);
   const ofLoad = measured.filter(({ rule }) => rule !== 'not-judged');
   // An overload also makes data late, so it is the cause.
   const isOverloaded = !stop && ofLoad.some(({ rule }) => rule === 'overload');
@@ -81,7 +81,7 @@ export function addSearchFindings(
   search: SearchSummary,
 ): Measurement {
   const found = findBreaches(run);
-  const violations = found.map(([violation]) => violation);
+  const violations = violationsOf(found);
   const judged = violations.length > 0 || !run.state.meter.isExhausted;
   if (!judged) {
     const text = 'Not judged: the stories take too long. Let scheduled jobs run less often, or read less.';
@@ -111,6 +111,10 @@ export function tellHistory(
   const evidence = [...new Set([...requests, ...callers, ...(breach?.evidence ?? [])])];
   return tellStory(state, { title: breach?.message ?? title, evidence, calls, isAboutData: false });
 }
+
+/** Their stories are the first of the result. */
+const violationsOf = (found: readonly [Violation, HandlerStory][]): Violation[] =>
+  found.map(([violation], story) => ({ ...violation, story }));
 
 /** The mistake that ended the run, and the broken invariants, each with its story. */
 function findBreaches({ state, users, stop }: EndedRun): [Violation, HandlerStory][] {

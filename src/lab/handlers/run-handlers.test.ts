@@ -351,3 +351,18 @@ test('`stopOnMiss` lets users repeat their requests during a fault whose errors 
   });
   expect(result).toMatchObject({ missed: [], judged: true });
 });
+
+test('a violation refers to its story, even if another has the same message', async () => {
+  const { violations, handlers } = await run({
+    parts: {},
+    handlers: () => ({ write: () => true }),
+    workload: (world) => ({
+      arrivals: {},
+      async setup() {
+        for (const name of ['one', 'two']) world.fail(name, 'Wrong.', [await world.call('write', name)]);
+      },
+    }),
+  });
+  const { story = -1 } = violations.find(({ invariant }) => invariant === 'two') ?? {};
+  expect(handlers.stories[story]?.steps[0]).toMatchObject({ code: "write('two')", isPlainSend: true });
+});

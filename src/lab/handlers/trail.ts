@@ -31,6 +31,7 @@ export interface Step {
   result?: { value: unknown };
   note?: string | undefined;
   isFault?: boolean;
+  isPlainSend?: boolean;
   /** Set on a commit that has failed because another request changed what the transaction had read. */
   hasConflicted?: boolean;
   /** Most steps are never shown, so what they have read and written is listed only on demand. */

@@ -105,7 +105,13 @@ export class Users {
     if (!state || !ends)
       throw new DesignError(`The workload uses \`${name}\`, which is not an operation of the clients.`);
     const trail = new Trail(name, run.now());
-    addStep(run.now(), [trail], { call: name, args: [input], note: this.noteOnNext ?? 'is sent' });
+    const isPlainSend = this.noteOnNext === undefined;
+    addStep(run.now(), [trail], {
+      call: name,
+      args: [input],
+      note: this.noteOnNext ?? 'is sent',
+      isPlainSend,
+    });
     this.noteOnNext = undefined;
     trail.isRead = state.traffic.writes === 0;
     const task = prepare(ends, trail, !trail.isRead);

@@ -10,19 +10,27 @@ import { trafficOf, type Traffic } from './traffic.ts';
 
 const maxListedProblems = 20;
 
-/**
- * Validates a design and fills in its defaults. `source` names it in errors. Throws one `CourseError` that lists
- * the problems with their fixes: invalid settings, unknown components, cycles, and a size that cannot be run.
- */
-export function checkDesign(raw: unknown, source: string): Design {
-  const reject = (problems: readonly string[]): CourseError => {
+export class InvalidDesignError extends CourseError {
+  /** Each is a sentence without its capital letter. */
+  readonly problems: readonly string[];
+
+  constructor(source: string, problems: readonly string[]) {
     const count = problems.length === 1 ? 'a problem' : `${String(problems.length)} problems`;
     const list = problems.slice(0, maxListedProblems).map((text) => `  - ${text}`);
-    return new CourseError(
+    super(
       `\`${source}\` has ${count}:\n${list.join('\n')}`,
       '“Lab reference” in Lockstep’s guide describes each kind of component.',
     );
-  };
+    this.problems = problems;
+  }
+}
+
+/**
+ * Validates a design and fills in its defaults. `source` names it in errors. Throws one `InvalidDesignError` that lists
+ * the problems with their fixes: invalid settings, unknown components, cycles, and a size that cannot be run.
+ */
+export function checkDesign(raw: unknown, source: string): Design {
+  const reject = (problems: readonly string[]): Error => new InvalidDesignError(source, problems);
   const oversized = findOversizedInput(raw);
   if (oversized !== undefined) throw reject([oversized]);
   const { data: design, error } = designSchema.safeParse(raw);

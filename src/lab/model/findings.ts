@@ -1,3 +1,5 @@
+import type { Fault } from './design.ts';
+
 /** What happened to the data of the requests sent in the measurement window. All but the last are counts. */
 export interface DataResult {
   /** Writes for which the client received a success: `stored` + `pending` + `deadLetters` + `lost`. */
@@ -70,6 +72,8 @@ export interface Violation {
   text: string;
   /** The ID of the invariant, if that is the rule. */
   invariant?: string;
+  /** The index of the handlers' story that shows it. */
+  story?: number;
   part?: string;
   operation?: string;
   /** The start of the period that is judged, if that is not the whole run. */
@@ -139,5 +143,7 @@ export interface TimelineEntry {
   text: string;
   /** Its name in a plot: a fault, which lasts `forMs`, its `detection` or a `failover`. */
   label?: string;
+  /** Set if it is the start of a fault, or a failover. */
+  event?: Fault['does'] | 'failover';
   forMs?: number;
 }

@@ -31,6 +31,8 @@ export interface StoryStep {
   note?: string;
   /** Set if `note` describes a fault: something that a design must survive, and that is no mistake of its line. */
   isFault?: boolean;
+  /** Set if a client sends its request, and `note` says no more than that. */
+  isPlainSend?: boolean;
   /** At most a few, with only the columns that matter. */
   rows?: StoryRow[];
   /** In a survey: the index of its call, if a fault can be injected there. */

@@ -4,7 +4,7 @@ import type { z } from 'zod';
 import { describeIssue } from '../../domain/describe-issue.ts';
 import { readSourceFile } from './read-source.ts';
 import { collectProblems, folderError } from '../problems.ts';
-import { parseYaml, type ParseResult } from './yaml.ts';
+import { parseYaml, type ParseError, type ParseResult } from './yaml.ts';
 
 /** Like `readDataFile`, but throws one `CourseError` that lists every problem and ends with `hint`. */
 export async function requireJsonFile<T>(
@@ -42,7 +42,8 @@ export async function readDataFile<T>(
   }
   const { raw, errors } = path.endsWith('.yaml') ? parseYaml(found.text) : await parseJson(found.text);
   if (errors.length > 0) {
-    problems.push(...errors.map((message) => `${file}, ${message}.`));
+    for (const { line, message } of errors)
+      problems.push(`${file}, ${line === undefined ? '' : `line ${String(line)}: `}${message}.`);
     return undefined;
   }
   const parsed = schema.safeParse(raw);
@@ -53,13 +54,17 @@ export async function readDataFile<T>(
 
 /** Unlike `JSON.parse`, esbuild reports the line of every error and detects duplicate keys. */
 async function parseJson(text: string): Promise<ParseResult> {
-  const describe = ({ text: reason, location }: BuildFailure['errors'][number]): string =>
-    `line ${String(location?.line ?? 1)}: ${/[“”„]/.test(reason) ? 'type straight quotes, `"`, not “curly” ones' : reason.replace(/"([^"]+)"/g, '`$1`')}`;
+  const describe = ({ text: reason, location }: BuildFailure['errors'][number]): ParseError => ({
+    line: location?.line ?? 1,
+    message: /[“”„]/.test(reason)
+      ? 'type straight quotes, `"`, not “curly” ones'
+      : reason.replace(/"([^"]+)"/g, '`$1`'),
+  });
   try {
     const { warnings } = await transform(text, { loader: 'json', logLevel: 'silent' });
     return { raw: JSON.parse(text), errors: warnings.map(describe) };
   } catch (error) {
     const { errors } = error as Partial<BuildFailure>;
-    return { errors: errors?.map(describe) ?? [(error as Error).message] };
+    return { errors: errors?.map(describe) ?? [{ message: (error as Error).message }] };
   }
 }

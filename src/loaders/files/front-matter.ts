@@ -13,9 +13,9 @@ export function parseFrontMatter(mdx: string, file: string): unknown {
   }
   const lineOffset = whole.slice(0, whole.indexOf('---')).split('\n').length;
   const { raw, errors } = parseYaml(yaml, lineOffset);
-  if (errors.length === 0) return raw ?? {};
-  const [, line = '', message = ''] = /^line (\d+): ([^]*)$/.exec(errors.join(', ')) ?? [];
-  throw new CourseError(`\`${file}:${line}\`: ${message}`, 'Fix it in the front matter.');
+  const [error] = errors;
+  if (!error) return raw ?? {};
+  throw new CourseError(`\`${file}:${String(error.line)}\`: ${error.message}`, 'Fix it in the front matter.');
 }
 
 export const withoutFrontMatter = (mdx: string): string => mdx.replace(frontMatterPattern, '');

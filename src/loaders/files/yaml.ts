@@ -1,9 +1,14 @@
 import { LineCounter, parseDocument, type YAMLError } from 'yaml';
 
-/** The parsed value, or errors of the form `line 3: …`. */
+export interface ParseError {
+  line?: number;
+  message: string;
+}
+
+/** The parsed value, or errors. */
 export interface ParseResult {
   raw?: unknown;
-  errors: string[];
+  errors: ParseError[];
 }
 
 /** Parses YAML and explains common mistakes. `lineOffset` is the number of lines before `text` in its file. */
@@ -11,9 +16,9 @@ export function parseYaml(text: string, lineOffset = 0): ParseResult {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, prettyErrors: false });
   const lines = text.split('\n');
-  const describe = (error: YAMLError): string => {
+  const describe = (error: YAMLError): ParseError => {
     const { line } = lineCounter.linePos(error.pos[0]);
-    return `line ${String(line + lineOffset)}: ${explainError(error, lines[line - 1] ?? '')}`;
+    return { line: line + lineOffset, message: explainError(error, lines[line - 1] ?? '') };
   };
   // Only the first error is reported; later ones are usually caused by it.
   const [error] = document.errors;
@@ -23,7 +28,7 @@ export function parseYaml(text: string, lineOffset = 0): ParseResult {
   } catch (thrown) {
     const line = lines.findIndex((one) => /(?::|^\s*-) +\*/.test(one));
     if (!(thrown instanceof ReferenceError) || line < 0) throw thrown;
-    return { errors: [`line ${String(line + 1 + lineOffset)}: ${suggestQuotes(lines[line] ?? '')}`] };
+    return { errors: [{ line: line + 1 + lineOffset, message: suggestQuotes(lines[line] ?? '') }] };
   }
 }
 

@@ -103,7 +103,7 @@ const testDetails = ({ failures, console }: TestReport, verbose: boolean): strin
   paragraphs(...failures.map((failure) => formatFailure(failure, verbose)), formatConsole(console, verbose));
 
 function rerunHint({ failures }: TestReport, number: string, { samples }: FormatOptions): string[] {
-  const seed = /^\(The s.*\bfound with seed (\d+)/.exec(failures[0]?.story?.[0] ?? '')?.[1];
+  const seed = failures[0]?.rerunSeed;
   const flags = `${samples ? '--samples ' : ''}--test ${number}${seed === undefined ? '' : ` --seed ${seed}`}`;
   return [style.dim(`To run only this test, add: ${flags}`)];
 }

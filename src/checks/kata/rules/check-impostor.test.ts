@@ -86,9 +86,7 @@ it('accepts a failure with a reason and a story or values, and any timeout', () 
 
 const after = (run: number, runs = 300) => ({
   outcome: 'failed' as const,
-  failures: [
-    failure({ story: [`(The shortest failing schedule: found with seed ${run}, run ${run} of ${runs}.)`] }),
-  ],
+  failures: [failure({ shareOfRuns: run / runs })],
 });
 const impostor = { name: 'two-leaders', stage: 'chaos' };
 

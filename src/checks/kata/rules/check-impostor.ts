@@ -3,7 +3,6 @@ import type { Failure, Report, TestReport } from '../../../domain/report.ts';
 import { closestMatches } from '../../../loaders/closest-matches.ts';
 import type { LoadedImpostor } from '../../../loaders/katas/impostors.ts';
 import type { Trial } from '../trials.ts';
-import { failedRunFraction } from '../../../kit/run-label.ts';
 import { failuresIn, firstLine, describeTest, testsIn, titleOf } from './check-reports.ts';
 
 type Claim = Pick<LoadedImpostor, 'stage' | 'test'> & Partial<Pick<LoadedImpostor, 'kind'>>;
@@ -147,4 +146,4 @@ export function checkDetectionRate(
 
 /** The share of its random runs that a test needed to fail; 0 for a scripted test. */
 const shareUntilFailure = ({ failures }: TestReport): number =>
-  Math.min(...failures.map(({ story = [] }) => failedRunFraction(story) ?? 0), 1);
+  Math.min(...failures.map(({ shareOfRuns = 0 }) => shareOfRuns), 1);

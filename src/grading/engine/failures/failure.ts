@@ -16,6 +16,8 @@ interface ProcessedError {
   headline?: unknown;
   lacksSubject?: unknown;
   rootCause?: unknown;
+  shareOfRuns?: unknown;
+  rerunSeed?: unknown;
   traceback?: unknown;
   missingExport?: unknown;
   /** Where a program in another language says that it failed. */
@@ -65,6 +67,8 @@ export function toFailure(thrown: unknown, sources: Readonly<Record<string, stri
     ...(location && { location }),
     ...(traceback && { traceback }),
     ...(rootCause === true && { rootCause }),
+    ...numberField('shareOfRuns', error.shareOfRuns),
+    ...numberField('rerunSeed', error.rerunSeed),
     ...(described?.lacksSubject === true && !wording.python && { lacksSubject: true }),
   };
 }
@@ -105,6 +109,9 @@ const asString = (value: unknown): string | undefined => (typeof value === 'stri
  */
 const toText = (value: unknown): string | undefined =>
   typeof value === 'object' || typeof value === 'function' ? undefined : String(value);
+
+const numberField = (key: 'shareOfRuns' | 'rerunSeed', value: unknown): Partial<Failure> =>
+  Number.isFinite(value) ? { [key]: value } : {};
 
 function textField(key: 'expected' | 'received' | 'why', value: unknown): Partial<Failure> {
   const text = value === undefined ? undefined : toText(value);

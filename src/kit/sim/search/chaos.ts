@@ -84,6 +84,11 @@ const search = <N extends SimNode>(
   return { ...counterexampleOf(options, shrink(options, failing)), ...origin };
 };
 
+const originOf = (
+  { seed, passed }: Counterexample,
+  runs: number,
+): { rerunSeed: number; shareOfRuns: number } => ({ rerunSeed: seed, shareOfRuns: (passed + 1) / runs });
+
 const storyOf = (
   title: string,
   { schedule, trace, seed, passed }: Counterexample,
@@ -110,12 +115,13 @@ export const chaos =
         story: storyOf('The schedule before shrinking', found, runs),
         why,
         trace: found.trace,
+        ...originOf(found, runs),
       });
     const attempt = (): void => {
       const found = search(chosen, onFound);
       if (!found) return;
       const story = storyOf('The shortest failing schedule', found, runs);
-      throw withStory(violationError(found), story, why, { trace: found.trace });
+      throw withStory(violationError(found), story, why, { trace: found.trace, ...originOf(found, runs) });
     };
     await failOnUnhandledRejection(attempt).catch((error: unknown) => {
       throw withStory(error, [], why);

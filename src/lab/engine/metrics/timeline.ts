@@ -48,7 +48,7 @@ export function buildTimeline(
       part,
       text: describeLogEntry(displayName(design, part), event),
       ...(event === 'detected' && { label: 'detection' }),
-      ...(event === 'promotes' && { label: 'failover' }),
+      ...(event === 'promotes' && { label: 'failover', event: 'failover' as const }),
     })),
     ...Object.keys(design.parts)
       .flatMap((part) => saturationEvents(design, part, moments))
@@ -63,7 +63,7 @@ function faultEvents(design: Design, fault: Fault): TimelineEntry[] {
   return targetsOf(design, fault).flatMap((part) => {
     const [begins, ends] = describeFault(displayName(design, part), fault, design.parts[part]);
     const endEvents = ends === undefined ? [] : [{ atMs: atMs + forMs, part, text: ends }];
-    const band = { label: faultLabels[fault.does], forMs: ends === undefined ? 0 : forMs };
+    const band = { label: faultLabels[fault.does], event: fault.does, forMs: ends === undefined ? 0 : forMs };
     return [{ atMs, part, text: begins, ...band }, ...endEvents];
   });
 }

@@ -71,6 +71,7 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
       result: result && printer.print(result.value),
       note,
       isFault,
+      isPlainSend: step.isPlainSend,
       rows: rowsOf(step, shared, printer),
       call: calls?.find((sent) => sent.step === step)?.index,
     };

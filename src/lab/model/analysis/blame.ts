@@ -115,8 +115,8 @@ function blameFailure(design: Design, result: SimulationResult, failure: Failure
   if (cause === 'down') {
     const period = result.moments.filter(({ outages, atMs }) => outages?.[part] && atMs <= lastMs);
     const events = result.happenings.filter((one) => one.part === part);
-    const fromMs = events.find(({ label }) => label === 'crash' || label === 'partition')?.atMs ?? 0;
-    const failover = events.find(({ label, atMs }) => label === 'failover' && atMs >= lastMs);
+    const fromMs = events.find(({ event }) => event === 'die' || event === 'vanish')?.atMs ?? 0;
+    const failover = events.find(({ event, atMs }) => event === 'failover' && atMs >= lastMs);
     const when = ` from ${formatPeriod(fromMs, failover?.atMs ?? Math.max(fromMs, lastMs))}`;
     const outage = describeOutage(period, part, name) ?? `${name} is down`;
     return {

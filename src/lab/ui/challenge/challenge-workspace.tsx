@@ -89,7 +89,7 @@ export function ChallengeWorkspace({ page, kit, saved, onInvestigate, children }
     if (line) setJump({ line });
     if (line && document.getElementById('de-panel-code')) setTab('code');
   };
-  const mark = run.busy ? undefined : kit?.markOf(run.measured, run.failure);
+  const mark = run.busy ? undefined : kit?.markOf(run.measured, run.failure, run.failureLine);
   const pane = { challenge, mark, current, jump, parts: sheet.parts, reference: reference?.handlers };
   const openLiveStory = (chosen: HandlerStory): void => {
     if (run.measured) story.open({ story: chosen, result: run.measured, scenario, handlers });

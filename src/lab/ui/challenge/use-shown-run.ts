@@ -87,7 +87,8 @@ export function useShownRun(input: ShownRunInput): { run: ShownRun; scenario: Sc
   const live = kit
     ? kit.useHandlerRun(config, paused)
     : useRun({ ...config, own, prices, paused }, undefined);
-  const state: ShownRun = judged ? { measured: judged } : { ...live, failure: brokenRule ?? live.failure };
+  const rejection = brokenRule === undefined ? {} : { failure: brokenRule, failureLine: undefined };
+  const state: ShownRun = judged ? { measured: judged } : { ...live, ...rejection };
 
   const describeMet = (): ShownRun['met'] => {
     if (replayed) return { verdict: 'The objective is met in this scenario.' };

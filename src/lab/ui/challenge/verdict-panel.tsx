@@ -169,7 +169,7 @@ function ScenarioItem(props: ScenarioItemProps) {
   const { state = isWaiting ? 'waiting' : 'running', result } = verdict ?? {};
   const { why } = scenario;
   const search = result?.handlers?.search;
-  const missed = withoutStories(verdict?.missed ?? [], result);
+  const missed = result ? withoutStories(result) : (verdict?.missed ?? []);
   // While the learner edits handlers, the normal traffic may run at a lower load.
   const isHidden = scenario.id !== 'normal' || kit !== undefined;
   return (
@@ -180,7 +180,7 @@ function ScenarioItem(props: ScenarioItemProps) {
       {missed.length > 0 && (
         <ul>
           {missed.slice(0, maxMisses).map((text) => (
-            <li key={text}>{kit?.message(text) ?? text}</li>
+            <li key={text}>{kit?.message(text, verdict?.line) ?? text}</li>
           ))}
           {missed.length > maxMisses && <li>…and {missed.length - maxMisses} more.</li>}
         </ul>

@@ -18,6 +18,8 @@ export interface ShownRun {
   progress?: number | undefined;
   /** Why there is no result. */
   failure?: string | undefined;
+  /** The line of the handlers that caused `failure`. */
+  failureLine?: number | undefined;
   title?: string | undefined;
   /** The IDs of the components that a fault hit in the failure. */
   victims?: readonly string[] | undefined;

@@ -40,8 +40,7 @@ export function RunSummary({ run, design, unfinished }: RunSummaryProps) {
             </strong>{' '}
             <InlineCode
               text={explainVerdict(
-                design,
-                { ...measured, missed: measured.missed.slice(0, 1) },
+                { ...measured, violations: measured.violations.slice(0, 1) },
                 run.busy ? 0 : (run.load ?? 0),
               )}
             />

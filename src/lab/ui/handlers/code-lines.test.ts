@@ -21,7 +21,7 @@ describe('markOf', () => {
   it('blames the line of an exception', () => {
     const stories = [{ ...releasedTwice, line: 3 }];
     expect(markOf(resultWith({ stories, advice }), undefined)).toMatchObject({ line: 3, note: 'at fault' });
-    expect(markOf(undefined, 'Unexpected token (line 4).')).toMatchObject({ line: 4, note: 'at fault' });
+    expect(markOf(undefined, 'Unexpected token.', 4)).toMatchObject({ line: 4, note: 'at fault' });
   });
 
   it('marks nothing for a failure without a line', () => {

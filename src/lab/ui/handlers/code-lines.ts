@@ -5,17 +5,16 @@ import type { SimulationResult } from '../../model/result.ts';
 export type LineMark = Omit<FailureMark, 'path'>;
 
 /**
- * Only the line of an exception is at fault. A run without a result names that line in its `failure`. A broken
+ * Only the line of an exception is at fault. A run without a result has that line as `failureLine`. A broken
  * invariant marks nothing, because no single line breaks it.
  */
 export function markOf(
   result: Pick<SimulationResult, 'handlers'> | undefined,
   failure: string | undefined,
+  failureLine?: number,
 ): LineMark | undefined {
-  if (failure !== undefined) {
-    const line = /\(line (\d+)\)\.$/.exec(failure)?.[1];
-    return line === undefined ? undefined : { line: Number(line), note: 'at fault', message: failure };
-  }
+  if (failure !== undefined)
+    return failureLine === undefined ? undefined : { line: failureLine, note: 'at fault', message: failure };
   const { stories: [story] = [], advice } = result?.handlers ?? {};
   if (story?.line) return { line: story.line, note: 'at fault', message: story.title };
   if (advice?.line) return { line: advice.line, note: 'costly call', message: advice.text };

@@ -7,25 +7,30 @@ import { describeSearch } from '../../model/analysis/search-summary.ts';
 import { formatMs, formatShare } from '../results/labels.ts';
 import { MetricsTable } from '../results/metrics-table.tsx';
 
-/** A sentence with its code as code, and its line numbers as buttons. The page handles their clicks. */
+/** A sentence with its code as code, and a button for the line that it is about. The page handles the click. */
 export function message(text: string, line?: number) {
-  const parts = `${text}${line ? ` (line ${String(line)})` : ''}`.split(/\bline (\d+)(?=[):,]|$)/);
-  const link = (number: string) => (
-    <button type="button" class="line-link" data-line={number}>
-      line {number}
-    </button>
+  return (
+    <>
+      <InlineCode text={text} />
+      {line !== undefined && <> {lineLink(line, 'Go to line')}</>}
+    </>
   );
-  return parts.map((part, at) => (at % 2 ? link(part) : <InlineCode key={at} text={part} />));
 }
+
+const lineLink = (line: number, label: string) => (
+  <button type="button" class="line-link" data-line={line}>
+    {label} {line}
+  </button>
+);
 
 /** The call behind a missed objective, and the title of each story, with a button that opens it. */
 export function stories({ handlers }: Measurement, onOpen: (story: HandlerStory) => void) {
   return (
     <>
-      {handlers?.advice && <p class="story-advice">{message(handlers.advice.text)}</p>}
+      {handlers?.advice && <p class="story-advice">{message(handlers.advice.text, handlers.advice.line)}</p>}
       {handlers?.stories.map((story) => (
         <div key={story.title} class="story-link">
-          <p>{message(story.title)}</p>
+          <p>{message(story.title, story.line)}</p>
           {story.steps.length > 0 && <Button onPress={() => onOpen(story)}>Show the story</Button>}
         </div>
       ))}
@@ -36,7 +41,8 @@ export function stories({ handlers }: Measurement, onOpen: (story: HandlerStory)
 const callRow = ({ handler, line, call, perRun, ms, share, reasons }: CallCost) =>
   [
     [
-      message(`\`${call}\` in ${handler}`, line),
+      message(`\`${call}\` in ${handler}`),
+      line !== undefined && <> ({lineLink(line, 'line')})</>,
       reasons.map((text) => <p key={text}>It {message(text)}.</p>),
     ],
     `${rounded(perRun)} × ${formatMs(ms)}\n${formatShare(share)}`,

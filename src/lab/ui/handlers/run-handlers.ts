@@ -4,7 +4,7 @@ import { loadWithRetry } from '../../../client/loading/load-with-retry.ts';
 import { createLimiter } from '../../../domain/limiter.ts';
 import { once } from '../../../domain/once.ts';
 import { siteUrl } from '../../../domain/site/url.ts';
-import type { HandlerRunOptions } from '../../../grading/core/handler-run.ts';
+import type { HandlerFailure, HandlerRunOptions } from '../../../grading/core/handler-run.ts';
 import type { Measurement, RunConfig } from '../../engine/measure.ts';
 import type { RunState } from '../runner/use-run.ts';
 
@@ -28,9 +28,9 @@ const progressSteps = 10;
 export function useHandlerRun(
   run: RunConfig,
   isPaused: boolean,
-): RunState<undefined> & { progress?: number | undefined } {
+): RunState<undefined> & { progress?: number | undefined; failureLine?: number | undefined } {
   const key = JSON.stringify(run);
-  const [last, setLast] = useState<{ key?: string; measured?: Measurement; failure?: string }>({});
+  const [last, setLast] = useState<{ key?: string; measured?: Measurement } & Partial<HandlerFailure>>({});
   const [progress, setProgress] = useState<number>();
   useEffect(() => {
     if (isPaused || key === last.key) return undefined;
@@ -62,6 +62,7 @@ export function useHandlerRun(
         measured: last.measured,
         busy: false,
         failure: last.failure,
+        failureLine: last.line,
         progress: last.key === undefined ? progress : undefined,
       };
 }

@@ -55,7 +55,7 @@ export function ResultPanel({
             <strong class={met ? 'lab-met' : 'lab-missed'}>
               {hasIncident && !met ? 'The objective is missed.' : verdict(design, measured)}
             </strong>{' '}
-            {explainVerdict(design, measured, busy ? measured.load : load)}
+            {explainVerdict(measured, busy ? measured.load : load)}
           </>
         )}
       </FigureSummary>

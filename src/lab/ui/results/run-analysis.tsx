@@ -21,7 +21,7 @@ interface RunAnalysisProps {
 export function RunAnalysis({ design, result, children }: RunAnalysisProps) {
   if (!result) return <p>There is no result yet.</p>;
   const { explanation, data, stability } = result;
-  const missed = withoutStories(result.missed, result);
+  const missed = withoutStories(result);
   const { worstWindow, recovered, recoveryMs } = stability;
   const stabilityRows: MetricRow[] = [
     ['worst window', `${formatMs(worstWindow.atMs)} to ${formatMs(worstWindow.atMs + worstWindow.forMs)}`],

@@ -21,14 +21,14 @@ describe('the verdict of a run', () => {
   it('reports that the objective is met, with the latency', () => {
     const quiet = measureRun({ design, load: 1 });
     expect(verdict(design, quiet)).toBe('The objective is met.');
-    expect(explainVerdict(design, quiet, 1)).toMatch(/^The p99 latency is \d+\sms\.$/);
+    expect(explainVerdict(quiet, 1)).toMatch(/^The p99 latency is \d+\sms\.$/);
   });
 
   it('reports what a search has tried, and no latency', () => {
     const search = { stories: 2, histories: 40, skipped: 0 };
     const handlers = { stories: [], calls: [], log: [], search };
     const passed = { ...measureRun({ design, load: 0.1 }), handlers };
-    expect(explainVerdict(design, passed, 0)).toBe('No invariant was broken in 40 histories of 2 stories.');
+    expect(explainVerdict(passed, 0)).toBe('No invariant was broken in 40 histories of 2 stories.');
     expect(verdict(design, { ...passed, met: false })).toBe('The search found a failure.');
   });
 
@@ -80,7 +80,7 @@ describe('the verdict of a run', () => {
   it('explains a bottleneck whose cores are not saturated', () => {
     const people = { kind: 'clients', connected: 200, calls: [{ to: 'door' }] };
     const crowded = resolveDesign({ parts: { people, door: { kind: 'service', connections: 100 } } });
-    expect(explainVerdict(crowded, measureRun({ design: crowded, load: 1 }), 1)).toContain(
+    expect(explainVerdict(measureRun({ design: crowded, load: 1 }), 1)).toContain(
       'fail; the limit is 1 %. Service has reached its connection limit.',
     );
   });
@@ -96,6 +96,6 @@ describe('the verdict of a run', () => {
   it('simulates extreme overload at a lower load, and says so', () => {
     const flooded = measureRun({ design, load: 10_000, requests: 5_000 });
     expect(flooded.load).toBeLessThan(10_000);
-    expect(explainVerdict(design, flooded, 10_000)).toMatch(/^Even at ×[\d,]+: /);
+    expect(explainVerdict(flooded, 10_000)).toMatch(/^Even at ×[\d,]+: /);
   });
 });

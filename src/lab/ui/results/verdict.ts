@@ -71,24 +71,24 @@ export function verdict(design: Design, measured: Measurement): string {
 }
 
 /** The effect on clients. Extreme overload is simulated below `requestedLoad`, and the text then says so. */
-export function explainVerdict(design: Design, measured: Measurement, requestedLoad: number): string {
+export function explainVerdict(measured: Measurement, requestedLoad: number): string {
   const { load, met, latencyMs, errors } = measured;
-  if (!met)
-    return (load < requestedLoad ? `Even at ×${exact(load)}: ` : '') + withCause(design, measured).join(' ');
+  if (!met) return (load < requestedLoad ? `Even at ×${exact(load)}: ` : '') + withCause(measured).join(' ');
   if (measured.handlers?.search) return describeSearch(measured.handlers.search);
   const failed = errors > 0 ? `, and the error rate is ${formatShare(errors)}` : '';
   return `The p99 latency is ${formatMs(latencyMs.p99)}${failed}.`;
 }
 
-/** The violations, and the bottleneck's explanation unless they already name it. */
-const withCause = (design: Design, { missed, gives }: Measurement): string[] =>
-  !gives || missed.some((text) => text === gives.how || text.includes(titleOf(design, gives.part)))
-    ? missed
-    : [...missed, gives.how];
+/** The violations, and the bottleneck's explanation unless one of them is about that component. */
+function withCause({ violations, gives }: Measurement): string[] {
+  const missed = violations.map(({ text }) => text);
+  const isCovered = violations.some(({ rule, part }) => part === gives?.part && !dataRules.includes(rule));
+  return !gives || isCovered ? missed : [...new Set([...missed, gives.how])];
+}
 
-/** The violations that no story of the handlers has as its title. */
-export const withoutStories = (missed: readonly string[], result: SimulationResult | undefined): string[] =>
-  missed.filter((text) => !result?.handlers?.stories.some(({ title }) => text.startsWith(title)));
+/** The texts of the violations that no story of the handlers shows. */
+export const withoutStories = ({ violations }: Pick<SimulationResult, 'violations'>): string[] =>
+  violations.filter(({ story }) => story === undefined).map(({ text }) => text);
 
 /** The index of the interval in which a run's first violation is at its worst. */
 export function tellingMoment({ moments, violations: [first] }: SimulationResult): number {

@@ -1,4 +1,4 @@
-import { resolveDesign } from '../../../engine/figure-api.ts';
+import { InvalidDesignError, resolveDesign } from '../../../engine/figure-api.ts';
 import type { Design } from '../../../model/design.ts';
 import type { ComponentKind } from '../../../model/components.ts';
 import { isProxy, kinds } from '../../../model/kinds.ts';
@@ -47,21 +47,21 @@ export function firstProblem(sheet: Sheet): string | undefined {
     inspectSheet(sheet);
     return undefined;
   } catch (error) {
-    const [, first] = /^ {2}- (.+)$/m.exec((error as Error).message) ?? [];
+    const first = error instanceof InvalidDesignError ? error.problems[0] : undefined;
     return (first ?? (error as Error).message).replaceAll('`', '');
   }
 }
 
-/** The same reason with the names and labels that the editor shows. */
+/** The same reason, with the editor's names and labels in place of JSON paths and IDs. */
 export function problemOf(sheet: Sheet): string | undefined {
   const kindOf = (id: string) => sheet.parts[id]?.kind as ComponentKind;
   const nameOf = (id: string): string =>
     (sheet.parts[id]?.title as string | undefined) ?? kinds[kindOf(id)].name;
   return firstProblem(sheet)
-    ?.replace(/^parts has /, 'the design would have ')
+    ?.replace(/^parts /, 'with this change, the design ')
     .replace(
-      /^parts\.([\w-]+)\.calls has (\d+) entries/,
-      (_, id: string, count: string) => `${nameOf(id)} would make ${count} calls`,
+      /^parts\.([\w-]+)\.calls /,
+      (_, id: string) => `with this change, the list of calls of ${nameOf(id)} `,
     )
     .replace(
       /^parts\.([\w-]+)(?:\.calls\[(\d+)\])?\.(\w+) /,

@@ -47,9 +47,7 @@ interface StepTextProps {
 
 /** A step's call, result, note and rows. */
 export function StepText({ step, operation, isDecisive }: StepTextProps) {
-  const { atMs, request, handler, line, code, result, note, isFault, rows = [] } = step;
-  const isClient = request !== '' && handler === undefined;
-  const isSending = isClient && code !== undefined && note === 'is sent';
+  const { atMs, request, handler, line, code, result, note, isFault, isPlainSend, rows = [] } = step;
   const subject = request === '' ? actorOf(step) : handler;
   return (
     <div class="story-text">
@@ -57,7 +55,7 @@ export function StepText({ step, operation, isDecisive }: StepTextProps) {
       <p class="story-call">
         {code !== undefined && (
           <span class="story-value">
-            {isSending && <i>sends </i>}
+            {isPlainSend && <i>sends </i>}
             {handler !== undefined && handler !== operation && <i aria-hidden="true">{handler}: </i>}
             <code>{code}</code>
           </span>
@@ -68,7 +66,7 @@ export function StepText({ step, operation, isDecisive }: StepTextProps) {
             <code class="story-result">{result}</code>
           </span>
         )}{' '}
-        {note && !isSending && (
+        {note && !isPlainSend && (
           <span class={isFault ? 'story-note is-fault' : 'story-note'}>
             {isFault && <b>Fault: </b>}
             {code === undefined && subject && <span aria-hidden="true">{subject}: </span>}

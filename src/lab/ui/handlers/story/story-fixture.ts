@@ -16,6 +16,7 @@ function hold(request: string, order: string, atMs: number, before: typeof free)
       request,
       code: `hold({ event: "gala", section: "A1", seats: [4], order: "${order}" })`,
       note: 'is sent',
+      isPlainSend: true,
     },
     {
       ...inHandler,
@@ -59,7 +60,13 @@ export const releasedTwice: HandlerStory = {
   ],
   steps: [
     ...hold('A', 'o1', 0, free),
-    { atMs: 20, request: 'B', code: 'checkout({ order: "o1", card: "c7" })', note: 'is sent' },
+    {
+      atMs: 20,
+      request: 'B',
+      code: 'checkout({ order: "o1", card: "c7" })',
+      note: 'is sent',
+      isPlainSend: true,
+    },
     {
       ...inCheckout,
       atMs: 25,

@@ -63,7 +63,8 @@ export function StoryPanel(props: StoryPanelProps) {
   const { challenge, opened, heading, isOutdated, position, line, onMove, onClose } = props;
   const { story, result, scenario } = opened;
   const { steps } = story;
-  const violation = result.violations.find(({ text }) => text.startsWith(story.title));
+  const storyIndex = result.handlers?.stories.indexOf(story) ?? -1;
+  const violation = result.violations.find((each) => each.story === storyIndex);
   const invariant = challenge.handlers?.invariants[violation?.invariant ?? ''];
   const search = result.handlers?.search;
   const keySteps = keyStepsOf(story);
@@ -96,7 +97,7 @@ export function StoryPanel(props: StoryPanelProps) {
             <b class="story-broken">Broken invariant:</b> {message(invariant)}
           </p>
         )}
-        <p class="story-title">{message(story.title)}</p>
+        <p class="story-title">{message(story.title, story.line)}</p>
       </div>
       {keySteps.length > 0 && (
         <ul class="story-key-steps" aria-label="Key steps">
