@@ -56,7 +56,7 @@ export function briefFacts(challenge: Challenge, scenarios: readonly Scenario[])
         queuedMs: hasQueue ? objective.queuedMs : undefined,
         deadLetters: hasQueue ? (objective.deadLetters ?? objective.errors) : undefined,
       }),
-      'No component is overloaded, and no backlog (the work that is waiting) keeps growing.',
+      'No component is overloaded, and no backlog keeps growing.',
     ],
     scenarios: scenarios.map((scenario) => {
       const changed = [

@@ -16,6 +16,10 @@ export const dollars = (amount: number): string => `$${exactNumber(Math.round(am
 export const listOf = (items: readonly string[], word = 'and'): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} ${word} ${items.at(-1) ?? ''}`;
 
+/** Explains the terms in a run's results. A challenge can come before the lessons that teach them. */
+export const metricsKey =
+  'Goodput counts the requests per second that succeed in time. The p99 latency is the time within which 99 % of them are answered. A backlog is the work that is waiting at a component.';
+
 /** The highest cost that earns the second mark: 10 % above the best known cost. */
 export const optimisedCost = ({ bestCost }: Challenge): number => Math.round(bestCost * 1.1);
 

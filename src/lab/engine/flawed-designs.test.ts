@@ -274,3 +274,10 @@ describe('a cache starts in its steady state (Che’s approximation)', () => {
     expectNear(hitRatio({ keys: 50_000, skew: 0 }, { entries: 50_000, ttlMs: 100_000 }), 2 / 3, 2);
   });
 });
+
+test('the story of a write that is applied three times does not say twice', () => {
+  const parts = { clients: clients({ to: 'database', tries: 3, timeoutMs: 100 }, { writes: 1 }), database };
+  const faults = [{ does: 'lose-responses', part: 'database', share: 1, atMs: 0, forMs: 5_000 }];
+  const { explanation } = run(parts, { seconds: 2, faults, objective: { duplicates: 0 } });
+  expect(explanation.stories[0]?.steps.at(-1)?.text).toBe('The write has taken effect more than once.');
+});

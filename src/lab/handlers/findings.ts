@@ -108,7 +108,9 @@ export function tellHistory(
   const [breach] = users.breaches.values();
   const requests = [...users.ended.values()].flat();
   const callers = calls.flatMap(({ step }) => step.causes);
-  const evidence = [...new Set([...requests, ...callers, ...(breach?.evidence ?? [])])];
+  // The setup is left out, so that a request has the same label in every history.
+  const witnesses = breach?.evidence.filter(({ sentAt }) => sentAt >= state.journal.liveFrom) ?? [];
+  const evidence = [...new Set([...requests, ...callers, ...witnesses])];
   return tellStory(state, { title: breach?.message ?? title, evidence, calls, isAboutData: false });
 }
 

@@ -366,3 +366,29 @@ test('a violation refers to its story, even if another has the same message', as
   const { story = -1 } = violations.find(({ invariant }) => invariant === 'two') ?? {};
   expect(handlers.stories[story]?.steps[0]).toMatchObject({ code: "write('two')", isPlainSend: true });
 });
+
+test('a survey omits the setup from every history, and shows a sorted set by rank', async () => {
+  const { handlers } = await run({
+    parts: { cache: {} },
+    handlers: () => ({ write: (score, { cache }) => cache.sortedAdd('top', { member: `m${score}`, score }) }),
+    workload(world) {
+      const requests: Awaited<ReturnType<typeof world.call>>[] = [];
+      const write = async (score: number): Promise<void> => {
+        requests.push(await world.call('write', score));
+        if (requests.some(({ ok }) => !ok)) world.fail('written', 'It failed.', requests);
+      };
+      return {
+        arrivals: {},
+        stories: { Story: { setup: () => write(1), play: () => world.race(() => write(2)) } },
+      };
+    },
+    explore: { pauseMs: 100 },
+    surveyed: 'Story',
+  });
+  const { story, moves = [] } = handlers.search?.survey ?? {};
+  const winning = moves.find(({ broken }) => broken.length > 0);
+  expect(winning?.story.steps[0]).toMatchObject({ request: 'A', code: 'write(2)' });
+  const [row] = story?.steps.flatMap(({ rows = [] }) => rows) ?? [];
+  expect(row?.before).toEqual({ '#1': "['m1', 1]" });
+  expect(row?.after).toEqual({ '#1': "['m2', 2]", '#2': "['m1', 1]" });
+});

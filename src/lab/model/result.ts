@@ -127,6 +127,8 @@ export interface IntervalResult {
   queue: Record<string, number>;
   /** The arrival rate including retries, by component ID. */
   perSecond: Record<string, number>;
+  /** The rate of calls that failed there, and not downstream, by ID of each component that has any in the run. */
+  failed?: Record<string, number>;
   /** The rate of each call, by the ID of its caller. */
   callRates?: Record<string, number[]>;
   /** The instances that are running and reachable at its end, by ID of each component that has cores. */

@@ -87,7 +87,9 @@ export function tellWrite(
   });
   const part = idOf(steps.findLast(({ event }) => decisiveEvents[problem].includes(event))?.componentIndex);
   const ending =
-    problem === 'lost' ? describeLoss(design, operation, reached) : 'The write has taken effect twice.';
+    problem === 'lost'
+      ? describeLoss(design, operation, reached)
+      : 'The write has taken effect more than once.';
   const all = [
     { at: sentAt, part: clients, text: `A client sends a write${name === undefined ? '' : ` (${name})`}.` },
     ...told,

@@ -133,6 +133,7 @@ function timeSeries(
   intervals: readonly Tally[],
 ): IntervalResult[] {
   const withCores = sim.components.filter(({ hasCores }) => hasCores);
+  const withFailures = sim.components.filter(({ metrics }) => metrics.failed > 0);
   return intervals.map(({ sent, good, lost, stale, duplicates, deadLetters, latency }, index) => {
     const byComponent = <T>(
       value: (end: ComponentSample, start: ComponentSample, spec: { cores: number; slots: number }) => T,
@@ -169,6 +170,7 @@ function timeSeries(
       ),
       queue: byComponent(({ backlog }) => backlog),
       perSecond: byComponent((end, start) => ratio((end.calls - start.calls) * 1_000, ms)),
+      failed: byComponent((end, start) => ratio((end.failed - start.failed) * 1_000, ms), withFailures),
       callRates: byComponent((end, start) =>
         end.arrivals.map((count, call) => ratio((count - (start.arrivals[call] ?? 0)) * 1_000, ms)),
       ),

@@ -19,12 +19,13 @@ type RecorderOptions = RunSettings & {
   traceInterval: number;
 };
 
-/** A component at one instant. The first four values are cumulative. */
+/** A component at one instant. The first five values are cumulative. */
 export interface ComponentSample {
   busyMs: number;
   slotMs: number;
   instanceMs: number;
   calls: number;
+  failed: number;
   backlog: number;
   available: number;
   /** By call that it makes; cumulative. */
@@ -245,6 +246,7 @@ export class Recorder {
         slotMs: metrics.slots.area(events.now),
         instanceMs: metrics.running.area(events.now),
         calls: metrics.calls,
+        failed: metrics.failed,
         backlog: metrics.backlog.value,
         available: running.reduce((sum, { available }) => sum + Number(available), 0),
         arrivals: calls.map(({ arrivals }) => arrivals),

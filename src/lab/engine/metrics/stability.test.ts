@@ -35,6 +35,12 @@ test('the time series shows load and backlog per component', () => {
   expect(moments[40]?.queue.app).toBeLessThan(10);
 });
 
+test('the time series shows when calls failed at a component', () => {
+  const { moments } = runWith({ faults: [{ part: 'app', does: 'err', atMs: 20_000, forMs: 2_000 }] });
+  expectNear(moments[21]?.failed?.app, 100, 25);
+  expect([moments[19]?.failed, moments[23]?.failed]).toEqual([{ app: 0 }, { app: 0 }]);
+});
+
 test('a design that fails for as long as the fault lasts has not recovered', () => {
   const faults = [{ part: 'app', does: 'die', forMs: 600_000 }];
   const result = runWith({ faults, objective: { recoverMs: 10_000, faultErrors: 0.5 } });

@@ -14,7 +14,7 @@ export interface Entry extends Sized {
 export function contentsOf(entry: Entry | undefined): unknown {
   if (!(entry?.value instanceof SortedSet)) return entry?.value;
   const highest = entry.value.range(0, 4, true);
-  return Object.fromEntries(highest.map(({ member, score }, rank) => [`#${rank + 1} ${member}`, score]));
+  return Object.fromEntries(highest.map(({ member, score }, rank) => [`#${rank + 1}`, [member, score]]));
 }
 
 /** The entries of a cache component. */

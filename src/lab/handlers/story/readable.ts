@@ -71,8 +71,11 @@ export class ValuePrinter {
     const all = Object.keys({ ...old, ...next }).filter((column) => !keyColumns.includes(column));
     const ranked = [...all.filter(hasChanged), ...all.filter((column) => !hasChanged(column))];
     const columns = all.filter((column) => ranked.indexOf(column) < limits.columns);
-    const describe = (values: Record<string, unknown> | undefined): StoryValue | undefined =>
-      values && Object.fromEntries(columns.map((column) => [column, this.print(values[column], 1)]));
+    const describe = (values: Record<string, unknown> | undefined): StoryValue | undefined => {
+      if (!values) return undefined;
+      const present = columns.filter((column) => Object.hasOwn(values, column));
+      return Object.fromEntries(present.map((column) => [column, this.print(values[column], 1)]));
+    };
     return { name, before: describe(old), after: describe(next), isWrite };
   }
 

@@ -207,3 +207,23 @@ test.each([
   expect(counts.reduce((sum, count) => sum + count)).toBe(data[name]);
   expect(counts[2]).toBeGreaterThan(0.9 * data[name]);
 });
+
+test.each([{}, { recoverMs: 5_000, faultErrors: 0.02 }])(
+  'slots are held by the callee that never answers, with the objective %j',
+  (objective) => {
+    const calls = [
+      { to: 'cache', timeoutMs: 1_000 },
+      { to: 'database', when: 'miss' },
+    ];
+    const parts = {
+      clients: clients({ to: 'app', timeoutMs: 5_000 }, { perSecond: 200, writes: 0 }),
+      app: service(calls, { ms: 1, slots: 10, queue: 10 }),
+      cache: { kind: 'cache', nodes: 3, entries: 100 },
+      database,
+    };
+    const faults = [
+      { does: 'vanish', part: 'cache', role: 'hottest', atMs: 1_000, forMs: 60_000, detectMs: 60_000 },
+    ];
+    expect(blame(parts, { faults, objective, seconds: 6.2 })).toContain('held by calls to Cache');
+  },
+);

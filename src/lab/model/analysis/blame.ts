@@ -1,3 +1,4 @@
+import { sum } from '../../../domain/sum.ts';
 import { blameData, blameMissingCall, blameMissingStore } from './data-blame.ts';
 import type { Design } from '../design.ts';
 import type { Activity, Blame, TimeBreakdown, Violation } from '../findings.ts';
@@ -251,6 +252,20 @@ const describeRetries = (part: ComponentResult | undefined, name: string): strin
     ? ` Retries and hedges are ${formatPercent(part.retries)} of the calls to ${name}.`
     : '';
 
+/** How long callers wait for a component in each second. Its own response times omit the calls that it never answers. */
+function waitingMsPerSecond(
+  design: Design,
+  { parts, explanation, seconds }: SimulationResult,
+  id: string,
+): number {
+  const target = behindProxies(design, id);
+  const unansweredMs = [explanation.failed, explanation.slow].map(({ requests, spans }) => {
+    const span = spans.find(({ part, activity }) => part === target && activity === 'no-response');
+    return requests * (span?.ms ?? 0);
+  });
+  return (parts[id]?.perSecond ?? 0) * (parts[id]?.tookMs.mean ?? 0) + sum(unansweredMs) / seconds;
+}
+
 /** A component has a backlog although no cores are saturated: its slots or its pool are held by waiting calls. */
 function blameWaiting(design: Design, result: SimulationResult, part: string): Blame {
   const { parts } = result;
@@ -266,11 +281,10 @@ function blameWaiting(design: Design, result: SimulationResult, part: string): B
       ? describeLoad(design, result, part)
       : { part, how: `All ${slots} are in use${when}.` };
   const { poolQueue = 0 } = parts[part] ?? {};
-  const inFlight = (id: string): number => (parts[id]?.perSecond ?? 0) * (parts[id]?.tookMs.mean ?? 0);
   const pooled = calls.filter(({ pool }) => pool !== undefined && poolQueue > 1);
   const callee = maxBy(
     (pooled.length > 0 ? pooled : calls).map(({ to }) => to),
-    inFlight,
+    (id) => waitingMsPerSecond(design, result, id),
   );
   const target = behindProxies(design, callee);
   const how =

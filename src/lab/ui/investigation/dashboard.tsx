@@ -3,7 +3,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { sum } from '../../../domain/sum.ts';
 import type { Mark, Point } from '../../../figures/parts/plot.tsx';
 import { rounded } from '../../../figures/parts/quantity.ts';
-import { describeSetting, settingLabel } from '../../challenge/describe.ts';
+import { describeSetting, metricsKey, settingLabel } from '../../challenge/describe.ts';
 import { callRulesOf, rulesOf, settingSchemas } from '../../challenge/rules.ts';
 import type { Challenge, SettingRules } from '../../challenge/schema.ts';
 import type { Measurement } from '../../engine/measure.ts';
@@ -35,12 +35,14 @@ export function Dashboard({ challenge, design, result }: DashboardProps) {
   return (
     <div class="investigation-main">
       <h2>The whole system</h2>
+      <p class="soft">{metricsKey}</p>
       <RunPlots
         design={design}
         result={observed}
         component={undefined}
         moment={moment}
         onMoment={setMoment}
+        wholeRunLabel="Choose a time to read the graphs’ values"
       />
       <h2>Each component</h2>
       <div class="dashboard-components">
@@ -90,12 +92,14 @@ function seriesOf(kind: ComponentKind | undefined): Series[] {
   if (kind === 'clients')
     return [{ name: 'requests, /s', of: ({ callRates }, id) => sum(callRates?.[id] ?? []) }];
   const arrivals: Series = { name: 'requests, /s', of: ({ perSecond }, id) => perSecond[id] };
+  const errors: Series = { name: 'errors, /s', of: ({ failed }, id) => failed?.[id] };
   const cpu: Series = { name: 'mean CPU, %', of: ({ busy }, id) => busy[id], isShare: true };
   const inUse: Series = { name: 'slots in use, %', of: ({ slots }, id) => slots?.[id], isShare: true };
   const backlog: Series = { name: 'backlog', of: ({ queue }, id) => queue[id] };
-  if (kind === 'queue') return [arrivals, cpu, { ...inUse, name: 'workers in use, %' }, backlog];
+  if (kind === 'queue') return [arrivals, errors, cpu, { ...inUse, name: 'workers in use, %' }, backlog];
   return [
     arrivals,
+    errors,
     cpu,
     { name: 'busiest CPU, %', of: ({ busiest }, id) => busiest?.[id], isShare: true },
     inUse,

@@ -23,6 +23,8 @@ interface RunPlotsProps {
   /** Each new value starts a replay, once `result` belongs to it. */
   replay?: string | undefined;
   isBusy?: boolean | undefined;
+  /** Shown while no interval is chosen. The default describes a diagram that shows the load. */
+  wholeRunLabel?: string;
 }
 
 /** How long each interval is shown during a replay. */
@@ -39,7 +41,16 @@ const compact = (value: number): string =>
   value.toLocaleString('en', { notation: 'compact' }).replace('K', 'k');
 
 /** Goodput, latency, backlog, faults and harm to the data over time, with a scrubber that chooses an interval. */
-export function RunPlots({ design, result, component, moment, onMoment, replay, isBusy }: RunPlotsProps) {
+export function RunPlots({
+  design,
+  result,
+  component,
+  moment,
+  onMoment,
+  replay,
+  isBusy,
+  wholeRunLabel = 'Mean of the whole run',
+}: RunPlotsProps) {
   const [isPlaying, setPlaying] = useState(false);
   const count = result?.moments.length ?? 0;
   useEffect(() => {
@@ -100,7 +111,7 @@ export function RunPlots({ design, result, component, moment, onMoment, replay, 
   };
   const words = chosen
     ? `At ${formatMs(chosen.atMs)}: ${harms.map(({ name, rates }) => `${name} ${formatRate(rates[moment ?? 0]?.[1] ?? 0)}, `).join('')}goodput ${formatRate(chosen.good)}, p99 ${chosen.p99Ms > 0 ? formatMs(chosen.p99Ms) : '–'}`
-    : 'Mean of the whole run';
+    : wholeRunLabel;
 
   return (
     <div class="run-plots">

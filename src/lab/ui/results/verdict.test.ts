@@ -47,7 +47,7 @@ describe('the verdict of a run', () => {
     const forgetful = resolveDesign({ parts: { people, shop: { kind: 'service' } } });
     const lossy = measureRun({ design: forgetful, load: 1, requests: 2_000 });
     expect(guessFeedback(forgetful, lossy, { outcome: 'corrupts' })).toBe('As you predicted. ');
-    expect(verdict(forgetful, lossy)).toMatch(/^Cause: /);
+    expect(verdict(forgetful, lossy)).toMatch(/^Problem at /);
   });
 
   it('does not call a crashed component a bottleneck', () => {
@@ -55,7 +55,7 @@ describe('the verdict of a run', () => {
     const faults = [{ does: 'die', part: 'shop', atMs: 1_000, forMs: 5_000 }];
     const crashing = resolveDesign({ parts: { people, shop: { kind: 'service', title: 'Shop' } }, faults });
     expect(verdict(crashing, measureRun({ design: crashing, load: 1, requests: 2_000 }))).toBe(
-      'Cause: Shop.',
+      'Problem at Shop.',
     );
   });
 

@@ -53,10 +53,13 @@ const dataRules: readonly Violation['rule'][] = [
   'invariant',
 ];
 
-/** What to call the component that a run blames. One that crashed or mishandled data is not short of capacity. */
-export function blameLabel({ violations, failures: [main], gives }: Measurement): 'bottleneck' | 'cause' {
+/**
+ * What to call the component that a run blames. One that crashed or mishandled data is not short of capacity. Nor
+ * need it be the cause: a write is duplicated at one component because another has failed.
+ */
+export function blameLabel({ violations, failures: [main], gives }: Measurement): 'bottleneck' | 'problem' {
   const wasDown = main?.cause === 'down' && main.part === gives?.part;
-  return wasDown || violations.every(({ rule }) => dataRules.includes(rule)) ? 'cause' : 'bottleneck';
+  return wasDown || violations.every(({ rule }) => dataRules.includes(rule)) ? 'problem' : 'bottleneck';
 }
 
 export function verdict(design: Design, measured: Measurement): string {
@@ -67,7 +70,7 @@ export function verdict(design: Design, measured: Measurement): string {
   if (rule === 'invariant') return 'An invariant is broken.';
   if (rule === 'threw') return 'The run has stopped.';
   if (!gives) return 'The objective is missed.';
-  return `${blameLabel(measured) === 'cause' ? 'Cause' : 'Bottleneck'}: ${titleOf(design, gives.part)}.`;
+  return `${blameLabel(measured) === 'problem' ? 'Problem at' : 'Bottleneck:'} ${titleOf(design, gives.part)}.`;
 }
 
 /** The effect on clients. Extreme overload is simulated below `requestedLoad`, and the text then says so. */
