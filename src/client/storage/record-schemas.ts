@@ -61,5 +61,5 @@ export const workRecordsSchema = z.object({
   snapshots: z.array(snapshotSchema),
 });
 
-/** The contents of an export. `notes` is the reading progress, which the first release did not export. */
+/** The contents of an export. `notes` is the reading progress and settings, which the first release did not export. */
 export const exportSchema = workRecordsSchema.extend({ notes: z.record(z.string(), z.string()).default({}) });

@@ -8,6 +8,7 @@ import { countRead } from '../progress/read-marks.ts';
 import { keysIn, type KeyValueStorage } from '../course-storage.ts';
 import { eraseInAllTabs } from '../erasure.ts';
 import { parseExport, serializeExport } from './export-file.ts';
+import { mergeSettings, readSettings } from './settings.ts';
 import { allUnsavedCode } from '../journal.ts';
 import { mergeRecords } from '../merge.ts';
 import { designsSlug, sameFiles, type WorkRecords } from '../records.ts';
@@ -22,8 +23,8 @@ export interface LearnerStorage {
 }
 
 /**
- * Serialises every kata's code, snapshots and results, and the reading progress. `onPage` is the work on the current
- * page, which is exported even if storage cannot be read.
+ * Serialises every kata's code, snapshots and results, the reading progress and the settings. `onPage` is the work on
+ * the current page, which is exported even if storage cannot be read.
  */
 export async function exportAll(
   { store, local }: LearnerStorage,
@@ -33,10 +34,8 @@ export async function exportAll(
   const reading = store.readAll();
   const work = withUnsavedCode(await (onPage ? reading.catch(() => onPage) : reading), local, now.getTime());
   const merged = onPage ? mergeRecords(work, onPage) : work;
-  return serializeExport(
-    { ...merged, notes: { ...(local && readProgress(local)), ...progressStorage.pending() } },
-    now,
-  );
+  const stored = local && { ...readProgress(local), ...readSettings(local) };
+  return serializeExport({ ...merged, notes: { ...stored, ...progressStorage.pending() } }, now);
 }
 
 /**
@@ -48,14 +47,20 @@ export async function importAll(text: string, { store, local }: LearnerStorage):
   const { workspaces } = await store.updateAll((current) => mergeRecords(current, imported));
   notifyAllTabs();
   try {
-    if (local) mergeProgress(local, imported.notes);
+    if (local) {
+      mergeProgress(local, imported.notes);
+      mergeSettings(local, imported.notes);
+    }
   } catch {
     throw new Error(
       'Your code was imported, but the browser has no storage space left for your reading progress.',
     );
   }
   const exercises = imported.workspaces.filter(({ slug }) => slug !== designsSlug);
-  const challenges = exercises.filter(({ slug }) => isChallengeId(slug)).length;
+  const slugs = exercises.map(({ slug }) => slug);
+  const katas = new Set(slugs.filter((slug) => !isChallengeId(slug)).map(kataOfWork)).size;
+  // A mock interview counts with its challenge.
+  const challenges = new Set(slugs.filter(isChallengeId).map((id) => id.split('/')[1])).size;
   const designs = Object.keys(
     imported.workspaces.find(({ slug }) => slug === designsSlug)?.files ?? {},
   ).length;
@@ -65,7 +70,7 @@ export async function importAll(text: string, { store, local }: LearnerStorage):
     return kept && !sameFiles(kept.files, files);
   });
   return [
-    `Imported your work on ${plural(new Set(exercises.map(({ slug }) => kataOfWork(slug))).size - challenges, 'kata')}${lessons > 0 ? ` and ${plural(lessons, 'lesson')}` : ''}.`,
+    `Imported your work on ${plural(katas, 'kata')}${lessons > 0 ? ` and ${plural(lessons, 'lesson')}` : ''}.`,
     ...(challenges > 0 ? [`Imported your work on ${plural(challenges, 'challenge')}.`] : []),
     ...(designs > 0 ? [`Imported ${plural(designs, 'design')} into the lab.`] : []),
     ...(isOlder
