@@ -42,3 +42,6 @@ export function checkChoice(answer: string | undefined, explanation: string, fil
 }
 
 const stripTags = (html: string): string => html.replace(/<[^>]*>/g, '').trim();
+
+/** The number of questions in a lesson's source. */
+export const questionsIn = (mdx = ''): number => mdx.match(/<Question\b/g)?.length ?? 0;

@@ -48,7 +48,7 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
   }
   for (const part of rows('part')) part.hidden = !part.querySelector('li:not([hidden])');
   if (read + answered + stages + designed === 0)
-    return 'Nothing yet: finish a lesson, answer a quiz or pass a stage.';
+    return 'Nothing yet: finish a lesson, answer a question correctly or pass a stage.';
   const summary = [
     `${read} of ${rows('lesson').length} lessons read`,
     `${answered} of ${questions} questions answered`,
