@@ -16,6 +16,7 @@ test('a snippet keeps its text and caret across a reload, until it is reset', as
   await page.getByRole('button', { name: 'Reset to the original' }).click();
   await page.reload();
   await page.getByText('or press Enter, to edit it').waitFor({ state: 'attached' });
+  await expect(page.locator('runnable-code')).not.toContainText('//min');
   await expect.poll(() => sessionValues(page)).toBe('[]');
 });
 
@@ -29,10 +30,9 @@ test('erasing removes drafts from other tabs, including one that has left the si
   const reading = await context.newPage();
   const away = await context.newPage();
   const solving = await context.newPage();
-  for (const tab of [reading, away]) {
-    await tab.goto(lesson);
-    await typeInSnippet(tab, '//secret');
-  }
+  for (const tab of [reading, away]) await tab.goto(lesson);
+  await typeInSnippet(away, '//secret');
+  await expect(reading.locator('runnable-code')).toContainText('secret');
   await away.goto('about:blank');
   await openKata(solving);
   await fillEditor(solving, 'export const secret = 1;\n');
@@ -50,7 +50,9 @@ test('erasing removes drafts from other tabs, including one that has left the si
   solving.on('dialog', (dialog) => void dialog.accept());
   for (const tab of [reading, away, solving]) {
     await tab.goto('/glossary/');
-    await expect.poll(() => sessionValues(tab)).not.toContain('secret');
+    await expect
+      .poll(() => tab.evaluate(() => JSON.stringify([localStorage, sessionStorage])))
+      .not.toContain('secret');
   }
 
   // Text typed after the erasure is kept.

@@ -80,7 +80,7 @@ test('the home page shows where to resume, the cards due and the katas started, 
   expect(await below.boundingBox()).toEqual(before);
 
   await now.getByRole('link', { name: 'HTTP', exact: true }).click();
-  await expect(page).toHaveURL(/\/lessons\/networks\/http\/#.+/);
+  await expect(sections.nth(1)).toBeInViewport();
 });
 
 test('on a phone the course map becomes a list of names', async ({ page }) => {

@@ -88,6 +88,6 @@ test('the reading position and an edited snippet carry over to the renamed lesso
   );
   await page.goto('/');
   await page.locator('[data-row=lessons] a').click();
-  await expect(page).toHaveURL(`${path}#check-yourself`);
-  await expect(snippet.locator('.view-lines')).toContainText('My edit');
+  await expect(page.getByRole('heading', { name: 'Check yourself' })).toBeInViewport();
+  await expect(snippet).toContainText('My edit');
 });

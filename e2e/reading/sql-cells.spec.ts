@@ -30,9 +30,14 @@ test('an SQL cell downloads PostgreSQL on the first Run, and checks its goal', a
   await expect(cell.getByRole('log')).toContainText(/Seq Scan on orders \d+ pages/);
   await write(cell, 'CREATE INDEX ON orders (lower(email)); SELECT nope');
   expect(downloads).toEqual([]);
+  await expect(cell.getByText('✓ Met')).toBeHidden();
   await expect(await run(cell)).toContainText(/column "nope" does not exist.*Goal met/);
   await expect(cell.locator('.squiggly-error')).toHaveCount(1);
   expect(downloads).not.toEqual([]);
+
+  const later = await page.context().newPage();
+  await later.goto(lesson);
+  await expect(later.locator('[data-sql]', { hasText: 'SELECT nope' }).getByText('✓ Met')).toBeVisible();
 });
 
 test('runs are independent unless changes are kept, and Reset keeps the text @slow', async ({ page }) => {

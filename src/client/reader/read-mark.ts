@@ -1,3 +1,4 @@
+import { offerWarmUp } from './cards/warm-up-link.ts';
 import { onFollow } from './on-follow.ts';
 import { queryRequired } from './query-required.ts';
 import { markRead, readDateOf, markUnread } from '../storage/progress/read-marks.ts';
@@ -17,6 +18,7 @@ class ReadMark extends HTMLElement {
       // The reader stays once, to see that nothing was saved.
       if (this.#hasFailed && !wasWarned) event.preventDefault();
     });
+    offerWarmUp('[data-finish]');
     const render = (): void => this.#attempt(() => this.#render());
     for (const kind of ['storage', 'pageshow']) addEventListener(kind, render);
     render();

@@ -1,27 +1,26 @@
-import { positionIn } from '../storage/progress/positions.ts';
-import { readDateOf } from '../storage/progress/read-marks.ts';
+import { positionIn, type ReadingPosition } from '../storage/progress/positions.ts';
+import { markDateOf, readDateOf } from '../storage/progress/read-marks.ts';
 import type { ItemStorage } from '../storage/course-storage.ts';
 
-/** `section` is empty if the lesson starts from the top. */
-interface ResumePoint {
-  lesson: string;
-  section: string;
+/** Where a lesson reopens. Undefined, for the top, if it is finished or was marked as unread since. */
+export function resumePosition(storage: ItemStorage, lesson: string): ReadingPosition | undefined {
+  const position = positionIn(storage, lesson);
+  if (!position || readDateOf(storage, lesson)) return undefined;
+  const markedAt = markDateOf(storage, lesson);
+  return markedAt && markedAt > position.at ? undefined : position;
 }
 
 /**
  * The most recently started lesson or, if another was finished since, the first unread lesson after that one.
  * `lessons` are in reading order. Undefined if all are read.
  */
-export function nextToRead(lessons: readonly string[], storage: ItemStorage): ResumePoint | undefined {
+export function nextToRead(lessons: readonly string[], storage: ItemStorage): string | undefined {
   const unread = lessons.filter((lesson) => !readDateOf(storage, lesson));
   const started = latest(unread, (lesson) => positionIn(storage, lesson)?.at);
   const finished = latest(lessons, (lesson) => readDateOf(storage, lesson));
-  if (started && started.at >= (finished?.at ?? 0)) {
-    return { lesson: started.lesson, section: positionIn(storage, started.lesson)?.section ?? '' };
-  }
+  if (started && started.at >= (finished?.at ?? 0)) return started.lesson;
   const after = finished ? lessons.indexOf(finished.lesson) : -1;
-  const next = unread.find((lesson) => lessons.indexOf(lesson) > after) ?? unread[0];
-  return next === undefined ? undefined : { lesson: next, section: '' };
+  return unread.find((lesson) => lessons.indexOf(lesson) > after) ?? unread[0];
 }
 
 /** Ignores lessons without a date. */

@@ -30,9 +30,11 @@ export const portablePrefix = 'lockstep:';
 export const keyAreas = {
   // Reading progress, which exports include. <lesson> is the lesson's first ID.
   read: 'local', // <lesson>: when it was marked as read
-  place: 'local', // <lesson>: the section being read
+  place: 'local', // <lesson>: the section being read, and how far
   quiz: 'local', // <lesson>/<question>: when it was answered, and in how many tries
   mistake: 'local', // <lesson>/<question>: when it was answered wrongly, or corrected
+  cell: 'local', // <lesson>/<cell>: the reader's edit of a snippet or SQL cell
+  goal: 'local', // <lesson>/<cell>: when its goal was met
   skip: 'local', // <lesson>, <kata> or challenges/<challenge>: when it was skipped on a track
   card: 'local', // <card>: its review schedule
 
@@ -41,7 +43,7 @@ export const keyAreas = {
   waiting: 'local', // <tab>: results and snapshots
   'waiting-note': 'session', // <portable key>: reading progress
 
-  // Settings.
+  // Settings. Exports include those that `export/settings.ts` lists.
   theme: 'local',
   track: 'local', // the ID of the track that the learner follows
   name: 'local', // the name on files that are handed in
@@ -64,10 +66,11 @@ export const keyAreas = {
   played: 'local', // whether the live figure has started by itself
 
   // Drafts, which last as long as the tab.
-  snippet: 'session', // <page>:<original text>: the edited text
+  snippet: 'session', // <page>:<original text>: an earlier release's edit, which is moved to `cell`
   request: 'session', // <kata>: the request being written
   editor: 'session', // <kata or snippet>: caret and scroll position
 
+  'warm-up': 'local', // the last day on which a main button was followed after a return
   erased: 'local', // the time of the last erasure; `sessionStorage` has the last one that its tab applied
 } as const;
 

@@ -6,6 +6,7 @@ import { loadCard, loadDeck } from './load.ts';
 import { chosenLessons, dueToday, type Deck, type DailyQueue } from './queue.ts';
 import { reviewOf, saveReview, type Review } from '../../storage/progress/reviews.ts';
 import { previewRatings, ratings, type CardRating } from './schedule.ts';
+import { stepAfterWarmUp, warmUpCards } from './warm-up.ts';
 import { formatDay, formatInterval } from './format.ts';
 import { progressStorage, notSavedMessage } from '../../storage/progress/progress-storage.ts';
 
@@ -30,8 +31,15 @@ class CardSession extends HTMLElement {
   #previews: Record<CardRating, Review> | undefined;
   #face: CardFace | undefined;
   #loading: AbortController | undefined;
+  /** Defined if this session is a warm-up. */
+  readonly #nextStep = stepAfterWarmUp(new URL(location.href));
 
   connectedCallback(): void {
+    if (this.#nextStep) {
+      this.dataset.warmUp = '';
+      for (const link of this.querySelectorAll<HTMLAnchorElement>('[data-next-step]'))
+        link.href = this.#nextStep;
+    }
     this.#face = new CardFace(queryRequired(this, '.card'));
     queryRequired(this, '[data-show]').addEventListener('click', () => this.#revealAnswer());
     queryRequired(this, '[data-undo]').addEventListener('click', () => void this.#undo());
@@ -59,6 +67,8 @@ class CardSession extends HTMLElement {
 
   /** Shows the next card, or the summary if there is none. */
   async #next(): Promise<void> {
+    queryRequired(this, '[data-undo]').hidden = this.#ratings.length === 0;
+    if (this.#nextStep) return this.#nextInWarmUp(this.#nextStep);
     const chosen = chosenLessons(this.#deck.cards, location.search);
     const today = dueToday(this.#deck, progressStorage, new Date(), chosen);
     const scope = chosen ? `from ${plural(chosen.length, 'lesson')}` : 'today';
@@ -66,13 +76,27 @@ class CardSession extends HTMLElement {
       `You are done ${chosen ? 'with these cards' : 'for today'}`;
     queryRequired(this, '.all-cards').hidden = !chosen;
     const [id] = today.due;
-    queryRequired(this, '[data-undo]').hidden = this.#ratings.length === 0;
     if (id === undefined) this.#showSummary(today);
     else await this.#showCard(id, `${plural(today.due.length, 'card')} left ${scope}.`);
   }
 
+  async #nextInWarmUp(step: string): Promise<void> {
+    const left = warmUpCards(this.#deck, progressStorage, new Date());
+    const [id] = left;
+    if (id !== undefined) return this.#showCard(id, `${plural(left.length, 'card')} before you continue.`);
+    // Moving on after Back would trap the learner, so only a page that has never shown a card does.
+    if (!history.state?.hasShownCard) return location.replace(step);
+    const { due } = dueToday(this.#deck, progressStorage, new Date());
+    const more = queryRequired(this, '.more-cards');
+    more.textContent = `Review ${plural(due.length, 'more card')}`;
+    more.hidden = due.length === 0;
+    this.#setView('warmed-up');
+    this.#setStatus(summary(this.#ratings));
+  }
+
   async #showCard(id: string, status: string): Promise<void> {
     const card = await loadCard(id);
+    if (!history.state) history.replaceState({ hasShownCard: true }, '');
     this.#currentCard = id;
     this.#previews = undefined;
     this.#face?.showQuestion(card, () => this.#revealAnswer());
@@ -156,7 +180,7 @@ class CardSession extends HTMLElement {
     }
   }
 
-  #setView(view: 'card' | 'end' | 'empty' | 'failed'): void {
+  #setView(view: 'card' | 'end' | 'warmed-up' | 'empty' | 'failed'): void {
     this.dataset.view = view;
     for (const part of this.querySelectorAll<HTMLElement>('[data-in]'))
       part.hidden = part.dataset.in !== view;

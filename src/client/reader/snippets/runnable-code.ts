@@ -4,18 +4,22 @@ import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { onErased } from '../../storage/erasure.ts';
 import { SnippetOutput } from './snippet-output.ts';
 import { queryRequired } from '../query-required.ts';
+import { openSavedCell, showEarlierEdits, type SavedCell } from './saved-cell.ts';
 import { SnippetEditing } from './snippet-editing.ts';
 import { loadRunner } from './lazy-tools.ts';
 
 /** A runnable snippet, which becomes an editor on a click or key press. The markup is in `RunnableFrame.astro`. */
 class RunnableCode extends HTMLElement {
   #editing: SnippetEditing | undefined;
+  #saved: SavedCell | undefined;
   #running: AbortController | undefined;
   #output: SnippetOutput | undefined;
 
   connectedCallback(): void {
     if (this.#editing) return; // The element was only moved: keep its text and output.
-    const editing = (this.#editing = new SnippetEditing(this));
+    this.#saved = openSavedCell(this);
+    const editing = new SnippetEditing(this, this.#saved);
+    this.#editing = editing;
     this.#output = new SnippetOutput(queryRequired(this, '.runnable-output [role=log]'));
     this.#button('run').addEventListener('click', () => void this.#run());
     this.#button('stop').addEventListener('click', () => this.#running?.abort());
@@ -27,6 +31,18 @@ class RunnableCode extends HTMLElement {
     this.addEventListener('keydown', (event) => this.#onRunKeys(event), { capture: true });
     onErased(() => this.#reset());
     addEventListener('beforeunload', (event) => editing.hasUnsavedText && event.preventDefault());
+    for (const kind of ['storage', 'pageshow', 'focus'])
+      addEventListener(kind, () => {
+        editing.followStorage();
+        this.#showGoal();
+      });
+    this.#showGoal();
+    const label = queryRequired(this, '.runnable-state').firstChild;
+    if (editing.text !== this.#saved.original) label?.replaceWith('Recorded output of the original code');
+  }
+
+  #showGoal(): void {
+    this.querySelector('.goal-met')?.toggleAttribute('hidden', !this.#saved?.isGoalMet());
   }
 
   #onRunKeys(event: KeyboardEvent): void {
@@ -64,6 +80,8 @@ class RunnableCode extends HTMLElement {
     const tools = await loadWithRetry('PostgreSQL', () => import('./sql-cell.ts'), showState, signal);
     const outcome = await tools?.runCell(this, text, showState, signal);
     if (signal !== this.#running?.signal) return;
+    if (outcome?.isGoalMet) this.#saved?.markGoalMet();
+    this.#showGoal();
     this.#output?.showHtml(outcome?.html ?? '');
     if (this.#editing?.text === text) this.#editing.editor?.markErrors(outcome?.errors ?? []);
     this.#setState(signal.aborted ? (tools?.stoppedState ?? 'Stopped') : (outcome?.state ?? message), false);
@@ -121,3 +139,4 @@ const formatFailure = ({ message, location }: Failure): string =>
   location ? `${message} (line ${location.line})` : message;
 
 customElements.define('runnable-code', RunnableCode);
+showEarlierEdits();

@@ -2,11 +2,11 @@ import { leaveEditorHint } from '../../editor/tab-focus.ts';
 import type { SnippetEditor } from '../../editor/snippet-editor.ts';
 import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { openViewStateStore, type ViewStateStore } from '../../editor/view-state.ts';
-import { firstPathOf } from '../../storage/progress/former-lessons.ts';
-import { textItem } from '../../storage/stored-item.ts';
+import { notSavedMessage, progressStorage } from '../../storage/progress/progress-storage.ts';
 import { queryRequired } from '../query-required.ts';
 import { isMac } from '../shortcuts.ts';
 import { loadEditor } from './lazy-tools.ts';
+import type { SavedCell } from './saved-cell.ts';
 
 const editHint = 'Click the code, or press Enter, to edit it';
 const editingHint = `${isMac() ? '⌘ Enter' : 'Ctrl Enter'} to run · ${leaveEditorHint}`;
@@ -16,34 +16,63 @@ export class SnippetEditing {
   text: string;
   editor: SnippetEditor | undefined;
   readonly #snippet: HTMLElement;
-  readonly #original: string;
-  readonly #draft: SnippetDraft;
+  readonly #saved: SavedCell;
+  readonly #viewState: ViewStateStore;
+  /** The original code with its highlighting. */
+  readonly #originalNodes: Node[];
+  /** What storage held when this page last read or wrote it. */
+  #storedText: string;
   #opening = false;
-  #close: (() => void) | undefined;
+  #stopSavingViewState: (() => void) | undefined;
 
-  constructor(snippet: HTMLElement) {
+  constructor(snippet: HTMLElement, saved: SavedCell) {
     this.#snippet = snippet;
-    this.#original = this.text = this.#code.textContent;
-    this.#draft = openDraft(this.#original);
+    this.#saved = saved;
+    this.#viewState = openViewStateStore(`snippet:${saved.id}`);
+    this.#originalNodes = [...this.#code.childNodes];
+    this.text = this.#storedText = saved.original;
     this.#hint(editHint);
     this.#watchCode();
-    if ((this.#draft.read() ?? this.#draft.left.read()) !== undefined) void this.#edit();
+    this.followStorage();
+    if (this.#viewState.read()) void this.#edit();
   }
 
   /** Whether leaving the page would lose an edit. */
   get hasUnsavedText(): boolean {
-    return this.text !== (this.#draft.read() ?? this.#original) && this.#close !== undefined;
+    return this.text !== this.#storedText;
   }
 
-  /** Restores the original code and discards the draft. */
+  /** Restores the original code and discards the edit. */
   reset(): void {
-    this.#close?.();
-    this.#close = this.editor = undefined;
-    this.#draft.left.clear();
+    this.#viewState.clear();
+    this.#save(this.#saved.original);
+    this.#showWithoutEditor();
+  }
+
+  /** Shows what an earlier visit or another tab has stored, so that the next edit builds on it. */
+  followStorage(): void {
+    const stored = this.#saved.read();
+    if (stored === this.#storedText) return;
+    this.#storedText = stored;
+    this.#setText(stored);
+    this.#showWithoutEditor();
+  }
+
+  #showWithoutEditor(): void {
+    this.#stopSavingViewState?.();
+    this.editor?.dispose();
+    this.editor = undefined;
     delete this.#snippet.dataset.editing;
-    queryRequired(this.#snippet, '.runnable-editor').hidden = true;
-    this.#setText(this.#original);
-    this.#hint(editHint);
+    queryRequired(this.#snippet, '.runnable-editor').hidden = !this.#opening;
+    if (this.text === this.#saved.original) {
+      this.#code.replaceChildren(...this.#originalNodes);
+      this.#hint(editHint);
+    } else {
+      const code = document.createElement('code');
+      code.textContent = this.text;
+      this.#code.replaceChildren(code);
+      this.#hint(`Your version · ${editHint}`);
+    }
   }
 
   /** The editor is large, so only a click or a key press loads it. Scrolling, selecting and Tab do not. */
@@ -61,7 +90,7 @@ export class SnippetEditing {
   }
 
   async #edit(click?: MouseEvent): Promise<void> {
-    if (this.#opening || this.#close) return;
+    if (this.#opening || this.editor) return;
     this.#opening = true;
     const clickOffset = click && click.clientY - this.#code.getBoundingClientRect().top;
     this.#hint('Loading the editor…');
@@ -72,12 +101,10 @@ export class SnippetEditing {
     // The editor may arrive minutes later, when the reader has scrolled on or is typing elsewhere.
     const hasFocus = document.activeElement === this.#code;
     const clientY = this.#code.getBoundingClientRect().top + (clickOffset ?? 0);
-    this.#setText(editor.getText());
     this.#snippet.dataset.editing = '';
     this.#hint(editingHint);
     if (hasFocus) editor.focus(click && { clientX: click.clientX, clientY });
-    const unfollow = this.#draft.left.saveOnHide(editor.saveViewState);
-    this.#close = () => [unfollow, editor.dispose].forEach((end) => end());
+    this.#stopSavingViewState = this.#viewState.saveOnHide(editor.saveViewState);
   }
 
   readonly #mount = async (): Promise<SnippetEditor> => {
@@ -86,17 +113,26 @@ export class SnippetEditing {
     host.hidden = false;
     return mount(host, {
       path: this.#snippet.dataset.path ?? 'snippet.ts',
-      text: this.#draft.read() ?? this.text,
-      viewState: this.#draft.left.read(),
-      onChange: (text) => this.#setText(text),
+      text: this.text,
+      viewState: this.#viewState.read(),
+      onChange: (text) => this.#save(text),
       onTypeCheckerError: (error) => this.#hint(error ? `${editingHint} · ${error}` : editingHint),
     });
   };
 
+  #save(text: string): void {
+    this.#setText(text);
+    this.#saved.save(text);
+    this.#storedText = this.#saved.read();
+    const isWaiting = Object.keys(progressStorage.pending()).length > 0;
+    if (this.hasUnsavedText)
+      this.#hint('Your edit could not be saved, because browser storage is blocked or full.');
+    else if (isWaiting) this.#hint(notSavedMessage);
+  }
+
   #setText(text: string): void {
     this.text = text;
-    this.#draft.save(text);
-    queryRequired(this.#snippet, '[data-do=reset]').hidden = text === this.#original;
+    queryRequired(this.#snippet, '[data-do=reset]').hidden = text === this.#saved.original;
   }
 
   readonly #hint = (text: string): void => {
@@ -106,23 +142,4 @@ export class SnippetEditing {
   get #code(): HTMLElement {
     return queryRequired(this.#snippet, '.astro-code');
   }
-}
-
-/** A reader's edit of a snippet. It lasts as long as the tab, across reloads and other lessons. */
-interface SnippetDraft {
-  read(): string | undefined;
-  save(text: string): void;
-  /** The caret and scroll position. */
-  left: ViewStateStore;
-}
-
-/** The key includes the original text, so a draft never appears in another snippet after the lesson changes. */
-function openDraft(original: string): SnippetDraft {
-  const id = `${firstPathOf(location.pathname)}:${original}`;
-  const item = textItem('snippet', id);
-  return {
-    left: openViewStateStore(`snippet:${id}`),
-    read: item.read,
-    save: (text) => item.write(text === original ? undefined : text),
-  };
 }

@@ -11,6 +11,7 @@ interface Outcome {
   state: string;
   html?: string;
   errors?: SqlError[];
+  isGoalMet?: boolean;
 }
 
 type Result = Exclude<SqlEvent, { type: 'ready' }>;
@@ -84,7 +85,12 @@ async function takeTurn(
     errors.length > 0 && plural(errors.length, 'error'),
     keeps && data.job.goal && 'untick Keep changes to check the goal',
   ];
-  return { state: state.filter(Boolean).join(' · '), html: resultsHtml(event.run, text, true), errors };
+  return {
+    state: state.filter(Boolean).join(' · '),
+    html: resultsHtml(event.run, text, true),
+    errors,
+    isGoalMet: event.run.verdict?.isMet ?? false,
+  };
 }
 
 const timeoutReason = `no result after ${String(timeLimitSeconds)} s. A statement may be waiting for a lock, or the device may lack memory`;

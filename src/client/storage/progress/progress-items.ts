@@ -14,6 +14,8 @@ const timestampParsers: Readonly<Record<string, (value: string) => number | unde
   [portableKey('place', '')]: isoTimestamp,
   [portableKey('quiz', '')]: isoTimestamp,
   [portableKey('mistake', '')]: isoTimestamp,
+  [portableKey('cell', '')]: isoTimestamp,
+  [portableKey('goal', '')]: isoTimestamp,
   [portableKey('skip', '')]: isoTimestamp,
   [portableKey('card', '')]: (value) => parseReview(value)?.last,
 };
@@ -24,7 +26,7 @@ export function timestampOf(key: string, value: string): number | undefined {
   return kind === undefined ? undefined : timestampParsers[kind]?.(value);
 }
 
-/** All reading marks, positions, quiz answers, skips and card reviews. */
+/** All reading marks, positions, quiz answers, mistakes, edits, goals, skips and card reviews. */
 export const readProgress = (storage: KeyValueStorage): ProgressItems =>
   Object.fromEntries(
     Object.keys(timestampParsers)

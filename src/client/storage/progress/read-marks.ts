@@ -16,6 +16,10 @@ export function readDateOf(storage: ItemStorage, lesson: string): Date | undefin
   return mark?.detail === unread ? undefined : mark?.at;
 }
 
+/** When `lesson` was last marked as read or as unread. */
+export const markDateOf = (storage: ItemStorage, lesson: string): Date | undefined =>
+  parseTimestamped(storage.getItem(prefix + lesson))?.at;
+
 export const isMarkedUnread = (storage: ItemStorage, lesson: string): boolean =>
   parseTimestamped(storage.getItem(prefix + lesson))?.detail === unread;
 

@@ -1,4 +1,4 @@
-/** The stored form of reading marks, positions and quiz answers. */
+/** The stored form of all reading progress except card reviews. */
 interface Timestamped {
   at: Date;
   detail: string;

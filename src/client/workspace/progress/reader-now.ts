@@ -5,6 +5,7 @@ import { loadWithRetry } from '../../loading/load-with-retry.ts';
 import { loadDeck } from '../../reader/cards/load.ts';
 import { dueToday } from '../../reader/cards/queue.ts';
 import { formatDay } from '../../reader/cards/format.ts';
+import { offerWarmUp } from '../../reader/cards/warm-up-link.ts';
 import { nextToRead } from '../../reader/resume.ts';
 import { progressStorage } from '../../storage/progress/progress-storage.ts';
 import { queryRequired } from '../../reader/query-required.ts';
@@ -69,9 +70,9 @@ function lessonLine(): Line {
     progressStorage,
   );
   if (!next) return ['You have read every lesson.'];
-  const station = stations.find(({ dataset }) => dataset.lesson === next.lesson);
-  const address = `/lessons/${next.lesson}/${next.section && `#${next.section}`}`;
-  return [link(address, station ? queryRequired(station, '[data-topic]').textContent : next.lesson)];
+  const station = stations.find(({ dataset }) => dataset.lesson === next);
+  const address = `/lessons/${next}/`;
+  return [link(address, station ? queryRequired(station, '[data-topic]').textContent : next)];
 }
 
 async function cardsLine(): Promise<Line> {
@@ -101,3 +102,4 @@ function link(path: string, text: string): HTMLAnchorElement {
 }
 
 customElements.define('reader-now', ReaderNow);
+offerWarmUp('reader-now [data-row=lessons] a');

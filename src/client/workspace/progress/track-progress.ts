@@ -1,10 +1,10 @@
 import type { TrackStep } from '../../../domain/course/track.ts';
 import { siteUrl } from '../../../domain/site/url.ts';
+import { offerWarmUp } from '../../reader/cards/warm-up-link.ts';
 import { onFollow } from '../../reader/on-follow.ts';
 import { chosenTrack } from '../../reader/tracks/chosen-track.ts';
 import { nextStepIndex, type StepState } from '../../reader/tracks/next-step.ts';
 import { tryStorage } from '../../storage/course-storage.ts';
-import { positionIn } from '../../storage/progress/positions.ts';
 import { progressStorage } from '../../storage/progress/progress-storage.ts';
 import { readDateOf } from '../../storage/progress/read-marks.ts';
 import { wasSkipped } from '../../storage/progress/skips.ts';
@@ -69,10 +69,8 @@ class TrackProgress extends HTMLElement {
     for (const [name, text] of Object.entries(texts))
       for (const element of all(`[data-text=${name}]`)) element.textContent = text;
     for (const meter of all<HTMLProgressElement>('progress')) meter.value = count('done');
-    const section = next && tryStorage(() => positionIn(progressStorage, next.id))?.section;
     const path = next?.path ?? `/tracks/${this.dataset.track ?? ''}/summary/`;
-    for (const link of all<HTMLAnchorElement>('[data-start]'))
-      link.href = siteUrl(section ? `${path}#${section}` : path);
+    for (const link of all<HTMLAnchorElement>('[data-start]')) link.href = siteUrl(path);
   }
 }
 
@@ -80,3 +78,4 @@ customElements.define('track-progress', TrackProgress);
 
 // An empty `data-join` leaves the track.
 onFollow('[data-join]', ({ dataset }) => chosenTrack.write(dataset.join || undefined));
+offerWarmUp(':is(.current-track, .track-page) [data-start], .track-page .way-on a.button-main');

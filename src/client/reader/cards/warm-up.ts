@@ -1,0 +1,55 @@
+/** The warm-up: a few due cards before the first step of a day. */
+import { siteBase, siteUrl } from '../../../domain/site/url.ts';
+import { keysIn, type ItemStorage, type KeyValueStorage } from '../../storage/course-storage.ts';
+import { timestampOf } from '../../storage/progress/progress-items.ts';
+import { reviewOf } from '../../storage/progress/reviews.ts';
+import { portableKey, type KeyName } from '../../storage/storage-names.ts';
+import { dueToday, startOfDay, type Deck } from './queue.ts';
+
+const warmUpSize = 5;
+const offeredKey = portableKey('warm-up');
+
+const isOnDay = (time: number | undefined, day: Date): boolean =>
+  time !== undefined && time >= startOfDay(day, 0) && time < startOfDay(day, 1);
+
+/** Whether the learner has cards from an earlier day, and has neither rated one nor had the offer today. */
+export function isReturning(storage: KeyValueStorage, now: Date): boolean {
+  if (storage.getItem(offeredKey) === now.toDateString()) return false;
+  const timesOf = (name: KeyName): number[] =>
+    keysIn(storage, portableKey(name, '')).flatMap(
+      (key) => timestampOf(key, storage.getItem(key) ?? '') ?? [],
+    );
+  const ratings = timesOf('card');
+  if (ratings.some((time) => isOnDay(time, now))) return false;
+  return [...ratings, ...timesOf('read'), ...timesOf('mistake')].some((time) => time < startOfDay(now, 0));
+}
+
+/** Returns false if storage is full or blocked. The offer is then not made, because it would come before every step. */
+export function markOffered(storage: ItemStorage, now: Date): boolean {
+  try {
+    storage.setItem(offeredKey, now.toDateString());
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The rest of today's warm-up. Every card that was rated today counts, so neither a reload nor “Again” prolongs it. */
+export function warmUpCards(deck: Deck, storage: ItemStorage, now: Date): string[] {
+  const all = [...Object.values(deck.cards), ...Object.values(deck.questions)].flat();
+  const rated = new Set(all.filter((id) => isOnDay(reviewOf(storage, id)?.last, now)));
+  const waiting = dueToday(deck, storage, now).due.filter((id) => !rated.has(id));
+  return waiting.slice(0, Math.max(0, warmUpSize - rated.size));
+}
+
+/** The address of a warm-up that leads on to `step`. */
+export const warmUpUrl = (step: Pick<URL, 'pathname' | 'search' | 'hash'>): string =>
+  `${siteUrl('/cards/')}?then=${encodeURIComponent(step.pathname + step.search + step.hash)}`;
+
+/** Where the warm-up at `page` leads. Undefined unless its address names another page of the course. */
+export function stepAfterWarmUp(page: URL): string | undefined {
+  const path = page.searchParams.get('then');
+  if (!path?.startsWith('/')) return undefined;
+  const step = new URL(page.origin + path);
+  return step.pathname.startsWith(siteBase) && step.pathname !== page.pathname ? step.href : undefined;
+}

@@ -1,0 +1,33 @@
+import { keysIn, type ItemStorage, type KeyValueStorage } from '../course-storage.ts';
+import { portableKey } from '../storage-names.ts';
+import { formatTimestamped, parseTimestamped } from './timestamped.ts';
+
+/** A reader's text in a snippet or SQL cell. `position` is the cell's place among those of its page, from 0. */
+export interface CellEdit {
+  position: number;
+  text: string;
+}
+
+/** `cell` is `<lesson>/<fingerprint>`. Undefined if it was never edited, or was reset. */
+export function editOf(storage: ItemStorage, cell: string): CellEdit | undefined {
+  const stored = parseTimestamped(storage.getItem(portableKey('cell', cell)));
+  const [, position, text] = /^(\d+)#(.*)$/s.exec(stored?.detail ?? '') ?? [];
+  return text === undefined ? undefined : { position: Number(position), text };
+}
+
+/** A reset leaves its date, or an older export would restore the edit. Throws if storage is full or blocked. */
+export function saveEdit(storage: ItemStorage, cell: string, edit: CellEdit | undefined, now: Date): void {
+  const detail = edit ? `${edit.position}#${edit.text}` : '';
+  storage.setItem(portableKey('cell', cell), formatTimestamped({ at: now, detail }));
+}
+
+/** The cells that were ever edited in the lesson with this first ID, including those that it no longer has. */
+export const editedCellsIn = (storage: KeyValueStorage, lesson: string): string[] =>
+  keysIn(storage, portableKey('cell', `${lesson}/`)).map((key) => key.slice(portableKey('cell', '').length));
+
+export const isGoalMet = (storage: ItemStorage, cell: string): boolean =>
+  storage.getItem(portableKey('goal', cell)) !== null;
+
+/** A met goal stays met. Throws if storage is full or blocked. */
+export const markGoalMet = (storage: ItemStorage, cell: string, now: Date): void =>
+  storage.setItem(portableKey('goal', cell), now.toISOString());
