@@ -68,9 +68,13 @@ test('the mark, answers and cards that an earlier release stored belong to the r
   );
 
   await page.goto('/cards/');
-  await expect(page.locator('.card-from a')).toHaveAttribute('href', current);
   // Two rated cards are due today, and nine cards of the read lessons are new.
   await expect(page.locator('card-session').getByRole('status')).toHaveText('11 cards left today.');
+  // A question that took two tries comes first.
+  await expect(page.locator('.card-from a')).toHaveText('LRU caching');
+  await page.getByRole('button', { name: 'Show the answer' }).click();
+  await page.locator('[data-rate=good]').click();
+  await expect(page.locator('.card-from a')).toHaveAttribute('href', current);
 });
 
 test('the reading position and an edited snippet carry over to the renamed lesson', async ({ page }) => {

@@ -119,6 +119,7 @@ test('on each later day, the main button begins with five cards once, and they c
 
   const third = await restart(second, 2);
   await third.goto(lesson);
+  const next = await link(third, 'Finish and continue').getAttribute('href');
   await link(third, 'Finish and continue').click();
   for (const left of [5, 4, 3, 2, 1]) {
     await expect(third.locator('.card-state')).toContainText(`${left} card`);
@@ -126,7 +127,7 @@ test('on each later day, the main button begins with five cards once, and they c
     await third.locator('[data-rate=again]').click();
   }
   await link(third, 'Continue').click();
-  await expect(third).toHaveURL(/lessons/);
+  await expect(third).toHaveURL(next ?? '');
   await third.goBack();
   await expect(third.getByText('You are ready for the next step')).toBeVisible();
 });

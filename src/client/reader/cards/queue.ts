@@ -44,7 +44,7 @@ export function dueToday(deck: Deck, storage: ItemStorage, now: Date, chosen?: s
       const mistake = mistakes.get(id);
       if (mistake && isAwaitingReview(mistake, review, now)) missed.push(id);
       else if (review) reviewed.push({ id, due: review.due });
-      else if (chosen || readAt) fresh.push(id);
+      else if (chosen || readAt || mistake) fresh.push(id);
       if (readAt && readAt >= startOfDay(now, -1)) limit += 1;
       if (review && review.first >= today) limit -= 1;
     }
@@ -61,10 +61,10 @@ export function dueToday(deck: Deck, storage: ItemStorage, now: Date, chosen?: s
 }
 
 function isAwaitingReview(mistake: Mistake, review: Review | undefined, now: Date): boolean {
-  // A corrected mistake still needs a first rating, which schedules its card.
+  if (!mistake.isOpen) return false;
   if (!review) return true;
   // No rating could follow a mistake that a wrong clock has dated in the future.
-  return mistake.isOpen && mistake.at.getTime() > review.last && mistake.at <= now;
+  return mistake.at.getTime() > review.last && mistake.at <= now;
 }
 
 /** The cards of the questions that were ever answered wrongly, with their mistakes. */
