@@ -1,3 +1,4 @@
+import { EstimateTable, type EstimateStep } from 'lockstep/figures/parts/estimate-table.tsx';
 import { bytes, exact, percent } from 'lockstep/figures/parts/quantity.ts';
 import { FigureSummary } from 'lockstep/figures/parts/readouts.tsx';
 import { useWidget, type Start } from 'lockstep/figures/parts/use-widget.ts';
@@ -46,82 +47,60 @@ export function Envelope({ what = 'photos', ...props }: Start<typeof knobs> & La
         value={state.within}
         onChange={(within) => set({ within })}
       />
-      <EstimateTable state={state} what={what} />
+      <Steps state={state} what={what} />
       <FigureSummary quiet>{summarise(state)}</FigureSummary>
       <PowersOfTwo />
     </WidgetFrame>
   );
 }
 
-/** One row per step: its name, calculation, result and nearest power of two. */
-function EstimateTable({ state, what }: { state: State; what: string }) {
+function Steps({ state, what }: { state: State; what: string }) {
   const { daily, meanRate, peakRate, traffic, storedDaily, replicated, total, servers, disks } =
     estimate(state);
   const size = bytes(state.size);
-  const rows = [
-    [
-      `${what} per day`,
-      `${formatLarge(state.people)} × ${formatPercent(state.active)} × ${exact(state.actions)}`,
-      formatLarge(daily),
-      daily,
-    ],
-    ['average QPS', `÷ ${exact(periodSeconds[state.within])} s`, formatLarge(meanRate)],
-    ['peak QPS', `× ${state.peak}`, formatLarge(peakRate)],
-    ['servers', `÷ ${exact(state.machine)} QPS`, formatLarge(servers, exact)],
-    [
-      'peak bandwidth',
-      `${formatLarge(peakRate)} QPS × ${size}`,
-      `${formatBytes(traffic)}/s = ${formatBitRate(traffic)}`,
-    ],
-    [
-      'storage per day',
-      `${formatLarge(daily)} × ${formatPercent(state.writes)} × ${size}`,
-      formatBytes(storedDaily),
-      storedDaily,
-    ],
-    ['with replicas', `× ${state.copies}`, formatBytes(replicated), replicated],
-    [
-      state.years === 1 ? 'in a year' : `in ${state.years} years`,
-      `× 365${state.years === 1 ? '' : ` × ${state.years}`}`,
-      formatBytes(total),
-      total,
-    ],
-    ['disks', `÷ ${state.disk} TB`, formatLarge(disks, exact)],
-  ] as const;
-  return (
-    <table class="envelope">
-      <caption class="visually-hidden">The estimate, step by step</caption>
-      <thead>
-        <tr>
-          <th scope="col">quantity</th>
-          <th scope="col">calculation</th>
-          <th scope="col">result</th>
-          <th scope="col">
-            near 2<sup>n</sup>
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(([name, calculation, result, count]) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
-            <td>{calculation}</td>
-            <td>
-              <strong>{result}</strong>
-            </td>
-            <td>
-              {count !== undefined && count >= 1 && (
-                <>
-                  2<sup>{nearestPowerOfTwo(count)}</sup>
-                </>
-              )}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
+  const steps: EstimateStep[] = [
+    {
+      name: `${what} per day`,
+      calculation: `${formatLarge(state.people)} × ${formatPercent(state.active)} × ${exact(state.actions)}`,
+      result: formatLarge(daily),
+      power: powerOf(daily),
+    },
+    {
+      name: 'average QPS',
+      calculation: `÷ ${exact(periodSeconds[state.within])} s`,
+      result: formatLarge(meanRate),
+    },
+    { name: 'peak QPS', calculation: `× ${state.peak}`, result: formatLarge(peakRate) },
+    { name: 'servers', calculation: `÷ ${exact(state.machine)} QPS`, result: formatLarge(servers, exact) },
+    {
+      name: 'peak bandwidth',
+      calculation: `${formatLarge(peakRate)} QPS × ${size}`,
+      result: `${formatBytes(traffic)}/s = ${formatBitRate(traffic)}`,
+    },
+    {
+      name: 'storage per day',
+      calculation: `${formatLarge(daily)} × ${formatPercent(state.writes)} × ${size}`,
+      result: formatBytes(storedDaily),
+      power: powerOf(storedDaily),
+    },
+    {
+      name: 'with replicas',
+      calculation: `× ${state.copies}`,
+      result: formatBytes(replicated),
+      power: powerOf(replicated),
+    },
+    {
+      name: state.years === 1 ? 'in a year' : `in ${state.years} years`,
+      calculation: `× 365${state.years === 1 ? '' : ` × ${state.years}`}`,
+      result: formatBytes(total),
+      power: powerOf(total),
+    },
+    { name: 'disks', calculation: `÷ ${state.disk} TB`, result: formatLarge(disks, exact) },
+  ];
+  return <EstimateTable steps={steps} />;
 }
+
+const powerOf = (count: number): number | undefined => (count >= 1 ? nearestPowerOfTwo(count) : undefined);
 
 /** Network bandwidth is quoted in bits. */
 const formatBitRate = (perSecond: number): string =>
@@ -152,7 +131,7 @@ function PowersOfTwo() {
   return (
     <details class="envelope-powers">
       <summary>Common powers of two</summary>
-      <table>
+      <table class="plain-table">
         <thead>
           <tr>
             <th scope="col">power</th>

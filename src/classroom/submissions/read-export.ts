@@ -1,3 +1,4 @@
+import { isInterviewId } from '../../domain/course/challenge.ts';
 import { exportHeaderSchema, exportVersion, workspaceSchema } from '../../domain/export.ts';
 import { checkCount, checkSize, inputLimits } from '../../domain/input/limits.ts';
 import { stopAtFirstIssue } from '../../domain/input/untrusted-json.ts';
@@ -28,11 +29,13 @@ export function readExport(data: unknown, path: string): Work[] | undefined {
   }
   if (!Array.isArray(workspaces))
     return reject('This file is damaged: it has no `workspaces`. Ask for it to be exported again.');
-  if (workspaces.length === 0) return reject('This export contains no work on any kata.');
   checkCount('This file', workspaces.length, inputLimits.workspaces, 'katas');
   const all = workspaces.map((workspace, index) => readWorkspace(workspace, index, path));
+  // A mock interview is practice, and has no grade.
+  const graded = all.filter(({ kata = '' }) => !isInterviewId(kata));
+  if (graded.length === 0) return reject('This export contains no work on any kata.');
   // Of equally good work in two languages, the first counts.
-  const byKata = groupBy(all, ({ kata }) => kata);
+  const byKata = groupBy(graded, ({ kata }) => kata);
   return [...byKata.values()]
     .flatMap((own) => own.toSorted((a, b) => (b.updatedAt ?? 0) - (a.updatedAt ?? 0)))
     .map(signed);

@@ -62,6 +62,8 @@ export const isChallengeId = (id: string): boolean => id.startsWith(prefix);
 /** A mock interview has its own design and results, so that it starts from an empty canvas. */
 export const interviewId = (slug: string): string => `${challengeId(slug)}/interview`;
 
+export const isInterviewId = (id: string): boolean => /^challenges\/[^/]+\/interview$/.test(id);
+
 export const interviewPath = (slug: string): string => `/challenges/${slug}/interview/`;
 
 export const interviewMinutes = 45;

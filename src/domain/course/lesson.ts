@@ -3,6 +3,9 @@ import { z } from '../zod.ts';
 const slug = z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens');
 const lessonId = z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'must be `<part>/<lesson>`');
 
+const interviewSkillSchema = z.enum(['timing', 'estimates', 'scaling', 'failures']);
+export type InterviewSkill = z.infer<typeof interviewSkillSchema>;
+
 /** A lesson's front matter. Its folder gives its part, and `content/course.json` its position. */
 export const lessonSchema = z.strictObject({
   topic: z.string().min(2).max(32).describe('the standard term for the topic, shown in lists and links'),
@@ -24,6 +27,9 @@ export const lessonSchema = z.strictObject({
   prerequisites: z.array(lessonId).default([]),
   katas: z.array(slug).default([]),
   related: z.array(lessonId).default([]),
+  interviewSkill: interviewSkillSchema
+    .optional()
+    .describe('a mock interview recommends the lesson after trouble with this'),
   furtherReading: z
     .array(
       z.strictObject({

@@ -38,7 +38,7 @@ export interface ScenarioVerdict<Result = RunOutcome> {
 }
 
 export interface Verdict<Result = RunOutcome> {
-  /** `not-judged`: nothing failed, but a run did not finish. */
+  /** `not-judged`: nothing failed, but a run did not finish or was left out. */
   state: 'solved' | 'failed' | 'not-judged' | 'rejected';
   /** Why the design was rejected. */
   problems: string[];
@@ -67,6 +67,8 @@ export interface JudgeOptions<Result> extends RunOptions {
   onScenario?: (verdict: ScenarioVerdict<Result>) => void;
   /** Leaves out the stages after one that is not passed. */
   stopAtFailure?: boolean;
+  /** Judges only this many stages. With fewer than all, the design cannot be solved. */
+  maxStages?: number | undefined;
 }
 
 /** The load that the brief describes, which is judged like a scenario and sets the cost. */
@@ -145,7 +147,7 @@ export async function judge<Result extends RunOutcome>(
   scenarios: readonly Scenario[],
   parts: Parts,
   simulate: Simulate<Result>,
-  { onScenario, stopAtFailure = false, ...options }: JudgeOptions<Result> = {},
+  { onScenario, stopAtFailure = false, maxStages = Infinity, ...options }: JudgeOptions<Result> = {},
 ): Promise<Verdict<Result>> {
   const { design, problems } = admit(challenge, parts);
   if (!design) return rejected(problems);
@@ -160,7 +162,8 @@ export async function judge<Result extends RunOutcome>(
   if (!challenge.handlers) return conclude(challenge, await Promise.all(all.map(run)));
   const verdicts: ScenarioVerdict<Result>[] = [];
   const marks: ChallengeMark[] = [];
-  for (const [index, stage] of challenge.handlers.stages.entries()) {
+  const { stages } = challenge.handlers;
+  for (const [index, stage] of stages.slice(0, maxStages).entries()) {
     verdicts.push(...(await Promise.all(all.filter(({ id }) => stage.scenarios.includes(id)).map(run))));
     const isPassed =
       verdicts.every(({ state }) => state === 'passed') && (costIn(verdicts) ?? 0) <= challenge.budget;
@@ -169,6 +172,8 @@ export async function judge<Result extends RunOutcome>(
   }
   verdicts.push(...(await Promise.all(scenarios.filter((one) => one.private).map(run))));
   const verdict = conclude(challenge, verdicts);
+  if (maxStages < stages.length && verdict.state === 'solved')
+    return { ...verdict, state: 'not-judged', marks };
   return { ...verdict, marks: [...marks, ...verdict.marks] };
 }
 

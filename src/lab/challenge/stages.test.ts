@@ -43,6 +43,19 @@ it('can leave out the stages after a failed one', async () => {
 });
 
 it.each([
+  [1, ['stage:correct']],
+  [2, ['stage:correct', 'stage:scale']],
+  [3, [...allStages, 'solved']],
+])('with at most %d stages, gives the marks %j', async (maxStages, marks) => {
+  const verdict = await judge(challenge, scenarios.slice(0, 2), parts, failing('nothing', 400), {
+    maxStages,
+  });
+  expect(verdict.marks).toEqual(marks);
+  expect(verdict.state === 'solved').toBe(maxStages === 3);
+  expect(verdict.scenarios).toHaveLength(maxStages);
+});
+
+it.each([
   ['mine', 'mine'],
   [undefined, 'the starter'],
 ])('for a file with the handlers %j, runs %j', async (handlers, source) => {

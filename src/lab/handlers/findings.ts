@@ -34,6 +34,7 @@ export interface EndedRun {
   stop: Stop | undefined;
   prices: Prices;
   dataScale: number;
+  growthKbPerSecond: number | undefined;
 }
 
 const kbPerGb = 1e6;
@@ -70,6 +71,7 @@ export function addFindings(design: Design, result: SimulationResult, run: Ended
       stories: [...found.map(([, story]) => story), ...tellExample(measured, run)],
       ...describeCosts(design, [...state.sites.values()], deployment.runs, explained),
       log: deployment.log,
+      growthKbPerSecond: run.growthKbPerSecond,
     },
   };
 }

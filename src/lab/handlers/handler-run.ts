@@ -1,4 +1,5 @@
 /** One run of a design with handlers: it loads the initial data, plays a scenario or a story, and audits the result. */
+import { sum } from '../../domain/sum.ts';
 import { print } from '../../kit/print.ts';
 import { random } from '../../kit/random.ts';
 import { createSimulation } from '../engine/core/create-simulation.ts';
@@ -57,6 +58,7 @@ export class HandlerRun {
   readonly #sleep: (ms: number) => Promise<void>;
   readonly #settleMs: number;
   #stop: Stop | undefined;
+  #growthKbPerSecond: number | undefined;
 
   constructor(config: RunConfig, code: Code, meter: WorkMeter, history?: History) {
     const { design, load, exact: { seed = 1, seconds = 10, faults = [], stopOnMiss } = {} } = config;
@@ -171,6 +173,7 @@ export class HandlerRun {
       stop: this.#stop,
       prices,
       dataScale: program?.dataScale ?? 1,
+      growthKbPerSecond: this.#growthKbPerSecond,
     };
   }
 
@@ -243,7 +246,16 @@ export class HandlerRun {
     sim.actions.at(to, () => undefined);
     const step = (): boolean =>
       !recorder.stopped && processEvents(run, { to, isDone: recorder.isDone && sim.events.now >= to }, 1);
+    const kbBefore = this.#storedKb();
     yield* this.#loop(step, () => Math.min(1, sim.events.now / recorder.to));
+    // Requests arrive from the start of the warm-up, and their queued work has now been done too.
+    const secondsOfTraffic = recorder.to / 1_000;
+    this.#growthKbPerSecond = (this.#storedKb() - kbBefore) / secondsOfTraffic;
+  }
+
+  #storedKb(): number {
+    const stores = [...this.#deployment.stores.values()];
+    return sum(stores.map(({ storedKb }) => storedKb));
   }
 
   async *#playStory(story: Story): AsyncGenerator<number, void> {

@@ -109,6 +109,8 @@ export interface HandlerFindings {
   advice?: { text: string; line?: number };
   /** The first lines that handlers printed. */
   log: string[];
+  /** How fast the databases and object stores grew during a scenario's traffic, without replicas or `dataScale`. */
+  growthKbPerSecond?: number | undefined;
   /** Set if the scenario is a search. Its result then has no traffic and no measurements. */
   search?: SearchSummary;
 }

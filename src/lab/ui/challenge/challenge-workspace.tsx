@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { countStages, formatChallengeMarks } from '../../../domain/course/challenge.ts';
+import { countStages } from '../../../domain/course/challenge.ts';
 import type { Reference, Scenario } from '../../challenge/schema.ts';
 import type { HandlerStory } from '../../model/handler-findings.ts';
 import { appliesTo } from '../../model/lab-kata.ts';
@@ -12,10 +12,11 @@ import { LearnerCodePicker } from '../learner-code-picker.tsx';
 import { useLearnerKatas } from '../use-learner-katas.ts';
 import { restrictionOf, sheetOf, withPhysics } from './challenge-sheet.ts';
 import { DesignHistory } from './design-history.tsx';
-import { MarkNotice, Notice } from './notices.tsx';
+import { MarkNotice, Marks, Notice } from './notices.tsx';
 import type { ChallengePage } from './page-data.ts';
 import { SolutionPanel } from './solution-panel.tsx';
 import { useDesignFiles } from './use-design-files.tsx';
+import { useNextQuestion } from './use-next-question.ts';
 import { decidingStory, useOpenStory } from './use-open-story.ts';
 import { useSettled, type SavedDesign } from './use-saved-design.ts';
 import { useOpening, useShownRun } from './use-shown-run.ts';
@@ -29,13 +30,16 @@ interface ChallengeWorkspaceProps {
   kit: HandlerKit | undefined;
   saved: SavedDesign;
   /** Returns to the first part of a review or an incident. */
-  onInvestigate: () => void;
+  onInvestigate?: () => void;
+  /** In a mock interview. Submit then judges only the stages that have been asked, and there is no solution. */
+  interviewer?: { clock: ComponentChildren; question: ComponentChildren };
   /** The brief. */
   children: ComponentChildren;
 }
 
 /** The canvas, the code, the brief and the verdict of a challenge. */
-export function ChallengeWorkspace({ page, kit, saved, onInvestigate, children }: ChallengeWorkspaceProps) {
+export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
+  const { page, kit, saved, onInvestigate, interviewer, children } = props;
   const { challenge } = page;
   const { submission, submit } = useSubmission(page, saved, kit);
   const [tab, setTab] = useState('brief');
@@ -51,6 +55,7 @@ export function ChallengeWorkspace({ page, kit, saved, onInvestigate, children }
   const handlers = kit && (reference?.handlers ?? ownHandlers);
   const stages = challenge.handlers?.stages ?? [];
   const passed = countStages(saved.marks);
+  const maxStages = interviewer && passed + 1;
   const code = useMemo(() => kit?.supportFor(challenge), []);
   const effective = useMemo(() => (written: Sheet) => withPhysics(challenge, written), []);
   const inspection = useMemo(() => inspectSheet(effective(sheet)), [sheet]);
@@ -106,17 +111,20 @@ export function ChallengeWorkspace({ page, kit, saved, onInvestigate, children }
   };
   const files = useDesignFiles(challenge, saved, replace);
   const backLabel = challenge.investigation === 'review' ? 'Back to the review' : 'Back to the diagnosis';
-  const investigationMenu = challenge.investigation ? [{ label: backLabel, run: onInvestigate }] : [];
+  const investigationMenu =
+    challenge.investigation && onInvestigate ? [{ label: backLabel, run: onInvestigate }] : [];
+  const handInMenu = interviewer ? [] : [{ label: 'Hand in…', run: files.handIn }];
   const onSubmit = (): void => {
     if (!saved.code || isJudging) return;
     setReference(undefined);
     setReplayed(undefined);
     setTab('verdict');
-    void submit(own);
+    void submit(own, maxStages);
   };
   useEffect(() => (isJudging ? document.getElementById('verdict-title')?.focus() : undefined), [isJudging]);
-  const solved = formatChallengeMarks(saved.marks);
-  const marks = solved || (stages.length > 1 && `stage ${String(passed + 1)} of ${String(stages.length)}`);
+  useNextQuestion(maxStages, () => setTab('brief'));
+  // An earlier stage can fail again, and the brief then shows that one.
+  const passedNow = submission?.verdict?.state === 'failed' ? countStages(submission.verdict.marks) : passed;
   const handlerLayout = isStoryShown ? 'story' : 'code';
   const storyTab = kit &&
     story.opened && {
@@ -152,15 +160,7 @@ export function ChallengeWorkspace({ page, kit, saved, onInvestigate, children }
         heading={
           <>
             <h1 tabIndex={-1}>{challenge.title}</h1>
-            {marks && (
-              <p class="challenge-marks">
-                {marks}
-                {/* A stage may have been added since the learner solved the challenge. */}
-                {solved && passed < stages.length && (
-                  <span class="soft"> · stage {passed + 1} not passed yet</span>
-                )}
-              </p>
-            )}
+            {interviewer?.clock ?? <Marks marks={saved.marks} stages={stages.length} />}
           </>
         }
         actions={
@@ -180,7 +180,7 @@ export function ChallengeWorkspace({ page, kit, saved, onInvestigate, children }
             )}
           </>
         }
-        menu={[...investigationMenu, ...files.menu]}
+        menu={[...investigationMenu, ...files.menu, ...handInMenu]}
         codePane={
           kit && (
             <kit.CodePane
@@ -220,7 +220,11 @@ export function ChallengeWorkspace({ page, kit, saved, onInvestigate, children }
         keepsPanel={isStoryShown || (tab === 'verdict' && submission !== undefined)}
         needsPanel={isJudging || isStoryShown || (kit && tab === 'analysis')}
         tabs={[
-          { id: 'brief', title: 'Brief', content: [kit?.stageList(stages, passed), children] },
+          {
+            id: 'brief',
+            title: 'Brief',
+            content: [interviewer?.question ?? kit?.stageList(stages, passedNow), children],
+          },
           {
             id: 'verdict',
             title: 'Verdict',
@@ -236,16 +240,20 @@ export function ChallengeWorkspace({ page, kit, saved, onInvestigate, children }
                   onStory={story.openOfVerdict}
                   onInvestigate={onInvestigate}
                   kit={kit}
+                  maxStages={maxStages}
                 />
-                <SolutionPanel
-                  url={page.solutionUrl}
-                  isDebrief={challenge.investigation !== undefined}
-                  isSolved={saved.marks.includes('solved')}
-                  shown={reference}
-                  onShow={setReference}
-                />
+                {!interviewer && (
+                  <SolutionPanel
+                    url={page.solutionUrl}
+                    isDebrief={challenge.investigation !== undefined}
+                    isSolved={saved.marks.includes('solved')}
+                    shown={reference}
+                    onShow={setReference}
+                  />
+                )}
                 <DesignHistory
                   challenge={challenge}
+                  slug={saved.slug}
                   refreshOn={[submission?.verdict, saved.code?.adopted.value]}
                   onRestore={(restored) => replace(restored, 'restore')}
                 />

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { downloadFile } from '../../../client/storage/export/download.ts';
 import { openStore } from '../../../client/storage/open-store.ts';
 import type { Snapshot } from '../../../client/storage/records.ts';
-import { challengeId, designFileName, formatChallengeMarks } from '../../../domain/course/challenge.ts';
+import { designFileName, formatChallengeMarks } from '../../../domain/course/challenge.ts';
 import type { Challenge } from '../../challenge/schema.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import { parseDesign } from './challenge-sheet.ts';
@@ -10,6 +10,8 @@ import { snapshotReasons } from '../../../client/storage/snapshot-reasons.ts';
 
 interface DesignHistoryProps {
   challenge: Challenge;
+  /** The name under which the design is stored. */
+  slug: string;
   /** The list is read again when one of these changes. */
   refreshOn: readonly unknown[];
   onRestore: (sheet: Sheet) => void;
@@ -23,13 +25,13 @@ const reasons = {
 };
 
 /** Submitted and replaced designs. One that no longer fits the challenge can still be downloaded. */
-export function DesignHistory({ challenge, refreshOn, onRestore }: DesignHistoryProps) {
+export function DesignHistory({ challenge, slug, refreshOn, onRestore }: DesignHistoryProps) {
   const [isOpen, setOpen] = useState(false);
   const [snapshots, setSnapshots] = useState<Snapshot[] | 'unreadable'>();
   useEffect(() => {
     if (isOpen)
       void openStore()
-        .listSnapshots(challengeId(challenge.slug))
+        .listSnapshots(slug)
         .then(setSnapshots, () => setSnapshots('unreadable'));
   }, [isOpen, ...refreshOn]);
   const list = Array.isArray(snapshots) && isOpen ? snapshots : [];

@@ -16,6 +16,7 @@ export interface DesignUndo extends History {
   record: (design: ShownDesign, isFromOtherTab: boolean) => void;
   /** `direction` is set if the code editor's own undo or redo made the change. */
   recordTyping: (handlers: string, direction?: UndoDirection) => void;
+  clear: () => void;
   /** Set if Undo or Redo gave the code its current text. */
   directionTo: (handlers: string) => UndoDirection | undefined;
 }
@@ -63,6 +64,10 @@ export function createDesignUndo(
       lastStep = undefined;
       if (direction) history.follow(direction, 'handlers', handlers);
       else history.record({ handlers }, `typing ${String(pauses)}`);
+      publish();
+    },
+    clear() {
+      history.clear();
       publish();
     },
     directionTo: (handlers) => (lastStep?.handlers === handlers ? lastStep.direction : undefined),

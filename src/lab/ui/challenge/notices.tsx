@@ -6,6 +6,7 @@ import type { StorageProblem } from '../../../client/storage/storage-problem.ts'
 import { jsonItem } from '../../../client/storage/stored-item.ts';
 import { recordOf } from '../../../client/workspace/session/session.ts';
 import type { CodeState } from '../../../client/workspace/state/code.ts';
+import { countStages, formatChallengeMarks } from '../../../domain/course/challenge.ts';
 import type { SavedDesign } from './use-saved-design.ts';
 
 /** A line above the canvas. `actions` maps each button's label to what it does. */
@@ -70,6 +71,20 @@ export function StorageNotices({ saved, onDownload }: { saved: SavedDesign; onDo
         </Notice>
       )}
     </>
+  );
+}
+
+/** The marks of a solved challenge, or else the stage that the learner has reached. */
+export function Marks({ marks, stages }: { marks: readonly string[]; stages: number }) {
+  const solved = formatChallengeMarks(marks);
+  const passed = countStages(marks);
+  if (!solved && stages <= 1) return null;
+  return (
+    <p class="challenge-marks">
+      {solved || `stage ${String(passed + 1)} of ${String(stages)}`}
+      {/* A stage may have been added since the learner solved the challenge. */}
+      {solved && passed < stages && <span class="soft"> · stage {passed + 1} not passed yet</span>}
+    </p>
   );
 }
 

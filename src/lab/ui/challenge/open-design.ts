@@ -59,7 +59,8 @@ export function openDesign(challenge: Challenge, code: CodeState | undefined): O
   });
   const replace: OpenDesign['replace'] = (next, reason) => {
     const answered = { ...next, answer: answer.peek() ?? next.answer };
-    void code?.autosave.replace(filesOf(challenge, answered), challenge.version, reason);
+    const files = { ...code?.session.peek().files, ...filesOf(challenge, answered) };
+    void code?.autosave.replace(files, challenge.version, reason);
   };
   const store = (next: Sheet): void => {
     if (unreadable.peek() !== undefined) replace(next, 'reset');

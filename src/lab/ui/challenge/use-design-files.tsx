@@ -22,8 +22,7 @@ export function useDesignFiles(
   // The notice says that the design is unchanged.
   useEffect(() => setRejection(undefined), [saved.sheet]);
   const [isHandingIn, setHandingIn] = useState(false);
-  const download = (): void =>
-    downloadFile(saved.code?.session.value.files[designFileName] ?? '', new Date(), `${challenge.slug}.json`);
+  const download = (): void => downloadDesign(challenge, saved);
   const open = async (file: File): Promise<void> => {
     const sheet = await readDesign(challenge, file);
     setRejection(typeof sheet === 'string' ? sheet : undefined);
@@ -36,7 +35,6 @@ export function useDesignFiles(
       { label: 'Start over', run: () => replace(sheetOf(challenge, challenge.start), 'reset') },
       { label: 'Download the design', run: download },
       { label: 'Open a design file…', run: () => picker.current?.click() },
-      { label: 'Hand in…', run: handIn },
     ],
     notices: (
       <>
@@ -62,6 +60,10 @@ export function useDesignFiles(
       </>
     ),
   };
+}
+
+export function downloadDesign(challenge: Challenge, { code }: SavedDesign): void {
+  downloadFile(code?.session.value.files[designFileName] ?? '', new Date(), `${challenge.slug}.json`);
 }
 
 /** The design in a file, or why it is rejected. */

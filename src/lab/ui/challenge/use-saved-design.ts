@@ -5,8 +5,10 @@ import type { DesignVerdict } from '../../../client/storage/records.ts';
 import type { StorageProblem } from '../../../client/storage/storage-problem.ts';
 import { openTabsChannel } from '../../../client/storage/tabs-channel.ts';
 import { openCode, saveOnLeaving, type CodeState } from '../../../client/workspace/state/code.ts';
-import { challengeId, type ChallengeMark } from '../../../domain/course/challenge.ts';
+import { challengeId } from '../../../domain/course/challenge.ts';
+import type { Verdict } from '../../challenge/judge.ts';
 import type { Challenge } from '../../challenge/schema.ts';
+import type { Measurement } from '../../engine/measure.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import { sheetOf } from './challenge-sheet.ts';
 import { filesOf, openDesign, type OpenDesign } from './open-design.ts';
@@ -14,18 +16,19 @@ import { useSavedResults, type SavedResults } from './use-saved-results.ts';
 
 /** The learner's design and results. They are stored like a kata's code and results, with the same autosave. */
 export interface SavedDesign
-  extends Omit<OpenDesign, 'sheet' | 'unreadable'>, Pick<SavedResults, 'marks' | 'verdict'> {
+  extends Omit<OpenDesign, 'sheet' | 'unreadable'>, Pick<SavedResults, 'marks' | 'verdict' | 'addMarks'> {
+  /** The name under which they are stored. */
+  slug: string;
   sheet: Sheet;
   unreadable: string | undefined;
   /** Undefined until storage has been read. */
   code: CodeState | undefined;
   storageProblem: StorageProblem | undefined;
   /** Adds a submitted design to the history, and stores its marks and its verdict. Never rejects. */
-  record: (sheet: Sheet, marks: readonly ChallengeMark[], verdict: DesignVerdict) => Promise<void>;
+  record: (sheet: Sheet, verdict: Verdict<Measurement>, stored: DesignVerdict) => Promise<void>;
 }
 
-export function useSavedDesign(challenge: Challenge): SavedDesign {
-  const slug = challengeId(challenge.slug);
+export function useSavedDesign(challenge: Challenge, slug = challengeId(challenge.slug)): SavedDesign {
   const results = useSavedResults(slug);
   const [code, setCode] = useState<CodeState>();
   const design = useMemo(() => openDesign(challenge, code), [code]);
@@ -52,12 +55,14 @@ export function useSavedDesign(challenge: Challenge): SavedDesign {
     storageProblem: codeProblem.value ?? results.problem,
     marks: results.marks,
     verdict: results.verdict,
-    record(sheet, earned, verdict) {
+    slug,
+    addMarks: results.addMarks,
+    record(sheet, { marks: earned }, stored) {
       // The design has now been judged against this version of the challenge.
       if (design.unreadable.peek() === undefined) code?.autosave.acceptVersion(challenge.version);
       void code?.autosave.saveSnapshot(filesOf(challenge, sheet), 'submit', { passed: [...earned] });
       void code?.autosave.flush();
-      return results.record(earned, verdict);
+      return results.record(earned, stored);
     },
   };
 }

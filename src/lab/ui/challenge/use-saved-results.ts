@@ -3,7 +3,7 @@ import type { RetryingStore } from '../../../client/storage/database/retrying-st
 import { mergeResults } from '../../../client/storage/merge-results.ts';
 import { openStore } from '../../../client/storage/open-store.ts';
 import { requestPersistentStorage } from '../../../client/storage/persistence.ts';
-import { emptyResults, type DesignVerdict } from '../../../client/storage/records.ts';
+import { emptyResults, type DesignVerdict, type ResultsRecord } from '../../../client/storage/records.ts';
 import type { StorageProblem } from '../../../client/storage/storage-problem.ts';
 import { openTabsChannel } from '../../../client/storage/tabs-channel.ts';
 
@@ -16,6 +16,8 @@ export interface SavedResults {
   problem: StorageProblem | undefined;
   /** Never rejects. */
   record: (marks: readonly string[], verdict: DesignVerdict) => Promise<void>;
+  /** For marks that no verdict gives. Never rejects. */
+  addMarks: (marks: readonly string[]) => Promise<void>;
 }
 
 export function useSavedResults(slug: string): SavedResults {
@@ -44,7 +46,16 @@ export function useSavedResults(slug: string): SavedResults {
     await storeResults(openStore(), slug, earned, judged);
     openTabsChannel(slug).post('results');
   };
-  return { marks, verdict, problem, record };
+  const addMarks: SavedResults['addMarks'] = async (earned) => {
+    await openStore().updateResults(slug, (stored) => withMarks(stored, earned, Date.now()));
+    openTabsChannel(slug).post('results');
+  };
+  return { marks, verdict, problem, record, addMarks };
+}
+
+function withMarks(results: ResultsRecord, marks: readonly string[], at: number): ResultsRecord {
+  const passedAt = Object.fromEntries(marks.map((mark) => [mark, at]));
+  return mergeResults(results, { ...emptyResults(results.slug), passed: [...marks], passedAt });
 }
 
 /** The marks are written first and alone, so that a verdict for which there is no room cannot hold them up. */
@@ -55,11 +66,9 @@ export async function storeResults(
   verdict: DesignVerdict,
 ): Promise<void> {
   const { at, judgeId, failed, packed } = verdict;
-  const passedAt = Object.fromEntries(marks.map((mark) => [mark, at]));
-  const earned = { ...emptyResults(slug), passed: [...marks], passedAt };
   // The earlier verdict goes in any case: it is no longer the last.
   await store.updateResults(slug, (stored) => ({
-    ...mergeResults(stored, earned),
+    ...withMarks(stored, marks, at),
     designVerdict: { at, judgeId, failed: failed ?? stored.designVerdict?.failed },
   }));
   await store.updateResultsIfPossible(slug, (stored) =>

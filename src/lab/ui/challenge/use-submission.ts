@@ -76,7 +76,7 @@ export function useSubmission(
   page: ChallengePage,
   saved: SavedDesign,
   kit: HandlerKit | undefined,
-): { submission: Submission | undefined; submit: (own: LearnerKatas) => Promise<void> } {
+): { submission: Submission | undefined; submit: (own: LearnerKatas, maxStages?: number) => Promise<void> } {
   const { challenge, judgeId } = page;
   const [submission, setSubmission] = useState<Submission>();
   /** The time of the last verdict that this tab gave. */
@@ -110,7 +110,7 @@ export function useSubmission(
     [],
   );
 
-  const submit = async (katas: LearnerKatas): Promise<void> => {
+  const submit = async (katas: LearnerKatas, maxStages?: number): Promise<void> => {
     const { running } = katas;
     const sheet = saved.whole();
     const submitted = { sheet, own: fingerprintsOf(katas), earlier: saved.marks };
@@ -133,6 +133,7 @@ export function useSubmission(
           };
     const verdict = await judgeSubmission(challenge, hidden, sheet, simulatorFor(own), {
       stopAtFailure: true,
+      maxStages,
       onScenario: (done) => update(({ finished }) => ({ finished: [...finished, done] })),
     });
     // The learner's code could ignore a component's limits, so it cannot earn a mark by itself.
@@ -145,7 +146,7 @@ export function useSubmission(
     const failed = failedTitles(verdict);
     const packed = await packVerdict(judged);
     judgedAt.current = Date.now();
-    const storing = saved.record(sheet, marks, { at: judgedAt.current, judgeId, packed, failed });
+    const storing = saved.record(sheet, judged.verdict, { at: judgedAt.current, judgeId, packed, failed });
     await Promise.race([storing, new Promise((resolve) => setTimeout(resolve, storageWaitMs))]);
     update(() => judged);
   };

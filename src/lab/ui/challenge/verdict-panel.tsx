@@ -24,7 +24,9 @@ interface VerdictPanelProps {
   replayed: Scenario | undefined;
   onReplay: (scenario: Scenario | undefined) => void;
   onStory: (scenario: Scenario, result: Measurement, story: HandlerStory) => void;
-  onInvestigate: () => void;
+  onInvestigate: (() => void) | undefined;
+  /** How many stages to list. By default, all. */
+  maxStages: number | undefined;
   kit: HandlerKit | undefined;
 }
 
@@ -60,9 +62,7 @@ export function VerdictPanel(props: VerdictPanelProps) {
   const passed = verdict ? countStages(verdict.marks) : soFar.length;
   const isAdvance = verdict !== undefined && passed > countStages(submission?.earlier ?? []);
   const isSolved = verdict?.marks.includes('solved') ?? false;
-  const next =
-    isSolved &&
-    page.next.filter(isWayOn).find(({ track }) => track === undefined || track === chosenTrack.read());
+  const hasTriedNext = stages[passed]?.scenarios.some((id) => verdictOn(id));
   const searches = finished.flatMap(({ result }) => result?.handlers?.search ?? []);
   const isOverBudget = (verdict?.cost ?? 0) > challenge.budget;
   const list = (stage?: Stage, has = (id: string) => stage?.scenarios.includes(id) ?? true) => (
@@ -106,14 +106,8 @@ export function VerdictPanel(props: VerdictPanelProps) {
         {submission ? headingOf(submission, stages.length) : emptyHeading}
       </h2>
       {isSolved && searches.map((search, index) => <p key={index}>{describeSearch(search)}</p>)}
-      {next && (
-        <p>
-          <a class={next.track ? 'button button-main' : 'button'} href={next.href}>
-            {next.label}: {next.title}
-          </a>
-        </p>
-      )}
-      {isAdvance && !isSolved && (
+      {isSolved && <NextStepLink steps={page.next} />}
+      {isAdvance && hasTriedNext && (
         <p>Next is stage {passed + 1}. This is how your design does there so far.</p>
       )}
       {!submission && <p>Submit runs your design against the normal load and the hidden scenarios.</p>}
@@ -139,8 +133,20 @@ export function VerdictPanel(props: VerdictPanelProps) {
       ))}
       {verdict?.state !== 'rejected' &&
         scenarios.length > 0 &&
-        (kit?.stageList(stages, passed, list) ?? list())}
+        (kit?.stageList(stages.slice(0, props.maxStages), passed, list) ?? list())}
     </section>
+  );
+}
+
+export function NextStepLink({ steps }: { steps: ChallengePage['next'] }) {
+  const next = steps.filter(isWayOn).find(({ track }) => track === undefined || track === chosenTrack.read());
+  if (!next) return null;
+  return (
+    <p>
+      <a class={next.track ? 'button button-main' : 'button'} href={next.href}>
+        {next.label}: {next.title}
+      </a>
+    </p>
   );
 }
 

@@ -19,8 +19,9 @@ interface DiagramProps {
   isOwn?: (component: Component) => boolean;
   /** The accessible name of the list, which says what selecting a component does. */
   label: string;
-  picked: string | undefined;
-  onPick: (id: string) => void;
+  picked?: string | undefined;
+  /** Without it, the diagram is only a picture. */
+  onPick?: (id: string) => void;
 }
 
 /** A design as boxes and arrows. Each box fills up with its utilisation. */
@@ -54,24 +55,25 @@ export function Diagram({ design, layout, load, measured, isOwn, label, picked, 
             width: `${String(boxSize.width)}px`,
             height: `${String(boxSize.height)}px`,
           };
+          const box = (
+            <Box
+              component={component}
+              title={titleOf(design, id)}
+              state={statusLabel(component, measured?.parts[id], load)}
+              utilisation={hasCores(component.kind) ? (measured?.parts[id]?.busy ?? 0) : 0}
+              blame={id === measured?.gives?.part ? blameLabel(measured) : undefined}
+              own={isOwn?.(component) ?? false}
+            />
+          );
           return (
             <li key={id} style={style}>
-              <button
-                type="button"
-                aria-pressed={id === picked}
-                onClick={() => {
-                  onPick(id);
-                }}
-              >
-                <Box
-                  component={component}
-                  title={titleOf(design, id)}
-                  state={statusLabel(component, measured?.parts[id], load)}
-                  utilisation={hasCores(component.kind) ? (measured?.parts[id]?.busy ?? 0) : 0}
-                  blame={id === measured?.gives?.part ? blameLabel(measured) : undefined}
-                  own={isOwn?.(component) ?? false}
-                />
-              </button>
+              {onPick ? (
+                <button type="button" aria-pressed={id === picked} onClick={() => onPick(id)}>
+                  {box}
+                </button>
+              ) : (
+                box
+              )}
             </li>
           );
         })}

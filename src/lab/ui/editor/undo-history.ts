@@ -9,6 +9,8 @@ export interface UndoHistory<Document> {
   has(direction: UndoDirection): boolean;
   /** Records a change, if there is one. Consecutive changes of the same `run` are one step. */
   record(change: Partial<Document>, run?: string): void;
+  /** Forgets all steps. */
+  clear(): void;
   /** Takes one step, and returns the document that it leads to. */
   step(direction: UndoDirection): Document;
   /**
@@ -54,6 +56,11 @@ export function createUndoHistory<Document extends object>(first: Document): Und
       if (!isCancelled) push('undo', joined);
       steps.redo = [];
       openRun = isCancelled ? undefined : run;
+    },
+    clear() {
+      steps.undo = [];
+      steps.redo = [];
+      openRun = undefined;
     },
     step(direction) {
       const step = steps[direction].pop() ?? {};

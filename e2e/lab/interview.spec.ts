@@ -1,0 +1,141 @@
+import { expect, test, type Page } from '@playwright/test';
+import type { NamedDesign } from '../../src/lab/challenge/schema.ts';
+import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
+import { axeViolations } from '../support/axe.ts';
+import { openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
+import { component, paletteItem } from '../support/design-editor.ts';
+
+const { references } = await loadChallenge('pastebin');
+const reference = references.find(({ name }) => name === 'metadata-row') as NamedDesign;
+const path = '/challenges/pastebin/interview/';
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const report = (page: Page) => page.getByRole('article', { name: 'Report' });
+const setMinute = (page: Page, minute: number) => page.clock.setFixedTime(Date.UTC(2027, 0, 4, 9, minute));
+
+async function estimate(page: Page): Promise<void> {
+  await page.getByLabel('Requests per second').fill('1100');
+  await page.getByLabel('Database calls per request').pressSequentially('0.05');
+  await page.getByLabel('Writes per second').fill('100');
+  await page.getByLabel('kB added per write').fill('10');
+  await page.getByLabel('Machines').fill('1500');
+  await page.getByLabel('Storage and traffic').fill('400');
+}
+
+async function goToCanvas(page: Page): Promise<void> {
+  await press(page, 'Start the interview');
+  await press(page, 'Go on to the estimates');
+  await estimate(page);
+  await press(page, 'Open the canvas');
+}
+
+test('an interview asks one question at a time, survives reloads, and ends with one page', async ({
+  page,
+}) => {
+  test.slow();
+  const question = page.locator('#interview-question');
+  await setMinute(page, 0);
+  await page.goto('/challenges/pastebin/');
+  await page.getByRole('link', { name: 'take it as a mock interview' }).click();
+  await expect(page.getByText('Speaking is not assessed.')).toBeVisible();
+  await press(page, 'Start the interview');
+  await page.getByLabel('In your own words').fill('Never show <b>another</b> paste.');
+  await setMinute(page, 4);
+  await press(page, 'Go on to the estimates');
+  await press(page, 'Open the canvas');
+  await expect(page.getByLabel('Requests per second')).toBeFocused();
+  await estimate(page);
+  await page.reload();
+  await expect(page.getByRole('row', { name: 'New data per day' })).toContainText('86 GB');
+  expect(await axeViolations(page)).toEqual([]);
+  await setMinute(page, 10);
+  await expect(page.getByRole('timer')).toHaveText('10:00 Estimates, was due at 8:00');
+  await press(page, 'Open the canvas');
+
+  await expect(question).toHaveText('Question 1 of 4: Make it correct');
+  await paletteItem(page, 'Service').click();
+  await setMinute(page, 15);
+  await submitButton(page).click();
+  await expect(verdictTitle(page)).toHaveText('Stage 1 is not passed yet');
+  await expect(page.locator('.challenge')).not.toContainText(/Scale it|Hint 1|Reference designs/);
+  await openDesignFile(page, JSON.stringify(reference));
+  await expect(page.getByRole('region', { name: 'Code' })).toContainText('objects.put');
+  for (const [index, next] of ['Question 2', 'Question 3', 'Question 4', 'No more'].entries()) {
+    await setMinute(page, 20 + 5 * index);
+    await submitButton(page).click();
+    await expect(question).toContainText(next, { timeout: 90_000 });
+    await expect(question).toBeFocused();
+    if (index === 0) await page.reload();
+  }
+  await press(page, 'End and see the report');
+  await page.getByLabel('Communication').selectOption('Senior');
+  await page.reload();
+
+  await expect(report(page)).toContainText('4 of 4 questions passed in 35:00. 5 submissions.');
+  await expect(report(page)).toContainText(/Make it correct: passed at 20:00\s*Failed earlier/);
+  await expect(page.getByRole('row', { name: 'Database load' })).toContainText(
+    /55\scalls.*1,2\d\d\scalls.*far too low/,
+  );
+  await expect(page.getByRole('row', { name: 'New data per day' })).toContainText('close');
+  // The budget is not an estimate.
+  await expect(page.getByRole('row', { name: 'Monthly cost' })).toContainText('too high');
+  await expect(page.getByRole('row', { name: 'Estimates 3:00 6:00' })).toBeVisible();
+  await expect(report(page)).toContainText('Never show <b>another</b> paste.');
+  await expect(report(page)).toContainText(/db\.pastes.*Partition key: id/);
+  await expect(report(page).locator('[href$="/thinking/envelope/"]')).toBeVisible();
+  await expect(page.getByLabel('Communication')).toHaveValue('Senior');
+  expect(await axeViolations(page)).toEqual([]);
+  const pdf = await page.pdf({
+    format: 'Letter',
+    margin: { top: '1cm', bottom: '1cm', left: '1cm', right: '1cm' },
+  });
+  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+
+  await press(page, 'Keep working on this design');
+  await expect(component(page, 'Database')).toContainText('db.pastes');
+  await expect(page.getByText('stage 1 of 4')).toBeVisible();
+
+  await page.goBack();
+  await press(page, 'Take it again');
+  await goToCanvas(page);
+  await expect(question).toContainText('Question 1');
+  await expect(verdictTitle(page)).toHaveText('Not submitted yet');
+  await expect(component(page, 'Users')).toBeVisible();
+  await expect(component(page, 'Database')).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled();
+  await press(page, 'Pause or end');
+  await press(page, 'End and see the report');
+  await expect(report(page)).toContainText('No design was judged');
+  await page.getByLabel('Attempt').selectOption({ index: 0 });
+  await expect(report(page)).toContainText('4 of 4 questions passed');
+});
+
+test('the clock pauses in every tab, and stops when the time is up', async ({ page, context }) => {
+  await setMinute(page, 0);
+  await page.goto(path);
+  await goToCanvas(page);
+  await paletteItem(page, 'Service').click();
+  const other = await context.newPage();
+  await other.goto(path);
+  await expect(component(other, 'Service')).toBeVisible();
+  await setMinute(page, 12);
+  await press(other, 'Pause or end');
+  await expect(page.getByRole('heading', { name: 'Paused at 12:00' })).toBeVisible();
+  await other.close();
+
+  await setMinute(page, 100);
+  await press(page, 'Resume');
+  await expect(page.getByRole('timer')).toContainText('12:00 High-level design');
+  await page.locator('.view-line').first().click();
+  await page.keyboard.insertText('// my last words');
+  await expect(page.getByRole('timer')).toContainText('API and data model');
+  await setMinute(page, 2_000);
+  await expect(page.getByRole('heading', { name: 'Time is up' })).toBeFocused();
+  await press(page, 'Take 10 more minutes');
+  await expect(page.getByRole('region', { name: 'Code' })).toContainText('my last words');
+  await setMinute(page, 2_003);
+  await press(page, 'Pause or end');
+  await press(page, 'End and see the report');
+  await expect(report(page)).toContainText('0 of 4 questions passed in 48:00, including 3:00 of extra time');
+  await expect(report(page)).toContainText('Not marked');
+});

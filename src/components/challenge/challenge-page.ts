@@ -1,0 +1,44 @@
+import type { ChallengeSummary } from '../../domain/course/challenge.ts';
+import type { TrackPosition } from '../../domain/course/track.ts';
+import { siteUrl } from '../../domain/site/url.ts';
+import type { ChallengePage, NextStep } from '../../lab/ui/challenge/page-data.ts';
+import { labKatas } from '../../loaders/bundles/lab-scene.ts';
+import { sealSuites } from '../../loaders/bundles/seal.ts';
+import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
+import { judgeIdOf } from '../../loaders/challenges/judge-id.ts';
+
+/** What the editor needs. `following` is offered to a learner whose track does not have this step. */
+export async function challengePage(
+  { challenge, scenarios }: LoadedChallenge,
+  positions: readonly TrackPosition[],
+  following?: ChallengeSummary,
+): Promise<ChallengePage> {
+  // The scenarios are small, so the page contains them: it can judge as soon as it has loaded, offline too.
+  const publicScenarios = scenarios.filter((scenario) => !scenario.private);
+  const { bytes, key } = sealSuites(publicScenarios);
+  const next: NextStep[] = positions.flatMap(({ track, ways }) =>
+    ways.map((way) => ({
+      track: track.id,
+      label: 'Continue',
+      title: way.title,
+      href: siteUrl(way.path),
+      lesson: way.lesson,
+    })),
+  );
+  if (following)
+    next.push({
+      label: 'Next challenge',
+      title: following.title,
+      href: siteUrl(`/challenges/${following.slug}/`),
+    });
+  return {
+    challenge,
+    scenarios: { sealed: Buffer.from(bytes).toString('base64'), key },
+    judgeId: await judgeIdOf(challenge, publicScenarios),
+    opening: scenarios.find(({ id }) => id === challenge.handlers?.stages[0]?.scenarios[0]),
+    solutionUrl:
+      challenge.assignment === 'open' ? undefined : siteUrl(`/challenges/${challenge.slug}/solution.json`),
+    katas: challenge.handlers ? [] : await labKatas(),
+    next,
+  };
+}

@@ -1,0 +1,136 @@
+/** One attempt at a mock interview, as it is stored, and the events that change it. */
+import { countStages, interviewMinutes } from '../../domain/course/challenge.ts';
+import { z } from '../../domain/zod.ts';
+import type { Stage } from '../challenge/schema.ts';
+
+/** The indexes of the steps in `interview-plan.ts`. */
+export const phases = { requirements: 0, estimates: 1, diagram: 2, dataModel: 3, scaling: 4, failures: 5 };
+
+export const minuteMs = 60_000;
+export const extraMinutes = 10;
+
+const quantitiesSchema = z.object({ load: z.number(), storage: z.number(), cost: z.number() });
+/** Calls to the databases per second, new bytes per day, and dollars per month. */
+export type Quantities = z.infer<typeof quantitiesSchema>;
+
+const answerSchema = z.looseObject({
+  at: z.number().describe('the time of its stored verdict'),
+  elapsedMs: z.number(),
+  design: z.string().describe('a fingerprint of the components and the handlers'),
+  marks: z.array(z.string()),
+  failures: z.array(z.object({ scenario: z.string(), title: z.string(), text: z.string() })),
+  measured: quantitiesSchema.optional().describe('set if the design met the objectives at the normal load'),
+});
+/** A judged submission. */
+export type Answer = z.infer<typeof answerSchema>;
+
+const attemptSchema = z.looseObject({
+  startedAt: z.number().min(0).max(8e15),
+  allowedMs: z.number(),
+  countedMs: z.number().describe('the time that was used before `runningSince`'),
+  runningSince: z.number().optional(),
+  phaseStartsMs: z.array(z.number()).min(1),
+  requirements: z.string(),
+  assumptions: z.record(z.string(), z.string()).describe('the inputs of the estimates, as typed'),
+  answers: z.array(answerSchema),
+  levels: z.record(z.string(), z.string()).describe('the learner’s own rating in each area of the rubric'),
+  finalDesign: z.string().optional().describe('the design file, once the interview has ended'),
+});
+export type Attempt = z.infer<typeof attemptSchema>;
+
+/** Beside the design in the interview's workspace: all attempts, oldest first. */
+export const attemptsFileName = 'interviews.json';
+
+/** Undefined if the file is damaged. */
+export function parseAttempts(text = '[]'): Attempt[] | undefined {
+  try {
+    return z.array(attemptSchema).parse(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+}
+
+export function startAttempt(now: number): Attempt {
+  return {
+    startedAt: now,
+    allowedMs: interviewMinutes * minuteMs,
+    countedMs: 0,
+    runningSince: now,
+    phaseStartsMs: [0],
+    requirements: '',
+    assumptions: {},
+    answers: [],
+    levels: {},
+  };
+}
+
+export const isFinished = (attempt: Attempt): boolean => attempt.finalDesign !== undefined;
+
+/** Adds the finished attempts that `own` lacks, in the order of their start. One that is under way stays last. */
+export function mergeAttempts(own: readonly Attempt[], others: readonly Attempt[]): Attempt[] {
+  const all = [...others.filter(isFinished), ...own];
+  const unique = new Map(all.map((attempt) => [attempt.startedAt, attempt]));
+  const sorted = [...unique.values()].sort((one, other) => one.startedAt - other.startedAt);
+  return [...sorted.filter(isFinished), ...sorted.filter((attempt) => !isFinished(attempt))];
+}
+
+/** The clock also runs while the page is closed, and stops when the time is up. */
+export function elapsedMs(attempt: Attempt, now: number): number {
+  const runningMs = now - (attempt.runningSince ?? now);
+  // The system's clock may have been set back.
+  const total = attempt.countedMs + Math.max(0, runningMs);
+  return Math.min(total, attempt.allowedMs);
+}
+
+export const isTimeUp = (attempt: Attempt, now: number): boolean =>
+  elapsedMs(attempt, now) >= attempt.allowedMs;
+
+export function pause(attempt: Attempt, now: number): Attempt {
+  return { ...attempt, countedMs: elapsedMs(attempt, now), runningSince: undefined };
+}
+
+/** If the time is up, this adds `extraMinutes`. */
+export function resume(attempt: Attempt, now: number): Attempt {
+  const extraMs = isTimeUp(attempt, now) ? extraMinutes * minuteMs : 0;
+  return { ...pause(attempt, now), allowedMs: attempt.allowedMs + extraMs, runningSince: now };
+}
+
+export function finish(attempt: Attempt, finalDesign: string, now: number): Attempt {
+  return { ...pause(attempt, now), finalDesign };
+}
+
+export const phaseOf = (attempt: Attempt): number => attempt.phaseStartsMs.length - 1;
+
+/** An interview never returns to an earlier phase. One that is passed over takes no time. */
+export function enterPhase(attempt: Attempt, phase: number, now: number): Attempt {
+  const phaseStartsMs = [...attempt.phaseStartsMs];
+  while (phaseStartsMs.length <= phase) phaseStartsMs.push(elapsedMs(attempt, now));
+  return { ...attempt, phaseStartsMs };
+}
+
+/** The time that a finished attempt spent in each phase that it reached. */
+export function phaseDurationsMs({ phaseStartsMs, countedMs }: Attempt): number[] {
+  return phaseStartsMs.map((startMs, index) => {
+    const endMs = phaseStartsMs[index + 1] ?? countedMs;
+    return Math.max(0, endMs - startMs);
+  });
+}
+
+/** The stage that has the normal load is about scaling. Those before it are about the data model, and the rest about failures. */
+export function phaseOfStage(stages: readonly Stage[], index: number): number {
+  const scaling = stages.findIndex(({ scenarios }) => scenarios.includes('normal'));
+  if (index < scaling) return phases.dataModel;
+  return index === scaling ? phases.scaling : phases.failures;
+}
+
+/** Every mark that was earned in this attempt. */
+export const marksOf = ({ answers }: Attempt): string[] => [
+  ...new Set(answers.flatMap(({ marks }) => marks)),
+];
+
+/** Passing a stage brings the next question, and with it the phase of that question. */
+export function addAnswer(attempt: Attempt, answer: Answer, stages: readonly Stage[]): Attempt {
+  const answered = { ...attempt, answers: [...attempt.answers, answer] };
+  const passed = countStages(answer.marks);
+  return enterPhase(answered, phaseOfStage(stages, passed), answer.at);
+}
