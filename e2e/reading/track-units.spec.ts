@@ -53,7 +53,10 @@ test('known lessons are skipped; a missed one remains, and its questions return 
   await expect(result).toBeVisible();
   await main(page).click();
   await page.waitForURL('/lessons/thinking/envelope/');
-  await expect(link(page, 'Finish and continue')).toHaveAttribute('href', '/challenges/pastebin/');
+  await link(page, 'Finish and continue').click();
+  await page.waitForURL('/challenges/pastebin/');
+  await page.goto('/tracks/interview/day-1/questions/');
+  await expect(main(page)).toHaveAttribute('href', '/challenges/pastebin/');
 });
 
 test('the questions continue after a reload, and a known unit can be skipped whole @slow', async ({

@@ -2,6 +2,7 @@ import type { WayOn } from '../../../domain/course/track.ts';
 import { siteUrl } from '../../../domain/site/url.ts';
 import { tryStorage } from '../../storage/course-storage.ts';
 import { progressStorage } from '../../storage/progress/progress-storage.ts';
+import { readDateOf } from '../../storage/progress/read-marks.ts';
 import { markSkipped } from '../../storage/progress/skips.ts';
 import { onFollow } from '../on-follow.ts';
 import { isWayOn } from './way-on.ts';
@@ -11,11 +12,18 @@ onFollow('[data-skip]', ({ dataset }) => {
     tryStorage(() => markSkipped(progressStorage, step, new Date()));
 });
 
-/** In each element with `data-ways`, points the link `data-way-link` and the text `data-way-title` past skipped lessons. */
+const isRead = ({ lesson }: WayOn): boolean =>
+  lesson !== undefined && tryStorage(() => readDateOf(progressStorage, lesson)) !== undefined;
+
+/**
+ * In each element with `data-ways`, points the link `data-way-link` and the text `data-way-title` past skipped lessons.
+ * With `data-unread-only`, they also pass the lessons that have been read.
+ */
 function passSkippedLessons(): void {
   for (const element of document.querySelectorAll<HTMLElement>('[data-ways]')) {
     const ways = JSON.parse(element.dataset.ways ?? '[]') as WayOn[];
-    const way = ways.find(isWayOn);
+    const passesRead = element.hasAttribute('data-unread-only');
+    const way = ways.filter(isWayOn).find((each) => !(passesRead && isRead(each)));
     if (!way) continue;
     element.querySelector('[data-way-link]')?.setAttribute('href', siteUrl(way.path));
     element.querySelector('[data-way-title]')?.replaceChildren(way.title);
