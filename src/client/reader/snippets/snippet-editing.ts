@@ -18,8 +18,8 @@ export class SnippetEditing {
   readonly #snippet: HTMLElement;
   readonly #saved: SavedCell;
   readonly #viewState: ViewStateStore;
-  /** The original code with its highlighting. */
-  readonly #originalNodes: Node[];
+  /** The original's highlighted lines, by their text. */
+  readonly #highlighted: Map<string, Element>;
   /** What storage held when this page last read or wrote it. */
   #storedText: string;
   #opening = false;
@@ -29,7 +29,8 @@ export class SnippetEditing {
     this.#snippet = snippet;
     this.#saved = saved;
     this.#viewState = openViewStateStore(`snippet:${saved.id}`);
-    this.#originalNodes = [...this.#code.childNodes];
+    const lines = [...this.#code.querySelectorAll('.line')];
+    this.#highlighted = new Map(lines.map((line) => [line.textContent, line]));
     this.text = this.#storedText = saved.original;
     this.#hint(editHint);
     this.#watchCode();
@@ -64,15 +65,12 @@ export class SnippetEditing {
     this.editor = undefined;
     delete this.#snippet.dataset.editing;
     queryRequired(this.#snippet, '.runnable-editor').hidden = !this.#opening;
-    if (this.text === this.#saved.original) {
-      this.#code.replaceChildren(...this.#originalNodes);
-      this.#hint(editHint);
-    } else {
-      const code = document.createElement('code');
-      code.textContent = this.text;
-      this.#code.replaceChildren(code);
-      this.#hint(`Your version · ${editHint}`);
-    }
+    const lines = this.text
+      .split(/\r?\n/)
+      .map((line) => this.#highlighted.get(line)?.cloneNode(true) ?? plainLine(line));
+    const separated = lines.flatMap((line) => ['\n', line]).slice(1);
+    queryRequired(this.#code, 'code').replaceChildren(...separated);
+    this.#hint(this.text === this.#saved.original ? editHint : `Your version · ${editHint}`);
   }
 
   /** The editor is large, so only a click or a key press loads it. Scrolling, selecting and Tab do not. */
@@ -142,4 +140,13 @@ export class SnippetEditing {
   get #code(): HTMLElement {
     return queryRequired(this.#snippet, '.astro-code');
   }
+}
+
+/** `--in` is the indentation, from which a wrapped line hangs. */
+function plainLine(text: string): HTMLElement {
+  const line = document.createElement('span');
+  line.className = 'line';
+  line.textContent = text;
+  line.style.setProperty('--in', String(text.length - text.trimStart().length));
+  return line;
 }
