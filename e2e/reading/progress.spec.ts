@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { serializeExport } from '../../src/client/storage/export/export-file.ts';
 import { keyPrefix } from '../../src/client/storage/storage-names.ts';
 import { axeViolations } from '../support/axe.ts';
 import { importFile } from '../support/stored-data.ts';
@@ -48,4 +49,15 @@ test('an export from the first release is imported, and an unrelated file change
   await importFile(page, join(import.meta.dirname, '../../package.json'));
   await expect(page.getByText('This file was not exported from Lockstep.')).toBeVisible();
   await expect(kata).toContainText('1 of 5 stages');
+});
+
+test('a mock interview that was taken links to its report', async ({ page }) => {
+  const results = [{ slug: 'challenges/pastebin/interview', passed: ['solved'], hints: {} }];
+  const text = serializeExport({ workspaces: [], results, snapshots: [], notes: {} }, new Date());
+  await page.goto('/progress/');
+  await page
+    .getByLabel('A file exported')
+    .setInputFiles({ name: 'export.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+  const row = page.getByRole('listitem').filter({ hasText: /Mock interview:.*taken/ });
+  await expect(row.getByRole('link')).toHaveAttribute('href', '/challenges/pastebin/interview/');
 });

@@ -46,8 +46,16 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
     setRowText(row, marks || ((await store.readWorkspace(id)) ? 'started' : ''));
     if (marks) designed += 1;
   }
+  let interviews = 0;
+  for (const row of rows('interview')) {
+    const id = row.dataset.interview ?? '';
+    const isTaken = (await store.readResults(id)).passed.includes('solved');
+    const started = (await store.readWorkspace(id)) ? 'started' : '';
+    setRowText(row, isTaken ? 'taken' : started);
+    if (isTaken) interviews += 1;
+  }
   for (const part of rows('part')) part.hidden = !part.querySelector('li:not([hidden])');
-  if (read + answered + stages + designed === 0)
+  if (read + answered + stages + designed + interviews === 0)
     return 'Nothing yet: finish a lesson, answer a question correctly or pass a stage.';
   const summary = [
     `${read} of ${rows('lesson').length} lessons read`,
@@ -58,6 +66,7 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
     summary,
     ...(hardened > 0 ? [`${plural(hardened, 'kata')} hardened.`] : []),
     ...(designed > 0 ? [`${designed} of ${plural(rows('challenge').length, 'challenge')} solved.`] : []),
+    ...(interviews > 0 ? [`${plural(interviews, 'mock interview')} taken.`] : []),
   ].join(' ');
 }
 

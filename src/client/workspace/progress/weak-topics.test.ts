@@ -32,5 +32,7 @@ test('the latest verdict of a challenge or its interview counts, unless that des
   expect(failedScenarios([results(1, [], ['solved']), results(2, ['Crash'])])).toEqual(['Crash']);
   expect(failedScenarios([results(3, [], ['solved']), results(2, ['Crash'])])).toEqual([]);
   expect(failedScenarios([results(1, ['Crash'], ['solved'])])).toEqual([]);
+  const interview = { ...results(1, ['Crash'], ['solved']), slug: 'challenges/shop/interview' };
+  expect(failedScenarios([interview])).toEqual(['Crash']);
   expect(failedScenarios([results(3), results(2, ['Crash'])])).toEqual(['Crash']);
 });

@@ -1,3 +1,4 @@
+import { isInterviewId } from '../../../domain/course/challenge.ts';
 import type { ItemStorage } from '../../storage/course-storage.ts';
 import { openMistakesIn, type QuestionRef } from '../../storage/progress/mistakes.ts';
 import { readDateOf } from '../../storage/progress/read-marks.ts';
@@ -34,7 +35,8 @@ export function failedScenarios(records: readonly ResultsRecord[]): string[] {
   const [latest] = records
     .filter(({ designVerdict }) => Array.isArray(designVerdict?.failed))
     .sort((one, other) => (other.designVerdict?.at ?? 0) - (one.designVerdict?.at ?? 0));
-  if (latest?.passed.includes('solved')) return [];
+  // An interview's mark says only that it was taken.
+  if (latest?.passed.includes('solved') && !isInterviewId(latest.slug)) return [];
   return latest?.designVerdict?.failed ?? [];
 }
 

@@ -11,7 +11,7 @@ import { loadChallenge } from '../../../loaders/challenges/challenges.ts';
 import { judge } from '../../challenge/judge.ts';
 import { measureRun, type RunConfig } from '../../engine/measure.ts';
 import { sheetOf } from './challenge-sheet.ts';
-import { packVerdict, unpackVerdict, type JudgedDesign } from './stored-verdict.ts';
+import { failedTitles, packVerdict, unpackVerdict, type JudgedDesign } from './stored-verdict.ts';
 import { storeResults } from './use-saved-results.ts';
 
 const slug = 'challenges/blog';
@@ -91,4 +91,18 @@ test.each([
   expect(designVerdict).toEqual({ ...stored, packed: expected });
   expect(journal.entries()).toHaveLength(entries);
   expect(JSON.stringify(journal.entries())).not.toContain('packed');
+});
+
+test('failed scenarios outlast a rejected design, until a verdict replaces them', async () => {
+  const journal = tabJournal(openJournal(memoryStorage(), 'waiting'));
+  const store = retryingStore(memoryStore(), journal, () => undefined);
+  const submit = async (state: 'failed' | 'rejected' | 'solved', titles: string[]) => {
+    const scenarios = titles.map((title) => ({ id: title, title, state: 'failed' as const, missed: [] }));
+    const failed = failedTitles({ state, scenarios, problems: [], marks: [] });
+    await storeResults(store, slug, [], { ...stored, failed });
+    return (await store.readResults(slug)).designVerdict?.failed;
+  };
+  expect(await submit('failed', ['Crash'])).toEqual(['Crash']);
+  expect(await submit('rejected', [])).toEqual(['Crash']);
+  expect(await submit('solved', [])).toEqual([]);
 });
