@@ -60,7 +60,11 @@ export function Questions({ page, interview, attempt, children }: QuestionsProps
       {stage ? (
         <>
           <blockquote>{kit.message(stage.about)}</blockquote>
-          <p class="soft">Say your answer aloud, build it, and submit.</p>
+          <p class="soft">
+            {stage.scenarios.includes('normal') &&
+              'These are now the brief’s rates, for which you estimated. '}
+            Say your answer aloud, build it, and submit.
+          </p>
           {page.stageFacts[passed]?.map(({ title, sentences }) => (
             <p key={title}>
               <strong>{title}.</strong> {kit.message(sentences.join(' '))}
