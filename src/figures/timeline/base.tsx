@@ -1,3 +1,4 @@
+import type { ReadonlySignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { strokesOf } from './arrows.ts';
 import { shaded, SIZE, type Geometry, type PlacedBand } from './geometry.ts';
@@ -43,13 +44,41 @@ export function Rows({ model, geometry, scale, hatch }: RowsProps) {
 }
 
 /** Network and clock faults, each as a label above the timeline and shading on the affected rows. */
-export function Bands({ model, geometry, scale }: Omit<RowsProps, 'hatch'>) {
+export function Bands(props: Omit<RowsProps, 'hatch'>) {
+  return (
+    <>
+      <BandShapes {...props} />
+      <BandLabels {...props} />
+    </>
+  );
+}
+
+/** The bands without their labels. Memoised per scale. */
+export function BandShapes({ model, geometry, scale }: Omit<RowsProps, 'hatch'>) {
   return useMemo(() => {
     const nodes = model.drawn.rows.map(({ node }) => node);
     return geometry.bands.map((band, i) => (
       <BandShape key={i} band={band} nodes={nodes} geometry={geometry} scale={scale} />
     ));
   }, [model, geometry, scale]);
+}
+
+/** The labels of the faults that have begun by the time `seen`. A label may extend into the hidden future. */
+export function BandLabels({
+  geometry,
+  scale,
+  seen,
+}: Omit<RowsProps, 'hatch'> & { seen?: ReadonlySignal<number> | undefined }) {
+  const begun = geometry.bands.filter(({ from }) => from <= (seen?.value ?? Infinity));
+  return (
+    <g class="tl-band">
+      {begun.map(({ labelFrom, lane, text }, i) => (
+        <text key={i} x={labelFrom * scale + 2} y={(lane + 1) * SIZE.lane - 7}>
+          {text}
+        </text>
+      ))}
+    </g>
+  );
 }
 
 /** The messages of a trace. Memoised per scale. */
@@ -105,7 +134,7 @@ interface BandProps {
   scale: Scale;
 }
 
-function BandShape({ band: { from, to, fault, lane, labelFrom, text }, nodes, geometry, scale }: BandProps) {
+function BandShape({ band: { from, to, fault, lane }, nodes, geometry, scale }: BandProps) {
   const x = from * scale;
   const width = Math.max(1, (to - from) * scale);
   const y = lane * SIZE.lane;
@@ -115,9 +144,6 @@ function BandShape({ band: { from, to, fault, lane, labelFrom, text }, nodes, ge
         <rect key={node} x={x} width={width} y={geometry.y(node) - geometry.row / 2} height={geometry.row} />
       ))}
       <path d={`M${x} ${y + SIZE.lane + 1}v-5h${width}v5`} />
-      <text x={labelFrom * scale + 2} y={y + SIZE.lane - 7}>
-        {text}
-      </text>
     </g>
   );
 }

@@ -45,10 +45,13 @@ const assignLanes = ({ bands, until }: TraceModel['drawn'], scale: number | unde
     });
 };
 
-/** `overviewScale` asks for a compact layout whose labels do not overlap at that many px per ms. */
-export const geometryOf = ({ drawn }: TraceModel, overviewScale?: number): Geometry => {
-  const row = overviewScale ? 48 : SIZE.row;
-  const bands = assignLanes(drawn, overviewScale);
+/**
+ * `overviewScale` asks for a compact layout whose labels do not overlap at that many px per ms. A growing timeline
+ * passes its current `end`, in ms, and keeps the full height of its rows.
+ */
+export const geometryOf = ({ drawn }: TraceModel, overviewScale?: number, end?: number): Geometry => {
+  const row = overviewScale && end === undefined ? 48 : SIZE.row;
+  const bands = assignLanes({ ...drawn, until: end ?? drawn.until }, overviewScale);
   const lanes = Math.max(0, ...bands.map(({ lane }) => lane + 1));
   const top = lanes * SIZE.lane + 4;
   const rows = new Map(drawn.rows.map(({ node }, i) => [node, top + (i + 0.5) * row]));

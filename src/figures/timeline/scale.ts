@@ -10,6 +10,19 @@ const maxWidth = 400_000;
 export const firstScale = (until: number, width: number): Scale =>
   clampScale(Math.max(1.5, width / Math.max(1, until)), until, width);
 
+/** A timeline that is revealed as it plays grows in steps of this many ms, so that its scale seldom changes. */
+const growthMs = 250;
+/** The most time that a growing timeline shows at once, in ms. Beyond that it scrolls, so that messages stay apart. */
+const maxWindowMs = 1_500;
+
+/** Where the drawing of a run of `until` ms ends, if the reader has seen its first `seen` ms. */
+export const grownEnd = (seen: number, until: number): number =>
+  Math.min(until, Math.max(1, Math.ceil(seen / growthMs)) * growthMs);
+
+/** The scale of a growing timeline that ends at `end` ms, in `width` px. */
+export const grownScale = (end: number, width: number): Scale =>
+  width / Math.max(1, Math.min(end, maxWindowMs));
+
 /** The minimum distance at which two events are distinguishable, in px. */
 const minEventGap = 7;
 /** The number of final events that `endScale` keeps distinguishable. */

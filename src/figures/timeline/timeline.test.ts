@@ -10,7 +10,7 @@ import { causalFrontier, leadsTo } from './causes.ts';
 import { geometryOf } from './geometry.ts';
 import { modelOf, lastEventIndexOf, stepAt } from './model.ts';
 import { nearestStep, pointOf } from './points.ts';
-import { endScale, firstScale, ticks, zoom } from './scale.ts';
+import { endScale, firstScale, grownEnd, grownScale, ticks, zoom } from './scale.ts';
 import { legendEntriesOf } from './signs.ts';
 import { snapshot } from './snapshot.ts';
 import { barsOf } from './spans.ts';
@@ -175,4 +175,13 @@ it('lists exactly the drawn symbols in the legend', () => {
     'client request',
     'up',
   ]);
+});
+
+it('fits what the reader has seen of a run to the width, and scrolls only when the run is long', () => {
+  const widthAfter = (seen: number): number => {
+    const end = grownEnd(seen, 20_000);
+    return Math.round(end * grownScale(end, 220));
+  };
+  expect([0, 400, 1_500, 3_000].map(widthAfter)).toEqual([220, 220, 220, 440]);
+  expect([0, 251, 990].map((seen) => grownEnd(seen, 995))).toEqual([250, 500, 995]);
 });

@@ -1,15 +1,15 @@
-import type { ReadonlySignal } from '@preact/signals';
+import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Button, Controls } from '../parts/button.tsx';
-import { Arrows, Bands, Rows } from './base.tsx';
+import { Arrows, BandLabels, BandShapes, Rows } from './base.tsx';
 import { Cone, Veil } from './cone.tsx';
 import { Cursor, Unseen } from './cursor.tsx';
 import { geometryOf, SIZE } from './geometry.ts';
 import { lastEventIndexOf, type TraceModel } from './model.ts';
 import { Names } from './names.tsx';
 import { nearestStep, pointOf } from './points.ts';
-import { endScale, firstScale, zoom } from './scale.ts';
+import { endScale, firstScale, grownEnd, grownScale, zoom } from './scale.ts';
 
 interface TimelineViewProps {
   model: TraceModel;
@@ -23,12 +23,15 @@ interface TimelineViewProps {
   atEnd?: boolean;
   /** Whether to open with the whole run in view, and with compact rows. */
   whole?: boolean;
-  /** Everything after this time, in ms, is hidden. */
+  /** Everything after this time, in ms, is hidden, and the rest is fitted to the width. */
   seen?: ReadonlySignal<number>;
   onPick: (step: number) => void;
   /** Controls to show next to the zoom buttons. */
   children?: ComponentChildren;
 }
+
+/** With less width than this for each message, in px, a growing timeline is drawn with less detail. */
+const minMessageWidth = 6;
 
 /** A horizontally scrolling timeline that follows the cursor. A click selects the nearest event. */
 export function TimelineView(props: TimelineViewProps) {
@@ -41,10 +44,17 @@ export function TimelineView(props: TimelineViewProps) {
   const [chosenScale, setChosenScale] = useState<number>();
   const initialScale = atEnd ? endScale(times, drawn.until, width) : firstScale(drawn.until, width);
   const overviewScale = whole ? width / Math.max(1, drawn.until) : undefined;
-  const scale = chosenScale ?? overviewScale ?? initialScale;
-  const geometry = useMemo(() => geometryOf(model, overviewScale), [model, overviewScale]);
+  const end = useMemo(
+    () => computed(() => grownEnd(seen?.value ?? Infinity, drawn.until)),
+    [seen, drawn],
+  ).value;
+  const fittedScale = seen ? grownScale(end, width) : overviewScale;
+  const scale = chosenScale ?? fittedScale ?? initialScale;
+  const geometry = useMemo(() => geometryOf(model, fittedScale, seen && end), [model, fittedScale, end]);
+  const messageCount = drawn.arrows.filter(({ sentAt }) => sentAt <= end).length;
+  const isDense = seen !== undefined && messageCount * minMessageWidth > end * scale;
   const drawing = { model, geometry, scale };
-  const zoomBy = (direction: 1 | -1) => () => setChosenScale(zoom(scale, direction, drawn.until, width));
+  const zoomBy = (direction: 1 | -1) => () => setChosenScale(zoom(scale, direction, end, width));
   const pick = (event: MouseEvent & { currentTarget: SVGSVGElement }) => {
     const box = event.currentTarget.getBoundingClientRect();
     const x = event.clientX - box.left - SIZE.pad;
@@ -65,8 +75,8 @@ export function TimelineView(props: TimelineViewProps) {
           aria-label={`Timeline of ${drawn.rows.map(({ node }) => node).join(', ')}; the events are also listed as text`}
         >
           <svg
-            class="tl-sheet"
-            width={drawn.until * scale + SIZE.pad * 2}
+            class={isDense ? 'tl-sheet is-dense' : 'tl-sheet'}
+            width={end * scale + SIZE.pad * 2}
             height={geometry.height}
             aria-hidden="true"
             onClick={pick}
@@ -75,10 +85,11 @@ export function TimelineView(props: TimelineViewProps) {
             <g transform={`translate(${SIZE.pad} 0)`}>
               <Rows {...drawing} hatch={hatch} />
               {withPast && <Veil {...drawing} place={place} />}
-              <Bands {...drawing} />
+              <BandShapes {...drawing} />
               <Arrows {...drawing} />
               {withPast && <Cone {...drawing} place={place} />}
               {seen && <Unseen {...drawing} seen={seen} />}
+              <BandLabels {...drawing} seen={seen} />
               <Cursor {...drawing} time={time} viewport={viewport} width={measuredWidth} />
               {withPast && <circle class="tl-here" cx={point.x} cy={point.y} r="7" />}
             </g>
