@@ -19,3 +19,27 @@ for (const viewport of [
     await expect(page.getByText('Shop A serves: 1', { exact: true })).toBeInViewport();
   });
 }
+
+test('a cluster’s timeline fits a phone, with the whole label of its fault', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto('/lessons/stores/dynamo/');
+  const timeline = page.getByRole('group', { name: /^Timeline of/ });
+  const overflow = () => timeline.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
+  await timeline.scrollIntoViewIfNeeded();
+  await expect.poll(overflow).toBe(0);
+  await expect(timeline.getByText('n2 is partitioned')).toBeInViewport({ ratio: 0.8 });
+  await page.getByRole('button', { name: 'Zoom in' }).click();
+  await expect.poll(overflow).toBeGreaterThan(0);
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('the first lesson shows both shops on an ordinary day and in a rush', async ({ page }) => {
+    await page.goto('/lessons/thinking/requirements/');
+    await expect(page.locator('.crowd-name:visible', { hasText: 'Shop A serves' })).toHaveText([
+      / 20$/,
+      / 1$/,
+    ]);
+  });
+});

@@ -12,7 +12,7 @@ export function BTree(props: Start<typeof knobs>) {
     <MachineFrame
       of={widget}
       run={run}
-      question="Most inserts write one page. Can you make one write five?"
+      question="Most inserts write one page. Can you find an insert that writes five?"
       opening="The root’s keys, 30 and 60, divide the index into three ranges, each with a leaf page."
       failure={writtenCount(run.state) === 5 ? 'Every lookup now reads one more page.' : undefined}
     >

@@ -69,7 +69,10 @@ function Arrow({ from, to, kind }: Edge) {
   const label = { x: (start.x + end.x) * 0.75, y: (start.y + end.y) * 0.6 };
   return (
     <g data-kind={kind}>
-      <path d="M26 0H74M66 -5L74 0L66 5" transform={`translate(${start.x} ${start.y}) rotate(${degrees})`} />
+      <g transform={`translate(${start.x} ${start.y}) rotate(${degrees})`}>
+        <path d="M26 0H74" />
+        <path d="M66 -5L74 0L66 5" stroke-dasharray="none" />
+      </g>
       <text x={label.x} y={label.y}>
         {kind}
       </text>

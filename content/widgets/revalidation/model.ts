@@ -20,7 +20,7 @@ export interface State {
   shown?: number;
   /** Set only directly after a load. */
   outcome?: 'hit' | 'outdated' | 200 | 304;
-  /** The messages of the last load. */
+  /** The messages of the last move, if it was a load. */
   messages: Message[];
 }
 
@@ -63,12 +63,14 @@ function load(state: State, policy: Policy): string {
 
 function wait(state: State): string {
   delete state.outcome;
+  state.messages = [];
   if (state.copy) state.copy.ageS += waitS;
   return `${waitS} s pass. The cache does nothing until the next load.`;
 }
 
 function release(state: State): string {
   delete state.outcome;
+  state.messages = [];
   state.version += 1;
   return `The server now has v${state.version}. It has no way to tell the browser’s cache.`;
 }

@@ -104,11 +104,13 @@ export function Choice<T extends string>({ label, options, value, onChange }: Ch
   return (
     <div class="widget-choice" role="group" aria-label={label}>
       <span aria-hidden="true">{label}</span>
-      {options.map(([id, title]) => (
-        <button key={id} type="button" aria-pressed={id === value} onClick={() => onChange(id)}>
-          {title}
-        </button>
-      ))}
+      <div>
+        {options.map(([id, title]) => (
+          <button key={id} type="button" aria-pressed={id === value} onClick={() => onChange(id)}>
+            {title}
+          </button>
+        ))}
+      </div>
     </div>
   );
 }
