@@ -8,7 +8,7 @@ test('a sequel can start from the learner’s solution of the previous kata, or 
   // This page opens the database without saving any code.
   await page.goto('/katas/');
   await expect(
-    page.locator('.kata-path').filter({ hasText: 'Continues Raft leader election' }),
+    page.locator('.index-group').filter({ hasText: 'Continues Raft leader election' }),
   ).toBeVisible();
   await putRecords(page, {
     snapshots: {

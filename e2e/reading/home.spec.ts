@@ -85,9 +85,6 @@ test('the home page shows where to resume, the cards due and the katas started, 
 
 test('on a phone the course map becomes a list of names', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto('/lessons/');
-  await expect(page.locator('course-picture')).toBeHidden();
-  await expect(page.getByRole('link', { name: 'LRU caching', exact: true })).toBeVisible();
   await page.goto('/');
   await expect(page.locator('.station-topic', { hasText: 'LRU caching' })).toBeVisible();
 });

@@ -1,9 +1,10 @@
 import { plural } from '../../domain/text.ts';
+import { updateOverview } from './index-overview.ts';
 import { queryRequired } from './query-required.ts';
 
-/** Filters the list of katas. The choice is kept in the address, as in `#level=easy&topic=caching`. */
+/** Filters the list of katas by level. The address `#level=easy&topic=caching` sets the level and scrolls to the topic. */
 class KataFilter extends HTMLElement {
-  readonly #fields = [...this.querySelectorAll('select')];
+  readonly #level = queryRequired<HTMLSelectElement>(this, 'select');
 
   connectedCallback(): void {
     this.addEventListener('change', () => this.#writeAddress());
@@ -13,41 +14,30 @@ class KataFilter extends HTMLElement {
 
   #readAddress(): void {
     const params = new URLSearchParams(location.hash.slice(1));
-    for (const field of this.#fields) {
-      // A field that the address does not name keeps its value, which the reader may have chosen before this script ran.
-      field.value = params.get(field.name) ?? field.value;
-      if (field.selectedIndex < 0) field.value = '';
-    }
-    this.#filter();
+    // Without a level in the address, the reader's choice stays: they may have followed a link of the overview.
+    this.#level.value = params.get('level') ?? this.#level.value;
+    if (this.#level.selectedIndex < 0) this.#level.value = '';
+    if (this.#level.value) this.#writeAddress();
+    else this.#filter();
+    document.getElementById(params.get('topic') ?? '')?.scrollIntoView();
   }
 
   #writeAddress(): void {
     const url = new URL(location.href);
-    url.hash = new URLSearchParams(this.#choice()).toString();
+    url.hash = this.#level.value ? `level=${this.#level.value}` : '';
     history.replaceState(history.state, '', url);
     this.#filter();
   }
 
-  #choice(): Record<string, string> {
-    return Object.fromEntries(
-      this.#fields.filter(({ value }) => value).map(({ name, value }) => [name, value]),
-    );
-  }
-
   #filter(): void {
-    const { level, topic } = this.#choice();
-    let count = 0;
-    for (const section of document.querySelectorAll<HTMLElement>('.kata-path')) {
-      const items = [...section.querySelectorAll<HTMLElement>('[data-level]')];
-      const isOtherTopic = topic !== undefined && section.dataset.topic !== topic;
-      for (const item of items)
-        item.hidden = isOtherTopic || (level !== undefined && item.dataset.level !== level);
-      const shown = items.filter(({ hidden }) => !hidden).length;
-      section.hidden = shown === 0;
-      count += shown;
-    }
-    queryRequired(this, 'output').textContent =
-      count > 0 ? plural(count, 'kata') : 'No kata on this topic has this level.';
+    const level = this.#level.value;
+    const items = [...document.querySelectorAll<HTMLElement>('[data-level]')];
+    for (const item of items) item.hidden = level !== '' && item.dataset.level !== level;
+    for (const group of document.querySelectorAll<HTMLElement>('.index-group'))
+      group.hidden = group.querySelector('[data-level]:not([hidden])') === null;
+    const shown = items.filter(({ hidden }) => !hidden);
+    queryRequired(this, 'output').textContent = plural(shown.length, 'kata');
+    updateOverview();
   }
 }
 

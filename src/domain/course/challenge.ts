@@ -24,7 +24,7 @@ export const challengeKinds = {
     name: 'Design',
     title: 'Design from an empty canvas',
     about:
-      'Draw the system, define its tables and write a handler for each operation, in the stages of an interview.',
+      'Draw the system, define its tables and write a handler for each operation, in the stages of an interview. You can take each design as a 45-minute mock interview.',
   },
   incident: {
     name: 'Incident',

@@ -20,10 +20,10 @@ interface StartedKata {
   stages: number;
 }
 
-/** The katas on the course map that are started but not solved, most recently edited first. */
+/** The katas on the page that are started but not solved, most recently edited first. */
 async function startedKatas(page: ParentNode): Promise<StartedKata[]> {
   const store = openStore();
-  const found = [...page.querySelectorAll<HTMLElement>('.station.is-kata')].map(async (station) => {
+  const found = [...page.querySelectorAll<HTMLElement>('[data-listed-kata]')].map(async (station) => {
     const progress = station.querySelector<HTMLElement>('[data-kata-progress]');
     const slug = progress?.dataset.kataProgress ?? '';
     const stages = progress?.dataset.stages?.split(' ') ?? [];
@@ -34,7 +34,9 @@ async function startedKatas(page: ParentNode): Promise<StartedKata[]> {
     const { passed } = kataProgress(stages, results);
     return { slug, title, passed, stages: stages.length, at: workspace?.updatedAt };
   });
-  return (await Promise.all(found))
+  // A kata is listed under each of its lessons.
+  const bySlug = new Map((await Promise.all(found)).map((kata) => [kata.slug, kata]));
+  return [...bySlug.values()]
     .filter(({ at, passed, stages }) => (at !== undefined || passed > 0) && passed < stages)
     .sort((one, other) => (other.at ?? 0) - (one.at ?? 0));
 }
@@ -64,7 +66,7 @@ class ReaderNow extends HTMLElement {
 }
 
 function lessonLine(): Line {
-  const stations = [...document.querySelectorAll<HTMLElement>('.station.is-written[data-lesson]')];
+  const stations = [...document.querySelectorAll<HTMLElement>('.is-written[data-lesson]')];
   const next = nextToRead(
     stations.map(({ dataset }) => dataset.lesson ?? ''),
     progressStorage,
