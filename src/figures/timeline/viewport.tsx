@@ -32,6 +32,8 @@ interface TimelineViewProps {
 
 /** With less width than this for each message, in px, a growing timeline is drawn with less detail. */
 const minMessageWidth = 6;
+/** From this scale up, in px per ms, the detail is always drawn. */
+const detailScale = 0.5;
 
 /** A horizontally scrolling timeline that follows the cursor. A click selects the nearest event. */
 export function TimelineView(props: TimelineViewProps) {
@@ -52,7 +54,7 @@ export function TimelineView(props: TimelineViewProps) {
   const scale = chosenScale ?? fittedScale ?? initialScale;
   const geometry = useMemo(() => geometryOf(model, fittedScale, seen && end), [model, fittedScale, end]);
   const messageCount = drawn.arrows.filter(({ sentAt }) => sentAt <= end).length;
-  const isDense = seen !== undefined && messageCount * minMessageWidth > end * scale;
+  const isDense = seen !== undefined && scale < detailScale && messageCount * minMessageWidth > end * scale;
   const drawing = { model, geometry, scale };
   const zoomBy = (direction: 1 | -1) => () => setChosenScale(zoom(scale, direction, end, width));
   const pick = (event: MouseEvent & { currentTarget: SVGSVGElement }) => {
