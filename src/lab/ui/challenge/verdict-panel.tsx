@@ -193,7 +193,9 @@ function ScenarioItem(props: ScenarioItemProps) {
       )}
       {state === 'failed' && result?.gives && !missed.includes(result.gives.how) && <p>{result.gives.how}</p>}
       {state === 'failed' && result && kit?.stories(result, (story) => onStory(scenario, result, story))}
-      {state === 'failed' && !(kit && scenario.id === 'normal') && <p>{kit?.message(why) ?? why}</p>}
+      {state === 'failed' && result && !(kit && scenario.id === 'normal') && (
+        <p>{kit?.message(why) ?? why}</p>
+      )}
       {result && result.moments.length > 0 && isHidden && (
         <button
           type="button"
