@@ -94,8 +94,8 @@ test.each([
 });
 
 test('failed scenarios outlast a rejected design, until a verdict replaces them', async () => {
-  const journal = tabJournal(openJournal(memoryStorage(), 'waiting'));
-  const store = retryingStore(memoryStore(), journal, () => undefined);
+  const journal = openJournal(memoryStorage(), 'waiting');
+  const store = retryingStore(memoryStore(), tabJournal(journal), () => undefined);
   const submit = async (state: 'failed' | 'rejected' | 'solved', titles: string[]) => {
     const scenarios = titles.map((title) => ({ id: title, title, state: 'failed' as const, missed: [] }));
     const failed = failedTitles({ state, scenarios, problems: [], marks: [] });
