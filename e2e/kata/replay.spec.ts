@@ -34,6 +34,7 @@ test('a Raft bug is located with the replay, and copied as a test that fails unt
   await page.keyboard.press('ArrowLeft');
   await expect(narration).not.toContainText('changes:');
   await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: 'Open the replay' }).first()).toBeFocused();
 
   await page.getByRole('button', { name: 'Copy as test' }).first().click({ timeout: 90_000 });
   const copy = page.getByRole('dialog', { name: 'Copy as test' });
@@ -65,4 +66,10 @@ test('the replay of a timer that was not reset opens on the request that should 
   await expect(replay.locator('.figure-said')).toContainText("n1 receives { type: 'request-vote'");
   await page.keyboard.press('Shift+ArrowRight');
   await expect(node).toContainText(/Timers: election \(\d+ ms, set at 0\)/);
+
+  // The code stays within reach, and a new run brings the results back.
+  await page.locator('.monaco-editor').first().click();
+  await expect(replay).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await expect(replay).toBeHidden();
 });

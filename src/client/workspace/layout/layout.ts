@@ -54,12 +54,14 @@ export interface Layout {
   /** A narrow screen shows one pane. A wide screen shows all but the unselected side panes. */
   isVisible(pane: Pane): boolean;
   show(pane: Pane): void;
+  /** Counts the calls of `show` for a side pane, so that what covers these panes can make way. */
+  sideRequests: ReadonlySignal<number>;
 }
 
 /** Below this width the panes do not fit side by side. The style sheet has the same breakpoint. */
 const narrowQuery = '(max-width: 59.99rem)';
 /** From this width the brief, the results and the code fit side by side. The style sheet has it too. */
-const largeQuery = '(min-width: 75rem)';
+export const largeQuery = '(min-width: 75rem)';
 
 function mediaSignal(query: string): ReadonlySignal<boolean> {
   const media = matchMedia(query);
@@ -93,8 +95,10 @@ export function openLayout(
   const pane = persistedSignal<Pane>(jsonItem('pane', slug), 'brief', oneOf(...available(panes)));
   const side = persistedSignal<Side>(jsonItem('side', slug), 'brief', oneOf(...available(sides)));
   const isPaired = computed(() => large.value && side.value === 'results');
+  const sideRequests = signal(0);
   return {
     pane,
+    sideRequests,
     side,
     panes: available(panes),
     sides: available(sides),
@@ -116,6 +120,7 @@ export function openLayout(
     show(wanted) {
       pane.value = wanted;
       side.value = sides.find((one) => one === wanted) ?? side.value;
+      if (wanted !== 'code') sideRequests.value = sideRequests.peek() + 1;
     },
   };
 }

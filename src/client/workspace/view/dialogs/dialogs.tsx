@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { largeQuery } from '../../layout/layout.ts';
 import type { Workspace } from '../../state/workspace.ts';
 import { CopyTestView } from './copy-test-view.tsx';
 import { FilesDialog } from './files-dialog.tsx';
@@ -14,13 +15,17 @@ type DialogName =
 
 const element = (name: DialogName) => document.getElementById(`dialog-${name}`) as HTMLDialogElement | null;
 
-/** The browser traps the focus in a modal dialog, and restores it on close. */
-export const openDialog = (name: DialogName): void => element(name)?.showModal();
+/** Dialogs are modal, except that a large window shows the replay beside the code, which stays editable. */
+export function openDialog(name: DialogName): void {
+  if (name === 'replay' && matchMedia(largeQuery).matches) element(name)?.show();
+  else element(name)?.showModal();
+}
 
 const close = (name: DialogName): void => element(name)?.close();
 
 export function Dialogs({ workspace }: { workspace: Workspace }) {
-  const { history } = workspace;
+  const { history, layout } = workspace;
+  useLayoutEffect(() => layout.sideRequests.subscribe(() => close('replay')), [layout]);
   const reset = (name: DialogName): void => {
     close(name);
     void history.reset();
@@ -80,8 +85,13 @@ export function Dialogs({ workspace }: { workspace: Workspace }) {
 function Dialog({ name, title, children }: { name: DialogName; title: string; children: ComponentChildren }) {
   const [isOpen, setOpen] = useState(false);
   const id = `dialog-${name}`;
+  // The browser does this only for a modal dialog.
+  const closeOnEscape = ({ key }: KeyboardEvent): void => {
+    if (key === 'Escape' && !element(name)?.matches(':modal')) close(name);
+  };
   return (
     <dialog
+      onKeyDown={closeOnEscape}
       id={id}
       aria-labelledby={`${id}-title`}
       class="dialog"
