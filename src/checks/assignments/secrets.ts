@@ -20,6 +20,10 @@ export interface Secret {
   fragments: string[];
 }
 
+interface CodeSecret extends Secret {
+  isEntry: boolean;
+}
+
 /** Keeps only letters and digits, so that text is found however it was quoted, escaped, wrapped or indented. */
 export const normalise = (text: string): string =>
   text.replace(/\\+(?:[nrt]|u[\da-f]{4})|&#?\w+;/gi, '').replace(/[^\p{L}\p{N}]+/gu, '');
@@ -56,10 +60,11 @@ export async function kataSecrets(loaded: LoadedKata, published: PublishedKata):
   ];
   const known = normalise(visible.join('\n'));
   const nameOf = (path: string): string => `\`${displayPath(join(dir, path))}\``;
-  const code = (folder: string, files: Files, except: string): Secret[] =>
+  const code = (folder: string, files: Files, except: string): CodeSecret[] =>
     Object.entries(files).map(([path, text]) => ({
       name: nameOf(`${folder}/${path}`),
       fragments: fragmentsOf(codeLinesOf(text), except),
+      isEntry: path === kata.entry,
     }));
 
   const hidden = (await readFiles(join(dir, 'hidden'))) ?? {};
@@ -74,11 +79,10 @@ export async function kataSecrets(loaded: LoadedKata, published: PublishedKata):
       fragments: fragmentsOf([title], shipped),
     })),
   );
-  const secrets = [...code('hidden', privateFiles, shipped), ...tests];
+  const secrets: Secret[] = [...code('hidden', privateFiles, shipped), ...tests];
   if (!isOpen) return secrets;
   // A helper of a few lines, such as a hash function, is common code that other katas may publish.
-  const isSubstantial = ({ name, fragments }: Secret): boolean =>
-    fragments.length > 3 || name.endsWith(`/${kata.entry}\``);
+  const isSubstantial = ({ isEntry, fragments }: CodeSecret): boolean => fragments.length > 3 || isEntry;
   const beliefs = impostors.map(({ belief }) => belief);
   for (const language of await kataLanguages(dir)) {
     const library = kata.python ? {} : (await languageProject(loaded, language)).library;
