@@ -61,7 +61,7 @@ export async function checkWholeCourse(onResult: (check: CheckResult) => void): 
     texts.map((text) => checkComponents(text, text.tree, references)),
   );
   record('components and imports exist and have valid props', componentProblems.flat());
-  const site = await buildSiteMap(texts, unread, references, course.tracks);
+  const site = await buildSiteMap(texts, unread, references, course.tracks, course.challenges);
   const links = texts.flatMap((text) => [...checkLinks(text, site), ...checkFormerAnchors(text)]);
   record('links point to existing pages and anchors', links);
   if (isReadable) record('every glossary term is used', unusedTerms(terms ?? [], texts));

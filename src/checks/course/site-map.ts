@@ -1,4 +1,5 @@
 import { dirname, join } from 'node:path';
+import { interviewPath, kindOfChallenge, type ChallengeSummary } from '../../domain/course/challenge.ts';
 import { listEveryFile } from '../../loaders/files/folder.ts';
 import { readSourceFile } from '../../loaders/files/read-source.ts';
 import { guideDir } from '../../loaders/course-files.ts';
@@ -30,6 +31,7 @@ export async function buildSiteMap(
   unread: readonly string[],
   { terms, designs }: CourseReferences,
   tracks: readonly { id: string }[] = [],
+  challenges: readonly { challenge: ChallengeSummary }[] = [],
 ): Promise<SiteMap> {
   const site = new Map<string, Set<string> | undefined>();
   for (const page of await fixedPages()) site.set(page, undefined);
@@ -38,6 +40,8 @@ export async function buildSiteMap(
   for (const slug of designs?.keys() ?? []) site.set(`/lab/${slug}/`, undefined);
   for (const { id } of tracks)
     for (const page of ['', 'summary/']) site.set(`/tracks/${id}/${page}`, undefined);
+  for (const { challenge } of challenges)
+    if (kindOfChallenge(challenge) === 'design') site.set(interviewPath(challenge.slug), undefined);
   site.set('/glossary/', terms && new Set(terms.map(({ id }) => id)));
   for (const text of texts) {
     const anchors = site.get(text.url) ?? new Set(text.kata ? [] : ['further-reading', 'related']);
