@@ -52,8 +52,8 @@ export function addFindings(design: Design, result: SimulationResult, run: Ended
   const measured = isCutShort ? [] : result.violations;
   const ofData = violationsOf(found);
   const ofLoad = measured.filter(({ rule }) => rule !== 'not-judged');
-  // An overload also makes data late, so it is the cause.
-  const isOverloaded = !stop && ofLoad.some(({ rule }) => rule === 'overload');
+  // An overload or a growing backlog also makes data late, so it is the cause.
+  const isOverloaded = !stop && ofLoad.some(({ rule }) => rule === 'overload' || rule === 'backlog');
   const certain = isOverloaded ? [...ofLoad, ...ofData] : [...ofData, ...ofLoad];
   const violations = certain.length > 0 ? certain : measured;
   const blame = ofLoad.length > 0 ? (blameLock(design, result) ?? result.explanation.blame) : undefined;
@@ -148,7 +148,12 @@ function tellStop(state: RunState, { error, causes, handler, lastLine }: Stop): 
   const place = `${handler === undefined ? 'The module' : `The handler \`${handler}\``}${line === undefined ? '' : `, line ${line}`}`;
   const problem =
     error instanceof UsageError ? error.message : `It throws ${print(error).replace(/\.?$/, '.')}`;
-  return tellStory(state, { title: `${place}: ${problem}`, evidence: causes.slice(0, 1), line });
+  return tellStory(state, {
+    title: `${place}: ${problem}`,
+    evidence: causes.slice(0, 1),
+    isException: true,
+    line,
+  });
 }
 
 /** One request of the first operation that fails too often or is too slow. */

@@ -102,3 +102,36 @@ test('a wide row keeps the column that has changed', () => {
   const access = { table: 'seats', key: { id: 1 }, before, after: { ...before, owner: 'ben' } };
   expect(new ValuePrinter(1e12).row(access, true).after).toEqual({ a: '1', b: '1', c: '1', owner: "'ben'" });
 });
+
+test('a mistake in the first call of a run is not blamed on the restart that follows the setup', async () => {
+  const result = await run({
+    parts: { db: { tables } },
+    handlers: () => ({ write: (_, { db }) => db.counts.put({ id: 1, typo: 5 }) }),
+    workload: (world) => ({
+      setup: async () => {
+        await world.call('write', {});
+      },
+      arrivals: {},
+    }),
+  });
+  const [story] = result.handlers.stories;
+  expect(result.violations[0]?.rule).toBe('threw');
+  expect(story?.steps[story.decisive]?.request).toBe('A');
+});
+
+test('a growing backlog comes before the late data that it causes', async () => {
+  const result = await run({
+    parts: { db: { tables }, queue: { workers: 1, calls: [{ to: 'db' }] } },
+    rates: { write: 200 },
+    handlers: () => ({
+      write: (_, { queue }) => queue.publish({}),
+      async queue(_, { db }) {
+        for (let id = 0; id < 10; id += 1) await db.counts.increment({ id }, { n: 1 });
+      },
+    }),
+    workload: (world) => ({
+      arrivals: { write: async () => world.fail('late', 'Late.', [await world.call('write', {})]) },
+    }),
+  });
+  expect(result.violations.map(({ rule }) => rule)).toEqual(['backlog', 'invariant']);
+});

@@ -12,6 +12,7 @@ export interface Failure {
   evidence: readonly Trail[];
   /** When the workload reported it. */
   at?: number;
+  isException?: boolean;
   /** Of an exception. */
   line?: number | undefined;
   /** False if a request was slow or failed, so that the writers of its data do not matter. */
@@ -42,7 +43,9 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
   const trails = contributors.trails.toSorted((a, b) => (a.steps[0]?.order ?? 0) - (b.steps[0]?.order ?? 0));
   const shared = findSharedItems(contributors, faults);
   const own = trails.flatMap((trail) => (calls ? trail.steps : stepsToShow(trail, shared)));
-  const events = findEvents(journal, own, until, last);
+  // A handler that throws before its first call has not answered from its memory.
+  const answered = failure.isException ? undefined : last;
+  const events = findEvents(journal, own, until, answered);
   const known = [...own, ...contributors.links, ...faults];
   // The nodes of a cache restart together, and the one that had the entry stands for all.
   const isKnown = (event: Step): boolean =>

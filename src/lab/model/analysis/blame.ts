@@ -2,7 +2,7 @@ import { sum } from '../../../domain/sum.ts';
 import { blameData, blameMissingCall, blameMissingStore } from './data-blame.ts';
 import type { Design } from '../design.ts';
 import type { Activity, Blame, TimeBreakdown, Violation } from '../findings.ts';
-import { displayName, formatPercent, formatPeriod } from '../format.ts';
+import { displayName, formatDuration, formatPercent, formatPeriod } from '../format.ts';
 import { isProxy } from '../kinds.ts';
 import { saturatedUtilisation } from './objective.ts';
 import type { ComponentResult, Failure, IntervalResult, SimulationResult } from '../result.ts';
@@ -118,7 +118,8 @@ function blameFailure(design: Design, result: SimulationResult, failure: Failure
     const events = result.happenings.filter((one) => one.part === part);
     const fromMs = events.find(({ event }) => event === 'die' || event === 'vanish')?.atMs ?? 0;
     const failover = events.find(({ event, atMs }) => event === 'failover' && atMs >= lastMs);
-    const when = ` from ${formatPeriod(fromMs, failover?.atMs ?? Math.max(fromMs, lastMs))}`;
+    const toMs = failover?.atMs ?? lastMs;
+    const when = toMs > fromMs ? ` from ${formatPeriod(fromMs, toMs)}` : ` at ${formatDuration(fromMs)}`;
     const outage = describeOutage(period, part, name) ?? `${name} is down`;
     return {
       part,
