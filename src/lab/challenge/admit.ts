@@ -100,6 +100,18 @@ export function findBrokenRules(challenge: Challenge, parts: Parts): string[] {
   return problems.slice(0, maxProblems);
 }
 
+/** The keys of a design that are no setting of their component or call, such as misspelt ones. The judge ignores them. */
+export function findUnknownSettings(challenge: Challenge, parts: Parts): string[] {
+  return Object.entries(parts).flatMap(([id, part]) => {
+    const kind = rulesOf(challenge, id)?.kind;
+    if (!kind) return [];
+    const unknownIn = (written: object, of: 'component' | 'call'): string[] =>
+      Object.keys(written).filter((name) => !Object.hasOwn(settingSchemas(kind, of), name));
+    const inCalls = callsOf(part).flatMap((call) => unknownIn(call, 'call'));
+    return [...unknownIn(part, 'component'), ...inCalls].map((name) => `“${clip(name)}” in “${id}”`);
+  });
+}
+
 /** How many components of a design belong to the entry `key` of the challenge's `components`. */
 export function countOf(challenge: Challenge, parts: Parts, key: string): number {
   return Object.keys(parts).filter((id) => entryOf(challenge, id) === key).length;

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { admit } from './admit.ts';
+import { admit, findUnknownSettings } from './admit.ts';
 import { challengeWithHandlers, scenario } from './challenge-fixture.ts';
 import { judgeText } from './judge-submission.ts';
 import { judge, type Simulate } from './judge.ts';
@@ -72,6 +72,18 @@ it.each([
   ['typo', { db: { tables: { posts: { columns: { id: 'string' }, partitionKey: ['typo'] } } } }],
 ])('rejects a design before its first stage: %s', (cause, change) => {
   expect(admit(challenge, { ...parts, ...change }).problems).toEqual([expect.stringContaining(cause)]);
+});
+
+it('names misspelt settings, and no others', () => {
+  const api = {
+    kind: 'service',
+    title: 'API',
+    instance: 2,
+    cores: 2,
+    calls: [{ to: 'db', timeout: 5, tries: 2 }],
+  };
+  const unknown = findUnknownSettings(challenge, { ...parts, api, db: { tables: {} } });
+  expect(unknown).toEqual(['“instance” in “api”', '“timeout” in “api”']);
 });
 
 it('leaves it to the handlers when a call is made, and to the invariants what it must achieve', () => {

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { downloadFile } from '../../../client/storage/export/download.ts';
 import { designFileName } from '../../../domain/course/challenge.ts';
 import { decodeText } from '../../../domain/decode-text.ts';
-import { findBrokenRules, maxTextLength } from '../../challenge/admit.ts';
+import { findBrokenRules, findUnknownSettings, maxTextLength } from '../../challenge/admit.ts';
 import type { Challenge } from '../../challenge/schema.ts';
 import type { MenuEntry } from '../editor/editor-props.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
@@ -21,12 +21,15 @@ export function useDesignFiles(
   const [rejection, setRejection] = useState<string>();
   // The notice says that the design is unchanged.
   useEffect(() => setRejection(undefined), [saved.sheet]);
+  const [ignored, setIgnored] = useState<string>();
   const [isHandingIn, setHandingIn] = useState(false);
   const download = (): void => downloadDesign(challenge, saved);
   const open = async (file: File): Promise<void> => {
     const sheet = await readDesign(challenge, file);
     setRejection(typeof sheet === 'string' ? sheet : undefined);
-    if (typeof sheet !== 'string') replace(sheet, 'restore');
+    if (typeof sheet === 'string') return;
+    setIgnored(findUnknownSettings(challenge, sheet.parts)[0]);
+    replace(sheet, 'restore');
   };
   const handIn = (): void => setHandingIn(true);
   return {
@@ -42,6 +45,11 @@ export function useDesignFiles(
         {rejection !== undefined && (
           <Notice actions={{ Dismiss: () => setRejection(undefined) }}>
             The file was not opened, and your design is unchanged. {rejection}
+          </Notice>
+        )}
+        {ignored !== undefined && (
+          <Notice actions={{ Dismiss: () => setIgnored(undefined) }}>
+            The file has the unknown setting {ignored}, which has no effect.
           </Notice>
         )}
         {isHandingIn && saved.code && <HandIn code={saved.code} onDone={() => setHandingIn(false)} />}
