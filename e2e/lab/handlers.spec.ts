@@ -91,6 +91,11 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await expect(component(page, 'Database')).toContainText('db.pastes (id)');
   await expect(code).toContainText('paste.expiresAt');
   await expect(page.locator('#de-panel-brief .stages [open]')).toContainText('Scale it');
+  // The brief follows a stage that fails again.
+  await retype(page, 'return paste', 'return null;');
+  await submitButton(page).click();
+  await expect(verdictTitle(page)).toHaveText('Stage 1 is not passed yet');
+  await expect(page.locator('#de-panel-brief .stages [open]')).toContainText('Make it correct');
   await page.goto('/progress/');
   await expect(page.locator('[data-challenge="challenges/pastebin"]')).not.toContainText('solved');
 });

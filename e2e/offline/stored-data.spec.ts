@@ -75,7 +75,10 @@ async function expectWork(page: Page, expected: ReturnType<typeof expectedStateO
 }
 
 /** The learner's counts in the sentence; the totals grow with the course. */
-const summary = (sentence: string): RegExp => new RegExp(sentence.replaceAll(/of \d+/g, 'of \\d+'));
+function summary(sentence: string): RegExp {
+  const counts = sentence.match(/\d+(?= of )/g) ?? [];
+  return new RegExp(counts.map((count) => `\\b${count} of \\d+`).join('\\D+'));
+}
 
 for (const release of releases) {
   const expected = expectedStateOf(release);

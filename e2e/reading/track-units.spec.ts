@@ -23,12 +23,16 @@ async function answer(page: Page, toMiss?: string): Promise<void> {
   await main(page).click();
 }
 
-/** Starts the round whose number of questions the page announces, and answers them all. */
+/** Starts the round that the page announces, and answers until it ends. */
 async function answerAll(page: Page, toMiss?: string): Promise<void> {
-  const announcement = await page.getByText(/\d+ questions? (to answer|in this unit)/).innerText();
-  const count = Number(/\d+/.exec(announcement)?.[0]);
+  await page.getByText(/\d+ questions? (to answer|in this unit)/).waitFor();
   await main(page).click();
-  for (let asked = 0; asked < count; asked++) await answer(page, toMiss);
+  const result = page.getByText(/left to read|correct this time/);
+  const nextChoice = page.locator('.card-choices button:enabled:visible').first();
+  while (!(await result.isVisible())) {
+    await answer(page, toMiss);
+    await result.or(nextChoice).waitFor();
+  }
 }
 
 test('known lessons are skipped; a missed one remains, and its questions return in the recap', async ({
@@ -45,7 +49,8 @@ test('known lessons are skipped; a missed one remains, and its questions return 
 
   await page.goto('/tracks/interview/day-1/');
   await answerAll(page);
-  await expect(page.getByText(/^(\d+) of \1 correct this time/)).toBeVisible();
+  // The lesson's other questions were not asked after the first mistake.
+  await expect(page.getByText('1 of 1 correct this time')).toBeVisible();
   await expect(main(page)).toHaveAttribute('href', '/lessons/concurrency/races/');
 
   // The corrected answers have earned no skip.

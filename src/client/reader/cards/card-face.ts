@@ -4,6 +4,7 @@ import { recordChoice } from '../../storage/progress/mistakes.ts';
 import { progressStorage } from '../../storage/progress/progress-storage.ts';
 import { queryRequired } from '../query-required.ts';
 import type { LessonCard } from './load.ts';
+import type { CardRating } from './schedule.ts';
 
 const correct = '<div data-right><p class="quiz-verdict">Correct.</p></div>';
 const incorrect = (objection: string): string =>
@@ -23,6 +24,7 @@ export class CardFace {
     const choose = (isRight: boolean): void => {
       if (question !== undefined)
         tryStorage(() => recordChoice(progressStorage, { lesson, question }, isRight, new Date()));
+      this.#suggestRating(isRight ? 'good' : 'again');
       onChoice(isRight);
     };
     const from = queryRequired<HTMLAnchorElement>(this.#element, '.card-from a');
@@ -40,7 +42,16 @@ export class CardFace {
         this.#choiceButton(text, objections[at], choose),
       );
     queryRequired(this.#element, '.card-choices').replaceChildren(...buttons);
+    // With choices, the way on is to pick one, and showing the answer means not knowing it.
+    const hasChoices = choices.length > 0;
+    this.#element.querySelector('[data-show]')?.classList.toggle('button-main', !hasChoices);
+    this.#suggestRating(hasChoices ? 'again' : 'good');
     this.#setRevealed(false);
+  }
+
+  #suggestRating(rating: CardRating): void {
+    for (const button of this.#element.querySelectorAll<HTMLElement>('[data-rate]'))
+      button.classList.toggle('button-main', button.dataset.rate === rating);
   }
 
   /** Focuses the answer, so that screen readers announce it. */

@@ -6,11 +6,12 @@ import { loadQuestionCard } from './load.ts';
 
 /**
  * Asks the questions one at a time in `round`, the markup of `QuestionRound.astro`, and stores the answers. Resolves to
- * those that were not answered rightly. If one cannot be loaded, the round ends there and keeps showing why.
+ * those that were not answered correctly. If one cannot be loaded, the round ends there and keeps showing why.
  */
 export async function askQuestions(
   round: HTMLElement,
   questions: readonly QuestionRef[],
+  { endsAtMistake = false } = {},
 ): Promise<QuestionRef[]> {
   const section = queryRequired(round, '.card');
   const next = queryRequired(round, '.card-next button');
@@ -33,6 +34,7 @@ export async function askQuestions(
     face.showAnswer();
     await new Promise((resolve) => next.addEventListener('click', resolve, { once: true }));
     section.hidden = true;
+    if (endsAtMistake && !isRight) break;
   }
   setStatus('');
   round.hidden = true;

@@ -4,7 +4,7 @@ import { answerTo } from '../../storage/progress/quiz-answers.ts';
 
 export interface PriorKnowledge {
   isKnown: boolean;
-  /** The questions that must still be answered rightly for the lesson to be known. */
+  /** The questions that must still be answered correctly for the lesson to be known. */
   toAsk: QuestionRef[];
 }
 

@@ -55,7 +55,8 @@ class UnitQuestions extends HTMLElement {
     this.#show([]);
     for (const [index, lesson] of lessons.entries()) {
       this.#say(`Lesson ${index + 1} of ${lessons.length}`);
-      await askQuestions(round, this.#knowledgeOf(lesson).toAsk);
+      // One mistake decides that the lesson must be read.
+      await askQuestions(round, this.#knowledgeOf(lesson).toAsk, { endsAtMistake: true });
       this.#skipKnownLessons();
       // The round stays open if a question could not be loaded.
       if (!round.hidden) break;

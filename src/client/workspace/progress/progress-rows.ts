@@ -59,8 +59,8 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
     return 'Nothing yet: finish a lesson, answer a question correctly or pass a stage.';
   const summary = [
     `${read} of ${rows('lesson').length} lessons read`,
-    `${answered} of ${questions} questions answered`,
-    `${stages} of ${rows('stage').length} stages and ${solved} of ${rows('kata').length} katas passed.`,
+    `${answered} of ${questions} questions answered correctly`,
+    `${stages} of ${rows('stage').length} kata stages and ${solved} of ${rows('kata').length} katas passed.`,
   ].join(', ');
   return [
     summary,

@@ -63,6 +63,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
   const isSubmitted =
     JSON.stringify([sheet.parts, fingerprintsOf(own), handlers]) ===
     JSON.stringify([submission?.sheet.parts, submission?.own, submission?.sheet.handlers]);
+  const isSolved = isSubmitted && submission?.verdict?.state === 'solved';
   const isJudging = submission !== undefined && !submission.verdict;
   const opening = useOpening(page);
   const { run, scenario } = useShownRun({
@@ -167,7 +168,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
           <>
             <button
               type="button"
-              class={challenge.assignment ? 'button' : 'button button-main'}
+              class={challenge.assignment || isSolved ? 'button' : 'button button-main'}
               aria-disabled={!saved.code || isJudging}
               onClick={onSubmit}
             >

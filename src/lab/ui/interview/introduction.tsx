@@ -28,8 +28,9 @@ export function Introduction({ page, onStart, onBack }: IntroductionProps) {
   return (
     <section>
       <p>
-        You have {interviewMinutes} minutes, an empty canvas and no hints. The interviewer asks the next
-        question when your design has passed the last one. At the end, you get a report of one page.
+        You have {interviewMinutes} minutes and an empty canvas. Leave the lessons that the brief links to
+        until afterwards. The interviewer asks the next question when your design has passed the last one. At
+        the end, you get a report of one page.
       </p>
       <p>
         <strong>Speaking is not assessed.</strong> It counts in a real interview, so think aloud anyway, and
