@@ -67,7 +67,12 @@ it('does not mark the estimates against a design that fails at the normal load',
   expect(markEstimates(attempt).map(({ outcome }) => outcome)).toEqual([undefined, undefined, undefined]);
 });
 
-it('marks them against the last design that works, even if it is over budget', async () => {
+it('marks them against the design that passed the question about scale, not a later one', async () => {
+  const attempt = await interview({}, { cost: 5_000 }, { cost: 320 }, { cost: 100 });
+  expect(markEstimates(attempt)[2]?.outcome).toMatchObject({ measured: 320, grade: 'close' });
+});
+
+it('otherwise marks them against the last design that works, even if it is over budget', async () => {
   const attempt = await interview({}, { cost: 5_000 }, { cost: 500 }, { fails: 'normal' });
   expect(markEstimates(attempt)[2]?.outcome).toEqual({ measured: 500, grade: 'rough', isTooHigh: false });
   expect(stageOutcomes(attempt, stages)[1]?.failures.map(({ title }) => title)).toEqual([

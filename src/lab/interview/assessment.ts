@@ -83,11 +83,20 @@ export interface MarkedEstimate {
   outcome: (EstimateMark & { measured: number }) | undefined;
 }
 
-/** Marks the estimates against the last design that was measured. Empty if they were never completed. */
+/**
+ * The submission that passed the question about scale, or else the last that was measured. Later designs also answer
+ * questions that the learner did not know when estimating.
+ */
+export function answerToMarkAgainst({ answers }: Attempt): Answer | undefined {
+  const measured = answers.filter((answer) => answer.measured);
+  return measured.find(({ failures }) => failures.length === 0) ?? measured.at(-1);
+}
+
+/** Empty if the estimates were never completed. */
 export function markEstimates(attempt: Attempt): MarkedEstimate[] {
   if (phaseOf(attempt) <= phases.estimates) return [];
   const estimates = estimatesOf(attempt);
-  const measured = attempt.answers.findLast((answer) => answer.measured)?.measured;
+  const measured = answerToMarkAgainst(attempt)?.measured;
   const names = ['load', 'storage', 'cost'] as const;
   return names.map((name) => ({
     name,

@@ -65,7 +65,7 @@ export function MockInterview({ page, position, children }: MockInterviewProps) 
           </Notice>
         )}
       </div>
-      {(screen === 'introduction' || screen === 'stopped') && position}
+      {!isPreparing && <div class="needs-script">{position}</div>}
       {screen === 'introduction' && (
         <Introduction
           page={page}
@@ -75,7 +75,12 @@ export function MockInterview({ page, position, children }: MockInterviewProps) 
       )}
       {step && isPreparing && (
         <div class="interview-preparation">
-          <section aria-label="Brief">{children}</section>
+          <section aria-label="Brief">
+            {screen === 'requirements' && (
+              <p class="interview-cue soft">Read the brief. Your first task follows it.</p>
+            )}
+            {children}
+          </section>
           {screen === 'requirements' ? (
             <RequirementsForm {...step} />
           ) : (

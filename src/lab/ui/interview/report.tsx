@@ -5,6 +5,7 @@ import type { InterviewSkill } from '../../../domain/course/lesson.ts';
 import { BarTable } from '../../../figures/parts/bar-table.tsx';
 import { counted } from '../../../figures/parts/quantity.ts';
 import {
+  answerToMarkAgainst,
   fingerprintDesign,
   markEstimates,
   stageOutcomes,
@@ -127,7 +128,7 @@ function describeMark({ outcome }: MarkedEstimate): string {
 
 function Estimates({ attempt }: { attempt: Attempt }) {
   const estimates = markEstimates(attempt);
-  const measuredAtMs = attempt.answers.findLast(({ measured }) => measured)?.elapsedMs;
+  const measuredAtMs = answerToMarkAgainst(attempt)?.elapsedMs;
   if (estimates.length === 0)
     return (
       <section>

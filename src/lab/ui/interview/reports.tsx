@@ -36,9 +36,11 @@ export function Reports({ page, interview, onRetake }: ReportsProps) {
   return (
     <>
       <div class="interview-actions needs-script">
-        <NextStepLink steps={page.next} />
+        {interview.isTaken && <NextStepLink steps={page.next} />}
         <Button onPress={() => print()}>Print</Button>
-        <Button onPress={onRetake}>Take it again</Button>
+        <Button main={!interview.isTaken} onPress={onRetake}>
+          Take it again
+        </Button>
         {finished.length > 1 && (
           <select
             aria-label="Attempt"

@@ -28,6 +28,8 @@ export interface Interview {
   saved: SavedDesign;
   /** Oldest first. Undefined if their file is damaged. */
   attempts: Attempt[] | undefined;
+  /** Whether an attempt with a judged submission has ended. */
+  isTaken: boolean;
   changerOf: (attempt: Attempt) => ChangeAttempt;
   /** Starts another attempt, on an empty canvas. */
   start: () => Promise<void>;
@@ -91,7 +93,7 @@ export function useInterview(challenge: Challenge): Interview {
   };
 
   // On a track, an interview is done once it has been taken, whether or not its design passed.
-  const isTaken = attempts?.some((attempt) => isFinished(attempt) && attempt.answers.length > 0);
+  const isTaken = attempts?.some((attempt) => isFinished(attempt) && attempt.answers.length > 0) ?? false;
   useEffect(() => {
     if (isTaken) void saved.addMarks(['solved']);
   }, [isTaken]);
@@ -111,7 +113,7 @@ export function useInterview(challenge: Challenge): Interview {
   const isOwnVerdict = current?.answers.some(({ at }) => at === saved.verdict?.at);
   const marks = current ? marksOf(current) : [];
   const verdict = isOwnVerdict ? saved.verdict : undefined;
-  return { saved: { ...saved, marks, verdict, record }, attempts, changerOf, start, end };
+  return { saved: { ...saved, marks, verdict, record }, attempts, isTaken, changerOf, start, end };
 }
 
 /** Reads the clock twice a second while it runs, and renders the caller again when the value changes. */
