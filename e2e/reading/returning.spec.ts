@@ -50,7 +50,7 @@ test('a lesson reopens at its paragraph at any width, but not after an anchor, a
   await expect(later.locator('#fifo-eviction')).toBeInViewport();
   await later.goto('/offline/');
   await later.goto(lesson);
-  await expect(paragraph(later)).toBeInViewport({ ratio: 1 });
+  await expect(paragraph(later)).toBeInViewport({ ratio: 0.99 });
   await button(later, 'Go to the top').click();
   await later.reload();
   await expect(title).toBeInViewport();

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { computed, useSignal } from '@preact/signals';
 import type { Trace } from '../../kit/sim/trace.ts';
 import { Button } from '../parts/button.tsx';
@@ -111,7 +111,7 @@ function useKeys(onKey: (event: KeyboardEvent) => void) {
   const root = useRef<HTMLDivElement>(null);
   const latest = useRef(onKey);
   latest.current = onKey;
-  useEffect(() => {
+  useLayoutEffect(() => {
     const target: HTMLElement | null = root.current?.closest('dialog') ?? root.current;
     const listener = (event: KeyboardEvent): void => latest.current(event);
     target?.addEventListener('keydown', listener);
