@@ -57,7 +57,8 @@ export async function createContainer(workdir: string, options: HostOptions): Pr
     teardown: async () => {
       await processes.end();
       await ports.end();
-      await rm(home, { recursive: true, force: true });
+      // A write that the page requested earlier may still be in progress.
+      await rm(home, { recursive: true, force: true, maxRetries: 5 });
     },
   };
 
