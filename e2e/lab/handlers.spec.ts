@@ -145,6 +145,7 @@ test('the search shows the fault behind a swallowed error, and counts its histor
   const summary = page.getByText(/No invariant was broken in \d+ histories of \d+ stories/).first();
   await expect(summary).toBeVisible();
   await page.reload();
+  await submitButton(page).waitFor();
   await page.getByRole('tab', { name: 'Verdict' }).click();
   await expect(summary).toBeVisible();
 });
