@@ -30,11 +30,17 @@ const proxy = {
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf';
 
 const scriptMs = 120_000;
+const launchMs = 30_000;
 
 /** Drives the browser over plain WebDriver, which neither Playwright nor Puppeteer speaks. */
-export function launchWebKit(): Promise<WebKitPage> {
-  // The driver occasionally waits for ever for the browser's window, before any page has loaded.
-  return launch().catch(launch);
+export async function launchWebKit(attempts = 8): Promise<WebKitPage> {
+  try {
+    return await launch();
+  } catch (error) {
+    // On a busy machine, the driver sometimes never gets the browser's window. No page has loaded by then.
+    if (attempts === 1) throw error;
+    return launchWebKit(attempts - 1);
+  }
 }
 
 async function launch(): Promise<WebKitPage> {
@@ -49,9 +55,10 @@ async function launch(): Promise<WebKitPage> {
     if (driver.pid) process.kill(-driver.pid);
   };
   const send = async <T = void>(path: string, body?: object, method = body ? 'POST' : 'GET'): Promise<T> => {
+    const timeoutMs = path === '/session' ? launchMs : scriptMs + 10_000;
     const response = await fetch(`http://127.0.0.1:${port}${path}`, {
       method,
-      signal: AbortSignal.timeout(scriptMs + 10_000),
+      signal: AbortSignal.timeout(timeoutMs),
       ...(body && { body: JSON.stringify(body) }),
     }).catch((cause: unknown) => {
       throw new Error(`WebKitWebDriver did not answer ${method} ${path}`, { cause });
