@@ -99,7 +99,10 @@ export default defineConfig({
     worker: { format: 'es' },
     // Scans the islands' imports at startup; discovering a dependency later would reload the page.
     optimizeDeps: {
-      entries: [`${toPosixPath(root)}/src/client/{editor,reader,workspace}/**/*.{ts,tsx}`, '!**/*.test.ts'],
+      entries: [
+        `${toPosixPath(root)}/src/client/{editor,kata,lab,progress,reader}/**/*.{ts,tsx}`,
+        '!**/*.test.ts',
+      ],
       rolldownOptions: { transform: { jsx } },
     },
     // esbuild and Vitest's command line run in Node only, at build time.

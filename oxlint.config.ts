@@ -35,7 +35,7 @@ const packageBans = [
     ],
   })),
   {
-    files: ['src/client/workspace/state/**'],
+    files: ['src/client/kata/state/**'],
     ignores: [tests],
     patterns: [noVitestInternals, nodeOnly, noViews],
   },
@@ -46,7 +46,7 @@ const packageBans = [
 
 const storageGlobals = ['localStorage', 'sessionStorage', 'indexedDB'].map((name) => ({
   name,
-  message: 'Only client/storage uses browser storage. Add a key to storage-names.ts and use `jsonItem`.',
+  message: 'Only browser/storage uses browser storage. Add a key to storage-names.ts and use `jsonItem`.',
 }));
 /** Their inline scripts run before the first paint, so they cannot import. They get their keys from `browserKey`. */
 const firstPaintScripts = [
@@ -131,7 +131,7 @@ export default defineConfig({
     { files: ['src/**'], excludeFiles: [tests], rules: { 'lockstep/layers': 'error' } },
     {
       files: ['src/**', ...courseFigures],
-      excludeFiles: [tests, 'src/client/storage/**', ...firstPaintScripts],
+      excludeFiles: [tests, 'src/browser/storage/**', ...firstPaintScripts],
       env: { browser: true },
       rules: { 'no-restricted-globals': ['error', { globals: storageGlobals, checkGlobalObject: true }] },
     },

@@ -15,7 +15,7 @@ const languages = [
 ];
 /** These replace globals or modules, keep state in modules, or measure their process. Other files share processes. */
 const isolated = [
-  'src/{client,figures,lab/ui,grading/runtimes/webcontainer}/**/*.test.ts',
+  'src/{browser,client,figures,grading/runtimes/webcontainer}/**/*.test.ts',
   'src/kit/{frozen,growth,promises,retention}.test.ts',
 ];
 

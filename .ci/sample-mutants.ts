@@ -12,7 +12,7 @@ import { isSlow } from './reaching-tests.ts';
 /** The code that decides a verdict, a grade or what is stored. */
 const defaultFolders = [
   'src/classroom',
-  'src/client/storage',
+  'src/browser/storage',
   'src/domain',
   'src/grading',
   'src/lab/challenge',

@@ -7,7 +7,7 @@ import { openGradingPage } from '../e2e/grading/grading-page.ts';
 import type {} from '../e2e/grading/in-page.ts';
 import { findBrowser } from '../e2e/support/browser.ts';
 import { serveTestSite } from '../e2e/support/serve.ts';
-import type { PageData } from '../src/client/workspace/page-data.ts';
+import type { PageData } from '../src/client/kata/page-data.ts';
 import type { Report } from '../src/domain/report.ts';
 import { bundleSuites } from '../src/loaders/bundles/suite-bundle.ts';
 import { loadKatas } from '../src/loaders/katas/katas.ts';

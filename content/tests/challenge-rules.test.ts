@@ -6,7 +6,7 @@ import { callRulesOf, calleesOf } from '../../src/lab/challenge/rules.ts';
 import type { Parts } from '../../src/lab/challenge/schema.ts';
 import { measureRun } from '../../src/lab/engine/measure.ts';
 import { trafficOf } from '../../src/lab/model/traffic.ts';
-import { parseDesign } from '../../src/lab/ui/challenge/challenge-sheet.ts';
+import { parseDesign } from '../../src/client/lab/challenge/challenge-sheet.ts';
 import { loadChallenges } from '../../src/loaders/challenges/challenges.ts';
 
 const loaded = await loadChallenges();

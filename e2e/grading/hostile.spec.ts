@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { expect, test, type Page } from '@playwright/test';
-import type { PageData } from '../../src/client/workspace/page-data.ts';
+import type { PageData } from '../../src/client/kata/page-data.ts';
 import { pythonRuntime } from '../../src/grading/python/request.ts';
 import { writePythonPack } from '../../src/loaders/bundles/python-pack.ts';
 import { escapes, hostilePython } from './hostile-python.ts';

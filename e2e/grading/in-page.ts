@@ -1,6 +1,6 @@
 /** Runs inside a page of the site, and exposes the real browser runtimes to the grading tests. */
-import type { PageData } from '../../src/client/workspace/page-data.ts';
-import { openPython, type Python } from '../../src/client/workspace/state/python.ts';
+import type { PageData } from '../../src/client/kata/page-data.ts';
+import { openPython, type Python } from '../../src/client/kata/state/python.ts';
 import type { Report } from '../../src/domain/report.ts';
 import { grade } from '../../src/grading/core/grade.ts';
 import type { GradeRequest } from '../../src/grading/core/grade.ts';

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { databaseName, workStores } from '../../src/client/storage/storage-names.ts';
+import { databaseName, workStores } from '../../src/browser/storage/storage-names.ts';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { fillEditor, openKata, submit } from '../support/kata-page.ts';
 

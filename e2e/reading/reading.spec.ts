@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { browserKey } from '../../src/client/storage/storage-names.ts';
+import { browserKey } from '../../src/browser/storage/storage-names.ts';
 
 const lesson = '/lessons/caching/lru/';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { databaseName, workStores } from '../../src/client/storage/storage-names.ts';
+import { databaseName, workStores } from '../../src/browser/storage/storage-names.ts';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { expectText, navigate, type JourneyPage } from './whole-journey.ts';

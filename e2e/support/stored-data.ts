@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { databaseName } from '../../src/client/storage/storage-names.ts';
+import { databaseName } from '../../src/browser/storage/storage-names.ts';
 
 /** The releases whose stored data and exports are in `stored/`. */
 export const releases = ['939ed66', 'adc4c62', '96baf5d', '7fdbb7b'] as const;

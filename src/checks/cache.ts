@@ -48,7 +48,7 @@ async function readEntries(file: string, version: string): Promise<Map<string, u
 
 /** Tests, and the folders that only draw pages or grade a class. All other source is assumed to affect a check. */
 const unrelatedSource =
-  /\.test\.ts$|^src\/(classroom|client|components|figures|lab\/ui|layouts|pages|styles)\//;
+  /\.test\.ts$|^src\/(browser|classroom|client|components|figures|layouts|pages|styles)\//;
 
 /** A hash of Node's version, the installed packages, and the source in `folder` that a check can run. */
 export function codeVersion(folder: string): string {

@@ -1,9 +1,9 @@
 import type { editor } from 'monaco-editor/editor';
 import type { Files } from '../../domain/files.ts';
 import { findUnsupportedSyntax } from '../../grading/compile/unsupported-syntax.ts';
-import { sameFiles } from '../storage/records.ts';
+import { sameFiles } from '../../browser/storage/records.ts';
 import type { Monaco } from './set-up.ts';
-import { replacementBetween, withoutBom } from './text.ts';
+import { replacementBetween, withoutBom } from '../../browser/editor-text.ts';
 import { directionOf, retrace, type UndoDirection } from './undo-steps.ts';
 
 /** An editor's files, with one Monaco model each, so that each has its own undo history. */

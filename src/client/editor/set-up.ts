@@ -4,7 +4,7 @@ import { typescriptDefaults } from 'monaco-editor/languages/features/typescript/
 import 'monaco-editor/features/register.all';
 import { once } from '../../domain/once.ts';
 import { configureCompiler } from './compiler-options.ts';
-import { fetchSiteJson } from '../loading/fetch-file.ts';
+import { fetchSiteJson } from '../../browser/loading/fetch-file.ts';
 import { createTypeChecker, type TypeChecker } from './type-checker.ts';
 import { provideWorkers } from './workers.ts';
 

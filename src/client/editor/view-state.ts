@@ -1,5 +1,5 @@
 import type { editor } from 'monaco-editor/editor';
-import { jsonItem } from '../storage/stored-item.ts';
+import { jsonItem } from '../../browser/storage/stored-item.ts';
 
 /** What an editor restores after a reload. It is stored as JSON. */
 export interface EditorViewState {

@@ -1,5 +1,5 @@
 import { once } from '../../domain/once.ts';
-import { fetchFile } from '../loading/fetch-file.ts';
+import { fetchFile } from '../../browser/loading/fetch-file.ts';
 
 /**
  * Returns a function that downloads a Worker's script once and resolves to a blob URL. Workers restart often, and must

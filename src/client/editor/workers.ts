@@ -1,6 +1,6 @@
 import editorUrl from 'monaco-editor/editor/editor.worker?worker&url';
 import typeScriptUrl from 'monaco-editor/language/typescript/ts.worker?worker&url';
-import { loadWithRetry } from '../loading/load-with-retry.ts';
+import { loadWithRetry } from '../../browser/loading/load-with-retry.ts';
 import { workerScriptLoader } from './worker-script.ts';
 
 const loadEditorScript = workerScriptLoader(editorUrl);

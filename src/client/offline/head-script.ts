@@ -1,8 +1,8 @@
 /** Inlined in the head of every page: it must run before any other script, and even when no other script loads. */
-import { keepEarlyInput } from '../loading/early-input.ts';
-import { installReloadBanner } from '../loading/reload-banner.ts';
+import { keepEarlyInput } from '../../browser/loading/early-input.ts';
+import { installReloadBanner } from '../../browser/loading/reload-banner.ts';
 import { showChoices } from '../reader/show-choices.ts';
-import { prepareStorage } from '../storage/prepare.ts';
+import { prepareStorage } from '../../browser/storage/prepare.ts';
 
 prepareStorage();
 showChoices();

@@ -1,6 +1,6 @@
 /** In storage format 1, all courses of an origin shared one cache. */
 import { siteBase } from '../../domain/site/url.ts';
-import { cacheName, legacyName } from '../storage/storage-names.ts';
+import { cacheName, legacyName } from '../../browser/storage/storage-names.ts';
 
 /** The base paths of the other courses on this origin that have installed a service worker. */
 export async function otherCourses(): Promise<string[]> {

@@ -8,7 +8,7 @@ import { PrecacheController, type PrecacheEntry } from 'workbox-precaching';
 import { registerRoute, setCatchHandler } from 'workbox-routing';
 import { CacheFirst, NetworkFirst } from 'workbox-strategies';
 import { siteBase } from '../../domain/site/url.ts';
-import { cacheName } from '../storage/storage-names.ts';
+import { cacheName } from '../../browser/storage/storage-names.ts';
 import { forEachLimit } from '../../domain/for-each-limit.ts';
 import { downloadSlots } from './download-slots.ts';
 import { legacyEntries, migrateCache } from './legacy-cache.ts';

@@ -1,6 +1,6 @@
-import { readDateOf } from '../storage/progress/read-marks.ts';
-import { progressStorage } from '../storage/progress/progress-storage.ts';
-import { tryStorage } from '../storage/course-storage.ts';
+import { readDateOf } from '../../browser/storage/progress/read-marks.ts';
+import { progressStorage } from '../../browser/storage/progress/progress-storage.ts';
+import { tryStorage } from '../../browser/storage/course-storage.ts';
 
 /** The course map. It marks read lessons and highlights the prerequisites of the hovered or focused lesson. */
 class CoursePicture extends HTMLElement {

@@ -1,8 +1,13 @@
-import { tryStorage } from '../storage/course-storage.ts';
+import { tryStorage } from '../../browser/storage/course-storage.ts';
 import { queryRequired } from './query-required.ts';
-import { correctMistake, mistakeOn, recordMistake, type QuestionRef } from '../storage/progress/mistakes.ts';
-import { saveAnswer } from '../storage/progress/quiz-answers.ts';
-import { progressStorage } from '../storage/progress/progress-storage.ts';
+import {
+  correctMistake,
+  mistakeOn,
+  recordMistake,
+  type QuestionRef,
+} from '../../browser/storage/progress/mistakes.ts';
+import { saveAnswer } from '../../browser/storage/progress/quiz-answers.ts';
+import { progressStorage } from '../../browser/storage/progress/progress-storage.ts';
 
 /**
  * A quiz question, answered by opening a choice. That works without this script, which announces the result and

@@ -1,8 +1,8 @@
 import { offerWarmUp } from './cards/warm-up-link.ts';
 import { onFollow } from './on-follow.ts';
 import { queryRequired } from './query-required.ts';
-import { markRead, readDateOf, markUnread } from '../storage/progress/read-marks.ts';
-import { progressStorage, notSavedMessage } from '../storage/progress/progress-storage.ts';
+import { markRead, readDateOf, markUnread } from '../../browser/storage/progress/read-marks.ts';
+import { progressStorage, notSavedMessage } from '../../browser/storage/progress/progress-storage.ts';
 
 const dateFormat = new Intl.DateTimeFormat('en', { dateStyle: 'long' });
 

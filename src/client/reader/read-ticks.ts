@@ -1,6 +1,6 @@
-import { readDateOf } from '../storage/progress/read-marks.ts';
-import { progressStorage } from '../storage/progress/progress-storage.ts';
-import { tryStorage } from '../storage/course-storage.ts';
+import { readDateOf } from '../../browser/storage/progress/read-marks.ts';
+import { progressStorage } from '../../browser/storage/progress/progress-storage.ts';
+import { tryStorage } from '../../browser/storage/course-storage.ts';
 
 /** Shows the `data-read-tick` element of each lesson that was read. */
 tryStorage(() => {

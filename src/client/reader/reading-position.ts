@@ -1,7 +1,7 @@
 /** Saves how far a lesson has been read, and reopens it there. The notice is in `ReadingPosition.astro`. */
-import { tryStorage } from '../storage/course-storage.ts';
-import { savePosition, type ReadingPosition } from '../storage/progress/positions.ts';
-import { progressStorage } from '../storage/progress/progress-storage.ts';
+import { tryStorage } from '../../browser/storage/course-storage.ts';
+import { savePosition, type ReadingPosition } from '../../browser/storage/progress/positions.ts';
+import { progressStorage } from '../../browser/storage/progress/progress-storage.ts';
 import { queryRequired } from './query-required.ts';
 import { resumePosition } from './resume.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { nextToRead, resumePosition } from './resume.ts';
-import { savePosition } from '../storage/progress/positions.ts';
-import { markRead, markUnread } from '../storage/progress/read-marks.ts';
-import { memoryStorage } from '../storage/storage-fixture.ts';
+import { savePosition } from '../../browser/storage/progress/positions.ts';
+import { markRead, markUnread } from '../../browser/storage/progress/read-marks.ts';
+import { memoryStorage } from '../../browser/storage/storage-fixture.ts';
 
 const lessons = ['a/1', 'a/2', 'b/1', 'b/2'];
 const day = (date: number) => new Date(2026, 2, date);

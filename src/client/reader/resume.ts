@@ -1,6 +1,6 @@
-import { positionIn, type ReadingPosition } from '../storage/progress/positions.ts';
-import { markDateOf, readDateOf } from '../storage/progress/read-marks.ts';
-import type { ItemStorage } from '../storage/course-storage.ts';
+import { positionIn, type ReadingPosition } from '../../browser/storage/progress/positions.ts';
+import { markDateOf, readDateOf } from '../../browser/storage/progress/read-marks.ts';
+import type { ItemStorage } from '../../browser/storage/course-storage.ts';
 
 /** Where a lesson reopens. Undefined, for the top, if it is finished or was marked as unread since. */
 export function resumePosition(storage: ItemStorage, lesson: string): ReadingPosition | undefined {

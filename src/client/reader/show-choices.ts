@@ -1,5 +1,5 @@
-import { localItems, tryStorage } from '../storage/course-storage.ts';
-import { portableKey, type KeyName } from '../storage/storage-names.ts';
+import { localItems, tryStorage } from '../../browser/storage/course-storage.ts';
+import { portableKey, type KeyName } from '../../browser/storage/storage-names.ts';
 
 const read = (name: KeyName): string | null | undefined =>
   tryStorage(() => localItems.getItem(portableKey(name)));

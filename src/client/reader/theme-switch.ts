@@ -1,4 +1,4 @@
-import { textItem } from '../storage/stored-item.ts';
+import { textItem } from '../../browser/storage/stored-item.ts';
 
 type Theme = 'light' | 'dark';
 

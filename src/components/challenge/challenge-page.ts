@@ -1,7 +1,7 @@
 import type { ChallengeSummary } from '../../domain/course/challenge.ts';
 import type { TrackPosition } from '../../domain/course/track.ts';
 import { siteUrl } from '../../domain/site/url.ts';
-import type { ChallengePage, NextStep } from '../../lab/ui/challenge/page-data.ts';
+import type { ChallengePage, NextStep } from '../../client/lab/challenge/page-data.ts';
 import { labKatas } from '../../loaders/bundles/lab-scene.ts';
 import { sealSuites } from '../../loaders/bundles/seal.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';

@@ -4,7 +4,7 @@ import type { Kata } from '../../domain/kata/kata.ts';
 import { formatEffort, suggestionsAfter } from '../../domain/kata/next-kata.ts';
 import { neighbours } from '../../domain/course/lesson-order.ts';
 import { positionsOf } from '../../domain/course/track.ts';
-import type { NextSteps } from '../../client/workspace/page-data.ts';
+import type { NextSteps } from '../../client/kata/page-data.ts';
 
 /**
  * Suggests what to do after a kata: the lesson after its last prerequisite, and the other katas. Those that follow

@@ -1,4 +1,4 @@
-import type { PageData } from '../../client/workspace/page-data.ts';
+import type { PageData } from '../../client/kata/page-data.ts';
 import { siteUrl } from '../../domain/site/url.ts';
 import { pythonSiteFiles } from '../../loaders/bundles/python-site-files.ts';
 import type { PublishedKata } from '../../loaders/katas/published-katas.ts';

@@ -1,4 +1,4 @@
-import { showReloadBanner } from '../../client/loading/reload-banner.ts';
+import { showReloadBanner } from '../../browser/loading/reload-banner.ts';
 import { siteUrl } from '../../domain/site/url.ts';
 import { createWorkerRuntime } from './worker/runtime.ts';
 import type { WorkerRuntime } from './worker/runtime.ts';

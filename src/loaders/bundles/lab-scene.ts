@@ -38,7 +38,7 @@ export async function bundleLab(): Promise<string> {
     return `${JSON.stringify(loaded.kata.slug)}: () => load((module, exports) => {${code}\n})`;
   });
   return `const load = (define) => { const module = { exports: {} }; define(module, module.exports); return module.exports; };
-const engine = load((module, exports) => {${await bundleSimulator('src/lab/ui/runner/sandbox-entry.ts')}
+const engine = load((module, exports) => {${await bundleSimulator('src/client/lab/runner/sandbox-entry.ts')}
 });
 const parts = {${(await Promise.all(parts)).join(',\n')}};
 exports.play = (run) => engine.playOwn(run, parts);`;

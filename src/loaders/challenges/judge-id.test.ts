@@ -17,9 +17,9 @@ test('the ID changes with the rules and the scenarios, even if the version does 
 test.each([
   ['src/lab/model/handler-findings.ts', true],
   ['src/lab/handlers/stores/session.ts', true],
-  ['src/lab/ui/challenge/stored-verdict.ts', true],
+  ['src/client/lab/challenge/stored-verdict.ts', true],
   ['src/lab/model/prices.test.ts', false],
-  ['src/lab/ui/editor/icons.ts', false],
+  ['src/client/lab/editor/icons.ts', false],
 ])('an edit of %s changes the ID: %s', async (path, changes) => {
   const folder = await mkdtemp(join(tmpdir(), 'judge-id-'));
   onTestFinished(() => rm(folder, { recursive: true }));

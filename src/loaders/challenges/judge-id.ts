@@ -9,7 +9,7 @@ import { root } from '../root.ts';
 /** All that decides what a verdict says, and in which shape it is stored. */
 const judgeSources = [
   'src/lab/{challenge,engine,handlers,model}/**/*.ts',
-  'src/lab/ui/challenge/stored-verdict.ts',
+  'src/client/lab/challenge/stored-verdict.ts',
 ];
 
 const fingerprintSources = cachedInBuild(async (folder: string): Promise<string> => {

@@ -1,7 +1,7 @@
 import { siteUrl } from '../../../domain/site/url.ts';
-import { tryStorage } from '../../storage/course-storage.ts';
-import { recordChoice } from '../../storage/progress/mistakes.ts';
-import { progressStorage } from '../../storage/progress/progress-storage.ts';
+import { tryStorage } from '../../../browser/storage/course-storage.ts';
+import { recordChoice } from '../../../browser/storage/progress/mistakes.ts';
+import { progressStorage } from '../../../browser/storage/progress/progress-storage.ts';
 import { queryRequired } from '../query-required.ts';
 import type { LessonCard } from './load.ts';
 import type { CardRating } from './schedule.ts';

@@ -1,14 +1,14 @@
 import { plural } from '../../../domain/text.ts';
-import { loadWithRetry } from '../../loading/load-with-retry.ts';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 import { queryRequired } from '../query-required.ts';
 import { CardFace } from './card-face.ts';
 import { loadCard, loadDeck } from './load.ts';
 import { chosenLessons, dueToday, type Deck, type DailyQueue } from './queue.ts';
-import { reviewOf, saveReview, type Review } from '../../storage/progress/reviews.ts';
+import { reviewOf, saveReview, type Review } from '../../../browser/storage/progress/reviews.ts';
 import { previewRatings, ratings, type CardRating } from './schedule.ts';
 import { stepAfterWarmUp, warmUpCards } from './warm-up.ts';
 import { formatDay, formatInterval } from './format.ts';
-import { progressStorage, notSavedMessage } from '../../storage/progress/progress-storage.ts';
+import { progressStorage, notSavedMessage } from '../../../browser/storage/progress/progress-storage.ts';
 
 /** A rating that can be undone. `before` is the card's previous review. */
 interface GivenRating {

@@ -1,8 +1,8 @@
 import type { Card, LessonCards } from '../../../domain/course/card.ts';
-import { FetchError, fetchSiteJson } from '../../loading/fetch-file.ts';
-import { openMistakesIn, questionsOf, type QuestionRef } from '../../storage/progress/mistakes.ts';
-import { tryStorage } from '../../storage/course-storage.ts';
-import { progressStorage } from '../../storage/progress/progress-storage.ts';
+import { FetchError, fetchSiteJson } from '../../../browser/loading/fetch-file.ts';
+import { openMistakesIn, questionsOf, type QuestionRef } from '../../../browser/storage/progress/mistakes.ts';
+import { tryStorage } from '../../../browser/storage/course-storage.ts';
+import { progressStorage } from '../../../browser/storage/progress/progress-storage.ts';
 import type { CardIndex, Deck } from './queue.ts';
 
 /** A card with the lesson that it comes from. */

@@ -1,5 +1,5 @@
-import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import type { QuestionRef } from '../../storage/progress/mistakes.ts';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
+import type { QuestionRef } from '../../../browser/storage/progress/mistakes.ts';
 import { queryRequired } from '../query-required.ts';
 import { CardFace } from './card-face.ts';
 import { loadQuestionCard } from './load.ts';

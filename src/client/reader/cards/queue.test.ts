@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { markRead, markUnread } from '../../storage/progress/read-marks.ts';
-import { memoryStorage } from '../../storage/storage-fixture.ts';
+import { markRead, markUnread } from '../../../browser/storage/progress/read-marks.ts';
+import { memoryStorage } from '../../../browser/storage/storage-fixture.ts';
 import { backlogPerDay, chosenLessons, dueToday, type CardIndex, type Deck } from './queue.ts';
-import { saveReview } from '../../storage/progress/reviews.ts';
+import { saveReview } from '../../../browser/storage/progress/reviews.ts';
 import { previewRatings } from './schedule.ts';
 
 const deckOf = (cards: CardIndex): Deck => ({ cards, questions: {} });

@@ -1,7 +1,7 @@
-import { isMarkedUnread, readDateOf } from '../../storage/progress/read-marks.ts';
-import { mistakeOn, type Mistake } from '../../storage/progress/mistakes.ts';
-import { reviewOf, type Review } from '../../storage/progress/reviews.ts';
-import type { ItemStorage } from '../../storage/course-storage.ts';
+import { isMarkedUnread, readDateOf } from '../../../browser/storage/progress/read-marks.ts';
+import { mistakeOn, type Mistake } from '../../../browser/storage/progress/mistakes.ts';
+import { reviewOf, type Review } from '../../../browser/storage/progress/reviews.ts';
+import type { ItemStorage } from '../../../browser/storage/course-storage.ts';
 
 /** Card IDs by lesson. */
 export type CardIndex = Readonly<Record<string, readonly string[]>>;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { previewRatings, ratings, type CardRating } from './schedule.ts';
-import type { Review } from '../../storage/progress/reviews.ts';
+import type { Review } from '../../../browser/storage/progress/reviews.ts';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;

@@ -1,5 +1,5 @@
 import { createEmptyCard, fsrs, Rating, StrategyMode, type Card as FsrsCard, type Grade } from 'ts-fsrs';
-import type { Review } from '../../storage/progress/reviews.ts';
+import type { Review } from '../../../browser/storage/progress/reviews.ts';
 
 /** From worst to best. */
 export const ratings = ['again', 'hard', 'good', 'easy'] as const;

@@ -1,5 +1,5 @@
-import { localItems, tryStorage } from '../../storage/course-storage.ts';
-import { progressStorage } from '../../storage/progress/progress-storage.ts';
+import { localItems, tryStorage } from '../../../browser/storage/course-storage.ts';
+import { progressStorage } from '../../../browser/storage/progress/progress-storage.ts';
 import { loadDeck } from './load.ts';
 import { isReturning, markOffered, warmUpCards, warmUpUrl } from './warm-up.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { recordMistake } from '../../storage/progress/mistakes.ts';
-import { markRead } from '../../storage/progress/read-marks.ts';
-import { saveReview } from '../../storage/progress/reviews.ts';
-import { memoryStorage } from '../../storage/storage-fixture.ts';
+import { recordMistake } from '../../../browser/storage/progress/mistakes.ts';
+import { markRead } from '../../../browser/storage/progress/read-marks.ts';
+import { saveReview } from '../../../browser/storage/progress/reviews.ts';
+import { memoryStorage } from '../../../browser/storage/storage-fixture.ts';
 import { previewRatings } from './schedule.ts';
 import { isReturning, markOffered, stepAfterWarmUp, warmUpCards, warmUpUrl } from './warm-up.ts';
 

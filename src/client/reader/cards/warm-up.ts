@@ -1,9 +1,9 @@
 /** The warm-up: a few due cards before the first step of a day. */
 import { siteBase, siteUrl } from '../../../domain/site/url.ts';
-import { keysIn, type ItemStorage, type KeyValueStorage } from '../../storage/course-storage.ts';
-import { timestampOf } from '../../storage/progress/progress-items.ts';
-import { reviewOf } from '../../storage/progress/reviews.ts';
-import { portableKey, type KeyName } from '../../storage/storage-names.ts';
+import { keysIn, type ItemStorage, type KeyValueStorage } from '../../../browser/storage/course-storage.ts';
+import { timestampOf } from '../../../browser/storage/progress/progress-items.ts';
+import { reviewOf } from '../../../browser/storage/progress/reviews.ts';
+import { portableKey, type KeyName } from '../../../browser/storage/storage-names.ts';
 import { dueToday, startOfDay, type Deck } from './queue.ts';
 
 const warmUpSize = 5;

@@ -1,7 +1,7 @@
 import type { SearchRecord } from '../../../domain/site/search-record.ts';
 import { once } from '../../../domain/once.ts';
-import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import { fetchSiteJson } from '../../loading/fetch-file.ts';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
+import { fetchSiteJson } from '../../../browser/loading/fetch-file.ts';
 import { queryRequired } from '../query-required.ts';
 import { isPageShortcut } from '../shortcuts.ts';
 import type { ListResults } from './result-list.ts';

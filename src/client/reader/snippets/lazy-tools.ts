@@ -1,6 +1,6 @@
 import { siteUrl } from '../../../domain/site/url.ts';
 import { once } from '../../../domain/once.ts';
-import { fetchFile } from '../../loading/fetch-file.ts';
+import { fetchFile } from '../../../browser/loading/fetch-file.ts';
 import type * as Runner from '../../../grading/core/snippet.ts';
 import type * as Snippets from '../../editor/snippet-editor.ts';
 

@@ -1,7 +1,7 @@
 import type { Failure } from '../../../domain/report.ts';
 import { plural } from '../../../domain/text.ts';
-import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import { onErased } from '../../storage/erasure.ts';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
+import { onErased } from '../../../browser/storage/erasure.ts';
 import { SnippetOutput } from './snippet-output.ts';
 import { queryRequired } from '../query-required.ts';
 import { openSavedCell, showEarlierEdits, type SavedCell } from './saved-cell.ts';

@@ -1,10 +1,16 @@
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { siteBase } from '../../../domain/site/url.ts';
-import { localItems, tryStorage } from '../../storage/course-storage.ts';
-import { editedCellsIn, editOf, isGoalMet, markGoalMet, saveEdit } from '../../storage/progress/cells.ts';
-import { firstPathOf } from '../../storage/progress/former-lessons.ts';
-import { progressStorage } from '../../storage/progress/progress-storage.ts';
-import { textItem } from '../../storage/stored-item.ts';
+import { localItems, tryStorage } from '../../../browser/storage/course-storage.ts';
+import {
+  editedCellsIn,
+  editOf,
+  isGoalMet,
+  markGoalMet,
+  saveEdit,
+} from '../../../browser/storage/progress/cells.ts';
+import { firstPathOf } from '../../../browser/storage/progress/former-lessons.ts';
+import { progressStorage } from '../../../browser/storage/progress/progress-storage.ts';
+import { textItem } from '../../../browser/storage/stored-item.ts';
 import { queryRequired } from '../query-required.ts';
 
 /** What is stored of a snippet or SQL cell. No method throws. */

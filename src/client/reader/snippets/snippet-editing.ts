@@ -1,8 +1,8 @@
 import { leaveEditorHint } from '../../editor/tab-focus.ts';
 import type { SnippetEditor } from '../../editor/snippet-editor.ts';
-import { loadWithRetry } from '../../loading/load-with-retry.ts';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 import { openViewStateStore, type ViewStateStore } from '../../editor/view-state.ts';
-import { notSavedMessage, progressStorage } from '../../storage/progress/progress-storage.ts';
+import { notSavedMessage, progressStorage } from '../../../browser/storage/progress/progress-storage.ts';
 import { queryRequired } from '../query-required.ts';
 import { isMac } from '../shortcuts.ts';
 import { loadEditor } from './lazy-tools.ts';

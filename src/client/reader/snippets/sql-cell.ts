@@ -4,8 +4,8 @@ import { gradingUrls } from '../../../grading/runtimes/site.ts';
 import { createWorkerRuntime, type WorkerRuntime } from '../../../grading/runtimes/worker/runtime.ts';
 import type { CellData, SqlError, SqlEvent, SqlJob } from '../../../grading/sql/job.ts';
 import { resultsHtml } from '../../../grading/sql/results-html.ts';
-import { fetchFile } from '../../loading/fetch-file.ts';
-import { loadWithRetry } from '../../loading/load-with-retry.ts';
+import { fetchFile } from '../../../browser/loading/fetch-file.ts';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 
 interface Outcome {
   state: string;

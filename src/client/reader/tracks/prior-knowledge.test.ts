@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { questionsOf, recordChoice } from '../../storage/progress/mistakes.ts';
+import { questionsOf, recordChoice } from '../../../browser/storage/progress/mistakes.ts';
 import { priorKnowledge } from './prior-knowledge.ts';
 
 test.each([

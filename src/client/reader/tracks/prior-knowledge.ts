@@ -1,6 +1,6 @@
-import type { ItemStorage } from '../../storage/course-storage.ts';
-import { mistakeOn, type QuestionRef } from '../../storage/progress/mistakes.ts';
-import { answerTo } from '../../storage/progress/quiz-answers.ts';
+import type { ItemStorage } from '../../../browser/storage/course-storage.ts';
+import { mistakeOn, type QuestionRef } from '../../../browser/storage/progress/mistakes.ts';
+import { answerTo } from '../../../browser/storage/progress/quiz-answers.ts';
 
 export interface PriorKnowledge {
   isKnown: boolean;

@@ -1,9 +1,9 @@
 import type { WayOn } from '../../../domain/course/track.ts';
 import { siteUrl } from '../../../domain/site/url.ts';
-import { tryStorage } from '../../storage/course-storage.ts';
-import { progressStorage } from '../../storage/progress/progress-storage.ts';
-import { readDateOf } from '../../storage/progress/read-marks.ts';
-import { markSkipped } from '../../storage/progress/skips.ts';
+import { tryStorage } from '../../../browser/storage/course-storage.ts';
+import { progressStorage } from '../../../browser/storage/progress/progress-storage.ts';
+import { readDateOf } from '../../../browser/storage/progress/read-marks.ts';
+import { markSkipped } from '../../../browser/storage/progress/skips.ts';
 import { onFollow } from '../on-follow.ts';
 import { isWayOn } from './way-on.ts';
 

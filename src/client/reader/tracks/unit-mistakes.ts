@@ -1,6 +1,6 @@
 import { plural } from '../../../domain/text.ts';
-import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import type { QuestionRef } from '../../storage/progress/mistakes.ts';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
+import type { QuestionRef } from '../../../browser/storage/progress/mistakes.ts';
 import { loadOpenMistakes } from '../cards/load.ts';
 import { askQuestions } from '../cards/question-round.ts';
 import { queryRequired } from '../query-required.ts';

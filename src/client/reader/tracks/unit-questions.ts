@@ -1,9 +1,9 @@
 import { plural } from '../../../domain/text.ts';
-import { loadWithRetry } from '../../loading/load-with-retry.ts';
-import type { QuestionRef } from '../../storage/progress/mistakes.ts';
-import { progressStorage } from '../../storage/progress/progress-storage.ts';
-import { readDateOf } from '../../storage/progress/read-marks.ts';
-import { markSkipped } from '../../storage/progress/skips.ts';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
+import type { QuestionRef } from '../../../browser/storage/progress/mistakes.ts';
+import { progressStorage } from '../../../browser/storage/progress/progress-storage.ts';
+import { readDateOf } from '../../../browser/storage/progress/read-marks.ts';
+import { markSkipped } from '../../../browser/storage/progress/skips.ts';
 import { loadQuestions } from '../cards/load.ts';
 import { askQuestions } from '../cards/question-round.ts';
 import { queryRequired } from '../query-required.ts';

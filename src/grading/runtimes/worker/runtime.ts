@@ -1,4 +1,4 @@
-import { FetchError } from '../../../client/loading/fetch-file.ts';
+import { FetchError } from '../../../browser/loading/fetch-file.ts';
 import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
 import type { ServeJob, ServerRuntime } from '../../core/serve-protocol.ts';

@@ -1,0 +1,187 @@
+import type { Files } from '../../domain/files.ts';
+import type { WorkspaceRecord } from '../storage/records.ts';
+import type { WorkspaceStore } from '../storage/database/store.ts';
+import { storageProblemOf } from '../storage/storage-problem.ts';
+import type { TabJournal, UnsavedCode } from '../storage/journal.ts';
+import type { Passes } from '../storage/passes.ts';
+import type { Retry } from '../storage/retry.ts';
+import type { Timer } from './timer.ts';
+import {
+  edit,
+  markErased,
+  isDirty,
+  keepMine,
+  merge,
+  recordOf,
+  markSaved,
+  takeTheirs,
+  type Session,
+} from './session.ts';
+import type { SnapshotReason } from '../storage/snapshot-reasons.ts';
+
+interface AutosaveOptions {
+  store: WorkspaceStore;
+  journal: TabJournal<UnsavedCode>;
+  timer: Timer;
+  retry: Retry;
+  now: () => number;
+  /** Tells the other tabs that newer code is stored. */
+  notifyTabs: () => void;
+  /** Called with each new state. `adopted` is true when the editor must load `session.files`. */
+  onState: (session: Session, adopted: boolean) => void;
+}
+
+/** Saves each edit and merges what other tabs save. One version never silently overwrites another. */
+export interface Autosave {
+  readonly session: Session;
+  edit(path: string, text: string): void;
+  /** Sets the files after some were added, renamed or removed. */
+  setFiles(files: Files): void;
+  /** Snapshots the current files, then replaces them. Returns false, and changes nothing, if the snapshot fails. */
+  replace(files: Files, kataVersion: number, reason: SnapshotReason): Promise<boolean>;
+  /** Marks the code as written for this version of the kata. */
+  acceptVersion(kataVersion: number): void;
+  /** Merges what other tabs have stored, then saves any unsaved edits. */
+  sync(): Promise<void>;
+  resolve(choice: 'mine' | 'theirs'): Promise<void>;
+  /** Returns false on failure. `passes` is set if the files were graded. */
+  saveSnapshot(files: Files, reason: SnapshotReason, passes?: Passes): Promise<boolean>;
+  /** Saves unsaved edits immediately. After an erasure it saves only with `again`, or after the next edit. */
+  flush(again?: 'again'): Promise<void>;
+  /** Journals unsaved edits synchronously, because the page is being unloaded. */
+  leave(): void;
+}
+
+export function createAutosave(
+  initial: Session,
+  { store, journal, timer, retry, now, notifyTabs, onState }: AutosaveOptions,
+): Autosave {
+  let session = initial;
+  let saving: Promise<void> | undefined;
+
+  const setSession = (next: Session, adopted = false) => {
+    session = next;
+    onState(session, adopted);
+  };
+
+  const save = async (): Promise<void> => {
+    const record = recordOf(session, now());
+    try {
+      const result = await store.saveWorkspace(record, session.revision);
+      if (!result.saved) return mergeTheirs(result.theirs);
+      setSession(markSaved(session, record));
+      journal.clear();
+      notifyTabs();
+    } catch (error) {
+      fail(error);
+    }
+  };
+  const fail = (error: unknown): void => {
+    setSession({ ...session, storageProblem: storageProblemOf(error) });
+    writeJournal();
+    retry(retrySync);
+  };
+  const retrySync = (): void => void sync();
+  const writeJournal = (): void => {
+    const { files, revision, kataVersion, storageProblem } = session;
+    if (isDirty(session) && storageProblem !== 'erased')
+      journal.write({ files, base: revision, kataVersion });
+  };
+
+  const flush = async (again?: 'again'): Promise<void> => {
+    timer.cancel();
+    await saving;
+    if (session.conflict) return writeJournal();
+    if (!isDirty(session)) return journal.clear();
+    if (session.storageProblem === 'erased' && !again) return;
+    saving ??= save().finally(() => {
+      saving = undefined;
+    });
+    await saving;
+    if (isDirty(session) && !session.storageProblem) schedule();
+  };
+  const schedule = () => timer.start(() => void flush());
+
+  const mergeTheirs = (theirs: WorkspaceRecord) => {
+    const before = session;
+    const next = merge(before, theirs);
+    if (next !== before) setSession(next, next.files !== before.files);
+    if (next.conflict) writeJournal();
+  };
+
+  const sync = async (): Promise<void> => {
+    await saving;
+    try {
+      const theirs = await store.readWorkspace(session.slug);
+      if (theirs) mergeTheirs(theirs);
+      else if (session.revision > 0) setSession(markErased(session));
+      if (isDirty(session)) return await flush();
+      if (session.storageProblem) setSession({ ...session, storageProblem: undefined });
+      journal.clear();
+    } catch (error) {
+      if (session.storageProblem) fail(error);
+    }
+  };
+
+  const saveSnapshot = async (files: Files, reason: SnapshotReason, passes?: Passes): Promise<boolean> => {
+    try {
+      const { slug, kataVersion } = session;
+      await store.addSnapshot({ slug, files, kataVersion, at: now(), reason, ...passes });
+      return true;
+    } catch (error) {
+      fail(error);
+      return false;
+    }
+  };
+
+  /** Repeats the snapshot if the files were edited while it was being written. */
+  const snapshotLatest = async (text: () => Files | undefined, reason: SnapshotReason): Promise<boolean> => {
+    for (let files = text(); files;) {
+      if (!(await saveSnapshot(files, reason))) return false;
+      if (files === text()) return true;
+      files = text();
+    }
+    return false;
+  };
+
+  return {
+    get session() {
+      return session;
+    },
+    edit(path, text) {
+      setSession(edit(session, { ...session.files, [path]: text }));
+      schedule();
+    },
+    setFiles(files) {
+      setSession(edit(session, files), true);
+      schedule();
+    },
+    async replace(files, kataVersion, reason) {
+      if (!(await snapshotLatest(() => session.files, reason))) return false;
+      setSession({ ...session, files, kataVersion }, true);
+      await flush();
+      return true;
+    },
+    acceptVersion(kataVersion) {
+      setSession({ ...session, kataVersion });
+      schedule();
+    },
+    sync,
+    async resolve(choice) {
+      const isSaved =
+        choice === 'mine'
+          ? await snapshotLatest(() => session.conflict?.files, 'other-tab')
+          : await snapshotLatest(() => session.conflict && session.files, 'this-tab');
+      if (!isSaved) return;
+      if (choice === 'mine') setSession(keepMine(session));
+      else setSession(takeTheirs(session), true);
+      await flush();
+    },
+    saveSnapshot,
+    flush,
+    leave() {
+      writeJournal();
+      void flush();
+    },
+  };
+}

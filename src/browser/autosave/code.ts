@@ -1,0 +1,81 @@
+import { signal, type ReadonlySignal } from '@preact/signals';
+import type { Files } from '../../domain/files.ts';
+import { filesWithoutBom } from '../editor-text.ts';
+import { codeJournal } from '../storage/journal.ts';
+import { retryLater } from '../storage/retry.ts';
+import { createAutosave, type Autosave } from './autosave.ts';
+import { createSession, recover, isDirty, type Session } from './session.ts';
+import { throttleTimer } from './timer.ts';
+import type { RetryingStore } from '../storage/database/retrying-store.ts';
+import type { WorkspaceStore } from '../storage/database/store.ts';
+import type { TabsChannel } from '../storage/tabs-channel.ts';
+import { storageProblemOf, type StorageProblem } from '../storage/storage-problem.ts';
+
+/** The maximum delay between an edit and its save. */
+const saveDelayMs = 250;
+
+/** The learner's code in this tab. */
+export interface CodeState {
+  session: ReadonlySignal<Session>;
+  /** The files that the editor must load. It changes only when something other than the editor changes them. */
+  adopted: ReadonlySignal<Files>;
+  autosave: Autosave;
+  /** The number of journal entries that were recovered into the history. */
+  recoveredSnapshots: number;
+}
+
+/** Loads the files of a kata or challenge and recovers the journal. If storage cannot be read, it starts from `initialFiles`. */
+export async function openCode(
+  { slug, version }: { slug: string; version: number },
+  initialFiles: Files,
+  store: WorkspaceStore,
+  channel: TabsChannel,
+): Promise<CodeState> {
+  const journal = codeJournal(slug);
+  let storageProblem: StorageProblem | undefined;
+  const stored = await store.readWorkspace(slug).catch((error: unknown) => {
+    storageProblem = storageProblemOf(error);
+    return undefined;
+  });
+  const entries = journal.readAll();
+  const base = createSession(slug, stored ?? undefined, filesWithoutBom(initialFiles), version);
+  const { session: initial, snapshots } = recover({ ...base, storageProblem }, entries);
+  const session = signal(initial);
+  const adopted = signal(initial.files);
+  const autosave = createAutosave(initial, {
+    store,
+    journal,
+    timer: throttleTimer(saveDelayMs),
+    retry: retryLater,
+    now: Date.now,
+    notifyTabs: () => channel.post('text'),
+    onState(next, isAdopted) {
+      session.value = next;
+      if (isAdopted) adopted.value = next.files;
+    },
+  });
+  const storeRecovered = async (): Promise<void> => {
+    for (const entry of entries) if (!snapshots.includes(entry)) journal.claim(entry);
+    for (const entry of snapshots)
+      if (await autosave.saveSnapshot(entry.files, 'unsaved')) journal.claim(entry);
+    await (storageProblem || entries.length > 0 ? autosave.sync() : autosave.flush());
+  };
+  // The learner can begin while it is written.
+  void storeRecovered();
+  return { session, adopted, autosave, recoveredSnapshots: snapshots.length };
+}
+
+/**
+ * Saves when the page is hidden or unloaded, syncs with other tabs when it becomes visible, and asks before leaving
+ * if work could not be stored.
+ */
+export function saveOnLeaving({ autosave, session }: CodeState, store: RetryingStore): void {
+  document.addEventListener('visibilitychange', () => {
+    void (document.visibilityState === 'hidden' ? autosave.flush() : autosave.sync());
+  });
+  addEventListener('pagehide', () => autosave.leave());
+  addEventListener('beforeunload', (event) => {
+    const { storageProblem } = session.value;
+    if ((storageProblem && isDirty(session.value)) || store.hasUnsavedWrites()) event.preventDefault();
+  });
+}

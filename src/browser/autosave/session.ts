@@ -1,0 +1,146 @@
+import { withoutTestFiles, type Files } from '../../domain/files.ts';
+import { sameFiles, type WorkspaceRecord } from '../storage/records.ts';
+import type { StorageProblem } from '../storage/storage-problem.ts';
+import type { UnsavedCode } from '../storage/journal.ts';
+
+/**
+ * One tab's view of a learner's code. `files` is what the editor shows. `saved` is what is stored at `revision`; at
+ * revision 0 nothing is stored, and `saved` is the starter.
+ */
+export interface Session {
+  slug: string;
+  files: Files;
+  saved: Files;
+  revision: number;
+  /** The version of the kata that the code was started with, or that the learner last accepted. */
+  kataVersion: number;
+  savedVersion: number;
+  /** Why the code is not stored. */
+  storageProblem?: StorageProblem | undefined;
+  /** What another tab saved while this tab had different, unsaved edits. The learner must choose. */
+  conflict?: WorkspaceRecord;
+}
+
+/** Adds the files that the learner lacks. Tests that the learner deleted return only with a new version of the kata. */
+const withNewFiles = (
+  { files, kataVersion }: WorkspaceRecord,
+  initialFiles: Files,
+  version: number,
+): Files => ({
+  ...(kataVersion === version ? withoutTestFiles(initialFiles) : initialFiles),
+  ...files,
+});
+
+/** Starts from the stored record or, if there is none, from the kata's files. */
+export function createSession(
+  slug: string,
+  record: WorkspaceRecord | undefined,
+  initialFiles: Files,
+  kataVersion: number,
+): Session {
+  if (!record)
+    return {
+      slug,
+      files: initialFiles,
+      saved: initialFiles,
+      revision: 0,
+      kataVersion,
+      savedVersion: kataVersion,
+    };
+  const { files: saved, revision, kataVersion: savedVersion } = record;
+  return {
+    slug,
+    files: withNewFiles(record, initialFiles, kataVersion),
+    saved,
+    revision,
+    kataVersion: savedVersion,
+    savedVersion,
+  };
+}
+
+/** Whether there are unsaved changes. */
+export const isDirty = (session: Session): boolean =>
+  !sameFiles(session.files, session.saved) || session.kataVersion !== session.savedVersion;
+
+/** Editing after an erasure means that the learner wants the code to be saved again. */
+export const edit = (session: Session, files: Files): Session => ({
+  ...session,
+  files,
+  storageProblem: session.storageProblem === 'erased' ? undefined : session.storageProblem,
+});
+
+/** The record that saving this session writes. */
+export const recordOf = (session: Session, now: number): WorkspaceRecord => ({
+  slug: session.slug,
+  files: session.files,
+  kataVersion: session.kataVersion,
+  revision: session.revision + 1,
+  updatedAt: now,
+});
+
+/** Edits made while `record` was being stored remain unsaved. */
+export const markSaved = (session: Session, record: WorkspaceRecord): Session => ({
+  ...session,
+  saved: record.files,
+  revision: record.revision,
+  savedVersion: record.kataVersion,
+  storageProblem: undefined,
+});
+
+/** Storage was erased, but this tab still shows the code. */
+export const markErased = (session: Session): Session => ({
+  ...session,
+  saved: {},
+  revision: 0,
+  storageProblem: 'erased',
+  conflict: undefined,
+});
+
+/**
+ * Applies a record that another tab stored. A session without edits adopts it. A session continues on top of it if
+ * the code is the same, or if the other tab did not change the code. Anything else is a conflict.
+ */
+export function merge(session: Session, theirs: WorkspaceRecord): Session {
+  if (theirs.revision <= session.revision) return session;
+  const textUnchanged = sameFiles(theirs.files, session.saved);
+  const onTheirs = { ...markSaved(session, theirs), conflict: undefined };
+  if (!isDirty(session)) return { ...onTheirs, files: theirs.files, kataVersion: theirs.kataVersion };
+  if (textUnchanged || sameFiles(theirs.files, session.files)) return onTheirs;
+  return { ...session, conflict: theirs };
+}
+
+/** Resolves a conflict in favour of this tab's code. */
+export const keepMine = (session: Session): Session =>
+  session.conflict ? { ...markSaved(session, session.conflict), conflict: undefined } : session;
+
+/** Resolves a conflict in favour of the other tab's code. */
+export const takeTheirs = (session: Session): Session =>
+  session.conflict ? { ...keepMine(session), files: session.conflict.files } : session;
+
+/**
+ * Recovers code from the journal. An entry based on the stored revision, or the latest entry if nothing is stored or
+ * storage cannot be read, becomes the session's code. The others are returned in `snapshots`, for the history.
+ */
+export function recover(
+  session: Session,
+  unsaved: readonly UnsavedCode[],
+): { session: Session; snapshots: UnsavedCode[] } {
+  const changed = unsaved.filter(({ files }) => !sameFiles(files, session.saved));
+  // If the database was lost, the journal is all that is left.
+  const next =
+    session.revision === 0
+      ? changed.toSorted((one, other) => other.base - one.base)[0]
+      : changed.find(({ base }) => base === session.revision);
+  const snapshots = changed.filter((each) => each !== next);
+  if (!next) return { session, snapshots };
+  return {
+    session: {
+      ...session,
+      files: { ...withoutTestFiles(session.files), ...next.files },
+      kataVersion: next.kataVersion,
+      // Once storage can be read, the save succeeds if the entry's base is still the stored revision.
+      ...(session.storageProblem && { revision: next.base, saved: {} }),
+    },
+    snapshots,
+  };
+}

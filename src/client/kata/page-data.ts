@@ -1,0 +1,93 @@
+import { isTestFile, type Files } from '../../domain/files.ts';
+import type { PreparedRequest } from '../../domain/http.ts';
+import type { StarterLanguage } from '../../domain/kata/folder.ts';
+import type { Kata } from '../../domain/kata/kata.ts';
+import { workId, type PageLanguage } from '../../domain/kata/work-id.ts';
+import type { Pane } from './state/layout.ts';
+import type { LanguageServerUrls } from './state/python-language-server.ts';
+
+/** The data that a kata's page passes to the workspace, as JSON in a script element. */
+export interface PageData {
+  kata: Kata;
+  starter: Files;
+  samples: Files;
+  hasEdgeTests?: boolean;
+  /** The URL of the encrypted hidden suites, and their key in base64. */
+  suite: { url: string; key: string };
+  /** The URL of the live figure's scene, if the kata has one. */
+  scene?: string;
+  /** For a server kata: a CommonJS module that exports `serve`, and example requests. */
+  server?: { code: string; requests: PreparedRequest[] };
+  /**
+   * The URL of the solution's files, unless an open assignment withholds them. `built` describes what the learner has
+   * built once all stages pass.
+   */
+  solution?: { url: string; built?: string | undefined };
+  /** The URL of the files that turn the kata into a standalone project. */
+  project: string;
+  /** The languages besides TypeScript in which the project has a starter. */
+  languages?: StarterLanguage[];
+  /** Only on the Python page. `given` are the TypeScript files that the suites still import. */
+  python?:
+    | undefined
+    | {
+        given: Files;
+        engineUrl: string;
+        pack: { url: string; bytes: number };
+        languageServerUrls: LanguageServerUrls;
+      };
+  next: NextSteps;
+}
+
+export const languageOf = ({ python }: Pick<PageData, 'python'>): PageLanguage =>
+  python ? 'python' : 'typescript';
+
+/** The ID of the page's stored code. */
+export const workIdOf = (data: Pick<PageData, 'kata' | 'python'>): string =>
+  workId(data.kata.slug, languageOf(data));
+
+export const missingPanes = (data: PageData): Pane[] => [
+  ...(data.scene === undefined ? ['figure' as const] : []),
+  ...(data.server === undefined ? ['requests' as const] : []),
+];
+
+/** What to read and solve after a kata. */
+export interface NextSteps {
+  /** The ways on along each track that contains this kata: see `waysFrom`. */
+  tracks: { id: string; label: string; href: string; title: string; lesson?: string | undefined }[];
+  lesson?: { href: string; title: string } | undefined;
+  /** The other katas best suggestion first. `stages` are IDs, and `effort` is the level and the estimated time. */
+  katas: {
+    slug: string;
+    href: string;
+    title: string;
+    stages: string[];
+    effort: string;
+    follows?: Kata['follows'];
+  }[];
+}
+
+/** The ID of the script element that holds the `PageData`. */
+export const pageDataId = 'kata-data';
+
+/** The ID of the static placeholder that shows the starter files until the workspace mounts. */
+export const printedIds = { tool: 'printed-tool' } as const;
+
+/** The ID of the `<template>` with the notes on the solution, if there are any. */
+export const solutionNotesId = 'solution-notes';
+
+/** Throws if the page has no data. */
+export function readPageData(page: Document = document): PageData {
+  const element = page.getElementById(pageDataId);
+  if (!element?.textContent) throw new Error(`The page has no \`#${pageDataId}\`.`);
+  return JSON.parse(element.textContent) as PageData;
+}
+
+/** The files that a learner starts with. */
+export const initialFilesOf = ({ starter, samples }: PageData): Files => ({ ...starter, ...samples });
+
+/** The entry file first, then other code, then tests. */
+export function tabOrder(paths: readonly string[], entry: string): string[] {
+  const rank = (path: string): number => (path === entry ? 0 : isTestFile(path) ? 2 : 1);
+  return [...paths].sort((one, other) => rank(one) - rank(other) || one.localeCompare(other));
+}

@@ -1,0 +1,106 @@
+import { effect, untracked } from '@preact/signals';
+import { jsonItem } from '../../../browser/storage/stored-item.ts';
+import type { Layout } from '../state/layout.ts';
+import { persistedSignal, within } from '../../ui/persisted-signal.ts';
+import type { Workspace } from '../state/workspace.ts';
+import { fileOfStage } from '../verdict/stages.ts';
+
+/** A stage's section of the brief. */
+export const sectionOf = (stage: string): HTMLElement | undefined =>
+  document.getElementById(`stage-${stage}`) ?? undefined;
+
+/** Shows the brief at `target`, and moves the focus there. */
+export function showInBrief(layout: Layout, target: HTMLElement | undefined): void {
+  layout.briefTarget.value = target;
+  if (!layout.isVisible('brief')) layout.show('brief');
+  if (target && target.tabIndex < 0) target.tabIndex = -1;
+  target?.focus({ preventScroll: true });
+}
+
+/** False after a reload or the back button, when the page should look as the learner left it. */
+const isNewVisit = (): boolean =>
+  (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]).every(
+    ({ type }) => type === 'navigate',
+  );
+
+/** Opens the current stage's file on a new visit and after a pass. Returns a cleanup function. */
+export function openCurrentFile({ kata, layout, derived }: Workspace): () => void {
+  const open = (): void => {
+    const stage = derived.currentStage.value;
+    const file = fileOfStage(kata, stage);
+    if (stage && derived.paths.value.includes(file)) layout.activeFile.value = file;
+  };
+  // Any other file, such as a test, is open because the learner chose it.
+  const stageFiles = [kata.entry, ...kata.stages.map(({ file }) => file)];
+  if (isNewVisit() && stageFiles.includes(layout.activeFile.value)) open();
+  let known = derived.currentStage.value;
+  return effect(() => {
+    if (derived.currentStage.value === known) return;
+    known = derived.currentStage.value;
+    // Never switch files while the learner is typing.
+    if (!derived.stale.submit.peek()) untracked(open);
+  });
+}
+
+/**
+ * Scrolls the brief to the current stage on a new visit, after a pass, and when the results open or close beside it.
+ * Otherwise it restores the brief's position. A link's anchor takes precedence, and a learner without a pass starts at
+ * the introduction. Returns a cleanup function.
+ */
+export function scrollBrief(brief: HTMLElement, { work, layout, derived, verdicts }: Workspace): () => void {
+  const top = persistedSignal(jsonItem('brief-top', work), 0, within(0, Infinity));
+  let aimedAt = derived.currentStage.value;
+  const aimAtCurrentStage = (): void => {
+    const stage = (aimedAt = derived.currentStage.value);
+    if (!stage) return;
+    layout.briefTarget.value = sectionOf(stage.id);
+    top.value = 0; // so that a reload before the brief is shown moves it too
+  };
+  const anchor = isNewVisit() ? brief.querySelector(':target') : null;
+  const hasStarted = layout.isPaired.value || derived.progress.value.passed > 0;
+  if (anchor) {
+    layout.briefTarget.value = anchor;
+    layout.show('brief');
+  } else if (hasStarted && brief.scrollTop === 0 && (isNewVisit() || top.value === 0)) aimAtCurrentStage();
+
+  const save = (): void => {
+    top.value = brief.scrollTop;
+  };
+  const scroll = (): void => {
+    const target = layout.briefTarget.value;
+    if (!target) {
+      if (brief.scrollTop === 0) brief.scrollTo({ top: top.value, behavior: 'instant' });
+      return;
+    }
+    target.scrollIntoView({ behavior: 'instant' });
+    save();
+    layout.briefTarget.value = undefined;
+  };
+  let wasPaired = layout.isPaired.value;
+  let wasGrading = false;
+  const cleanups = [
+    effect(() => {
+      const stage = derived.currentStage.value;
+      const isPaired = layout.isPaired.value;
+      // Beside the news of a pass, the text stays until the learner continues or runs the tests again.
+      const isNewRun = !wasGrading && verdicts.grading.value !== undefined;
+      wasGrading = verdicts.grading.value !== undefined;
+      const isBehind = stage !== aimedAt && (!isPaired || isNewRun);
+      // At another width, the old position would be in the middle of some other text.
+      const isResized = layout.isVisible('brief') && isPaired !== wasPaired;
+      if (isResized) wasPaired = isPaired;
+      if (isBehind || isResized) untracked(aimAtCurrentStage);
+    }),
+    effect(() => {
+      // Only a visible element can be scrolled.
+      if (!layout.isVisible('brief')) return undefined;
+      const frame = requestAnimationFrame(scroll);
+      if (!layout.briefTarget.value) brief.addEventListener('scroll', save);
+      return () => {
+        cancelAnimationFrame(frame);
+        brief.removeEventListener('scroll', save);
+      };
+    }),
+  ];
+  return () => cleanups.forEach((cleanup) => cleanup());
+}

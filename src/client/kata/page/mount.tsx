@@ -1,0 +1,150 @@
+import { effect } from '@preact/signals';
+import { render } from 'preact';
+import { corePasses } from '../../../browser/storage/passes.ts';
+import { defaultShares, paneNames, shareRange } from '../state/layout.ts';
+import type { Workspace } from '../state/workspace.ts';
+import { listenForShortcuts } from '../view/shortcuts.ts';
+import { FigurePane } from '../view/figure-pane.tsx';
+import { RequestsPane } from '../view/requests/requests-pane.tsx';
+import { Splitter } from '../../ui/splitter.tsx';
+import { TerminalPane } from '../view/terminal/terminal-pane.tsx';
+import { Tabs } from '../../ui/tabs.tsx';
+import { formatMark } from '../../progress/format.ts';
+import { Results } from '../view/results/results.tsx';
+import { CopyButton } from '../../ui/copy-button.tsx';
+import { accessOf, type StageAccess } from '../verdict/stages.ts';
+import { openCurrentFile, scrollBrief } from './current-stage.ts';
+import { revealHints } from './hints.ts';
+
+/** IDs of elements in the static page. */
+const pageIds = { frame: 'kata', paneTabs: 'pane-tabs', splitter: 'brief-splitter' } as const;
+
+/**
+ * Makes the static part of the page interactive: panes, the brief's stages and hints, and shortcuts. Returns a
+ * cleanup function.
+ */
+export function mount(workspace: Workspace): () => void {
+  const frame = elementById(pageIds.frame);
+  const { layout } = workspace;
+  // Preact reuses the static tabs by position. With a surplus one, a tab that is focused or pressed would become its neighbour.
+  if (!layout.narrow.value) elementById(pageIds.paneTabs).querySelector('[data-tab="code"]')?.remove();
+  render(<PaneTabs workspace={workspace} />, elementById(pageIds.paneTabs));
+  render(<BriefSplitter workspace={workspace} />, elementById(pageIds.splitter));
+  render(<Results workspace={workspace} />, elementById('pane-results'));
+  render(<TerminalPane workspace={workspace} />, elementById('pane-terminal'));
+  if (workspace.live)
+    render(<FigurePane workspace={workspace} live={workspace.live} />, elementById('pane-figure'));
+  if (workspace.requests)
+    render(
+      <RequestsPane workspace={workspace} requests={workspace.requests} />,
+      elementById('pane-requests'),
+    );
+  const cleanups = [
+    effect(() => {
+      frame.dataset.pane = layout.pane.value;
+      frame.dataset.side = layout.side.value;
+      for (const [name, { value }] of Object.entries(layout.shares))
+        frame.style.setProperty(`--${name}`, `${value}%`);
+    }),
+    effect(() => {
+      for (const side of layout.sides) elementById(`pane-${side}`).role = 'tabpanel';
+      elementById('pane-code').role = layout.narrow.value ? 'tabpanel' : null;
+    }),
+    effect(() => showStages(frame, workspace)),
+    revealHints(frame, workspace),
+    openCurrentFile(workspace),
+    scrollBrief(elementById('pane-brief'), workspace),
+    listenForShortcuts({
+      grade: (kind) => void workspace.grade(kind),
+      save: () => void workspace.save(),
+      failure: (step) => goToFailure(workspace, step),
+    }),
+    addCopyButtons(frame),
+  ];
+  return () => cleanups.forEach((cleanup) => cleanup());
+}
+
+function elementById(id: string): HTMLElement {
+  const found = document.getElementById(id);
+  if (!found) throw new Error(`The page has no \`#${id}\`.`);
+  return found;
+}
+
+/** Selects the visible pane on a narrow screen, and the pane beside the code on a wide one. */
+function PaneTabs({ workspace: { layout } }: { workspace: Workspace }) {
+  const narrow = layout.narrow.value;
+  const tabs = narrow ? layout.panes : layout.sides;
+  return (
+    <Tabs
+      label="Panes"
+      tabs={tabs.map((id) => ({ id, text: paneNames[id] }))}
+      selected={narrow ? layout.pane.value : layout.side.value}
+      panel={(id) => `pane-${id}`}
+      onSelect={layout.show}
+    />
+  );
+}
+
+function BriefSplitter({ workspace: { layout } }: { workspace: Workspace }) {
+  if (layout.narrow.value) return null;
+  return (
+    <Splitter
+      label="Width of the left column"
+      share={layout.shares[layout.shareName.value]}
+      initial={defaultShares[layout.shareName.value]}
+      range={shareRange}
+      controls={`pane-${layout.side.value}`}
+      frame=".kata"
+    />
+  );
+}
+
+/** Adds a copy button to each code block in the brief. Returns a function that removes them. */
+function addCopyButtons(page: HTMLElement): () => void {
+  const containers = [...page.querySelectorAll<HTMLElement>('#pane-brief pre.astro-code > code')].map(
+    (code) => {
+      const element = document.createElement('span');
+      element.className = 'copy-place';
+      code.before(element);
+      render(<CopyButton text={() => code.textContent} what="code" />, element);
+      return element;
+    },
+  );
+  return () => containers.forEach((element) => element.remove());
+}
+
+const accessLabels: Record<StageAccess, string> = { passed: '✓ passed', open: 'current', locked: 'locked' };
+
+/** Shows each stage's status in the brief's `[data-stage-state=<id>]` elements, and the kata's marks. */
+function showStages(page: HTMLElement, { kata, verdicts, derived }: Workspace): void {
+  const mark = formatMark(derived.progress.value);
+  elementById('kata-mark').textContent = mark && `✓ ${mark}`;
+  const access = accessOf(kata.stages, corePasses(verdicts.results.value));
+  kata.stages.forEach(({ id }, index) => {
+    const element = page.querySelector<HTMLElement>(`[data-stage-state="${id}"]`);
+    const state = access[index] ?? 'locked';
+    if (!element) return;
+    element.dataset.access = state;
+    const isCoreOnly = state === 'passed' && !verdicts.results.value.passed.includes(id);
+    element.textContent = isCoreOnly ? '✓ core passed' : accessLabels[state];
+  });
+}
+
+const failed = ['failed', 'timeout', 'crashed'].map((outcome) => `.test[data-outcome=${outcome}] summary`);
+
+/** Opens and focuses the next or previous failed test in the visible results, wrapping around. */
+function goToFailure({ layout }: Workspace, step: 1 | -1): void {
+  layout.show('results');
+  const found = [...document.querySelectorAll<HTMLElement>(`#results-panel :is(${failed.join()})`)];
+  const at = found.findIndex((each) => each.parentElement?.contains(document.activeElement));
+  const next = found.at((at < 0 && step < 0 ? step : at + step) % found.length);
+  if (!next) return;
+  for (
+    let around = next.closest('details');
+    around;
+    around = around.parentElement?.closest('details') ?? null
+  )
+    around.open = true;
+  next.focus();
+  next.scrollIntoView({ block: 'nearest' });
+}

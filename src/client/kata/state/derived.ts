@@ -1,0 +1,60 @@
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Stage } from '../../../domain/kata/kata.ts';
+import { isDirty, type Session } from '../../../browser/autosave/session.ts';
+import type { StorageProblem } from '../../../browser/storage/storage-problem.ts';
+import { fingerprint } from '../../../domain/fingerprint.ts';
+import { corePasses, kataProgress, type KataProgress } from '../../../browser/storage/passes.ts';
+import type { PageData } from '../page-data.ts';
+import { advanceOf, stageIds, type Advance } from '../verdict/stages.ts';
+import { gradedFiles, type GradeKind } from '../../../grading/verdict/submission.ts';
+import type { KataStorage } from './kata-storage.ts';
+import type { Verdicts } from './verdicts.ts';
+
+/** Separate computed signals, so that a keystroke re-renders only what it changes. */
+export interface DerivedState {
+  progress: ReadonlySignal<KataProgress>;
+  /** The first stage whose core has not passed. Undefined once the kata is solved. */
+  currentStage: ReadonlySignal<Stage | undefined>;
+  advance: ReadonlySignal<Advance | undefined>;
+  paths: ReadonlySignal<readonly string[]>;
+  saveState: ReadonlySignal<string>;
+  conflict: ReadonlySignal<boolean>;
+  storageProblem: ReadonlySignal<StorageProblem | undefined>;
+  /** True if the code was written for another version of the kata. */
+  newVersion: ReadonlySignal<boolean>;
+  /** For each kind of verdict, why it is out of date. Undefined while it is current. */
+  stale: Record<GradeKind, ReadonlySignal<string | undefined>>;
+}
+
+export function derive(
+  { kata, hasEdgeTests }: PageData,
+  { code: { session }, storageProblem }: KataStorage,
+  { results }: Verdicts,
+): DerivedState {
+  const names = computed(() => Object.keys(session.value.files).join('\n'));
+  const staleness = (kind: GradeKind) =>
+    computed(() => {
+      const verdict = results.value[kind];
+      if (!verdict) return undefined;
+      if (verdict.kataVersion !== kata.version) return 'These results are for an older version of this kata.';
+      const edited = verdict.text !== fingerprint(gradedFiles(kind, session.value.files));
+      return edited ? 'You have edited your code since this run.' : undefined;
+    });
+  return {
+    progress: computed(() => kataProgress(stageIds(kata), results.value, hasEdgeTests)),
+    currentStage: computed(() => kata.stages.find(({ id }) => !corePasses(results.value).includes(id))),
+    advance: computed(() => advanceOf(kata.stages, results.value)),
+    paths: computed(() => names.value.split('\n')),
+    saveState: computed(() => (storageProblem.value ? 'Not saved' : saveStateOf(session.value))),
+    conflict: computed(() => session.value.conflict !== undefined),
+    storageProblem: computed(() => session.value.storageProblem ?? storageProblem.value),
+    newVersion: computed(() => session.value.kataVersion !== kata.version),
+    stale: { run: staleness('run'), submit: staleness('submit') },
+  };
+}
+
+function saveStateOf(session: Session): string {
+  if (session.conflict || session.storageProblem) return 'Not saved';
+  if (isDirty(session)) return 'Saving…';
+  return session.revision > 0 ? 'Saved' : '';
+}

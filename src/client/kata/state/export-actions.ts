@@ -1,0 +1,73 @@
+import { availableLocalStorage } from '../../../browser/storage/course-storage.ts';
+import { isDirty, recordOf } from '../../../browser/autosave/session.ts';
+import { downloadFile } from '../../../browser/storage/export/download.ts';
+import type { WorkspaceStore } from '../../../browser/storage/database/store.ts';
+import { loaderWithNotice, type Notices } from './notices.ts';
+import type { CodeState } from '../../../browser/autosave/code.ts';
+import type { Verdicts } from './verdicts.ts';
+
+/** Export, import and hand-in on a kata's page. */
+export interface ExportActions {
+  /** Saves unsaved edits, then downloads an export. */
+  exportAll(): Promise<void>;
+  /** Downloads this kata's code as a file for an instructor, under the learner's name. */
+  handIn(name: string): Promise<void>;
+  /** Imports an export and resolves to a summary, unless the importer failed to load. Rejects with what is wrong. */
+  importAll(file: File): Promise<string | undefined>;
+}
+
+interface ExportActionsOptions {
+  store: WorkspaceStore;
+  code: CodeState;
+  verdicts: Verdicts;
+  notices: Notices;
+}
+
+export function createExportActions({ store, code, verdicts, notices }: ExportActionsOptions): ExportActions {
+  const loadExport = loaderWithNotice(
+    notices,
+    'The export',
+    () => import('../../../browser/storage/export/export-import.ts'),
+  );
+  const loadImport = loaderWithNotice(notices, 'The import', () =>
+    Promise.all([
+      import('../../../browser/storage/export/export-import.ts'),
+      import('../../../browser/storage/export/export-file.ts'),
+    ]),
+  );
+  const loadHandIn = loaderWithNotice(
+    notices,
+    'The hand-in exporter',
+    () => import('../../../browser/storage/export/export-file.ts'),
+  );
+  return {
+    async exportAll() {
+      const module = await loadExport();
+      if (!module) return;
+      await code.autosave.flush();
+      const now = new Date();
+      const session = code.session.value;
+      const workspaces = isDirty(session) ? [recordOf(session, now.getTime())] : [];
+      const onPage = { workspaces, results: [verdicts.results.value], snapshots: [] };
+      downloadFile(await module.exportAll({ store, local: availableLocalStorage() }, now, onPage), now);
+    },
+    async handIn(name) {
+      const module = await loadHandIn();
+      if (!module) return;
+      await code.autosave.flush();
+      const now = new Date();
+      const { file, text } = module.createHandInFile(recordOf(code.session.value, now.getTime()), name, now);
+      downloadFile(text, now, file);
+    },
+    async importAll(file) {
+      const module = await loadImport();
+      if (!module) return undefined;
+      const [{ importAll }, { readExportFile }] = module;
+      const text = await readExportFile(file);
+      await code.autosave.flush();
+      const summary = await importAll(text, { store, local: availableLocalStorage() });
+      await Promise.all([code.autosave.sync(), verdicts.refresh()]);
+      return summary;
+    },
+  };
+}

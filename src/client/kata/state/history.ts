@@ -1,0 +1,58 @@
+import { withoutTestFiles, type Files } from '../../../domain/files.ts';
+import { filesWithoutBom } from '../../../browser/editor-text.ts';
+import { initialFilesOf, workIdOf, type PageData } from '../page-data.ts';
+import type { Snapshot } from '../../../browser/storage/records.ts';
+import type { WorkspaceStore } from '../../../browser/storage/database/store.ts';
+import type { Notices } from './notices.ts';
+import type { CodeState } from '../../../browser/autosave/code.ts';
+
+/** Restores earlier code. The current code is snapshotted first, so that this can be undone. */
+export interface CodeHistory {
+  /** Newest first. Rejects if storage fails. */
+  list(): Promise<Snapshot[]>;
+  reset(): Promise<void>;
+  restore(snapshot: Snapshot): Promise<void>;
+  /** The initial files of the kata's current version. */
+  starter: Files;
+}
+
+export function createHistory(
+  data: PageData,
+  store: WorkspaceStore,
+  code: CodeState,
+  notices: Notices,
+): CodeHistory {
+  const { autosave } = code;
+  const starter = filesWithoutBom(initialFilesOf(data));
+
+  const replace = async (
+    files: Files,
+    version: number,
+    reason: 'reset' | 'restore',
+    message: string,
+  ): Promise<void> => {
+    const { files: before, kataVersion } = autosave.session;
+    if (!(await autosave.replace(files, version, reason))) return;
+    const undo = () => void autosave.replace(before, kataVersion, 'restore');
+    notices.show({ text: message, action: { label: 'Undo', run: undo } });
+  };
+
+  return {
+    list: () => store.listSnapshots(workIdOf(data)),
+    reset: () =>
+      replace(
+        starter,
+        data.kata.version,
+        'reset',
+        'Reset to the starter code. Your previous code is in the history.',
+      ),
+    restore: ({ files, kataVersion }) =>
+      replace(
+        { ...withoutTestFiles(starter), ...files },
+        kataVersion,
+        'restore',
+        'Restored the snapshot. Your previous code is in the history.',
+      ),
+    starter,
+  };
+}

@@ -1,0 +1,140 @@
+import { signal, type ReadonlySignal } from '@preact/signals';
+import { withoutTestFiles } from '../../../domain/files.ts';
+import { coreState } from '../../../domain/kata/core-tests.ts';
+import { folderPaths } from '../../../domain/kata/folder.ts';
+import { plural } from '../../../domain/text.ts';
+import { sameFiles } from '../../../browser/storage/records.ts';
+import type { FlatCode } from '../import/flatten.ts';
+import type { FolderEntry } from '../import/folder-entries.ts';
+import type { KataFolder } from '../import/kata-folder.ts';
+import type { ImportSource } from '../import/read-import.ts';
+import type { OpenedReport } from '../import/read-report.ts';
+import type { Layout } from './layout.ts';
+import { languageOf, type PageData } from '../page-data.ts';
+import { reportFoldKey } from '../verdict/stages.ts';
+import type { CodeState } from '../../../browser/autosave/code.ts';
+import { loaderWithNotice, type Notice, type Notices } from './notices.ts';
+
+/** Brings local work into the page. The outcome is shown as a notice. */
+export interface ImportActions {
+  /** Imports a kata's folder, its zip or an export, or opens a report. */
+  import(source: ImportSource): Promise<void>;
+  openReport(file: File | FolderEntry): Promise<void>;
+  /** The open report. It is never stored. Only its passes are, if the learner asks for that. */
+  report: ReadonlySignal<OpenedReport | undefined>;
+  closeReport(): void;
+}
+
+interface ImportActionsOptions {
+  data: PageData;
+  code: CodeState;
+  layout: Layout;
+  notices: Notices;
+  /** Resolves to a summary for the learner. */
+  importExport(file: File): Promise<string | undefined>;
+}
+
+type Importer = typeof import('../import/read-import.ts');
+
+export function createImportActions(options: ImportActionsOptions): ImportActions {
+  const { data, code, layout, notices } = options;
+  const target = {
+    kata: data.kata,
+    language: languageOf(data),
+    titles: new Map(data.next.katas.map(({ slug, title }) => [slug, title])),
+  };
+  const load = loaderWithNotice(notices, 'The import', () => import('../import/read-import.ts'));
+  const report = signal<OpenedReport | undefined>();
+  let shown: Notice[] = [];
+
+  const show = (notice: Notice): void => {
+    shown.push(notice);
+    notices.show(notice);
+    // On a narrow screen, notices are visible only with the code.
+    layout.show('code');
+  };
+
+  const attempt = async (failure: string, action: (importer: Importer) => Promise<void>): Promise<void> => {
+    const importer = await load();
+    if (!importer) return;
+    await action(importer).catch((error: Error) => show({ text: `${failure} ${error.message}` }));
+  };
+
+  const openReport = (file: File | FolderEntry): Promise<void> =>
+    attempt('The report was not opened.', async (importer) => {
+      report.value = await importer.openReport(file, target);
+      const failed = report.value.report.stages.find((stage) => coreState(stage) === 'failed');
+      layout.unfolded.value = failed ? [reportFoldKey(failed.id, 'core')] : [];
+      layout.isReportShown.value = true;
+      layout.show('results');
+    });
+
+  const importFolder = async (folder: KataFolder, { readCode }: Importer): Promise<void> => {
+    const flat = await readCode(folder, target);
+    const { files: before, kataVersion } = code.autosave.session;
+    const required = Object.entries(withoutTestFiles(before)).filter(([path]) => path in data.starter);
+    const files = { ...Object.fromEntries(required), ...flat.code };
+    const note = describeChanges(flat);
+    if (sameFiles(files, before)) return show({ text: `The folder has the same code as the editor.${note}` });
+    if (!(await code.autosave.replace(files, kataVersion, 'import')))
+      throw new Error('Your current code could not be saved in the history first.');
+    show({
+      text: `Imported ${plural(Object.keys(flat.code).length, 'file')}. Your previous code is in the history.${note}`,
+      action: { label: 'Undo', run: () => void code.autosave.replace(before, kataVersion, 'restore') },
+    });
+  };
+
+  const dismissEarlier = (): void => {
+    for (const notice of shown) notices.dismiss(notice);
+    shown = [];
+  };
+
+  return {
+    async import(source) {
+      dismissEarlier();
+      let found: FolderEntry | undefined;
+      await attempt('Nothing was imported.', async (importer) => {
+        const recognised = await importer.recognise(source, target);
+        if ('report' in recognised) return openReport(recognised.report);
+        if ('folder' in recognised) {
+          found = recognised.folder.files.get(folderPaths.report);
+          return importFolder(recognised.folder, importer);
+        }
+        const text = await options.importExport(recognised.export);
+        if (text !== undefined) show({ text });
+      });
+      const entry = found;
+      if (!entry) return;
+      const action = { label: 'Open the report', run: () => void openReport(entry) };
+      show({ text: 'The folder has the report of a local run.', action });
+    },
+    openReport(file) {
+      dismissEarlier();
+      return openReport(file);
+    },
+    report,
+    closeReport() {
+      layout.isReportShown.value = false;
+      report.value = undefined;
+    },
+  };
+}
+
+function list(items: readonly string[]): string {
+  const shown = items.slice(0, 3).map((item) => item.slice(0, 200));
+  const more = items.length > shown.length ? ` and ${String(items.length - shown.length)} more` : '';
+  return shown.join(', ') + more;
+}
+
+/** What became of the files that the editor cannot hold as they are. It starts with a space, or is empty. */
+function describeChanges({ renamed, skipped }: FlatCode): string {
+  const sentences = [
+    renamed.length > 0 &&
+      `Renamed ${list(renamed.map((pair) => pair.join(' to ')))}, and updated the imports.`,
+    skipped.length > 0 && `Skipped ${list(skipped)}, which nothing imports.`,
+  ].filter(Boolean);
+  const reason = skipped[0]?.endsWith('.py')
+    ? 'Python imports only files named with letters, digits and _.'
+    : 'The editor supports only top-level .ts files, named with letters, digits, - and _.';
+  return sentences.length > 0 ? ` ${reason} ${sentences.join(' ')}` : '';
+}

@@ -1,0 +1,40 @@
+import { signal, type ReadonlySignal } from '@preact/signals';
+import { initialFilesOf, workIdOf, type PageData } from '../page-data.ts';
+import { openStore } from '../../../browser/storage/open-store.ts';
+import { emptyResults, type ResultsRecord } from '../../../browser/storage/records.ts';
+import type { WorkspaceStore } from '../../../browser/storage/database/store.ts';
+import type { TabsChannel } from '../../../browser/storage/tabs-channel.ts';
+import type { StorageProblem } from '../../../browser/storage/storage-problem.ts';
+import type { Notices } from './notices.ts';
+import { openCode, saveOnLeaving, type CodeState } from '../../../browser/autosave/code.ts';
+
+const recoveredSnapshots =
+  'A tab was closed before its code was saved. You can find that code in the history.';
+
+/** A kata's stored code and results. */
+export interface KataStorage {
+  store: WorkspaceStore;
+  code: CodeState;
+  results: ResultsRecord;
+  /** Why results or snapshots are not yet stored. */
+  storageProblem: ReadonlySignal<StorageProblem | undefined>;
+}
+
+/** Succeeds even if storage fails: the learner can work, and the work is stored once storage recovers. */
+export async function openKataStorage(
+  data: PageData,
+  channel: TabsChannel,
+  notices: Notices,
+): Promise<KataStorage> {
+  const store = openStore();
+  const { slug } = data.kata;
+  const [results, code] = await Promise.all([
+    store.readResults(slug).catch(() => emptyResults(slug)),
+    openCode({ slug: workIdOf(data), version: data.kata.version }, initialFilesOf(data), store, channel),
+  ]);
+  const storageProblem = signal<StorageProblem | undefined>();
+  store.onProblem((next) => (storageProblem.value = next));
+  if (code.recoveredSnapshots > 0) notices.show({ text: recoveredSnapshots });
+  saveOnLeaving(code, store);
+  return { store, code, results, storageProblem };
+}

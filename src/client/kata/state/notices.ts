@@ -1,0 +1,53 @@
+import { signal, type ReadonlySignal } from '@preact/signals';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
+
+/** A dismissible message above the code. */
+export interface Notice {
+  text: string;
+  /** Running the action dismisses the notice. */
+  action?: { label: string; run: () => void };
+}
+
+export interface Notices {
+  all: ReadonlySignal<readonly Notice[]>;
+  show(notice: Notice): void;
+  dismiss(notice: Notice): void;
+}
+
+/**
+ * Wraps `load` with retries, and shows a notice about `what` while it fails. Only the latest of several pending
+ * calls gets the result, so that three clicks while offline download one file.
+ */
+export function loaderWithNotice<T>(
+  notices: Notices,
+  what: string,
+  load: () => Promise<T>,
+): () => Promise<T | undefined> {
+  let controller: AbortController | undefined;
+  let notice: Notice | undefined;
+  const show = (text: string): void => {
+    if (notice) notices.dismiss(notice);
+    notices.show((notice = { text }));
+  };
+  return async () => {
+    controller?.abort();
+    controller = new AbortController();
+    const loaded = await loadWithRetry(what, load, show, controller.signal);
+    if (loaded && notice) notices.dismiss(notice);
+    return loaded;
+  };
+}
+
+export function createNotices(): Notices {
+  const all = signal<readonly Notice[]>([]);
+  const dismiss = (notice: Notice) => {
+    all.value = all.value.filter((each) => each !== notice);
+  };
+  return {
+    all,
+    show(notice) {
+      all.value = [...all.value.filter((each) => each.text !== notice.text), notice];
+    },
+    dismiss,
+  };
+}

@@ -1,0 +1,66 @@
+import { signal, type ReadonlySignal } from '@preact/signals';
+import { once } from '../../../domain/once.ts';
+import type { Runtime } from '../../../grading/core/runtime.ts';
+import { pythonRuntime } from '../../../grading/python/request.ts';
+import { gradingUrls } from '../../../grading/runtimes/site.ts';
+import { createWorkerRuntime } from '../../../grading/runtimes/worker/runtime.ts';
+import { FetchError, fetchGzippedFile } from '../../../browser/loading/fetch-file.ts';
+import { showReloadBanner } from '../../../browser/loading/reload-banner.ts';
+import type { PageData } from '../page-data.ts';
+import { openLanguageServer, type LanguageServerState } from './python-language-server.ts';
+
+/** Python on a kata's page. */
+export interface Python {
+  /** The download's progress or its failure, in words. Empty once Python has loaded. */
+  status: ReadonlySignal<string>;
+  /** Downloads Python, once. Rejects with a message for the learner, and the next call tries again. */
+  load: () => Promise<Runtime>;
+  /** Loads Python and then the language server, which would otherwise take bandwidth from the first verdict. */
+  preload: () => void;
+  languageServer: LanguageServerState;
+}
+
+const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
+
+export function openPython(
+  kata: PageData['kata'],
+  { given, engineUrl, pack, languageServerUrls }: NonNullable<PageData['python']>,
+  starter: PageData['starter'],
+): Python {
+  const status = signal('');
+  const worker = createWorkerRuntime({ ...gradingUrls, engineUrl, onSiteUpdated: showReloadBanner });
+  const showProgress = (bytes: number): void => {
+    status.value = `Loading Python: ${megabytes(bytes)} of ${megabytes(pack.bytes)} MB`;
+  };
+  const download = async (): Promise<Runtime> => {
+    showProgress(0);
+    worker.warm();
+    const bytes = new Uint8Array(await fetchGzippedFile(pack.url, showProgress));
+    status.value = '';
+    return pythonRuntime(
+      kata,
+      given,
+      {
+        name: worker.name,
+        run: (job, ...rest) =>
+          worker.run({ ...job, python: job.python && { ...job.python, pack: bytes } }, ...rest),
+      },
+      starter,
+    );
+  };
+  const load = once(() =>
+    download().catch((cause: unknown) => {
+      if (cause instanceof FetchError && cause.isGone) showReloadBanner();
+      const reason =
+        cause instanceof FetchError ? cause.message : 'The download is damaged, or memory is short.';
+      status.value = 'Python could not be loaded.';
+      throw new Error(`${status.value} ${reason} Your code is safe; try again.`, { cause });
+    }),
+  );
+  const languageServer = openLanguageServer(languageServerUrls);
+  const preload = (): void => {
+    void Promise.allSettled([load()]).then(languageServer.start);
+  };
+  addEventListener('online', preload);
+  return { status, load, preload, languageServer };
+}

@@ -1,0 +1,30 @@
+import { computed, effect } from '@preact/signals';
+import type { Kata } from '../../../domain/kata/kata.ts';
+import { jsonItem } from '../../../browser/storage/stored-item.ts';
+import type { PageData } from '../page-data.ts';
+import type { RequestDraft } from '../requests/draft.ts';
+import { openRequestConsole, type RequestConsole } from '../requests/request-console.ts';
+import { gradedFiles } from '../../../grading/verdict/submission.ts';
+import type { Runtimes } from './runtimes.ts';
+import type { CodeState } from '../../../browser/autosave/code.ts';
+
+/** The request console of a server kata. It serves the learner's current code, without tests. */
+export function openRequests(
+  { code, requests }: NonNullable<PageData['server']>,
+  { slug, limits }: Kata,
+  { session }: CodeState,
+  runtimes: Runtimes,
+): RequestConsole {
+  const opened = openRequestConsole(requests, {
+    serve: code,
+    limits,
+    files: computed(() => gradedFiles('submit', session.value.files)),
+    placeOf: runtimes.place,
+  });
+  const { draft } = opened;
+  const untouched = draft.value;
+  const saved = jsonItem<RequestDraft>('request', slug);
+  draft.value = saved.read() ?? untouched;
+  effect(() => saved.write(draft.value === untouched ? undefined : draft.value));
+  return opened;
+}

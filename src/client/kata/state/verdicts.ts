@@ -1,0 +1,173 @@
+import type { PageLanguage } from '../../../domain/kata/work-id.ts';
+import { computed, signal, type ReadonlySignal } from '@preact/signals';
+import type { Files } from '../../../domain/files.ts';
+import type { Report } from '../../../domain/report.ts';
+import type { RunEvent } from '../../../grading/core/events.ts';
+import { mergeResults } from '../../../browser/storage/merge-results.ts';
+import { corePasses } from '../../../browser/storage/passes.ts';
+import type { ResultsRecord, Verdict } from '../../../browser/storage/records.ts';
+import type { WorkspaceStore } from '../../../browser/storage/database/store.ts';
+import { createGrader, type GraderOptions } from '../verdict/grader.ts';
+import { passesOf } from '../verdict/stages.ts';
+import type { GradeKind, TestSelection } from '../../../grading/verdict/submission.ts';
+import { reportSummary, stageAnnouncement } from '../../../grading/verdict/format.ts';
+
+/** A run in progress, with its partial report. */
+interface Grading {
+  kind: GradeKind;
+  report?: Report;
+  /** The learner's function that is taking long. */
+  call?: string | undefined;
+}
+
+/** Grading and its stored results. */
+export interface Verdicts {
+  results: ReadonlySignal<ResultsRecord>;
+  /** Reads the results from storage again. */
+  refresh(): Promise<void>;
+  /** Records stages that passed on the learner's own computer at the time `at`. */
+  countLocalPasses(stages: string[], at: number): Promise<void>;
+  /** Stores the results on the page again after an erasure. */
+  saveAgain(): Promise<void>;
+  grading: ReadonlySignal<Grading | undefined>;
+  /** Why the last run could not start. */
+  error: ReadonlySignal<string | undefined>;
+  /** For screen readers: one line per stage. */
+  announcements: ReadonlySignal<readonly string[]>;
+  /** Resolves to undefined if the run was stopped or could not start. */
+  grade(kind: GradeKind, files: Files, only?: TestSelection): Promise<Report | undefined>;
+  stop(): void;
+  /** Records that `count` hints of a stage were opened, and returns the highest count so far. */
+  countHint(stage: string, count: number): number;
+}
+
+interface VerdictsOptions extends Omit<GraderOptions, 'onReport'> {
+  results: ResultsRecord;
+  language?: PageLanguage;
+  store: WorkspaceStore;
+  /** A stage's title, for announcements. */
+  titleOf: (stage: string) => string;
+  onStored: () => void;
+}
+
+/** Rendering after every test would be too fast to read, and would slow down the run that is being timed. */
+const renderIntervalMs = 250;
+
+/** Grades submissions, shows partial reports, and stores the last verdict of each kind. */
+export function openVerdicts(options: VerdictsOptions): Verdicts {
+  const results = signal(options.results);
+  const grading = signal<Grading | undefined>();
+  const error = signal<string | undefined>();
+  const announcements = signal<readonly string[]>([]);
+  const announce = (text: string) => (announcements.value = [...announcements.value, text]);
+
+  let latest: Report | undefined;
+  let call: string | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const render = () => {
+    timer = undefined;
+    if (grading.value && latest) grading.value = { ...grading.value, report: latest, call };
+  };
+  const follow = (report: Report, event: RunEvent) => {
+    latest = report;
+    if (event.type !== 'console') call = event.type === 'busy' ? event.call : undefined;
+    timer ??= setTimeout(render, renderIntervalMs);
+    if (event.type !== 'stage-finished') return;
+    const stage = report.stages.find(({ id }) => id === event.stage);
+    if (stage) announce(stageAnnouncement(options.titleOf(stage.id), stage));
+  };
+  const grader = createGrader({ ...options, onReport: follow });
+
+  /** The page shows the update at once. It never rejects: the store journals and reports a write that fails. */
+  const updateResults = async (update: (old: ResultsRecord) => ResultsRecord) => {
+    const onPage = results.value;
+    results.value = update(onPage);
+    // Merge in the page's results: another tab may have erased the stored ones.
+    const stored = await options.store.updateResults(options.results.slug, (old) =>
+      update(mergeResults(onPage, old)),
+    );
+    results.value = mergeResults(results.value, stored);
+    options.onStored();
+  };
+  const language = options.language === 'python' ? options.language : undefined;
+  /** Passes are shared by the languages, but a report is about the code in one of them. */
+  const own = (verdict?: Verdict): Verdict | undefined =>
+    verdict?.language === language ? verdict : undefined;
+  const saveVerdict = (kind: GradeKind, graded: Verdict) => {
+    const verdict = { ...graded, ...(language && { language }) };
+    if (kind === 'run') return updateResults((old) => ({ ...old, run: verdict }));
+    const { passed, corePassed } = passesOf(verdict.report);
+    return updateResults((old) => {
+      const before = corePasses({ ...old, passedLocally: [] });
+      const newlyPassed = corePassed.filter((stage) => !before.includes(stage));
+      const dates = Object.fromEntries(newlyPassed.map((stage) => [stage, verdict.at]));
+      return {
+        ...old,
+        submit: verdict,
+        passed: [...new Set([...old.passed, ...passed])],
+        corePassed: [...before, ...newlyPassed],
+        passedAt: { ...old.passedAt, ...dates },
+      };
+    });
+  };
+
+  let latestRun = 0;
+  return {
+    results: computed(() => ({
+      ...results.value,
+      run: own(results.value.run),
+      submit: own(results.value.submit),
+    })),
+    countLocalPasses: (stages, at) =>
+      updateResults((old) =>
+        mergeResults(old, {
+          ...old,
+          passedLocally: stages,
+          passedAt: Object.fromEntries(stages.map((id) => [id, at])),
+        }),
+      ),
+    async refresh() {
+      // If storage is unreadable or was erased, keep the page's results: they are the only copy.
+      const found = await options.store.readResults(options.results.slug).catch(() => undefined);
+      if (found && (found.run ?? found.submit ?? corePasses(found)[0]))
+        results.value = mergeResults(results.value, found);
+    },
+    saveAgain: () => updateResults((old) => old),
+    grading: computed(() => grading.value),
+    error: computed(() => error.value),
+    announcements: computed(() => announcements.value),
+    async grade(kind, files, only) {
+      error.value = undefined;
+      announcements.value = [];
+      const run = (latestRun += 1);
+      latest = undefined;
+      grading.value = { kind };
+      try {
+        const verdict = await grader.grade(kind, files, only);
+        if (!verdict) return undefined;
+        announce(reportSummary(verdict.report));
+        void saveVerdict(kind, verdict);
+        if (run === latestRun) grading.value = undefined;
+        return verdict.report;
+      } catch (caught) {
+        if (run !== latestRun) return undefined;
+        error.value = (caught as Error).message;
+        grading.value = undefined;
+        return undefined;
+      }
+    },
+    stop() {
+      latestRun += 1;
+      grader.stop();
+      grading.value = undefined;
+      announce('Stopped.');
+    },
+    countHint(stage, count) {
+      void updateResults((old) => ({
+        ...old,
+        hints: { ...old.hints, [stage]: Math.max(count, old.hints[stage] ?? 0) },
+      }));
+      return results.value.hints[stage] ?? count;
+    },
+  };
+}

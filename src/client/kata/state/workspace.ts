@@ -1,0 +1,263 @@
+import { effect, signal, type Signal } from '@preact/signals';
+import type { StarterLanguage } from '../../../domain/kata/folder.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
+import { firstAvailable } from '../../../domain/kata/next-kata.ts';
+import type { SourceLocation } from '../../../domain/report.ts';
+import { loadMonaco } from '../../editor/load-monaco.ts';
+import { workerRuntime } from '../../../grading/runtimes/site.ts';
+import { once } from '../../../domain/once.ts';
+import type { StageSuite } from '../../../grading/core/runtime.ts';
+import { unsealSuites } from '../../../grading/core/sealed-suite.ts';
+import type { Files } from '../../../domain/files.ts';
+import { openViewStateStore, type ViewStateStore } from '../../editor/view-state.ts';
+import type { Diagnostic } from '../../editor/diagnostics.ts';
+import type { WorkspaceEditor } from '../../editor/workspace-editor.ts';
+import { kataProgress } from '../../../browser/storage/passes.ts';
+import { requestPersistentStorage } from '../../../browser/storage/persistence.ts';
+import { openTabsChannel } from '../../../browser/storage/tabs-channel.ts';
+import { isNotFound, fetchFile } from '../../../browser/loading/fetch-file.ts';
+import { showReloadBanner } from '../../../browser/loading/reload-banner.ts';
+import { jsonItem } from '../../../browser/storage/stored-item.ts';
+import { openLayout, type Layout } from './layout.ts';
+import { isBoolean, persistedSignal } from '../../ui/persisted-signal.ts';
+import { languageOf, missingPanes, tabOrder, workIdOf, type NextSteps, type PageData } from '../page-data.ts';
+import type { RequestConsole } from '../requests/request-console.ts';
+import { fileOfStage, passesOf } from '../verdict/stages.ts';
+import type { GradeKind, TestSelection } from '../../../grading/verdict/submission.ts';
+import { createExportActions, type ExportActions } from './export-actions.ts';
+import { createHistory, type CodeHistory } from './history.ts';
+import { createImportActions, type ImportActions } from './import-actions.ts';
+import { derive, type DerivedState } from './derived.ts';
+import { createNotices, type Notices } from './notices.ts';
+import { createLiveFigure, type LiveFigure } from './live-figure.ts';
+import { createFileActions, type FileActions } from './file-actions.ts';
+import { offerEarlierSolution } from './earlier-solution.ts';
+import { openRuntimes, type Runtimes } from './runtimes.ts';
+import { createTestCopier, type TestCopier } from './test-copier.ts';
+import type { PageLanguage } from '../../../domain/kata/work-id.ts';
+import { openPython, type Python } from './python.ts';
+import { openRequests } from './requests.ts';
+import { openKataStorage } from './kata-storage.ts';
+import { createProjectDownload, fetchFolder } from './download-project.ts';
+import type { CodeState } from '../../../browser/autosave/code.ts';
+import { openVerdicts, type Verdicts } from './verdicts.ts';
+
+/** The state and actions of a kata's page, which the views render and call. */
+export interface Workspace {
+  kata: Kata;
+  language: PageLanguage;
+  /** The ID of the stored code. */
+  work: string;
+  /** Only on the Python page. */
+  python: Python | undefined;
+  code: CodeState;
+  verdicts: Verdicts;
+  runtimes: Runtimes;
+  layout: Layout;
+  notices: Notices;
+  history: CodeHistory;
+  fileActions: FileActions;
+  testCopier: TestCopier;
+  exportActions: ExportActions;
+  imports: ImportActions;
+  derived: DerivedState;
+  /** Only if the kata has a live figure. */
+  live: LiveFigure | undefined;
+  /** Only if the kata is a server. */
+  requests: RequestConsole | undefined;
+  /** The other languages, besides TypeScript, in which a starter can be downloaded. */
+  languages: StarterLanguage[];
+  /** Downloads the kata as a standalone project. */
+  downloadProject(language: StarterLanguage): Promise<void>;
+  /** Fetches the generated files of the kata's TypeScript folder. */
+  generatedFiles(): Promise<Files>;
+  /** Missing while an open assignment withholds it. */
+  solution: Solution | undefined;
+  next: NextSteps;
+  /** The kata to suggest after this one. */
+  nextUnsolved(): Promise<NextSteps['katas'][number] | undefined>;
+  /** Set once Monaco has loaded. */
+  editor: Signal<WorkspaceEditor | undefined>;
+  /** TypeScript's diagnostics for all files. */
+  problems: Signal<readonly Diagnostic[]>;
+  leftBehind: ViewStateStore;
+  /** Grades the current code. `only` limits a Run to one test. */
+  grade(kind: GradeKind, only?: TestSelection): Promise<void>;
+  /** Formats the open file and saves. */
+  save(): Promise<void>;
+  /** Stores the page's code and results again after an erasure. */
+  saveAgain(): Promise<void>;
+  /** Shows a location in the editor. */
+  reveal(location: SourceLocation): void;
+}
+
+/** Loads a kata's stored code and results, and sets up the page's state. */
+export async function openWorkspace(data: PageData): Promise<Workspace> {
+  const { kata } = data;
+  const language = languageOf(data);
+  const work = workIdOf(data);
+  const python = data.python && openPython(kata, data.python, data.starter);
+  const notices = createNotices();
+  const channel = openTabsChannel(kata.slug);
+  const storage = await openKataStorage(data, channel, notices);
+  const { code, store, results } = storage;
+  void offerEarlierSolution(data, store, code, notices);
+
+  const files = tabOrder(Object.keys(code.session.value.files), kata.entry);
+  const layout = openLayout(
+    kata.slug,
+    language,
+    files,
+    fileOfStage(kata, kata.stages[0]),
+    missingPanes(data),
+  );
+  const runtimes = openRuntimes(kata);
+  const initialFiles = code.session.value.files;
+  const stopWaiting = effect(() => {
+    if (code.session.value.files === initialFiles) return;
+    runtimes.begin();
+    requestPersistentStorage();
+    queueMicrotask(() => stopWaiting());
+  });
+  const begun = persistedSignal(jsonItem('begun', work), false, isBoolean);
+  effect(() => {
+    if (code.session.value.revision > 0) begun.value = true;
+  });
+  const editor = signal<WorkspaceEditor | undefined>();
+  const hiddenSuites = fetchHiddenSuites(data.suite);
+  // Prefetch after the editor, so that the first Submit does not wait. That Submit retries and reports any failure.
+  void Promise.allSettled([loadMonaco()]).then(() => {
+    if (python) python.preload();
+    else workerRuntime().warm();
+    hiddenSuites().catch(() => undefined);
+  });
+  const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
+  const verdicts = openVerdicts({
+    grade: runtimes.grade,
+    limits: kata.limits,
+    kataVersion: kata.version,
+    language,
+    chooseRuntime: python?.load ?? runtimes.choose,
+    hiddenSuites,
+    now: Date.now,
+    results,
+    store,
+    titleOf: (stage) => titles.get(stage) ?? stage,
+    onStored: () => channel.post('results'),
+  });
+  // A run may not continue when the page returns from the back/forward cache, and would then time out.
+  addEventListener('pagehide', () => verdicts.grading.value && verdicts.stop());
+  const derived = derive(data, storage, verdicts);
+  effect(() => {
+    // Another tab may have deleted the file that is open here.
+    if (!derived.paths.value.includes(layout.activeFile.value)) layout.activeFile.value = kata.entry;
+  });
+  channel.listen((message) => {
+    if (message === 'text') void code.autosave.sync();
+    else void verdicts.refresh();
+  });
+  effect(() => {
+    // Storage may have just become readable again.
+    if (!derived.storageProblem.value) void verdicts.refresh();
+  });
+  const exportActions = createExportActions({ store, code, verdicts, notices });
+
+  return {
+    kata,
+    language,
+    work,
+    python,
+    derived,
+    live:
+      data.scene === undefined ? undefined : createLiveFigure(data.scene, data, code.session, python?.load),
+    requests: data.server && openRequests(data.server, kata, code, runtimes),
+    code,
+    verdicts,
+    runtimes,
+    layout,
+    notices,
+    history: createHistory(data, store, code, notices),
+    fileActions: createFileActions(data, code, layout.activeFile, notices),
+    testCopier: createTestCopier(data, code, hiddenSuites),
+    exportActions,
+    imports: createImportActions({ data, code, layout, notices, importExport: exportActions.importAll }),
+    languages: (data.languages ?? []).filter((each) => each !== language),
+    downloadProject: createProjectDownload(data, code, notices),
+    generatedFiles: () => fetchFolder(data, 'typescript'),
+    solution: data.solution && openSolution(data.solution),
+    next: data.next,
+    async nextUnsolved() {
+      const solved = [kata.slug];
+      for (const { slug, stages } of data.next.katas)
+        if (kataProgress(stages, await store.readResults(slug)).solved) solved.push(slug);
+      return firstAvailable(data.next.katas, solved);
+    },
+    editor,
+    problems: signal<readonly Diagnostic[]>([]),
+    leftBehind: openViewStateStore(work),
+    async save() {
+      await editor.value?.format();
+      await code.autosave.flush();
+    },
+    async saveAgain() {
+      await Promise.all([code.autosave.flush('again'), verdicts.saveAgain()]);
+    },
+    async grade(kind, only) {
+      layout.results.value = kind;
+      layout.isReportShown.value = false;
+      layout.unfolded.value = [];
+      layout.show('results');
+      const { files } = code.session.value;
+      void code.autosave.flush();
+      if (kind === 'submit') void code.autosave.saveSnapshot(files, 'submit');
+      const report = await verdicts.grade(kind, files, only);
+      if (kind === 'submit' && report && !report.death)
+        void code.autosave.saveSnapshot(files, 'submit', passesOf(report));
+    },
+    reveal({ file, line, column }) {
+      layout.show('code');
+      layout.activeFile.value = file;
+      editor.value?.reveal(file, line, column);
+    },
+  };
+}
+
+/**
+ * Returns a function that fetches and decrypts the hidden suites once. It rejects with a message for the learner,
+ * and a failure is not cached.
+ */
+const fetchHiddenSuites = ({ url, key }: PageData['suite']): (() => Promise<StageSuite[]>) =>
+  once(async () => {
+    const response = await fetch(url).catch(() => undefined);
+    if (response && isNotFound(response)) {
+      showReloadBanner();
+      throw new Error('The site has been updated. Your code is safe; reload the page and submit it again.');
+    }
+    if (!response?.ok) {
+      const reason = response ? `the server responded with ${response.status}` : 'there is no connection';
+      throw new Error(
+        `The hidden tests could not be fetched: ${reason}. Your code is safe; submit it again.`,
+      );
+    }
+    return unsealSuites(await response.arrayBuffer(), key);
+  });
+
+/** The reference solution, fetched on request. */
+export interface Solution {
+  /** What the learner has built once the kata is solved. */
+  built: string | undefined;
+  wasRequested: () => boolean;
+  fetch: () => Promise<Files>;
+}
+
+function openSolution({ url, built }: NonNullable<PageData['solution']>): Solution {
+  let wasRequested = false;
+  return {
+    built,
+    wasRequested: () => wasRequested,
+    fetch: once(async () => {
+      wasRequested = true;
+      return JSON.parse(await (await fetchFile(url)).text()) as Files;
+    }),
+  };
+}

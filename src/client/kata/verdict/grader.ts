@@ -1,0 +1,98 @@
+import type { Files } from '../../../domain/files.ts';
+import type { Limits } from '../../../domain/kata/kata.ts';
+import type { Report } from '../../../domain/report.ts';
+import type { grade, GradeRequest } from '../../../grading/core/grade.ts';
+import type { RunEvent } from '../../../grading/core/events.ts';
+import { emptyReport, reduce } from '../../../grading/core/reduce.ts';
+import type { Runtime, StageSuite } from '../../../grading/core/runtime.ts';
+import type { Verdict } from '../../../browser/storage/records.ts';
+import { fingerprint } from '../../../domain/fingerprint.ts';
+import {
+  gradedFiles,
+  ownSuites,
+  type GradeKind,
+  type TestSelection,
+} from '../../../grading/verdict/submission.ts';
+
+export interface GraderOptions {
+  grade: typeof grade;
+  limits: Limits;
+  kataVersion: number;
+  /** Rejects with a message for the learner. */
+  chooseRuntime: () => Runtime | Promise<Runtime>;
+  /** Rejects with a message for the learner. */
+  hiddenSuites: () => Promise<StageSuite[]>;
+  now: () => number;
+  /** Receives the partial report after each event. */
+  onReport: (report: Report, event: RunEvent) => void;
+}
+
+interface Grader {
+  /**
+   * `only` limits the run to one test. Resolves to undefined if the run was stopped. Rejects only if the hidden
+   * suites or the runtime cannot be loaded.
+   */
+  grade(kind: GradeKind, files: Files, only?: TestSelection): Promise<Verdict | undefined>;
+  stop(): void;
+}
+
+/** Grades one submission at a time: a new one stops the previous one. */
+export function createGrader(options: GraderOptions): Grader {
+  let current: AbortController | undefined;
+  return {
+    async grade(kind, files, only) {
+      current?.abort();
+      const run = new AbortController();
+      current = run;
+      const request = await requestFor(kind, files, options, only);
+      const runtime = await options.chooseRuntime();
+      if (run.signal.aborted) return undefined;
+      const report = await options.grade(
+        request,
+        runtime,
+        trackReport(options.onReport, run.signal),
+        run.signal,
+      );
+      if (run.signal.aborted) return undefined;
+      return {
+        report,
+        at: options.now(),
+        text: fingerprint(request.files),
+        kataVersion: options.kataVersion,
+      };
+    },
+    stop: () => current?.abort(),
+  };
+}
+
+async function requestFor(
+  kind: GradeKind,
+  files: Files,
+  { limits, hiddenSuites }: GraderOptions,
+  only: TestSelection | undefined,
+): Promise<GradeRequest> {
+  const graded = gradedFiles(kind, files);
+  if (kind === 'run') {
+    const stages = ownSuites(files).filter(({ id }) => !only || id === only.stage);
+    const usesHidden = stages.some(({ path }) => files[path]?.includes('hiddenSimulation'));
+    const hidden = usesHidden && { hiddenSuites: await hiddenSuites() };
+    return { files: graded, stages, limits, stopAtFailure: false, only: only?.id, ...hidden };
+  }
+  return { files: graded, stages: await hiddenSuites(), limits, stopAtFailure: true };
+}
+
+/** Reduces events to partial reports, until the run is stopped. A run that is being confirmed starts over. */
+function trackReport(onReport: GraderOptions['onReport'], signal: AbortSignal): (event: RunEvent) => void {
+  let report: Report | undefined;
+  const finishedStages = new Set<string>();
+  return (event) => {
+    if (signal.aborted) return;
+    if (event.type === 'started') report = emptyReport(event.run, event.stages);
+    if (!report) return;
+    report = reduce(report, event);
+    // Screen readers have already announced it.
+    if (event.type === 'stage-finished' && finishedStages.has(event.stage)) return;
+    if (event.type === 'stage-finished') finishedStages.add(event.stage);
+    onReport(report, event);
+  };
+}

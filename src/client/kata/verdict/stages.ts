@@ -1,0 +1,116 @@
+import { coreState, kindOf } from '../../../domain/kata/core-tests.ts';
+import type { Kata, Stage, TestKind } from '../../../domain/kata/kata.ts';
+import type { Report, StageReport } from '../../../domain/report.ts';
+import { plural } from '../../../domain/text.ts';
+import type { FailureMark } from '../../editor/failure-marks.ts';
+import type { ResultsRecord } from '../../../browser/storage/records.ts';
+
+export const stageIds = ({ stages }: Pick<Kata, 'stages'>): string[] => stages.map(({ id }) => id);
+
+/** The file to edit in a stage. */
+export const fileOfStage = ({ entry }: Pick<Kata, 'entry'>, stage: Stage | undefined): string =>
+  stage?.file ?? entry;
+
+/** An `open` stage can be passed next. A `locked` stage needs the previous one to be passed first. */
+export type StageAccess = 'passed' | 'open' | 'locked';
+
+/** A stage with its access and its report from the last submission. */
+interface StageRow {
+  id: string;
+  title: string;
+  access: StageAccess;
+  /** Undefined if the last submission did not reach this stage. */
+  report?: StageReport;
+}
+
+/** `passed` are the stages whose core tests have ever passed. Each stays passed, and unlocks the next. */
+export function accessOf(stages: readonly Pick<Stage, 'id'>[], passed: readonly string[]): StageAccess[] {
+  return stages.map(({ id }, index) => {
+    if (passed.includes(id)) return 'passed';
+    const before = stages[index - 1];
+    return before === undefined || passed.includes(before.id) ? 'open' : 'locked';
+  });
+}
+
+export function stageRows(stages: readonly Stage[], passed: readonly string[], report?: Report): StageRow[] {
+  const access = accessOf(stages, passed);
+  return stages.map(({ id, title }, index) => {
+    const found = report?.stages.find((stage) => stage.id === id);
+    const reached = found && found.state !== 'pending' ? found : undefined;
+    return { id, title, access: access[index] ?? 'locked', ...(reached && { report: reached }) };
+  });
+}
+
+/** The stages of a report that passed all their tests, and those that passed their core tests. */
+export const passesOf = ({ stages }: Report): { passed: string[]; corePassed: string[] } => ({
+  passed: stages.filter(({ state }) => state === 'passed').map(({ id }) => id),
+  corePassed: stages.filter((stage) => coreState(stage) === 'passed').map(({ id }) => id),
+});
+
+/** The last stage that the latest submission passed for the first time, and the stage that this unlocked. */
+export interface Advance {
+  passed: Stage;
+  next: Stage;
+}
+
+/** Undefined if the latest submission unlocked no stage. */
+export function advanceOf(
+  stages: readonly Stage[],
+  { submit, passedAt }: ResultsRecord,
+): Advance | undefined {
+  if (!submit) return undefined;
+  const { corePassed } = passesOf(submit.report);
+  const index = stages.findIndex(({ id }) => !corePassed.includes(id));
+  const passed = stages[index - 1];
+  const next = stages[index];
+  return passed && next && passedAt?.[passed.id] === submit.at ? { passed, next } : undefined;
+}
+
+/** Identifies a stage's core or edge failures. */
+export const foldKey = (stage: string, kind: TestKind): string => `${stage} ${kind}`;
+
+/** The same for a report from a file, whose failures the editor must not mark. */
+export const reportFoldKey = (stage: string, kind: TestKind): string => `${foldKey(stage, kind)} in a file`;
+
+/**
+ * The marks of a Run, for its first failed test only. The sample tests are in stage order, so the later ones fail at
+ * code that the learner has not come to yet.
+ */
+export function runMarksOf(report: Report): FailureMark[] {
+  const first = report.stages.flatMap(({ tests }) => tests).find(({ failures }) => failures.length > 0);
+  const stages = report.stages.map((stage) => ({
+    ...stage,
+    tests: stage.tests.filter((test) => test === first),
+  }));
+  return failureMarksOf({ ...report, stages });
+}
+
+/**
+ * One editor mark per line that failures point to, with their number and the first message. Edge failures, and those
+ * of the stage `upNext`, get marks only once they are `unfolded`.
+ */
+export function failureMarksOf(
+  report: Report,
+  unfolded: readonly string[] = [],
+  upNext?: string,
+): FailureMark[] {
+  const isShown = (stage: string, kind: TestKind): boolean =>
+    (kind === 'core' && stage !== upNext) || unfolded.includes(foldKey(stage, kind));
+  const inStages = report.stages.flatMap((stage) => [
+    ...(isShown(stage.id, 'core') ? stage.failures : []),
+    ...stage.tests.flatMap((test) => (isShown(stage.id, kindOf(test)) ? test.failures : [])),
+  ]);
+  const lines = new Map<string, { path: string; line: number; messages: string[] }>();
+  for (const { location, message } of [...(report.death ? [report.death] : []), ...inStages]) {
+    if (!location) continue;
+    const key = `${location.file}:${location.line}`;
+    const known = lines.get(key) ?? { path: location.file, line: location.line, messages: [] };
+    lines.set(key, { ...known, messages: [...known.messages, message] });
+  }
+  return [...lines.values()].map(({ path, line, messages }) => ({
+    path,
+    line,
+    note: plural(messages.length, 'failure'),
+    message: messages[0] ?? '',
+  }));
+}

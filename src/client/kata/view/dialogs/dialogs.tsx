@@ -1,0 +1,112 @@
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { largeQuery } from '../../state/layout.ts';
+import type { Workspace } from '../../state/workspace.ts';
+import { CopyTestView } from './copy-test-view.tsx';
+import { FilesDialog } from './files-dialog.tsx';
+import { HandIn } from './hand-in.tsx';
+import { History } from './history.tsx';
+import { Problems } from './problems.tsx';
+import { ReplayView } from './replay-view.tsx';
+import { SolutionView } from './solution-view.tsx';
+
+type DialogName =
+  'files' | 'hand-in' | 'history' | 'reset' | 'starter' | 'solution' | 'problems' | 'replay' | 'copy-test';
+
+const element = (name: DialogName) => document.getElementById(`dialog-${name}`) as HTMLDialogElement | null;
+
+/** Dialogs are modal, except that a large window shows the replay beside the code, which stays editable. */
+export function openDialog(name: DialogName): void {
+  if (name === 'replay' && matchMedia(largeQuery).matches) element(name)?.show();
+  else element(name)?.showModal();
+}
+
+const close = (name: DialogName): void => element(name)?.close();
+
+export function Dialogs({ workspace }: { workspace: Workspace }) {
+  const { history, layout } = workspace;
+  useLayoutEffect(() => layout.sideRequests.subscribe(() => close('replay')), [layout]);
+  const reset = (name: DialogName): void => {
+    close(name);
+    void history.reset();
+  };
+  return (
+    <>
+      <Dialog name="reset" title="Reset to the starter code?">
+        <p>Your code is saved in the history first, so you can restore it later.</p>
+        <p class="dialog-actions">
+          <button type="button" class="button button-main" onClick={() => reset('reset')}>
+            Reset
+          </button>
+          <button type="button" class="button" onClick={() => close('reset')}>
+            Keep my code
+          </button>
+        </p>
+      </Dialog>
+      <Dialog name="starter" title="The new starter code">
+        {Object.entries(history.starter).map(([path, text]) => (
+          <details key={path}>
+            <summary>{path}</summary>
+            <pre class="value">{text}</pre>
+          </details>
+        ))}
+        <p class="dialog-actions">
+          <button type="button" class="button" onClick={() => reset('starter')}>
+            Reset to this starter code
+          </button>
+        </p>
+      </Dialog>
+      <Dialog name="files" title="Files">
+        <FilesDialog workspace={workspace} onDone={() => close('files')} />
+      </Dialog>
+      <Dialog name="hand-in" title="Hand in">
+        <HandIn workspace={workspace} onDone={() => close('hand-in')} />
+      </Dialog>
+      <Dialog name="history" title="History">
+        <History workspace={workspace} onDone={() => close('history')} />
+      </Dialog>
+      <Dialog name="replay" title="Replay">
+        <ReplayView />
+      </Dialog>
+      <Dialog name="copy-test" title="Copy as test">
+        <CopyTestView workspace={workspace} onDone={() => close('copy-test')} />
+      </Dialog>
+      <Dialog name="problems" title="Problems">
+        <Problems workspace={workspace} onDone={() => close('problems')} />
+      </Dialog>
+      <Dialog name="solution" title="Our solution">
+        <SolutionView workspace={workspace} onDone={() => close('solution')} />
+      </Dialog>
+    </>
+  );
+}
+
+/** Renders its children only while it is open. */
+function Dialog({ name, title, children }: { name: DialogName; title: string; children: ComponentChildren }) {
+  const [isOpen, setOpen] = useState(false);
+  const id = `dialog-${name}`;
+  // The browser does this only for a modal dialog.
+  const closeOnEscape = ({ key }: KeyboardEvent): void => {
+    if (key === 'Escape' && !element(name)?.matches(':modal')) close(name);
+  };
+  return (
+    <dialog
+      onKeyDown={closeOnEscape}
+      id={id}
+      aria-labelledby={`${id}-title`}
+      class="dialog"
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <div class="dialog-head">
+        {/* Screen readers start at the title. */}
+        <h2 id={`${id}-title`} tabIndex={-1} autofocus>
+          {title}
+        </h2>
+        <button type="button" class="link" onClick={() => close(name)}>
+          Close
+        </button>
+      </div>
+      {isOpen && children}
+    </dialog>
+  );
+}

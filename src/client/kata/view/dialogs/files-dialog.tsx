@@ -1,0 +1,95 @@
+import { useState } from 'preact/hooks';
+import { tabOrder } from '../../page-data.ts';
+import { testFileRule } from '../../state/file-names.ts';
+import type { Workspace } from '../../state/workspace.ts';
+
+/** Adds, renames and deletes files. */
+export function FilesDialog({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
+  const { derived, kata, fileActions } = workspace;
+  const [renaming, setRenaming] = useState<string>();
+  return (
+    <>
+      <ul class="own-files">
+        {tabOrder(derived.paths.value, kata.entry).map((path) => (
+          <li key={path}>
+            {renaming === path ? (
+              <NameForm
+                label={`New name for ${path}`}
+                action="Rename"
+                initial={path}
+                onName={(name) => fileActions.rename(path, name)}
+                onDone={() => setRenaming(undefined)}
+              />
+            ) : (
+              <>
+                <span class="own-file">{path}</span>
+                {fileActions.isRequired(path) ? (
+                  <span class="soft">required by the hidden tests</span>
+                ) : (
+                  <>
+                    <button type="button" class="link" onClick={() => setRenaming(path)}>
+                      Rename<span class="visually-hidden"> {path}</span>
+                    </button>
+                    <button type="button" class="link" onClick={() => void fileActions.remove(path)}>
+                      Delete<span class="visually-hidden"> {path}</span>
+                    </button>
+                  </>
+                )}
+              </>
+            )}
+          </li>
+        ))}
+      </ul>
+      <NameForm
+        label="New file name"
+        action="Add"
+        initial=""
+        hint={`Run executes the tests in every file whose name ${testFileRule[workspace.language]}.`}
+        onName={fileActions.add}
+        onDone={onDone}
+      />
+    </>
+  );
+}
+
+interface NameFormProps {
+  label: string;
+  action: string;
+  initial: string;
+  hint?: string;
+  /** Returns an error message if the name is rejected. */
+  onName: (name: string) => string | undefined;
+  onDone: () => void;
+}
+
+function NameForm({ label, action, initial, hint, onName, onDone }: NameFormProps) {
+  const [name, setName] = useState(initial);
+  const [reason, setReason] = useState<string>();
+  const submit = (event: Event) => {
+    event.preventDefault();
+    const error = onName(name);
+    setReason(error);
+    if (!error) onDone();
+  };
+  return (
+    <form class="name-form" onSubmit={submit}>
+      <label>
+        {label}
+        <input
+          value={name}
+          autofocus={initial !== ''}
+          autocapitalize="off"
+          spellcheck={false}
+          onInput={({ currentTarget }) => setName(currentTarget.value)}
+        />
+      </label>
+      <button type="submit" class="button">
+        {action}
+      </button>
+      {hint && <p class="soft">{hint}</p>}
+      <p class="trouble" role="alert">
+        {reason}
+      </p>
+    </form>
+  );
+}

@@ -1,0 +1,73 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { Workspace } from '../../state/workspace.ts';
+import { kataProgress } from '../../../../browser/storage/passes.ts';
+import type { Snapshot } from '../../../../browser/storage/records.ts';
+import { changedFiles } from '../../verdict/changed-files.ts';
+import { formatTime } from '../../../../grading/verdict/format.ts';
+import { stageIds } from '../../verdict/stages.ts';
+import { FileComparison } from './file-comparison.tsx';
+import { snapshotReasons } from '../../../../browser/storage/snapshot-reasons.ts';
+
+/** The kata's snapshots, newest first. They are read when the dialog opens. */
+export function History({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
+  const [snapshots, setSnapshots] = useState<readonly Snapshot[] | Error>();
+  useEffect(() => {
+    void workspace.history.list().then(setSnapshots, (error: unknown) => setSnapshots(error as Error));
+  }, [workspace]);
+  const restore = (snapshot: Snapshot) => {
+    onDone();
+    void workspace.history.restore(snapshot);
+  };
+  if (snapshots instanceof Error)
+    return <p class="trouble">The history could not be read: {snapshots.message}</p>;
+  if (!snapshots) return null;
+  if (snapshots.length === 0)
+    return (
+      <p>
+        No history yet. A snapshot of your code is saved each time you submit, and before anything replaces
+        it.
+      </p>
+    );
+  return (
+    <ol class="copies">
+      {snapshots.map((snapshot) => (
+        <li key={snapshot.id}>
+          <SnapshotItem snapshot={snapshot} workspace={workspace} />
+          <button type="button" class="button" onClick={() => restore(snapshot)}>
+            Restore
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Expands to a diff against the current code. */
+function SnapshotItem({ snapshot, workspace }: { snapshot: Snapshot; workspace: Workspace }) {
+  const [isOpen, setOpen] = useState(false);
+  const { kata, code } = workspace;
+  const { id, at, reason, files } = snapshot;
+  const { passed, stages } = kataProgress(stageIds(kata), snapshot);
+  const differing = isOpen ? changedFiles(files, code.session.value.files) : [];
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        <time dateTime={new Date(at).toISOString()}>{formatTime(at)}</time>{' '}
+        <span class="soft">
+          {snapshotReasons[reason]}
+          {snapshot.passed && `, ${passed} of ${stages} stages passed`}
+        </span>
+      </summary>
+      {isOpen &&
+        (differing.length === 0 ? (
+          <p class="soft">This is identical to your current code.</p>
+        ) : (
+          <FileComparison
+            id={`copy-${id}`}
+            files={differing}
+            names={{ before: 'snapshot', after: 'current' }}
+          />
+        ))}
+    </details>
+  );
+}

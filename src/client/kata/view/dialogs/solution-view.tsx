@@ -1,0 +1,75 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { solutionNotesId, tabOrder } from '../../page-data.ts';
+import type { Solution, Workspace } from '../../state/workspace.ts';
+import { FileComparison } from './file-comparison.tsx';
+import { useLazy } from '../../../../browser/loading/use-lazy.ts';
+
+/** The solution and its notes. Until the kata is solved, it asks for confirmation once. */
+export function SolutionView({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
+  const { solution, derived } = workspace;
+  const [agreed, setAgreed] = useState(solution?.wasRequested() ?? false);
+  const { passed, stages, solved } = derived.progress.value;
+  if (!solution) return <p>Your instructor has not released the solution yet.</p>;
+  if (agreed || solved) return <LoadedSolution workspace={workspace} solution={solution} />;
+  return (
+    <>
+      <p>
+        You have passed {passed} of {stages} stages. The solution reveals all of them. Viewing it does not
+        change your code.
+      </p>
+      <p class="dialog-actions">
+        <button type="button" class="button" onClick={() => setAgreed(true)}>
+          Show the solution
+        </button>
+        <button type="button" class="button button-main" onClick={onDone}>
+          Keep trying
+        </button>
+      </p>
+    </>
+  );
+}
+
+function LoadedSolution({
+  workspace: { kata, code },
+  solution,
+}: {
+  workspace: Workspace;
+  solution: Solution;
+}) {
+  const { loaded: ours, error } = useLazy('The solution', solution.fetch);
+  if (error) return <p class="trouble">{error}</p>;
+  if (!ours) return <p class="soft">Loading the solution…</p>;
+  const yours = code.session.value.files;
+  const files = tabOrder(Object.keys(ours), kata.entry).map((path) => ({
+    path,
+    before: yours[path] ?? '',
+    after: ours[path] ?? '',
+  }));
+  const notes = document.getElementById(solutionNotesId);
+  return (
+    <div class="solution">
+      {notes instanceof HTMLTemplateElement && <SolutionNotes text={notes} />}
+      <FileComparison
+        id="solution"
+        files={files}
+        names={{ before: 'yours', after: 'ours' }}
+        toggle="Compare with your code"
+      />
+    </div>
+  );
+}
+
+/** Notes on the solution, from a template in the page. */
+function SolutionNotes({ text }: { text: HTMLTemplateElement }) {
+  const container = useRef<HTMLDivElement>(null);
+  useEffect(() => container.current?.replaceChildren(text.content.cloneNode(true)), [text]);
+  return (
+    <div
+      class="prose solution-notes"
+      ref={container}
+      tabIndex={0}
+      role="region"
+      aria-label="Notes on the solution"
+    />
+  );
+}

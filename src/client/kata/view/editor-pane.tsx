@@ -1,0 +1,108 @@
+import { effect } from '@preact/signals';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { loadMonaco } from '../../editor/load-monaco.ts';
+import { watchTypeCheckerError } from '../../editor/workers.ts';
+import { createWorkspaceEditor, type WorkspaceEditor } from '../../editor/workspace-editor.ts';
+import type { TextPosition } from '../page/printed.ts';
+import type { Workspace } from '../state/workspace.ts';
+import { failureMarksOf, runMarksOf } from '../verdict/stages.ts';
+import { PrintedCode } from './printed-code.tsx';
+import { tabId } from '../../ui/tabs.tsx';
+import { useLazy } from '../../../browser/loading/use-lazy.ts';
+
+/** Shows static code until Monaco has loaded, and any load error. */
+export function EditorPane({ workspace }: { workspace: Workspace }) {
+  const host = useRef<HTMLDivElement>(null);
+  const printed = useRef<HTMLDivElement>(null);
+  const clicked = useRef<TextPosition>();
+  const [problem, setProblem] = useState<string>();
+  const { loaded, error: loadError = problem } = useLazy('The editor', loadMonaco);
+  useEffect(() => watchTypeCheckerError(setProblem), []);
+  useEffect(() => {
+    if (!loaded) return undefined;
+    let isDisposed = false;
+    let detach: (() => void) | undefined;
+    attachEditor(host.current as HTMLDivElement, workspace).then(
+      (found) => {
+        if (isDisposed) return found();
+        detach = found;
+        continueFromPrinted(workspace, printed.current, clicked.current);
+      },
+      (error: unknown) => setProblem(`The editor could not be started. ${(error as Error).message}`),
+    );
+    return () => {
+      isDisposed = true;
+      detach?.();
+    };
+  }, [workspace, loaded]);
+  return (
+    <div
+      class="editor"
+      id="editor"
+      role="tabpanel"
+      aria-labelledby={tabId(workspace.layout.activeFile.value)}
+    >
+      <div class="editor-host" ref={host} />
+      {!workspace.editor.value && (
+        <PrintedCode workspace={workspace} place={printed} onPoint={(place) => (clicked.current = place)} />
+      )}
+      {loadError && (
+        <p class="trouble" role="status">
+          {loadError}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Carries the scroll position, the clicked position and the focus over from the static code to the editor. */
+function continueFromPrinted(
+  { editor, layout }: Workspace,
+  printed: HTMLElement | null,
+  place: TextPosition | undefined,
+): void {
+  const code = printed?.querySelector('pre');
+  if (code) editor.value?.scrollTo(code.scrollTop);
+  if (place) editor.value?.reveal(layout.activeFile.value, place.line, place.column);
+  else if (code && code === document.activeElement) editor.value?.focus();
+}
+
+/** Creates the editor and connects it to the workspace. Returns a function that disposes of it. */
+async function attachEditor(host: HTMLElement, workspace: Workspace): Promise<() => void> {
+  const { kata, code, layout, leftBehind } = workspace;
+  const editor = await createWorkspaceEditor(host, {
+    root: `katas/${kata.slug}`,
+    files: code.session.value.files,
+    activePath: layout.activeFile.value,
+    onChange: (path, content) => code.autosave.edit(path, content),
+    onDiagnostics: (problems) => (workspace.problems.value = problems),
+    viewState: leftBehind.read(),
+    onRunTest: (path, name) => void workspace.grade('run', { stage: path, id: `${path} › ${name}` }),
+  });
+  const cleanups: (() => void)[] = [
+    // The session also has what was typed while the editor was starting.
+    code.adopted.subscribe(() => editor.setFiles(code.session.peek().files)),
+    effect(() => editor.show(layout.activeFile.value)),
+    effect(() => editor.showTypeErrors(layout.typeErrors.value)),
+    effect(() => {
+      const server = workspace.python?.languageServer.server.value;
+      return server && editor.attachLanguageServer(server, layout.typeErrors.value);
+    }),
+    effect(() => markFailures(editor, workspace)),
+  ];
+  workspace.editor.value = editor;
+  cleanups.push(leftBehind.saveOnHide(editor.saveViewState));
+  return () => {
+    workspace.editor.value = undefined;
+    for (const cleanup of cleanups) cleanup();
+    editor.dispose();
+  };
+}
+
+/** Marks the failures of the visible verdict. */
+function markFailures(editor: WorkspaceEditor, { verdicts, layout, derived }: Workspace): void {
+  const verdict = verdicts.results.value[layout.results.value];
+  if (!verdict || verdicts.grading.value) return editor.markFailures([]);
+  if (layout.results.value === 'run') return editor.markFailures(runMarksOf(verdict.report));
+  editor.markFailures(failureMarksOf(verdict.report, layout.unfolded.value, derived.advance.value?.next.id));
+}

@@ -1,0 +1,53 @@
+import type { ComponentType } from 'preact';
+import type { Source } from '../../../figures/live/source.ts';
+import { AutoplayContext } from '../../../figures/live/use-autoplay.ts';
+import type { LiveFigure } from '../state/live-figure.ts';
+import type { Workspace } from '../state/workspace.ts';
+import { FailureView } from './results/failure-view.tsx';
+import { useLazy } from '../../../browser/loading/use-lazy.ts';
+
+/** What a kata's `figure.tsx` exports. */
+interface FigureModule {
+  Figure: ComponentType<{ source: Source<unknown, unknown> }>;
+  caption: string;
+}
+
+const figures = import.meta.glob<FigureModule>('/katas/*/figure.tsx');
+
+/** The kata's live figure, driven by the learner's code. It loads and runs only once it is visible. */
+export function FigurePane({ workspace, live }: { workspace: Workspace; live: LiveFigure }) {
+  const isVisible = workspace.layout.isVisible('figure');
+  const load = async (): Promise<FigureModule | undefined> => {
+    const [found] = await Promise.all([
+      figures[`/katas/${workspace.kata.slug}/figure.tsx`]?.(),
+      live.loadScene(),
+    ]);
+    return found;
+  };
+  const { loaded: module, error } = useLazy('The figure', load, isVisible);
+  if (error) return <p class="trouble">{error}</p>;
+  if (!module) return <p class="soft">{isVisible && 'Loading the figure…'}</p>;
+  const { Figure, caption } = module;
+  const failure = live.failure.value;
+  const isDue = live.differsFromStarter.value && !live.hasPlayed.value;
+  return (
+    <AutoplayContext.Provider value={{ isVisible, isDue, onPlay: () => (live.hasPlayed.value = true) }}>
+      <p class="soft">
+        This figure runs your own code, and updates whenever you stop typing.
+        {workspace.python && ' Python takes a second or more for each update.'}
+      </p>
+      {failure && (
+        <div class="stage-result" role="status">
+          <FailureView failure={failure} onReveal={workspace.reveal} />
+          <p class="soft">Until this is fixed, the figure shows the last version that worked.</p>
+        </div>
+      )}
+      <div class="prose">
+        <figure class="figure">
+          <Figure source={live.source.value} />
+          <figcaption>{caption}</figcaption>
+        </figure>
+      </div>
+    </AutoplayContext.Provider>
+  );
+}

@@ -1,0 +1,170 @@
+import type { ComponentChildren } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import type { Failure, SourceLocation } from '../../../../domain/report.ts';
+import { failureText, splitMessage } from '../../../../grading/verdict/failure-text.ts';
+import { diffLines, type DiffLine } from '../../../../grading/verdict/diff.ts';
+import { CopyButton } from '../../../ui/copy-button.tsx';
+import { openDialog } from '../dialogs/dialogs.tsx';
+import { replayedFailure } from '../dialogs/replay-view.tsx';
+import { InlineCode } from '../../../ui/inline-code.tsx';
+import { TracebackView } from './traceback-view.tsx';
+
+interface FailureProps {
+  failure: Failure;
+  /** Undefined if the failure is not in the editor's code. Its location is then only text. */
+  onReveal?: ((location: SourceLocation) => void) | undefined;
+  /** Further actions. */
+  children?: ComponentChildren;
+}
+
+/** A failure: the expected and received values, the calls made, why it matters, and its location. */
+export function FailureView({ failure, onReveal, children }: FailureProps) {
+  const { message, story, expected, received, why, location, trace, traceback } = failure;
+  const { headline, output } = splitMessage(message);
+  // Backticks in an exception's text are the learner's, not markup.
+  const isVerbatim = failure.kind === 'error' && traceback?.at(-1)?.message.includes('`');
+  return (
+    <div class="failure">
+      <p class="failure-message">{isVerbatim ? headline : <InlineCode text={headline} />}</p>
+      {output !== undefined && (
+        <pre class="value failure-output" tabIndex={0}>
+          {output}
+        </pre>
+      )}
+      {expected !== undefined && received !== undefined && (
+        <DiffView expected={expected} received={received} />
+      )}
+      {expected !== undefined && received === undefined && <Value label="Expected" text={expected} />}
+      {expected === undefined && received !== undefined && <Value label="Received" text={received} />}
+      {traceback && <TracebackView traceback={traceback} onReveal={onReveal} />}
+      {trace !== undefined && (
+        <p>
+          <button type="button" class="button" onClick={() => openReplay(failure)}>
+            Open the replay
+          </button>
+        </p>
+      )}
+      {story && story.length > 0 && <Story failure={failure} />}
+      {why && (
+        <p class="failure-why">
+          <InlineCode text={why} />
+        </p>
+      )}
+      <p class="failure-ways">
+        {location && !onReveal && (
+          <span>
+            {location.file}, line {location.line}
+          </span>
+        )}
+        {location && onReveal && (
+          <button type="button" class="link" onClick={() => onReveal(location)}>
+            {location.method === undefined ? 'Show' : `Show ${location.method}, the last call:`}{' '}
+            {location.file}, line {location.line}
+          </button>
+        )}
+        <CopyButton
+          text={() => failureText(failure)}
+          what={story?.length ? 'message and steps' : 'message'}
+        />
+        {children}
+      </p>
+    </div>
+  );
+}
+
+/** The line that stands for omitted steps: `… 35 more steps …`. */
+const isGap = (step: string): boolean => /^… \d+ more steps? …$/.test(step);
+
+/** The test's steps. A gap opens the replay if there is one, and otherwise expands. */
+function Story({ failure }: { failure: Failure }) {
+  const { story = [], fullStory, trace } = failure;
+  const [isExpanded, setExpanded] = useState(false);
+  const list = useRef<HTMLOListElement>(null);
+  const expand = (): void => {
+    setExpanded(true);
+    list.current?.focus();
+  };
+  const openGap = trace === undefined ? fullStory && expand : () => openReplay(failure);
+  const steps = (
+    <ol class="story" ref={list} tabIndex={-1}>
+      {((isExpanded && fullStory) || story).map((step, index) => (
+        <li key={index}>
+          {openGap && isGap(step) ? (
+            <button type="button" class="link" onClick={openGap}>
+              {step}
+              {trace !== undefined && ' (in the replay)'}
+            </button>
+          ) : (
+            <code>{step}</code>
+          )}
+        </li>
+      ))}
+    </ol>
+  );
+  if (trace !== undefined && story.length > maxUnfoldedSteps) {
+    return (
+      <details>
+        <summary class="failure-label">What the test did</summary>
+        {steps}
+      </details>
+    );
+  }
+  return (
+    <>
+      <p class="failure-label">What the test did</p>
+      {steps}
+    </>
+  );
+}
+
+/** A longer story is folded if a replay shows it too. */
+const maxUnfoldedSteps = 12;
+
+function openReplay(failure: Failure): void {
+  replayedFailure.value = failure;
+  openDialog('replay');
+}
+
+function Value({ label, text }: { label: string; text: string }) {
+  return (
+    <>
+      <p class="failure-label">{label}</p>
+      <pre class="value">{text}</pre>
+    </>
+  );
+}
+
+const names: Record<DiffLine['side'], string> = {
+  both: '',
+  expected: 'expected',
+  received: 'received',
+};
+
+/** A line-by-line diff of the expected and received values. */
+function DiffView({ expected, received }: { expected: string; received: string }) {
+  return (
+    <table class="difference">
+      <caption class="visually-hidden">Expected and received</caption>
+      <tbody>
+        {diffLines(expected, received).map(({ side, segments }, index, lines) => (
+          <tr key={index} data-side={side}>
+            <th scope="row">
+              {lines[index - 1]?.side === side ? (
+                <span class="visually-hidden">{names[side]}</span>
+              ) : (
+                names[side]
+              )}
+            </th>
+            <td>
+              <code>
+                {segments.map(({ text, differs }, piece) =>
+                  differs ? <mark key={piece}>{text}</mark> : text,
+                )}
+              </code>
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

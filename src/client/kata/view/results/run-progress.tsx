@@ -1,0 +1,36 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { Workspace } from '../../state/workspace.ts';
+import { InlineCode } from '../../../ui/inline-code.tsx';
+
+/** Shorter steps would pass too quickly to be read. */
+const minSeconds = 2;
+
+/** Says that a run is in progress and, once a step takes long, what the run is waiting for. */
+export function RunProgress({ workspace }: { workspace: Workspace }) {
+  const download = workspace.python?.status.value;
+  if (download) return <p class="verdict">{download}</p>;
+  const { report, call } = workspace.verdicts.grading.value ?? {};
+  const test = report?.stages.flatMap(({ tests }) => tests).find(({ outcome }) => outcome === 'running');
+  const step = test ? `the test “${test.path.at(-1)}”` : 'the tests to start';
+  return (
+    <p class="verdict">
+      Running… <Wait key={test?.id} step={step} call={call} />
+    </p>
+  );
+}
+
+function Wait({ step, call }: { step: string; call: string | undefined }) {
+  const [seconds, setSeconds] = useState(0);
+  useEffect(() => {
+    const start = performance.now();
+    const timer = setInterval(() => setSeconds(Math.round((performance.now() - start) / 1_000)), 1_000);
+    return () => clearInterval(timer);
+  }, []);
+  if (seconds < minSeconds) return null;
+  return (
+    <span class="soft">
+      Waiting for <InlineCode text={step} /> ({seconds}&nbsp;s).
+      {call && <InlineCode text={` \`${call}\` has not returned yet.`} />}
+    </span>
+  );
+}

@@ -1,0 +1,53 @@
+import { coreState, passesCore } from '../../../../domain/kata/core-tests.ts';
+import type { Report } from '../../../../domain/report.ts';
+import type { ResultsView } from '../../state/layout.ts';
+import type { Workspace } from '../../state/workspace.ts';
+import type { Verdict } from '../../../../browser/storage/records.ts';
+import {
+  formatDuration,
+  formatTime,
+  reportSummary,
+  runtimeLabels,
+} from '../../../../grading/verdict/format.ts';
+import { RunProgress } from './run-progress.tsx';
+import { StatusIcon } from './status-icon.tsx';
+
+interface VerdictLineProps {
+  workspace: Workspace;
+  running: boolean;
+  verdict: Verdict | undefined;
+  view: ResultsView;
+}
+
+/** If some stages passed, the summary is about them, so it has no cross. The failed stage has one. */
+function statusOf(report: Report): 'passed' | 'failed' | 'partly' {
+  if (report.death) return 'failed';
+  if (passesCore(report)) return 'passed';
+  return report.stages.some((stage) => coreState(stage) === 'passed') ? 'partly' : 'failed';
+}
+
+/** The verdict's summary, runtime and duration, and whether it is out of date. */
+export function VerdictLine({ workspace, running, verdict, view }: VerdictLineProps) {
+  if (running) return <RunProgress workspace={workspace} />;
+  if (!verdict) return null;
+  const { report, at } = verdict;
+  const status = statusOf(report);
+  const note = workspace.runtimes.note.value;
+  const stale = workspace.derived.stale[view].value;
+  return (
+    <div class="verdict">
+      <p>
+        <strong class="outcome" data-outcome={status}>
+          {status !== 'partly' && <StatusIcon of={status} />}{' '}
+          {report.death ? 'No verdict.' : reportSummary(report)}
+        </strong>{' '}
+        <span class="soft">
+          {report.runtime && `Vitest in ${runtimeLabels[report.runtime]}`}
+          {report.durationMs !== undefined && `, ${formatDuration(report.durationMs)}`}, {formatTime(at)}
+        </span>
+      </p>
+      {stale && <p class="stale">{stale}</p>}
+      {note && <p class="soft">{note}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,87 @@
+import { leaveEditorHint } from '../../editor/tab-focus.ts';
+import type { Python } from '../state/python.ts';
+import type { Workspace } from '../state/workspace.ts';
+import { evictsStorageAfterAWeek } from '../../../browser/storage/persistence.ts';
+import { openDialog } from './dialogs/dialogs.tsx';
+import { formatProblemCount } from './dialogs/problems.tsx';
+import { RuntimeChooser } from './runtime-chooser.tsx';
+import { WorkMenu } from './work-menu.tsx';
+
+/** The bar below the editor. */
+export function StatusBar({ workspace }: { workspace: Workspace }) {
+  return (
+    <div class="bar status-bar">
+      <span class="soft leave-hint">{leaveEditorHint}</span>
+      <SaveState workspace={workspace} />
+      <RuntimeChooser workspace={workspace} />
+      {workspace.python ? (
+        <PythonStatus python={workspace.python} layout={workspace.layout} />
+      ) : (
+        <TypeErrorsSwitch
+          layout={workspace.layout}
+          hint="Turn this off to write plain JavaScript. Syntax errors are always shown."
+        />
+      )}
+      {workspace.problems.value.length > 0 && (
+        <button type="button" class="link" onClick={() => openDialog('problems')}>
+          {formatProblemCount(workspace.problems.value)}
+        </button>
+      )}
+      <WorkMenu workspace={workspace} />
+    </div>
+  );
+}
+
+function PythonStatus({ python, layout }: Pick<Workspace, 'layout'> & { python: Python }) {
+  const { status, start } = python.languageServer;
+  return (
+    <>
+      <span class="soft python-status">{python.status}</span>
+      {status.value === 'loading' && <span class="soft">Loading completion…</span>}
+      {status.value === 'running' && (
+        <TypeErrorsSwitch
+          layout={layout}
+          hint="Turn this on if your code has type annotations. Syntax errors and unknown names are always shown."
+        />
+      )}
+      {status.value === 'failed' && (
+        <span class="soft">
+          No completion or diagnostics.{' '}
+          <button type="button" class="link" onClick={start}>
+            Retry
+          </button>
+        </span>
+      )}
+    </>
+  );
+}
+
+function TypeErrorsSwitch({ layout: { typeErrors }, hint }: Pick<Workspace, 'layout'> & { hint: string }) {
+  return (
+    <label class="switch" title={hint}>
+      <input
+        type="checkbox"
+        checked={typeErrors.value}
+        onChange={({ currentTarget }) => (typeErrors.value = currentTarget.checked)}
+      />
+      Type errors
+    </label>
+  );
+}
+
+function SaveState({ workspace: { derived, exportActions } }: { workspace: Workspace }) {
+  const state = derived.saveState.value;
+  return (
+    <>
+      <span class="soft save-state">{state}</span>
+      {state !== '' && evictsStorageAfterAWeek() && (
+        <span class="soft">
+          Safari deletes it after 7 days without a visit.{' '}
+          <button type="button" class="link" onClick={() => void exportActions.exportAll()}>
+            Export
+          </button>
+        </span>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,100 @@
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { shouldBoot } from '../../../grading/runtimes/webcontainer/permission.ts';
+import { readPageData, tabOrder } from '../page-data.ts';
+import { mount } from '../page/mount.tsx';
+import { removePrinted } from '../page/printed.ts';
+import { openWorkspace, type Workspace } from '../state/workspace.ts';
+import { Banners } from './banners.tsx';
+import { Dialogs, openDialog } from './dialogs/dialogs.tsx';
+import { DropTarget } from './drop-target.tsx';
+import { EditorPane } from './editor-pane.tsx';
+import { StatusBar } from './status-bar.tsx';
+import { GradeButtons } from './grade-buttons.tsx';
+import { achievementOf } from './results/next-step.tsx';
+import { Tabs } from '../../ui/tabs.tsx';
+
+/** The kata page's island: the code column. `mount` fills the panes beside it. */
+export function KataWorkspace() {
+  const [workspace, setWorkspace] = useState<Workspace>();
+  useEffect(() => {
+    void openWorkspace(readPageData()).then(setWorkspace);
+  }, []);
+  // A layout effect, so that no click falls between the placeholder's removal and the mount.
+  useLayoutEffect(() => (workspace ? mount(workspace) : undefined), [workspace]);
+  return workspace ? <WorkspacePanes workspace={workspace} /> : null;
+}
+
+function WorkspacePanes({ workspace }: { workspace: Workspace }) {
+  useLayoutEffect(removePrinted, []);
+  return (
+    <div class="tool">
+      <section class="code" id="pane-code" aria-label="Code">
+        <Banners workspace={workspace} />
+        <Toolbar workspace={workspace} />
+        <EditorPane workspace={workspace} />
+        <ContainerNote runtimes={workspace.runtimes} />
+        <StatusBar workspace={workspace} />
+      </section>
+      <Announcer workspace={workspace} />
+      <Dialogs workspace={workspace} />
+      <DropTarget imports={workspace.imports} />
+    </div>
+  );
+}
+
+/** Announces the verdict to screen readers: one line per stage, a summary, and any new pass. */
+function Announcer({ workspace }: { workspace: Workspace }) {
+  const achievement = achievementOf(workspace);
+  const next = workspace.derived.advance.value?.next;
+  return (
+    <div class="visually-hidden" role="log" aria-label="Verdict">
+      {workspace.verdicts.announcements.value.map((text, index) => (
+        <p key={index}>{text}</p>
+      ))}
+      {achievement && (
+        <p key={`at ${workspace.verdicts.results.value.submit?.at}`}>
+          {achievement}.{next && ` Next: ${next.title}.`}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Names the WebContainer's provider while the learner can still opt out. */
+function ContainerNote({ runtimes: { hasContainer, preference, status } }: Pick<Workspace, 'runtimes'>) {
+  if (!hasContainer || !shouldBoot(preference.value) || status.value.webcontainer !== 'off') return null;
+  return (
+    <p class="container-note">
+      Your first edit or run also starts a WebContainer, loaded from StackBlitz’s servers.{' '}
+      <button type="button" class="link" onClick={() => (preference.value = 'worker')}>
+        Turn it off
+      </button>
+    </p>
+  );
+}
+
+/** The file tabs, and the Run and Submit buttons. */
+function Toolbar({ workspace }: { workspace: Workspace }) {
+  const { layout, kata, derived } = workspace;
+  const tabs = tabOrder(derived.paths.value, kata.entry).map((path) => ({ id: path, text: path }));
+  return (
+    <div class="bar toolbar">
+      <Tabs
+        label="Files"
+        tabs={tabs}
+        selected={layout.activeFile.value}
+        panel={() => 'editor'}
+        onSelect={(path) => (layout.activeFile.value = path)}
+      />
+      <button
+        type="button"
+        class="link"
+        title="Add, rename or delete files"
+        onClick={() => openDialog('files')}
+      >
+        Files…
+      </button>
+      <GradeButtons workspace={workspace} kinds={['run', 'submit']} />
+    </div>
+  );
+}

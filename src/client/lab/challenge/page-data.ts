@@ -1,0 +1,42 @@
+import type { ComponentChildren } from 'preact';
+import type { Challenge, Scenario } from '../../../lab/challenge/schema.ts';
+import type { LabKata } from '../../../lab/model/lab-kata.ts';
+
+/** A link to what comes after a challenge. */
+export interface NextStep {
+  /** Set if it applies only to learners who follow this track. */
+  track?: string;
+  /** Set if it opens a lesson, which the learner may have skipped. */
+  lesson?: string | undefined;
+  label: string;
+  title: string;
+  href: string;
+}
+
+/** What a challenge's page gives its editor. */
+export interface ChallengePage {
+  challenge: Challenge;
+  /** The scenarios that Submit runs, encrypted and in base64, and their key. */
+  scenarios: { sealed: string; key: string };
+  /** Identifies the challenge and the simulator. A verdict that was stored under another ID is not shown. */
+  judgeId: string;
+  /** The first scenario of the first stage. It runs while the learner edits, until they have passed that stage. */
+  opening: Scenario | undefined;
+  /** The address of the reference designs. Undefined while the challenge is an open assignment. */
+  solutionUrl: string | undefined;
+  katas: readonly LabKata[];
+  /** The first that applies is shown. */
+  next: readonly NextStep[];
+}
+
+/** What the editor gives the page on which the learner breaks a pull request or diagnoses an incident. */
+export interface InvestigationProps {
+  page: ChallengePage;
+  /** The pull request or the alert. */
+  intro: ComponentChildren;
+  isAnswered: boolean;
+  /** Saves a right answer. Undefined until storage has been read. */
+  onAnswer: ((answer: unknown) => void) | undefined;
+  /** Opens the editor. */
+  onRepair: () => void;
+}

@@ -1,0 +1,79 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { RetryingStore } from '../../../browser/storage/database/retrying-store.ts';
+import { mergeResults } from '../../../browser/storage/merge-results.ts';
+import { openStore } from '../../../browser/storage/open-store.ts';
+import { requestPersistentStorage } from '../../../browser/storage/persistence.ts';
+import { emptyResults, type DesignVerdict, type ResultsRecord } from '../../../browser/storage/records.ts';
+import type { StorageProblem } from '../../../browser/storage/storage-problem.ts';
+import { openTabsChannel } from '../../../browser/storage/tabs-channel.ts';
+
+/** The stored results of a challenge, which follow other tabs, imports and erasure. */
+export interface SavedResults {
+  /** Every mark that the learner has earned. */
+  marks: readonly string[];
+  /** The last one, from any tab or release. */
+  verdict: DesignVerdict | undefined;
+  problem: StorageProblem | undefined;
+  /** Never rejects. */
+  record: (marks: readonly string[], verdict: DesignVerdict) => Promise<void>;
+  /** For marks that no verdict gives. Never rejects. */
+  addMarks: (marks: readonly string[]) => Promise<void>;
+}
+
+export function useSavedResults(slug: string): SavedResults {
+  const [marks, setMarks] = useState<readonly string[]>([]);
+  const [verdict, setVerdict] = useState<DesignVerdict>();
+  const [problem, setProblem] = useState<StorageProblem>();
+
+  useEffect(() => {
+    const store = openStore();
+    const read = async (): Promise<void> => {
+      const results = await store.readResults(slug).catch(() => undefined);
+      if (!results) return;
+      setMarks(results.passed);
+      setVerdict(results.designVerdict ?? undefined);
+    };
+    void read();
+    store.onProblem(setProblem);
+    openTabsChannel(slug).listen((message) => {
+      if (message === 'results') void read();
+    });
+  }, []);
+
+  const record: SavedResults['record'] = async (earned, judged) => {
+    setMarks((before) => [...new Set([...before, ...earned])]);
+    if (earned.length > 0) requestPersistentStorage();
+    await storeResults(openStore(), slug, earned, judged);
+    openTabsChannel(slug).post('results');
+  };
+  const addMarks: SavedResults['addMarks'] = async (earned) => {
+    await openStore().updateResults(slug, (stored) => withMarks(stored, earned, Date.now()));
+    openTabsChannel(slug).post('results');
+  };
+  return { marks, verdict, problem, record, addMarks };
+}
+
+function withMarks(results: ResultsRecord, marks: readonly string[], at: number): ResultsRecord {
+  const passedAt = Object.fromEntries(marks.map((mark) => [mark, at]));
+  return mergeResults(results, { ...emptyResults(results.slug), passed: [...marks], passedAt });
+}
+
+/** The marks are written first and alone, so that a verdict for which there is no room cannot hold them up. */
+export async function storeResults(
+  store: RetryingStore,
+  slug: string,
+  marks: readonly string[],
+  verdict: DesignVerdict,
+): Promise<void> {
+  const { at, judgeId, failed, packed } = verdict;
+  // The earlier verdict goes in any case: it is no longer the last.
+  await store.updateResults(slug, (stored) => ({
+    ...withMarks(stored, marks, at),
+    designVerdict: { at, judgeId, failed: failed ?? stored.designVerdict?.failed },
+  }));
+  await store.updateResultsIfPossible(slug, (stored) =>
+    stored.designVerdict?.at === at
+      ? { ...stored, designVerdict: { ...stored.designVerdict, packed } }
+      : stored,
+  );
+}

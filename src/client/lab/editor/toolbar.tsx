@@ -1,0 +1,68 @@
+import { showShortcutHelp } from '../../reader/shortcuts.ts';
+import { downloadFile } from '../../../browser/storage/export/download.ts';
+import type { DiagramPaper } from './canvas/diagram-paper.ts';
+import { IconButton, Menu } from './controls.tsx';
+import type { Editing } from './editing.ts';
+import type { DesignEditorProps } from './editor-props.ts';
+import { useUndoKeys, type History } from './use-history.ts';
+
+interface ToolbarProps extends Pick<
+  DesignEditorProps,
+  'sheet' | 'onChange' | 'heading' | 'menu' | 'actions'
+> {
+  history: History;
+  editing: Editing;
+  paper: DiagramPaper | undefined;
+}
+
+/** The heading, and the commands that apply to the whole design. */
+export function Toolbar(props: ToolbarProps) {
+  const { sheet, onChange, history, editing, paper } = props;
+  const { announce } = editing;
+  const undo =
+    onChange &&
+    history.undo &&
+    (() => {
+      history.undo?.();
+      announce({ text: 'Undone.' });
+    });
+  const redo =
+    onChange &&
+    history.redo &&
+    (() => {
+      history.redo?.();
+      announce({ text: 'Redone.' });
+    });
+  useUndoKeys({ undo, redo });
+  const exportSvg = (): void => {
+    const name = sheet.title.replace(/[^\p{L}\p{N}]+/gu, '-').replace(/^-|-$/g, '') || 'design';
+    if (paper)
+      downloadFile(
+        new Blob([paper.toSvg(sheet.title)], { type: 'image/svg+xml' }),
+        new Date(),
+        `${name}.svg`,
+      );
+  };
+  const layOut = (): void => {
+    if (editing.apply({ layout: undefined }, () => 'The layout is automatic.')) paper?.fit();
+  };
+  return (
+    <div class="de-toolbar">
+      <div class="de-heading">{props.heading}</div>
+      <div class="de-tools needs-script">
+        <IconButton icon="undo" label="Undo" hasText onPress={undo} />
+        <IconButton icon="redo" label="Redo" hasText onPress={redo} />
+        <IconButton icon="layout" label="Automatic layout" hasText onPress={onChange && layOut} />
+        <Menu
+          label="More"
+          entries={[
+            ...(props.menu ?? []),
+            { label: 'Export as SVG', run: exportSvg },
+            { label: 'Keyboard shortcuts…', run: showShortcutHelp },
+          ]}
+        />
+        {props.actions}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,40 @@
+/** All that only a challenge with handlers needs. The editor is given it, so that other pages do not download it. */
+import { rulesOf } from '../../../lab/challenge/rules.ts';
+import type { Challenge } from '../../../lab/challenge/schema.ts';
+import { codeName } from '../../../lab/handlers/values.ts';
+import { hasClient } from '../../../lab/model/kinds.ts';
+import type { CodeSupport } from '../editor/editing.ts';
+import { followLine, markOf } from './code-lines.ts';
+import { CodePane } from './code-pane.tsx';
+import * as findings from './findings.tsx';
+import { plainWiring } from './plain-wiring.ts';
+import * as running from './run-handlers.ts';
+import { stageList } from './stages.tsx';
+import { StoryPanel } from './story/story-panel.tsx';
+import { findVictims } from './story/victims.ts';
+import { TableEditor } from './table-editor.tsx';
+
+const supportFor = (challenge: Challenge): CodeSupport => ({
+  ...plainWiring(challenge),
+  Settings: TableEditor,
+  isShown: (id, name, rules = rulesOf(challenge, id)) =>
+    name !== 'kb' && name in { ...rules?.settings, ...rules?.choose },
+  namesOf(id, part) {
+    const tables = Object.entries((part.kind === 'database' && part.tables) || {});
+    const names = tables.map(([name, table]) => `${codeName(id)}.${name} (${table.partitionKey.join(', ')})`);
+    return names.length === 0 && hasClient(part.kind) ? [codeName(id)] : names;
+  },
+});
+
+export const kit = {
+  ...findings,
+  ...running,
+  supportFor,
+  stageList,
+  findVictims,
+  followLine,
+  markOf,
+  CodePane,
+  StoryPanel,
+};
+export type HandlerKit = typeof kit;

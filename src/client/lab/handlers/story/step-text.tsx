@@ -1,0 +1,87 @@
+import { InlineCode } from '../../../ui/inline-code.tsx';
+import { formatStoryTime } from '../../../../lab/handlers/story/readable.ts';
+import type { StoryRow, StoryStep } from '../../../../lab/model/handler-findings.ts';
+import { actorOf, compareRow, type FieldChange } from './story-layout.ts';
+
+/** An arrow, which a screen reader says in words. */
+function Arrow({ words }: { words: string }) {
+  return (
+    <>
+      <span aria-hidden="true"> → </span>
+      <span class="visually-hidden"> {words} </span>
+    </>
+  );
+}
+
+function Field({ column, before, after, isChanged }: FieldChange) {
+  const name = column === 'value' ? '' : `${column}: `;
+  if (!isChanged) return <span class="story-field">{name + (after ?? before ?? '')}</span>;
+  return (
+    <span class="story-field is-changed">
+      {name}
+      {before !== undefined && <del>{before}</del>}
+      {before !== undefined && after !== undefined && <Arrow words="becomes" />}
+      {after !== undefined && <ins>{after}</ins>}
+    </span>
+  );
+}
+
+function Row({ row }: { row: StoryRow }) {
+  const { effect, fields } = compareRow(row);
+  return (
+    <p class={row.isWrite ? 'story-row is-write' : 'story-row'}>
+      <span>
+        <b>{row.name}</b> <i>{effect}</i>
+      </span>{' '}
+      {fields.map((field) => [<Field key={field.column} {...field} />, ' '])}
+    </p>
+  );
+}
+
+interface StepTextProps {
+  step: StoryStep;
+  /** The name of its request's operation. A worker's handler has another. */
+  operation: string | undefined;
+  isDecisive: boolean;
+}
+
+/** A step's call, result, note and rows. */
+export function StepText({ step, operation, isDecisive }: StepTextProps) {
+  const { atMs, request, handler, line, code, result, note, isFault, isPlainSend, rows = [] } = step;
+  const subject = request === '' ? actorOf(step) : handler;
+  return (
+    <div class="story-text">
+      <span class="visually-hidden">{actorOf(step)}: </span>
+      <p class="story-call">
+        {code !== undefined && (
+          <span class="story-value">
+            {isPlainSend && <i>sends </i>}
+            {handler !== undefined && handler !== operation && <i aria-hidden="true">{handler}: </i>}
+            <code>{code}</code>
+          </span>
+        )}
+        {result !== undefined && (
+          <span class="story-value">
+            {code === undefined ? <i>receives </i> : <Arrow words="returns" />}
+            <code class="story-result">{result}</code>
+          </span>
+        )}{' '}
+        {note && !isPlainSend && (
+          <span class={isFault ? 'story-note is-fault' : 'story-note'}>
+            {isFault && <b>Fault: </b>}
+            {code === undefined && subject && <span aria-hidden="true">{subject}: </span>}
+            <InlineCode text={note} />
+          </span>
+        )}
+      </p>
+      <p class="story-place">
+        {isDecisive && <b>decisive </b>}
+        {line !== undefined && <span>line {line} </span>}
+        <time>{formatStoryTime(atMs)}</time>
+      </p>
+      {rows.map((row) => (
+        <Row key={row.name} row={row} />
+      ))}
+    </div>
+  );
+}

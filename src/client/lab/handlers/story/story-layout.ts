@@ -1,0 +1,105 @@
+/** What the picture of a story shows, apart from how it is drawn. */
+import { codeName } from '../../../../lab/handlers/values.ts';
+import type { HandlerStory, StoryRow, StoryStep } from '../../../../lab/model/handler-findings.ts';
+
+export interface Lane {
+  kind: 'request' | 'job' | 'component';
+  /** The label of a request or a job, or the ID of a component. */
+  id: string;
+  name: string;
+  /** The indexes of its first and last step. */
+  first: number;
+  last: number;
+}
+
+/** The requests and jobs, and then the components in the order of their first step. */
+export function lanesOf({ requests, steps }: HandlerStory): Lane[] {
+  const span = (isOwn: (step: StoryStep) => boolean): Pick<Lane, 'first' | 'last'> => ({
+    first: steps.findIndex(isOwn),
+    last: steps.findLastIndex(isOwn),
+  });
+  const callers = requests.map(({ label, name, isJob }): Lane => ({
+    kind: isJob ? 'job' : 'request',
+    id: label,
+    name,
+    ...span(({ request }) => request === label),
+  }));
+  const components = new Set(steps.flatMap(({ component }) => component ?? []));
+  const callees = [...components].map((id): Lane => ({
+    kind: 'component',
+    id,
+    name: codeName(id),
+    ...span(({ component }) => component === id),
+  }));
+  return [...callers, ...callees];
+}
+
+/** The indexes of the lanes of a step's request and component. */
+export function endsOf(lanes: readonly Lane[], step: StoryStep): { from?: number; to?: number } {
+  const from = lanes.findIndex(({ kind, id }) => kind !== 'component' && id === step.request);
+  const to = lanes.findIndex(({ kind, id }) => kind === 'component' && id === step.component);
+  return { ...(from >= 0 && { from }), ...(to >= 0 && { to }) };
+}
+
+export interface FieldChange {
+  column: string;
+  before: string | undefined;
+  after: string | undefined;
+  isChanged: boolean;
+}
+
+export type RowEffect = 'created' | 'deleted' | 'changed' | 'unchanged' | 'read' | 'not found';
+
+/** What a step did to a row. The changed fields come first, so that they are never cut off. */
+export function compareRow({ before, after, isWrite }: StoryRow): {
+  effect: RowEffect;
+  fields: FieldChange[];
+} {
+  const earlier = new Map(Object.entries(before ?? {}));
+  const later = new Map(Object.entries(after ?? {}));
+  const columns = new Set([...earlier.keys(), ...later.keys()]);
+  const all = [...columns].map((column): FieldChange => {
+    const values = { before: earlier.get(column), after: later.get(column) };
+    return { column, ...values, isChanged: isWrite && values.before !== values.after };
+  });
+  const changed = all.filter(({ isChanged }) => isChanged);
+  const fields = [...changed, ...all.filter(({ isChanged }) => !isChanged)];
+  if (!before && !after) return { effect: 'not found', fields };
+  if (!isWrite) return { effect: 'read', fields };
+  if (!before) return { effect: 'created', fields };
+  if (!after) return { effect: 'deleted', fields };
+  return { effect: changed.length > 0 ? 'changed' : 'unchanged', fields };
+}
+
+/**
+ * The last write after the last fault that changed what the final request then read. A fault often does no harm
+ * itself, and it is the recovery, many steps later, that writes the wrong value.
+ */
+export function findLastWrite(steps: readonly StoryStep[]): { index: number; row: StoryRow } | undefined {
+  const reader = steps.at(-1)?.request;
+  const lastFault = steps.findLastIndex(({ isFault }) => isFault);
+  const isReadAfter = (index: number, name: string): boolean =>
+    steps
+      .slice(index + 1)
+      .some(({ request, rows = [] }) => request === reader && rows.some((row) => row.name === name));
+  const writes = steps.flatMap(({ request, rows = [] }, index) => {
+    if (index <= lastFault || request === reader) return [];
+    const row = rows.find(
+      (each) => compareRow(each).fields.some(({ isChanged }) => isChanged) && isReadAfter(index, each.name),
+    );
+    return row ? [{ index, row }] : [];
+  });
+  return writes.at(-1);
+}
+
+/** Who takes a step: `A, hold`, `A, client` or `cache`. */
+export function actorOf({ request, handler, component = '' }: StoryStep): string {
+  return request === '' ? codeName(component) : `${request}, ${handler ?? 'client'}`;
+}
+
+/** A step in few words, without the arguments of its call. */
+export function summariseStep(step: StoryStep): string {
+  const call = step.code?.split('(')[0];
+  const what = [call && `\`${call}\``, step.note ?? (!call && `receives ${step.result ?? 'a response'}`)];
+  return `${actorOf(step)}: ${what.filter(Boolean).join(' ')}`;
+}

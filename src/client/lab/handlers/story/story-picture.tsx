@@ -1,0 +1,110 @@
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { HandlerStory } from '../../../../lab/model/handler-findings.ts';
+import { StepLanes } from './step-lanes.tsx';
+import { StepText } from './step-text.tsx';
+import { lanesOf } from './story-layout.ts';
+
+interface StoryPictureProps {
+  story: HandlerStory;
+  /** The index of the current step. */
+  position: number;
+  onMove: (position: number) => void;
+  /** A whole story has no decisive step. It scrolls with the page, and so only to follow the keyboard. */
+  isWhole?: boolean;
+}
+
+const stepId = (index: number): string => `story-step-${String(index)}`;
+
+const pageSteps = 8;
+
+/** Above this, neighbouring names take turns in two rows. */
+const maxLanesInRow = 5;
+
+/** Centres the current step, together with the fault before it if both fit. */
+function centre(list: HTMLElement): void {
+  const step = list.querySelector<HTMLElement>('[aria-selected=true]');
+  if (!step) return;
+  const faults = [...list.querySelectorAll<HTMLElement>('li[data-fault]')];
+  const fault = faults.findLast(({ offsetTop }) => offsetTop <= step.offsetTop);
+  const bottom = step.offsetTop + step.offsetHeight;
+  const showsFault = fault !== undefined && bottom - fault.offsetTop <= list.clientHeight;
+  const top = showsFault ? fault.offsetTop : step.offsetTop;
+  list.scrollTop = Math.min(top, (top + bottom - list.clientHeight) / 2);
+}
+
+/** A sequence diagram, with time running down. To the keyboard and a screen reader, it is a list of steps. */
+export function StoryPicture({ story, position, onMove, isWhole }: StoryPictureProps) {
+  const { steps, requests } = story;
+  const decisive = isWhole ? undefined : story.decisive;
+  const lanes = useMemo(() => lanesOf(story), [story]);
+  const list = useRef<HTMLOListElement>(null);
+  useLayoutEffect(() => {
+    const element = list.current;
+    if (!element) return undefined;
+    // It also reports the first size, which a panel that is still opening does not have yet.
+    const observer = new ResizeObserver(() => centre(element));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [story]);
+  useLayoutEffect(() => {
+    if (isWhole && document.activeElement !== list.current) return;
+    document.getElementById(stepId(position))?.scrollIntoView({ block: 'nearest' });
+  }, [position]);
+
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const targets: Record<string, number> = {
+      ArrowUp: position - 1,
+      ArrowLeft: position - 1,
+      ArrowDown: position + 1,
+      ArrowRight: position + 1,
+      PageUp: position - pageSteps,
+      PageDown: position + pageSteps,
+      Home: 0,
+      End: steps.length - 1,
+    };
+    const target = targets[event.key];
+    if (target === undefined || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    onMove(target);
+  };
+
+  return (
+    <div class="story-picture" style={{ '--lanes': lanes.length }}>
+      <div class={lanes.length > maxLanesInRow ? 'story-names is-crowded' : 'story-names'} aria-hidden="true">
+        {lanes.map(({ kind, id, name }) => (
+          <p key={`${kind} ${id}`} class={`is-${kind}`} title={name}>
+            <span>{name}</span>
+            <b>{kind !== 'component' && id}</b>
+          </p>
+        ))}
+      </div>
+      <ol
+        ref={list}
+        role="listbox"
+        tabIndex={0}
+        aria-label="What happened, step by step"
+        aria-activedescendant={stepId(position)}
+        onKeyDown={onKeyDown}
+      >
+        {steps.map((step, index) => (
+          <li
+            key={index}
+            id={stepId(index)}
+            class={step.isFault || index === decisive ? 'is-key' : undefined}
+            data-fault={step.isFault || undefined}
+            role="option"
+            aria-selected={index === position}
+            onClick={() => onMove(index)}
+          >
+            <StepLanes lanes={lanes} step={step} index={index} />
+            <StepText
+              step={step}
+              operation={requests.find(({ label }) => label === step.request)?.name}
+              isDecisive={index === decisive}
+            />
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+import { interviewMinutes } from '../../../domain/course/challenge.ts';
+import { Button } from '../../../figures/parts/button.tsx';
+import { formatClock, scheduleSteps } from '../../../figures/parts/interview-plan.ts';
+import { elapsedMs, pause, phaseOf, type Attempt } from '../../../lab/interview/attempt.ts';
+import { useClock, type ChangeAttempt } from './use-interview.ts';
+
+export interface StepProps {
+  attempt: Attempt;
+  onChange: ChangeAttempt;
+}
+
+export const plan = scheduleSteps(interviewMinutes);
+
+export const formatElapsed = (ms: number): string => formatClock(Math.floor(ms / 1_000));
+
+/** The elapsed time, the current phase, and the button that stops the clock. */
+export function InterviewClock({ attempt, onChange }: StepProps) {
+  const ms = useClock(attempt, elapsedMs) ?? 0;
+  const step = plan[phaseOf(attempt)];
+  const endSeconds = (step?.to ?? interviewMinutes) * 60;
+  const isLate = ms / 1_000 > endSeconds;
+  return (
+    <div class="interview-clock">
+      <p role="timer">
+        <strong>{formatElapsed(ms)}</strong> {step?.name},{' '}
+        <span class={isLate ? 'is-failed' : 'soft'}>
+          {isLate ? 'was due at' : 'until'} {formatClock(endSeconds)}
+        </span>
+      </p>
+      <Button onPress={() => onChange(pause)}>Pause or end</Button>
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+/** The screens on which the clock does not run: before an interview, and during a break. */
+import { interviewMinutes } from '../../../domain/course/challenge.ts';
+import { Button } from '../../../figures/parts/button.tsx';
+import { elapsedMs, extraMinutes, isTimeUp, type Attempt } from '../../../lab/interview/attempt.ts';
+import { formatElapsed, plan } from './interview-clock.tsx';
+import type { InterviewPage } from './page-data.ts';
+
+/** What the learner does in each step of the plan. */
+const tasks = [
+  'Read the brief, and note what matters most.',
+  'Estimate the database load, the storage and the cost.',
+  'Draw the components.',
+  'Define the tables, and write the handlers.',
+  'Handle the full traffic within the budget.',
+  'Answer the interviewer’s questions about faults.',
+];
+
+interface IntroductionProps {
+  page: InterviewPage;
+  /** Undefined until storage has been read. */
+  onStart: (() => Promise<void>) | undefined;
+  /** Returns to the report of an earlier attempt. */
+  onBack: (() => void) | undefined;
+}
+
+export function Introduction({ page, onStart, onBack }: IntroductionProps) {
+  const { minutes } = page.challenge;
+  return (
+    <section>
+      <p>
+        You have {interviewMinutes} minutes and an empty canvas. Leave the lessons that the brief links to
+        until afterwards. The interviewer asks the next question when your design has passed the last one. At
+        the end, you get a report of one page.
+      </p>
+      <p>
+        <strong>Speaking is not assessed.</strong> It counts in a real interview, so think aloud anyway, and
+        record yourself or ask a friend to listen.
+      </p>
+      <p class="interview-actions needs-script">
+        <Button main disabled={!onStart} onPress={() => void onStart?.()}>
+          Start the interview
+        </Button>
+        {onBack && <Button onPress={onBack}>Back to the report</Button>}
+      </p>
+      <noscript>
+        <p>A mock interview needs JavaScript.</p>
+      </noscript>
+      <ol class="interview-plan" aria-label="Phases">
+        {plan.map(({ name, to }, index) => (
+          <li key={name}>
+            <strong>{name}</strong>, until minute {to}. <span class="soft">{tasks[index]}</span>
+          </li>
+        ))}
+      </ol>
+      <p class="soft">
+        {minutes >= interviewMinutes &&
+          `This design alone takes about ${String(minutes)} minutes, so you may not reach the last question. `}
+        Unless you pause it, the clock also runs while this page is closed. Your work on{' '}
+        <a href={page.challengeUrl}>the challenge without a clock</a> is saved separately.
+      </p>
+    </section>
+  );
+}
+
+interface StoppedProps {
+  attempt: Attempt;
+  onResume: () => void;
+  onEnd: () => void;
+}
+
+export function Stopped({ attempt, onResume, onEnd }: StoppedProps) {
+  const now = Date.now();
+  const isOver = isTimeUp(attempt, now);
+  return (
+    <section>
+      <h2 id="interview-step" tabIndex={-1}>
+        {isOver ? 'Time is up' : `Paused at ${formatElapsed(elapsedMs(attempt, now))}`}
+      </h2>
+      <p>
+        The report covers the designs that you have submitted.
+        {isOver && ' If you continue, it also shows the extra time.'}
+      </p>
+      <p class="interview-actions">
+        <Button main={!isOver} onPress={onResume}>
+          {isOver ? `Take ${String(extraMinutes)} more minutes` : 'Resume'}
+        </Button>
+        <Button main={isOver} onPress={onEnd}>
+          End and see the report
+        </Button>
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,119 @@
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import {
+  isFinished,
+  isTimeUp,
+  phaseOf,
+  phases,
+  resume,
+  type Attempt,
+} from '../../../lab/interview/attempt.ts';
+import { Notice, StorageNotices } from '../challenge/notices.tsx';
+import { downloadDesign } from '../challenge/use-design-files.tsx';
+import { InterviewClock } from './interview-clock.tsx';
+import { Introduction, Stopped } from './introduction.tsx';
+import type { InterviewPage } from './page-data.ts';
+import { EstimatesForm, RequirementsForm } from './preparation.tsx';
+import { Questions } from './questions.tsx';
+import { Reports } from './reports.tsx';
+import { useClock, useInterview } from './use-interview.ts';
+import './interview.css';
+
+interface MockInterviewProps {
+  page: InterviewPage;
+  /** The interview's place on the learner's track. */
+  position?: ComponentChildren;
+  /** The brief, without its later stages and its hints. */
+  children?: ComponentChildren;
+}
+
+type Screen = 'introduction' | 'requirements' | 'estimates' | 'questions' | 'stopped' | 'report';
+
+function screenOf(attempt: Attempt, now: number): Screen {
+  if (isFinished(attempt)) return 'report';
+  if (attempt.runningSince === undefined || isTimeUp(attempt, now)) return 'stopped';
+  if (phaseOf(attempt) === phases.requirements) return 'requirements';
+  return phaseOf(attempt) === phases.estimates ? 'estimates' : 'questions';
+}
+
+/** A design from an empty canvas, taken against the clock. */
+export function MockInterview({ page, position, children }: MockInterviewProps) {
+  const { challenge } = page;
+  const interview = useInterview(challenge);
+  const { saved, attempts } = interview;
+  const attempt = attempts?.at(-1);
+  const [isRetaking, setRetaking] = useState(false);
+  const stored = useClock(attempt, screenOf) ?? 'introduction';
+  const screen = isRetaking && stored === 'report' ? 'introduction' : stored;
+  useLayoutEffect(() => setRetaking(false), [attempt?.startedAt]);
+  useFocusOnChange(saved.code && screen);
+
+  if (attempt && screen === 'questions')
+    return (
+      <Questions page={page} interview={interview} attempt={attempt}>
+        {children}
+      </Questions>
+    );
+
+  const step = attempt && { attempt, onChange: interview.changerOf(attempt) };
+  const isPreparing = screen === 'requirements' || screen === 'estimates';
+  return (
+    <div class="challenge interview" data-screen={screen}>
+      <header>
+        <h1 tabIndex={-1}>Mock interview: {challenge.title}</h1>
+        {step && isPreparing && <InterviewClock {...step} />}
+      </header>
+      <div role="status">
+        <StorageNotices saved={saved} onDownload={() => downloadDesign(challenge, saved)} />
+        {!attempts && (
+          <Notice>
+            The record of your interviews is damaged. If you start a new one, the last design is kept with
+            your earlier designs.
+          </Notice>
+        )}
+      </div>
+      {!isPreparing && <div class="needs-script">{position}</div>}
+      {screen === 'introduction' && (
+        <Introduction
+          page={page}
+          onStart={saved.code && interview.start}
+          onBack={attempt && (() => setRetaking(false))}
+        />
+      )}
+      {step && isPreparing && (
+        <div class="interview-preparation">
+          <section aria-label="Brief">
+            {screen === 'requirements' && (
+              <p class="interview-cue soft">Read the brief. Your first task follows it.</p>
+            )}
+            {children}
+          </section>
+          {screen === 'requirements' ? (
+            <RequirementsForm {...step} />
+          ) : (
+            <EstimatesForm {...step} traffic={page.traffic} />
+          )}
+        </div>
+      )}
+      {step && screen === 'stopped' && (
+        <Stopped attempt={step.attempt} onResume={() => step.onChange(resume)} onEnd={interview.end} />
+      )}
+      {screen === 'report' && (
+        <Reports page={page} interview={interview} onRetake={() => setRetaking(true)} />
+      )}
+    </div>
+  );
+}
+
+/** The control that changes the screen disappears with it. A heading takes the focus, so that typing presses nothing. */
+function useFocusOnChange(screen: Screen | undefined): void {
+  const previous = useRef(screen);
+  useLayoutEffect(() => {
+    const isLoading = previous.current === undefined;
+    previous.current = screen;
+    if (isLoading) return;
+    scrollTo(0, 0);
+    const hasOwnHeading = screen === 'estimates' || screen === 'stopped';
+    document.querySelector<HTMLElement>(hasOwnHeading ? '#interview-step' : '.challenge h1')?.focus();
+  }, [screen]);
+}

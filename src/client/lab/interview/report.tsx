@@ -1,0 +1,205 @@
+import { useMemo } from 'preact/hooks';
+import { InlineCode } from '../../ui/inline-code.tsx';
+import { interviewMinutes } from '../../../domain/course/challenge.ts';
+import type { InterviewSkill } from '../../../domain/course/lesson.ts';
+import { BarTable } from '../../../figures/parts/bar-table.tsx';
+import { counted } from '../../../figures/parts/quantity.ts';
+import {
+  answerToMarkAgainst,
+  fingerprintDesign,
+  markEstimates,
+  stageOutcomes,
+  weakSkills,
+  type MarkedEstimate,
+  type StageOutcome,
+} from '../../../lab/interview/assessment.ts';
+import { minuteMs, phaseDurationsMs, type Attempt } from '../../../lab/interview/attempt.ts';
+import { tolerances } from '../../../lab/interview/estimates.ts';
+import { parseDesign } from '../challenge/challenge-sheet.ts';
+import { FinalDesign } from './final-design.tsx';
+import { formatElapsed, plan, type StepProps } from './interview-clock.tsx';
+import type { InterviewPage } from './page-data.ts';
+import { quantities } from './preparation.tsx';
+import { Rubric } from './rubric.tsx';
+import './report.css';
+
+export const dateFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+
+const limitMs = interviewMinutes * minuteMs;
+
+const reasons: Record<InterviewSkill, string> = {
+  timing: 'the time ran out',
+  estimates: 'an estimate was not close',
+  scaling: 'for the question about scale',
+  failures: 'for the questions about faults',
+};
+
+/** One printable page about a finished attempt. */
+export function Report({ page, attempt, onChange }: StepProps & { page: InterviewPage }) {
+  const { challenge } = page;
+  const stages = challenge.handlers?.stages ?? [];
+  const sheet = useMemo(() => parseDesign(challenge, attempt.finalDesign ?? ''), [attempt.finalDesign]);
+  const outcomes = stageOutcomes(attempt, stages);
+  const passed = outcomes.filter(({ state }) => state === 'passed').length;
+  const weak = weakSkills(attempt, stages);
+  const lessons = page.lessons.filter(({ skill }) => !skill || weak.includes(skill));
+  const last = attempt.answers.at(-1);
+  const isChanged = last && typeof sheet !== 'string' && fingerprintDesign(sheet) !== last.design;
+  const extraMs = attempt.countedMs - limitMs;
+  return (
+    <article class="interview-report" aria-label="Report">
+      <p>
+        <strong>
+          {passed} of {counted(stages.length, 'question')} passed in {formatElapsed(attempt.countedMs)}
+          {extraMs > 0 && `, including ${formatElapsed(extraMs)} of extra time`}.
+        </strong>{' '}
+        {last
+          ? `${counted(attempt.answers.length, 'submission')}.`
+          : 'No design was judged, so this attempt does not count on a track.'}{' '}
+        Started on {dateFormat.format(attempt.startedAt)}. Speaking is not assessed.
+      </p>
+      <div>
+        <section>
+          <h2>Questions, and what failed</h2>
+          <ol>
+            {outcomes.map((outcome, index) => (
+              <Question key={index} outcome={outcome} />
+            ))}
+          </ol>
+        </section>
+        <Estimates attempt={attempt} />
+        <Phases attempt={attempt} />
+        {lessons.length > 0 && (
+          <section>
+            <h2>Lessons to reread</h2>
+            <ul>
+              {lessons.map(({ title, href, skill }) => (
+                <li key={href}>
+                  <a href={href}>{title}</a>: {skill ? reasons[skill] : 'compare it with your design'}
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
+        {typeof sheet === 'string' ? (
+          <p>The design can no longer be drawn. {sheet}</p>
+        ) : (
+          <FinalDesign challenge={challenge} sheet={sheet} isChanged={isChanged === true} />
+        )}
+        <section>
+          <h2>Your requirements</h2>
+          <p class="report-notes">{attempt.requirements.trim() || 'You noted none.'}</p>
+        </section>
+      </div>
+      <Rubric attempt={attempt} onChange={onChange} />
+    </article>
+  );
+}
+
+function Question({ outcome }: { outcome: StageOutcome }) {
+  const { title, state, passedAtMs = 0, failures } = outcome;
+  const passedAt = `passed at ${formatElapsed(passedAtMs)}`;
+  const states = {
+    passed: <span class="is-passed">{passedAt}</span>,
+    broken: <span class="is-failed">{passedAt}, but not by the last submission</span>,
+    'not-passed': <span class="is-failed">not passed</span>,
+    'not-asked': <span class="soft">not reached</span>,
+  };
+  const [latest, ...others] = failures;
+  return (
+    <li>
+      <strong>{title}:</strong> {states[state]}
+      {latest && (
+        <p>
+          {state === 'passed' ? 'Failed earlier' : 'Failed'} in “{latest.title}”:{' '}
+          <InlineCode text={latest.text} />
+          {others.length > 0 && ` Also failed: ${others.map((other) => `“${other.title}”`).join(', ')}.`}
+        </p>
+      )}
+    </li>
+  );
+}
+
+function describeMark({ outcome }: MarkedEstimate): string {
+  if (!outcome) return '–';
+  const direction = outcome.isTooHigh ? 'high' : 'low';
+  return { close: 'close', rough: `too ${direction}`, wrong: `far too ${direction}` }[outcome.grade];
+}
+
+function Estimates({ attempt }: { attempt: Attempt }) {
+  const estimates = markEstimates(attempt);
+  const measuredAtMs = answerToMarkAgainst(attempt)?.elapsedMs;
+  if (estimates.length === 0)
+    return (
+      <section>
+        <h2>Estimates</h2>
+        <p>The interview ended before you had completed them.</p>
+      </section>
+    );
+  return (
+    <section>
+      <h2>Estimates</h2>
+      <table class="report-table" aria-label="Estimates">
+        <thead>
+          <tr>
+            <th scope="col">Quantity</th>
+            <th scope="col">Estimate</th>
+            <th scope="col">Measured</th>
+            <th scope="col">Mark</th>
+          </tr>
+        </thead>
+        <tbody>
+          {estimates.map((marked) => {
+            const { title, format } = quantities[marked.name];
+            const { outcome } = marked;
+            return (
+              <tr key={title}>
+                <th scope="row">{title}</th>
+                <td>{format(marked.estimate)}</td>
+                <td>{outcome ? format(outcome.measured) : '–'}</td>
+                <td class={outcome && (outcome.grade === 'close' ? 'is-passed' : 'is-failed')}>
+                  {describeMark(marked)}
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+      <p class="soft">
+        {measuredAtMs === undefined
+          ? 'Not marked: none of your submissions met the objectives at the normal load.'
+          : `Measured on your submission at ${formatElapsed(measuredAtMs)}. Close means within a factor of ${String(tolerances.load.close)}, or of ${String(tolerances.cost.close)} for the cost.`}
+      </p>
+    </section>
+  );
+}
+
+function Phases({ attempt }: { attempt: Attempt }) {
+  const durationsMs = phaseDurationsMs(attempt);
+  const longestMs = Math.max(minuteMs, ...durationsMs);
+  return (
+    <section>
+      <h2>Time per phase</h2>
+      <div class="figure">
+        <BarTable
+          caption="Time per phase"
+          heads={['Phase', 'Plan', 'You']}
+          rows={plan.map(({ name, from, to }, index) => {
+            const plannedMs = (to - from) * minuteMs;
+            const usedMs = durationsMs[index];
+            const withinMs = Math.min(usedMs ?? 0, plannedMs);
+            const overMs = (usedMs ?? 0) - withinMs;
+            return {
+              name,
+              cells: [formatElapsed(plannedMs), usedMs === undefined ? '–' : formatElapsed(usedMs)],
+              bars: [
+                { share: withinMs / longestMs, hue: 'soft' },
+                { share: overMs / longestMs, hue: 'other', look: 'hatched' },
+              ],
+            };
+          })}
+        />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,123 @@
+/** What the first part of a review and of an incident have in common. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
+import { InlineCode } from '../../ui/inline-code.tsx';
+import { investigatedScenario, investigationRun } from '../../../lab/challenge/investigation.ts';
+import type { Simulate } from '../../../lab/challenge/judge.ts';
+import type { Scenario } from '../../../lab/challenge/schema.ts';
+import type { Measurement } from '../../../lab/engine/measure.ts';
+import type { Design } from '../../../lab/model/design.ts';
+import type { InvestigationProps } from '../challenge/page-data.ts';
+import { unsealScenarios } from '../challenge/use-submission.ts';
+import './investigation.css';
+
+export interface Evidence {
+  scenario: Scenario;
+  design: Design;
+  result: Measurement;
+}
+
+interface InvestigationPageProps extends InvestigationProps {
+  loadSimulator: () => Promise<Simulate<Measurement>>;
+  children: (evidence: Evidence) => ComponentChildren;
+}
+
+/** The introduction, and beside it the learner's task, once the starting design has run. */
+export function InvestigationPage(props: InvestigationPageProps) {
+  const { page, intro, isAnswered, onAnswer, onRepair, loadSimulator, children } = props;
+  const { challenge } = page;
+  const [evidence, setEvidence] = useState<Evidence>();
+  const [status, setStatus] = useState('Running the system…');
+  const isStorageOpen = onAnswer !== undefined;
+  useEffect(() => {
+    const gather = async (): Promise<void> => {
+      const load = () => Promise.all([unsealScenarios(page), loadSimulator()]);
+      const [scenarios = [], simulate] = (await loadWithRetry('The simulation', load, setStatus)) ?? [];
+      const scenario = investigatedScenario(scenarios);
+      if (!scenario || !simulate) return;
+      const run = investigationRun(challenge, scenario);
+      const result = await simulate(run);
+      if ('failure' in result) setStatus(`The system did not run, so reload the page. ${result.failure}`);
+      else setEvidence({ scenario, design: run.design, result });
+    };
+    // Until then, the page does not know whether the learner is past this part.
+    if (isStorageOpen) void gather();
+  }, [isStorageOpen]);
+
+  return (
+    <div class="challenge investigation" data-kind={challenge.investigation}>
+      <header>
+        <h1 tabIndex={-1}>{challenge.title}</h1>
+        {isAnswered && (
+          <button type="button" class="button" onClick={onRepair}>
+            Go to the editor
+          </button>
+        )}
+      </header>
+      <div class="investigation-intro">{intro}</div>
+      {evidence ? (
+        children(evidence)
+      ) : (
+        <p class="investigation-main needs-script" role="status">
+          {status}
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface ChoicesProps {
+  name: string;
+  legend: string;
+  options: readonly (readonly [id: string, text: string])[];
+  chosen: string | undefined;
+  onChoose: (id: string) => void;
+}
+
+export function Choices({ name, legend, options, chosen, onChoose }: ChoicesProps) {
+  return (
+    <fieldset class="investigation-choices">
+      <legend>{legend}</legend>
+      {options.map(([id, text]) => (
+        <label key={id}>
+          <input
+            type="radio"
+            required
+            name={name}
+            value={id}
+            checked={id === chosen}
+            onChange={() => onChoose(id)}
+          />
+          <span>
+            <InlineCode text={text} />
+          </span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+interface OutcomeProps {
+  title: string;
+  isRight: boolean;
+  children: ComponentChildren;
+}
+
+/** What an answer has led to. It takes the focus when it appears, which also scrolls to it. */
+export function Outcome({ title, isRight, children }: OutcomeProps) {
+  const section = useRef<HTMLElement>(null);
+  useLayoutEffect(() => section.current?.focus(), []);
+  return (
+    <section
+      ref={section}
+      class="investigation-outcome"
+      data-right={isRight}
+      tabIndex={-1}
+      aria-labelledby="outcome-title"
+    >
+      <h2 id="outcome-title">{title}</h2>
+      {children}
+    </section>
+  );
+}

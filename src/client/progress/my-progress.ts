@@ -1,0 +1,98 @@
+import { siteBase } from '../../domain/site/url.ts';
+import type { Files } from '../../domain/files.ts';
+import { otherCourses } from '../offline/legacy-cache.ts';
+import { queryRequired } from '../reader/query-required.ts';
+import { hasLegacyKeys, removeLegacyKeys } from '../../browser/storage/legacy/legacy-keys.ts';
+import { downloadFile } from '../../browser/storage/export/download.ts';
+import { evictsStorageAfterAWeek } from '../../browser/storage/persistence.ts';
+import { hasLegacyRecords, removeLegacyRecords } from '../../browser/storage/legacy/legacy-database.ts';
+import { openStore } from '../../browser/storage/open-store.ts';
+import { readExportFile } from '../../browser/storage/export/export-file.ts';
+import {
+  eraseAll,
+  exportAll,
+  importAll,
+  type LearnerStorage,
+} from '../../browser/storage/export/export-import.ts';
+import { availableLocalStorage } from '../../browser/storage/course-storage.ts';
+import { loadWithRetry } from '../../browser/loading/load-with-retry.ts';
+import { fillProgress } from './progress-rows.ts';
+
+/** The progress page, with export, import and erase. The markup is in `MyProgress.astro`. */
+class MyProgress extends HTMLElement {
+  #storage: LearnerStorage = { store: openStore(), local: availableLocalStorage() };
+
+  connectedCallback(): void {
+    const file = queryRequired<HTMLInputElement>(this, 'input');
+    const dialog = queryRequired<HTMLDialogElement>(this, 'dialog');
+    queryRequired(this, '.progress-week').hidden = !evictsStorageAfterAWeek();
+    const on = (what: string, action: () => void): void =>
+      queryRequired(this, `[data-do=${what}]`).addEventListener('click', action);
+    on('export', () => void this.#perform('Nothing was exported.', exportFile));
+    on('files', () => void this.#perform('Nothing was saved.', saveFiles));
+    on('import', () => file.click());
+    on('erase', () => dialog.showModal());
+    file.addEventListener('change', () => {
+      const [chosen] = file.files ?? [];
+      if (chosen)
+        void this.#perform('Nothing was imported.', async (storage) =>
+          importAll(await readExportFile(chosen), storage),
+        );
+      file.value = '';
+    });
+    dialog.addEventListener('close', () => {
+      if (dialog.returnValue === 'erase') void this.#perform('Not everything was erased.', eraseEverything);
+      dialog.returnValue = '';
+    });
+    void this.#perform('Your stored progress could not be read.', () => Promise.resolve(''));
+  }
+
+  /** Runs `action`, shows its outcome, and refreshes the progress. */
+  async #perform(failure: string, action: (storage: LearnerStorage) => Promise<string>): Promise<void> {
+    const status = queryRequired(this, '.progress-said');
+    try {
+      status.textContent = await action(this.#storage);
+      dispatchEvent(new Event('lockstep:stored')); // Only the other tabs get a `storage` event.
+      queryRequired(this, '.progress-sum').textContent = await fillProgress(this, this.#storage);
+    } catch (error) {
+      status.textContent = `${failure} ${(error as Error).message}`;
+    }
+  }
+}
+
+async function exportFile(storage: LearnerStorage): Promise<string> {
+  const now = new Date();
+  downloadFile(await exportAll(storage, now), now);
+  return 'The export was downloaded.';
+}
+
+async function saveFiles({ store }: LearnerStorage): Promise<string> {
+  const { workspaces } = await store.readAll();
+  if (workspaces.length === 0) return 'You have no saved code yet.';
+  let loadError = '';
+  const loadZip = () => import('../../browser/storage/export/zip.ts');
+  const module = await loadWithRetry('The zip writer', loadZip, (message) => (loadError = message));
+  if (!module) throw new Error(loadError);
+  const { inFolder, zip } = module;
+  const files = workspaces.map((work) => inFolder(work.slug, work.files));
+  const now = new Date();
+  downloadFile(zip(Object.assign({}, ...files) as Files, now), now, 'lockstep-code.zip');
+  return 'Downloaded a zip file with one folder per kata.';
+}
+
+async function eraseEverything(storage: LearnerStorage): Promise<string> {
+  // Format 1 does not say which course its data belongs to: remove it only if the origin has no other course.
+  const isShared = siteBase !== '/' || (await otherCourses()).length > 0;
+  if (!isShared) {
+    await removeLegacyRecords();
+    if (storage.local) removeLegacyKeys();
+  }
+  await eraseAll(storage);
+  const remains = (storage.local && hasLegacyKeys()) || (await hasLegacyRecords());
+  return remains ? legacyCopyRemains : 'Everything was erased.';
+}
+
+const legacyCopyRemains =
+  'Everything in this course was erased. A copy saved by an earlier version remains, because other courses on this site may need it. To remove it too, clear this site’s data in your browser’s settings.';
+
+customElements.define('my-progress', MyProgress);

@@ -1,0 +1,76 @@
+import { formatChallengeMarks } from '../../domain/course/challenge.ts';
+import { plural } from '../../domain/text.ts';
+import { kataProgress } from '../../browser/storage/passes.ts';
+import { withFormerLessons } from '../../browser/storage/progress/former-lessons.ts';
+import { answerDatesIn } from '../../browser/storage/progress/quiz-answers.ts';
+import { queryRequired } from '../reader/query-required.ts';
+import { readDateOf } from '../../browser/storage/progress/read-marks.ts';
+import type { LearnerStorage } from '../../browser/storage/export/export-import.ts';
+import { formatKataProgress, formatLessonProgress, formatStageProgress } from './format.ts';
+
+/** Fills the rows of `MyProgress.astro`, hides the empty ones, and returns a summary. */
+export async function fillProgress(host: HTMLElement, { store, local }: LearnerStorage): Promise<string> {
+  const rows = (kind: string): HTMLElement[] => [...host.querySelectorAll<HTMLElement>(`[data-${kind}]`)];
+  let read = 0;
+  let answered = 0;
+  let questions = 0;
+  let stages = 0;
+  let solved = 0;
+  let hardened = 0;
+  const reading = local && withFormerLessons(local);
+  for (const row of rows('lesson')) {
+    const { lesson = '', questions: questionCount } = row.dataset;
+    const answers = reading ? answerDatesIn(reading, lesson, Number(questionCount)) : [];
+    const date = reading && readDateOf(reading, lesson);
+    setRowText(row, formatLessonProgress(date, answers, Number(questionCount)));
+    questions += Number(questionCount);
+    answered += answers.length;
+    if (date) read += 1;
+  }
+  for (const row of rows('kata')) {
+    const results = await store.readResults(row.dataset.kata ?? '');
+    const stageRows = rows('stage').filter(({ dataset }) => dataset.of === results.slug);
+    const ids = stageRows.map(({ dataset }) => dataset.stage ?? '');
+    for (const [index, stage] of stageRows.entries())
+      setRowText(stage, formatStageProgress(results, ids[index] ?? ''));
+    const progress = kataProgress(ids, results, 'edgeTests' in row.dataset);
+    setRowText(row, formatKataProgress(progress));
+    stages += progress.passed;
+    if (progress.solved) solved += 1;
+    if (progress.hardened) hardened += 1;
+  }
+  let designed = 0;
+  for (const row of rows('challenge')) {
+    const id = row.dataset.challenge ?? '';
+    const marks = formatChallengeMarks((await store.readResults(id)).passed);
+    setRowText(row, marks || ((await store.readWorkspace(id)) ? 'started' : ''));
+    if (marks) designed += 1;
+  }
+  let interviews = 0;
+  for (const row of rows('interview')) {
+    const id = row.dataset.interview ?? '';
+    const isTaken = (await store.readResults(id)).passed.includes('solved');
+    const started = (await store.readWorkspace(id)) ? 'started' : '';
+    setRowText(row, isTaken ? 'taken' : started);
+    if (isTaken) interviews += 1;
+  }
+  for (const part of rows('part')) part.hidden = !part.querySelector('li:not([hidden])');
+  if (read + answered + stages + designed + interviews === 0)
+    return 'Nothing yet: finish a lesson, answer a question correctly or pass a stage.';
+  const summary = [
+    `${read} of ${rows('lesson').length} lessons read`,
+    `${answered} of ${questions} questions answered correctly`,
+    `${stages} of ${rows('stage').length} kata stages and ${solved} of ${rows('kata').length} katas passed.`,
+  ].join(', ');
+  return [
+    summary,
+    ...(hardened > 0 ? [`${plural(hardened, 'kata')} hardened.`] : []),
+    ...(designed > 0 ? [`${designed} of ${plural(rows('challenge').length, 'challenge')} solved.`] : []),
+    ...(interviews > 0 ? [`${plural(interviews, 'mock interview')} taken.`] : []),
+  ].join(' ');
+}
+
+function setRowText(row: HTMLElement, text: string): void {
+  row.hidden = text === '';
+  queryRequired(row, '.takes').textContent = text;
+}

@@ -1,0 +1,107 @@
+import { workId } from '../../domain/kata/work-id.ts';
+import { siteUrl } from '../../domain/site/url.ts';
+import { plural } from '../../domain/text.ts';
+import { loadWithRetry } from '../../browser/loading/load-with-retry.ts';
+import { loadDeck } from '../reader/cards/load.ts';
+import { dueToday } from '../reader/cards/queue.ts';
+import { formatDay } from '../reader/cards/format.ts';
+import { offerWarmUp } from '../reader/cards/warm-up-link.ts';
+import { nextToRead } from '../reader/resume.ts';
+import { progressStorage } from '../../browser/storage/progress/progress-storage.ts';
+import { queryRequired } from '../reader/query-required.ts';
+import { openStore } from '../../browser/storage/open-store.ts';
+import { kataProgress } from '../../browser/storage/passes.ts';
+
+/** `passed` and `stages` are numbers of stages. */
+interface StartedKata {
+  slug: string;
+  title: string;
+  passed: number;
+  stages: number;
+}
+
+/** The katas on the page that are started but not solved, most recently edited first. */
+async function startedKatas(page: ParentNode): Promise<StartedKata[]> {
+  const store = openStore();
+  const found = [...page.querySelectorAll<HTMLElement>('[data-listed-kata]')].map(async (station) => {
+    const progress = station.querySelector<HTMLElement>('[data-kata-progress]');
+    const slug = progress?.dataset.kataProgress ?? '';
+    const stages = progress?.dataset.stages?.split(' ') ?? [];
+    const results = await store.readResults(slug);
+    const workspace =
+      (await store.readWorkspace(workId(slug, 'python'))) ?? (await store.readWorkspace(slug));
+    const title = station.querySelector('[data-topic]')?.textContent ?? slug;
+    const { passed } = kataProgress(stages, results);
+    return { slug, title, passed, stages: stages.length, at: workspace?.updatedAt };
+  });
+  // A kata is listed under each of its lessons.
+  const bySlug = new Map((await Promise.all(found)).map((kata) => [kata.slug, kata]));
+  return [...bySlug.values()]
+    .filter(({ at, passed, stages }) => (at !== undefined || passed > 0) && passed < stages)
+    .sort((one, other) => (other.at ?? 0) - (one.at ?? 0));
+}
+
+type Line = readonly (string | HTMLElement)[];
+
+/** Suggests where to continue: a lesson, today's cards and unfinished katas. The markup is in `ContinueLearning.astro`. */
+class ReaderNow extends HTMLElement {
+  connectedCallback(): void {
+    this.#show();
+    // The back/forward cache may restore a stale page.
+    addEventListener('pageshow', ({ persisted }) => persisted && this.#show());
+  }
+
+  #show(): void {
+    const known = document.documentElement.dataset.known?.split(' ') ?? [];
+    const lines = { lessons: lessonLine, cards: cardsLine, katas: katasLine };
+    for (const [row, line] of Object.entries(lines)) if (known.includes(row)) void this.#fill(row, line);
+  }
+
+  async #fill(row: string, line: () => Line | Promise<Line>): Promise<void> {
+    const element = queryRequired(this, `[data-row=${row}] dd`);
+    const showError = (): void => element.replaceChildren('This could not be loaded.');
+    const found = await loadWithRetry('This', async () => line(), showError);
+    if (found) element.replaceChildren(...found);
+  }
+}
+
+function lessonLine(): Line {
+  const stations = [...document.querySelectorAll<HTMLElement>('.is-written[data-lesson]')];
+  const next = nextToRead(
+    stations.map(({ dataset }) => dataset.lesson ?? ''),
+    progressStorage,
+  );
+  if (!next) return ['You have read every lesson.'];
+  const station = stations.find(({ dataset }) => dataset.lesson === next);
+  const address = `/lessons/${next}/`;
+  return [link(address, station ? queryRequired(station, '[data-topic]').textContent : next)];
+}
+
+async function cardsLine(): Promise<Line> {
+  const now = new Date();
+  const { due, next } = dueToday(await loadDeck(), progressStorage, now);
+  if (due.length > 0) return [link('/cards/', plural(due.length, 'card')), ' today'];
+  return next ? [`${plural(next.count, 'card')} ${formatDay(next.day, now)}`] : ['No cards yet'];
+}
+
+async function katasLine(): Promise<Line> {
+  const [one, other, ...more] = await startedKatas(document);
+  if (!one) return ['No katas. ', link('/katas/', 'Choose one')];
+  const rest = more.length > 0 ? [' and ', link('/katas/', `${more.length} more`)] : [];
+  return [...kataLink(one), ...(other ? [', ', ...kataLink(other)] : []), ...rest];
+}
+
+const kataLink = ({ slug, title, passed, stages }: StartedKata): Line => [
+  link(`/katas/${slug}/`, title),
+  ` (${passed} of ${stages})`,
+];
+
+function link(path: string, text: string): HTMLAnchorElement {
+  const anchor = document.createElement('a');
+  anchor.href = siteUrl(path);
+  anchor.textContent = text;
+  return anchor;
+}
+
+customElements.define('reader-now', ReaderNow);
+offerWarmUp('reader-now [data-row=lessons] a');

@@ -1,0 +1,81 @@
+import type { TrackStep } from '../../domain/course/track.ts';
+import { siteUrl } from '../../domain/site/url.ts';
+import { offerWarmUp } from '../reader/cards/warm-up-link.ts';
+import { onFollow } from '../reader/on-follow.ts';
+import { chosenTrack } from '../reader/tracks/chosen-track.ts';
+import { nextStepIndex, type StepState } from '../reader/tracks/next-step.ts';
+import { tryStorage } from '../../browser/storage/course-storage.ts';
+import { progressStorage } from '../../browser/storage/progress/progress-storage.ts';
+import { readDateOf } from '../../browser/storage/progress/read-marks.ts';
+import { wasSkipped } from '../../browser/storage/progress/skips.ts';
+import { readChallengeMarks } from './challenge-progress.ts';
+import { readKataProgress } from './kata-progress.ts';
+
+/** `position` is the step's place on the track: “Day 1, 5 of 11”. */
+export type ListedStep = TrackStep & { position: string; isOptional?: boolean };
+
+/** A lesson is done when it is marked as read, and an exercise when it is solved. Without storage, nothing is done. */
+async function isDone({ kind, id, stages = [] }: ListedStep): Promise<boolean> {
+  if (kind === 'lesson') return tryStorage(() => readDateOf(progressStorage, id)) !== undefined;
+  if (kind === 'challenge' || kind === 'interview') return readChallengeMarks(id).then(Boolean, () => false);
+  return readKataProgress(id, stages).then(
+    ({ solved }) => solved,
+    () => false,
+  );
+}
+
+async function stateOf(step: ListedStep): Promise<StepState> {
+  if (await isDone(step)) return 'done';
+  return tryStorage(() => wasSkipped(progressStorage, step.id)) ? 'skipped' : 'open';
+}
+
+/**
+ * Shows the progress on a track. Each descendant that lists step IDs in `data-of` gets their `data-state`, and
+ * `data-next` if the learner should continue there. The markup is in `TrackProgress.astro`.
+ */
+class TrackProgress extends HTMLElement {
+  connectedCallback(): void {
+    const render = (): void => {
+      void this.#render();
+    };
+    // Progress changes in other tabs, and while this page is in the back/forward cache.
+    for (const kind of ['storage', 'lockstep:stored', 'pageshow', 'focus']) addEventListener(kind, render);
+    // The browser cannot scroll to a list that is still hidden.
+    void this.#render().then(() => this.querySelector('[data-lists]:target')?.scrollIntoView());
+  }
+
+  async #render(): Promise<void> {
+    const listed = JSON.parse(this.dataset.steps ?? '[]') as ListedStep[];
+    const listedStates = await Promise.all(listed.map(stateOf));
+    const steps = listed.filter(({ isOptional }) => !isOptional);
+    const states = listedStates.filter((_, index) => !listed[index]?.isOptional);
+    const count = (state: StepState): number => states.filter((each) => each === state).length;
+    const next = steps[nextStepIndex(states, steps)];
+    const all = <T extends HTMLElement>(selector: string): T[] => [...this.querySelectorAll<T>(selector)];
+    for (const element of all('[data-of]')) {
+      const ids = element.dataset.of?.split(' ') ?? [];
+      const own = listedStates.filter((_, index) => ids.includes(listed[index]?.id ?? ''));
+      element.dataset.state = own.includes('open') ? 'open' : own.includes('skipped') ? 'skipped' : 'done';
+      element.toggleAttribute('data-next', next !== undefined && ids.includes(next.id));
+    }
+    const isStarted = chosenTrack.read() === this.dataset.track || count('open') < steps.length;
+    const texts = {
+      done: `${count('done')} of ${steps.length} done`,
+      skipped: count('skipped') > 0 ? `${count('skipped')} skipped` : '',
+      verb: next ? (isStarted ? 'Continue' : 'Start') : 'See your summary',
+      position: next?.position ?? 'End of the track',
+      title: next?.title ?? '',
+    };
+    for (const [name, text] of Object.entries(texts))
+      for (const element of all(`[data-text=${name}]`)) element.textContent = text;
+    for (const meter of all<HTMLProgressElement>('progress')) meter.value = count('done');
+    const path = next?.path ?? `/tracks/${this.dataset.track ?? ''}/summary/`;
+    for (const link of all<HTMLAnchorElement>('[data-start]')) link.href = siteUrl(path);
+  }
+}
+
+customElements.define('track-progress', TrackProgress);
+
+// An empty `data-join` leaves the track.
+onFollow('[data-join]', ({ dataset }) => chosenTrack.write(dataset.join || undefined));
+offerWarmUp(':is(.current-track, .track-page) [data-start], .track-page .way-on a.button-main');
