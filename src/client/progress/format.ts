@@ -1,6 +1,6 @@
 import { corePasses, isLocalPass, type KataProgress } from '../../browser/storage/passes.ts';
 import type { ResultsRecord } from '../../browser/storage/records.ts';
-import { passesOf } from '../kata/verdict/stages.ts';
+import { passesOf } from '../../domain/kata/core-tests.ts';
 
 const dateFormat = new Intl.DateTimeFormat('en', { dateStyle: 'medium' });
 const withDate = (what: string, at: Date | number | undefined): string =>

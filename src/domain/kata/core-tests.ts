@@ -24,3 +24,9 @@ export function coreState({ state, tests, failures }: StageReport): StageReport[
 /** Whether the core tests of all stages passed, which solves a kata. */
 export const passesCore = ({ stages }: Pick<Report, 'stages'>): boolean =>
   stages.length > 0 && stages.every((stage) => coreState(stage) === 'passed');
+
+/** The stages of a report that passed all their tests, and those that passed their core tests. */
+export const passesOf = ({ stages }: Report): { passed: string[]; corePassed: string[] } => ({
+  passed: stages.filter(({ state }) => state === 'passed').map(({ id }) => id),
+  corePassed: stages.filter((stage) => coreState(stage) === 'passed').map(({ id }) => id),
+});

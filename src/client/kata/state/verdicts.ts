@@ -8,7 +8,7 @@ import { corePasses } from '../../../browser/storage/passes.ts';
 import type { ResultsRecord, Verdict } from '../../../browser/storage/records.ts';
 import type { WorkspaceStore } from '../../../browser/storage/database/store.ts';
 import { createGrader, type GraderOptions } from '../verdict/grader.ts';
-import { passesOf } from '../verdict/stages.ts';
+import { passesOf } from '../../../domain/kata/core-tests.ts';
 import type { GradeKind, TestSelection } from '../../../grading/verdict/submission.ts';
 import { reportSummary, stageAnnouncement } from '../../../grading/verdict/format.ts';
 

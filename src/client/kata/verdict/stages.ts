@@ -1,4 +1,4 @@
-import { coreState, kindOf } from '../../../domain/kata/core-tests.ts';
+import { kindOf, passesOf } from '../../../domain/kata/core-tests.ts';
 import type { Kata, Stage, TestKind } from '../../../domain/kata/kata.ts';
 import type { Report, StageReport } from '../../../domain/report.ts';
 import { plural } from '../../../domain/text.ts';
@@ -40,12 +40,6 @@ export function stageRows(stages: readonly Stage[], passed: readonly string[], r
     return { id, title, access: access[index] ?? 'locked', ...(reached && { report: reached }) };
   });
 }
-
-/** The stages of a report that passed all their tests, and those that passed their core tests. */
-export const passesOf = ({ stages }: Report): { passed: string[]; corePassed: string[] } => ({
-  passed: stages.filter(({ state }) => state === 'passed').map(({ id }) => id),
-  corePassed: stages.filter((stage) => coreState(stage) === 'passed').map(({ id }) => id),
-});
 
 /** The last stage that the latest submission passed for the first time, and the stage that this unlocked. */
 export interface Advance {

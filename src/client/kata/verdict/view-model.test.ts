@@ -3,7 +3,8 @@ import type { Files } from '../../../domain/files.ts';
 import type { Failure, Report, StageReport, TestReport } from '../../../domain/report.ts';
 import { diffLines } from '../../../grading/verdict/diff.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
-import { accessOf, advanceOf, foldKey, failureMarksOf, passesOf, runMarksOf, stageRows } from './stages.ts';
+import { passesOf } from '../../../domain/kata/core-tests.ts';
+import { accessOf, advanceOf, foldKey, failureMarksOf, runMarksOf, stageRows } from './stages.ts';
 import { gradedFiles, ownSuites } from '../../../grading/verdict/submission.ts';
 import {
   formatDuration,

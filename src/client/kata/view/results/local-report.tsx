@@ -4,7 +4,8 @@ import { formatTime } from '../../../../grading/verdict/format.ts';
 import type { OpenedReport } from '../../import/read-report.ts';
 import type { Workspace } from '../../state/workspace.ts';
 import { corePasses } from '../../../../browser/storage/passes.ts';
-import { passesOf, stageRows } from '../../verdict/stages.ts';
+import { passesOf } from '../../../../domain/kata/core-tests.ts';
+import { stageRows } from '../../verdict/stages.ts';
 import { FailureView } from './failure-view.tsx';
 import { StageView } from './stage-view.tsx';
 
