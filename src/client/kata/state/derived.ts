@@ -18,7 +18,6 @@ export interface DerivedState {
   advance: ReadonlySignal<Advance | undefined>;
   paths: ReadonlySignal<readonly string[]>;
   saveState: ReadonlySignal<string>;
-  conflict: ReadonlySignal<boolean>;
   storageProblem: ReadonlySignal<StorageProblem | undefined>;
   /** True if the code was written for another version of the kata. */
   newVersion: ReadonlySignal<boolean>;
@@ -46,7 +45,6 @@ export function derive(
     advance: computed(() => advanceOf(kata.stages, results.value)),
     paths: computed(() => names.value.split('\n')),
     saveState: computed(() => (storageProblem.value ? 'Not saved' : saveStateOf(session.value))),
-    conflict: computed(() => session.value.conflict !== undefined),
     storageProblem: computed(() => session.value.storageProblem ?? storageProblem.value),
     newVersion: computed(() => session.value.kataVersion !== kata.version),
     stale: { run: staleness('run'), submit: staleness('submit') },

@@ -6,12 +6,10 @@ import { loaderWithNotice, type Notices } from './notices.ts';
 import type { CodeState } from '../../../browser/autosave/code.ts';
 import type { Verdicts } from './verdicts.ts';
 
-/** Export, import and hand-in on a kata's page. */
+/** Export and import on a kata's page. */
 export interface ExportActions {
   /** Saves unsaved edits, then downloads an export. */
   exportAll(): Promise<void>;
-  /** Downloads this kata's code as a file for an instructor, under the learner's name. */
-  handIn(name: string): Promise<void>;
   /** Imports an export and resolves to a summary, unless the importer failed to load. Rejects with what is wrong. */
   importAll(file: File): Promise<string | undefined>;
 }
@@ -35,11 +33,6 @@ export function createExportActions({ store, code, verdicts, notices }: ExportAc
       import('../../../browser/storage/export/export-file.ts'),
     ]),
   );
-  const loadHandIn = loaderWithNotice(
-    notices,
-    'The hand-in exporter',
-    () => import('../../../browser/storage/export/export-file.ts'),
-  );
   return {
     async exportAll() {
       const module = await loadExport();
@@ -50,14 +43,6 @@ export function createExportActions({ store, code, verdicts, notices }: ExportAc
       const workspaces = isDirty(session) ? [recordOf(session, now.getTime())] : [];
       const onPage = { workspaces, results: [verdicts.results.value], snapshots: [] };
       downloadFile(await module.exportAll({ store, local: availableLocalStorage() }, now, onPage), now);
-    },
-    async handIn(name) {
-      const module = await loadHandIn();
-      if (!module) return;
-      await code.autosave.flush();
-      const now = new Date();
-      const { file, text } = module.createHandInFile(recordOf(code.session.value, now.getTime()), name, now);
-      downloadFile(text, now, file);
     },
     async importAll(file) {
       const module = await loadImport();

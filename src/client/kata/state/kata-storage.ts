@@ -5,11 +5,7 @@ import { emptyResults, type ResultsRecord } from '../../../browser/storage/recor
 import type { WorkspaceStore } from '../../../browser/storage/database/store.ts';
 import type { TabsChannel } from '../../../browser/storage/tabs-channel.ts';
 import type { StorageProblem } from '../../../browser/storage/storage-problem.ts';
-import type { Notices } from './notices.ts';
 import { openCode, saveOnLeaving, type CodeState } from '../../../browser/autosave/code.ts';
-
-const recoveredSnapshots =
-  'A tab was closed before its code was saved. You can find that code in the history.';
 
 /** A kata's stored code and results. */
 export interface KataStorage {
@@ -21,11 +17,7 @@ export interface KataStorage {
 }
 
 /** Succeeds even if storage fails: the learner can work, and the work is stored once storage recovers. */
-export async function openKataStorage(
-  data: PageData,
-  channel: TabsChannel,
-  notices: Notices,
-): Promise<KataStorage> {
+export async function openKataStorage(data: PageData, channel: TabsChannel): Promise<KataStorage> {
   const store = openStore();
   const { slug } = data.kata;
   const [results, code] = await Promise.all([
@@ -34,7 +26,6 @@ export async function openKataStorage(
   ]);
   const storageProblem = signal<StorageProblem | undefined>();
   store.onProblem((next) => (storageProblem.value = next));
-  if (code.recoveredSnapshots > 0) notices.show({ text: recoveredSnapshots });
   saveOnLeaving(code, store);
   return { store, code, results, storageProblem };
 }

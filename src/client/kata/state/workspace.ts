@@ -100,7 +100,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   const python = data.python && openPython(kata, data.python, data.starter);
   const notices = createNotices();
   const channel = openTabsChannel(kata.slug);
-  const storage = await openKataStorage(data, channel, notices);
+  const storage = await openKataStorage(data, channel);
   const { code, store, results } = storage;
   void offerEarlierSolution(data, store, code, notices);
 

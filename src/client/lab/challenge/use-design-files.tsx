@@ -8,7 +8,9 @@ import type { Challenge } from '../../../lab/challenge/schema.ts';
 import type { MenuEntry } from '../editor/editor-props.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import { parseDesign, sheetOf } from './challenge-sheet.ts';
-import { HandIn, Notice, StorageNotices } from './notices.tsx';
+import { HandIn } from '../../ui/hand-in.tsx';
+import { Notice } from '../../ui/notice.tsx';
+import { SavedDesignNotices } from './notices.tsx';
 import type { SavedDesign } from './use-saved-design.ts';
 
 /** The menu that replaces, downloads and hands in the design, with the notices that it and storage cause. */
@@ -41,7 +43,7 @@ export function useDesignFiles(
     ],
     notices: (
       <>
-        <StorageNotices saved={saved} onDownload={download} />
+        <SavedDesignNotices saved={saved} onDownload={download} />
         {rejection !== undefined && (
           <Notice actions={{ Dismiss: () => setRejection(undefined) }}>
             The file was not opened, and your design is unchanged. {rejection}

@@ -8,7 +8,8 @@ import {
   resume,
   type Attempt,
 } from '../../../lab/interview/attempt.ts';
-import { Notice, StorageNotices } from '../challenge/notices.tsx';
+import { Notice } from '../../ui/notice.tsx';
+import { SavedDesignNotices } from '../challenge/notices.tsx';
 import { downloadDesign } from '../challenge/use-design-files.tsx';
 import { InterviewClock } from './interview-clock.tsx';
 import { Introduction, Stopped } from './introduction.tsx';
@@ -64,7 +65,7 @@ export function MockInterview({ page, position, children }: MockInterviewProps) 
         {step && isPreparing && <InterviewClock {...step} />}
       </header>
       <div role="status">
-        <StorageNotices saved={saved} onDownload={() => downloadDesign(challenge, saved)} />
+        <SavedDesignNotices saved={saved} onDownload={() => downloadDesign(challenge, saved)} />
         {!attempts && (
           <Notice>
             The record of your interviews is damaged. If you start a new one, the last design is kept with

@@ -7,7 +7,7 @@ import { Button } from '../../../figures/parts/button.tsx';
 import type { Challenge } from '../../../lab/challenge/schema.ts';
 import { isFinished } from '../../../lab/interview/attempt.ts';
 import { sheetOf } from '../challenge/challenge-sheet.ts';
-import { Notice } from '../challenge/notices.tsx';
+import { Notice } from '../../ui/notice.tsx';
 import { filesOf } from '../challenge/open-design.ts';
 import { NextStepLink } from '../challenge/verdict-panel.tsx';
 import type { InterviewPage } from './page-data.ts';

@@ -4,7 +4,7 @@ import { largeQuery } from '../../state/layout.ts';
 import type { Workspace } from '../../state/workspace.ts';
 import { CopyTestView } from './copy-test-view.tsx';
 import { FilesDialog } from './files-dialog.tsx';
-import { HandIn } from './hand-in.tsx';
+import { HandIn } from '../../../ui/hand-in.tsx';
 import { History } from './history.tsx';
 import { Problems } from './problems.tsx';
 import { ReplayView } from './replay-view.tsx';
@@ -60,7 +60,7 @@ export function Dialogs({ workspace }: { workspace: Workspace }) {
         <FilesDialog workspace={workspace} onDone={() => close('files')} />
       </Dialog>
       <Dialog name="hand-in" title="Hand in">
-        <HandIn workspace={workspace} onDone={() => close('hand-in')} />
+        <HandIn code={workspace.code} onDone={() => close('hand-in')} />
       </Dialog>
       <Dialog name="history" title="History">
         <History workspace={workspace} onDone={() => close('history')} />
