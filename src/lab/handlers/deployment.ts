@@ -26,6 +26,7 @@ type Connect = (invocation: Invocation) => object;
 /** The chance that a fault crashes the handler that it has chosen after each further call. */
 const crashChance = 0.4;
 const maxLogLines = 50;
+const maxLogLength = 300;
 
 export class Deployment {
   readonly stores = new Map<ComponentState, Database | Objects>();
@@ -143,6 +144,7 @@ export class Deployment {
   #startJob(handler: string): Trail {
     const trail = new Trail(handler, this.#run.now(), true);
     addStep(trail.sentAt, [trail], { handler, note: 'starts on its schedule' });
+    this.#run.journal.jobs.push(trail);
     return trail;
   }
 
@@ -197,14 +199,20 @@ export class Deployment {
       onCall: (line) => {
         run.line = Number(line);
       },
-      log: (line) => {
-        if (this.log.length < maxLogLines) this.log.push(line.slice(0, 300));
+      log: (text) => {
+        const log = truncate(text);
+        const { active } = process;
+        if (this.log.length < maxLogLines) this.log.push(log);
+        if (active) run.journal.addLog(active.causes, { handler: active.handler, line: run.line, log });
       },
-      setTimer: (ms, work) =>
+      setTimer: (ms, work) => {
+        const owner = process.active;
         run.network.setTimer(ms, () => {
+          process.active = owner;
           run.woken.push({ mayBeRunning: () => process.isAlive });
           guarded(work);
-        }),
+        });
+      },
     };
     guarded(() => (process.handlers = this.#load(host)));
     return process;
@@ -250,6 +258,12 @@ export class Deployment {
     };
     component.contents = { crashed, merged: mergeMessages };
   }
+}
+
+/** It copies the characters, because a slice would keep the whole text in memory. */
+function truncate(text: string): string {
+  if (text.length <= maxLogLength) return text;
+  return [...text.split('', maxLogLength - 1), '…'].join('');
 }
 
 const unconnected = explainMissing(

@@ -142,7 +142,7 @@ function blameLock(design: Design, { parts }: SimulationResult): Blame | undefin
     : { part, how: `Writes to ${displayName(design, part)} wait for the lock of one row.` };
 }
 
-function tellStop(state: RunState, { error, causes, handler, lastLine }: Stop): HandlerStory {
+export function tellStop(state: RunState, { error, causes, handler, lastLine }: Stop): HandlerStory {
   if (error instanceof DesignError) return tellStory(state, { title: error.message, evidence: causes });
   const line = lineOf(error) ?? (error instanceof UsageError ? lastLine : undefined);
   const place = `${handler === undefined ? 'The module' : `The handler \`${handler}\``}${line === undefined ? '' : `, line ${line}`}`;

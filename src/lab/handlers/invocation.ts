@@ -50,6 +50,8 @@ export interface Process {
   isAlive: boolean;
   /** The runs of handlers that have not ended. */
   readonly running: Set<Invocation>;
+  /** The run that was started or resumed last, and so the one whose code is executing. */
+  active?: Invocation | undefined;
 }
 
 const failureTexts: Partial<Record<FailureCause, string>> = {
@@ -124,6 +126,7 @@ export class Invocation {
     this.#process = process;
     this.#done = done;
     process.running.add(this);
+    process.active = this;
   }
 
   get isDead(): boolean {
@@ -222,6 +225,7 @@ export class Invocation {
     const end = (): boolean => {
       run.needsMicrotasks = true;
       run.woken.push(this);
+      this.#process.active = this;
       this.#openCalls -= 1;
       this.#isResumed = this.hasEnded;
       if (site) {

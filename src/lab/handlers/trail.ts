@@ -30,6 +30,8 @@ export interface Step {
   /** Absent until the call returns. */
   result?: { value: unknown };
   note?: string | undefined;
+  /** What the handler printed with `console.log`. */
+  log?: string;
   isFault?: boolean;
   isPlainSend?: boolean;
   /** Set on a commit that has failed because another request changed what the transaction had read. */
@@ -77,6 +79,8 @@ export class Trail {
   ok = false;
   output: unknown;
   readonly steps: Step[] = [];
+  /** What its handlers printed. It is kept apart from the steps, so that printing changes no explanation. */
+  readonly logs: Step[] = [];
   relevance: number = relevance.none;
   /** The other request of a lost update. */
   racedWith: Trail | undefined;

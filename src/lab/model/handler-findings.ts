@@ -29,6 +29,8 @@ export interface StoryStep {
   result?: string;
   /** In words, such as `from a replica that is behind`. */
   note?: string;
+  /** What the handler printed with `console.log`. Such a step has no call and no note. */
+  log?: string;
   /** Set if `note` describes a fault: something that a design must survive, and that is no mistake of its line. */
   isFault?: boolean;
   /** Set if a client sends its request, and `note` says no more than that. */
@@ -47,9 +49,19 @@ export interface StoryRequest {
   isJob: boolean;
 }
 
+/** What led to a failure, as far as the run shows it. */
+export interface StoryCause {
+  /** One or two sentences, with code in backticks. */
+  text: string;
+  line?: number;
+}
+
 /** The requests that show a failure, with their interleaved calls. */
 export interface HandlerStory {
+  /** The symptom. */
   title: string;
+  /** Absent if the title says it all, as for an exception. */
+  cause?: StoryCause;
   /** The line at fault, if an exception names one. */
   line?: number;
   requests: StoryRequest[];

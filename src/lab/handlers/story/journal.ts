@@ -1,17 +1,23 @@
 /** What has happened to the stores and the machines of a run. A story finds in it who else had a part in a failure. */
-import { createStep, moveStep, type Access, type Step, type Trail } from '../trail.ts';
+import { createStep, moveStep, type Access, type Step, type StepDetails, type Trail } from '../trail.ts';
 import { areEqual } from '../values.ts';
+
+const maxLogsPerTrail = 20;
+const maxLogsPerRun = 100_000;
 
 export class Journal {
   /** The steps that have written something, in the order of their first write. */
   readonly writers: Step[] = [];
   /** Crashes and restarts of components. */
   readonly events: Step[] = [];
+  /** Every run of a scheduled job. */
+  readonly jobs: Trail[] = [];
   /** The runs of scheduled jobs that ended with an exception or a crash. */
   readonly failedJobs: Trail[] = [];
   /** When the initial data had been loaded. */
   liveFrom = 0;
   readonly #now: () => number;
+  #logCount = 0;
 
   constructor(now: () => number) {
     this.#now = now;
@@ -27,6 +33,19 @@ export class Journal {
     moveStep(step, this.#now());
     if (!step.writes) this.writers.push(step);
     (step.writes ??= []).push(access);
+  }
+
+  /** Records a printed line. A trail that is full gets one note instead of all further lines. */
+  addLog(causes: readonly Trail[], { handler, line, log }: StepDetails): void {
+    const open = causes.filter(({ logs }) => logs.at(-1)?.note === undefined);
+    if (open.length === 0) return;
+    this.#logCount += 1;
+    const printed = createStep(this.#now(), causes, { handler, line, log });
+    const omitted = { ...printed, log: undefined, note: 'prints more lines, which are left out' };
+    for (const { logs } of open) {
+      const isFull = logs.length === maxLogsPerTrail || this.#logCount > maxLogsPerRun;
+      logs.push(isFull ? omitted : printed);
+    }
   }
 
   addEvent(component: string, note: string, isFault: boolean): Step {

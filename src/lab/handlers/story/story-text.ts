@@ -13,8 +13,9 @@ export function formatStory({ steps }: HandlerStory): string[] {
 }
 
 function formatStep(step: StoryStep): string {
-  const { atMs, request, code, result, note, isFault } = step;
+  const { atMs, request, code, result, note, log, isFault } = step;
   const what = [code, result === undefined ? undefined : `→ ${result}`, code && note ? `(${note})` : note];
+  if (log !== undefined) what.push(`logs ${log}`);
   const time = formatStoryTime(atMs).padStart(timeWidth);
   return `${time} ${isFault ? '!' : ' '} ${request.padEnd(1)}  ${placeOf(step)}: ${what.filter(Boolean).join(' ')}`;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Stored } from '../handler-api.ts';
-import { run, type Handlers, type Setup, type TestWorkload } from '../handlers-fixture.ts';
+import { run, type Handler, type Handlers, type Setup, type TestWorkload } from '../handlers-fixture.ts';
 import { ValuePrinter } from './readable.ts';
 import { formatStory } from './story-text.ts';
 
@@ -134,4 +134,26 @@ test('a growing backlog comes before the late data that it causes', async () => 
     }),
   });
   expect(result.violations.map(({ rule }) => rule)).toEqual(['backlog', 'invariant']);
+});
+
+test('a request has the first lines that it printed, and none of a concurrent request', async () => {
+  const handlers = ({ console, setTimeout }: Stored): Handlers => {
+    const printAs =
+      (name: string): Handler =>
+      async (_, { db }) => {
+        console.log(name, 'starts');
+        await db.counts.get({ id: 1 });
+        console.log(name, 'has read');
+        await new Promise((resolve) => setTimeout(resolve, 5));
+        for (let count = 0; count < 100; count += 1) console.log(name, 'x'.repeat(1_000));
+      };
+    return { read: printAs('read'), write: printAs('write') };
+  };
+  const writes = async (world: Stored) => {
+    for (let count = 0; count < 8; count += 1) void world.sleep(count).then(() => world.call('write', {}));
+  };
+  const { steps, text } = await tell({}, writes, { parts: { db: { tables } }, handlers });
+  const longLines = Array.from({ length: 18 }, () => `read ${'x'.repeat(294)}…`);
+  expect(steps.flatMap(({ log }) => log ?? [])).toEqual(['read starts', 'read has read', ...longLines]);
+  expect(text).toMatch(/logs read starts\n.*db\.counts\.get.*\n.*logs read has read[^]*prints more lines/);
 });

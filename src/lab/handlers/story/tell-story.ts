@@ -51,7 +51,7 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
   const isKnown = (event: Step): boolean =>
     known.some(({ at, note }) => at === event.at && note === event.note);
   const all = [...new Set([...known, ...events.filter((event) => !isKnown(event))])];
-  const steps = all.filter(({ at }) => at <= until).sort((a, b) => a.at - b.at || a.order - b.order);
+  const steps = all.filter(({ at }) => at <= until).sort(byTime);
   const origin =
     steps.findLast(({ at }, index) => at - (steps[index - 1]?.at ?? -Infinity) > longGapMs)?.at ?? 0;
   const printer = new ValuePrinter(origin);
@@ -73,6 +73,7 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
       code: call && `${call}(${given.map((arg) => printer.print(arg)).join(', ')})`,
       result: result && printer.print(result.value),
       note,
+      log: step.log,
       isFault,
       isPlainSend: step.isPlainSend,
       rows: rowsOf(step, shared, printer),
@@ -80,8 +81,13 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
     };
   };
   const decisive = findDecisive(steps, failure, faults, contributors.links);
-  return { title, line, requests, steps: steps.map(describe), decisive };
+  const logs = new Set(trails.flatMap((trail) => trail.logs).filter(({ at }) => at <= until));
+  const shown = [...steps, ...logs].sort(byTime);
+  const opening = Math.max(0, shown.indexOf(steps[decisive] as Step));
+  return { title, line, requests, steps: shown.map(describe), decisive: opening };
 }
+
+const byTime = (a: Step, b: Step): number => a.at - b.at || a.order - b.order;
 
 function accessesOf(step: Step): Access[] {
   return step.writes ? writesOf(step) : readsOf(step);
@@ -122,7 +128,7 @@ function stepsToShow(trail: Trail, shared: ReadonlySet<string>): Step[] {
   const hidden = steps.length - shown.size;
   const last = trail.steps.findLast(({ handler }) => handler !== undefined);
   if (hidden === 0 || !last) return [...shown];
-  const note = `has taken ${hidden} more ${hidden === 1 ? 'step' : 'steps'}, which the story leaves out`;
+  const note = `has taken ${hidden} more ${hidden === 1 ? 'step' : 'steps'}, which are left out`;
   const { at, order, causes, handler } = last;
   return [...shown, { at, order, causes, handler, note, relevance: relevance.none }];
 }

@@ -47,7 +47,7 @@ interface StepTextProps {
 
 /** A step's call, result, note and rows. */
 export function StepText({ step, operation, isDecisive }: StepTextProps) {
-  const { atMs, request, handler, line, code, result, note, isFault, isPlainSend, rows = [] } = step;
+  const { atMs, request, handler, line, code, result, note, log, isFault, isPlainSend, rows = [] } = step;
   const subject = request === '' ? actorOf(step) : handler;
   return (
     <div class="story-text">
@@ -58,6 +58,12 @@ export function StepText({ step, operation, isDecisive }: StepTextProps) {
             {isPlainSend && <i>sends </i>}
             {handler !== undefined && handler !== operation && <i aria-hidden="true">{handler}: </i>}
             <code>{code}</code>
+          </span>
+        )}
+        {log !== undefined && (
+          <span class="story-value">
+            <i>logs </i>
+            <code>{log}</code>
           </span>
         )}
         {result !== undefined && (

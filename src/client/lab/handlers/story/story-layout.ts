@@ -99,6 +99,7 @@ export function actorOf({ request, handler, component = '' }: StoryStep): string
 
 /** A step in few words, without the arguments of its call. */
 export function summariseStep(step: StoryStep): string {
+  if (step.log !== undefined) return `${actorOf(step)}: logs ${step.log}`;
   const call = step.code?.split('(')[0];
   const what = [call && `\`${call}\``, step.note ?? (!call && `receives ${step.result ?? 'a response'}`)];
   return `${actorOf(step)}: ${what.filter(Boolean).join(' ')}`;

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { HandlerStory } from '../../../../lab/model/handler-findings.ts';
 import { StepLanes } from './step-lanes.tsx';
 import { StepText } from './step-text.tsx';
@@ -12,8 +12,6 @@ interface StoryPictureProps {
   /** A whole story has no decisive step. It scrolls with the page, and so only to follow the keyboard. */
   isWhole?: boolean;
 }
-
-const stepId = (index: number): string => `story-step-${String(index)}`;
 
 const pageSteps = 8;
 
@@ -37,6 +35,8 @@ export function StoryPicture({ story, position, onMove, isWhole }: StoryPictureP
   const { steps, requests } = story;
   const decisive = isWhole ? undefined : story.decisive;
   const lanes = useMemo(() => lanesOf(story), [story]);
+  const id = useId();
+  const stepId = (index: number): string => `${id}-step-${String(index)}`;
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {
     const element = list.current;
