@@ -1,4 +1,5 @@
 import type { Fault } from './design.ts';
+import type { Overload } from './overload.ts';
 
 /** What happened to the data of the requests sent in the measurement window. All but the last are counts. */
 export interface DataResult {
@@ -125,6 +126,8 @@ export interface Explanation {
   stories: WriteStory[];
   /** Set if the objective is missed. */
   blame?: Blame;
+  /** Set if a lack of capacity is the cause. The blamed component is the first. */
+  overloads?: Overload[];
 }
 
 /** A summary of durations in ms, accurate to 0.4 % (1.6 % per component). All 0 if there are no samples. */

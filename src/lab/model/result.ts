@@ -47,10 +47,12 @@ export interface ComponentResult {
    * balancing.
    */
   busiest: number;
-  /** Offered load: admitted work divided by capacity. Above 1, the backlog grows. */
+  /** Admitted work, including retries, divided by capacity. Above 1, the backlog grows. */
   asked: number;
-  /** The offered load of the most loaded instance. */
+  /** The same for the most loaded instance. */
   askedMost: number;
+  /** Set if it is in `explanation.overloads`: its demand divided by its capacity. */
+  demand?: number;
   /** The mean share of slots in use. */
   slots: number;
   /** The mean and maximum backlog: requests that wait for a slot, core, row lock, pool connection or retry. */

@@ -192,3 +192,11 @@ function findStorageViolations({
   }
   return violations;
 }
+
+/** The violations to list after a run's cause. Its overloads replace those that only say that there is one. */
+export function symptomsOf({
+  violations,
+  explanation,
+}: Pick<SimulationResult, 'violations' | 'explanation'>): Violation[] {
+  return explanation.overloads ? violations.filter(({ rule }) => rule !== 'overload') : violations;
+}

@@ -1,0 +1,77 @@
+import { formatNumber, formatPercent } from '../../../lab/model/format.ts';
+import type { DemandSource, Overload } from '../../../lab/model/overload.ts';
+import type { SimulationResult } from '../../../lab/model/result.ts';
+import { InlineCode } from '../../ui/inline-code.tsx';
+import './overload.css';
+
+/** The components that lack capacity in a run, if that is why it fails. All but the first are folded. */
+export function Overloads({ result }: { result: Pick<SimulationResult, 'explanation'> }) {
+  const [first, ...others] = result.explanation.overloads ?? [];
+  if (!first) return null;
+  return (
+    <div class="overload">
+      <p class="overload-headline">
+        <InlineCode text={first.headline} />
+      </p>
+      <Demand {...first} />
+      {others.map((overload) => (
+        <details key={overload.headline}>
+          <summary>
+            Also: <InlineCode text={overload.headline} />
+          </summary>
+          <Demand {...overload} />
+        </details>
+      ))}
+    </div>
+  );
+}
+
+function Demand({ demand, capacity, unit, remedy, sources }: Overload) {
+  const widthOf = (amount: number): string => `${(100 * amount) / Math.max(demand, capacity)}%`;
+  return (
+    <>
+      <div class="overload-bars">
+        <span>Demand</span>
+        <i class="is-demand" style={{ width: widthOf(demand) }} />
+        <span>
+          {formatNumber(demand, 3)} {unit}
+        </span>
+        <span>Capacity</span>
+        <i style={{ width: widthOf(capacity) }} />
+        <span>{formatNumber(capacity, 3)}</span>
+      </div>
+      <ol class="overload-sources" aria-label="What causes the demand">
+        {sources.map((source, index) => (
+          <Source key={index} {...source} />
+        ))}
+      </ol>
+      <p>
+        <InlineCode text={remedy} />
+      </p>
+    </>
+  );
+}
+
+function Source({ name, share, line, reasons }: DemandSource) {
+  return (
+    <li>
+      <b>{formatPercent(share)}</b>
+      <span>
+        <InlineCode text={name} />
+        {line !== undefined && (
+          <>
+            {', '}
+            <button type="button" class="link" data-line={line}>
+              line {line}
+            </button>
+          </>
+        )}
+        {reasons.length > 0 && (
+          <small>
+            <InlineCode text={`It ${reasons.join('. It ')}.`} />
+          </small>
+        )}
+      </span>
+    </li>
+  );
+}
