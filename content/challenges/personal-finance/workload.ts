@@ -47,6 +47,15 @@ const latest = <Value>(states: State<Value>[]): State<Value> => states.at(-1) as
 const add = (numbers: number[]): number => numbers.reduce((sum, each) => sum + each, 0);
 const euros = (cents: number): string => `€${(cents / 100).toFixed(2)}`;
 
+/** What the bank has for any account that the learner syncs by hand. */
+function examplePurchases(account: string): BankTransaction[] {
+  const posted = { date: '2026-01-14', pending: false, replaces: null };
+  return [
+    { id: `${account}-1`, cents: 1_250, category: 'food', ...posted },
+    { id: `${account}-2`, cents: 4_000, category: 'travel', ...posted },
+  ];
+}
+
 /** The states that a request sent at `time` may see. */
 function visible<Value>(states: State<Value>[], time: number): Value[] {
   const due = states.findLastIndex(({ dueAt }) => dueAt <= time);
@@ -500,6 +509,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
             return 1;
           },
           run(input, cause) {
+            if (world.isManual) return { version: 1, from, transactions: examplePurchases(input?.account) };
             const account = accounts.get(input?.account);
             const statement = statements.get(input);
             if (account && statement) deliver(account, statement, cause);

@@ -464,7 +464,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
             if (key !== undefined && results.has(key)) return results.get(key) ?? null;
             const fan = payers.get(card);
             const charge = { euros, isRefunded: false };
-            const id = fan && !fan.isDeclined ? newId('charge') : null;
+            const isAccepted = world.isManual ? card !== 'declined' : fan && !fan.isDeclined;
+            const id = isAccepted ? newId('charge') : null;
             if (fan && id) fan.charges.push(charge);
             if (id) charges.set(id, charge);
             if (key !== undefined) results.set(key, id);

@@ -350,9 +350,11 @@ const workload: Workload<Api, ThirdParties> = (world) => {
           size: (input) => Math.max(1, qualities.indexOf(input?.quality) + 1),
           run(input, cause) {
             const video = originals.get(input?.file);
-            if (!video || !qualities.includes(input.quality))
+            const isUploaded = world.isManual ? input?.file?.kb > 0 : video !== undefined;
+            if (!isUploaded || !qualities.includes(input.quality))
               throw new TypeError('`encode` needs an uploaded `file`, and 360p, 720p or 1080p as `quality`');
             const rendition = world.file(Math.round(input.file.kb * sizes[input.quality]));
+            if (!video) return rendition;
             renditions.set(rendition, { video, quality: input.quality });
             video.encoded.add(input.quality);
             for (const request of cause) video.causes.add(request);

@@ -1,5 +1,6 @@
 import type { Failure } from '../../domain/report.ts';
 import type { Measurement, RunConfig } from '../../lab/engine/measure.ts';
+import type { Replay, ReplayConfig } from '../../lab/handlers/console/actions.ts';
 import { handlersFile, lineTag } from '../../lab/handlers/trail.ts';
 import { tagCalls } from '../compile/tag-calls.ts';
 import { grade } from './grade.ts';
@@ -28,22 +29,50 @@ export interface HandlerRunOptions {
  * Runs a design with its handlers in the sandbox of a submission. `engine` is `src/lab/handlers/run-handlers.ts` as
  * CommonJS. Never rejects.
  */
-export async function runHandlersInSandbox(
+export function runHandlersInSandbox(
   engine: string,
   run: RunConfig,
   runtime: Runtime,
-  { signal, onProgress }: HandlerRunOptions = {},
+  options: HandlerRunOptions = {},
 ): Promise<Measurement | HandlerFailure> {
+  return callEngine<Measurement>('runHandlers', engine, run, runtime, options);
+}
+
+/** The same for requests that the learner sends by hand. A failure has the index of the action that was running, if one was. */
+export async function replayInSandbox(
+  engine: string,
+  run: ReplayConfig,
+  runtime: Runtime,
+  signal?: AbortSignal,
+): Promise<Replay | (HandlerFailure & { action: number | undefined })> {
+  let action: number | undefined;
+  const onProgress = (index: number): void => {
+    action = index;
+  };
+  const end = await callEngine<Replay>('replayActions', engine, run, runtime, { signal, onProgress });
+  return 'failure' in end ? { ...end, action } : end;
+}
+
+/** The generators that the engine exports. */
+type Entry = 'runHandlers' | 'replayActions';
+
+async function callEngine<Result extends object>(
+  entry: Entry,
+  engine: string,
+  run: RunConfig,
+  runtime: Runtime,
+  { signal, onProgress }: HandlerRunOptions,
+): Promise<Result | HandlerFailure> {
   const controller = new AbortController();
-  let outcome: Measurement | HandlerFailure | undefined;
+  let outcome: Result | HandlerFailure | undefined;
   const files = { [handlersFile]: tagCalls(run.program?.handlers ?? '', lineTag) };
   const report = await grade(
-    { files, stages: [suiteOf(engine, run)], limits, stopAtFailure: true, confined: true },
+    { files, stages: [suiteOf(entry, engine, run)], limits, stopAtFailure: true, confined: true },
     runtime,
     (event) => {
       if (event.type !== 'test-finished') return;
       const [failure] = event.failures;
-      const value = failure ? describe(failure) : (JSON.parse(event.value ?? '0') as Measurement | number);
+      const value = failure ? describe(failure) : (JSON.parse(event.value ?? '0') as Result | number);
       if (typeof value === 'number') return onProgress?.(value);
       outcome ??= value;
       controller.abort();
@@ -55,17 +84,17 @@ export async function runHandlersInSandbox(
 }
 
 /** Each test runs one slice, and has the progress or the result as its value. */
-const suiteOf = (engine: string, run: RunConfig): StageSuite => ({
+const suiteOf = (entry: Entry, engine: string, run: RunConfig): StageSuite => ({
   id: 'handlers',
   path: 'handlers.test.ts',
   code: `const load = (define) => { const module = { exports: {} }; define(module, module.exports); return module.exports; };
-const { maxSlices, runHandlers } = load((module, exports) => {${engine}
+const { maxSlices, ${entry} } = load((module, exports) => {${engine}
 });
 const workload = load((module, exports) => {${run.program?.workload}
 }).default;
 const { compile, restartTimeLimit } = require('lockstep/confined');
 const handlers = compile('${handlersFile}');
-const run = runHandlers(${JSON.stringify(run)}, { handlers, workload, onStep: restartTimeLimit });
+const run = ${entry}(${JSON.stringify(run)}, { handlers, workload, onStep: restartTimeLimit });
 for (let slice = 0; slice <= maxSlices; slice += 1) {
   require('vitest').it(String(slice), async ({ task }) => {
     task.meta.value = JSON.stringify((await run.next()).value);

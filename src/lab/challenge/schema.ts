@@ -77,6 +77,10 @@ export interface HandlerCode {
   workload: string;
 }
 
+/** The schema of `examples.yaml`: by operation, the input that the tab _Try_ starts with. */
+export const examplesSchema = z.record(z.string(), z.unknown());
+export type Examples = z.infer<typeof examplesSchema>;
+
 /** The schema of `challenge.yaml`: everything that the learner may know. */
 export const challengeFileSchema = z.strictObject({
   title,
@@ -102,7 +106,7 @@ export const challengeFileSchema = z.strictObject({
 });
 export type Challenge = Omit<z.infer<typeof challengeFileSchema>, 'handlers'> & {
   slug: string;
-  handlers?: z.infer<typeof handlerRulesSchema> & HandlerCode;
+  handlers?: z.infer<typeof handlerRulesSchema> & HandlerCode & { examples?: Examples };
   /** What the learner does before the repair. One of the scenarios has the details. */
   investigation?: 'review' | 'incident';
 };

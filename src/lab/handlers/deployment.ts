@@ -33,10 +33,12 @@ export class Deployment {
   /** How often each handler has run during the run. */
   readonly runs = new Map<string, number>();
   readonly log: string[] = [];
+  readonly delayed: DelayedMessages;
+  /** Is told of each run of a handler. */
+  onInvoke: ((invocation: Invocation) => void) | undefined;
   readonly #run: RunState;
   readonly #load: (host: RealmHost) => Exports;
   readonly #random: HandlerRandom;
-  readonly #delayed: DelayedMessages;
   /** By caller: how to make the client of each component that it is connected to. */
   readonly #connections = new Map<ComponentState, [name: string, connect: Connect][]>();
   /** A service's are by instance. A queue's are its idle workers, and it starts another if it has none. */
@@ -52,7 +54,7 @@ export class Deployment {
     this.#run = run;
     this.#load = load;
     this.#random = random;
-    this.#delayed = new DelayedMessages(run);
+    this.delayed = new DelayedMessages(run);
     const connectors = new Map(
       run.components.map((each) => [
         each,
@@ -74,7 +76,7 @@ export class Deployment {
     for (const { id } of components)
       this.#run.journal.addEvent(id, 'is restarted, and loses its memory', false);
     this.#stopProcesses();
-    this.#delayed.resume();
+    this.delayed.resume();
   }
 
   #stopProcesses(only?: Instance): void {
@@ -103,6 +105,7 @@ export class Deployment {
       if (typeof outcome === 'number') this.#noteFailure(invocation);
       done(outcome);
     });
+    this.onInvoke?.(invocation);
     const crash = (): void => {
       invocation.kill();
       // A worker runs nothing else, so its timers end too.
@@ -245,7 +248,7 @@ export class Deployment {
       }
       case 'queue':
         this.#stopProcessesOnCrash(component);
-        return (invocation) => new QueueClient(component, this.#delayed, invocation);
+        return (invocation) => new QueueClient(component, this.delayed, invocation);
     }
   }
 

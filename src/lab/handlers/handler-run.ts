@@ -39,11 +39,24 @@ export interface Code {
   onStep?: () => void;
 }
 
-/** One history of a search: the title of its story, and its faults. */
+/** One history of a search: the title of its story, and its faults. A manual run has no story. */
 export interface History {
-  story: string;
+  story?: string;
   injector: Injector;
 }
+
+/** A live system without data or traffic, whose caller sends the requests. */
+export interface ManualRun {
+  state: RunState;
+  sim: Run['sim'];
+  users: Users;
+  deployment: Deployment;
+  /** Resolves to the mistake that has ended the run, if one has. */
+  runUntil: (isDone: () => boolean) => Promise<Stop | undefined>;
+}
+
+/** The time from one tick of a schedule to the next. */
+type TickDelay = (everyMs: number) => number;
 
 export class HandlerRun {
   readonly #config: RunConfig;
@@ -97,19 +110,20 @@ export class HandlerRun {
     };
     const world = createWorld(parts, program.scenario, rng.fork('workload'));
     this.#script = code.workload(world);
-    this.#story = history && this.#script.stories?.[history.story];
+    this.#story = history?.story === undefined ? undefined : this.#script.stories?.[history.story];
     this.#sleep = (ms) => world.sleep(ms);
     this.#settleMs = (this.#script.settleMs ?? defaultSettleMs) + world.graceMs;
     const loadCode = loadHandlers.bind(undefined, code.handlers);
     this.#deployment = new Deployment(state, loadCode, handlerRandom, this.#script);
     this.#users.deployment = this.#instant.deployment = this.#deployment;
     const dispatcher = new HandlerDispatcher(sim, this.#deployment);
+    const isManual = history !== undefined && history.story === undefined;
     const moments = history ? 1 : 60;
     const settings = {
       load,
       seed,
       ms: seconds * 1_000,
-      warmUpMs,
+      warmUpMs: isManual ? 0 : warmUpMs,
       faults,
       own: {},
       moments,
@@ -141,6 +155,20 @@ export class HandlerRun {
     yield* story ? this.#playStory(story) : this.#playScenario();
     const isWhole = story !== undefined || (recorder.ended && !recorder.stopped);
     if (isWhole && !this.#isOver) yield* this.#instantly(async () => this.#script.audit?.());
+  }
+
+  /** Replaces `play`. */
+  startManually(tickDelay: TickDelay): ManualRun {
+    this.#goLive(tickDelay);
+    this.#stopArrivals();
+    const end = { to: Infinity, isDone: false };
+    const runUntil: ManualRun['runUntil'] = async (isDone) => {
+      const step = (): boolean => !isDone() && processEvents(this.#run, end, 1);
+      for await (const _ of this.#loop(step, () => 0));
+      return this.#stop;
+    };
+    const { sim } = this.#run;
+    return { state: this.#state, sim, users: this.#users, deployment: this.#deployment, runUntil };
   }
 
   result(): Measurement {
@@ -213,7 +241,7 @@ export class HandlerRun {
   }
 
   /** From now on, the engine carries the calls, and schedules tick. */
-  #goLive(): void {
+  #goLive(tickDelay: TickDelay = (everyMs) => everyMs): void {
     const state = this.#state;
     const { dispatcher, recorder } = this.#run;
     state.network = dispatcher;
@@ -228,7 +256,7 @@ export class HandlerRun {
     for (const [task, everyMs] of this.#schedules()) {
       const tick = (): void => {
         dispatcher.enqueueTick(task);
-        dispatcher.setTimer(everyMs, tick);
+        dispatcher.setTimer(tickDelay(everyMs), tick);
       };
       dispatcher.setTimer(everyMs, tick);
     }

@@ -2,7 +2,7 @@
 import { admit } from '../challenge/admit.ts';
 import { challengeFileSchema, type Parts } from '../challenge/schema.ts';
 import { withStandardPalette } from '../challenge/standard-palette.ts';
-import type { Measurement } from '../engine/measure.ts';
+import type { Measurement, RunConfig } from '../engine/measure.ts';
 import { faultSchema } from '../model/fault.ts';
 import type { Stored } from './handler-api.ts';
 import type { Code } from './handler-run.ts';
@@ -33,7 +33,7 @@ export interface Setup {
 }
 
 /** Service times are constant, so that they can be calculated. */
-export async function run(setup: Setup): Promise<Measurement & Pick<Required<Measurement>, 'handlers'>> {
+export function configOf(setup: Setup): RunConfig {
   const {
     rates = { read: 0.01, write: 0.01 },
     seconds = 2,
@@ -77,12 +77,16 @@ export async function run(setup: Setup): Promise<Measurement & Pick<Required<Mea
   const faults = (setup.faults ?? []).map((fault) => faultSchema.parse(fault));
   const scales = { dataScale: 1_000, scanScale: 1 };
   const program = { handlers: '', workload: '', scenario: 'normal', ...scales, explore, surveyed };
-  const running = runHandlers(
-    { design, load: 1, exact: { seconds, faults, stopOnMiss }, program },
-    setup as Code,
-  );
+  return { design, load: 1, exact: { seconds, faults, stopOnMiss }, program };
+}
+
+export async function run(setup: Setup): Promise<Measurement & Pick<Required<Measurement>, 'handlers'>> {
+  return (await resultOf(runHandlers(configOf(setup), setup as Code))) as never;
+}
+
+export async function resultOf<Result>(running: AsyncGenerator<number, Result>): Promise<Result> {
   for (;;) {
     const { done, value } = await running.next();
-    if (done) return value as never;
+    if (done) return value;
   }
 }

@@ -1,14 +1,17 @@
 /** Runs a design with handlers. That is the learner's code, so only the sandbox may call it (`src/grading/core/handler-run.ts`). */
 import type { Measurement, RunConfig } from '../engine/measure.ts';
+import { maxActions } from './console/actions.ts';
 import { HandlerRun, type Code } from './handler-run.ts';
 import { maxSearchSlices, search } from './search/search.ts';
 import { survey } from './search/survey.ts';
 import { WorkMeter } from './work-meter.ts';
 
+export { replayActions } from './console/replay.ts';
+
 const maxScenarioSlices = 100;
 
 /** How often a run yields at most. */
-export const maxSlices = Math.max(maxScenarioSlices, maxSearchSlices);
+export const maxSlices = Math.max(maxScenarioSlices, maxSearchSlices, maxActions);
 
 /** Yields the share of the run that is done. */
 export async function* runHandlers(config: RunConfig, code: Code): AsyncGenerator<number, Measurement> {

@@ -35,6 +35,8 @@ export interface World<Api> {
   readonly random: Random;
   /** Whether this run is one history of a search, and so plays a story instead of traffic. */
   readonly isSearch: boolean;
+  /** Whether the learner sends the requests, in the tab _Try_. Only the third parties run then, and get data that they do not know. */
+  readonly isManual: boolean;
   /** The faults that the search has injected into this history so far. */
   readonly faults: readonly FaultKind[];
   /** Add it to every time limit. It is 0, except in a search, whose brief allows this much for its faults. */

@@ -49,6 +49,7 @@ export function createWorld(
     scenario,
     random,
     isSearch: injector !== undefined,
+    isManual: false,
     faults: injector?.injected ?? [],
     graceMs: injector ? graceMsFor(injector.pauseMs) : 0,
     now: () => state.now(),

@@ -7,6 +7,7 @@ import { findBrokenRules } from '../../lab/challenge/admit.ts';
 import { withKinds } from '../../lab/challenge/rules.ts';
 import {
   challengeFileSchema,
+  examplesSchema,
   impostorsSchema,
   incidentSchema,
   referencesSchema,
@@ -40,6 +41,7 @@ import { readSourceFile } from '../files/read-source.ts';
 import { displayPath, folderError } from '../problems.ts';
 import { root } from '../root.ts';
 import { splitHints } from './challenge-texts.ts';
+import { completeExamples } from './example-inputs.ts';
 import { deriveHandlers, readHandlerCode } from './handler-files.ts';
 import { findMutantListProblems, harmlessMutantsSchema, type HarmlessMutants } from './harmless-mutants.ts';
 import { findIncidentProblems, findReviewProblems } from './investigation-files.ts';
@@ -118,6 +120,7 @@ export async function loadChallenge(slug: string, dir = join(challengesDir, slug
   const failing = await readYaml('impostors.yaml', impostorsSchema);
   const soundTricks = await readOptionalYaml('tricks.yaml', soundTricksSchema);
   const harmlessMutants = await readOptionalYaml('mutants.yaml', harmlessMutantsSchema);
+  const examples = await readOptionalYaml('examples.yaml', examplesSchema);
   const review = await readOptionalYaml('review.yaml', reviewSchema);
   const incident = await readOptionalYaml('incident.yaml', incidentSchema);
   const texts = {
@@ -129,7 +132,11 @@ export async function loadChallenge(slug: string, dir = join(challengesDir, slug
   if (!file || !hidden || !passing || !failing) throw error();
 
   const { handlers: rules, ...rest } = file.handlers ? withStandardPalette(file) : file;
-  const handlers = rules && { ...rules, ...(await readHandlerCode(readText, problems)) };
+  const code = rules && { ...rules, ...(await readHandlerCode(readText, problems)) };
+  const handlers = code && {
+    ...code,
+    examples: await completeExamples(file, code.api, examples ?? {}, problems),
+  };
   // The site has the stages, so they must not name a private scenario. It runs after them.
   for (const stage of rules?.stages ?? [])
     stage.scenarios = stage.scenarios.filter((id) => !hidden[id]?.private);

@@ -9,13 +9,18 @@ import type { Measurement, RunConfig } from '../../../lab/engine/measure.ts';
 import type { RunState } from '../runner/use-run.ts';
 
 /** The grading engine is fetched too, so that a failed download is not blamed on the learner's code. */
-export const loadRunner = once(async () => {
-  const [{ runHandlersInSandbox }, { workerRuntime }, engine] = await Promise.all([
+export const loadSandbox = once(async () => {
+  const [{ runHandlersInSandbox, replayInSandbox }, { workerRuntime }, engine] = await Promise.all([
     import('../../../grading/core/handler-run.ts'),
     import('../../../grading/runtimes/site.ts'),
     fetchFile(siteUrl('/lab/handlers.js')).then((file) => file.text()),
     fetchFile(siteUrl('/engine/worker.js')),
   ]);
+  return { runHandlersInSandbox, replayInSandbox, workerRuntime, engine };
+});
+
+export const loadRunner = once(async () => {
+  const { runHandlersInSandbox, workerRuntime, engine } = await loadSandbox();
   const limit = createLimiter(navigator.hardwareConcurrency);
   return (run: RunConfig, options?: HandlerRunOptions) =>
     limit(() => runHandlersInSandbox(engine, run, workerRuntime(), options));

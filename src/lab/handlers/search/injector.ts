@@ -37,16 +37,26 @@ export class Injector implements FaultInjector {
   readonly injected: FaultKind[] = [];
   readonly steps: Step[] = [];
   readonly pauseMs: number;
-  readonly #plan: Plan;
+  readonly #plan: Pick<Plan, 'get'>;
   readonly #pause: string;
   #isArmed = false;
   #outage: { of: ComponentState; until: number } | undefined;
   #startRival: (() => void) | undefined;
 
-  constructor(plan: Plan, pauseMs: number) {
+  constructor(plan: Pick<Plan, 'get'>, pauseMs: number) {
     this.#plan = plan;
     this.pauseMs = pauseMs;
     this.#pause = formatDuration(pauseMs);
+  }
+
+  /** From now on, calls are counted and meet their faults. */
+  arm(): void {
+    this.#isArmed = true;
+  }
+
+  /** Counts from 0 again. */
+  forget(): void {
+    for (const list of [this.calls, this.injected, this.steps]) list.length = 0;
   }
 
   async race(first: () => Promise<unknown>, second: () => Promise<unknown>): Promise<void> {
@@ -56,7 +66,7 @@ export class Injector implements FaultInjector {
       // Its failure is passed on below, which may be much later.
       rival.catch(() => undefined);
     };
-    this.#isArmed = true;
+    this.arm();
     this.#startRival = startRival;
     await first();
     startRival();

@@ -46,6 +46,11 @@ export class CacheNodes implements Contents {
     return step;
   }
 
+  /** Some may have expired. */
+  get entries(): [key: string, entry: Entry][] {
+    return this.#nodes.flatMap((node) => [...node]);
+  }
+
   nodeOf(key: string): number {
     return hashText(key) % this.#nodes.length;
   }

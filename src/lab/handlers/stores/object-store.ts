@@ -36,6 +36,11 @@ export class Objects {
     return [...this.#objects.keys()].reduce((sum, key) => sum + (this.#get(key)?.kb ?? 0), 0);
   }
 
+  /** Some may have expired. */
+  get entries(): [key: string, object: StoredObject][] {
+    return [...this.#objects];
+  }
+
   urlOf(method: 'GET' | 'PUT', key: string): string {
     return `https://${this.component.id}.example/${key}?signature=${hashText(method + key).toString(36)}`;
   }

@@ -21,7 +21,7 @@ export const mergeMessages: Contents['merged'] = (message, other) => {
 /** The messages that are not due yet. They are durable, so they outlast the parts of a run and their networks. */
 export class DelayedMessages {
   readonly #run: RunState;
-  readonly #waiting = new Set<{ task: HandlerTask; dueAt: number }>();
+  readonly waiting = new Set<{ task: HandlerTask; dueAt: number }>();
 
   constructor(run: RunState) {
     this.#run = run;
@@ -29,19 +29,19 @@ export class DelayedMessages {
 
   add(task: HandlerTask, delayMs: number): void {
     const message = { task, dueAt: this.#run.now() + delayMs };
-    this.#waiting.add(message);
+    this.waiting.add(message);
     this.#setTimer(message);
   }
 
   /** Sets the timers again, after the network has been replaced or has dropped its timers. */
   resume(): void {
-    for (const message of this.#waiting) this.#setTimer(message);
+    for (const message of this.waiting) this.#setTimer(message);
   }
 
   #setTimer(message: { task: HandlerTask; dueAt: number }): void {
     const { network } = this.#run;
     network.setTimer(Math.max(0, message.dueAt - this.#run.now()), () => {
-      if (this.#waiting.delete(message)) network.deliver(message.task);
+      if (this.waiting.delete(message)) network.deliver(message.task);
     });
   }
 }

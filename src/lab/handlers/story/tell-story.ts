@@ -12,6 +12,8 @@ export interface Failure {
   evidence: readonly Trail[];
   /** When the workload reported it. */
   at?: number;
+  /** The zero of the story's clock, if that is not to be one of its steps. */
+  origin?: number;
   isException?: boolean;
   /** Of an exception. */
   line?: number | undefined;
@@ -53,7 +55,9 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
   const all = [...new Set([...known, ...events.filter((event) => !isKnown(event))])];
   const steps = all.filter(({ at }) => at <= until).sort(byTime);
   const origin =
-    steps.findLast(({ at }, index) => at - (steps[index - 1]?.at ?? -Infinity) > longGapMs)?.at ?? 0;
+    failure.origin ??
+    steps.findLast(({ at }, index) => at - (steps[index - 1]?.at ?? -Infinity) > longGapMs)?.at ??
+    0;
   const printer = new ValuePrinter(origin);
   const requests = trails.map(({ name, isJob }, index) => ({
     label: String.fromCharCode(65 + index),

@@ -1,0 +1,2 @@
+setPrice: { product: lamp, euros: 25 }
+priceOf: { product: lamp }

@@ -1,0 +1,2 @@
+claim: { name: ada, user: user-1 }
+ownerOf: { name: ada }

@@ -1,0 +1,2 @@
+create: { text: Hello, ttlMs: 60000 }
+view: { id: '{{create}}' }

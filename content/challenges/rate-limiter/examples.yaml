@@ -1,0 +1,2 @@
+checkRequest: { account: acme }
+checkLogin: { user: ada }

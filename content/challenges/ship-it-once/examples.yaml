@@ -1,0 +1,2 @@
+place: { order: order-1, item: lamp }
+itemOf: { order: order-1 }

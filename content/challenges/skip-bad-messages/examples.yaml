@@ -1,0 +1,2 @@
+record: { line: '{"id":"s1","product":"lamp","units":2}' }
+unitsSold: { product: lamp }

@@ -1,0 +1,94 @@
+import { useRef, useState } from 'preact/hooks';
+import { Button } from '../../../figures/parts/button.tsx';
+import type { CallFault, Outcome } from '../../../lab/handlers/console/actions.ts';
+import { formatDuration } from '../../../lab/model/format.ts';
+import type { HandlerStory } from '../../../lab/model/handler-findings.ts';
+import { InlineCode } from '../../ui/inline-code.tsx';
+import { message } from '../handlers/findings.tsx';
+import { StoryPicture } from '../handlers/story/story-picture.tsx';
+
+interface EntryDetailsProps {
+  outcome: Outcome | undefined;
+  fault: CallFault | undefined;
+  /** The name of a component in the diagram. */
+  nameOf: (id: string) => string;
+  onFault: (fault: CallFault | undefined) => void;
+  onRemove: () => void;
+}
+
+/** What one request or one advance of the clock has done. */
+export function EntryDetails({ outcome, fault, nameOf, onFault, onRemove }: EntryDetailsProps) {
+  const { problem, response, story, notes = [], faults = [] } = outcome ?? {};
+  const hasSteps = story !== undefined && story.steps.length > 0;
+  return (
+    <div class="try-details">
+      {problem && <p class="try-problem">{message(problem.text, problem.line)}</p>}
+      {problem && hasSteps && <p class="try-note">Its effects have been undone.</p>}
+      {response && (
+        <p class="try-note">
+          {response.path.map(nameOf).join(' → ')} · {formatDuration(response.ms)}
+        </p>
+      )}
+      {notes.length > 0 && (
+        <p class="try-note">
+          <InlineCode text={notes.join(' ')} />
+        </p>
+      )}
+      {story && !hasSteps && !problem && <p class="try-note">No worker or scheduled job ran.</p>}
+      {hasSteps && <Steps story={story} />}
+      <div class="try-row">
+        <FaultSelect faults={faults} chosen={fault} onChange={onFault} />
+        <Button onPress={onRemove}>Remove</Button>
+      </div>
+    </div>
+  );
+}
+
+function Steps({ story }: { story: HandlerStory }) {
+  const [position, setPosition] = useState(0);
+  const clamp = (index: number): number => Math.max(0, Math.min(story.steps.length - 1, index));
+  return (
+    <div class="story">
+      <StoryPicture
+        story={story}
+        position={clamp(position)}
+        onMove={(index) => setPosition(clamp(index))}
+        isWhole
+      />
+    </div>
+  );
+}
+
+function describeFault({ kind, handler, call, occurrence }: CallFault): string {
+  const which = occurrence > 1 ? `${call} #${occurrence}` : call;
+  return `${handler}: ${which} ${kind === 'error' ? 'fails' : 'applies, but its response is lost'}`;
+}
+
+interface FaultSelectProps {
+  faults: readonly CallFault[];
+  chosen: CallFault | undefined;
+  onChange: (fault: CallFault | undefined) => void;
+}
+
+function FaultSelect({ faults, chosen, onChange }: FaultSelectProps) {
+  // A fault changes the calls after it, but the next choice replaces that fault.
+  const withoutFault = useRef(faults);
+  if (!chosen) withoutFault.current = faults;
+  const options = new Map(withoutFault.current.map((fault) => [describeFault(fault), fault]));
+  if (chosen) options.set(describeFault(chosen), chosen);
+  if (options.size === 0) return null;
+  return (
+    <select
+      aria-label="Fail a call"
+      value={chosen ? describeFault(chosen) : ''}
+      onChange={({ currentTarget }) => onChange(options.get(currentTarget.value))}
+    >
+      <option value="">{chosen ? 'No call fails' : 'Fail a call…'}</option>
+      {[...options.keys()].map((label) => (
+        <option key={label} value={label}>
+          {label}
+        </option>
+      ))}
+    </select>
+  );
+}

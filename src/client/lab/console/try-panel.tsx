@@ -1,0 +1,141 @@
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { Button } from '../../../figures/parts/button.tsx';
+import { admit } from '../../../lab/challenge/admit.ts';
+import { normalScenario, scenarioRun } from '../../../lab/challenge/judge.ts';
+import type { Challenge, Parts } from '../../../lab/challenge/schema.ts';
+import {
+  maxActions,
+  type Action,
+  type CallFault,
+  type Outcome,
+} from '../../../lab/handlers/console/actions.ts';
+import { formatStoryTime } from '../../../lab/handlers/story/readable.ts';
+import { displayName } from '../../../lab/model/format.ts';
+import { sheetOf, sizeProblem } from '../challenge/challenge-sheet.ts';
+import { message } from '../handlers/findings.tsx';
+import { DataBrowser } from './data-browser.tsx';
+import { EntryDetails } from './entry-details.tsx';
+import { RequestForm } from './request-form.tsx';
+import { useReplay, type Entry } from './use-replay.ts';
+import './try-panel.css';
+
+interface TryPanelProps {
+  challenge: Challenge;
+  parts: Parts;
+  handlers: string | undefined;
+  /** Nothing runs while the panel is hidden. */
+  isActive: boolean;
+}
+
+const advances = new Map([
+  [1_000, '1 s'],
+  [10_000, '10 s'],
+  [60_000, '1 min'],
+  [3_600_000, '1 h'],
+  [86_400_000, '1 day'],
+]);
+
+function titleOf(entry: Entry): string {
+  return 'operation' in entry ? entry.operation : `Clock +${advances.get(entry.advanceMs)}`;
+}
+
+function resultOf(outcome: Outcome | undefined): string {
+  if (!outcome) return '…';
+  const { problem, response } = outcome;
+  if (problem) return '→ error';
+  if (!response) return '';
+  return response.ok ? `→ ${response.output ?? 'OK'}` : '→ failed';
+}
+
+/** Lets the learner send requests to their design, advance its clock and look at its data. */
+export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps) {
+  const [entries, setEntries] = useState<readonly Entry[]>([]);
+  const [openId, setOpenId] = useState<number>();
+  const lastId = useRef(0);
+  const list = useRef<HTMLOListElement>(null);
+  const { run, rejection } = useMemo(() => {
+    const { design, problems } = admit(challenge, parts);
+    const text = problems?.[0] ?? sizeProblem(challenge, { ...sheetOf(challenge, parts), handlers });
+    if (!design || text !== undefined) return { rejection: text };
+    return { run: scenarioRun(challenge, design, normalScenario(challenge), { handlers }) };
+  }, [parts, handlers]);
+  const replay = useReplay(run, entries, isActive);
+  const problem = rejection === undefined ? replay.problem : { text: rejection };
+  // What an earlier design did would contradict the message.
+  const end = problem ? undefined : replay.end;
+  const outcomeOf = ({ id }: Entry): Outcome | undefined => (problem ? undefined : replay.outcomes.get(id));
+  const isFull = entries.length >= maxActions;
+  const latest = entries.at(-1);
+
+  const add = (action: Action): void => {
+    if (isFull) return;
+    lastId.current += 1;
+    setEntries([...entries, { ...action, id: lastId.current }]);
+    setOpenId(lastId.current);
+  };
+  const setFault = (entry: Entry, fault: CallFault | undefined): void =>
+    setEntries(entries.map((each) => (each === entry ? { ...each, fault } : each)));
+  const remove = (entry: Entry): void => {
+    setEntries(entries.filter((each) => each !== entry));
+    list.current?.focus({ preventScroll: true });
+  };
+
+  return (
+    <div class="try">
+      <RequestForm examples={challenge.handlers?.examples ?? {}} onSend={add} />
+      <div class="try-row" role="group" aria-label="Clock">
+        <span class="try-clock">
+          <b>Clock</b> {end && formatStoryTime(end.clockMs)}
+        </span>
+        {[...advances].map(([advanceMs, label]) => (
+          <Button key={label} onPress={() => add({ advanceMs })}>
+            +{label}
+          </Button>
+        ))}
+        <Button onPress={() => setEntries([])}>Reset</Button>
+      </div>
+      <DataBrowser listings={end?.listings ?? []} />
+      <div role="status">
+        {problem && <p class="try-problem">{message(problem.text, problem.line)}</p>}
+        {isFull && <p class="try-problem">The list is full at {maxActions} entries. Remove one, or reset.</p>}
+        {!problem && !latest && (
+          <p class="try-note">Your design starts without data. When you edit it, your requests run again.</p>
+        )}
+        <p class="visually-hidden">
+          {latest && !replay.isBusy && `${titleOf(latest)} ${resultOf(outcomeOf(latest))}`}
+        </p>
+      </div>
+      <ol
+        ref={list}
+        class="try-entries"
+        aria-label="Requests, newest first"
+        aria-busy={replay.isBusy}
+        tabIndex={-1}
+      >
+        {entries.toReversed().map((entry) => (
+          <li key={entry.id}>
+            <button
+              type="button"
+              class="try-summary"
+              aria-expanded={entry.id === openId}
+              onClick={() => setOpenId(entry.id === openId ? undefined : entry.id)}
+            >
+              <b>{titleOf(entry)}</b> {entry.fault && <i>with a fault </i>}
+              <span class="try-input">{'input' in entry && entry.input}</span>{' '}
+              <samp>{problem ? 'not run' : resultOf(outcomeOf(entry))}</samp>
+            </button>
+            {entry.id === openId && (
+              <EntryDetails
+                outcome={outcomeOf(entry)}
+                fault={entry.fault}
+                nameOf={(id) => (run ? displayName(run.design, id) : id)}
+                onFault={(fault) => setFault(entry, fault)}
+                onRemove={() => remove(entry)}
+              />
+            )}
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

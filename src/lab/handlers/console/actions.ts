@@ -1,0 +1,66 @@
+/** What a learner does in the tab _Try_, and what comes of it. All of it is plain JSON. */
+import type { RunConfig } from '../../engine/measure.ts';
+import type { HandlerStory } from '../../model/handler-findings.ts';
+
+/** Every action replays those before it, so their number is limited. */
+export const maxActions = 50;
+
+/** A fault at one call of an action. It names the call, so that it stays there when the code around it changes. */
+export interface CallFault {
+  kind: 'error' | 'lost-response';
+  handler: string;
+  call: string;
+  /** 1 for the first time that the handler makes this call during the action. */
+  occurrence: number;
+}
+
+export interface SendAction {
+  operation: string;
+  /** JSON, with the variables of `input.ts`. */
+  input: string;
+}
+
+export type Action = (SendAction | { advanceMs: number }) & { fault?: CallFault | undefined };
+
+export interface ReplayConfig extends RunConfig {
+  actions: readonly Action[];
+}
+
+/** What the client of a request saw. */
+export interface ClientResponse {
+  ok: boolean;
+  /** JSON. It is absent if the handler has returned nothing. */
+  output: string | undefined;
+  ms: number;
+  /** The IDs of the components from the clients to the one that answered. */
+  path: string[];
+}
+
+export interface Outcome {
+  /** A mistake in the input or the design. The later actions run as if this one had not been taken. */
+  problem?: { text: string; line?: number | undefined } | undefined;
+  response?: ClientResponse | undefined;
+  story?: HandlerStory;
+  /** The faults that the calls in the story can meet. */
+  faults: CallFault[];
+  /** Sentences: which workers and jobs ran, and what was left out. */
+  notes: string[];
+}
+
+/** The contents of a table, a cache, a queue or an object store, or the calls that a third party has received. */
+export interface Listing {
+  name: string;
+  unit: 'row' | 'key' | 'message' | 'object' | 'call';
+  columns: string[];
+  /** The first of `total`. */
+  rows: string[][];
+  total: number;
+}
+
+export interface Replay {
+  /** One for each action. */
+  outcomes: Outcome[];
+  /** After the last action. */
+  listings: Listing[];
+  clockMs: number;
+}

@@ -1,0 +1,65 @@
+/**
+ * The input of a request: JSON in which a whole string can be a variable. `{{create.id}}` is resolved in each replay,
+ * because an edit or a fault changes the IDs that handlers draw.
+ */
+import { createFile, measure } from '../values.ts';
+
+const maxInputLength = 20_000;
+const fileKb = 500;
+
+export interface Variables {
+  now: number;
+  /** For every operation: its latest result other than null, or else undefined. */
+  results: ReadonlyMap<string, unknown>;
+}
+
+export const exampleFile = (): unknown => createFile(fileKb);
+
+/** Why a text cannot be sent, as a sentence. */
+export function findInputProblem(text: string): string | undefined {
+  if (text.length > maxInputLength) return 'The input is too long: the limit is 20,000 characters.';
+  try {
+    measure(JSON.parse(text), { what: 'The input', maxKb: Infinity });
+    return undefined;
+  } catch (error) {
+    const { message } = error as Error;
+    if (!(error instanceof SyntaxError)) return message;
+    return `The input must be JSON, with names and strings in double quotes. ${message}.`;
+  }
+}
+
+/** Throws an error whose message is a sentence for the learner. */
+export function readInput(text: string, variables: Variables): unknown {
+  const problem = findInputProblem(text);
+  if (problem !== undefined) throw new Error(problem);
+  return JSON.parse(text, (_, value: unknown) =>
+    typeof value === 'string' ? resolve(value, variables) : value,
+  );
+}
+
+/** A text that names no variable stays as it is. */
+function resolve(text: string, { now, results }: Variables): unknown {
+  const expression = /^\{\{(.+)\}\}$/.exec(text)?.[1]?.replaceAll(' ', '') ?? '';
+  if (/^now([+-]\d+)?$/.test(expression)) return Math.floor(now) + Number(expression.slice('now'.length));
+  if (expression === 'file') return exampleFile();
+  const [operation = '', ...path] = expression.split('.');
+  if (!results.has(operation)) return text;
+  let value = results.get(operation);
+  if (value === undefined)
+    throw new Error(`\`${text}\` needs a result of \`${operation}\`. Send that first, or type a value.`);
+  for (const field of path) {
+    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, field))
+      throw new Error(`The latest result of \`${operation}\` has no \`${path.join('.')}\`.`);
+    value = Reflect.get(value, field);
+  }
+  return value;
+}
+
+/** JSON on one line, with the usual spaces. */
+export function formatJson(value: unknown, maxLength = Infinity): string {
+  const text = (JSON.stringify(value, null, 1) ?? '')
+    .replace(/\[\n */g, '[')
+    .replace(/\n *\]/g, ']')
+    .replace(/\n */g, ' ');
+  return text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
+}

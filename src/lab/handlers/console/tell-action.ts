@@ -1,0 +1,88 @@
+/** The story of one action, and the calls in it that the learner can make fail. */
+import { plural } from '../../../domain/text.ts';
+import type { Stop } from '../findings.ts';
+import type { Invocation, RunState } from '../invocation.ts';
+import { faultRules } from '../search/faults.ts';
+import type { SentCall } from '../search/injector.ts';
+import { tellStory } from '../story/tell-story.ts';
+import type { Step, Trail } from '../trail.ts';
+import type { CallFault, Outcome } from './actions.ts';
+
+const maxLanes = 5;
+const maxStepsPerLane = 60;
+const offeredFaults = ['error', 'lost-response'] as const;
+
+interface Activity {
+  trails: readonly Trail[];
+  invocations: readonly Invocation[];
+  calls: readonly SentCall[];
+  stop: Stop | undefined;
+  isRequest: boolean;
+}
+
+export function tellAction(state: RunState, activity: Activity): Outcome {
+  const { calls, invocations, isRequest } = activity;
+  const trails = chooseTrails(activity);
+  const evidence = trails.slice(0, maxLanes);
+  const counted = invocations.filter(({ role }) => !isRequest && role !== 'service');
+  const notes = [...new Set(counted.map(({ handler }) => handler))].map((name) => {
+    const runs = counted.filter(({ handler }) => handler === name);
+    return `\`${name}\` ran ${plural(runs.length, 'time')}.`;
+  });
+  const hasHiddenRuns = counted.some(({ causes }) => !causes.some((trail) => trails.includes(trail)));
+  if (hasHiddenRuns) notes.push('Runs with the same results are shown once.');
+  if (trails.length > maxLanes)
+    notes.push(`Only ${maxLanes} of ${trails.length} requests and runs are shown.`);
+  for (const { steps, name } of evidence) {
+    const cut = steps.splice(maxStepsPerLane / 2, steps.length - maxStepsPerLane);
+    if (cut.length > 0) notes.push(`Left out: ${plural(cut.length, 'step')} in the middle of \`${name}\`.`);
+  }
+  const origin = state.journal.liveFrom;
+  const story = tellStory(state, { title: '', evidence, calls, origin, isAboutData: false });
+  const shown = story.steps.flatMap(({ call }) => calls[call ?? -1] ?? []);
+  return { story, notes, faults: shown.flatMap((call) => faultsAt(call, calls)) };
+}
+
+/** The most telling first. A job that only polls is left out of a request's story. */
+function chooseTrails({ trails, calls, stop, isRequest }: Activity): Trail[] {
+  const active = trails.filter(({ steps }) => steps.length > 0);
+  const requests = active.filter(({ isJob }) => !isJob).reverse();
+  const jobsByResults = new Map<string, Trail>();
+  for (const job of active.filter(({ isJob }) => isJob)) {
+    const results = JSON.stringify(
+      job.steps.map(({ handler, call, result, note }) => [handler, call, result, note]),
+    );
+    if (!jobsByResults.has(results)) jobsByResults.set(results, job);
+  }
+  const jobs = [...jobsByResults.values()];
+  const writes = new Set(calls.filter(({ isWrite }) => isWrite).map(({ step }) => step));
+  const faulted = jobs.filter(({ steps }) => steps.some(({ isFault }) => isFault));
+  const writers = jobs.filter(({ steps }) => steps.some((step) => writes.has(step)));
+  const polls = isRequest ? [] : jobs;
+  return [...new Set([...(stop?.causes ?? []), ...faulted, ...requests, ...writers, ...polls])];
+}
+
+/** A step that goes to several shards counts once. */
+function occurrenceOf(step: Step, calls: readonly SentCall[]): number {
+  const alike = calls.filter((other) => other.step.handler === step.handler && other.step.call === step.call);
+  return [...new Set(alike.map((other) => other.step))].indexOf(step) + 1;
+}
+
+function faultsAt({ step }: SentCall, calls: readonly SentCall[]): CallFault[] {
+  const { handler = '', call = '' } = step;
+  const tasks = calls.filter((other) => other.step === step);
+  const kinds = offeredFaults.filter((kind) => tasks.some(faultRules[kind].appliesTo));
+  return kinds.map((kind) => ({ kind, handler, call, occurrence: occurrenceOf(step, calls) }));
+}
+
+/** The kind of `fault`, if it is meant for the last of an action's calls so far. */
+export function faultAtLast(
+  calls: readonly SentCall[],
+  fault: CallFault | undefined,
+): CallFault['kind'] | undefined {
+  const last = calls.at(-1);
+  if (!fault || last?.step.handler !== fault.handler || last.step.call !== fault.call) return undefined;
+  const isMeant =
+    faultRules[fault.kind].appliesTo(last) && occurrenceOf(last.step, calls) === fault.occurrence;
+  return isMeant ? fault.kind : undefined;
+}
