@@ -94,7 +94,7 @@ export class ManualSystem {
 
   /** Forgets the steps of the previous action, so that a story has only those of this one. */
   #begin(action: Action): Progress {
-    for (const trail of this.#trails) trail.steps.length = 0;
+    for (const { steps, logs } of this.#trails) steps.length = logs.length = 0;
     this.#injector.forget();
     return {
       fault: action.fault,

@@ -45,7 +45,7 @@ export function tellAction(state: RunState, activity: Activity): Outcome {
 
 /** The most telling first. A job that only polls is left out of a request's story. */
 function chooseTrails({ trails, calls, stop, isRequest }: Activity): Trail[] {
-  const active = trails.filter(({ steps }) => steps.length > 0);
+  const active = trails.filter(({ steps, logs }) => steps.length + logs.length > 0);
   const requests = active.filter(({ isJob }) => !isJob).reverse();
   const jobsByResults = new Map<string, Trail>();
   for (const job of active.filter(({ isJob }) => isJob)) {
