@@ -58,6 +58,26 @@ test('every released address still leads to a page with its anchors', async () =
   expect(lost).toEqual([]);
 });
 
+test('the footer links to the notices of what each bundler has published', async ({ page }) => {
+  await page.goto('/');
+  await page.getByRole('link', { name: 'Software licences' }).click();
+  await page.waitForURL('**/licences.txt');
+  const notices = await page.locator('body').innerText();
+  // From a page's script, a style sheet, the engine, the runner, the simulator, the service worker and SQL cells.
+  const published = [
+    'preact',
+    'katex',
+    'chai',
+    'commander',
+    '@noble/hashes',
+    'workbox-core',
+    '@electric-sql/pglite',
+  ];
+  for (const name of published) expect(notices).toMatch(new RegExp(`^${name} \\d`, 'm'));
+  expect(notices).toContain('libmpdec');
+  expect(notices).not.toMatch(/^esbuild \d/m);
+});
+
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 

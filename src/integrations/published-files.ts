@@ -4,22 +4,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
+import { backgroundResult } from '../loaders/background/jobs.ts';
+import { allBundledPackages } from '../loaders/bundles/bundle-script.ts';
+import { chaiTypesFolder } from '../loaders/bundles/editor-types.ts';
 import { licenceNotices, packageOf } from '../loaders/bundles/licence-notices.ts';
 import { languageServerNotices, languageServerPackage } from '../loaders/bundles/python-language-server.ts';
 import { pythonLicence } from '../loaders/bundles/python-pack.ts';
-import { findPackage } from '../loaders/root.ts';
-
-/** Packages that are bundled without Vite, into the grading engine, the folder's runner and the service worker. */
-const extraPackages = [
-  'vitest',
-  'fast-check',
-  'pure-rand',
-  'commander',
-  ...['core', 'expiration', 'precaching', 'routing', 'strategies'].map((name) => `workbox-${name}`),
-];
-
-/** Published only with SQL cells. Their packages lack the notices of the C code that is compiled into them. */
-const postgresPackages = ['@electric-sql/pglite', '@electric-sql/pglite-pgvector', 'fflate'];
+import { packageFolder } from '../loaders/root.ts';
 
 /**
  * Adds the files needed for publishing: the licence notices of all bundled packages (`licences.txt`), and
@@ -31,21 +22,18 @@ export const publishedFiles = (): AstroIntegration => {
     name: 'lockstep:published-files',
     hooks: {
       'astro:config:setup': ({ updateConfig }) => {
-        updateConfig({ vite: { plugins: [collectPackages(packages)] } });
+        const plugins = (): Plugin[] => [collectPackages(packages)];
+        updateConfig({ vite: { plugins: plugins(), worker: { plugins } } });
       },
       'astro:build:done': async ({ dir }) => {
         const site = fileURLToPath(dir);
-        for (const name of extraPackages) packages.add(findPackage(name) ?? '');
-        const ownFiles = ['LICENSE', 'src/styles/fonts/LICENSE'];
-        if (globSync('_astro/postgres.*', { cwd: site }).length > 0) {
-          ownFiles.push('src/loaders/sql/LICENSE');
-          for (const name of postgresPackages) packages.add(findPackage(name) ?? '');
-        }
-        if (globSync('_astro/python.*.bin', { cwd: site }).length > 0) {
-          ownFiles.push(pythonLicence, ...languageServerNotices());
-          for (const name of ['pyodide', languageServerPackage]) packages.add(findPackage(name) ?? '');
-        }
-        const notices = await licenceNotices(ownFiles, [...packages]);
+        const bundledInBackground = (await backgroundResult('bundledPackages')) ?? [];
+        const bundled = [...packages, ...allBundledPackages(), ...bundledInBackground];
+        const copied = copiedSoftware(site);
+        const notices = await licenceNotices(
+          ['LICENSE', ...copied.notices],
+          [...bundled, ...copied.packages],
+        );
         await writeFile(join(site, 'licences.txt'), notices);
         await writeFile(join(site, '.nojekyll'), '');
       },
@@ -53,13 +41,36 @@ export const publishedFiles = (): AstroIntegration => {
   };
 };
 
-/** Collects the folder of every package that has a module in the client bundle. */
+/**
+ * The software that is copied into a site, so that no bundler sees it: its packages, and the files with the notices
+ * that those packages lack.
+ */
+function copiedSoftware(site: string): { packages: string[]; notices: string[] } {
+  const has = (pattern: string): boolean => globSync(pattern, { cwd: site }).length > 0;
+  const packages = [chaiTypesFolder()];
+  const notices = ['src/styles/fonts/LICENSE'];
+  if (has('_astro/postgres.*')) {
+    packages.push(packageFolder('@electric-sql/pglite-pgvector'));
+    notices.push('src/loaders/sql/LICENSE');
+  }
+  if (has('_astro/python.*.bin')) {
+    packages.push(packageFolder('pyodide'), packageFolder(languageServerPackage));
+    notices.push(pythonLicence, ...languageServerNotices());
+  }
+  return { packages, notices };
+}
+
+/** The modules that a page imports at build time and that still reach the browser: styles, and Astro's inline scripts. */
+const publishedByPage = /\.(?:css|prebuilt\.js)(?:\?|$)/;
+
+/** Collects the folder of every package with a module that Vite sends to the browser. */
 const collectPackages = (packages: Set<string>): Plugin => ({
   name: 'lockstep:note-packages',
   apply: 'build',
   generateBundle() {
-    if (this.environment.name !== 'client') return;
+    const isClient = this.environment.name === 'client';
     for (const id of this.getModuleIds()) {
+      if (!isClient && !publishedByPage.test(id)) continue;
       const folder = packageOf(id.replace(/^\0?(?:[\w-]{2,}:)?/, ''));
       if (folder) packages.add(folder);
     }

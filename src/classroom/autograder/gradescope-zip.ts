@@ -2,11 +2,12 @@ import { readFile } from 'node:fs/promises';
 import { zipSync, type Zippable } from 'fflate';
 import { publicKata } from '../../domain/kata/assignment.ts';
 import { once } from '../../domain/once.ts';
+import { packagesIn } from '../../loaders/bundles/bundle-script.ts';
 import { bundleEngine } from '../../loaders/bundles/engine-bundle.ts';
 import { bundleHandlerEngine } from '../../loaders/bundles/lab-scene.ts';
 import { licenceNotices } from '../../loaders/bundles/licence-notices.ts';
 import { pythonLicence, writeCompressedPythonPack } from '../../loaders/bundles/python-pack.ts';
-import { bundleCommand, noticesWithEngine } from '../../loaders/bundles/runner-files.ts';
+import { bundleCommand } from '../../loaders/bundles/runner-files.ts';
 import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
@@ -74,19 +75,20 @@ export async function gradescopeZip(
   };
   const grader = await bundleGrader();
   const python = isKata && hasPython(loaded);
+  const engine = await bundleEngine('node-script');
+  const packages = packagesIn(grader).concat(hasCode ? packagesIn(engine) : []);
+  if ('simulator' in data.subject) packages.push(...packagesIn(data.subject.simulator));
+  const ownNotices = python ? ['LICENSE', pythonLicence] : ['LICENSE'];
   return zipSync({
     'setup.sh': executable(setupScript),
     run_autograder: executable(runScript),
-    [autograderFiles.grader]: Buffer.from(grader.code),
+    [autograderFiles.grader]: Buffer.from(grader),
     [autograderFiles.data]: Buffer.from(JSON.stringify(data)),
-    ...(hasCode && { [autograderFiles.engine]: Buffer.from(await bundleEngine('node-script')) }),
+    ...(hasCode && { [autograderFiles.engine]: Buffer.from(engine) }),
     ...(python && {
       [autograderFiles.python]: [await readFile(await writeCompressedPythonPack()), { level: 0 }],
     }),
-    'licences.txt': Buffer.from(
-      (await noticesWithEngine(grader.packages)) +
-        (python ? `\n\n${await licenceNotices([pythonLicence], [])}` : ''),
-    ),
+    'licences.txt': Buffer.from(await licenceNotices(ownNotices, packages)),
   });
 }
 

@@ -21,6 +21,8 @@ export interface JobResults {
   /** The path of the compressed Python runtime, if a kata needs it. */
   pythonPack: string | undefined;
   labRuns: Map<string, LabRuns>;
+  /** The folders of the packages that the other jobs have bundled. */
+  bundledPackages: string[];
 }
 export type JobName = keyof JobResults;
 

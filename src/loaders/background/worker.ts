@@ -1,5 +1,6 @@
 /** The entry point of the build's background thread: see `jobs.ts`. */
 import { parentPort } from 'node:worker_threads';
+import { allBundledPackages } from '../bundles/bundle-script.ts';
 import { generateEditorTypes } from '../bundles/editor-types.ts';
 import { bundleEngine } from '../bundles/engine-bundle.ts';
 import { bundleLab } from '../bundles/lab-scene.ts';
@@ -33,6 +34,7 @@ const jobs: { [Name in JobName]: () => Promise<JobResults[Name]> } = {
   async labRuns() {
     return new Map([...(await readDesigns())].map(([slug, file]) => [slug, simulateLabRuns(file)]));
   },
+  bundledPackages: async () => allBundledPackages(),
 };
 
 for (const name of Object.keys(jobs) as JobName[]) {

@@ -1,21 +1,19 @@
 import { join } from 'node:path';
-import { build, type BuildOptions } from 'esbuild';
+import type { BuildOptions } from 'esbuild';
 import { siteBase } from '../../domain/site/url.ts';
 import { once } from '../../domain/once.ts';
 import { root } from '../root.ts';
+import { bundleScript } from './bundle-script.ts';
 
 /** Bundles `entry` (relative to Lockstep's root) and its imports into one self-contained classic script. */
-export async function classicScript(entry: string, options: BuildOptions = {}): Promise<string> {
-  const { outputFiles } = await build({
+export function classicScript(entry: string, options: BuildOptions = {}): Promise<string> {
+  return bundleScript({
     entryPoints: [join(root, entry)],
-    bundle: true,
     minify: true,
     format: 'iife',
     target: 'es2022',
     ...options,
-    write: false,
   });
-  return (outputFiles[0]?.text ?? '').trim();
 }
 
 /** The `define` entries that give a script the site's base path, as Vite does for its modules. */

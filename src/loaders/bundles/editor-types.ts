@@ -30,7 +30,7 @@ export async function generateEditorTypes(): Promise<Record<string, string>> {
     { preferredConfigPath: `${root}/src/loaders/bundles/editor-types/tsconfig.json` },
   ).map((text) => text.replace(/\/\*\*[\s\S]*?\*\//g, withoutExamples));
   return {
-    'node_modules/@types/chai/index.d.ts': chaiNamespace(`${packageFolder('@types/chai')}/index.d.ts`),
+    'node_modules/@types/chai/index.d.ts': chaiNamespace(`${chaiTypesFolder()}/index.d.ts`),
     ...Object.fromEntries(
       Object.keys(modules).map((name, index) => [`node_modules/${name}/index.d.ts`, bundles[index] ?? '']),
     ),
@@ -40,3 +40,8 @@ export async function generateEditorTypes(): Promise<Record<string, string>> {
 /** Removes the `@example` blocks from a comment: they are too long for a tooltip. */
 const withoutExamples = (comment: string): string =>
   comment.replace(/\n[ \t]*\* @example[\s\S]*?(?=\n[ \t]*\* @(?!example)|\n?[ \t]*\*\/)/, '');
+
+/** The package of Chai's declarations, which are copied to the editor and to a kata's folder. */
+export function chaiTypesFolder(): string {
+  return packageFolder('@types/chai');
+}

@@ -2,12 +2,13 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { build, type BuildOptions, type Plugin } from 'esbuild';
+import type { BuildOptions, Plugin } from 'esbuild';
 import { CourseError } from '../../domain/course-error.ts';
 import { plural } from '../../domain/text.ts';
 import { vitestPatches, type VitestPatch } from '../../grading/engine/vitest-patches.ts';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import { courseRoot, realPath, root } from '../root.ts';
+import { bundleScript } from './bundle-script.ts';
 
 const engineDir = join(root, 'src/grading/engine');
 
@@ -42,8 +43,6 @@ const outdatedPatchError = ({ pattern, reason, count }: VitestPatch, found: numb
   );
 
 const shared: BuildOptions = {
-  bundle: true,
-  write: false,
   minifyWhitespace: true,
   minifySyntax: true,
   legalComments: 'none',
@@ -57,7 +56,6 @@ const shared: BuildOptions = {
     join(engineDir, 'failures/thrown-value.ts'),
   ],
   banner: { js: '"use strict";' },
-  absWorkingDir: root,
   logLevel: 'silent',
   plugins: [patchVitest()],
 };
@@ -86,9 +84,7 @@ const bundles = new Map<string, Promise<string>>();
 export function bundleEngine(variant: keyof typeof variants): Promise<string> {
   const cached = bundles.get(variant);
   if (cached) return cached;
-  const bundle = build({ ...shared, ...variants[variant] }).then(
-    ({ outputFiles }) => outputFiles?.[0]?.text ?? '',
-  );
+  const bundle = bundleScript({ ...shared, ...variants[variant] });
   bundles.set(variant, bundle);
   return bundle;
 }

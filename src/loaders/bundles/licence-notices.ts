@@ -1,5 +1,5 @@
 import { readdir, readFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, join, normalize } from 'node:path';
 import { root } from '../root.ts';
 
 const separator = `\n\n${'-'.repeat(80)}\n\n`;
@@ -13,7 +13,9 @@ export async function licenceNotices(
   folders: readonly string[],
 ): Promise<string> {
   const own = ownFiles.map((file) => readFile(join(root, file), 'utf8'));
-  const others = [...new Set(folders)].filter(Boolean).sort().map(noticeOf);
+  // Lockstep itself may be an installed package.
+  const packages = [...new Set(folders.map(normalize))].filter((folder) => folder !== root);
+  const others = packages.sort().map(noticeOf);
   return (await Promise.all([...own, ...others])).filter(Boolean).join(separator);
 }
 

@@ -1,14 +1,15 @@
 import { join } from 'node:path';
-import { build, type BuildOptions, type Plugin } from 'esbuild';
+import type { BuildOptions, Plugin } from 'esbuild';
 import { folderPaths, type FolderTemplate } from '../../domain/kata/folder.ts';
 import { once } from '../../domain/once.ts';
 import { backgroundResult } from '../background/jobs.ts';
 import { readFiles } from '../files/folder.ts';
 import { jsonFile, launcher, typescriptFiles } from '../katas/project-files.ts';
 import { packageFolder, root } from '../root.ts';
-import { editorTypes } from './editor-types.ts';
+import { bundleScript, packagesIn } from './bundle-script.ts';
+import { chaiTypesFolder, editorTypes } from './editor-types.ts';
 import { bundleEngine } from './engine-bundle.ts';
-import { licenceNotices, packageOf } from './licence-notices.ts';
+import { licenceNotices } from './licence-notices.ts';
 import { pythonLicence } from './python-pack.ts';
 
 /** The files that are the same in every kata's folder. The site serves them once, for all katas. */
@@ -57,9 +58,9 @@ const kitPackage = (code: string) => ({
 });
 
 /** The script of a node's process under `run`. */
-export const bundleNodeScript = once(async () => {
+export const bundleNodeScript = once(() => {
   const options = { platform: 'node', target: 'node18', format: 'cjs', minify: true } as const;
-  return (await bundle('src/local/run/node/main.ts', options)).code;
+  return bundle('src/local/run/node/main.ts', options);
 });
 
 /** Zod's translations would be a third of the runner. It imports its English messages separately. */
@@ -70,7 +71,7 @@ const englishZod: Plugin = {
 };
 
 /** Bundles a Node program, whose `entry` is relative to Lockstep's folder, into one module. */
-export const bundleCommand = (entry: string): ReturnType<typeof bundle> =>
+export const bundleCommand = (entry: string): Promise<string> =>
   bundle(entry, {
     platform: 'node',
     target: 'node18',
@@ -82,10 +83,6 @@ export const bundleCommand = (entry: string): ReturnType<typeof bundle> =>
     },
   });
 
-/** The licences of Lockstep, of the engine's packages and of those in the folders `packages`. */
-export const noticesWithEngine = (packages: readonly string[]): Promise<string> =>
-  licenceNotices(['LICENSE'], [...packages, ...['vitest', 'fast-check', 'pure-rand'].map(packageFolder)]);
-
 /** Bundles the runner, the engine and the kit, once per process. */
 export const bundleRunnerScripts = once(async () => {
   const [runner, engine, node, kit] = await Promise.all([
@@ -94,24 +91,11 @@ export const bundleRunnerScripts = once(async () => {
     bundleNodeScript(),
     bundle('src/kit/index.ts', { target: 'es2023', external: ['fast-check'], charset: 'utf8' }),
   ]);
-  return {
-    runner: runner.code,
-    engine,
-    node,
-    kit: kit.code,
-    licences: await noticesWithEngine(runner.packages),
-  };
+  const packages = [runner, engine, node, kit].flatMap(packagesIn);
+  const licences = await licenceNotices(['LICENSE'], [...packages, chaiTypesFolder()]);
+  return { runner, engine, node, kit, licences };
 });
 
-/** Returns the code, and the folders of the packages in it. */
-async function bundle(entry: string, options: BuildOptions): Promise<{ code: string; packages: string[] }> {
-  const shared = { bundle: true, write: false, metafile: true, absWorkingDir: root } as const;
-  const { outputFiles, metafile } = await build({
-    format: 'esm',
-    ...options,
-    ...shared,
-    entryPoints: [join(root, entry)],
-  });
-  const packages = Object.keys(metafile.inputs).flatMap((file) => packageOf(join(root, file)) ?? []);
-  return { code: outputFiles[0]?.text ?? '', packages: packages.filter((folder) => folder !== root) };
+function bundle(entry: string, options: BuildOptions): Promise<string> {
+  return bundleScript({ format: 'esm', ...options, entryPoints: [join(root, entry)] });
 }
