@@ -1,9 +1,10 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolderForFile } from '../../testing/temp-folder.ts';
+import { importedSources } from '../files/imported-sources.ts';
+import { writeFiles } from '../katas/kata-fixture.ts';
+import { root } from '../root.ts';
 import { loadChallenge } from './challenges.ts';
-import { judgeIdOf } from './judge-id.ts';
+import { judgeEntries, judgeIdOf } from './judge-id.ts';
 
 const { challenge, scenarios } = await loadChallenge('blog');
 
@@ -14,20 +15,23 @@ test('the ID changes with the rules and the scenarios, even if the version does 
   expect(await judgeIdOf(challenge, scenarios.slice(1))).not.toBe(id);
 });
 
+const folder = tempFolderForFile();
+const sources = importedSources(judgeEntries, root);
+await writeFiles(folder, sources);
+
 test.each([
+  ['src/kit/random.ts', true],
+  ['src/grading/core/handler-run.ts', true],
+  ['src/grading/engine/portable-methods.ts', true],
+  ['src/lab/challenge/admit.ts', true],
   ['src/lab/model/handler-findings.ts', true],
   ['src/lab/handlers/stores/session.ts', true],
   ['src/client/lab/challenge/stored-verdict.ts', true],
   ['src/lab/model/prices.test.ts', false],
   ['src/client/lab/editor/icons.ts', false],
 ])('an edit of %s changes the ID: %s', async (path, changes) => {
-  const folder = await mkdtemp(join(tmpdir(), 'judge-id-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const file = join(folder, path);
-  await mkdir(dirname(file), { recursive: true });
-  await writeFile(file, 'before');
   const before = await judgeIdOf(challenge, scenarios, folder);
-  await writeFile(file, 'after');
+  await writeFiles(folder, { [path]: `${sources[path] ?? ''}// edited` });
   const after = await judgeIdOf(challenge, scenarios, folder);
   expect(after !== before).toBe(changes);
 });

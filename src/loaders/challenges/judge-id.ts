@@ -1,23 +1,23 @@
-import { globSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { fingerprint } from '../../domain/fingerprint.ts';
 import type { Challenge, Scenario } from '../../lab/challenge/schema.ts';
 import { cachedInBuild } from '../build-cache.ts';
+import { importedSources } from '../files/imported-sources.ts';
 import { root } from '../root.ts';
 
-/** All that decides what a verdict says, and in which shape it is stored. */
-const judgeSources = [
-  'src/lab/{challenge,engine,handlers,model}/**/*.ts',
+/** The modules where judging starts. They and their imports decide what a verdict says, and how it is stored. */
+export const judgeEntries = [
+  // The page, which judges the runs and stores the verdict.
   'src/client/lab/challenge/stored-verdict.ts',
+  'src/grading/core/handler-run.ts',
+  // The scripts in the sandbox.
+  'src/client/lab/runner/sandbox-entry.ts',
+  'src/grading/engine/worker-main.ts',
+  'src/lab/handlers/run-handlers.ts',
 ];
 
-const fingerprintSources = cachedInBuild(async (folder: string): Promise<string> => {
-  const paths = globSync(judgeSources, { cwd: folder, exclude: ['**/*.test.ts', '**/*-fixture.ts'] });
-  const sources: Record<string, string> = {};
-  for (const path of paths) sources[path] = await readFile(join(folder, path), 'utf8');
-  return fingerprint(sources);
-});
+const fingerprintSources = cachedInBuild(async (folder: string): Promise<string> =>
+  fingerprint(importedSources(judgeEntries, folder)),
+);
 
 /**
  * Identifies a challenge together with the simulator. A page shows a stored verdict only if this is unchanged, so the

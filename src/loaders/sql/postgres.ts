@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, globSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import type { SqlJob, SqlRun } from '../../grading/sql/job.ts';
+import { cachedInBuild } from '../build-cache.ts';
+import { importedSources } from '../files/imported-sources.ts';
 import { courseRoot, packageFolder, root } from '../root.ts';
 
 export const timeLimitSeconds = 60;
@@ -21,6 +23,11 @@ export const archiveVersion = (): string =>
       join(packageFolder(`@electric-sql/${name}`), 'package.json'),
     ),
   ]);
+
+const threadEntry = 'src/loaders/sql/thread.ts';
+
+/** Identifies the code that runs and judges a job. */
+const threadVersion = cachedInBuild(async () => hash(JSON.stringify(importedSources([threadEntry], root))));
 
 const cached = (name: string): string => join(courseRoot, '.cache/postgres', `${archiveVersion()}-${name}`);
 
@@ -59,7 +66,7 @@ async function stopThread(): Promise<void> {
 async function startThread(): Promise<Worker> {
   if (shared.thread) return shared.thread;
   mkdirSync(join(courseRoot, '.cache/postgres'), { recursive: true });
-  const thread = new Worker(join(root, 'src/loaders/sql/thread.ts'), {
+  const thread = new Worker(join(root, threadEntry), {
     execArgv: ['--import', pathToFileURL(join(root, 'bin/strip-types.mjs')).href],
     workerData: { archivePath: cached('archive.zip') },
   });
@@ -78,8 +85,7 @@ export const postgresArchive = (): Promise<Buffer<ArrayBuffer>> =>
 /** Runs a job on another thread, unless its result is in `.cache/`. Resolves to undefined after a crash or a timeout. */
 export const runSqlJob = (job: SqlJob): Promise<SqlRun | undefined> =>
   enqueue(async () => {
-    const sources = globSync('src/grading/sql/*.ts', { cwd: root }).map((path) => join(root, path));
-    const file = cached(`${hash(hashFiles(sources.sort()) + JSON.stringify(job))}.json`);
+    const file = cached(`${hash((await threadVersion()) + JSON.stringify(job))}.json`);
     if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as SqlRun;
     const thread = await startThread();
     const signal = AbortSignal.timeout(timeLimitSeconds * 1_000);
