@@ -8,9 +8,9 @@ import {
   eraseEverything,
   expectedStateOf,
   importFile,
-  releases,
   restoreStorage,
   storedFile,
+  storedProfiles,
   untilWorkboxStarted,
 } from '../support/stored-data.ts';
 import { untilCached } from '../support/whole-journey.ts';
@@ -80,7 +80,7 @@ function summary(sentence: string): RegExp {
   return new RegExp(counts.map((count) => `\\b${count} of \\d+`).join('\\D+'));
 }
 
-for (const release of releases) {
+for (const release of storedProfiles) {
   const expected = expectedStateOf(release);
 
   test(`data stored by ${release} survives the service worker’s start and a browser restart`, async ({
@@ -100,7 +100,7 @@ for (const release of releases) {
     await expect(page.getByLabel('Your name or student number')).toHaveValue(expected.handInName ?? '');
   });
 
-  test(`an imported backup from ${release} survives the service worker’s start and a browser restart @slow`, async ({
+  test(`an imported backup from ${release} survives the service worker’s start and a browser restart`, async ({
     restart,
   }) => {
     const page = await restart();
@@ -110,7 +110,7 @@ for (const release of releases) {
     await page.context().route('**/offline.js', (route) => imported.then(() => route.continue()));
     await page.goto('/progress/');
     await importFile(page, storedFile(release, 'backup.json'));
-    await expect(page.getByText(/Imported your work on \d katas/)).toBeVisible();
+    await expect(page.getByText(/Imported your work on \d/)).toBeVisible();
     startWorker();
     await untilWorkboxStarted(page);
     // Exports of the first release have no reading marks.
@@ -120,7 +120,7 @@ for (const release of releases) {
   });
 }
 
-test('an import on a kata’s page shows the code from the file @slow', async ({ page }) => {
+test('an import on a kata’s page shows the code from the file', async ({ page }) => {
   await openKata(page);
   const choosing = page.waitForEvent('filechooser');
   await chooseFromWorkMenu(page, 'Import a file…');
@@ -153,7 +153,7 @@ test('one kata is handed in as a file with the learner’s name', async ({ page 
   expect({ name, workspaces }).toMatchObject({ name: 'Ada Lovelace', workspaces: [{ slug: 'lru-cache' }] });
 });
 
-test('the first edit requests persistent storage, and Safari’s users are offered the export @slow', async ({
+test('the first edit requests persistent storage, and Safari’s users are offered the export', async ({
   page,
 }) => {
   let requests = 0;

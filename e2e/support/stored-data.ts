@@ -4,8 +4,11 @@ import { expect, type Page } from '@playwright/test';
 import { databaseName } from '../../src/browser/storage/storage-names.ts';
 
 /** The releases whose stored data and exports are in `stored/`. */
-export const releases = ['939ed66', 'adc4c62', '96baf5d', '7fdbb7b'] as const;
-type Release = (typeof releases)[number];
+export const releases = ['939ed66', 'adc4c62', '96baf5d', '7fdbb7b', '44061b4'] as const;
+
+/** The folders of `stored/`: a learner of each release, and one who has also taken a mock interview. */
+export const storedProfiles = [...releases, '44061b4-interview'] as const;
+type Release = (typeof storedProfiles)[number];
 
 /** A dump of a browser's storage. */
 interface StorageDump {

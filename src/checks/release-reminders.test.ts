@@ -75,3 +75,20 @@ test('without tags, the last release is the last commit that changed the version
   git('tag', 'v2');
   expect(await reminders()).toEqual([]);
 });
+
+test('the changelog can name the commit of a release, which counts until there is a newer tag', async () => {
+  await writeFile(join(dir, 'hidden/support.ts'), 'export const start = 6;\n');
+  git('commit', '-qam', 'Release');
+  const release = git('rev-parse', '--short', 'HEAD').toString().trim();
+  await writeFiles(temp, { 'CHANGELOG.md': `## Unreleased\r\n\r\n## 3.0.0 (${release})\r\n` });
+  git('add', 'CHANGELOG.md');
+  git('commit', '-qm', 'Name the release');
+  expect(await reminders()).toEqual([]);
+
+  git('tag', '-d', 'v2');
+  await writeFile(join(dir, 'hidden/support.ts'), 'export const start = 7;\n');
+  git('commit', '-qam', 'Change');
+  expect(await reminders()).toEqual([expect.stringContaining(`has changed since \`${release}\``)]);
+  git('tag', 'v4');
+  expect(await reminders()).toEqual([]);
+});

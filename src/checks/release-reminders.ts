@@ -5,22 +5,43 @@ import type { LoadedKata } from '../loaders/katas/katas.ts';
 import { isJunkFile } from '../domain/junk-files.ts';
 import type { Kata } from '../domain/kata/kata.ts';
 
+/** Runs Git in a kata's folder, and resolves to its output. */
+type Git = (...args: string[]) => Promise<string>;
+
+/** A changelog's heading that names the commit of a release, such as `## 1.1.0 (44061b4)`. */
+const releaseHeading = /^## .*\(([0-9a-f]{7,40})\)\s*$/m;
+
+/**
+ * The course's last release: its latest tag or the first commit that a heading of its changelog names, whichever is
+ * newer. Without either, it is the last commit that changed `version` in `package.json`, or else the empty string.
+ */
+async function findLastRelease(git: Git): Promise<string> {
+  const outputOf: Git = (...args) => git(...args).catch(() => '');
+  const tag = await outputOf('describe', '--tags', '--abbrev=0');
+  const changelog = await outputOf('show', 'HEAD:./../../CHANGELOG.md');
+  const named = releaseHeading.exec(changelog)?.[1];
+  if (named !== undefined) {
+    // Empty if the tag includes that commit, or if a shallow clone lacks it.
+    const newer = await outputOf('rev-list', '-1', tag ? `${tag}..${named}` : named);
+    if (newer) return named;
+  }
+  if (tag) return tag;
+  // Adding the file is not a change, so a course's first commit and the oldest of a shallow clone do not count.
+  const versionChange = ['--diff-filter=M', '-G"version" *: *"[0-9]', '--', '../../package.json'];
+  return outputOf('log', '-1', '--no-show-signature', '--format=%h', ...versionChange);
+}
+
 /**
  * Finds katas whose starter or suites changed since the last release without a new `version`, and released
- * stage IDs that no longer exist. The last release is the latest tag in the course's Git repository or, without
- * tags, the last commit that changed `version` in its `package.json`. Without either there are no reminders.
+ * stage IDs that no longer exist. Without a release there are no reminders.
  */
 export async function releaseReminders(katas: readonly LoadedKata[]): Promise<string[]> {
   const [{ dir: cwd } = {}] = katas;
-  const git = (...args: string[]): Promise<string> =>
+  const git: Git = (...args) =>
     promisify(execFile)('git', args, { encoding: 'buffer', ...(cwd && { cwd }) }).then(({ stdout }) =>
       decodeText(stdout).text.trim(),
     );
-  // Adding the file is not a change, so a course's first commit and the oldest of a shallow clone do not count.
-  const versionChange = ['--diff-filter=M', '-G"version" *: *"[0-9]', '--', '../../package.json'];
-  const release = await git('describe', '--tags', '--abbrev=0')
-    .catch(() => git('log', '-1', '--no-show-signature', '--format=%h', ...versionChange))
-    .catch(() => '');
+  const release = await findLastRelease(git);
   if (release === '') return [];
   const reminders = katas.map(async ({ kata: { slug, version, stages }, dir }) => {
     const json = await git('show', `${release}:./../${slug}/kata.json`).catch(() => '{}');
