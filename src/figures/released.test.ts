@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
 
 /** Every released path under `lockstep/figures/`, with its exported values and types. Never remove any. */
 const released: Readonly<Record<string, string>> = {
@@ -102,4 +103,11 @@ test('every released path resolves and still has its released exports', () => {
     return names.filter((name) => !exported.includes(name)).map((name) => `${path}: ${name}`);
   });
   expect(missing).toEqual([]);
+});
+
+test('every path that package.json exports exists, and other files are private', () => {
+  const paths = Object.keys(manifest.exports).filter((path) => !path.includes('*'));
+  for (const path of paths) expect(() => resolve(path.replace('.', 'lockstep'))).not.toThrow();
+  expect(() => resolve('lockstep/widgets/littles-law/widget.tsx')).not.toThrow();
+  expect(() => resolve('lockstep/figures/released.test.ts')).toThrow('is not defined by "exports"');
 });

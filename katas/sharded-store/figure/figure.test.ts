@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { nodeNames, schedules } from 'lockstep/kit';
-import { importImpostor } from '../../../src/loaders/katas/impostor-module.ts';
+import { importImpostor } from '../../../src/loaders/katas/impostor-fixture.ts';
 import { play, playWith, type Input } from '../scene.ts';
 import type { Group } from '../solution/group.ts';
 import { Group as Starter } from '../starter/group.ts';
