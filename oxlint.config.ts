@@ -128,7 +128,7 @@ export default defineConfig({
       files: ['katas/*/starter/**'],
       rules: Object.fromEntries(rulesAgainstStubs.map((name) => [name, 'off'])),
     },
-    { files: ['src/**'], excludeFiles: [tests], rules: { 'lockstep/layers': 'error' } },
+    { files: ['src/**'], excludeFiles: [tests, '**/*-fixture.ts'], rules: { 'lockstep/layers': 'error' } },
     {
       files: ['src/**', ...courseFigures],
       excludeFiles: [tests, 'src/browser/storage/**', ...firstPaintScripts],

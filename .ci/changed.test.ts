@@ -1,13 +1,14 @@
-import { existsSync, globSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { toPosixPath } from '../src/domain/text.ts';
 import { nearestTests, planFor } from './changed.ts';
 import { computedPaths, findImporters, testsReaching } from './reaching-tests.ts';
 
 const importersIn = (files: Record<string, string>) =>
   findImporters(Object.keys(files), (file) => files[file] ?? '');
 const none = importersIn({});
-const checksFor = (file: string, isWhole = false) =>
-  planFor([file], none, isWhole)
+const checksFor = (file: string) =>
+  planFor([file], none)
     .parts.map(({ name }) => name)
     .join(' ');
 
@@ -18,7 +19,6 @@ it.each([
   ['katas/chat/solution/deleted.ts', 'katas'],
   ['content/challenges/pastebin/workload.ts', 'format course lint challenges'],
   ['content/challenges/pastebin/references/metadata-row.ts', 'format course lint challenges'],
-  ['src/kit/story.ts', 'format lint solutions'],
   ['src/kit/story.test.ts', 'format lint tests'],
   ['src/kit/deleted.test.ts', ''],
   ['e2e/lab/lab.spec.ts', 'format lint browser'],
@@ -30,12 +30,35 @@ it('checks only the kata that has changed', () => {
   expect(planFor(['katas/chat/brief.mdx'], none).parts.at(-1)?.commands.join()).toMatch(/--quick "chat"$/);
 });
 
+it('proves a changed challenge in full with --all', () => {
+  const { parts } = planFor(['content/challenges/chat/workload.ts'], none, true);
+  expect(parts.at(-1)?.commands.join()).toMatch(/challenge check "chat"$/);
+});
+
+const sources = globSync('src/**/*.{ts,py}').map(toPosixPath);
+const real = findImporters(sources, (file) => readFileSync(file, 'utf8'));
+
 it.each([
   ['src/kit/story.ts', 'every-kata'],
+  ['src/grading/python/lockstep_bridge/calls.py', 'every-kata'],
   ['src/lab/challenge/judge.ts', 'every-challenge'],
-])('after a change to %s, runs %s or says that it has not', (file, proof) => {
-  expect(planFor([file], none).leftOut).toEqual([proof]);
-  expect(checksFor(file, true)).toBe(`format lint ${proof}`);
+  ['src/lab/handlers/stores/session.ts', 'every-challenge'],
+  ['src/kit/random.ts', 'every-challenge'],
+  ['src/grading/core/handler-run.ts', 'every-challenge'],
+  ['src/grading/engine/portable-methods.ts', 'every-challenge'],
+])('after a change to %s, runs %s or says that it has not', (file, name) => {
+  expect(planFor([file], real).leftOut).toContain(name);
+  expect(planFor([file], real, true).parts).toContainEqual(expect.objectContaining({ name }));
+});
+
+it('runs the solutions after a change to the kit, and no proof after one to a page', () => {
+  expect(planFor(['src/kit/story.ts'], real).parts.at(-1)?.name).toBe('solutions');
+  expect(planFor(['src/client/ui/split.ts'], real, true).parts.at(-1)?.name).toBe('tests');
+});
+
+it('asks for no unit test of a style sheet', () => {
+  const files = ['src/styles/tokens.css'];
+  expect(planFor(files, none)).toMatchObject({ views: files, untested: [] });
 });
 
 it('names the files that no test reaches, unless they have only types', () => {

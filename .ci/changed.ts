@@ -3,21 +3,33 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { matchesGlob, relative } from 'node:path';
 import { toPosixPath } from '../src/domain/text.ts';
-import { cspell, inBackground, lockstep, prettier, solutions, spelledFiles, type Part } from './parts.ts';
-import { findImporters, isSlow, testsReaching, type Importers } from './reaching-tests.ts';
+import { cspell, inBackground, lockstep, prettier, solutions, spelledFiles } from './parts.ts';
+import type { Part } from './part.ts';
+import { filesReaching, findImporters, isSlow, testsReaching, type Importers } from './reaching-tests.ts';
 
 /** How many of the test files that reach a file are run. Nearly all of them reach the lowest layers. */
 const nearest = { unit: 30, slow: 3 };
 
-/** The code that every kata's verdict depends on, and that of every challenge's. */
-const kataEngine = ['src/kit/**', 'src/grading/{compile,core,engine,programs,python}/**'];
-const challengeEngine = ['src/lab/{challenge,engine,handlers,model}/**'];
+/** The proofs of all exercises, which take minutes. Whatever `entry` loads can change their result. */
+const wholeProofs = [
+  { name: 'every-kata', entry: 'src/checks/kata/check-kata.ts', commands: [`${lockstep} kata check`] },
+  {
+    name: 'every-challenge',
+    entry: 'src/cli/challenge/check-command.ts',
+    commands: [`${lockstep} challenge check`],
+  },
+];
+
+/** The script that runs a kata's suites. It includes the kit. */
+const kataEngine = 'src/grading/engine/node-main.ts';
 
 export interface Plan {
   parts: Part[];
   /** The checks that the files also affect, which only `--all` runs. */
   leftOut: string[];
-  /** The source files that no test reaches. */
+  /** The components and style sheets that only a browser can test. */
+  views: string[];
+  /** The other source files that no test reaches. */
   untested: string[];
 }
 
@@ -59,21 +71,25 @@ export function planFor(files: readonly string[], importers: Importers, isWhole 
   const tests = isWhole
     ? reaching
     : new Set(files.flatMap((file) => nearestTests(file, importers)).filter(existsSync));
-  const proofs = affectedProofs(files);
+  const affected = new Set(files.flatMap((file) => [...filesReaching(file, importers)]));
+  const proofs = wholeProofs.filter(({ entry }) => affected.has(entry));
+  const quickProofs = affected.has(kataEngine) ? [solutions] : [];
   const parts = [
     ...staticChecks(files),
     ...part('tests', 'vitest run', [...tests]),
-    ...exerciseChecks(files),
+    ...exerciseChecks(files, isWhole),
     ...part('browser', 'playwright test', matching(files, 'e2e/**/*.spec.ts')),
-    ...(isWhole ? proofs : quickProofs(files)),
+    ...(isWhole ? proofs : quickProofs),
   ];
   const leftOut = isWhole ? [] : proofs.map(({ name }) => name);
   if (reaching.size > tests.size) leftOut.unshift(`${reaching.size - tests.size} more distant test files`);
   const sources = matching(files, '{src,content/widgets}/**/*.{ts,tsx,astro,css,py}');
-  const untested = sources.filter(
+  const unreached = sources.filter(
     (file) => !hasOnlyTypes(file) && testsReaching(file, importers).length === 0,
   );
-  return { parts, leftOut, untested };
+  const views = matching(unreached, '**/*.{tsx,astro,css}');
+  const untested = unreached.filter((file) => !views.includes(file));
+  return { parts, leftOut, views, untested };
 }
 
 function staticChecks(files: readonly string[]): Part[] {
@@ -92,31 +108,12 @@ function staticChecks(files: readonly string[]): Part[] {
 }
 
 /** The proofs of the katas and challenges whose own files have changed. */
-function exerciseChecks(files: readonly string[]): Part[] {
+function exerciseChecks(files: readonly string[], isWhole: boolean): Part[] {
+  const check = isWhole ? 'check' : 'check --quick';
   return [
-    ...part('katas', `${lockstep} kata check --quick`, changedFolders(files, 'katas')),
-    ...part('challenges', `${lockstep} challenge check --quick`, changedFolders(files, 'content/challenges')),
+    ...part('katas', `${lockstep} kata ${check}`, changedFolders(files, 'katas')),
+    ...part('challenges', `${lockstep} challenge ${check}`, changedFolders(files, 'content/challenges')),
   ];
-}
-
-/** Every kata's solution must still pass with a changed kit or engine, and its starter must still fail. */
-function quickProofs(files: readonly string[]): Part[] {
-  const changed = matching(withoutTests(files), 'src/kit/**', 'src/grading/engine/**');
-  return changed.length > 0 ? [solutions] : [];
-}
-
-const withoutTests = (files: readonly string[]): string[] =>
-  files.filter((file) => !/\.(test\.ts|md)$/.test(file));
-
-/** The proofs of all katas or challenges, if what judges them has changed. They take minutes. */
-function affectedProofs(files: readonly string[]): Part[] {
-  const sources = withoutTests(files);
-  const proofs: Part[] = [];
-  if (matching(sources, ...kataEngine).length > 0)
-    proofs.push({ name: 'every-kata', commands: [`${lockstep} kata check`] });
-  if (matching(sources, ...challengeEngine).length > 0)
-    proofs.push({ name: 'every-challenge', commands: [`${lockstep} challenge check`] });
-  return proofs;
 }
 
 /** The type checker is the test of such a file. */

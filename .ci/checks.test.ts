@@ -5,22 +5,43 @@ import { parse } from 'yaml';
 import { tempFolderForTest } from '../src/testing/temp-folder.ts';
 import { groups, parts } from './parts.ts';
 import { countResults, failureExcerpt } from './read-log.ts';
-import { runParts } from './run-parts.ts';
+import { runAlone, runParts } from './run-parts.ts';
 
-const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> };
 const namesOf = (some: readonly { name: string }[] = []) => some.map(({ name }) => name).sort();
 
-it('has a script for every part', () => {
-  for (const { name } of parts) expect(scripts[`test:${name}`]).toBe(`node .ci/test.ts ${name}`);
-});
-
-it('runs every part of `test:all` on GitHub', () => {
+it('has a job on GitHub for every part', () => {
   const { matrix } = parse(readFileSync('.github/workflows/test.yml', 'utf8')).jobs.test.strategy;
-  const run = (matrix.script as string[]).flatMap((script) => {
-    const name = scripts[script]?.split(' ').at(-1) ?? '';
+  const run = (matrix.part as string[]).flatMap((args) => {
+    const [name = ''] = args.split(' ');
     return groups[name] ? namesOf(groups[name]) : [name];
   });
-  expect([...new Set(run)].sort()).toEqual(namesOf(groups['all']));
+  expect([...new Set(run)].sort()).toEqual(namesOf(parts));
+});
+
+it.each([
+  'grading/equal-verdicts',
+  'grading/hostile',
+  'kata/assignment',
+  'offline/deployment',
+  'offline/stored-data',
+  'offline/upgrade',
+])('runs all of e2e/%s.spec.ts in every `.ci/run`, because it tests a guarantee', (name) => {
+  expect(readFileSync(`e2e/${name}.spec.ts`, 'utf8')).not.toContain('@slow');
+  expect(namesOf(groups['ci'])).toContain('browser');
+});
+
+it('skips a part without its tools, unless they are required', async () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  onTestFinished(() => {
+    log.mockRestore();
+    vi.unstubAllEnvs();
+  });
+  const part = { name: 'example', commands: ['exit 1'], needs: ['no-such-program'] };
+  vi.stubEnv('REQUIRE_TOOLCHAINS', '');
+  expect(await runAlone(part)).toBe(true);
+  expect(log.mock.calls.join()).toContain('skipped, because it needs no-such-program');
+  vi.stubEnv('REQUIRE_TOOLCHAINS', '1');
+  expect(await runAlone(part)).toBe(false);
 });
 
 it('runs the parts after one that fails, and shows only the failure’s output', async () => {

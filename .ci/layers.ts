@@ -35,11 +35,12 @@ export const layers: Layer[] = [
   { name: 'checks', runs: 'node' },
   { name: 'classroom', runs: 'node' },
   { name: 'cli', runs: 'node' },
+  { name: 'testing', runs: 'pages' },
 ];
 
 const src = resolve(import.meta.dirname, '../src');
 
-function layerOf(file: string): Layer | undefined {
+export function layerOf(file: string): Layer | undefined {
   const path = relative(src, file).split(sep).join('/');
   return layers.findLast(({ name }) => path.startsWith(`${name}/`));
 }

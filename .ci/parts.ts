@@ -1,14 +1,7 @@
-// The parts of the checks. `npm run test:<name>` runs one, and package.json's other test scripts run a group.
-
-export interface Part {
-  name: string;
-  /** Shell commands. The first failure ends the part. */
-  commands: string[];
-  /** It has no tight time limits, so it runs beside the other parts at a low priority, on the CPU that they leave idle. */
-  isBackground?: boolean;
-  /** Programs without which it is skipped, unless `REQUIRE_TOOLCHAINS` is set. */
-  needs?: string[];
-}
+// The parts of the checks, and their groups. `npm test <name>` runs either.
+import { readdirSync } from 'node:fs';
+import { benches } from '../bench/benches.ts';
+import { byName, byOption, shareOfDay, type Part, type SelectShard } from './part.ts';
 
 export const lockstep = 'node bin/lockstep.mjs';
 export const prettier = 'prettier --check --cache --cache-location .cache/prettier --ignore-unknown';
@@ -22,6 +15,16 @@ export const spelledFiles = [
 
 const part = (name: string, ...commands: string[]): Part => ({ name, commands });
 export const inBackground = (each: Part): Part => ({ ...each, isBackground: true });
+
+const rotating = (each: Part, days: number, select: SelectShard): Part => ({
+  ...each,
+  rotation: { days, select },
+});
+
+function foldersIn(parent: string): string[] {
+  const folders = readdirSync(parent, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  return folders.map(({ name }) => name).sort();
+}
 
 // The type checker reads the types that `astro sync` generates.
 const lint = inBackground(part('lint', 'astro sync', 'oxlint'));
@@ -40,41 +43,33 @@ const lintLanguages = {
   needs: ['ruff', 'mypy', 'go'],
 };
 const integration = part('integration', 'vitest run --project=integration');
-const languages = part('languages', 'vitest run --project=languages');
-const suites = part('suites', 'vitest run --project=suites');
-const katas = part('katas', `${lockstep} kata check`);
-const quickKatas = part('katas-quick', `${lockstep} kata check --quick`);
-const challenges = inBackground(
-  // The full proofs of a design with handlers and of one without show that the slower checks work.
-  part('challenges', `${lockstep} challenge check --quick`, `${lockstep} challenge check pastebin blog`),
-);
-const challengeMutants = part('challenge-mutants', `${lockstep} challenge check`);
 const browser = part('browser', 'playwright test --project=browser');
 const otherBrowsers = part('other-browsers', 'playwright test --project=other-browsers');
-const slowBrowser = part('browser-slow', 'playwright test --project=slow');
+
+const byKata = byName(foldersIn('katas'));
+const byChallenge = byName(foldersIn('content/challenges'));
+const byPlatform = byName(['windows', 'oldest-node', 'newest-node']);
 const benchmarks = { ...part('benchmarks', 'node bench/main.ts --smallest'), needs: ['python3', 'go'] };
+const rotatingParts = [
+  rotating(part('platforms', 'node .ci/platforms.ts'), 3, byPlatform),
+  rotating(part('languages', 'vitest run --project=languages'), 4, byOption),
+  rotating(part('suites', 'vitest run --project=suites'), 8, byOption),
+  rotating(part('katas', `${lockstep} kata check`), 8, byKata),
+  rotating(inBackground(part('challenges', `${lockstep} challenge check --quick`)), 4, byChallenge),
+  rotating(inBackground(part('challenge-mutants', `${lockstep} challenge check`)), 38, byChallenge),
+  rotating(part('browser-slow', 'playwright test --project=slow'), 8, byOption),
+  rotating(benchmarks, 7, byName(Object.keys(benches))),
+];
 
 const basic = [unit, solutions, journeys, lint];
-const common = [
-  ...otherStaticChecks,
-  lintLanguages,
-  integration,
-  languages,
-  suites,
-  challenges,
-  browser,
-  otherBrowsers,
-  benchmarks,
-];
-const rest = [...common, katas, challengeMutants, slowBrowser];
+const rest = [...otherStaticChecks, lintLanguages, integration, browser, otherBrowsers, ...rotatingParts];
+
+export const parts: Part[] = [...basic, ...rest];
 
 export const groups: Record<string, Part[]> = {
   basic,
   static: [lint, ...otherStaticChecks],
-  rest,
-  all: [...basic, ...rest],
-  /** What `.ci/run` has time for after `npm test`. */
-  ci: [...common, quickKatas],
+  all: parts,
+  /** What `.ci/run` runs after `npm test`. */
+  ci: rest.map((each) => shareOfDay(each, new Date())),
 };
-
-export const parts: Part[] = [...new Set(Object.values(groups).flat())];

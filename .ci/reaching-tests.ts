@@ -51,14 +51,19 @@ export function findImporters(files: readonly string[], read: (file: string) => 
   return importers;
 }
 
-/** The tests that load a file, however indirectly. Those in the nearest folders, and with the fewest imports between, come first. */
-export function testsReaching(file: string, importers: Importers): string[] {
+/** A file and all that load it, however indirectly. Those with the fewest imports between come first. */
+export function filesReaching(file: string, importers: Importers): Set<string> {
   const reached = new Set([file]);
   // A set also iterates over what is added meanwhile, so this search is breadth first.
   for (const each of reached) {
     for (const importer of importers.get(each) ?? []) reached.add(importer);
   }
-  const tests = [...reached].filter(isTest);
+  return reached;
+}
+
+/** The tests that load a file. Those in the nearest folders come first. */
+export function testsReaching(file: string, importers: Importers): string[] {
+  const tests = [...filesReaching(file, importers)].filter(isTest);
   return tests.sort((a, b) => countSharedFolders(b, file) - countSharedFolders(a, file));
 }
 

@@ -5,16 +5,13 @@ import { join } from 'node:path';
 import { styleText } from 'node:util';
 import { createLimiter } from '../src/domain/limiter.ts';
 import { sum } from '../src/domain/sum.ts';
-import type { Part } from './parts.ts';
+import type { Part } from './part.ts';
 import { countResults, failureExcerpt, type Counts } from './read-log.ts';
 
 const logFolder = join('.cache', 'logs');
 
 /** Runs a part's commands with their output going to `output`. Resolves to whether all of them succeed. */
-export async function runCommands(
-  { commands, isBackground }: Part,
-  output: 'inherit' | number,
-): Promise<boolean> {
+async function runCommands({ commands, isBackground }: Part, output: 'inherit' | number): Promise<boolean> {
   const env = { ...process.env, ASTRO_TELEMETRY_DISABLED: '1' };
   const prefix = isBackground && output !== 'inherit' && process.platform !== 'win32' ? 'nice ' : '';
   for (const command of commands) {
@@ -50,14 +47,24 @@ export async function runParts(parts: readonly Part[]): Promise<boolean> {
   return failures.length === 0;
 }
 
+/** Runs one part with its output on the terminal. Resolves to false if it fails. */
+export async function runAlone(part: Part): Promise<boolean> {
+  return skipWithoutTools(part) || runCommands(part, 'inherit');
+}
+
+/** Whether a part is skipped because a program is missing. If so, prints which. */
+function skipWithoutTools({ name, needs = [] }: Part): boolean {
+  if (process.env['REQUIRE_TOOLCHAINS']) return false;
+  const missing = needs.filter((program) => spawnSync(program, ['--help']).error);
+  if (missing.length === 0) return false;
+  console.log(`${styleText('yellow', '!')} ${name}: skipped, because it needs ${missing.join(', ')}`);
+  return true;
+}
+
 async function runLogged(part: Part): Promise<Counts> {
-  const missing = (part.needs ?? []).filter((program) => spawnSync(program, ['--help']).error);
-  if (missing.length > 0 && !process.env['REQUIRE_TOOLCHAINS']) {
-    console.log(`${styleText('yellow', '!')} ${part.name}: skipped, because it needs ${missing.join(', ')}`);
-    return { passed: 0, failed: 0, skipped: 1 };
-  }
+  if (skipWithoutTools(part)) return { passed: 0, failed: 0, skipped: 1 };
   const start = performance.now();
-  const file = join(logFolder, `${part.name}.log`);
+  const file = join(logFolder, `${part.name.replaceAll(/\W/g, '-')}.log`);
   mkdirSync(logFolder, { recursive: true });
   const output = openSync(file, 'w');
   const isOk = await runCommands(part, output).finally(() => closeSync(output));
@@ -66,6 +73,7 @@ async function runLogged(part: Part): Promise<Counts> {
   const text = Object.entries(counts).flatMap(([outcome, count]) => (count > 0 ? `${count} ${outcome}` : []));
   const mark = counts.failed === 0 ? styleText('green', '✓') : styleText('red', '✗');
   console.log(`${mark} ${part.name}: ${text.join(', ')} (${elapsed(start)})`);
+  for (const retry of log.match(/^Retrying: .*/gm) ?? []) console.log(`    ${retry}`);
   if (counts.failed > 0) console.log(`${failureExcerpt(log)}\n    See ${file}.\n`);
   return counts;
 }

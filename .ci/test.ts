@@ -1,9 +1,10 @@
-// Behind package.json's test scripts: `node .ci/test.ts <group>`, `<part> [arguments of its tool]` or `changed [--all] [path…]`.
+// `npm test`. Its arguments are a group, a part with a shard or with arguments for its tool, or `changed [--all] [path…]`.
 import { changedFiles, planFor, readImporters } from './changed.ts';
 import { groups, parts } from './parts.ts';
-import { runCommands, runParts } from './run-parts.ts';
+import { runAlone, runParts } from './run-parts.ts';
+import { parseShard, shardOf, withArguments } from './part.ts';
 
-const [name = '', ...args] = process.argv.slice(2);
+const [name = 'basic', ...args] = process.argv.slice(2);
 
 async function runChanged(): Promise<boolean> {
   const files = changedFiles(args.filter((arg) => arg !== '--all'));
@@ -15,6 +16,10 @@ async function runChanged(): Promise<boolean> {
     console.log(
       `\nNot run: ${plan.leftOut.join(', ')}. Before you commit, run \`npm run test:changed -- --all\`.`,
     );
+  if (plan.views.length > 0)
+    console.log(
+      `\nOnly a browser can test these files, so run \`npm test browser\`:\n  ${plan.views.join('\n  ')}`,
+    );
   if (plan.untested.length === 0) return hasPassed;
   console.log(`\nNot tested: no unit or integration test reaches\n  ${plan.untested.join('\n  ')}`);
   console.log('Write a test beside the file. For the code of a page, run its browser tests in e2e/ instead.');
@@ -25,12 +30,15 @@ function run(): Promise<boolean> {
   if (name === 'changed') return runChanged();
   const part = parts.find((each) => each.name === name);
   if (part) {
-    const last = [part.commands.at(-1), ...args.map((arg) => `"${arg}"`)].join(' ');
-    return runCommands({ ...part, commands: part.commands.with(-1, last) }, 'inherit');
+    const shard = parseShard(args.join(' '));
+    return runAlone(shard ? shardOf(part, shard) : withArguments(part, args));
   }
   const group = groups[name];
-  if (!group) throw new Error(`There is no part or group \`${name}\`: see .ci/parts.ts.`);
-  if (args.length > 0) throw new Error('Only a part takes arguments, as in `npm run test:unit -- <file>`.');
+  if (!group) {
+    const names = parts.map((each) => each.name);
+    throw new Error(`There is no part \`${name}\`. The parts are ${names.join(', ')}.`);
+  }
+  if (args.length > 0) throw new Error('Only a part takes arguments, as in `npm test unit <file>`.');
   return runParts(group);
 }
 

@@ -1,29 +1,11 @@
 /**
- * `npm run bench -- <name> [--json] [--count <n>] [--against <folder>] [--smallest]` runs one benchmark and prints a table
+ * `npm run bench -- <name…> [--json] [--count <n>] [--against <folder>] [--smallest]` runs benchmarks and prints a table
  * or JSON. `--count` sets the number of items or rounds, and `options.ts` describes the others. Without a name,
  * `--smallest` runs every benchmark.
  */
 import { parseArgs } from 'node:util';
-import type { BenchOptions } from './options.ts';
-import { formatTable, type Row } from './table.ts';
-
-type Bench = (count: number | undefined, options: BenchOptions) => Promise<Row[]>;
-
-const benches: Record<string, () => Promise<{ default: Bench }>> = {
-  verdict: () => import('./verdict.ts'),
-  simulate: () => import('./simulate.ts'),
-  engine: () => import('./engine.ts'),
-  grade: () => import('./grade.ts'),
-  languages: () => import('./languages.ts'),
-  python: () => import('./python.ts'),
-  lab: () => import('./lab.ts'),
-  challenge: () => import('./challenge.ts'),
-  handlers: () => import('./handlers.ts'),
-  'lab-baseline': () => import('./lab-baseline.ts'),
-  page: () => import('./page.ts'),
-  sql: () => import('./sql.ts'),
-  build: () => import('./build.ts'),
-};
+import { benches } from './benches.ts';
+import { formatTable } from './table.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -37,7 +19,7 @@ const { positionals, values } = parseArgs({
 const { json, against, smallest: isSmallest = false } = values;
 const givenCount = values.count === undefined ? undefined : Number(values.count);
 const chosen = Object.entries(benches).filter(([name]) =>
-  positionals.length > 0 ? name === positionals[0] : isSmallest,
+  positionals.length > 0 ? positionals.includes(name) : isSmallest,
 );
 if (chosen.length === 0) {
   console.error(

@@ -13,39 +13,46 @@ concurrency:
   cancel-in-progress: true
 jobs:
   test:
-    name: ${{ matrix.script }} on ${{ matrix.os }}
+    name: ${{ matrix.part }} on ${{ matrix.os }}
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest]
-        script:
-          - test
-          - check
-          - test:lint-languages
-          - test:integration
-          - test:languages
-          - test:suites
-          - test:challenges
-          - test:challenge-mutants
-          - test:katas
-          - test:browser
-          - test:other-browsers
-          - test:browser-slow
-          - test:benchmarks
+        # A fixed release, because the names of system packages change between releases.
+        os: [ubuntu-24.04]
+        part:
+          - basic
+          - static
+          - lint-languages
+          - integration
+          - languages
+          - suites
+          - challenges
+          - challenge-mutants 1/4
+          - challenge-mutants 2/4
+          - challenge-mutants 3/4
+          - challenge-mutants 4/4
+          # Windows itself runs below, instead of under Wine.
+          - platforms oldest-node
+          - platforms newest-node
+          - katas
+          - browser
+          - other-browsers
+          - browser-slow
+          - benchmarks
         include:
-          - { os: macos-latest, script: test }
-          - { os: macos-latest, script: 'test:integration' }
-          - { os: macos-latest, script: 'test:languages' }
-          - { os: windows-latest, script: test }
-          - { os: windows-latest, script: 'test:integration' }
-          - { os: windows-latest, script: 'test:languages' }
+          - { os: macos-latest, part: basic }
+          - { os: macos-latest, part: 'integration' }
+          - { os: macos-latest, part: 'languages' }
+          - { os: windows-latest, part: basic }
+          - { os: windows-latest, part: 'integration' }
+          - { os: windows-latest, part: 'languages' }
     runs-on: ${{ matrix.os }}
     # Lockstep does not claim to work on these yet, so they do not hold up publishing.
-    continue-on-error: ${{ matrix.os != 'ubuntu-latest' }}
-    timeout-minutes: 45
+    continue-on-error: ${{ matrix.os != 'ubuntu-24.04' }}
+    timeout-minutes: 120
     env:
       # One browser test and one benchmark need Go.
-      TOOLCHAINS: ${{ endsWith(matrix.script, 'languages') || matrix.script == 'test:browser-slow' || matrix.script == 'test:benchmarks' }}
+      TOOLCHAINS: ${{ endsWith(matrix.part, 'languages') || matrix.part == 'browser-slow' || matrix.part == 'benchmarks' }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
@@ -60,28 +67,28 @@ jobs:
       - if: env.TOOLCHAINS == 'true'
         uses: actions/setup-go@v6
         with:
-          go-version: ${{ matrix.os == 'ubuntu-latest' && '1.19' || 'stable' }}
+          go-version: ${{ matrix.os == 'ubuntu-24.04' && '1.19' || 'stable' }}
           cache: false
-      - if: matrix.script == 'test:lint-languages'
+      - if: matrix.part == 'lint-languages'
         run: |
           eval "$(grep '^[A-Z]*_VERSION=' .ci/toolchains)"
           pipx install "ruff==$RUFF_VERSION"
           pipx install "mypy==$MYPY_VERSION"
-      - if: matrix.script == 'test:languages'
+      - if: matrix.part == 'languages'
         shell: bash
         run: |
           eval "$(grep '^[A-Z]*_VERSION=' .ci/toolchains)"
           pipx install "pytest==$PYTEST_VERSION"
       # The runner has Firefox.
-      - if: matrix.script == 'test:other-browsers'
+      - if: matrix.part == 'other-browsers'
         run: sudo apt-get update -qq && sudo apt-get install -qq -y webkit2gtk-driver xvfb
       - run: npm ci
       # On Linux, Chromium comes with `npm ci`.
-      - if: runner.os != 'Linux' && matrix.script == 'test'
+      - if: runner.os != 'Linux' && matrix.part == 'basic'
         run: npx playwright install chromium
-      - run: npm run ${{ matrix.script }}
+      - run: npm test ${{ matrix.part }}
         env:
-          REQUIRE_TOOLCHAINS: ${{ (env.TOOLCHAINS == 'true' || matrix.script == 'test:other-browsers') && '1' || '' }}
+          REQUIRE_TOOLCHAINS: ${{ (env.TOOLCHAINS == 'true' || matrix.part == 'other-browsers') && '1' || '' }}
           LOCKSTEP_TRACE: '1'
       - if: failure()
         uses: actions/upload-artifact@v7
@@ -95,7 +102,7 @@ jobs:
           retention-days: 14
   webcontainer:
     name: diagnostics in a real WebContainer
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # It depends on StackBlitz's servers, so its failure fails no run and does not prevent publishing.
     continue-on-error: true
     steps:

@@ -55,7 +55,7 @@ for (const kata of await loadKatas()) {
   const isEverywhere = compareAll || comparedEverywhere.includes(slug);
   const targets = targetsOf(kata, compareAll || isFast);
   const compared = isEverywhere ? 'every runtime and plain Vitest' : 'Node and the Worker';
-  test(`${compared} agree on ${slug}, test by test${isFast ? '' : ' @slow'}`, async ({ page }) => {
+  test(`${compared} agree on ${slug}, test by test`, async ({ page }) => {
     test.setTimeout(600_000);
     const plain = isEverywhere ? await runPlainVitest(kata, targets) : undefined;
     const host = isEverywhere ? await startWebContainerHost() : undefined;

@@ -49,7 +49,7 @@ test('the Worker gives the line of a syntax error that only the browser finds', 
   ]);
 });
 
-test('no hostile submission passes in Node @slow', async () => {
+test('no hostile submission passes in Node', async () => {
   const runtime = createNodeRuntime(await writeNodeEngine());
   for (const hostile of hostileSubmissions)
     expectRejected(hostile, await grade(requestFor(hostile), runtime));
@@ -93,7 +93,7 @@ test('Python reaches neither the suite, nor a file, nor the network', async ({ p
   expect(connections).toBe(0);
 });
 
-test('no hostile Python passes, in the Worker or in Node @slow', async ({ page }) => {
+test('no hostile Python passes, in the Worker or in Node', async ({ page }) => {
   test.setTimeout(600_000);
   await expectPythonRejected(page, hostilePython, 300);
 });

@@ -16,7 +16,7 @@ async function run(page: Page): Promise<void> {
 const hasWaitingWorker = (page: Page): Promise<boolean> =>
   page.evaluate(async () => Boolean((await navigator.serviceWorker.ready).waiting));
 
-test('after a deployment an old tab keeps working, a new tab is all new, and visited pages open offline @slow', async ({
+test('after a deployment an old tab keeps working, a new tab is all new, and visited pages open offline', async ({
   page: old,
   context,
 }) => {
@@ -61,7 +61,7 @@ test('after a deployment an old tab keeps working, a new tab is all new, and vis
   await run(later);
 });
 
-test('an old kata tab still grades, offers a reload for a removed file, and keeps the code @slow', async ({
+test('an old kata tab still grades, offers a reload for a removed file, and keeps the code', async ({
   page,
 }) => {
   using host = await startChangingHost();
@@ -84,7 +84,7 @@ test('an old kata tab still grades, offers a reload for a removed file, and keep
   await expect(page.locator('#editor .view-lines')).toContainText('mine');
 });
 
-test('a kata whose grader was removed before it loaded offers a reload, and grades after it @slow', async ({
+test('a kata whose grader was removed before it loaded offers a reload, and grades after it', async ({
   page,
 }) => {
   using host = await startChangingHost();

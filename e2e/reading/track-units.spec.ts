@@ -91,7 +91,7 @@ test('an optional step is ticked but not counted, and leads back to the track', 
   await expect(page.locator('.track-meter')).toHaveText(/^\s*0 of/);
 });
 
-test('the progress, unit addresses and anchors of release 1.0.0 carry over @slow', async ({ page }) => {
+test('the progress, unit addresses and anchors of release 1.0.0 carry over', async ({ page }) => {
   await restoreStorage(page, '7fdbb7b');
   await page.goto('/tracks/interview/#day-11-2');
   await expect(page.getByRole('heading', { name: 'Payments' })).toBeInViewport();

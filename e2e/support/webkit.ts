@@ -39,6 +39,7 @@ export async function launchWebKit(attempts = 8): Promise<WebKitPage> {
   } catch (error) {
     // On a busy machine, the driver sometimes never gets the browser's window. No page has loaded by then.
     if (attempts === 1) throw error;
+    console.warn(`Retrying: WebKit did not start. ${String(error)}`);
     return launchWebKit(attempts - 1);
   }
 }

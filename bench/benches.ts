@@ -1,0 +1,21 @@
+import type { BenchOptions } from './options.ts';
+import type { Row } from './table.ts';
+
+type Bench = (count: number | undefined, options: BenchOptions) => Promise<Row[]>;
+
+/** The benchmarks by name. Each loads only when it runs. */
+export const benches: Record<string, () => Promise<{ default: Bench }>> = {
+  verdict: () => import('./verdict.ts'),
+  simulate: () => import('./simulate.ts'),
+  engine: () => import('./engine.ts'),
+  grade: () => import('./grade.ts'),
+  languages: () => import('./languages.ts'),
+  python: () => import('./python.ts'),
+  lab: () => import('./lab.ts'),
+  challenge: () => import('./challenge.ts'),
+  handlers: () => import('./handlers.ts'),
+  'lab-baseline': () => import('./lab-baseline.ts'),
+  page: () => import('./page.ts'),
+  sql: () => import('./sql.ts'),
+  build: () => import('./build.ts'),
+};
