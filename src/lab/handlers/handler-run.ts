@@ -123,7 +123,8 @@ export class HandlerRun {
       load,
       seed,
       ms: seconds * 1_000,
-      warmUpMs: isManual ? 0 : warmUpMs,
+      // A manual run is never measured.
+      warmUpMs: isManual ? Infinity : warmUpMs,
       faults,
       own: {},
       moments,
