@@ -5,7 +5,7 @@ slow-recommendations:
   faults: [{ does: slow, part: recommendations, times: 62.5, atMs: 2000, forMs: 10000 }]
   objective: { recoverMs: 3000, faultErrors: 0.3 }
   operations: { cart: { degraded: 1 } }
-  why: Recommendations took 5 s instead of 80 ms. A request holds one of the shop’s slots for as long as it waits. If payments fail too, check in the replay whether the shop has run out of slots. If only carts fail, check how long they wait for recommendations, and whether they can load without them.
+  why: Recommendations took 5 s instead of 80 ms. A request holds one of the shop’s threads for as long as it waits. If payments fail too, check in the replay whether the shop has run out of threads. If only carts fail, check how long they wait for recommendations, and whether they can load without them.
 
 brief-outage:
   title: Recommendations fail and return
@@ -20,7 +20,7 @@ slow-payments:
   about: The payment provider still works, but a call can take up to a second.
   seconds: 8
   faults: [{ does: slow, part: payments, times: 4, atMs: 1000, forMs: 7000 }]
-  why: The payment provider took 400 ms on average instead of 100 ms, and a payment cannot be skipped. If payments time out, check the timeouts on the way to the provider. If requests queue or are rejected, check whether the shop has enough slots for the payments that wait.
+  why: The payment provider took 400 ms on average instead of 100 ms, and a payment cannot be skipped. If payments time out, check the timeouts on the way to the provider. If requests queue or are rejected, check whether the shop has enough threads for the payments that wait.
 
 lost-responses:
   title: The provider’s responses are lost

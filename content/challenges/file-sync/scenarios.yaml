@@ -1,6 +1,6 @@
 shared-folders:
   title: Shared folders
-  about: Light traffic. Devices save the same file at the same moment, repeat their commits, and commit after a failed upload. As in every scenario, services restart before and after it.
+  about: Light traffic. Devices save the same file at the same moment, repeat their commits, and commit after a failed upload. As in every test, services restart before and after it.
   load: 0.1
   seconds: 8
   why: Other requests run between any two calls of a handler. Check the base version, take the next sequence number and record the commit’s ID in one atomic step. If a chunk is missing, remember that an upload URL may never be used.
@@ -27,6 +27,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The stories have rival and repeated commits, chunks that files and folders share, a large folder with hundreds of unused chunks, and collectors that race with uploads, commits and each other.
+  about: The test cases have rival and repeated commits, chunks that files and folders share, a large folder with hundreds of unused chunks, and collectors that race with uploads, commits and each other.
   explore: { pauseMs: 1200 }
   why: Any step may run twice, late or not at all. Deleting an object has no condition, so a late delete removes whatever has that key by then. If a chunk vanished after it was uploaded again, give the new upload a new key.

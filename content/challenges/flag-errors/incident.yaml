@@ -19,7 +19,7 @@ causes:
     remedy: larger-database
   hot-row:
     text: A run of writes has hit a single row, and waiting for its lock holds up the other calls.
-    evidence: The traces show waiting for slots and cores, not for a lock. Calls that wait for a lock would also leave the CPU idle.
+    evidence: The traces show waiting for threads and cores, not for a lock. Calls that wait for a lock would also leave the CPU idle.
     remedy: coalescing
 postmortem:
   title: 'PostHog: Feature Flags Service Outage, September 29 (2025)'

@@ -21,7 +21,7 @@ handlers:
   stages:
     - id: correct
       title: Make it correct
-      about: Add a service and a database. To start, give the database a table `friends` with the numbers `user` (the partition key) and `other` (the sort key). Then finish the handlers, so that both users see a friendship.
+      about: Add a service and a database. To start, give the database the table `friends(user number, other number)`, with `other` as its sort key. Then finish the handlers, so that both users see a friendship.
       scenarios: [launch]
     - id: scale
       title: Scale it

@@ -28,6 +28,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The stories have repeated requests, simultaneous opt-outs, an opt-out while the workers are busy, mixed batches, similar keys, equal and empty texts, and requests that come a year later.
+  about: The test cases have repeated requests, simultaneous opt-outs, an opt-out while the workers are busy, mixed batches, similar keys, equal and empty texts, and requests that come a year later.
   explore: { pauseMs: 500 }
   why: Any step may run twice, late or not at all. Send first and record the result afterwards, and never take a failed read for consent. The provider forgets an idempotency key after a day, so you need a record of your own.

@@ -21,7 +21,7 @@ handlers:
   stages:
     - id: correct
       title: Make it correct
-      about: Add a service and a database. Give the database a table `pastes` with the strings `id` and `text` and the number `expiresAt`, partitioned by `id`. Then finish the two handlers.
+      about: Add a service and a database. Give the database the table `pastes(id, text, expiresAt number)`. Then finish the two handlers in the code.
       scenarios: [launch]
     - id: scale
       title: Scale it

@@ -1,9 +1,9 @@
 launch:
   title: Launch day
-  about: Light traffic. As in every scenario, services restart before and after it.
+  about: Light traffic. As in every test, services restart before and after it.
   load: 0.05
   seconds: 10
-  why: Follow the calls of the requests in the story. A service forgets its variables when it restarts, so only a store keeps a paste.
+  why: Follow the calls of the requests in the trace. A service forgets its variables when it restarts, so only a store keeps a paste.
 
 large-pastes:
   title: Large pastes
@@ -27,6 +27,6 @@ machines-die:
 
 every-fault:
   title: Every fault at every call
-  about: The stories have short, large, empty and nearly equal texts, pastes that expire together or live for years, and two requests that draw the same random ID, if that is likely among a billion pastes.
+  about: The test cases have short, large, empty and nearly equal texts, pastes that expire together or live for years, and two requests that draw the same random ID, if that is likely among a billion pastes.
   explore: { pauseMs: 500 }
   why: A link must not be returned before its text is stored, and a failed read is not a missing paste. If two pastes got one link, let the store reject an ID that is taken, or use more characters.

@@ -4,7 +4,7 @@ overlap:
   load: 0.05
   seconds: 10
   objective: { p99Ms: 3000, errors: 0.02 }
-  why: Follow the calls in the story. Statements repeat transactions, an older statement can arrive after a newer one, and other requests run between a read and the write that depends on it.
+  why: Follow the calls in the trace. Statements repeat transactions, an older statement can arrive after a newer one, and other requests run between a read and the write that depends on it.
 
 bank-outage:
   title: The bank has an outage
@@ -32,6 +32,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The stories have syncs that race with each other, with a read and with a change of category, two changes in quick succession, a history of 14 months, a month with 120 purchases, mixed batches, and a change of year.
+  about: The test cases have syncs that race with each other, with a read and with a change of category, two changes in quick succession, a history of 14 months, a month with 120 purchases, mixed batches, and a change of year.
   explore: { pauseMs: 1200 }
   why: A statement, a write or a cached total can arrive after a newer one. Let a failed import fail its message, and check that every key and every `limit` fits more than one year of data.

@@ -35,6 +35,6 @@ cache-unreachable:
 
 every-fault:
   title: Every fault at every call
-  about: In the stories, checks race for a user’s first and last attempts, and an attacker comes back later in the hour, in the next hour and on the next day. A login check may fail during a fault.
+  about: In the test cases, checks race for a user’s first and last attempts, and an attacker comes back later in the hour, in the next hour and on the next day. A login check may fail during a fault.
   explore: { pauseMs: 500 }
   why: Allow a login attempt only after it has been counted durably, and keep the count for the whole hour. A check of an API request needs an answer even if its store fails.

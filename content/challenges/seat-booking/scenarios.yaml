@@ -28,6 +28,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The stories have rival fans, declined and slow charges, a card that pays for two orders, and holds and checkouts that are repeated long after the sale. A hold may be lost only when a cache loses its entries.
+  about: The test cases have rival fans, declined and slow charges, a card that pays for two orders, and holds and checkouts that are repeated long after the sale. A hold may be lost only when a cache loses its entries.
   explore: { pauseMs: 1000 }
   why: Any step may run twice, late or not at all. Each write must check that the seats are still in the state that it expects, and unfinished work must be recorded durably until it has succeeded.

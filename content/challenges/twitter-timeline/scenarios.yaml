@@ -4,7 +4,7 @@ launch:
   load: 0.1
   seconds: 10
   objective: { p99Ms: 1000 }
-  why: Follow the post through the story. If its author cannot see it, check whether the timeline waits for a worker, a replica or a cache. If it has vanished, look for two requests that read and rewrote the same list.
+  why: Follow the post through the trace. If its author cannot see it, check whether the timeline waits for a worker, a replica or a cache. If it has vanished, look for two requests that read and rewrote the same list.
 
 celebrities:
   title: Celebrities at the final
@@ -41,6 +41,6 @@ restarts:
 
 every-fault:
   title: Every fault at every call
-  about: The stories have cold and warm timelines, posts that arrive out of order, posts that are months old, accounts with any number of followers, dozens of celebrities, and a user who follows over a thousand accounts.
+  about: The test cases have cold and warm timelines, posts that arrive out of order, posts that are months old, accounts with any number of followers, dozens of celebrities, and a user who follows over a thousand accounts.
   explore: { pauseMs: 500 }
   why: Acknowledge a post or a message only when its work is done or stored. A failed read is not an empty list, and a query with a `limit` may not have returned everything.

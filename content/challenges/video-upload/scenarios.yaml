@@ -4,7 +4,7 @@ launch:
   load: 0.2
   seconds: 5
   objective: { p99Ms: 3000 }
-  why: Follow the calls in the story. If a video appeared too early, write its row last. If it appeared twice or vanished again, check what a repeated `complete` or message does.
+  why: Follow the calls in the trace. If a video appeared too early, write its row last. If it appeared twice or vanished again, check what a repeated `complete` or message does.
 
 encoder-outage:
   title: The encoder is down
@@ -73,6 +73,6 @@ viral:
 
 every-fault:
   title: Every fault at every call
-  about: The stories have uploads that are sent twice or finish out of order, equal titles, a channel with over a thousand abandoned uploads, videos that are years old, and equal random IDs, if those are likely.
+  about: The test cases have uploads that are sent twice or finish out of order, equal titles, a channel with over a thousand abandoned uploads, videos that are years old, and equal random IDs, if those are likely.
   explore: { pauseMs: 1000 }
   why: Publish a video only after every write that it needs has succeeded, and let a failure reach the queue, so that the message is delivered again. A repeated step must not undo a later one.

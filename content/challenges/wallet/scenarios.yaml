@@ -34,6 +34,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: In the stories, webhooks race with each other, with refunds and with reads. A seller has over a thousand payments, a payment has dozens of equal refunds, and requests are repeated a month later.
+  about: In the test cases, webhooks race with each other, with refunds and with reads. A seller has over a thousand payments, a payment has dozens of equal refunds, and requests are repeated a month later.
   explore: { pauseMs: 700 }
   why: Any step may run twice, late or not at all. Acknowledge a webhook only when it is stored, and make each write depend on the state that you read. The provider forgets an idempotency key after a day, so your own records must last.

@@ -4,7 +4,7 @@ cause: silent-node
 causes:
   silent-node:
     text: One machine has stopped responding, and the calls to it tie up all the threads.
-    evidence: At 10 s, the cache goes from three running instances to two. The wiki servers’ slots fill while their CPU utilisation falls, and the traces show requests waiting for a response from the cache.
+    evidence: At 10 s, the cache goes from three running instances to two. The wiki servers run out of threads while their CPU utilisation falls, and the traces show requests waiting for a response from the cache.
   more-traffic:
     text: Traffic has risen sharply, and the machines have too few cores to serve it.
     evidence: The dashed load line stays at about 600 requests per second.

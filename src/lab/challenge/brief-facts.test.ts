@@ -1,6 +1,6 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { priceList } from '../model/prices.ts';
-import { briefFacts } from './brief-facts.ts';
+import { briefFacts, stageFacts, type StageFacts } from './brief-facts.ts';
 import { challengeWith, challengeWithHandlers, clientsWith, scenario } from './challenge-fixture.ts';
 import type { Challenge } from './schema.ts';
 
@@ -87,4 +87,40 @@ it('states and prices the sizes that are offered, and no others', () => {
   expect(textAbout(challenge, 'Database')).not.toContain('4 cores');
   expect(textAbout(challenge, 'Queue')).toContain('Each worker costs $30 a month.');
   expect(textAbout(challenge, 'Service')).toContain('timeout (from 10 ms to 60 s)');
+});
+
+describe('a stage', () => {
+  const users = clientsWith({ pay: { perSecond: 5, objective: { p99Ms: 1_500 } } });
+  const challenge = challengeWithHandlers({ users });
+  const scenarios = [
+    scenario('launch'),
+    scenario('normal'),
+    scenario('outage', { objective: { errors: 0.5 }, operations: { pay: { p99Ms: 9_000 } } }),
+    scenario('faults', { explore: { pauseMs: 500 } }),
+  ];
+  const factsOf = (ids: string[], change?: Partial<Challenge>): StageFacts =>
+    stageFacts({ ...challenge, ...change }, scenarios, { id: 'any', title: '', about: '', scenarios: ids });
+
+  it('with light traffic has its own test and limits, but no faults, queues or budget', () => {
+    const facts = factsOf(['launch']);
+    expect(facts).toMatchObject({ scenarios: [{}], traffic: [], faultModel: undefined, hasBudget: false });
+    expect(facts.objectives).toContain('For “pay”: The p99 latency is at most 1.5 s.');
+    expect(facts.objectives.join()).not.toMatch(/queued|dead letter/);
+    expect(factsOf(['launch'], { start: { queue: {} } }).objectives.join()).toContain('queued');
+  });
+
+  it('with the normal load has the traffic and the budget, except in a review', () => {
+    expect(factsOf(['normal'])).toMatchObject({ traffic: [{ title: 'pay' }], hasBudget: true });
+    expect(factsOf(['normal'], { investigation: 'review' })).toMatchObject({ traffic: [], hasBudget: false });
+  });
+
+  it('leaves out a limit only if all its tests replace it', () => {
+    expect(factsOf(['outage']).objectives.join()).not.toMatch(/requests fail|pay/);
+    expect(factsOf(['outage', 'launch']).objectives.join()).toMatch(/requests fail.*pay/);
+  });
+
+  it('with only fault injection has faults instead of objectives', () => {
+    expect(factsOf(['faults']).objectives).toEqual([]);
+    expect(factsOf(['faults']).faultModel?.faults.join()).toContain('500 ms');
+  });
 });

@@ -9,6 +9,7 @@ import {
   type ComponentKind,
   type ComponentOf,
 } from '../model/components.ts';
+import type { Objective } from '../model/design.ts';
 import { formatNumber } from '../model/format.ts';
 import { isProxy, kinds, machineCount } from '../model/kinds.ts';
 import { priceList, priceNames, usageOf, type PriceName } from '../model/prices.ts';
@@ -23,8 +24,8 @@ import {
   listOf,
   settingLabel,
 } from './describe.ts';
-import { calleesOf, callRulesOf, isRequired, settingSchemas, titleOf } from './rules.ts';
-import type { Challenge, ComponentRules, Scenario } from './schema.ts';
+import { calleesOf, callRulesOf, isRequired, rulesOf, settingSchemas, titleOf } from './rules.ts';
+import type { Challenge, ComponentRules, Scenario, Stage } from './schema.ts';
 import { describeAfter } from './write-order.ts';
 
 export interface FactItem {
@@ -42,21 +43,16 @@ export interface BriefFacts {
   faultModel: { faults: string[]; rules: string[] } | undefined;
 }
 
+const noOverload = 'No component is overloaded, and no backlog keeps growing.';
+
 export function briefFacts(challenge: Challenge, scenarios: readonly Scenario[]): BriefFacts {
   const { objective, components, handlers } = challenge;
   const hasQueue = Object.values(components).some(({ kind }) => kind === 'queue');
   return {
-    traffic: Object.values(components)
-      .map(withDefaults)
-      .flatMap((part) => (part.kind === 'clients' ? trafficOf(challenge, part) : [])),
+    traffic: clientsOf(challenge).flatMap((clients) => trafficOf(challenge, clients)),
     objectives: [
-      ...describeObjective({
-        ...(!handlers && { lost: 0 }),
-        ...objective,
-        queuedMs: hasQueue ? objective.queuedMs : undefined,
-        deadLetters: hasQueue ? (objective.deadLetters ?? objective.errors) : undefined,
-      }),
-      'No component is overloaded, and no backlog keeps growing.',
+      ...describeObjective({ ...(!handlers && { lost: 0 }), ...limitsOf(objective, hasQueue) }),
+      noOverload,
     ],
     scenarios: scenarios.map((scenario) => {
       const changed = [
@@ -79,6 +75,66 @@ export function briefFacts(challenge: Challenge, scenarios: readonly Scenario[])
     faultModel: describeFaultModel(scenarios),
   };
 }
+
+/** What a stage adds to the earlier ones. */
+export interface StageFacts extends Omit<BriefFacts, 'components'> {
+  hasBudget: boolean;
+}
+
+/** `scenarios` are those of all stages, with the normal load. */
+export function stageFacts(challenge: Challenge, scenarios: readonly Scenario[], stage: Stage): StageFacts {
+  const own = scenarios.filter(({ id }) => stage.scenarios.includes(id));
+  const facts = briefFacts(challenge, own);
+  // A review starts from a design that is already sized, and its fix is in the code.
+  const isAboutScale = stage.scenarios.includes('normal') && challenge.investigation !== 'review';
+  const startsWithQueue = Object.keys(challenge.start).some((id) => rulesOf(challenge, id)?.kind === 'queue');
+  const loadTests = own.filter(({ explore }) => !explore);
+  const limits = limitsOf(challenge.objective, isAboutScale || startsWithQueue);
+  const objectives = [
+    ...describeUnlessReplaced(limits, loadTests),
+    // The traffic lists them too.
+    ...(isAboutScale ? [] : describeOperationLimits(challenge, loadTests)),
+    noOverload,
+  ];
+  return {
+    scenarios: facts.scenarios,
+    faultModel: facts.faultModel,
+    traffic: isAboutScale ? facts.traffic : [],
+    objectives: loadTests.length > 0 ? objectives : [],
+    hasBudget: isAboutScale,
+  };
+}
+
+type Limits = Parameters<typeof describeObjective>[0];
+
+const limitsOf = (objective: Objective, hasQueue: boolean): Limits => ({
+  ...objective,
+  queuedMs: hasQueue ? objective.queuedMs : undefined,
+  deadLetters: hasQueue ? (objective.deadLetters ?? objective.errors) : undefined,
+});
+
+/** Leaves out a limit that each of the scenarios replaces with its own. */
+function describeUnlessReplaced(limits: Limits, scenarios: readonly Scenario[], operation = ''): string[] {
+  const replacements = scenarios.map(({ objective, operations }) => ({
+    ...objective,
+    ...operations[operation],
+  }));
+  const kept = Object.entries(limits).filter(([field]) => replacements.some((own) => !(field in own)));
+  return describeObjective(Object.fromEntries(kept));
+}
+
+function describeOperationLimits(challenge: Challenge, scenarios: readonly Scenario[]): string[] {
+  const operations = clientsOf(challenge).flatMap((clients) => Object.entries(clients.operations ?? {}));
+  return operations.flatMap(([name, { objective }]) => {
+    const sentences = describeUnlessReplaced(objective, scenarios, name);
+    return sentences.length > 0 ? [`For “${codeName(name)}”: ${sentences.join(' ')}`] : [];
+  });
+}
+
+const clientsOf = ({ components }: Challenge): ComponentOf<'clients'>[] =>
+  Object.values(components)
+    .map(withDefaults)
+    .filter((part) => part.kind === 'clients');
 
 function describeFaultModel(scenarios: readonly Scenario[]): BriefFacts['faultModel'] {
   const pauses = scenarios.flatMap(({ explore }) => explore?.pauseMs ?? []);
