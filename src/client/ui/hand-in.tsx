@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { CodeState } from '../../browser/autosave/code.ts';
 import { recordOf } from '../../browser/autosave/session.ts';
 import { loadWithRetry } from '../../browser/loading/load-with-retry.ts';
@@ -16,7 +16,7 @@ export function HandIn({ code, onDone }: { code: CodeState; onDone: () => void }
   const [error, setError] = useState<string>();
   const field = useRef<HTMLInputElement>(null);
   const attempt = useRef<AbortController>();
-  useEffect(() => {
+  useLayoutEffect(() => {
     field.current?.focus();
     return () => attempt.current?.abort();
   }, []);

@@ -15,7 +15,7 @@ import { findUnreached } from '../editor/canvas/drawing.ts';
 import { inspectSheet } from '../editor/sheet/inspect.ts';
 import { callsOf, createComponent, removeComponent } from '../editor/sheet/edit.ts';
 import { plainWiring } from './plain-wiring.ts';
-import { nameProblem, renameColumn } from './table-edits.ts';
+import { nameProblem, renameColumn, withColumns, withTable } from './table-edits.ts';
 
 const { challenge } = await loadChallenge('pastebin');
 const { attach, connect, tidy } = plainWiring(challenge);
@@ -104,6 +104,31 @@ test.each(['id', 'Name', 'a b', 'constructor', '__proto__', 'transaction'])(
     expect(nameProblem(name, { id: 'string' })).toContain(name);
   },
 );
+
+test.each([
+  ['posts', { id: 'string' }, 'id'],
+  ['posts()', { id: 'string' }, 'id'],
+  ['posts (user number, text, at: number?,);', { user: 'number', text: 'string', at: 'number?' }, 'user'],
+])('typing %s defines a table', (text, columns, key) => {
+  expect(withTable({}, text)).toEqual({ posts: tableSchema.parse({ columns, partitionKey: [key] }) });
+});
+
+test.each([
+  ['users(id)', '“users” is taken'],
+  ['posts(id int)', '“int” is not a type'],
+  ['posts(__proto__)', '“__proto__” must be'],
+  ['my posts', '“my posts” must be'],
+  [`posts(${'abcdefghijklmnopq'.split('').join()})`, 'at most 16 columns'],
+])('typing %s is rejected with the reason', (text, reason) => {
+  expect(withTable({ users: tableSchema.parse({}) }, text)).toContain(reason);
+});
+
+test('a column that is typed again keeps its type, unless it is given another', () => {
+  expect(withColumns({ id: 'number', at: 'string' }, 'id, at number')).toEqual({
+    id: 'number',
+    at: 'number',
+  });
+});
 
 test('code over the size limit is read back whole, but not run', () => {
   const sheet = { ...sheetOf(challenge, add('api')), handlers: '// long\n'.repeat(20_000) };

@@ -1,14 +1,15 @@
 import type { ComponentChild as Child } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { InlineCode } from '../../ui/inline-code.tsx';
 import { columnTypes, findTableProblems, tableLimits } from '../../../lab/model/tables.ts';
 import type { ColumnType, TableDefinition as Table, Tables } from '../../../lab/model/tables.ts';
 import { IconButton } from '../editor/controls.tsx';
 import type { Editing } from '../editor/editing.ts';
 import { updateComponent } from '../editor/sheet/edit.ts';
-import { nameProblem, renameColumn, renameKey } from './table-edits.ts';
+import { nameProblem, renameColumn, renameKey, withColumns, withTable } from './table-edits.ts';
 
-const newTable: Table = { columns: { id: 'string' }, partitionKey: ['id'], sortKey: [], indexes: [] };
+/** Uses the text of a field. Returns what is wrong with it, or an empty string. */
+type Commit = (text: string) => string;
 
 /** The tables of a database, in its settings. */
 export function TableEditor({
@@ -21,12 +22,21 @@ export function TableEditor({
   const root = useRef<HTMLFieldSetElement>(null);
   const [added, setAdded] = useState(0);
   const next = '.table:last-of-type [aria-label="New column"]';
-  useEffect(() => (added ? root.current?.querySelector<HTMLElement>(next)?.focus() : undefined), [added]);
+  // A plain effect would run after the next keystroke.
+  useLayoutEffect(() => {
+    const isStillTyping = root.current?.contains(document.activeElement);
+    if (added > 0 && isStillTyping) root.current?.querySelector<HTMLElement>(next)?.focus();
+  }, [added]);
   const database = design.parts[id];
   if (database?.kind !== 'database') return null;
   const { tables = {}, shards } = database;
   const save = (changed: Tables) => apply({ parts: updateComponent(sheet.parts, id, { tables: changed }) });
-  const add = (name: string) => save({ ...tables, [name]: newTable }) && setAdded(added + 1);
+  const add: Commit = (text) => {
+    const extended = withTable(tables, text);
+    if (typeof extended === 'string') return extended;
+    if (save(extended)) setAdded(added + 1);
+    return '';
+  };
   return (
     <fieldset class="tables" ref={root} aria-label="Tables" disabled={!isEditable}>
       {Object.entries(tables).map(([name, table], index) => (
@@ -38,7 +48,7 @@ export function TableEditor({
           </p>
         </fieldset>
       ))}
-      {Object.keys(tables).length < tableLimits.tables && nameRow('table', '', tables, (to) => to && add(to))}
+      {Object.keys(tables).length < tableLimits.tables && newRow('table', 'posts(id, likes number)', add)}
     </fieldset>
   );
 }
@@ -49,6 +59,12 @@ function tableFields(table: Table, set: (change: Partial<Table>) => void) {
   const free = names.filter((name) => ![...partitionKey, ...sortKey].includes(name));
   const setType = (name: string, type: string) =>
     set({ columns: { ...columns, [name]: type as ColumnType } });
+  const addColumns: Commit = (text) => {
+    const extended = withColumns(columns, text);
+    if (typeof extended === 'string') return extended;
+    set({ columns: extended });
+    return '';
+  };
   const indexRow = (index: Table['indexes'][number], at: number) => {
     const change = (list: string[], unique = index.unique): void =>
       set({ indexes: indexes.toSpliced(at, 1, ...(list.length > 0 ? [{ columns: list, unique }] : [])) });
@@ -65,39 +81,53 @@ function tableFields(table: Table, set: (change: Partial<Table>) => void) {
       const types = select(`Type of ${name}`, type, columnTypes, (chosen) => setType(name, chosen));
       return nameRow('column', name, columns, (to) => set(renameColumn(table, name, to)), types);
     }),
-    nameRow('column', '', columns, (name) => name && setType(name, 'string')),
+    newRow('column', 'likes number', addColumns),
     keyRow('partition key', partitionKey, free, (list) => set({ partitionKey: list })),
     keyRow('sort key', sortKey, free, (list) => set({ sortKey: list })),
     [...indexes, { columns: [], unique: false }].slice(0, tableLimits.indexes).map(indexRow),
   ];
 }
 
-/** Renames, or removes by calling `onName` without a name. If `name` is empty, the field adds one. */
+/** Renames, or removes by calling `onName` without a name. */
 function nameRow(what: string, name: string, taken: object, onName: (to?: string) => unknown, type?: Child) {
-  const commit = ({ currentTarget: field }: { currentTarget: HTMLInputElement }): void => {
-    const typed = field.value.trim() || name;
-    field.setCustomValidity(typed === name ? '' : nameProblem(typed, taken));
-    if (!field.reportValidity()) return;
-    field.value = name;
-    if (typed !== name) onName(typed);
+  const rename: Commit = (text) => {
+    const problem = nameProblem(text, taken);
+    if (!problem) onName(text);
+    return problem;
   };
   return (
-    <div class={name ? 'table-row' : 'table-row is-new'}>
-      <input
-        // It is not controlled, so that a run that ends during typing does not reset it.
-        ref={(field) => {
-          if (field && field.dataset.name !== name) field.value = field.dataset.name = name;
-        }}
-        type="text"
-        aria-label={name ? `Name of the ${what} ${name}` : `New ${what}`}
-        placeholder={name || `+ New ${what}: type its name, then Enter`}
-        autocapitalize="off"
-        spellcheck={false}
-        onChange={commit}
-      />
+    <div class="table-row">
+      {textField(`Name of the ${what} ${name}`, name, name, rename)}
       {type}
-      {name && <IconButton icon="remove" label={`Remove the ${what} ${name}`} onPress={() => onName()} />}
+      <IconButton icon="remove" label={`Remove the ${what} ${name}`} onPress={() => onName()} />
     </div>
+  );
+}
+
+const newRow = (what: string, example: string, add: Commit) => (
+  <div class="table-row is-new">{textField(`New ${what}`, '', `+ New ${what}: ${example}`, add)}</div>
+);
+
+/** Text that `commit` rejects stays in the field, with the reason. */
+function textField(label: string, value: string, placeholder: string, commit: Commit) {
+  return (
+    <input
+      // It is not controlled, so that a run that ends during typing does not reset it.
+      ref={(field) => {
+        if (field && field.dataset.name !== value) field.value = field.dataset.name = value;
+      }}
+      type="text"
+      aria-label={label}
+      placeholder={placeholder}
+      autocapitalize="off"
+      spellcheck={false}
+      onInput={({ currentTarget: field }) => field.setCustomValidity('')}
+      onChange={({ currentTarget: field }) => {
+        const typed = field.value.trim() || value;
+        field.setCustomValidity(typed === value ? '' : commit(typed));
+        if (field.reportValidity()) field.value = value;
+      }}
+    />
   );
 }
 

@@ -1,4 +1,10 @@
-import { nameSchema, type TableDefinition } from '../../../lab/model/tables.ts';
+import {
+  columnTypes,
+  nameSchema,
+  tableLimits,
+  type TableDefinition,
+  type Tables,
+} from '../../../lab/model/tables.ts';
 
 /** Renames an entry in its place or, without `to`, removes it. */
 export function renameKey<Value>(record: Record<string, Value>, from: string, to = ''): typeof record {
@@ -24,4 +30,42 @@ export function nameProblem(name: string, taken: object): string {
   if (Object.hasOwn(taken, name)) return `“${name}” is taken.`;
   const { error } = nameSchema.safeParse(name);
   return error ? `“${name}” ${error.issues[0]?.message ?? ''}.` : '';
+}
+
+type Columns = TableDefinition['columns'];
+
+/**
+ * Adds the columns of a list such as `text, expiresAt number`, or says what is wrong with it. A column without a type
+ * is a string, unless it exists already.
+ */
+export function withColumns(columns: Columns, list: string): Columns | string {
+  const result = { ...columns };
+  const entries = list.split(',').map((entry) => entry.trim());
+  for (const entry of entries.filter(Boolean)) {
+    const [name = '', ...words] = entry.split(/[\s:]+/);
+    const problem = nameProblem(name, {});
+    if (problem) return problem;
+    const written = words.join(' ') || (result[name] ?? 'string');
+    const type = columnTypes.find((known) => known === written);
+    if (!type) return `“${written}” is not a type. Use one of these: ${columnTypes.join(', ')}`;
+    result[name] = type;
+  }
+  if (Object.keys(result).length > tableLimits.columns)
+    return `A table has at most ${String(tableLimits.columns)} columns.`;
+  return result;
+}
+
+/**
+ * Adds a table such as `posts` or `posts(user, likes number)`, or says what is wrong with it. The first column, by
+ * default `id`, is the partition key.
+ */
+export function withTable(tables: Tables, text: string): Tables | string {
+  const [, name = text, list = ''] = /^(\w+)\s*\((.*?)\)?;?$/.exec(text) ?? [];
+  const problem = nameProblem(name, tables);
+  if (problem) return problem;
+  const listed = withColumns({}, list);
+  if (typeof listed === 'string') return listed;
+  const [key = 'id'] = Object.keys(listed);
+  const columns: Columns = { [key]: 'string', ...listed };
+  return { ...tables, [name]: { columns, partitionKey: [key], sortKey: [], indexes: [] } };
 }

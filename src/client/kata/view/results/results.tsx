@@ -1,5 +1,5 @@
 import { testFileRule } from '../../state/file-names.ts';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Report } from '../../../../domain/report.ts';
 import { corePasses } from '../../../../browser/storage/passes.ts';
 import type { Workspace } from '../../state/workspace.ts';
@@ -39,7 +39,7 @@ export function Results({ workspace }: { workspace: Workspace }) {
     else if (wasLive.current && body.current) showFirstFailure(body.current);
     wasLive.current = isLive;
   }, [isLive]);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // Whatever opened or closed the report is gone, so the focus would be lost.
     if (document.activeElement === document.body && opened !== lastOpened.current) body.current?.focus();
     if (opened) body.current?.scrollTo({ top: 0 });
