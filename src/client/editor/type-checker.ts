@@ -13,9 +13,20 @@ export interface TypeChecker {
   recheck(): void;
   /** Syntax errors are always shown. */
   showTypeErrors(isOn: boolean): void;
+  /** Stops reporting what only a type annotation would fix. */
+  allowPlainJavaScript(): void;
   /** Replaces a Worker's globals. Call it before the first editor is created, or the compiler restarts. */
   setGlobals(globals: Globals): void;
 }
+
+/**
+ * The errors about an implicit `any`, and about using an `unknown` such as a caught error. Turning `noImplicitAny` off
+ * would cause others: `const rows = []` would be a `never[]`.
+ */
+const missingAnnotationCodes = [
+  2571, 2683, 7005, 7006, 7008, 7009, 7010, 7011, 7015, 7018, 7019, 7022, 7023, 7024, 7031, 7032, 7034, 7053,
+  7057, 18046,
+];
 
 /** Monaco's setters for options restart the compiler's Worker, which takes seconds, so this avoids them. */
 export function createTypeChecker(defaults: typeof typescriptDefaults): TypeChecker {
@@ -33,6 +44,9 @@ export function createTypeChecker(defaults: typeof typescriptDefaults): TypeChec
       options.noSemanticValidation = !isOn;
       options.noSuggestionDiagnostics = !isOn;
       recheck();
+    },
+    allowPlainJavaScript() {
+      defaults.getDiagnosticsOptions().diagnosticCodesToIgnore = missingAnnotationCodes;
     },
     setGlobals({ lib, declarations }) {
       if (defaults.getCompilerOptions()['lib'] === lib) return;

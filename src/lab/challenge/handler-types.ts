@@ -33,6 +33,21 @@ const clientTypes: Record<KindWithClient, (id: string, parts: Parts) => string> 
   external: (id) => `api.ThirdParties['${codeName(id)}']`,
 };
 
+const consumerType = (name: string, context: string): string =>
+  `  /** Receives the queue's messages. If it throws, they are delivered again. */\n  ${name}(messages: lab.Stored[], context: ${context}): Promise<unknown>;\n`;
+
+/** A starter takes components that the learner has yet to draw. Only using one of them is an error. */
+function withPlaceholders({ components, handlers }: Challenge, context: string, connected: string[]): string {
+  const parameters = handlers?.starter.match(/, \{[\w\s,]+\}\)/g) ?? [];
+  const taken = parameters.join().split(/\W+/);
+  const missing = Object.keys(components)
+    .filter((id) => hasClient(components[id]?.kind) && !connected.includes(id))
+    .map(codeName)
+    .filter((name) => taken.includes(name));
+  const placeholders = missing.map((name) => `{ ${name}: NotConnected<'${name}', ${context}> }`);
+  return [context, ...placeholders].join(' & ');
+}
+
 /** The source of `design.ts`. The design may be unfinished. */
 export function handlerTypes(challenge: Challenge, parts: Parts): string {
   const kindOf = (id: string): string | undefined => rulesOf(challenge, id)?.kind;
@@ -61,20 +76,29 @@ export function handlerTypes(challenge: Challenge, parts: Parts): string {
   const { operations } = rulesOf(challenge, clients)?.settings ?? {};
   const contextOfOperation = Object.keys(isRecord(operations) ? operations : {}).map((operation) => {
     const service = destinationsOf(clients, operation).find((id) => kindOf(id) === 'service');
-    return `  ${codeName(operation)}: ${service ? contextName(service) : 'NotConnectedToAService'};\n`;
+    const context = service ? contextName(service) : 'NotConnectedToAService';
+    const connected = service ? destinationsOf(service) : [];
+    return `  ${codeName(operation)}: ${withPlaceholders(challenge, context, connected)};\n`;
   });
-  const consumers = callers
-    .filter((id) => kindOf(id) === 'queue')
-    .map(
-      (id) =>
-        `  /** Receives the queue's messages. If it throws, they are delivered again. */\n  ${codeName(id)}(messages: lab.Stored[], context: ${contextName(id)}): Promise<unknown>;\n`,
-    );
+  const queues = callers.filter((id) => kindOf(id) === 'queue');
+  const consumers = queues.map((id) =>
+    consumerType(codeName(id), withPlaceholders(challenge, contextName(id), destinationsOf(id))),
+  );
+  // A starter may already have the handler of a queue.
+  const earlyConsumers = Object.keys(challenge.components)
+    .filter((id) => kindOf(id) === 'queue' && !queues.includes(id))
+    .filter((id) => challenge.handlers?.starter.includes(`\n  async ${codeName(id)}(`))
+    .map((id) => consumerType(`${codeName(id)}?`, withPlaceholders(challenge, 'NoQueue', [])));
   return `// Generated from your design.
 import type * as lab from 'lockstep/lab';
 import type * as api from './api';
 
 ${contexts.join('\n')}
 interface NotConnectedToAService extends lab.ResponseControl {}
+
+interface NoQueue {}
+
+interface NotConnected<Name, Context> {}
 
 interface Contexts {
 ${contextOfOperation.join('')}}
@@ -85,6 +109,6 @@ export type Handlers = {
     context: Contexts[Name],
   ) => ReturnType<api.Api[Name]>;
 } & {
-${consumers.join('')}};
+${[...consumers, ...earlyConsumers].join('')}};
 `;
 }

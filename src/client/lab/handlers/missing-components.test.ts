@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkSources, type VirtualFile } from '../../../checks/kata/rules/typecheck.ts';
 import { toPosixPath } from '../../../domain/text.ts';
-import { loadChallenge } from '../../../loaders/challenges/challenges.ts';
+import { loadChallenge, loadChallenges } from '../../../loaders/challenges/challenges.ts';
 import { designTypesFile, handlerTypes } from '../../../lab/challenge/handler-types.ts';
 import { withKinds } from '../../../lab/challenge/rules.ts';
 import type { Parts } from '../../../lab/challenge/schema.ts';
@@ -51,13 +51,17 @@ const cases: [string, string, string | undefined][] = [
   ],
   [
     'fans>api payments',
-    'hold(_, context) { context.payments; }',
+    'hold(_, context) { context.payments.charge; }',
     'To use `payments` here, connect Service to Payment provider.',
   ],
-  ['fans>api api>db api>queue', 'queue(_, { db }) {}', 'To use `db` here, connect Queue to Database.'],
+  [
+    'fans>api api>db api>queue',
+    'queue(_, { db }) { db.seats; }',
+    'To use `db` here, connect Queue to Database.',
+  ],
   [
     'fans db',
-    'hold(_, { db }) {}',
+    'hold(_, { db }) { db.seats; }',
     'No service runs this handler yet. Add a service, and connect the clients to it.',
   ],
   [
@@ -89,6 +93,19 @@ export default { ${handler} } satisfies Unchecked;`,
   for (const [name, text] of Object.entries(files))
     sources.set(toPosixPath(`${dir}/case-${index}/${name}`), { text, label: `\`case-${index}/${name}` });
 }
+for (const { challenge: each } of await loadChallenges()) {
+  if (!each.handlers) continue;
+  const files = {
+    'api.ts': each.handlers.api,
+    [designTypesFile]: handlerTypes(each, each.start),
+    'handlers.ts': each.handlers.starter,
+  };
+  for (const [name, text] of Object.entries(files))
+    sources.set(toPosixPath(`${dir}/${each.slug}/${name}`), {
+      text,
+      label: `\`starter-${each.slug}/${name}`,
+    });
+}
 const problems = checkSources(sources);
 
 test.each(cases.map((each, index) => [...each, index] as const))('%s: %s', (design, _, advice, index) => {
@@ -96,4 +113,8 @@ test.each(cases.map((each, index) => [...each, index] as const))('%s: %s', (desi
   const messages = own.flatMap((problem) => /(?:Cannot find|No value|Property) .*/.exec(problem) ?? []);
   const explained = messages.map((message) => explainMissingComponent(challenge, draw(design), message));
   expect(explained).toEqual([advice]);
+});
+
+test('no starter has an error before anything is drawn', () => {
+  expect(problems.filter((problem) => problem.includes('starter-'))).toEqual([]);
 });

@@ -8,7 +8,10 @@ import { behindIntermediaries } from '../editor/sheet/wiring.ts';
 
 const unknownName = /^(?:Cannot find name|No value exists in scope for the shorthand property) '(\w+)'/;
 /** `handlerTypes` names the type of a handler's second parameter after the component that runs the handler. */
-const notInContext = /^Property '(\w+)' does not exist on type '(\w+Context|NotConnectedToAService)'/;
+const notInContext =
+  /^Property '(\w+)' does not exist on type '(\w+Context|NotConnectedToAService|NoQueue)[' ]/;
+/** The type that `handlerTypes` gives to a component that the starter takes, until it is connected. */
+const placeholder = /type 'NotConnected<"(\w+)", (\w+)>'/i;
 
 const noService = 'No service runs this handler yet. Add a service, and connect the clients to it.';
 
@@ -18,7 +21,8 @@ export function explainMissingComponent(
   parts: Parts,
   message: string,
 ): string | undefined {
-  const [, name, context] = unknownName.exec(message) ?? notInContext.exec(message) ?? [];
+  const [, name, context] =
+    unknownName.exec(message) ?? notInContext.exec(message) ?? placeholder.exec(message) ?? [];
   if (name === undefined) return undefined;
   const take = `take \`${name}\` from the handler’s second parameter: \`(input, { ${name} })\``;
   if (name === 'cacheFor') return context ? undefined : `To let a CDN cache the response, ${take}.`;
@@ -33,6 +37,7 @@ export function explainMissingComponent(
     return `Handlers do not call ${title}: it works by its place in the diagram.`;
   if (!hasClient(rules.kind)) return undefined;
   if (context === 'NotConnectedToAService') return noService;
+  if (context === 'NoQueue') return 'No queue runs this handler yet. Add one from the palette.';
 
   const runners = Object.keys(parts).filter((each) => runsHandlers(challenge, each));
   const runner = runners.find((each) => `${codeName(`-${each}`)}Context` === context);
