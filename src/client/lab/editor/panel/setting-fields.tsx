@@ -22,7 +22,7 @@ interface SettingFieldsProps {
   children?: ComponentChildren;
 }
 
-/** The main settings and those that have been changed, with the rest folded. */
+/** The main settings and those that have been changed, with the rest folded. So is whatever a challenge fixes. */
 export function SettingFields({
   settings,
   main,
@@ -36,15 +36,19 @@ export function SettingFields({
   const [first] = useState(() => {
     const names = settings.map(({ name }) => name);
     const editable = names.filter((name) => rule(name) !== false);
-    const changed = (editable.length > 0 ? editable : names).filter((name) => written?.[name] !== undefined);
+    const changed = names.filter((name) => written?.[name] !== undefined);
+    // In a design that is only shown, what its author chose.
+    if (editable.length === 0) return changed;
     const isFew = editable.length < names.length && editable.length <= fewSettings;
-    return [...new Set([...main, ...(isFew ? editable : []), ...changed])];
+    const wanted = new Set([...main, ...(isFew ? editable : []), ...changed]);
+    return [...wanted].filter((name) => editable.includes(name));
   });
+  const valueOf = (name: string): SettingValue => (values as Record<string, SettingValue>)[name];
   const fieldsOf = (list: readonly Setting[]) =>
     list
       .toSorted((a, b) => Number(rule(a.name) === false) - Number(rule(b.name) === false))
       .map((setting) => {
-        const value = (values as Record<string, SettingValue>)[setting.name];
+        const value = valueOf(setting.name);
         const allowed = rule(setting.name);
         return allowed === false ? (
           <FixedValue key={setting.name} title={setting.title} text={formatValue(setting, value)} />
@@ -57,7 +61,8 @@ export function SettingFields({
           />
         );
       });
-  const folded = settings.filter(({ name }) => !first.includes(name));
+  const isFixedOff = (name: string): boolean => rule(name) === false && (valueOf(name) ?? false) === false;
+  const folded = settings.filter(({ name }) => !first.includes(name) && !isFixedOff(name));
   return (
     <>
       {fieldsOf(first.flatMap((name) => settings.filter((setting) => setting.name === name)))}
