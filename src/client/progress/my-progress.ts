@@ -14,6 +14,7 @@ import {
   importAll,
   type LearnerStorage,
 } from '../../browser/storage/export/export-import.ts';
+import { importDesign } from '../../browser/storage/export/import-design.ts';
 import { availableLocalStorage } from '../../browser/storage/course-storage.ts';
 import { loadWithRetry } from '../../browser/loading/load-with-retry.ts';
 import { fillProgress } from './progress-rows.ts';
@@ -34,10 +35,7 @@ class MyProgress extends HTMLElement {
     on('erase', () => dialog.showModal());
     file.addEventListener('change', () => {
       const [chosen] = file.files ?? [];
-      if (chosen)
-        void this.#perform('Nothing was imported.', async (storage) =>
-          importAll(await readExportFile(chosen), storage),
-        );
+      if (chosen) void this.#perform('Nothing was imported.', () => this.#import(chosen));
       file.value = '';
     });
     dialog.addEventListener('close', () => {
@@ -47,11 +45,33 @@ class MyProgress extends HTMLElement {
     void this.#perform('Your stored progress could not be read.', () => Promise.resolve(''));
   }
 
+  /** Imports an export or a downloaded design, and returns what to tell the learner. */
+  async #import(file: File): Promise<string | Node> {
+    const text = await readExportFile(file);
+    const challenges = [...this.querySelectorAll<HTMLElement>('[data-challenge]')].map((row) => ({
+      id: row.dataset.challenge ?? '',
+      version: Number(row.dataset.version),
+      link: queryRequired(row, 'a'),
+    }));
+    const challenge = await importDesign(text, challenges, this.#storage, new Date());
+    if (!challenge) return importAll(text, this.#storage);
+    const message = new DocumentFragment();
+    message.append(
+      'Imported your design into ',
+      challenge.link.cloneNode(true),
+      '. If you had another one, it is among the earlier designs there.',
+    );
+    return message;
+  }
+
   /** Runs `action`, shows its outcome, and refreshes the progress. */
-  async #perform(failure: string, action: (storage: LearnerStorage) => Promise<string>): Promise<void> {
+  async #perform(
+    failure: string,
+    action: (storage: LearnerStorage) => Promise<string | Node>,
+  ): Promise<void> {
     const status = queryRequired(this, '.progress-said');
     try {
-      status.textContent = await action(this.#storage);
+      status.replaceChildren(await action(this.#storage));
       dispatchEvent(new Event('lockstep:stored')); // Only the other tabs get a `storage` event.
       queryRequired(this, '.progress-sum').textContent = await fillProgress(this, this.#storage);
     } catch (error) {
