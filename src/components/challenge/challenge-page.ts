@@ -9,7 +9,7 @@ import { judgeIdOf } from '../../loaders/challenges/judge-id.ts';
 
 /** What the editor needs. `following` is offered to a learner whose track does not have this step. */
 export async function challengePage(
-  { challenge, scenarios }: LoadedChallenge,
+  { challenge, scenarios, references }: LoadedChallenge,
   positions: readonly TrackPosition[],
   following?: ChallengeSummary,
 ): Promise<ChallengePage> {
@@ -31,11 +31,14 @@ export async function challengePage(
       title: following.title,
       href: siteUrl(`/challenges/${following.slug}/`),
     });
+  const addsComponents = references.some(({ parts }) =>
+    Object.keys(parts).some((id) => !challenge.start[id]),
+  );
   return {
     challenge,
     scenarios: { sealed: Buffer.from(bytes).toString('base64'), key },
     judgeId: await judgeIdOf(challenge, publicScenarios),
-    opening: scenarios.find(({ id }) => id === challenge.handlers?.stages[0]?.scenarios[0]),
+    isCodeOnly: challenge.investigation === 'review' && !addsComponents,
     solutionUrl:
       challenge.assignment === 'open' ? undefined : siteUrl(`/challenges/${challenge.slug}/solution.json`),
     katas: challenge.handlers ? [] : await labKatas(),

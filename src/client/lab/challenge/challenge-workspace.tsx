@@ -1,28 +1,33 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { countStages } from '../../../domain/course/challenge.ts';
-import type { Reference, Scenario } from '../../../lab/challenge/schema.ts';
-import type { HandlerStory } from '../../../lab/model/handler-findings.ts';
+import { dollars } from '../../../lab/challenge/describe.ts';
+import type { Reference } from '../../../lab/challenge/schema.ts';
 import { appliesTo } from '../../../lab/model/lab-kata.ts';
 import { DesignEditor } from '../editor/design-editor.tsx';
+import type { Editing } from '../editor/editing.ts';
+import type { PanelTab, ShownRun } from '../editor/editor-props.ts';
 import { inspectSheet } from '../editor/sheet/inspect.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
+import { usePanes } from '../editor/use-panes.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import { LearnerCodePicker } from '../learner-code-picker.tsx';
 import { useLearnerKatas } from '../use-learner-katas.ts';
 import { restrictionOf, sheetOf, withPhysics } from './challenge-sheet.ts';
 import { DesignHistory } from './design-history.tsx';
+import { describeSpending, hasBudget, summarise } from './design-status.ts';
 import { Notice } from '../../ui/notice.tsx';
 import { MarkNotice, Marks } from './notices.tsx';
+import { outcomeOf, outcomeWithoutResults } from './outcome.ts';
 import type { ChallengePage } from './page-data.ts';
+import { ResultsPanel } from './results-panel.tsx';
 import { SolutionPanel } from './solution-panel.tsx';
+import { useCodeMarks } from './use-code-marks.ts';
 import { useDesignFiles } from './use-design-files.tsx';
 import { useNextQuestion } from './use-next-question.ts';
-import { decidingStory, useOpenStory } from './use-open-story.ts';
+import { useOpenTest } from './use-open-test.ts';
 import { useSettled, type SavedDesign } from './use-saved-design.ts';
-import { useOpening, useShownRun } from './use-shown-run.ts';
-import { fingerprintsOf, headingWithoutVerdict, useSubmission } from './use-submission.ts';
-import { headingOf, VerdictPanel } from './verdict-panel.tsx';
+import { fingerprintsOf, useSubmission } from './use-submission.ts';
 import '../lab-figure.css';
 import './challenge.css';
 
@@ -38,13 +43,15 @@ interface ChallengeWorkspaceProps {
   children: ComponentChildren;
 }
 
-/** The canvas, the code, the brief and the verdict of a challenge. */
+/** A challenge's brief and results, beside its diagram and its code. */
 export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
   const { page, kit, saved, onInvestigate, interviewer, children } = props;
   const { challenge } = page;
   const { submission, submit } = useSubmission(page, saved, kit);
-  const [tab, setTab] = useState('brief');
-  const [replayed, setReplayed] = useState<Scenario>();
+  const isReview = challenge.investigation === 'review';
+  const view = isReview ? 'code' : 'diagram';
+  // After a review or a diagnosis, the learner has read the brief already.
+  const panes = usePanes({ tab: 'brief', view, front: challenge.investigation ? view : 'brief' });
   const [reference, setReference] = useState<Reference>();
   const [chosenKatas, setChosenKatas] = useState<readonly string[]>([]);
 
@@ -56,6 +63,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
   const handlers = kit && (reference?.handlers ?? ownHandlers);
   const stages = challenge.handlers?.stages ?? [];
   const passed = countStages(saved.marks);
+  const earned = saved.marks.filter((mark) => mark !== 'optimised' || !page.isCodeOnly);
   const maxStages = interviewer && passed + 1;
   const code = useMemo(() => kit?.supportFor(challenge), []);
   const effective = useMemo(() => (written: Sheet) => withPhysics(challenge, written), []);
@@ -64,113 +72,134 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
   const isSubmitted =
     JSON.stringify([sheet.parts, fingerprintsOf(own), handlers]) ===
     JSON.stringify([submission?.sheet.parts, submission?.own, submission?.sheet.handlers]);
-  const isSolved = isSubmitted && submission?.verdict?.state === 'solved';
-  const isJudging = submission !== undefined && !submission.verdict;
-  const opening = useOpening(page);
-  const { run, scenario } = useShownRun({
+  const outcome = submission
+    ? outcomeOf(submission, stages.length)
+    : outcomeWithoutResults(earned, stages.length, saved.verdict !== undefined);
+  const isPassed = isSubmitted && outcome.kind === 'solved';
+  const isJudging = outcome.kind === 'running';
+  const isLoading = !saved.code;
+  const test = useOpenTest({
     page,
-    kit,
     sheet,
     inspection,
     handlers,
     own,
-    submission: reference ? undefined : submission,
+    submission,
+    outcome,
     isSubmitted,
-    isPaused: !saved.code || (kit !== undefined && isJudging),
-    replayed,
-    opening: reference || passed > 0 ? undefined : opening,
+    isLoading,
   });
+  const submitted = submission?.sheet.handlers;
+  const { marks, onStep, followLink } = useCodeMarks({ kit, test, panes, submitted, handlers });
 
-  const story = useOpenStory(submission, tab, setTab);
-  const isStoryShown = story.opened !== undefined && tab === 'story';
-  const storyLine = story.opened?.story.steps[story.position]?.line;
-  const lineInCode = kit?.followLine(storyLine, story.opened?.handlers ?? '', handlers ?? '');
-  // Typing moves the line, but only a step may scroll to it.
-  const current = useMemo(
-    () => (isStoryShown ? { line: lineInCode } : undefined),
-    [isStoryShown, story.opened, story.position],
-  );
-  const [jump, setJump] = useState<{ line: number }>();
-  const followLink = ({ target }: MouseEvent): void => {
-    const line = Number((target as HTMLElement).dataset.line);
-    if (line) setJump({ line });
-    if (line && document.getElementById('de-panel-code')) setTab('code');
-  };
-  const mark = run.busy ? undefined : kit?.markOf(run.measured, run.failure, run.failureLine);
-  const pane = { challenge, mark, current, jump, parts: sheet.parts, reference: reference?.handlers };
-  const openLiveStory = (chosen: HandlerStory): void => {
-    if (run.measured) story.open({ story: chosen, result: run.measured, scenario, handlers });
-  };
-  const explain = (): void => {
-    const broken = run.measured && decidingStory(run.measured);
-    if (broken) openLiveStory(broken);
-    else setTab('analysis');
+  // The diagram shows neither the metrics of another design, nor a failure that the results do not show.
+  const isShown =
+    test.isLive || (isSubmitted && (!kit || test.isExpanded || test.verdict?.state === 'passed'));
+  const measured = isShown ? test.verdict?.result : undefined;
+  const liveCost = test.isLive && test.scenario.id === 'normal' ? measured?.cost : undefined;
+  const cost = isSubmitted ? (submission?.verdict?.cost ?? liveCost) : liveCost;
+  const showsCost = !page.isCodeOnly && hasBudget(challenge, passed);
+  const run: ShownRun = {
+    measured,
+    moment: test.moment,
+    victims: kit?.findVictims(inspection.design.parts, measured?.handlers?.stories[0]?.steps ?? []),
+    summary: summarise(challenge, test),
+    cost: showsCost ? describeSpending(challenge, inspection.design, cost) : undefined,
+    formatCost: dollars,
   };
 
   const replace: typeof saved.replace = (next, reason) => {
     setReference(undefined);
     saved.replace(next, reason);
   };
+  const showReference = (shown: Reference | undefined): void => {
+    setReference(shown);
+    if (shown) panes.show(view);
+  };
   const files = useDesignFiles(challenge, saved, replace);
-  const backLabel = challenge.investigation === 'review' ? 'Back to the review' : 'Back to the diagnosis';
+  const backLabel = isReview ? 'Back to the review' : 'Back to the diagnosis';
   const investigationMenu =
     challenge.investigation && onInvestigate ? [{ label: backLabel, run: onInvestigate }] : [];
   const handInMenu = interviewer ? [] : [{ label: 'Hand in…', run: files.handIn }];
   const onSubmit = (): void => {
-    if (!saved.code || isJudging) return;
+    if (isLoading || isJudging) return;
     setReference(undefined);
-    setReplayed(undefined);
-    setTab('verdict');
+    panes.show('results');
     void submit(own, maxStages);
   };
   useEffect(() => (isJudging ? document.getElementById('verdict-title')?.focus() : undefined), [isJudging]);
-  useNextQuestion(maxStages, () => setTab('brief'));
-  // An earlier stage can fail again, and the brief then shows that one.
-  const passedNow = submission?.verdict?.state === 'failed' ? countStages(submission.verdict.marks) : passed;
-  const handlerLayout = isStoryShown ? 'story' : 'code';
-  const storyTab = kit &&
-    story.opened && {
-      id: 'story',
-      title: 'Story',
-      content: isStoryShown && (
-        <kit.StoryPanel
-          challenge={challenge}
-          opened={story.opened}
-          heading={submission && story.opened.isOfVerdict ? headingOf(submission, stages.length) : undefined}
-          isOutdated={story.opened.handlers !== handlers}
-          position={story.position}
-          line={lineInCode}
-          onMove={story.move}
-          onClose={story.close}
+  useNextQuestion(maxStages, () => panes.show('brief'));
+  const showStage = (): void => {
+    panes.show('brief');
+    requestAnimationFrame(() => {
+      const brief = document.getElementById('de-panel-brief');
+      brief?.scrollTo(0, 0);
+      brief?.focus();
+    });
+  };
+
+  const results = ({ selection }: Editing) => (
+    <div class="challenge-panel">
+      <ResultsPanel
+        page={page}
+        kit={kit}
+        submission={submission}
+        outcome={outcome}
+        test={test}
+        component={selection?.to ?? selection?.id}
+        isOutdated={!reference && !isSubmitted}
+        onStep={onStep}
+        onBrief={showStage}
+        onInvestigate={onInvestigate}
+      />
+      <LearnerCodePicker own={own} onChange={setChosenKatas} />
+      {!interviewer && (
+        <SolutionPanel
+          url={page.solutionUrl}
+          isDebrief={challenge.investigation !== undefined}
+          isSolved={saved.marks.includes('solved')}
+          shown={reference}
+          onShow={showReference}
         />
-      ),
-    };
+      )}
+      <DesignHistory
+        challenge={challenge}
+        slug={saved.slug}
+        refreshOn={[submission?.verdict, saved.code?.adopted.value]}
+        onRestore={(restored) => replace(restored, 'restore')}
+      />
+    </div>
+  );
+  const tabs: PanelTab[] = [
+    { id: 'brief', title: 'Brief', content: [interviewer?.question, children] },
+    { id: 'results', title: 'Results', content: results },
+  ];
 
   return (
-    <div class="challenge" onClick={followLink}>
+    <div class="challenge" data-stage={passed + 1} onClick={followLink}>
       <DesignEditor
         sheet={sheet}
         onChange={reference ? undefined : saved.edit}
-        isLoading={!saved.code}
+        isLoading={isLoading}
         historyKey={reference?.name ?? (saved.code ? 'saved design' : 'loading design')}
         history={saved.history}
         effective={effective}
-        restriction={restrictionOf(challenge, sheet)}
+        restriction={{ ...restrictionOf(challenge, sheet), ...(page.isCodeOnly && { palette: [] }) }}
         code={code}
-        run={{ ...run, onExplain: kit && explain }}
+        run={run}
         isOwn={(component) => own.running.some((kata) => appliesTo(kata, component))}
         heading={
           <>
             <h1 tabIndex={-1}>{challenge.title}</h1>
-            {interviewer?.clock ?? <Marks marks={saved.marks} stages={stages.length} />}
+            {interviewer?.clock ?? <Marks marks={earned} stages={stages.length} />}
           </>
         }
         actions={
           <>
             <button
               type="button"
-              class={challenge.assignment || isSolved ? 'button' : 'button button-main'}
-              aria-disabled={!saved.code || isJudging}
+              class={challenge.assignment || isPassed ? 'button' : 'button button-main'}
+              aria-disabled={isLoading || isJudging}
               onClick={onSubmit}
             >
               Submit
@@ -186,15 +215,16 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
         codePane={
           kit && (
             <kit.CodePane
-              {...pane}
+              {...marks}
+              challenge={challenge}
+              parts={sheet.parts}
+              reference={reference?.handlers}
               history={saved.history}
               code={saved.code && saved.handlers}
               onChange={saved.type}
             />
           )
         }
-        findings={run.measured && kit?.analysis(run.measured, openLiveStory)}
-        runControls={<LearnerCodePicker own={own} onChange={setChosenKatas} />}
         notices={
           <div class="challenge-notices" role="status">
             {files.notices}
@@ -204,66 +234,12 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
                 Reference: {reference.title}
               </Notice>
             )}
-            {replayed && (
-              <Notice
-                actions={{
-                  Explain: () => setTab('analysis'),
-                  Close: () => setReplayed(undefined),
-                }}
-              >
-                Replay: {replayed.title}
-              </Notice>
-            )}
           </div>
         }
-        tab={tab}
-        onTab={setTab}
-        layout={kit ? handlerLayout : 'challenge'}
-        keepsPanel={isStoryShown || (tab === 'verdict' && submission !== undefined)}
-        needsPanel={isJudging || isStoryShown || (kit && tab === 'analysis')}
-        tabs={[
-          {
-            id: 'brief',
-            title: 'Brief',
-            content: [interviewer?.question ?? kit?.stageList(stages, passedNow), children],
-          },
-          {
-            id: 'verdict',
-            title: 'Verdict',
-            content: (
-              <div class="challenge-panel">
-                <VerdictPanel
-                  page={page}
-                  submission={submission}
-                  emptyHeading={headingWithoutVerdict(saved, stages.length)}
-                  isOutdated={!reference && !isSubmitted}
-                  replayed={replayed}
-                  onReplay={setReplayed}
-                  onStory={story.openOfVerdict}
-                  onInvestigate={onInvestigate}
-                  kit={kit}
-                  maxStages={maxStages}
-                />
-                {!interviewer && (
-                  <SolutionPanel
-                    url={page.solutionUrl}
-                    isDebrief={challenge.investigation !== undefined}
-                    isSolved={saved.marks.includes('solved')}
-                    shown={reference}
-                    onShow={setReference}
-                  />
-                )}
-                <DesignHistory
-                  challenge={challenge}
-                  slug={saved.slug}
-                  refreshOn={[submission?.verdict, saved.code?.adopted.value]}
-                  onRestore={(restored) => replace(restored, 'restore')}
-                />
-              </div>
-            ),
-          },
-          ...(storyTab ? [storyTab] : []),
-        ]}
+        panes={panes}
+        layout="challenge"
+        needsPanel={isJudging}
+        tabs={tabs}
       />
     </div>
   );

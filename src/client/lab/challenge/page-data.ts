@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Challenge, Scenario } from '../../../lab/challenge/schema.ts';
+import type { Challenge } from '../../../lab/challenge/schema.ts';
 import type { LabKata } from '../../../lab/model/lab-kata.ts';
 
 /** A link to what comes after a challenge. */
@@ -20,8 +20,8 @@ export interface ChallengePage {
   scenarios: { sealed: string; key: string };
   /** Identifies the challenge and the simulator. A verdict that was stored under another ID is not shown. */
   judgeId: string;
-  /** The first scenario of the first stage. It runs while the learner edits, until they have passed that stage. */
-  opening: Scenario | undefined;
+  /** Set in a review whose repair needs no new component. It has no palette, and its cost is beside the point. */
+  isCodeOnly: boolean;
   /** The address of the reference designs. Undefined while the challenge is an open assignment. */
   solutionUrl: string | undefined;
   katas: readonly LabKata[];

@@ -6,7 +6,7 @@ export function useNextQuestion(asked: number | undefined, openTab: () => void):
   useEffect(() => {
     if (asked === askedBefore.current) return;
     askedBefore.current = asked;
-    const wasWaiting = document.activeElement?.closest('#de-panel-verdict');
+    const wasWaiting = document.activeElement?.closest('#de-panel-results');
     openTab();
     requestAnimationFrame(() => {
       document.getElementById('de-panel-brief')?.scrollTo(0, 0);

@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 import type { DesignVerdict } from '../../../browser/storage/records.ts';
-import { countStages, formatChallengeMarks } from '../../../domain/course/challenge.ts';
 import type { Files } from '../../../domain/files.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { once } from '../../../domain/once.ts';
@@ -39,18 +38,6 @@ const storageWaitMs = 500;
 /** What `own` of a submission would be now. A kata's code can change between two visits. */
 export function fingerprintsOf({ running }: LearnerKatas): string[] {
   return running.map(({ files }) => fingerprint(files));
-}
-
-/** The heading of the verdict's panel while there is no verdict to show. */
-export function headingWithoutVerdict(
-  { marks, verdict }: Pick<SavedDesign, 'marks' | 'verdict'>,
-  stages: number,
-): string {
-  const solved = formatChallengeMarks(marks);
-  if (solved) return `Already ${solved}`;
-  const passed = countStages(marks);
-  if (passed > 0) return `Stage ${String(passed)} of ${String(stages)} already passed`;
-  return verdict ? 'Submit again for a verdict' : 'Not submitted yet';
 }
 
 export function unsealScenarios({ scenarios: { sealed, key } }: ChallengePage): Promise<Scenario[]> {

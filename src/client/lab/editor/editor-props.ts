@@ -1,43 +1,26 @@
 import type { ComponentChildren } from 'preact';
 import type { Measurement } from '../../../lab/engine/figure-api.ts';
 import type { Component } from '../../../lab/model/components.ts';
-import type { Design } from '../../../lab/model/design.ts';
 import type { Sheet } from './sheet/sheet-link.ts';
 import type { CodeSupport, Editing } from './editing.ts';
-import type { PaneLayout } from './pane-splitters.tsx';
 import type { Restriction } from './restriction.ts';
+import type { Summary } from './status-bar.tsx';
 import type { History } from './use-history.ts';
+import type { Panes } from './use-panes.ts';
 
 /** The run whose result the editor shows. */
 export interface ShownRun {
-  /** Undefined until the first result arrives. */
+  /** Undefined unless there is a result for this design. */
   measured: Measurement | undefined;
-  /** Whether a newer result is pending. */
-  busy?: boolean;
-  /** The share of a long run that is done. */
-  progress?: number | undefined;
-  /** Why there is no result. */
-  failure?: string | undefined;
-  /** The line of the handlers that caused `failure`. */
-  failureLine?: number | undefined;
-  title?: string | undefined;
+  /** The index of the interval to show. By default, the whole run. */
+  moment: number | undefined;
   /** The IDs of the components that a fault hit in the failure. */
   victims?: readonly string[] | undefined;
-  /** Offered beside the title, to choose another run. */
-  alternative?: MenuEntry | undefined;
-  /** Offered if the objective is missed. */
-  onExplain?: (() => void) | undefined;
-  /** Each new value starts a replay of the run. */
-  replay?: string | undefined;
-  /** The requested load. Extreme overload is simulated below it, and the result then says so. */
-  load?: number;
-  /** The design that was run, if it differs from the one in the editor. */
-  design?: Design | undefined;
-  /** What to say if the objective is met, where this run is only a part of the task. */
-  met?: { verdict: string; next?: string; isFailure?: boolean };
+  /** For the status bar. The summary opens the tab `results`. */
+  summary: Summary | undefined;
+  cost: string | undefined;
   /** By default, a cost has two significant digits, like every measurement. */
   formatCost?: (dollars: number) => string;
-  costLabel?: string | undefined;
 }
 
 export interface PanelTab {
@@ -72,22 +55,15 @@ export interface DesignEditorProps {
   actions?: ComponentChildren;
   /** Further entries of the toolbar's menu. */
   menu?: readonly MenuEntry[];
-  /** Shown with the result. */
-  runControls?: ComponentChildren;
-  /** Shown above the canvas. */
+  /** Shown in the status bar. */
   notices?: ComponentChildren;
-  /** Shown beside the canvas or, on a narrow screen, in the tab `code`. The plots then move to the analysis. */
+  /** The view `code`. A large window shows it beside the diagram. */
   codePane?: ComponentChildren;
-  /** Shown in the analysis. */
-  findings?: ComponentChildren;
-  /** Tabs of the side panel, before the editor's own. The settings of the selection open below them. */
-  tabs?: readonly PanelTab[];
-  tab?: string;
-  onTab?: (id: string) => void;
-  /** Decides the panes and their widths. By default, `sheet`. */
-  layout?: PaneLayout;
-  /** Whether the settings of the selection open outside the side panel, so that its tab stays whole. */
-  keepsPanel?: boolean;
+  /** The tabs of the side panel. The settings of the selection open below them. */
+  tabs: readonly PanelTab[];
+  panes: Panes;
+  /** Decides the width of the side panel. */
+  layout: 'sheet' | 'challenge';
   /** When this becomes true, the selection is cleared, so that the tab has the whole panel. */
   needsPanel?: boolean | undefined;
   /** Whether a component runs the learner's code. */

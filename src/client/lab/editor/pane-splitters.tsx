@@ -7,26 +7,25 @@ import { Splitter } from '../../ui/splitter.tsx';
 
 /** The left edge of a pane, in percent of the editor's width. */
 interface PaneEdge extends SplitRange {
-  pane: 'code' | 'panel';
+  pane: 'work' | 'code';
   initial: number;
 }
 
 /** Each layout remembers its own edges. The style sheets have the same defaults, for the first paint. */
 const layouts = {
-  sheet: [{ pane: 'panel', initial: 75, min: 45, max: 80 }],
-  challenge: [{ pane: 'panel', initial: 69, min: 45, max: 80 }],
-  code: [
-    { pane: 'code', initial: 27, min: 12, max: 45 },
-    { pane: 'panel', initial: 74, min: 58, max: 80 },
+  sheet: [{ pane: 'work', initial: 30, min: 20, max: 60 }],
+  challenge: [{ pane: 'work', initial: 40, min: 20, max: 60 }],
+  'side-by-side': [
+    { pane: 'work', initial: 29, min: 18, max: 40 },
+    { pane: 'code', initial: 62, min: 52, max: 80 },
   ],
-  story: [{ pane: 'panel', initial: 46, min: 25, max: 70 }],
 } satisfies Record<string, PaneEdge[]>;
 
 export type PaneLayout = keyof typeof layouts;
 
 const labels: Record<PaneEdge['pane'], string> = {
   code: 'Left edge of the code',
-  panel: 'Left edge of the side panel',
+  work: 'Right edge of the side panel',
 };
 
 interface PaneSplittersProps {
@@ -65,7 +64,7 @@ function EdgeSplitter({ layout, frame, edge }: PaneSplittersProps & { edge: Pane
         share={share}
         initial={initial}
         range={edge}
-        controls={`de-${pane}`}
+        controls={pane === 'work' ? 'de-panel' : 'de-code'}
         frame=".de"
       />
     </div>

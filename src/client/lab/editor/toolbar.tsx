@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { showShortcutHelp } from '../../reader/shortcuts.ts';
 import { downloadFile } from '../../../browser/storage/export/download.ts';
 import type { DiagramPaper } from './canvas/diagram-paper.ts';
@@ -13,11 +14,14 @@ interface ToolbarProps extends Pick<
   history: History;
   editing: Editing;
   paper: DiagramPaper | undefined;
+  showsDiagram: boolean;
+  /** The tabs that choose the view. */
+  children: ComponentChildren;
 }
 
 /** The heading, and the commands that apply to the whole design. */
 export function Toolbar(props: ToolbarProps) {
-  const { sheet, onChange, history, editing, paper } = props;
+  const { sheet, onChange, history, editing, paper, showsDiagram } = props;
   const { announce } = editing;
   const undo =
     onChange &&
@@ -49,10 +53,13 @@ export function Toolbar(props: ToolbarProps) {
   return (
     <div class="de-toolbar">
       <div class="de-heading">{props.heading}</div>
+      <div class="de-views needs-script">{props.children}</div>
       <div class="de-tools needs-script">
-        <IconButton icon="undo" label="Undo" hasText onPress={undo} />
-        <IconButton icon="redo" label="Redo" hasText onPress={redo} />
-        <IconButton icon="layout" label="Automatic layout" hasText onPress={onChange && layOut} />
+        <IconButton icon="undo" label="Undo" onPress={undo} />
+        <IconButton icon="redo" label="Redo" onPress={redo} />
+        {showsDiagram && (
+          <IconButton icon="layout" label="Automatic layout" hasText onPress={onChange && layOut} />
+        )}
         <Menu
           label="More"
           entries={[

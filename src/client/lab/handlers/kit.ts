@@ -6,11 +6,10 @@ import { hasClient } from '../../../lab/model/kinds.ts';
 import type { CodeSupport } from '../editor/editing.ts';
 import { followLine, markOf } from './code-lines.ts';
 import { CodePane } from './code-pane.tsx';
-import * as findings from './findings.tsx';
+import { message } from './findings.tsx';
+import { HandlerReport } from './handler-report.tsx';
 import { plainWiring } from './plain-wiring.ts';
-import * as running from './run-handlers.ts';
-import { stageList } from './stages.tsx';
-import { StoryPanel } from './story/story-panel.tsx';
+import { loadRunner } from './run-handlers.ts';
 import { findVictims } from './story/victims.ts';
 import { TableEditor } from './table-editor.tsx';
 
@@ -27,14 +26,13 @@ const supportFor = (challenge: Challenge): CodeSupport => ({
 });
 
 export const kit = {
-  ...findings,
-  ...running,
+  message,
+  loadRunner,
   supportFor,
-  stageList,
   findVictims,
   followLine,
   markOf,
   CodePane,
-  StoryPanel,
+  HandlerReport,
 };
 export type HandlerKit = typeof kit;

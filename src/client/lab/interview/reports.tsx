@@ -9,7 +9,7 @@ import { isFinished } from '../../../lab/interview/attempt.ts';
 import { sheetOf } from '../challenge/challenge-sheet.ts';
 import { Notice } from '../../ui/notice.tsx';
 import { filesOf } from '../challenge/open-design.ts';
-import { NextStepLink } from '../challenge/verdict-panel.tsx';
+import { NextStepLink } from '../challenge/results-panel.tsx';
 import type { InterviewPage } from './page-data.ts';
 import { dateFormat, Report } from './report.tsx';
 import type { Interview } from './use-interview.ts';

@@ -1,5 +1,4 @@
 import type { ComponentChildren } from 'preact';
-import { InlineCode } from '../../ui/inline-code.tsx';
 import { counted, exact } from '../../../figures/parts/quantity.ts';
 import { describeActivity } from '../../../lab/model/analysis/blame.ts';
 import type { Design } from '../../../lab/model/design.ts';
@@ -7,21 +6,18 @@ import type { DataResult, TimeBreakdown, WriteStory, TimelineEntry } from '../..
 import type { SimulationResult } from '../../../lab/model/result.ts';
 import { formatMs, formatShare, summaryRows } from './labels.ts';
 import { MetricsTable, type MetricRow } from './metrics-table.tsx';
-import { withoutStories } from './verdict.ts';
 import './run-views.css';
 
-interface RunAnalysisProps {
+interface RunMetricsProps {
   design: Design;
-  result: SimulationResult | undefined;
-  /** Shown after the violations. */
+  result: SimulationResult;
+  /** Shown first. */
   children?: ComponentChildren;
 }
 
-/** Why a run ended as it did: the violations, where time went, what happened to the data, and all metrics. */
-export function RunAnalysis({ design, result, children }: RunAnalysisProps) {
-  if (!result) return <p>There is no result yet.</p>;
-  const { explanation, data, stability } = result;
-  const missed = withoutStories(result);
+/** All the metrics of a run, as tables. */
+export function RunMetrics({ design, result, children }: RunMetricsProps) {
+  const { data, stability } = result;
   const { worstWindow, recovered, recoveryMs } = stability;
   const stabilityRows: MetricRow[] = [
     ['worst window', `${formatMs(worstWindow.atMs)} to ${formatMs(worstWindow.atMs + worstWindow.forMs)}`],
@@ -31,28 +27,11 @@ export function RunAnalysis({ design, result, children }: RunAnalysisProps) {
   ];
   return (
     <div class="de-form run-analysis">
-      <section>
-        <h2>{result.met ? 'The objective is met' : 'Why the objective is missed'}</h2>
-        {missed.length > 0 && (
-          <ul>
-            {[...new Set([...missed, ...(explanation.blame ? [explanation.blame.how] : [])])].map((text) => (
-              <li key={text}>
-                <InlineCode text={text} />
-              </li>
-            ))}
-          </ul>
-        )}
-      </section>
       {children}
-      {result.moments.length > 0 && (
-        <>
-          <Findings design={design} result={result} heading="h3" />
-          <Operations {...result} />
-          <MetricsTable caption="Requests" rows={summaryRows(design, result)} />
-          {data.acknowledged + data.stale > 0 && <MetricsTable caption="Data" rows={dataRows(data)} />}
-          <MetricsTable caption="Stability" rows={stabilityRows} />
-        </>
-      )}
+      <Operations {...result} />
+      <MetricsTable caption="Requests" rows={summaryRows(design, result)} />
+      {data.acknowledged + data.stale > 0 && <MetricsTable caption="Data" rows={dataRows(data)} />}
+      <MetricsTable caption="Stability" rows={stabilityRows} />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { Button } from '../../../figures/parts/button.tsx';
 import { roundUp, type Axis } from '../../../figures/parts/axis.ts';
 import { wantsLessMotion } from '../../../figures/parts/player.ts';
@@ -20,9 +20,6 @@ interface RunPlotsProps {
   /** The index of the chosen interval, or undefined for the whole run. */
   moment: number | undefined;
   onMoment: (moment: number | undefined) => void;
-  /** Each new value starts a replay, once `result` belongs to it. */
-  replay?: string | undefined;
-  isBusy?: boolean | undefined;
   /** Shown while no interval is chosen. The default describes a diagram that shows the load. */
   wholeRunLabel?: string;
 }
@@ -47,8 +44,6 @@ export function RunPlots({
   component,
   moment,
   onMoment,
-  replay,
-  isBusy,
   wholeRunLabel = 'Mean of the whole run',
 }: RunPlotsProps) {
   const [isPlaying, setPlaying] = useState(false);
@@ -59,14 +54,6 @@ export function RunPlots({
     const timer = isPlaying && next < count ? setTimeout(onMoment, replayStepMs, next) : undefined;
     return () => clearTimeout(timer);
   }, [isPlaying, moment, count]);
-  const started = useRef<string>();
-  useEffect(() => {
-    if (replay === started.current) return;
-    const isReady = replay !== undefined && result !== undefined && !isBusy;
-    started.current = isReady ? replay : undefined;
-    setPlaying(isReady && !wantsLessMotion());
-    if (isReady) onMoment(wantsLessMotion() ? tellingMoment(result) : 0);
-  }, [replay, isBusy, count]);
   if (!result || count === 0) return null;
   const { moments, seconds, parts, happenings } = result;
   const chosen = moments[moment ?? -1];
@@ -112,6 +99,12 @@ export function RunPlots({
   const words = chosen
     ? `At ${formatMs(chosen.atMs)}: ${harms.map(({ name, rates }) => `${name} ${formatRate(rates[moment ?? 0]?.[1] ?? 0)}, `).join('')}goodput ${formatRate(chosen.good)}, p99 ${chosen.p99Ms > 0 ? formatMs(chosen.p99Ms) : '–'}`
     : wholeRunLabel;
+  /** With reduced motion, the first press goes to the worst moment and stays there. */
+  const replay = (): void => {
+    if (wantsLessMotion() && moment === undefined && !result.met) return onMoment(tellingMoment(result));
+    if (moment === count - 1) onMoment(undefined);
+    setPlaying(!isPlaying);
+  };
 
   return (
     <div class="run-plots">
@@ -141,14 +134,7 @@ export function RunPlots({
           plot(parts[queued]?.longestQueue ? `backlog of ${titleOf(design, queued)}` : 'backlog', backlog)}
       </div>
       <p class="run-scrubber needs-script">
-        <Button
-          onPress={() => {
-            if (moment === count - 1) onMoment(undefined);
-            setPlaying(!isPlaying);
-          }}
-        >
-          {isPlaying ? 'Pause' : 'Replay'}
-        </Button>
+        <Button onPress={replay}>{isPlaying ? 'Pause' : 'Replay'}</Button>
         <Scrubber
           label="Time"
           last={moments.length}

@@ -24,14 +24,6 @@ describe('the verdict of a run', () => {
     expect(explainVerdict(quiet, 1)).toMatch(/^The p99 latency is \d+\sms\.$/);
   });
 
-  it('reports what a search has tried, and no latency', () => {
-    const search = { stories: 2, histories: 40, skipped: 0 };
-    const handlers = { stories: [], calls: [], log: [], search };
-    const passed = { ...measureRun({ design, load: 0.1 }), handlers };
-    expect(explainVerdict(passed, 0)).toBe('No invariant was broken in 40 histories of 2 stories.');
-    expect(verdict(design, { ...passed, met: false })).toBe('The search found a failure.');
-  });
-
   it('names the saturated component, and responds to the guess', () => {
     const full = measureRun({ design, load: 3 });
     expect(verdict(design, full)).toBe('Bottleneck: Shop.');

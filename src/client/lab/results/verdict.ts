@@ -4,7 +4,6 @@ import type { Violation } from '../../../lab/model/findings.ts';
 import type { SimulationResult } from '../../../lab/model/result.ts';
 import { ratePerSecond } from '../../../lab/model/run-length.ts';
 import { saturatedUtilisation } from '../../../lab/model/analysis/objective.ts';
-import { describeSearch } from '../../../lab/model/analysis/search-summary.ts';
 import type { Measurement } from '../../../lab/engine/figure-api.ts';
 import { formatMs, formatShare, titleOf } from './labels.ts';
 
@@ -64,11 +63,7 @@ export function blameLabel({ violations, failures: [main], gives }: Measurement)
 
 export function verdict(design: Design, measured: Measurement): string {
   const { met, gives } = measured;
-  if (measured.handlers?.search) return met ? 'The search found no failure.' : 'The search found a failure.';
   if (met) return 'The objective is met.';
-  const rule = measured.handlers && measured.violations[0]?.rule;
-  if (rule === 'invariant') return 'An invariant is broken.';
-  if (rule === 'threw') return 'The run has stopped.';
   if (!gives) return 'The objective is missed.';
   return `${blameLabel(measured) === 'problem' ? 'Problem at' : 'Bottleneck:'} ${titleOf(design, gives.part)}.`;
 }
@@ -77,7 +72,6 @@ export function verdict(design: Design, measured: Measurement): string {
 export function explainVerdict(measured: Measurement, requestedLoad: number): string {
   const { load, met, latencyMs, errors } = measured;
   if (!met) return (load < requestedLoad ? `Even at ×${exact(load)}: ` : '') + withCause(measured).join(' ');
-  if (measured.handlers?.search) return describeSearch(measured.handlers.search);
   const failed = errors > 0 ? `, and the error rate is ${formatShare(errors)}` : '';
   return `The p99 latency is ${formatMs(latencyMs.p99)}${failed}.`;
 }

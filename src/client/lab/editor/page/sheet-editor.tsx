@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { copyText } from '../../../../browser/clipboard.ts';
 import { Button, Controls } from '../../../../figures/parts/button.tsx';
 import { Select } from '../../../../figures/parts/fields.tsx';
@@ -11,6 +11,9 @@ import { choice, Field, NameField } from '../../field.tsx';
 import { LearnerCodePicker } from '../../learner-code-picker.tsx';
 import { LinkNotices } from '../../link-notices.tsx';
 import { PriceTable } from '../../results/price-table.tsx';
+import { RunPlots } from '../../results/run-plots.tsx';
+import { RunReport } from '../../results/run-report.tsx';
+import { formatDollars, verdict } from '../../results/verdict.ts';
 import { useRun } from '../../runner/use-run.ts';
 import { objectiveSettings } from '../../settings.ts';
 import { useLearnerKatas } from '../../use-learner-katas.ts';
@@ -20,6 +23,8 @@ import { patched } from '../sheet/edit.ts';
 import { inspectSheet } from '../sheet/inspect.ts';
 import { emptySheet } from '../sheet/sheet.ts';
 import type { Editing } from '../editing.ts';
+import type { Summary } from '../status-bar.tsx';
+import { usePanes } from '../use-panes.ts';
 import { IncidentEditor } from './incident-editor.tsx';
 import { LimitSearch } from './limit-search.tsx';
 import { SheetText } from './sheet-text.tsx';
@@ -57,13 +62,61 @@ export function SheetEditor({ katas, first }: SheetEditorProps) {
   };
   const chooseIncident = (next: number): void => widget.set({ incident: next });
 
+  const panes = usePanes({ tab: 'results', view: 'diagram', front: 'diagram' });
+  const [moment, setMoment] = useState<number>();
+  useLayoutEffect(() => setMoment(undefined), [state.historyKey]);
+  const problem = unfinished ?? run.failure;
+  const measured = problem === undefined ? run.measured : undefined;
+  const finalState = measured?.met ? 'passed' : 'failed';
+  const summary: Summary = {
+    text: problem ?? verdict(design, run.measured),
+    state: run.busy ? 'running' : finalState,
+  };
+  const results = ({ selection }: Editing) => (
+    <div class="run-report" aria-busy={run.busy}>
+      <div class="de-run-controls needs-script">
+        <Knob of={widget.bind('load')} label="Load" print={(times) => `×${exact(times)}`} />
+        {design.incidents.length > 0 && (
+          <Select
+            label="Incident"
+            options={['none', ...design.incidents.map(({ title }) => title)].map((title, index) => ({
+              id: String(index),
+              title,
+            }))}
+            value={String(activeIncident)}
+            onChange={(id) => chooseIncident(Number(id))}
+          />
+        )}
+        <LearnerCodePicker own={own} onChange={(chosen) => widget.set({ own: chosen })} />
+        {!paused && <LimitSearch design={design} />}
+      </div>
+      <h2>{summary.text}</h2>
+      {measured && !run.busy && measured.load < load && <p>Even at ×{exact(measured.load)}:</p>}
+      {measured && (
+        <RunReport
+          design={design}
+          result={measured}
+          plots={
+            <RunPlots
+              design={design}
+              result={measured}
+              component={selection?.to ?? selection?.id}
+              moment={moment}
+              onMoment={setMoment}
+            />
+          }
+        />
+      )}
+    </div>
+  );
+
   return (
     <div class="sheet-editor" id={widgetElementId(widget.id)}>
       <DesignEditor
         sheet={sheet}
         onChange={state.edit}
         historyKey={state.historyKey}
-        run={{ ...run, load }}
+        run={{ measured, moment, summary, cost: measured && `${formatDollars(measured.cost)} a month` }}
         isOwn={(component) => own.running.some((kata) => appliesTo(kata, component))}
         heading={
           <>
@@ -80,25 +133,10 @@ export function SheetEditor({ katas, first }: SheetEditorProps) {
             lacksIncident={incident > design.incidents.length && !state.currentId}
           />
         }
-        runControls={
-          <>
-            <Knob of={widget.bind('load')} label="Load" print={(times) => `×${exact(times)}`} />
-            {design.incidents.length > 0 && (
-              <Select
-                label="Incident"
-                options={['none', ...design.incidents.map(({ title }) => title)].map((title, index) => ({
-                  id: String(index),
-                  title,
-                }))}
-                value={String(activeIncident)}
-                onChange={(id) => chooseIncident(Number(id))}
-              />
-            )}
-            <LearnerCodePicker own={own} onChange={(chosen) => widget.set({ own: chosen })} />
-            {!paused && <LimitSearch design={design} />}
-          </>
-        }
+        layout="sheet"
+        panes={panes}
         tabs={[
+          { id: 'results', title: 'Results', content: results },
           {
             id: 'design',
             title: 'Design',

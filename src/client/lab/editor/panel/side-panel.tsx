@@ -1,45 +1,43 @@
 import type { ComponentChildren } from 'preact';
 import { tabId, Tabs } from '../../../ui/tabs.tsx';
-import { IconButton } from '../controls.tsx';
 import type { Editing } from '../editing.ts';
 import type { PanelTab } from '../editor-props.ts';
 
 interface SidePanelProps {
   tabs: readonly PanelTab[];
-  tab: string;
-  onTab: (id: string) => void;
-  isOpen: boolean;
-  onToggle: () => void;
+  /** On a narrow screen, the views of the work join the tabs. */
+  views: readonly { id: string; text: string }[];
+  selected: string;
+  onSelect: (id: string) => void;
   editing: Editing;
   /** Shown below the tab. */
   children: ComponentChildren;
 }
 
-export function SidePanel({ tabs, tab, onTab, isOpen, onToggle, editing, children }: SidePanelProps) {
+/** The ID of the element that a tab or a view shows. */
+export const paneId = (id: string): string => `de-panel-${id}`;
+
+export function SidePanel({ tabs, views, selected, onSelect, editing, children }: SidePanelProps) {
+  const titles = tabs.map(({ id, title }) => ({ id, text: title }));
   return (
     <div class="de-panel" id="de-panel">
       <div class="de-tabs needs-script">
         <Tabs
           label="Side panel"
-          tabs={tabs.map(({ id, title }) => ({ id, text: title }))}
-          selected={tab}
-          panel={(id) => `de-panel-${id}`}
-          onSelect={onTab}
-        />
-        <IconButton
-          icon={isOpen ? 'down' : 'up'}
-          label={isOpen ? 'Hide the panel' : 'Show the panel'}
-          onPress={onToggle}
+          tabs={[...titles, ...views]}
+          selected={selected}
+          panel={paneId}
+          onSelect={onSelect}
         />
       </div>
       {tabs.map(({ id, content }) => (
         <div
           key={id}
-          id={`de-panel-${id}`}
+          id={paneId(id)}
           role="tabpanel"
           aria-labelledby={tabId(id)}
           tabIndex={0}
-          hidden={id !== tab}
+          hidden={id !== selected}
         >
           {typeof content === 'function' ? content(editing) : content}
         </div>

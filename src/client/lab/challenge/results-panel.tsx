@@ -1,0 +1,120 @@
+import { chosenTrack } from '../../reader/tracks/chosen-track.ts';
+import { isWayOn } from '../../reader/tracks/way-on.ts';
+import { InlineCode } from '../../ui/inline-code.tsx';
+import { sum } from '../../../domain/sum.ts';
+import { Button } from '../../../figures/parts/button.tsx';
+import { describeCost, dollars, optimisedCost } from '../../../lab/challenge/describe.ts';
+import { titleOf } from '../results/labels.ts';
+import type { ChallengePage } from './page-data.ts';
+import { TestList, type TestListProps } from './test-list.tsx';
+import type { Submission } from './use-submission.ts';
+
+interface ResultsPanelProps extends Omit<TestListProps, 'challenge'> {
+  page: ChallengePage;
+  /** Whether the design has changed since it was submitted. */
+  isOutdated: boolean;
+  onBrief: () => void;
+  onInvestigate: (() => void) | undefined;
+}
+
+/** The results of the last submission: what it achieved, each test, the cost, and what to do next. */
+export function ResultsPanel(props: ResultsPanelProps) {
+  const { page, submission, outcome, test, isOutdated } = props;
+  const { challenge } = page;
+  const { verdict, note } = submission ?? {};
+  const { kind, passed } = outcome;
+  const stage = challenge.handlers?.stages[passed];
+  const problems = new Set([note ?? [], verdict?.problems ?? []].flat());
+  const isPass = kind === 'solved' || kind === 'advanced';
+  return (
+    <section class="challenge-verdict" aria-labelledby="verdict-title">
+      <h2 id="verdict-title" class={isPass ? 'is-passed' : ''} tabIndex={-1} aria-live="polite">
+        {kind === 'solved' && page.isCodeOnly ? 'Solved' : outcome.heading}
+      </h2>
+      {kind === 'none' && <p>Submit runs {test.isLive ? 'all the' : 'the'} tests.</p>}
+      {kind === 'running' && submission && <Progress {...submission} />}
+      {kind === 'solved' && <NextStepLink steps={page.next} />}
+      {kind === 'advanced' && stage && (
+        <div class="challenge-next">
+          <h3>Next: {stage.title}</h3>
+          <p>
+            <InlineCode text={stage.about} />
+          </p>
+          <Button main onPress={props.onBrief}>
+            Start stage {passed + 1}
+          </Button>
+        </div>
+      )}
+      {kind === 'regressed' && <p>{describeRegression(props)}</p>}
+      {verdict && isOutdated && (
+        <p class="soft">
+          You have changed the design since you submitted it.
+          {test.isLive && ` Only “${test.scenario.title}” has run again.`}
+        </p>
+      )}
+      {[...problems].map((text) => (
+        <p key={text} class="is-failed">
+          <InlineCode text={text} />
+        </p>
+      ))}
+      {verdict?.answer?.missed.map((text) => (
+        <p key={text} class="is-failed">
+          {text} <Button onPress={() => props.onInvestigate?.()}>Answer again</Button>
+        </p>
+      ))}
+      <Cost {...props} />
+      <TestList {...props} challenge={challenge} />
+    </section>
+  );
+}
+
+function describeRegression({ submission, outcome }: ResultsPanelProps): string {
+  const failed = submission?.verdict?.scenarios.filter(({ state }) => state === 'failed') ?? [];
+  const titles = new Intl.ListFormat('en-GB').format(failed.map(({ title }) => `“${title}”`));
+  return `${titles || 'The budget check'} passed in stage ${String(outcome.passed + 1)}, but not with this design.`;
+}
+
+function Progress({ scenarios, finished, progress }: Submission) {
+  const isFinished = (id: string): boolean => finished.some((each) => each.id === id);
+  const done = sum(scenarios.map(({ id }) => (isFinished(id) ? 1 : (progress[id] ?? 0))));
+  return <progress aria-label="Tests run" max={scenarios.length + 1} value={done + 1} />;
+}
+
+const listedCosts = 3;
+
+/** The cost, where it is a reason for a failure or all that is left to improve. */
+function Cost({ page, submission, outcome, test }: ResultsPanelProps) {
+  const { challenge } = page;
+  const verdict = submission?.verdict;
+  if (verdict?.cost === undefined || outcome.kind === 'advanced') return null;
+  const sentence = describeCost(challenge, verdict);
+  if (verdict.cost <= challenge.budget) {
+    if (outcome.kind !== 'solved' || page.isCodeOnly) return null;
+    const goal = `At ${dollars(optimisedCost(challenge))} or less, it would also be optimised.`;
+    return <p>{verdict.marks.includes('optimised') ? sentence : `${sentence} ${goal}`}</p>;
+  }
+  const parts = verdict.scenarios.find(({ id }) => id === 'normal')?.result?.parts ?? {};
+  const dearest = Object.entries(parts)
+    .toSorted(([, a], [, b]) => b.cost - a.cost)
+    .slice(0, listedCosts);
+  const costs = dearest
+    .filter(([, { cost }]) => cost >= 1)
+    .map(([id, { cost }]) => `${titleOf(test.design, id)} ${dollars(cost)}`);
+  return (
+    <p>
+      <strong class="is-failed">{sentence}</strong> Largest costs: {costs.join(', ')}.
+    </p>
+  );
+}
+
+export function NextStepLink({ steps }: { steps: ChallengePage['next'] }) {
+  const next = steps.filter(isWayOn).find(({ track }) => track === undefined || track === chosenTrack.read());
+  if (!next) return null;
+  return (
+    <p>
+      <a class={next.track ? 'button button-main' : 'button'} href={next.href}>
+        {next.label}: {next.title}
+      </a>
+    </p>
+  );
+}

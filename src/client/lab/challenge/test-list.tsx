@@ -1,0 +1,106 @@
+import type { ComponentChildren } from 'preact';
+import { InlineCode } from '../../ui/inline-code.tsx';
+import type { Challenge, Scenario } from '../../../lab/challenge/schema.ts';
+import type { HandlerKit } from '../handlers/kit.ts';
+import { RunPlots } from '../results/run-plots.tsx';
+import { RunReport } from '../results/run-report.tsx';
+import type { Outcome } from './outcome.ts';
+import type { OpenTest } from './use-open-test.ts';
+import type { Submission } from './use-submission.ts';
+
+export interface TestListProps {
+  challenge: Challenge;
+  kit: HandlerKit | undefined;
+  submission: Submission | undefined;
+  outcome: Outcome;
+  test: OpenTest;
+  /** The selected component, whose backlog is plotted. */
+  component: string | undefined;
+  onStep: (line: number | undefined) => void;
+}
+
+const stateLabels = {
+  passed: 'passed',
+  failed: 'failed',
+  'not-judged': 'no result',
+  running: 'running…',
+  ahead: 'next stage',
+};
+type TestState = keyof typeof stateLabels;
+
+/** The tests that have run or are running. What the learner has to look at comes first. */
+function listedTests({ kit, submission, outcome, test }: TestListProps): Scenario[] {
+  if (!submission || submission.verdict?.scenarios.length === 0)
+    return test.isLive && !test.problem ? [test.scenario] : [];
+  const { scenarios, verdict, finished, progress } = submission;
+  const scenariosOf = (ids: readonly string[]): Scenario[] =>
+    [...new Set(ids)].flatMap((id) => scenarios.filter((scenario) => scenario.id === id));
+  if (!verdict && !kit) return [...scenarios];
+  if (!verdict) return scenariosOf([...Object.keys(progress), ...finished.map(({ id }) => id)]);
+  const passed = verdict.scenarios.filter(({ state }) => state === 'passed');
+  const others = verdict.scenarios.filter(({ state }) => state !== 'passed');
+  const ordered = outcome.kind === 'advanced' ? [...passed, ...others] : [...others, ...passed];
+  return scenariosOf(ordered.map(({ id }) => id));
+}
+
+function stateOf({ submission, outcome, test }: TestListProps, id: string): TestState {
+  const isOpen = id === test.scenario.id;
+  const verdict = isOpen ? test.verdict : submission?.finished.find((each) => each.id === id);
+  if (!verdict || (isOpen && test.isBusy)) return 'running';
+  if (verdict.state === 'passed') return 'passed';
+  // Until the end, it is not known whether a failure belongs to a stage that the learner has yet to start.
+  if (outcome.kind === 'running') return 'running';
+  return outcome.kind === 'advanced' ? 'ahead' : verdict.state;
+}
+
+/** The tests of a challenge, of which one at a time shows its report. */
+export function TestList(props: TestListProps) {
+  const { test } = props;
+  const listed = listedTests(props);
+  if (listed.length === 0) return null;
+  return (
+    <ul class="challenge-tests" aria-label="Tests">
+      {listed.map((scenario) => {
+        const state = stateOf(props, scenario.id);
+        const isExpanded = test.isExpanded && scenario.id === test.scenario.id;
+        return (
+          <li key={scenario.id}>
+            <h3>
+              <button type="button" aria-expanded={isExpanded} onClick={() => test.toggle(scenario)}>
+                {scenario.title} <span class={`is-${state}`}>{stateLabels[state]}</span>
+              </button>
+            </h3>
+            {isExpanded && <TestReport {...props} />}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function TestReport({ challenge, kit, outcome, test, component, onStep }: TestListProps): ComponentChildren {
+  const { scenario, design, verdict, moment, setMoment } = test;
+  if (!verdict) return null;
+  const { result, state, missed, line } = verdict;
+  if (!result) {
+    const text = missed.join(' ');
+    return <p class="run-cause">{kit?.message(text, line) ?? <InlineCode text={text} />}</p>;
+  }
+  // The advice of a test is for those who meet it first. A regression has another cause.
+  const hasHint = state === 'failed' && outcome.kind !== 'regressed' && scenario.id !== 'normal';
+  const hint = hasHint && (
+    <p>
+      <InlineCode text={scenario.why} />
+    </p>
+  );
+  const plots = (
+    <RunPlots design={design} result={result} component={component} moment={moment} onMoment={setMoment} />
+  );
+  const report = { design, result, plots, hint };
+  if (kit) return <kit.HandlerReport {...report} challenge={challenge} onStep={onStep} />;
+  return (
+    <div aria-busy={test.isBusy}>
+      <RunReport {...report} />
+    </div>
+  );
+}

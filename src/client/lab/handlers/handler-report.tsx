@@ -1,0 +1,102 @@
+import { useEffect, useState } from 'preact/hooks';
+import { InlineCode } from '../../ui/inline-code.tsx';
+import { rounded } from '../../../figures/parts/quantity.ts';
+import type { Challenge } from '../../../lab/challenge/schema.ts';
+import type { Measurement } from '../../../lab/engine/measure.ts';
+import { describeSearch } from '../../../lab/model/analysis/search-summary.ts';
+import type { CallCost, HandlerStory } from '../../../lab/model/handler-findings.ts';
+import { Fold } from '../results/fold.tsx';
+import { formatMs, formatShare } from '../results/labels.ts';
+import { MetricsTable, type MetricRow } from '../results/metrics-table.tsx';
+import { Findings, RunMetrics } from '../results/run-analysis.tsx';
+import { Cause, MainMetrics, type RunReportProps } from '../results/run-report.tsx';
+import { lineLink, message } from './findings.tsx';
+import { StoryPanel } from './story/story-panel.tsx';
+
+interface HandlerReportProps extends RunReportProps {
+  challenge: Challenge;
+  /** Receives the line of a trace's current step, in the code that was run. */
+  onStep: (line: number | undefined) => void;
+}
+
+/** The story that explains why a run failed. One slow request does not explain a lack of capacity. */
+function decidingStory({ violations, handlers }: Measurement): HandlerStory | undefined {
+  const rule = violations[0]?.rule;
+  return rule === 'invariant' || rule === 'threw' ? handlers?.stories[0] : undefined;
+}
+
+/** The result of a run with handlers: the cause of a failure and its trace, with the rest folded. */
+export function HandlerReport(props: HandlerReportProps) {
+  const { design, result, plots, hint } = props;
+  const { stories = [], calls = [], log = [], advice, search } = result.handlers ?? {};
+  const deciding = decidingStory(result);
+  const others = stories.filter((story) => story !== deciding);
+  const hasTraffic = result.moments.length > 0;
+  return (
+    <div class="run-report">
+      {deciding && <Trace {...props} story={deciding} />}
+      <Cause design={design} result={result}>
+        {advice && <p>{message(advice.text, advice.line)}</p>}
+      </Cause>
+      {search && <p class="soft">{describeSearch(search)}</p>}
+      {hasTraffic && result.met && <MainMetrics result={result} />}
+      {hint && <Fold title="Hint">{hint}</Fold>}
+      {others.map((story) => (
+        <Fold key={story.title} title={<InlineCode text={`Trace: ${story.title}`} />}>
+          <Trace {...props} story={story} />
+        </Fold>
+      ))}
+      {hasTraffic && (
+        <Fold title="Metrics">
+          {plots}
+          <RunMetrics design={design} result={result}>
+            <Findings design={design} result={result} heading="strong" />
+            {calls.length > 0 && (
+              <MetricsTable
+                caption="Calls per request × time, and share of the callee’s work"
+                rows={calls.map(callRow)}
+              />
+            )}
+          </RunMetrics>
+        </Fold>
+      )}
+      {log.length > 0 && (
+        <Fold title="Logs">
+          <pre class="run-log">{log.join('\n')}</pre>
+        </Fold>
+      )}
+    </div>
+  );
+}
+
+function Trace({ challenge, result, story, onStep }: HandlerReportProps & { story: HandlerStory }) {
+  const [position, setPosition] = useState(story.decisive);
+  const line = story.steps[position]?.line;
+  useEffect(() => {
+    onStep(line);
+    return () => onStep(undefined);
+  }, [position]);
+  if (story.steps.length === 0) return <p class="run-cause">{message(story.title, story.line)}</p>;
+  return (
+    <StoryPanel
+      challenge={challenge}
+      story={story}
+      result={result}
+      position={position}
+      line={line}
+      onMove={setPosition}
+    />
+  );
+}
+
+function callRow({ handler, line, call, perRun, ms, share, reasons }: CallCost): MetricRow {
+  const name = (
+    <>
+      {message(`\`${call}\` in ${handler}`)} {line !== undefined && lineLink(line, 'line')}
+      {reasons.map((text) => (
+        <p key={text}>It {message(text)}.</p>
+      ))}
+    </>
+  );
+  return [name, `${rounded(perRun)} × ${formatMs(ms)}, ${formatShare(share)}`];
+}

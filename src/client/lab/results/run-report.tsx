@@ -1,0 +1,98 @@
+import type { ComponentChildren } from 'preact';
+import { InlineCode } from '../../ui/inline-code.tsx';
+import { Readouts } from '../../../figures/parts/readouts.tsx';
+import type { Measurement } from '../../../lab/engine/measure.ts';
+import type { Design } from '../../../lab/model/design.ts';
+import { Fold } from './fold.tsx';
+import { formatMs, formatRate, formatShare } from './labels.ts';
+import { Findings, RunMetrics } from './run-analysis.tsx';
+import { blameLabel, withoutStories } from './verdict.ts';
+
+export interface RunReportProps {
+  design: Design;
+  result: Measurement;
+  plots: ComponentChildren;
+  /** The author's advice. It is general, so it follows what this run shows. */
+  hint?: ComponentChildren;
+}
+
+/** The result of a run without handlers: the cause of a failure and the graphs, with the rest folded. */
+export function RunReport({ design, result, plots, hint }: RunReportProps) {
+  const isAboutData = !result.met && blameLabel(result) === 'problem';
+  return (
+    <div class="run-report">
+      <Cause design={design} result={result} />
+      {hint}
+      {result.moments.length > 0 && (
+        <>
+          <MainMetrics result={result} />
+          {plots}
+          <Fold title="Traces" opens={isAboutData}>
+            <div class="de-form run-analysis">
+              <Findings design={design} result={result} heading="strong" />
+            </div>
+          </Fold>
+          <Fold title="Metrics">
+            <RunMetrics design={design} result={result} />
+          </Fold>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** An overloaded design misses most objectives for one reason. */
+const maxSymptoms = 2;
+
+interface CauseProps extends Pick<RunReportProps, 'design' | 'result'> {
+  /** The call that is to blame. */
+  children?: ComponentChildren;
+}
+
+/** Why a run missed its objectives, and then which ones. */
+export function Cause({ result, children }: CauseProps) {
+  const missed = withoutStories(result);
+  if (missed.length === 0) return null;
+  const cause = result.gives?.how ?? missed[0] ?? '';
+  const symptoms = missed.filter((text) => text !== cause);
+  const folded = symptoms.slice(maxSymptoms);
+  return (
+    <>
+      <p class="run-cause">
+        <InlineCode text={cause} />
+      </p>
+      {children}
+      <Symptoms texts={symptoms.slice(0, maxSymptoms)} />
+      {folded.length > 0 && (
+        <Fold title={`${String(folded.length)} more missed`}>
+          <Symptoms texts={folded} />
+        </Fold>
+      )}
+    </>
+  );
+}
+
+function Symptoms({ texts }: { texts: readonly string[] }) {
+  if (texts.length === 0) return null;
+  return (
+    <ul class="run-symptoms" aria-label="Missed objectives">
+      {texts.map((text) => (
+        <li key={text}>
+          <InlineCode text={text} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function MainMetrics({ result: { goodput, latencyMs, errors } }: { result: Measurement }) {
+  return (
+    <Readouts
+      values={[
+        ['goodput', formatRate(goodput)],
+        ['p99', latencyMs.max > 0 ? formatMs(latencyMs.p99) : '–'],
+        ['error rate', formatShare(errors)],
+      ]}
+    />
+  );
+}
