@@ -170,8 +170,17 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
       />
     </div>
   );
+  const tryPanel = kit && (
+    <kit.TryPanel
+      challenge={challenge}
+      parts={sheet.parts}
+      handlers={handlers ?? ''}
+      isActive={panes.tab === 'try'}
+    />
+  );
   const tabs: PanelTab[] = [
     { id: 'brief', title: 'Brief', content: [interviewer?.question, children] },
+    ...(tryPanel ? [{ id: 'try', title: 'Try', content: tryPanel }] : []),
     { id: 'results', title: 'Results', content: results },
   ];
 

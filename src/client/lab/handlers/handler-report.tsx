@@ -35,9 +35,7 @@ export function HandlerReport(props: HandlerReportProps) {
   return (
     <div class="run-report">
       {deciding && <Trace {...props} story={deciding} />}
-      <Cause design={design} result={result}>
-        {advice && <p>{message(advice.text, advice.line)}</p>}
-      </Cause>
+      <Cause result={result}>{advice && <p>{message(advice.text, advice.line)}</p>}</Cause>
       {search && <p class="soft">{describeSearch(search)}</p>}
       {hasTraffic && result.met && <MainMetrics result={result} />}
       {hint && <Fold title="Hint">{hint}</Fold>}

@@ -3,6 +3,7 @@ import { rulesOf } from '../../../lab/challenge/rules.ts';
 import type { Challenge } from '../../../lab/challenge/schema.ts';
 import { codeName } from '../../../lab/handlers/values.ts';
 import { hasClient } from '../../../lab/model/kinds.ts';
+import { TryPanel } from '../console/try-panel.tsx';
 import type { CodeSupport } from '../editor/editing.ts';
 import { followLine, markOf } from './code-lines.ts';
 import { CodePane } from './code-pane.tsx';
@@ -34,5 +35,6 @@ export const kit = {
   markOf,
   CodePane,
   HandlerReport,
+  TryPanel,
 };
 export type HandlerKit = typeof kit;

@@ -2,9 +2,11 @@ import type { ComponentChildren } from 'preact';
 import { InlineCode } from '../../ui/inline-code.tsx';
 import { Readouts } from '../../../figures/parts/readouts.tsx';
 import type { Measurement } from '../../../lab/engine/measure.ts';
+import { symptomsOf } from '../../../lab/model/analysis/objective.ts';
 import type { Design } from '../../../lab/model/design.ts';
 import { Fold } from './fold.tsx';
 import { formatMs, formatRate, formatShare } from './labels.ts';
+import { Overloads } from './overload.tsx';
 import { Findings, RunMetrics } from './run-analysis.tsx';
 import { blameLabel, withoutStories } from './verdict.ts';
 
@@ -21,8 +23,12 @@ export function RunReport({ design, result, plots, hint }: RunReportProps) {
   const isAboutData = !result.met && blameLabel(result) === 'problem';
   return (
     <div class="run-report">
-      <Cause design={design} result={result} />
-      {hint}
+      <Cause result={result} />
+      {hint && (
+        <Fold title="Hint" opens={!result.explanation.overloads}>
+          {hint}
+        </Fold>
+      )}
       {result.moments.length > 0 && (
         <>
           <MainMetrics result={result} />
@@ -44,7 +50,8 @@ export function RunReport({ design, result, plots, hint }: RunReportProps) {
 /** An overloaded design misses most objectives for one reason. */
 const maxSymptoms = 2;
 
-interface CauseProps extends Pick<RunReportProps, 'design' | 'result'> {
+interface CauseProps {
+  result: Measurement;
   /** The call that is to blame. */
   children?: ComponentChildren;
 }
@@ -53,15 +60,21 @@ interface CauseProps extends Pick<RunReportProps, 'design' | 'result'> {
 export function Cause({ result, children }: CauseProps) {
   const missed = withoutStories(result);
   if (missed.length === 0) return null;
+  const isOverloaded = result.explanation.overloads !== undefined;
   const cause = result.gives?.how ?? missed[0] ?? '';
-  const symptoms = missed.filter((text) => text !== cause);
+  const symptoms = withoutStories({ violations: symptomsOf(result) }).filter((text) => text !== cause);
   const folded = symptoms.slice(maxSymptoms);
   return (
     <>
-      <p class="run-cause">
-        <InlineCode text={cause} />
-      </p>
-      {children}
+      <Overloads result={result} />
+      {!isOverloaded && (
+        <>
+          <p class="run-cause">
+            <InlineCode text={cause} />
+          </p>
+          {children}
+        </>
+      )}
       <Symptoms texts={symptoms.slice(0, maxSymptoms)} />
       {folded.length > 0 && (
         <Fold title={`${String(folded.length)} more missed`}>

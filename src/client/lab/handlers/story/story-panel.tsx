@@ -2,37 +2,22 @@ import { useState } from 'preact/hooks';
 import { InlineCode } from '../../../ui/inline-code.tsx';
 import { Button } from '../../../../figures/parts/button.tsx';
 import { Scrubber } from '../../../../figures/parts/scrubber.tsx';
-import type { Challenge, Scenario } from '../../../../lab/challenge/schema.ts';
+import type { Challenge } from '../../../../lab/challenge/schema.ts';
 import type { Measurement } from '../../../../lab/engine/measure.ts';
 import type { HandlerStory } from '../../../../lab/model/handler-findings.ts';
-import { describeSearch } from '../../../../lab/model/analysis/search-summary.ts';
 import { message } from '../findings.tsx';
 import { FaultSign, WriteSign } from './step-lanes.tsx';
 import { actorOf, compareRow, findLastWrite, summariseStep } from './story-layout.ts';
 import { StoryPicture } from './story-picture.tsx';
 
-/** A story with the run that it is from. It stays as it is while the learner edits, because they work from it. */
-export interface OpenStory {
-  story: HandlerStory;
-  result: Measurement;
-  scenario: Scenario;
-  /** The code that its lines refer to. */
-  handlers: string | undefined;
-  isOfVerdict?: boolean;
-}
-
 interface StoryPanelProps {
   challenge: Challenge;
-  opened: OpenStory;
-  /** That of the verdict, if the story belongs to one. */
-  heading: string | undefined;
-  /** Whether the code has changed since the story's run. */
-  isOutdated: boolean;
+  story: HandlerStory;
+  result: Measurement;
   /** The index of the current step, and where its line is in the code now. */
   position: number;
   line: number | undefined;
   onMove: (position: number) => void;
-  onClose: () => void;
 }
 
 /** A request that is retried can meet the same fault many times. The picture has them all. */
@@ -60,13 +45,11 @@ function keyStepsOf({ steps, decisive }: HandlerStory): KeyStep[] {
 
 /** A story: the invariant that it breaks, its faults, its picture, and the controls that step through it. */
 export function StoryPanel(props: StoryPanelProps) {
-  const { challenge, opened, heading, isOutdated, position, line, onMove, onClose } = props;
-  const { story, result, scenario } = opened;
+  const { challenge, story, result, position, line, onMove } = props;
   const { steps } = story;
   const storyIndex = result.handlers?.stories.indexOf(story) ?? -1;
   const violation = result.violations.find((each) => each.story === storyIndex);
   const invariant = challenge.handlers?.invariants[violation?.invariant ?? ''];
-  const search = result.handlers?.search;
   const keySteps = keyStepsOf(story);
 
   const describe = (index: number): string => {
@@ -83,15 +66,8 @@ export function StoryPanel(props: StoryPanelProps) {
   };
 
   return (
-    <section class="story" aria-labelledby="story-title">
-      <header>
-        <h2 id="story-title" tabIndex={-1} aria-describedby="story-summary">
-          {heading && `${heading} · `}
-          {violation ? `Failed in “${scenario.title}”` : scenario.title}
-        </h2>
-        <Button onPress={onClose}>Show the diagram</Button>
-      </header>
-      <div id="story-summary">
+    <section class="story">
+      <div>
         {invariant && (
           <p>
             <b class="story-broken">Broken invariant:</b> {message(invariant)}
@@ -143,11 +119,6 @@ export function StoryPanel(props: StoryPanelProps) {
           {announcement}
         </span>
       </div>
-      {(search || isOutdated) && (
-        <p class="story-source">
-          {search && describeSearch(search)} {isOutdated && 'You have changed the code since this run.'}
-        </p>
-      )}
     </section>
   );
 }
