@@ -46,19 +46,21 @@ export default async function benchChallenges(rounds = 3, options: BenchOptions)
 async function timeVerdict(browser: Browser, url: string, design: NamedDesign | undefined): Promise<number> {
   // A returning learner's service worker is not precaching while they submit.
   const page = await browser.newPage({ serviceWorkers: 'block' });
-  const isIdle = page.locator('.de-result:not(.is-busy) .de-verdict strong');
+  const isIdle = page.locator('.de-summary button:not([data-state=running])');
   await page.goto(url);
   if (design?.handlers === undefined) await isIdle.waitFor();
   if (design) {
     await openDesignFile(page, JSON.stringify({ parts: design.parts, handlers: design.handlers }));
     await page.getByRole('button', { name: 'Undo', disabled: false }).waitFor();
-    await isIdle.waitFor();
+    await (design.handlers === undefined ? isIdle : page.locator('.view-line').first()).waitFor({
+      state: 'attached',
+    });
   }
   await submitButton(page).focus();
   const start = performance.now();
   await page.keyboard.press('Enter');
   const hasVerdict = () =>
-    /solved|judged|passed/i.test(document.getElementById('verdict-title')?.textContent ?? '');
+    !/^(Not submitted|Running)/.test(document.getElementById('verdict-title')?.textContent ?? '');
   await page.waitForFunction(hasVerdict, null, { polling: 20, timeout: 120_000 });
   const ms = performance.now() - start;
   const verdict = (await verdictTitle(page).textContent()) ?? '';

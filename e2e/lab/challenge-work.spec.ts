@@ -2,18 +2,18 @@
 import { expect, test, type Page } from '@playwright/test';
 import { emptyResults } from '../../src/browser/storage/records.ts';
 import { submitButton, verdictTitle } from '../support/challenge-page.ts';
-import { component, openEditor, paletteItem } from '../support/design-editor.ts';
+import { component, openEditor, paletteItem, showTab } from '../support/design-editor.ts';
 import { putRecords } from '../support/stored-data.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const verdictPanel = (page: Page) => page.locator('.challenge-verdict');
 const notices = (page: Page) => page.locator('.challenge-notices');
-const outdated = 'You have changed the design since this verdict.';
+const outdated = 'You have changed the design since you submitted it.';
 
 async function reloadOnVerdict(page: Page): Promise<void> {
   await page.reload();
   await submitButton(page).waitFor();
-  await page.getByRole('tab', { name: 'Verdict' }).click();
+  await showTab(page, 'Results');
 }
 
 test('a verdict survives a reload with its replay, and a second tab overwrites nothing unseen', async ({
@@ -32,15 +32,13 @@ test('a verdict survives a reload with its replay, and a second tab overwrites n
   const shown = await verdictPanel(page).textContent();
   await reloadOnVerdict(page);
   await expect(verdictPanel(page)).toHaveText(shown ?? 'the verdict');
-  await button(page, 'Replay The front page').click();
   await expect(page.getByRole('list', { name: 'Faults' })).toHaveText('surge from 2 s to 12 s');
-  await button(page, 'Close').click();
 
   await paletteItem(page, 'Cache').click();
   await expect(paletteItem(page, 'Cache')).toBeDisabled();
   await paletteItem(page, 'Cache').press('Enter');
   await expect(page.locator('.de-message')).toContainText('allows only one “Cache”');
-  await page.getByRole('tab', { name: 'Verdict' }).click();
+  await showTab(page, 'Results');
   expect(await page.locator('.de-message').textContent()).toBe('');
 
   const other = await context.newPage();
@@ -61,6 +59,8 @@ test('the code editor explains a missing component, and shares its undo with the
 }) => {
   const code = page.getByRole('region', { name: 'Code' });
   const firstLine = code.locator('.view-line', { hasText: 'import type' });
+  // A large window shows the diagram and the code together.
+  await page.setViewportSize({ width: 1920, height: 1080 });
   await openEditor(page, '/challenges/pastebin/');
   await paletteItem(page, 'Service').click();
   await firstLine.click();

@@ -8,8 +8,14 @@ import { emptyResults } from '../../src/browser/storage/records.ts';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { axeViolations } from '../support/axe.ts';
-import { openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
-import { component, openEditor, paletteItem, setField } from '../support/design-editor.ts';
+import {
+  designStatus,
+  openDesignFile,
+  submitButton,
+  testList,
+  verdictTitle,
+} from '../support/challenge-page.ts';
+import { component, openEditor, paletteItem, setField, showTab } from '../support/design-editor.ts';
 import { skipPrecacheCookie } from '../support/serve.ts';
 import { putRecords } from '../support/stored-data.ts';
 
@@ -18,8 +24,6 @@ const { challenge, scenarios, references } = await loadChallenge('blog');
 const cached = references[0]?.parts ?? {};
 const inNode = (run: RunConfig) => Promise.resolve(measureRun(run));
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const result = (page: Page) => page.getByRole('region', { name: 'Result' });
-const verdicts = (page: Page) => page.getByRole('list', { name: 'Scenarios' });
 
 async function download(page: Page, start: () => Promise<void>): Promise<string> {
   const [file] = await Promise.all([page.waitForEvent('download'), start()]);
@@ -31,39 +35,34 @@ test('a challenge is failed, replayed and solved by keyboard, and survives a rel
 }) => {
   await page.goto('/lessons/thinking/tiers/');
   await page.getByRole('link', { name: challenge.title }).press('Enter');
-  await expect(result(page)).toContainText('The objective is met at the normal load.');
+  await expect(designStatus(page)).toContainText('Normal load: passed.');
   await submitButton(page).press('Enter');
   await expect(verdictTitle(page)).toHaveText('Not solved');
   await expect(verdictTitle(page)).toBeFocused();
   const failed = await judge(challenge, scenarios, challenge.start, inNode);
-  await expect(verdicts(page)).toContainText(failed.scenarios[1]?.missed[0] ?? 'a miss');
-  await expect(verdicts(page)).toContainText('The CPU utilisation of Database is 100 % from 2 s to 12 s.');
+  await expect(testList(page)).toContainText(failed.scenarios[1]?.missed[0] ?? 'a miss');
+  await expect(testList(page)).toContainText(/Database needs [\d.]+ times the CPU that it has/);
 
-  // The diagram shows the scenario that failed, and the normal load does not pass for a success.
-  await expect(result(page)).toContainText(/The front page.*Bottleneck: Database/);
+  // The diagram shows the open test, which at first is the one that failed.
+  await expect(designStatus(page)).toContainText('The front page: failed. Bottleneck: Database');
   await expect(component(page, 'Database')).toHaveAccessibleName(/bottleneck/);
-  await button(page, 'Show: Normal load').press('Enter');
-  await expect(result(page)).toContainText('The design passes here, but not in “The front page”.');
-
-  await button(page, 'Replay The front page').press('Enter');
-  await expect(result(page)).toContainText(/Replay: The front page.*Database/);
+  await button(page, 'Replay').press('Enter');
   await expect(page.getByRole('list', { name: 'Faults' })).toHaveText('surge from 2 s to 12 s');
   await expect(page.getByRole('slider', { name: 'Time' })).toHaveAttribute('aria-valuetext', /^At [2-9]/);
   await button(page, 'Pause').press('Enter');
   expect(await axeViolations(page)).toEqual([]);
-  await button(page, 'Explain').press('Enter');
-  await expect(page.getByRole('tabpanel', { name: 'Analysis' })).toContainText('Database');
-  await button(page, 'Close').press('Enter');
+  await button(page, 'Normal load passed').press('Enter');
+  await expect(component(page, 'Database')).not.toHaveAccessibleName(/bottleneck/);
 
-  // With reduced motion, a replay opens at its worst moment, which is in the surge.
+  // With reduced motion, a replay goes to its worst moment, which is in the surge.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.getByRole('tab', { name: 'Verdict' }).press('Enter');
-  await button(page, 'Replay The front page').press('Enter');
+  await button(page, 'The front page failed').press('Enter');
+  await button(page, 'Replay').press('Enter');
   await expect(page.locator('.de-message')).toContainText(/^At 2/);
   await expect(button(page, 'Pause')).toHaveCount(0);
-  await button(page, 'Close').press('Enter');
 
   await paletteItem(page, 'Cache').press('Enter');
+  await expect(designStatus(page)).toContainText('The front page: passed.');
   await submitButton(page).press('Enter');
   await expect(verdictTitle(page)).toHaveText('Solved');
   await paletteItem(page, 'Cache').press('Enter');
@@ -87,7 +86,7 @@ test('a challenge is failed, replayed and solved by keyboard, and survives a rel
   const { workspaces } = JSON.parse(handedIn) as { workspaces: { files: Record<string, string> }[] };
   const graded = await judgeText(challenge, scenarios, workspaces[0]?.files['design.json'] ?? '', inNode);
   expect(graded.marks).toEqual(['solved', 'optimised']);
-  await expect(verdicts(page)).toContainText(describeCost(challenge, graded));
+  await expect(page.locator('.challenge-verdict')).toContainText(describeCost(challenge, graded));
 
   const expectKept = async (): Promise<void> => {
     await expect(component(page, 'Cache')).toBeVisible();
@@ -155,7 +154,7 @@ test('a bad design is rejected with its cause, and the learner’s work is kept'
   await openDesignFile(page, ' '.repeat(1_000_000));
   await expect(notices).toContainText('too large');
   await expect(component(page, 'Cache')).toBeVisible();
-  await page.getByRole('tab', { name: 'Verdict' }).click();
+  await showTab(page, 'Results');
   await page.getByText('Your earlier designs', { exact: true }).click();
   const kept = await download(page, () => page.getByRole('button', { name: /^Download: / }).click());
   expect(await readFile(kept, 'utf8')).toBe(outdated);
@@ -174,7 +173,7 @@ test('a mark from an earlier version stays, and the page says that the design no
   await openEditor(page, address);
   const notices = page.locator('.challenge-notices');
   await expect(notices).toContainText('The rules have changed since you earned your mark');
-  await expect(result(page)).toContainText(/cannot pass.*No request reaches Load balancer/);
+  await expect(designStatus(page)).toContainText('No request reaches Load balancer');
   await submitButton(page).click();
   await expect(page.locator('.challenge-verdict')).toContainText('No request reaches Load balancer');
   await expect(notices).toContainText('You keep your mark from an earlier submission');
@@ -212,13 +211,14 @@ test('the learner’s cache is the component in every scenario @slow', async ({ 
     });
     await openEditor(page, address);
     await openDesignFile(page, cached);
+    await showTab(page, 'Results');
     await button(page, kata.title).click();
     await expect(component(page, 'Cache')).toHaveAccessibleName(/your code/);
     await submitButton(page).click();
   };
   await submitWith({ [kata.entry]: 'throw new Error("lost")' });
   await expect(verdictTitle(page)).toHaveText('Not solved', { timeout: 60_000 });
-  await expect(verdicts(page)).toContainText('your code threw Error: lost');
+  await expect(testList(page)).toContainText('your code threw Error: lost');
   await submitWith(solution);
   await expect(verdictTitle(page)).toHaveText('Solved', { timeout: 60_000 });
 });

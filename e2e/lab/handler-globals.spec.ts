@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { openDesignFile } from '../support/challenge-page.ts';
-import { openEditor } from '../support/design-editor.ts';
+import { openDesignFile, submitButton, testList } from '../support/challenge-page.ts';
+import { component, openEditor, showTab } from '../support/design-editor.ts';
 import { allAsExpected, portableDesign } from '../support/portable-handlers.ts';
 
 // One is behind UTC and one ahead. Turkish has its own alphabet, capitals and decimal comma.
@@ -17,7 +17,9 @@ for (const computer of computers) {
     }) => {
       await openEditor(page, '/challenges/pastebin/');
       await openDesignFile(page, portableDesign);
-      await expect(page.getByRole('region', { name: 'Result' })).toContainText(allAsExpected);
+      await component(page, 'Service').waitFor();
+      await submitButton(page).click();
+      await expect(testList(page)).toContainText(allAsExpected);
     });
   });
 }
@@ -29,5 +31,6 @@ void crypto.subtle.digest('SHA-256', new TextEncoder().encode([id].toSorted().jo
 void fetch('https://a.example');`;
   await openEditor(page, '/challenges/pastebin/');
   await openDesignFile(page, JSON.stringify({ parts: { users: {} }, handlers }));
+  await showTab(page, 'Code');
   await expect(problem).toContainText(/Line 3:[^]*call a third party through its component/);
 });

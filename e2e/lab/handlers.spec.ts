@@ -2,8 +2,14 @@ import { expect, test, type Locator, type Page } from '@playwright/test';
 import { emptyResults } from '../../src/browser/storage/records.ts';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { axeViolations } from '../support/axe.ts';
-import { openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
-import { component, connection, drag, openEditor, paletteItem } from '../support/design-editor.ts';
+import {
+  designStatus,
+  openDesignFile,
+  submitButton,
+  testList,
+  verdictTitle,
+} from '../support/challenge-page.ts';
+import { component, connection, drag, openEditor, paletteItem, showTab } from '../support/design-editor.ts';
 import { putRecords } from '../support/stored-data.ts';
 
 const { challenge, impostors } = await loadChallenge('pastebin');
@@ -11,20 +17,22 @@ const stages = challenge.handlers?.stages ?? [];
 
 /** Replaces the line of the code that has this text, as a learner would. */
 async function retype(page: Page, text: string, line: string): Promise<void> {
+  await showTab(page, 'Code');
   await page.locator('.view-line', { hasText: text }).first().click();
   await page.keyboard.press('ControlOrMeta+Shift+K');
   await page.keyboard.press('ControlOrMeta+Shift+Enter');
   await page.keyboard.insertText(line);
 }
 
+const currentStage = (page: Page): Locator => page.locator('.brief-stage:visible');
 const topOf = async (target: Locator): Promise<number | undefined> => (await target.boundingBox())?.y;
 
 test('the first stage of Pastebin is solved from the empty canvas, and survives a loop and a reload', async ({
   page,
 }) => {
   const code = page.getByRole('region', { name: 'Code' });
-  const result = page.getByRole('region', { name: 'Result' });
-  const verdict = page.getByRole('tabpanel', { name: 'Verdict' });
+  const results = page.getByRole('tabpanel', { name: 'Results' });
+  await page.setViewportSize({ width: 1366, height: 768 });
   await openEditor(page, '/challenges/pastebin/');
   await submitButton(page).waitFor();
   await paletteItem(page, 'Service').click();
@@ -38,7 +46,9 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
 
   await retype(page, 'Store the paste', 'await db.pastes.insert({ id, text, expiresAt });');
   await expect(code.getByRole('status')).toContainText("Type 'number' is not assignable to type 'string'");
+  await showTab(page, 'Diagram');
   await page.getByLabel('Type of expiresAt').selectOption('number');
+  await showTab(page, 'Code');
   await expect(code.getByRole('status')).toBeEmpty();
   // The latest change was to the table, so Undo leaves the code alone.
   await page.getByRole('button', { name: 'Undo' }).click();
@@ -47,11 +57,10 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
 
   await submitButton(page).click();
   await expect(verdictTitle(page)).toHaveText('Stage 1 is not passed yet');
-  const story = page.getByRole('tabpanel', { name: 'Story' });
-  const steps = story.getByRole('listbox', { name: 'What happened' });
+  const steps = testList(page).getByRole('listbox', { name: 'What happened' });
   const currentStep = steps.getByRole('option', { selected: true });
-  await expect(story.getByRole('heading')).toBeFocused();
-  await expect(story.getByText('Broken invariant')).toBeInViewport();
+  await expect(verdictTitle(page)).toBeFocused();
+  await expect(testList(page).getByText('Broken invariant')).toBeInViewport();
   await expect(steps).toContainText(/db\.pastes\.insert.*view\(.*null/);
   await expect(currentStep).toContainText('decisive');
   await expect(currentStep).toBeInViewport({ ratio: 0.99 });
@@ -68,34 +77,33 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await expect(steps).toBeFocused();
   await expect(code).not.toContainText('at fault');
 
-  // The settings leave the verdict whole.
-  await story.getByRole('button', { name: 'Show the diagram' }).click();
-  await expect(result).toContainText('An invariant is broken.');
-  const wholeVerdict = await verdict.boundingBox();
-  await component(page, 'Database').click();
-  await expect(page.getByLabel('New table')).toBeVisible();
-  expect(await verdict.boundingBox()).toEqual(wholeVerdict);
-  await verdict.getByRole('button', { name: 'Show the story' }).first().click();
-  await steps.getByRole('option', { name: 'db.pastes.insert' }).first().click();
-  await story.getByRole('button', { name: /^Edit line/ }).click();
+  // A link to a line opens the code.
+  await showTab(page, 'Diagram');
+  await results.getByRole('button', { name: /^Edit line/ }).click();
   await expect(code.getByRole('textbox')).toBeFocused();
 
   await retype(page, 'Find the paste', 'while (true);');
-  await expect(result).toContainText('look for an endless loop');
+  await submitButton(page).click();
+  await expect(results).toContainText('look for an endless loop');
   await retype(page, 'while (true)', 'const paste = await db.pastes.get({ id });');
   await retype(page, 'return null', 'return paste && paste.expiresAt > Date.now() ? paste.text : null;');
   await submitButton(page).press('Enter');
   await expect(verdictTitle(page)).toHaveText(`Stage 1 of ${String(stages.length)} passed`);
+  // The design fails the next stage, which is offered as a task and not shown as a failure.
+  await expect(results).not.toContainText('failed');
+  await expect(code).not.toContainText('at fault');
+  await results.getByRole('button', { name: 'Start stage 2' }).click();
+  await expect(currentStage(page)).toContainText('Scale it');
+  await expect(designStatus(page)).toContainText('budget');
 
   await page.reload();
   await expect(component(page, 'Database')).toContainText('db.pastes (id)');
-  await expect(code).toContainText('paste.expiresAt');
-  await expect(page.locator('#de-panel-brief .stages [open]')).toContainText('Scale it');
-  // The brief follows a stage that fails again.
   await retype(page, 'return paste', 'return null;');
   await submitButton(page).click();
-  await expect(verdictTitle(page)).toHaveText('Stage 1 is not passed yet');
-  await expect(page.locator('#de-panel-brief .stages [open]')).toContainText('Make it correct');
+  await expect(verdictTitle(page)).toHaveText('Stage 2: an earlier test broke');
+  await expect(page.locator('.challenge-marks')).toContainText('stage 2');
+  await expect(results).toContainText('“Launch day” passed in stage 1');
+  await expect(results).not.toContainText(/Add a service|Hint/);
   await page.goto('/progress/');
   await expect(page.locator('[data-challenge="challenges/pastebin"]')).not.toContainText('solved');
 });
@@ -111,41 +119,85 @@ test('the panes can be resized and are remembered, and a new stage does not take
   await expect(page.locator('.challenge-marks')).toHaveText(
     `solved · stage ${String(stages.length)} not passed yet`,
   );
-  await expect(page.locator('.stages [open]')).toContainText(stages.at(-1)?.title ?? 'the last stage');
+  await expect(currentStage(page)).toContainText(stages.at(-1)?.title ?? 'the last stage');
 
-  const code = page.getByRole('region', { name: 'Code' });
+  const code = page.locator('.code-pane');
   const codeWidth = async (): Promise<number> => (await code.boundingBox())?.width ?? 0;
   const initialWidth = await codeWidth();
   expect((await code.boundingBox())?.height).toBeGreaterThan(580);
-  await drag(page.getByRole('separator', { name: 'Left edge of the code' }), { x: 273, y: 400 });
-  await page.getByRole('separator', { name: 'Left edge of the side panel' }).press('ArrowLeft');
-  // From 27 % to 20 % of the window, and from 74 % to 72 %.
-  const widened = initialWidth + 0.05 * 1366;
+  const splitter = page.getByRole('separator', { name: 'Right edge of the side panel' });
+  await drag(splitter, { x: 0.32 * 1366, y: 400 });
+  await splitter.press('ArrowLeft');
+  // From 40 % of the window to 30 %.
+  const widened = initialWidth + 0.1 * 1366;
   await expect.poll(codeWidth).toBeCloseTo(widened, -1);
   await page.reload();
   await expect.poll(codeWidth).toBeCloseTo(widened, -1);
 });
 
-test('the search shows the fault behind a swallowed error, and counts its histories after the repair', async ({
+test('fault injection shows the fault behind a swallowed error, and counts its runs after the repair', async ({
   page,
 }) => {
   const { parts, handlers } = impostors.find(({ name }) => name === 'swallowed-write') ?? {};
   await page.setViewportSize({ width: 1366, height: 768 });
   await openEditor(page, '/challenges/pastebin/');
   await openDesignFile(page, JSON.stringify({ parts, handlers }));
+  await component(page, 'Service').waitFor();
   await submitButton(page).click();
-  const story = page.getByRole('tabpanel', { name: 'Story' });
-  const currentStep = story.getByRole('option', { selected: true });
-  await expect(currentStep).toContainText(/objects\.put.*fails, and has no effect/, { timeout: 90_000 });
+  await testList(page)
+    .getByRole('button', { name: /Every fault.* next stage/ })
+    .click({ timeout: 90_000 });
+  const currentStep = testList(page).getByRole('option', { selected: true });
+  await expect(currentStep).toContainText(/objects\.put.*fails, and has no effect/);
   await expect(currentStep).toBeInViewport({ ratio: 0.99 });
 
   await retype(page, 'console.error', 'await objects.put(id, text);');
   await submitButton(page).click();
   await expect(verdictTitle(page)).toHaveText('Solved', { timeout: 90_000 });
-  const summary = page.getByText(/No invariant was broken in \d+ histories of \d+ stories/).first();
-  await expect(summary).toBeVisible();
   await page.reload();
   await submitButton(page).waitFor();
-  await page.getByRole('tab', { name: 'Verdict' }).click();
-  await expect(summary).toBeVisible();
+  await showTab(page, 'Results');
+  await testList(page).getByRole('button', { name: 'Every fault' }).click();
+  await expect(testList(page)).toContainText(/Fault injection broke no invariant in \d+ runs/);
+});
+
+test('on a laptop, the canvas has a third of the window to itself, and ten components are legible', async ({
+  page,
+}) => {
+  const window = { width: 1366, height: 768 };
+  await page.setViewportSize(window);
+  await openEditor(page, '/challenges/pastebin/');
+  const task = currentStage(page).locator('p').first();
+  await expect(page.locator('.challenge-prose p').first()).toBeInViewport({ ratio: 0.99 });
+  await expect(task).toBeInViewport({ ratio: 0.99 });
+  await expect(designStatus(page)).not.toContainText('budget');
+
+  const added = [
+    'Service',
+    'Load balancer',
+    'CDN',
+    'DNS',
+    'Database',
+    'Cache',
+    'Object store',
+    'Database',
+    'Queue',
+  ];
+  for (const name of added) await paletteItem(page, name).click();
+  await expect(page.locator('.de-title')).toHaveCount(10);
+  await expect(page.getByRole('region', { name: 'Settings of the selection' })).toBeVisible();
+  await expect(task).toBeInViewport({ ratio: 0.99 });
+
+  const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('.de-canvas').boundingBox()) ?? {};
+  expect(width * height).toBeGreaterThan((window.width * window.height) / 3);
+  const settings = await page.locator('.de-inspector').boundingBox();
+  expect(settings && settings.x + settings.width).toBeLessThanOrEqual(x);
+  expect(await topOf(page.locator('.de-message'))).toBeGreaterThanOrEqual(y + height);
+  for (const title of await page.locator('.de-title').all()) {
+    await expect(title).toBeInViewport({ ratio: 0.99 });
+    const fontPx = await title.evaluate(
+      (text: SVGTextElement) => parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0),
+    );
+    expect(fontPx).toBeGreaterThanOrEqual(12);
+  }
 });

@@ -3,7 +3,7 @@ import type { NamedDesign } from '../../src/lab/challenge/schema.ts';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { axeViolations } from '../support/axe.ts';
 import { openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
-import { component, paletteItem } from '../support/design-editor.ts';
+import { component, paletteItem, showTab } from '../support/design-editor.ts';
 
 const { references } = await loadChallenge('pastebin');
 const reference = references.find(({ name }) => name === 'metadata-row') as NamedDesign;
@@ -59,6 +59,7 @@ test('an interview asks one question at a time, survives reloads, and ends with 
   await expect(verdictTitle(page)).toHaveText('Stage 1 is not passed yet');
   await expect(page.locator('.challenge')).not.toContainText(/Scale it|Hint 1|Reference designs/);
   await openDesignFile(page, JSON.stringify(reference));
+  await showTab(page, 'Code');
   await expect(page.getByRole('region', { name: 'Code' })).toContainText('objects.put');
   for (const [index, next] of ['Question 2', 'Question 3', 'Question 4', 'No more'].entries()) {
     await setMinute(page, 20 + 5 * index);
@@ -93,7 +94,7 @@ test('an interview asks one question at a time, survives reloads, and ends with 
 
   await press(page, 'Keep working on this design');
   await expect(component(page, 'Database')).toContainText('db.pastes');
-  await expect(page.getByText('stage 1 of 4')).toBeVisible();
+  await expect(page.locator('.challenge-marks')).toHaveText('stage 1 of 4');
 
   await page.goBack();
   await press(page, 'Take it again');
@@ -126,12 +127,14 @@ test('the clock pauses in every tab, and stops when the time is up', async ({ pa
   await setMinute(page, 100);
   await press(page, 'Resume');
   await expect(page.getByRole('timer')).toContainText('12:00 High-level design');
+  await showTab(page, 'Code');
   await page.locator('.view-line').first().click();
   await page.keyboard.insertText('// my last words');
   await expect(page.getByRole('timer')).toContainText('API and data model');
   await setMinute(page, 2_000);
   await expect(page.getByRole('heading', { name: 'Time is up' })).toBeFocused();
   await press(page, 'Take 10 more minutes');
+  await showTab(page, 'Code');
   await expect(page.getByRole('region', { name: 'Code' })).toContainText('my last words');
   await setMinute(page, 2_003);
   await press(page, 'Pause or end');

@@ -3,7 +3,8 @@ import { expect, test, type Page } from '@playwright/test';
 import { investigatedScenario } from '../../src/lab/challenge/investigation.ts';
 import { loadChallenge, loadChallenges } from '../../src/loaders/challenges/challenges.ts';
 import { axeViolations } from '../support/axe.ts';
-import { openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
+import { designStatus, openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
+import { showTab } from '../support/design-editor.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const outcome = (page: Page) => page.locator('.investigation-outcome');
@@ -43,6 +44,9 @@ test('a newcomer on a phone breaks a pull request without typing, and the answer
   await expect(outcome(page)).toBeInViewport();
 
   await button(page, 'Now fix it').click();
+  await expect(page.getByRole('region', { name: 'Code' })).toContainText('db.names.put');
+  await expect(page.locator('.de-palette')).toHaveCount(0);
+  await expect(page.locator('.de-summary')).toHaveText('');
   await submitButton(page).click();
   await expect(verdictTitle(page)).toHaveText('Not solved');
   await page.reload();
@@ -50,13 +54,14 @@ test('a newcomer on a phone breaks a pull request without typing, and the answer
   await chooseFromMenu(page, 'Back to the review');
   await expect(page.locator('.pull-request')).toBeVisible();
   await button(page, 'Go to the editor').click();
+  await showTab(page, 'Brief');
   await expect(page.getByRole('heading', { name: 'Invariants' })).toBeAttached();
 
   const { references } = await loadChallenge('claim-a-username');
   await openDesignFile(page, JSON.stringify(references[0]));
-  await expect(page.getByRole('region', { name: 'Result' })).toContainText('This scenario passes now.');
+  await expect(page.locator('.challenge-verdict')).toContainText('You have changed the design');
   await submitButton(page).click();
-  await expect(verdictTitle(page)).toContainText('Solved');
+  await expect(verdictTitle(page)).toHaveText('Solved');
   await expect(page.getByRole('heading', { name: 'What was wrong' })).toBeVisible();
   const [file] = await Promise.all([
     page.waitForEvent('download'),
@@ -99,10 +104,13 @@ test('an incident hides its cause until the diagnosis, which opens the editor in
   await other.close();
   await button(page, 'Now repair it').press('Enter');
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
+  await designStatus(page)
+    .getByRole('button', { name: `${scenario.title}: failed` })
+    .click();
   await expect(page.getByRole('list', { name: 'Faults' })).toBeVisible();
 
   await openDesignFile(page, loaded.references[0]?.parts ?? {});
-  await expect(page.getByRole('region', { name: 'Result' })).toContainText('This scenario passes now.');
+  await expect(designStatus(page)).toContainText(`${scenario.title}: passed.`);
   await submitButton(page).click();
   await expect(verdictTitle(page)).toContainText('Solved');
   await expect(page.locator(`a[href="${postmortem?.url}"]`).first()).toBeVisible();

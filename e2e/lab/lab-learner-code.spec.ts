@@ -2,7 +2,7 @@ import { expect, test, type Page } from '@playwright/test';
 import type { Files } from '../../src/domain/files.ts';
 import { encodeSheet } from '../../src/client/lab/editor/sheet/sheet-link.ts';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
-import { openEditor } from '../support/design-editor.ts';
+import { openEditor, showTab } from '../support/design-editor.ts';
 import { putRecords } from '../support/stored-data.ts';
 
 const cachedDesign = '/lessons/designs/url-shortener/#w-url-shortener=load=10,step=2';
@@ -69,6 +69,7 @@ test('the editor runs a learner’s load balancer and circuit breaker', async ({
     site: { kind: 'service', instances: 3 },
   };
   await openEditor(page, `/lab/sheet/#w-sheet=sheet=${encodeSheet({ title: 'Shop', parts })}`);
+  await showTab(page, 'Results');
   const editor = page.locator('#w-sheet');
   const picker = page.getByRole('group', { name: 'Your own code' });
   await picker.getByRole('button', { name: 'Load balancer' }).press('Enter');

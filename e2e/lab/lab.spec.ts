@@ -93,7 +93,7 @@ test('prices are shown with their date, and can be changed, shared and undone @s
   await page.reload();
   await expect(bill).toContainText('$1,200');
   await lab.getByRole('link', { name: 'Open this design in the editor' }).press('Enter');
-  await expect(page.locator('#w-sheet .figure-readouts')).toContainText('$1,200');
+  await expect(page.getByRole('region', { name: 'Status' })).toContainText('$1,200');
 });
 
 test('a link with invalid parameters shows a notice and applies the valid ones', async ({ page }) => {

@@ -87,7 +87,7 @@ export async function backAndForth(
 
   await visit(challenge);
   const [reference] = (await loadChallenge('blog')).references;
-  await expectText(tab, '[aria-label=Result]', 'The objective is met');
+  await expectText(tab, '[aria-label=Status]', 'Normal load: passed');
   await tab.evaluate(`void (() => {
     const { files, items } = new DataTransfer();
     items.add(new File([${JSON.stringify(JSON.stringify({ parts: reference?.parts }))}], 'design.json'));

@@ -3,6 +3,11 @@ import type { Parts } from '../../src/lab/challenge/schema.ts';
 
 export const verdictTitle = (page: Page): Locator => page.locator('#verdict-title');
 
+export const testList = (page: Page): Locator => page.getByRole('list', { name: 'Tests' });
+
+/** The latest result and the cost, below the diagram. */
+export const designStatus = (page: Page): Locator => page.getByRole('region', { name: 'Status' });
+
 /** It is enabled once the saved design has been read. */
 export const submitButton = (page: Page): Locator =>
   page.getByRole('button', { name: 'Submit', disabled: false });

@@ -11,10 +11,14 @@ export const connection = (page: Page, from: string, to: string): Locator =>
 export const paletteItem = (page: Page, name: string): Locator =>
   page.getByRole('button', { name: `Add ${name}`, exact: true });
 
+/** Chooses a tab of the side panel, or the view `Diagram` or `Code`. */
+export const showTab = (page: Page, name: string): Promise<void> =>
+  page.getByRole('tab', { name, exact: true }).click();
+
 /** Waits until the diagram has been drawn. */
 export async function openEditor(page: Page, address = '/lab/sheet/'): Promise<void> {
   await page.goto(address);
-  await diagram(page).getByRole('button').first().waitFor({ state: 'attached' });
+  await page.locator('.joint-element').first().waitFor({ state: 'attached' });
 }
 
 /** The middle of an element or, for a connection, of its curve. */
@@ -45,7 +49,7 @@ export async function drag(source: Locator, target: Locator | { x: number; y: nu
 /** Types a value into a field of the side panel or the settings, and commits it. */
 export async function setField(page: Page, label: string, value: string): Promise<void> {
   const field = page
-    .locator('.de-panel, .de-inspector')
+    .locator('.de-panel')
     .getByRole('spinbutton', { name: new RegExp(`^${label}`) })
     .first();
   await field.fill(value);

@@ -67,9 +67,9 @@ export async function expectSameHandlerRunAsNode(page: JourneyPage, origin: stri
   const expected = ('failure' in inNode ? inNode.failure : (inNode.missed[0] ?? '')).replaceAll('`', '');
   expect(expected).toMatch(/line 11: It throws RangeError: \d+\.\d+/);
 
-  await openDesign(page, `${origin}/challenges/pastebin/`, { parts, handlers });
+  await submitDesign(page, `${origin}/challenges/pastebin/`, { parts, handlers });
   // WebKit has no line numbers in the stack of evaluated code.
-  await expectText(page, '.de-verdict', expected.slice(expected.indexOf('It throws')));
+  await expectText(page, '.challenge-verdict', expected.slice(expected.indexOf('It throws')));
 }
 
 /**
@@ -89,16 +89,14 @@ export async function expectSameSearchAsNode(page: JourneyPage, origin: string):
   if (!summary) throw new Error('The search did not finish in Node.');
 
   const file = { parts: reference.parts, handlers: reference.handlers };
-  await openDesign(page, `${origin}/challenges/personal-finance/`, file);
-  await expect
-    .poll(() => page.evaluate(`document.querySelectorAll('.joint-element').length`))
-    .toBeGreaterThan(2);
-  await page.click('.de-toolbar .button-main');
+  await submitDesign(page, `${origin}/challenges/personal-finance/`, file);
   await expectText(page, '#verdict-title', 'Solved');
+  await page.evaluate(`[...document.querySelectorAll('.challenge-tests h3 button')]
+    .find((test) => test.textContent.startsWith(${JSON.stringify(scenario.title)})).click()`);
   await expectText(page, '.challenge-verdict', describeSearch(summary));
 }
 
-async function openDesign(page: JourneyPage, url: string, design: object): Promise<void> {
+async function submitDesign(page: JourneyPage, url: string, design: object): Promise<void> {
   await navigate(page, url);
   await expectText(page, '.view-lines', 'Handlers');
   await page.evaluate(`(() => {
@@ -108,4 +106,8 @@ async function openDesign(page: JourneyPage, url: string, design: object): Promi
     picker.files = chosen.files;
     picker.dispatchEvent(new Event('change'));
   })()`);
+  await expect
+    .poll(() => page.evaluate(`document.querySelectorAll('.joint-element').length`))
+    .toBeGreaterThan(2);
+  await page.click('.de-toolbar .button-main');
 }

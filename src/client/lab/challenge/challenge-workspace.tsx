@@ -13,6 +13,7 @@ import { usePanes } from '../editor/use-panes.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import { LearnerCodePicker } from '../learner-code-picker.tsx';
 import { useLearnerKatas } from '../use-learner-katas.ts';
+import { keepTaskInView, openTask, useNextQuestion } from './brief-position.ts';
 import { restrictionOf, sheetOf, withPhysics } from './challenge-sheet.ts';
 import { DesignHistory } from './design-history.tsx';
 import { describeSpending, hasBudget, summarise } from './design-status.ts';
@@ -24,7 +25,6 @@ import { ResultsPanel } from './results-panel.tsx';
 import { SolutionPanel } from './solution-panel.tsx';
 import { useCodeMarks } from './use-code-marks.ts';
 import { useDesignFiles } from './use-design-files.tsx';
-import { useNextQuestion } from './use-next-question.ts';
 import { useOpenTest } from './use-open-test.ts';
 import { useSettled, type SavedDesign } from './use-saved-design.ts';
 import { fingerprintsOf, useSubmission } from './use-submission.ts';
@@ -129,14 +129,6 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
   };
   useEffect(() => (isJudging ? document.getElementById('verdict-title')?.focus() : undefined), [isJudging]);
   useNextQuestion(maxStages, () => panes.show('brief'));
-  const showStage = (): void => {
-    panes.show('brief');
-    requestAnimationFrame(() => {
-      const brief = document.getElementById('de-panel-brief');
-      brief?.scrollTo(0, 0);
-      brief?.focus();
-    });
-  };
 
   const results = ({ selection }: Editing) => (
     <div class="challenge-panel">
@@ -149,7 +141,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
         component={selection?.to ?? selection?.id}
         isOutdated={!reference && !isSubmitted}
         onStep={onStep}
-        onBrief={showStage}
+        onBrief={() => openTask(panes)}
         onInvestigate={onInvestigate}
       />
       <LearnerCodePicker own={own} onChange={setChosenKatas} />
@@ -248,6 +240,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
         panes={panes}
         layout="challenge"
         needsPanel={isJudging}
+        onSettings={keepTaskInView}
         tabs={tabs}
       />
     </div>

@@ -58,6 +58,11 @@ export function TestList(props: TestListProps) {
   const { test } = props;
   const listed = listedTests(props);
   if (listed.length === 0) return null;
+  /** The report above it may close, and its own may not fit below it. */
+  const toggle = (scenario: Scenario, button: HTMLElement): void => {
+    test.toggle(scenario);
+    requestAnimationFrame(() => button.closest('li')?.scrollIntoView({ block: 'nearest' }));
+  };
   return (
     <ul class="challenge-tests" aria-label="Tests">
       {listed.map((scenario) => {
@@ -66,7 +71,11 @@ export function TestList(props: TestListProps) {
         return (
           <li key={scenario.id}>
             <h3>
-              <button type="button" aria-expanded={isExpanded} onClick={() => test.toggle(scenario)}>
+              <button
+                type="button"
+                aria-expanded={isExpanded}
+                onClick={({ currentTarget }) => toggle(scenario, currentTarget)}
+              >
                 {scenario.title} <span class={`is-${state}`}>{stateLabels[state]}</span>
               </button>
             </h3>

@@ -73,7 +73,7 @@ export function DesignEditor(props: DesignEditorProps) {
     () =>
       drawDesign(
         design,
-        isNarrow || codePane ? 'TB' : 'LR',
+        isNarrow || props.layout === 'challenge' ? 'TB' : 'LR',
         sheet.layout,
         sheet.notes,
         props.restriction?.callSetting,
@@ -112,6 +112,9 @@ export function DesignEditor(props: DesignEditorProps) {
     const heading = root.current?.querySelector<HTMLElement>(jumpTargets.settings);
     (heading ?? panel)?.focus({ preventScroll: true });
   }, [sheet, hasSelection]);
+  useLayoutEffect(() => {
+    if (hasSelection) props.onSettings?.();
+  }, [hasSelection]);
 
   const viewIds: View[] = codePane ? ['diagram', 'code'] : ['diagram'];
   const views = viewIds.map((id) => ({ id, text: viewTitles[id] }));

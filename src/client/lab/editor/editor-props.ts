@@ -64,6 +64,8 @@ export interface DesignEditorProps {
   panes: Panes;
   /** Decides the width of the side panel. */
   layout: 'sheet' | 'challenge';
+  /** Called when the settings have opened, which leaves less room for the tab. */
+  onSettings?: () => void;
   /** When this becomes true, the selection is cleared, so that the tab has the whole panel. */
   needsPanel?: boolean | undefined;
   /** Whether a component runs the learner's code. */

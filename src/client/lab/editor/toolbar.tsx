@@ -55,11 +55,11 @@ export function Toolbar(props: ToolbarProps) {
       <div class="de-heading">{props.heading}</div>
       <div class="de-views needs-script">{props.children}</div>
       <div class="de-tools needs-script">
-        <IconButton icon="undo" label="Undo" onPress={undo} />
-        <IconButton icon="redo" label="Redo" onPress={redo} />
         {showsDiagram && (
           <IconButton icon="layout" label="Automatic layout" hasText onPress={onChange && layOut} />
         )}
+        <IconButton icon="undo" label="Undo" onPress={undo} />
+        <IconButton icon="redo" label="Redo" onPress={redo} />
         <Menu
           label="More"
           entries={[

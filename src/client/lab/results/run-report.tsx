@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { InlineCode } from '../../ui/inline-code.tsx';
+import { counted } from '../../../figures/parts/quantity.ts';
 import { Readouts } from '../../../figures/parts/readouts.tsx';
 import type { Measurement } from '../../../lab/engine/measure.ts';
 import { symptomsOf } from '../../../lab/model/analysis/objective.ts';
@@ -21,23 +22,23 @@ export interface RunReportProps {
 /** The result of a run without handlers: the cause of a failure and the graphs, with the rest folded. */
 export function RunReport({ design, result, plots, hint }: RunReportProps) {
   const isAboutData = !result.met && blameLabel(result) === 'problem';
+  const traces = (
+    <Fold title="Traces" opens={isAboutData}>
+      <div class="de-form run-analysis">
+        <Findings design={design} result={result} heading="h3" />
+      </div>
+    </Fold>
+  );
   return (
     <div class="run-report">
       <Cause result={result} />
-      {hint && (
-        <Fold title="Hint" opens={!result.explanation.overloads}>
-          {hint}
-        </Fold>
-      )}
+      {hint && <Fold title="Hint">{hint}</Fold>}
       {result.moments.length > 0 && (
         <>
+          {isAboutData && traces}
           <MainMetrics result={result} />
           {plots}
-          <Fold title="Traces" opens={isAboutData}>
-            <div class="de-form run-analysis">
-              <Findings design={design} result={result} heading="strong" />
-            </div>
-          </Fold>
+          {!isAboutData && traces}
           <Fold title="Metrics">
             <RunMetrics design={design} result={result} />
           </Fold>
@@ -77,7 +78,7 @@ export function Cause({ result, children }: CauseProps) {
       )}
       <Symptoms texts={symptoms.slice(0, maxSymptoms)} />
       {folded.length > 0 && (
-        <Fold title={`${String(folded.length)} more missed`}>
+        <Fold title={counted(folded.length, 'more missed objective')}>
           <Symptoms texts={folded} />
         </Fold>
       )}

@@ -13,7 +13,7 @@ import { LinkNotices } from '../../link-notices.tsx';
 import { PriceTable } from '../../results/price-table.tsx';
 import { RunPlots } from '../../results/run-plots.tsx';
 import { RunReport } from '../../results/run-report.tsx';
-import { formatDollars, verdict } from '../../results/verdict.ts';
+import { explainVerdict, formatDollars, verdict } from '../../results/verdict.ts';
 import { useRun } from '../../runner/use-run.ts';
 import { objectiveSettings } from '../../settings.ts';
 import { useLearnerKatas } from '../../use-learner-katas.ts';
@@ -62,14 +62,15 @@ export function SheetEditor({ katas, first }: SheetEditorProps) {
   };
   const chooseIncident = (next: number): void => widget.set({ incident: next });
 
-  const panes = usePanes({ tab: 'results', view: 'diagram', front: 'diagram' });
+  const panes = usePanes({ tab: 'design', view: 'diagram', front: 'diagram' });
   const [moment, setMoment] = useState<number>();
   useLayoutEffect(() => setMoment(undefined), [state.historyKey]);
   const problem = unfinished ?? run.failure;
   const measured = problem === undefined ? run.measured : undefined;
+  const heading = problem ?? verdict(design, run.measured);
   const finalState = measured?.met ? 'passed' : 'failed';
   const summary: Summary = {
-    text: problem ?? verdict(design, run.measured),
+    text: measured?.met ? `${heading} ${explainVerdict(measured, load)}` : heading,
     state: run.busy ? 'running' : finalState,
   };
   const results = ({ selection }: Editing) => (
@@ -90,7 +91,7 @@ export function SheetEditor({ katas, first }: SheetEditorProps) {
         <LearnerCodePicker own={own} onChange={(chosen) => widget.set({ own: chosen })} />
         {!paused && <LimitSearch design={design} />}
       </div>
-      <h2>{summary.text}</h2>
+      <h2>{heading}</h2>
       {measured && !run.busy && measured.load < load && <p>Even at ×{exact(measured.load)}:</p>}
       {measured && (
         <RunReport
@@ -136,7 +137,6 @@ export function SheetEditor({ katas, first }: SheetEditorProps) {
         layout="sheet"
         panes={panes}
         tabs={[
-          { id: 'results', title: 'Results', content: results },
           {
             id: 'design',
             title: 'Design',
@@ -163,6 +163,7 @@ export function SheetEditor({ katas, first }: SheetEditorProps) {
               </div>
             ),
           },
+          { id: 'results', title: 'Results', content: results },
         ]}
       />
     </div>
