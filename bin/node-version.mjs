@@ -13,6 +13,6 @@ export function nodeTooOld(version, isInstalled) {
   const fix = isInstalled
     ? 'Install Node 24 from https://nodejs.org, then run `npm ci` in your course again. In CI, select Node 24 before `npm ci`.'
     : 'Install Node 24 from https://nodejs.org, then run `npm ci` in Lockstep’s folder again.\n' +
-      'On Windows and Linux (except Alpine) you can instead run `npm ci && npm rebuild` there: `npm run` then uses Lockstep’s own Node.';
+      'On Windows (except on ARM) and Linux (except Alpine) you can instead run `npm ci` and `npm rebuild` there: `npm run` then uses Lockstep’s own Node.';
   return `Lockstep needs Node 22.18 or newer, and this is ${version}.\n${fix}`;
 }

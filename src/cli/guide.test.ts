@@ -67,3 +67,8 @@ test('no page, message or template lets npx install Lockstep', () => {
   const unguarded = /\bnpx\s+(?!--no\s+--\s)(?:-\S*\s+)*lockstep\b/;
   expect(files.filter((path) => unguarded.test(readFileSync(join(root, path), 'utf8')))).toEqual([]);
 });
+
+test('the guide joins no npm commands with `&&`, which Windows PowerShell 5.1 lacks', () => {
+  const joined = Object.values(guide).flatMap((text) => text.match(/.*&& np[mx] .*/g) ?? []);
+  expect(joined).toEqual([]);
+});

@@ -1,4 +1,5 @@
 /** Turns a table of commands into a command line. Exit codes: 0 for success, 1 for a failed command, 2 for a usage error. */
+import { homedir } from 'node:os';
 import { CommanderError, Option, type Command } from 'commander';
 import { CourseError } from '../domain/course-error.ts';
 import { LocalError, UsageError } from './local-error.ts';
@@ -35,6 +36,7 @@ export function addCommands<Options extends { json?: boolean }>(
   table: CommandTable<Options>,
 ): void {
   parent.showHelpAfterError().exitOverride();
+  parent.hook('preSubcommand', (_, command) => warnAboutLostOptions(command));
   for (const [name, spec] of Object.entries(table)) {
     const command = parent.command(name).description(spec.description);
     for (const { flags, description, required = false } of spec.options ?? []) {
@@ -52,11 +54,30 @@ export function addCommands<Options extends { json?: boolean }>(
 export async function runCommandLine(program: Command, args: readonly string[]): Promise<void> {
   for (const stream of [process.stdout, process.stderr]) stream.on('error', ignoreClosedPipe);
   try {
-    if (args.length > 0) await program.parseAsync(args, { from: 'user' });
+    if (args.length > 0) await program.parseAsync(args.map(expandHome), { from: 'user' });
     else program.outputHelp();
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     process.exitCode = error.exitCode === 0 ? 0 : 2;
+  }
+}
+
+/** Replaces the `~` in `~/kata` and `--out=~/grades` with the home folder. Windows' shells leave that to the program. */
+const expandHome = (arg: string): string => arg.replace(/(?<=^|^--[\w-]+=)~(?=$|[/\\])/, () => homedir());
+
+/**
+ * Names the options that npm has kept for itself, which it shows in the environment. It keeps those that do not follow
+ * a `--`, and in PowerShell an older npm never receives the `--` (https://github.com/npm/cli/issues/7375).
+ */
+function warnAboutLostOptions(command: Command): void {
+  for (const each of command.options) {
+    const flag = `--${each.name()}`;
+    const variable = `npm_config_${each.name().replaceAll('-', '_').toLowerCase()}`;
+    const hasArrived = process.argv.some((arg) => arg.split('=')[0] === flag);
+    if (!process.env[variable] || hasArrived) continue;
+    console.error(
+      `npm did not pass \`${flag}\` on to Lockstep. Put \`--\` before it. In PowerShell, also type \`npm.cmd\` instead of \`npm\`.`,
+    );
   }
 }
 
