@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, normalize } from 'node:path';
 import { build, resolveConfig, type Plugin, type Rolldown } from 'vite';
 import { expect, test } from 'vitest';
 import { componentsOutsideCourse, courseImports } from './course-imports.ts';
@@ -23,7 +23,7 @@ test('a lesson can import widgets from their former path', async () => {
   const moduleIds = built.flatMap(({ output }) =>
     output.flatMap((part) => ('moduleIds' in part ? part.moduleIds : [])),
   );
-  expect(moduleIds).toContain(join(root, 'content/widgets/scaling-laws/model.ts'));
+  expect(moduleIds.map(normalize)).toContain(join(root, 'content/widgets/scaling-laws/model.ts'));
 });
 
 test.for<Plugin>([

@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { expect, test } from 'vitest';
+import { toPosixPath } from '../../domain/text.ts';
 import { withOutput } from './diagnosis.ts';
 import { writeProgram } from './program-fixture.ts';
 
@@ -18,7 +19,13 @@ test.each([
   const { dir } = await writeProgram();
   for (const name of ['main.py', 'node.py', 'lockstep.py', 'node.go', 'main.rs'])
     await writeFile(join(dir, name), '');
-  const failure = withOutput({ kind: 'error', message: 'It failed.' }, output.replaceAll('DIR', dir), dir);
-  expect(failure.location).toEqual({ file, line, column });
-  expect(failure.message).not.toContain(dir);
+  for (const prefix of [dir + sep, `${toPosixPath(dir)}/`]) {
+    const failure = withOutput(
+      { kind: 'error', message: 'It failed.' },
+      output.replaceAll('DIR/', prefix),
+      dir,
+    );
+    expect(failure.location).toEqual({ file, line, column });
+    expect(failure.message).not.toContain(prefix);
+  }
 });

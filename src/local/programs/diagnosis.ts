@@ -45,6 +45,8 @@ export function withOutput(failure: Failure, printed: string, dir: string): Fail
   const output = printed
     .replaceAll(`${pathToFileURL(dir).href}/`, '')
     .replaceAll(`${dir}${sep}`, '')
+    // Go prints `/` on Windows too.
+    .replaceAll(`${toPosixPath(dir)}/`, '')
     .replace(/\u001B\[[\d;]*m/g, '');
   const location = locate(output, dir);
   return {
