@@ -28,4 +28,4 @@ export const newTicketIndex = allTickets.length - 1;
 
 /** The tickets sorted by day (the order of sale), or by city and then day. */
 export const ticketsBy = (sort: SortOrder): readonly Ticket[] =>
-  sort === 'day' ? allTickets : allTickets.toSorted((a, b) => a.city.localeCompare(b.city));
+  sort === 'day' ? allTickets : allTickets.toSorted((a, b) => a.city.localeCompare(b.city, 'en'));

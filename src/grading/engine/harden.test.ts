@@ -12,8 +12,8 @@ const { outputFiles } = await build({
 });
 
 /** Hardening cannot be undone, so each script gets its own realm. */
-const runHardened = (script: string): unknown =>
-  runInNewContext(`'use strict';${outputFiles[0]?.text};realm.harden(false);${script}`);
+const runHardened = (script: string, before = ''): unknown =>
+  runInNewContext(`'use strict';${outputFiles[0]?.text};${before};realm.harden(false);${script}`);
 
 it.each([
   'Array.prototype.push = 1',
@@ -42,4 +42,16 @@ it('hides the constructor of functions only while code is confined', () => {
 it('locks the fetch types only on request', () => {
   expect(builtIns(true).lockedNames).toContain('Response');
   expect(builtIns(false).lockedNames).not.toContain('Response');
+});
+
+it('removes `Temporal` from a runtime that has it', () => {
+  const provide = 'globalThis.Temporal ??= {}; Date.prototype.toTemporalInstant ??= () => {}';
+  expect(runHardened('typeof Temporal', provide)).toBe('undefined');
+  expect(runHardened('new Date().toTemporalInstant', provide)).toBeUndefined();
+});
+
+// This can fail only on a computer with another locale, such as those of `.ci/platforms.ts`.
+it('compares text and formats numbers as in en-US, unless a locale is given', () => {
+  expect(runHardened(`['ä'.localeCompare('z'), 0.5.toLocaleString()]`)).toEqual([-1, '0.5']);
+  expect(runHardened(`['ä'.localeCompare('z', 'sv'), 0.5.toLocaleString('sv')]`)).toEqual([1, '0,5']);
 });

@@ -14,6 +14,7 @@ export function harden(withFetchTypes: boolean): void {
   isHardened = true;
   const frozen = new Set<object>();
   const { roots, lockedNames } = builtIns(withFetchTypes);
+  removeTemporal();
   lockStackTraces();
   installPortableMethods();
   for (const sample of functionKinds) guardConstructor(Object.getPrototypeOf(sample) as object, roots);
@@ -28,6 +29,12 @@ export function builtIns(withFetchTypes: boolean): { roots: unknown[]; lockedNam
   const names = wanted.filter((name) => Object.hasOwn(globalThis, name));
   const roots = [...names.map((name) => Reflect.get(globalThis, name) as unknown), ...hiddenIntrinsics()];
   return { roots, lockedNames: names.filter((name) => !replaceable.has(name)) };
+}
+
+/** Removes `Temporal`, which reads the computer's clock and zone, and which only some supported runtimes have. */
+export function removeTemporal(): void {
+  Reflect.deleteProperty(globalThis, 'Temporal');
+  Reflect.deleteProperty(Date.prototype, 'toTemporalInstant');
 }
 
 let isHardened = false;

@@ -1,7 +1,7 @@
 /**
  * The methods of strings, numbers and arrays whose results depend on the computer's locale or on its JavaScript engine.
- * A confined job gets versions that are the same everywhere. They cannot be among its own globals, because a literal
- * always has the real prototype.
+ * In every job their default locale is en-US, and a confined job also gets a sort that is the same everywhere. They
+ * cannot be among a job's own globals, because a literal always has the real prototype.
  */
 import { withDefaultLocale } from '../../lab/handlers/globals/locale.ts';
 
@@ -10,11 +10,11 @@ type Compare = (a: unknown, b: unknown) => number;
 type Replacement = (original: Method, target: unknown, args: unknown[]) => unknown;
 
 const { apply } = Reflect;
-let isOn = false;
+let isSortPortable = false;
 
-/** While this is off, the methods only forward to the originals. */
-export function setPortableMethods(on: boolean): void {
-  isOn = on;
+/** While this is off, arrays are sorted by the engine's own algorithm. */
+export function setPortableSort(on: boolean): void {
+  isSortPortable = on;
 }
 
 /** Call it once, before the built-ins are frozen. */
@@ -43,7 +43,7 @@ function replace(prototype: object, name: string, replacement: Replacement): voi
   if (!original) return;
   const { method } = {
     method(this: unknown, ...args: unknown[]): unknown {
-      return isOn ? replacement(original, this, args) : apply(original, this, args);
+      return replacement(original, this, args);
     },
   };
   Object.defineProperties(method, { name: { value: name }, length: { value: original.length } });
@@ -63,6 +63,7 @@ function withLocaleAt(index: number): Replacement {
  */
 function sortInto(destinationOf: (items: unknown[]) => unknown[]): Replacement {
   return (original, items, args) => {
+    if (!isSortPortable) return apply(original, items, args);
     const [compare] = args;
     const isOrdinary = typeof compare === 'function' && Array.isArray(items) && !items.includes(undefined);
     if (!isOrdinary) return apply(original, items, args);

@@ -24,7 +24,7 @@ import { createDetailsReader } from './failures/failure-details.ts';
 import { confine } from './harden.ts';
 import type { EngineHost, PythonSession } from './host.ts';
 import { compileConfined, evaluateModule, type Builtins, type ModuleEnvironment } from './modules.ts';
-import { setPortableMethods } from './portable-methods.ts';
+import { setPortableSort } from './portable-methods.ts';
 import { createRunner, withMissingExport } from './runner.ts';
 import type { StageRun } from './runner.ts';
 import { provideState, runnerConfig } from './vitest-state.ts';
@@ -79,7 +79,7 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
   wording.python = undefined;
   if (job.python) python = await host.startPython?.(job, sandbox);
   confine(job.confined === true || python !== undefined);
-  setPortableMethods(job.confined === true);
+  setPortableSort(job.confined === true);
   const restoreGlobals = snapshotGlobals();
   host.emit({ type: 'ready' });
   const heartbeat = setInterval(() => host.emit({ type: 'idle' }), idleIntervalMs);

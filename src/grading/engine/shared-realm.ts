@@ -7,7 +7,7 @@
  * built-in before its test ends, so no class is graded this way.
  */
 import { reportedRejections } from '../../kit/rejections.ts';
-import { builtIns } from './harden.ts';
+import { builtIns, removeTemporal } from './harden.ts';
 import type { EngineHost } from './host.ts';
 
 const { apply, defineProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
@@ -24,6 +24,7 @@ let owners: object[] = [];
 let members: Member[] = [];
 
 function watchBuiltIns(withFetchTypes: boolean): void {
+  removeTemporal();
   const { roots, lockedNames } = builtIns(withFetchTypes);
   const membersOf = (owner: object, keys: PropertyKey[]): Member[] =>
     keys.map((key) => ({ owner, key, descriptor: getOwnPropertyDescriptor(owner, key) ?? {} }));

@@ -4,10 +4,17 @@ import { newGlobals } from './globals-fixture.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
+/** The real `Date` names its zone in the computer's language. */
+function withEnglishZoneName(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withEnglishZoneName);
+  if (typeof value !== 'string') return value;
+  return value.replace(/\(.+\)$/, '(Coordinated Universal Time)');
+}
+
 /** Expects from the handlers' `Date` in Los Angeles what the real one gives in UTC. */
 function expectAsInUtc(use: (date: DateConstructor) => unknown): void {
   vi.stubEnv('TZ', 'UTC');
-  const expected = use(Date);
+  const expected = withEnglishZoneName(use(Date));
   vi.stubEnv('TZ', 'America/Los_Angeles');
   expect(new Date(0).getHours()).toBe(16);
   expect(use(newGlobals().Date)).toEqual(expected);
@@ -16,7 +23,10 @@ function expectAsInUtc(use: (date: DateConstructor) => unknown): void {
 const times = [...fc.sample(fc.integer({ min: -3e13, max: 3e14 }), { seed: 1, numRuns: 50 }), NaN];
 const methods = Object.getOwnPropertyNames(Date.prototype).filter((name) => /^(get|set|to)/.test(name));
 
-test.for(methods.filter((name) => name !== 'setYear'))('`%s` works in UTC', (name) => {
+/** Handlers have no type for the first, and the sandbox removes the second. */
+const unsupported = ['setYear', 'toTemporalInstant'];
+
+test.for(methods.filter((name) => !unsupported.includes(name)))('`%s` works in UTC', (name) => {
   const args = name.startsWith('toLocale') ? ['en-GB'] : [7, 3];
   expectAsInUtc((Date) =>
     times.map((time) => {
