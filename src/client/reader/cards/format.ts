@@ -5,8 +5,8 @@ const day = 24 * 60 * minute;
 
 /** The time until a card is due, short enough for a button: “< 10 min”, “4 days”, “3 months”. */
 export function formatInterval(ms: number): string {
-  if (ms < day) return `< ${Math.ceil(ms / minute)} min`; // Sooner if no other card is left.
   const days = Math.round(ms / day);
+  if (days === 0) return `< ${Math.ceil(ms / minute)} min`; // Sooner if no other card is left.
   if (days < 60) return plural(days, 'day');
   return days < 730 ? plural(Math.round(days / 30.4), 'month') : plural(Math.round(days / 365), 'year');
 }

@@ -1,10 +1,16 @@
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { formatInterval } from './format.ts';
 import { previewRatings, ratings, type CardRating } from './schedule.ts';
 import type { Review } from '../../../browser/storage/progress/reviews.ts';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
 const start = new Date('2026-03-12T12:00:00Z');
+
+beforeEach(() => {
+  vi.stubEnv('TZ', 'UTC');
+  return () => vi.unstubAllEnvs();
+});
 
 /** The intervals in days for a card that gets these ratings, each when it is due. */
 function intervals(...given: CardRating[]): number[] {
@@ -65,4 +71,33 @@ test('a review survives a round trip through JSON', () => {
   const review = previewRatings(undefined, start).good;
   const later = new Date(review.due);
   expect(previewRatings(JSON.parse(JSON.stringify(review)), later)).toEqual(previewRatings(review, later));
+});
+
+test.each([
+  ['2026-03-12T20:00', '2026-03-13T09:00'],
+  ['2026-03-12T09:00', '2026-03-12T20:00'],
+  ['2026-03-07T23:30', '2026-03-09T00:10'],
+])('ratings at the local times %s and %s have the same effect in every zone', (first, second) => {
+  const stabilityIn = (zone: string): number => {
+    vi.stubEnv('TZ', zone);
+    const { hard } = previewRatings(undefined, new Date(first));
+    return previewRatings(hard, new Date(second)).good.stability;
+  };
+  expect(stabilityIn('America/Los_Angeles')).toBe(stabilityIn('UTC'));
+  expect(stabilityIn('Pacific/Auckland')).toBe(stabilityIn('UTC'));
+});
+
+test.each([
+  ['2026-03-07T23:30', '2026-03-08T23:30'],
+  ['2026-11-01T00:30', '2026-11-02T00:30'],
+])('when the clocks change, one day after %s is %s', (rated, expected) => {
+  vi.stubEnv('TZ', 'America/Los_Angeles');
+  const { due, last } = previewRatings(undefined, new Date(rated)).hard;
+  expect(new Date(due)).toEqual(new Date(expected));
+  expect(formatInterval(due - last)).toBe('1 day');
+});
+
+test('a card whose last review is dated in the future can be rated', () => {
+  const { good } = previewRatings(undefined, new Date(start.getTime() + 3 * day));
+  expect(previewRatings(good, start).good).toMatchObject({ last: start.getTime(), reps: 2 });
 });
