@@ -19,7 +19,7 @@ import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import { bundleRun } from '../../loaders/bundles/run-bundle.ts';
 import { bundleScene, bundleServer } from '../../loaders/bundles/kata-scripts.ts';
 import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
-import { runSnippet } from '../../loaders/lessons/run-snippet.ts';
+import { runSnippet, SnippetTimeout } from '../../loaders/lessons/run-snippet.ts';
 import { snippetsOf } from '../../loaders/lessons/runnable.ts';
 import { checkFormerAnchors, checkLinks } from './check-links.ts';
 import { checkComponents } from './check-components.ts';
@@ -142,14 +142,19 @@ async function checkSnippets({ mdx, file }: CourseText, { memoize }: CheckCache)
   if (!mdx.includes('<Runnable')) return problems;
   for (const { program, output, line } of snippetsOf(mdx, file)) {
     // Errors are not cached: a timeout may only mean that the machine was busy.
-    const printed = await memoize(program, () => runSnippet(program)).catch(String);
-    if (printed === output) continue;
-    const [expected, actual] = firstDifference(output, printed);
-    problems.push(
-      `\`${file}:${String(line)}\`: the program prints \`${actual}\`, but the recorded output is \`${expected}\``,
-    );
+    const result = await memoize(program, () => runSnippet(program)).catch((error: unknown) => error);
+    const problem = snippetProblem(result, output);
+    if (problem !== undefined) problems.push(`\`${file}:${String(line)}\`: ${problem}`);
   }
   return problems;
+}
+
+/** What is wrong with a snippet that has printed or thrown `result`, if anything. */
+function snippetProblem(result: unknown, recorded: string): string | undefined {
+  if (result === recorded) return undefined;
+  if (result instanceof SnippetTimeout) return result.message;
+  const [expected, actual] = firstDifference(recorded, String(result));
+  return `the program prints \`${actual}\`, but the recorded output is \`${expected}\``;
 }
 
 function firstDifference(one: string, other: string): [string, string] {

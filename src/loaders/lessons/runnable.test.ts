@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runSnippet } from './run-snippet.ts';
+import { runSnippet, SnippetTimeout } from './run-snippet.ts';
 import { readRunnable, snippetsOf } from './runnable.ts';
 
 const file = 'content/lessons/caching/lru.mdx';
@@ -40,4 +40,14 @@ test.each([
   ["import * as kit from 'lockstep/kit';\nimport type { Clock } from 'lockstep/kit';", 'kit.random'],
 ])('a snippet may import the kit as any file does: %s', (line, name) => {
   expect(runSnippet(`${line}\nconsole.log(typeof ${name}(1), { a: 1 });\n`)).toBe('object { a: 1 }\n');
+});
+
+test('a snippet that times out runs again, and only that run’s output counts', () => {
+  const slow = "console.log('once'); const end = Date.now() + 50; while (Date.now() < end);";
+  expect(runSnippet(slow, [5, 60_000])).toBe('once\n');
+});
+
+test('a snippet that never ends is told apart from one that throws', () => {
+  expect(() => runSnippet('for (;;);', [1, 2])).toThrow(SnippetTimeout);
+  expect(() => runSnippet("throw new Error('its own');")).toThrow('its own');
 });
