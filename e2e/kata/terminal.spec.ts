@@ -173,3 +173,15 @@ test('without a WebContainer, the terminal tab says how to work locally @slow', 
   await pane.getByRole('button', { name: 'Download this kata’s folder' }).click();
   expect((await saving).suggestedFilename()).toBe('lru-cache.zip');
 });
+
+test('the terminal starts on a retry when its server is no longer blocked @slow', async ({ page, host }) => {
+  const everything = `${host.origin}/**`;
+  await page.route(everything, (route) => route.abort());
+  await page.goto('/katas/lru-cache/');
+  await terminalTab(page).click();
+  await page.getByRole('button', { name: 'Start the terminal' }).click();
+  await expect(page.getByRole('button', { name: 'Try again' })).toBeFocused();
+  await page.unroute(everything);
+  await page.keyboard.press('Enter');
+  await expect(screenOf(page)).toContainText('~/lru-cache $');
+});

@@ -18,7 +18,7 @@ const failed = { state: 'failed', problem: 'unreachable', reason: 'no network', 
 it.each([
   ['auto', { state: 'ready' }, 'webcontainer', undefined],
   ['auto', { state: 'booting' }, 'worker', undefined],
-  ['auto', failed, 'worker', /no network/],
+  ['auto', failed, 'worker', /does not affect the result\. no network/],
   ['worker', { state: 'ready' }, 'worker', undefined],
   ['webcontainer', { state: 'booting' }, 'worker', /still starting/],
   ['webcontainer', failed, 'worker', /no network/],

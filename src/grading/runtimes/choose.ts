@@ -9,6 +9,8 @@ import { shouldBoot, type RuntimePreference } from './webcontainer/permission.ts
 export interface RuntimeStatus {
   webcontainer: BootStatus['state'];
   reason?: string;
+  /** Whether another boot can succeed without reloading the page. */
+  canRetry?: boolean;
 }
 
 /** The runtime for the next run. `note` explains why it is not the preferred one. */
@@ -19,6 +21,9 @@ export interface RuntimeChoice {
 
 /** Long enough for a first visit on a slow connection. The Worker grades in the meantime. */
 const bootTimeoutMs = 60_000;
+
+const fallbackNote =
+  'Your code ran in a Web Worker instead of a WebContainer, which does not affect the result.';
 
 let boot: WebContainerBoot | undefined;
 
@@ -66,12 +71,12 @@ export function chooseRuntime(
   const ready = container.runtime();
   if (ready) return { runtime: ready };
   const status = container.status();
-  if (status.state === 'failed') return { runtime: worker, note: status.reason };
+  if (status.state === 'failed') return { runtime: worker, note: `${fallbackNote} ${status.reason}` };
   if (preference === 'auto') return { runtime: worker };
   return { runtime: worker, note: 'The WebContainer is still starting, so this run did not use it.' };
 }
 
 const statusOf = (status: BootStatus): RuntimeStatus => ({
   webcontainer: status.state,
-  ...(status.state === 'failed' && { reason: status.reason }),
+  ...(status.state === 'failed' && { reason: status.reason, canRetry: status.canRetry }),
 });

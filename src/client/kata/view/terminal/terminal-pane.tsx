@@ -16,6 +16,7 @@ export function TerminalPane({ workspace }: { workspace: Workspace }) {
           <div role="status">
             <ContainerState runtimes={runtimes} />
           </div>
+          <StartButton runtimes={runtimes} />
           <h3>On your own computer</h3>
           <p>
             <button
@@ -40,19 +41,31 @@ function ContainerState({ runtimes }: Pick<Workspace, 'runtimes'>) {
   const { webcontainer: state, reason } = runtimes.status.value;
   if (!runtimes.hasContainer)
     return <p>The terminal needs a WebContainer, which this page does not provide.</p>;
-  if (state === 'failed') return <p>The terminal needs a WebContainer. {reason}</p>;
+  if (state === 'failed')
+    return <p>The terminal needs a WebContainer. {reason} You can still run and submit your code.</p>;
   if (state === 'booting') return <p>Starting the terminal…</p>;
   return (
-    <>
-      <p>
-        The terminal is a shell with Node in this kata’s folder. It runs in your browser, in a WebContainer
-        that is loaded from StackBlitz’s servers.
-      </p>
-      <p>
-        <button type="button" class="button button-main" onClick={runtimes.startContainer}>
-          Start the terminal
-        </button>
-      </p>
-    </>
+    <p>
+      The terminal is a shell with Node in this kata’s folder. It runs in your browser, in a WebContainer that
+      is loaded from StackBlitz’s servers.
+    </p>
+  );
+}
+
+/** Boots the WebContainer. It stays during the boot, so that it still has the focus after a failure. */
+function StartButton({ runtimes }: Pick<Workspace, 'runtimes'>) {
+  const { webcontainer: state, canRetry } = runtimes.status.value;
+  if (!runtimes.hasContainer || canRetry === false) return null;
+  return (
+    <p>
+      <button
+        type="button"
+        class="button button-main"
+        aria-disabled={state === 'booting'}
+        onClick={runtimes.startContainer}
+      >
+        {state === 'failed' ? 'Try again' : 'Start the terminal'}
+      </button>
+    </p>
   );
 }
