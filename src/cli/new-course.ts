@@ -10,6 +10,8 @@ import { copyKata } from './new-kata.ts';
 import { writeIfMissing } from './scaffold.ts';
 
 const templateDir = join(root, 'src/cli/templates/course');
+/** The template stores these without their dot: `readFiles` skips such files, and npm does not pack `.gitignore`. */
+const dotFiles = ['gitignore', 'node-version'];
 const emptyLockFile = '{ "lockfileVersion": 3, "packages": { "": {} } }\n';
 
 /** The fields of `package.json` that this command uses. */
@@ -32,8 +34,7 @@ export async function newCourse(folder: string, pack = packInto): Promise<string
   // First, because it can fail: a folder that has the template's files counts as a course.
   await writeManifest(dir, JSON.parse(manifest) as Manifest, pack);
   for (const [path, text] of Object.entries(files)) {
-    // npm leaves `.gitignore` out of a package, so the template stores it without the dot.
-    await writeIfMissing(join(dir, path === 'gitignore' ? '.gitignore' : path), text);
+    await writeIfMissing(join(dir, dotFiles.includes(path) ? `.${path}` : path), text);
   }
   await copyShared(dir);
   await copyKata('bounded-queue', join(dir, 'katas/bounded-queue'));
