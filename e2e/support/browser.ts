@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
+import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { chromium } from '@playwright/test';
 
@@ -29,14 +30,31 @@ const flags = [
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1',
 ];
 
-const systemBrowsers = [
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-  '/opt/google/chrome/chrome',
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
-];
+/** Where Chrome, Chromium and Edge are installed, for all users or for one. Windows comes with Edge. */
+function systemBrowsers(): string[] {
+  if (process.platform === 'win32') {
+    const folders = ['ProgramFiles', 'ProgramFiles(x86)', 'LocalAppData'].flatMap(
+      (name) => process.env[name] ?? [],
+    );
+    const programs = [
+      'Google/Chrome/Application/chrome.exe',
+      'Chromium/Application/chrome.exe',
+      'Microsoft/Edge/Application/msedge.exe',
+    ];
+    return programs.flatMap((program) => folders.map((folder) => join(folder, program)));
+  }
+  if (process.platform === 'darwin') {
+    const folders = ['/Applications', join(homedir(), 'Applications')];
+    const names = ['Google Chrome', 'Chromium', 'Microsoft Edge'];
+    return names.flatMap((name) => folders.map((folder) => join(folder, `${name}.app/Contents/MacOS`, name)));
+  }
+  return [
+    '/usr/bin/chromium',
+    '/usr/bin/chromium-browser',
+    '/usr/bin/google-chrome',
+    '/opt/google/chrome/chrome',
+  ];
+}
 
 /**
  * Finds a Chromium. `LOCKSTEP_CHROMIUM` names one by its path. Otherwise the order is the headless shell from npm
@@ -45,12 +63,14 @@ const systemBrowsers = [
 export async function findBrowser(): Promise<BrowserLaunchOptions> {
   const configured = process.env['LOCKSTEP_CHROMIUM'];
   if (configured) return { executablePath: configured, args: flags };
-  if (process.platform === 'linux' && process.arch === 'x64') return unpackBrowser();
+  // The browser from npm needs glibc.
+  const isAlpine = existsSync('/etc/alpine-release');
+  if (process.platform === 'linux' && process.arch === 'x64' && !isAlpine) return unpackBrowser();
   if (existsSync(chromium.executablePath())) return { args: flags };
-  const system = systemBrowsers.find((path) => existsSync(path));
+  const system = systemBrowsers().find((path) => existsSync(path));
   if (system !== undefined) return { executablePath: system, args: flags };
   throw new Error(
-    'The browser tests found no Chromium. Install Chrome, run `npx playwright install chromium`, or set LOCKSTEP_CHROMIUM to a path.',
+    'The browser tests found no Chrome, Chromium or Edge. Run `npx playwright install chromium`, and then the tests again. To use a browser in another place, set LOCKSTEP_CHROMIUM to its path.',
   );
 }
 
