@@ -73,7 +73,7 @@ async function runLogged(part: Part): Promise<Counts> {
   const text = Object.entries(counts).flatMap(([outcome, count]) => (count > 0 ? `${count} ${outcome}` : []));
   const mark = counts.failed === 0 ? styleText('green', '✓') : styleText('red', '✗');
   console.log(`${mark} ${part.name}: ${text.join(', ')} (${elapsed(start)})`);
-  for (const retry of log.match(/^Retrying: .*/gm) ?? []) console.log(`    ${retry}`);
+  for (const note of log.match(/^(?:Retrying|Skipped): .*/gm) ?? []) console.log(`    ${note}`);
   if (counts.failed > 0) console.log(`${failureExcerpt(log)}\n    See ${file}.\n`);
   return counts;
 }

@@ -1,14 +1,17 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, beforeEach, expect, test } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../loaders/katas/katas.ts';
 import { releaseReminders } from './release-reminders.ts';
 
 const temp = await mkdtemp(join(tmpdir(), 'lockstep-released-'));
 afterAll(() => rm(temp, { recursive: true }));
+
+const hasGit = spawnSync('git', ['--version']).status === 0;
+beforeEach(({ skip }) => skip(!hasGit, 'Git is not installed.'));
 
 const dir = join(temp, 'katas/tiny');
 const git = (...args: string[]) =>
