@@ -1,5 +1,5 @@
 import type { z } from './zod.ts';
-import { plural } from './text.ts';
+import { plural, truncate } from './text.ts';
 
 type Issue = z.core.$ZodIssue;
 
@@ -15,7 +15,7 @@ export function describeIssue(issue: Issue, raw: unknown): string {
     return `${name} has an invalid name: it ${demand(issue.issues[0] ?? issue)}`;
   const found = issue.path.reduce<unknown>((value, key) => (value as Record<PropertyKey, unknown>)[key], raw);
   if (found === undefined) return `${name} is missing: it ${demand(issue)}`;
-  return `${name} is \`${clip(JSON.stringify(found))}\`: it ${demand(issue)}`;
+  return `${name} is \`${truncate(JSON.stringify(found), 60)}\`: it ${demand(issue)}`;
 }
 
 const appendKey = (path: string, key: PropertyKey): string =>
@@ -42,5 +42,3 @@ function bound(limit: number | bigint, origin: string): string {
   if (origin !== 'string' && origin !== 'array') return String(limit);
   return `${plural(Number(limit), origin === 'string' ? 'character' : 'item')} long`;
 }
-
-const clip = (text: string): string => (text.length > 60 ? `${text.slice(0, 60)}…` : text);

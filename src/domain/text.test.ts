@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { escapeHtml, fillLines, formatMinutes, paragraphs, plural, toPosixPath } from './text.ts';
+import { escapeHtml, fillLines, formatMinutes, paragraphs, plural, toPosixPath, truncate } from './text.ts';
 
 it.each([
   [0, '0 tests'],
@@ -39,4 +39,13 @@ it('fills lines, and gives a word that is too long a line of its own', () => {
 
 it('separates only the paragraphs that have lines', () => {
   expect(paragraphs([], ['a', 'b'], [], ['c'])).toEqual(['a', 'b', '', 'c']);
+});
+
+it.each([
+  ['abc', 'abc'],
+  ['abcd', 'abc…'],
+  ['a𠮷b', 'a𠮷…'],
+  ['ab𠮷', 'ab…'],
+])('truncates %s after three code units to %s', (text, expected) => {
+  expect(truncate(text, 3)).toBe(expected);
 });

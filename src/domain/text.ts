@@ -18,6 +18,14 @@ const entities: Record<string, string> = {
 export const escapeHtml = (text: string): string =>
   text.replace(/[&<>"']/g, (character) => entities[character] ?? character);
 
+/** Cuts a text after `length` UTF-16 code units and adds an ellipsis, if it is longer. It never splits a surrogate pair. */
+export function truncate(text: string, length: number): string {
+  if (text.length <= length) return text;
+  const splitsPair = (text.codePointAt(length - 1) ?? 0) > 0xffff;
+  const end = splitsPair ? length - 1 : length;
+  return `${text.slice(0, end)}…`;
+}
+
 /** Replaces Windows path separators with `/`. */
 export const toPosixPath = (path: string): string => path.replaceAll('\\', '/');
 

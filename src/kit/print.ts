@@ -1,3 +1,4 @@
+import { truncate } from '../domain/text.ts';
 import { wording } from './wording.ts';
 
 const { apply, getOwnPropertyDescriptor, getPrototypeOf, ownKeys } = Reflect;
@@ -11,7 +12,7 @@ const { toISOString } = Date.prototype;
 const LIMITS = { depth: 3, items: 8, text: 60, line: 160 };
 
 const quote = (text: string): string => {
-  const truncated = text.length > LIMITS.text ? `${text.slice(0, LIMITS.text)}…` : text;
+  const truncated = truncate(text, LIMITS.text);
   if (/^[\w .-]*$/.test(truncated)) return `'${truncated}'`; // The common case: nothing to escape.
   return `'${JSON.stringify(truncated).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
 };
@@ -131,7 +132,7 @@ class Printer {
 
 export const printJavaScript = (value: unknown): string => {
   const text = new Printer().print(value);
-  return text.length > LIMITS.line ? `${text.slice(0, LIMITS.line)}…` : text;
+  return truncate(text, LIMITS.line);
 };
 
 /**

@@ -1,3 +1,4 @@
+import { truncate } from '../../domain/text.ts';
 import { happensBefore } from '../../kit/sim/happens-before.ts';
 import { formatTrace, formattedEventIndices } from '../../kit/sim/format-trace.ts';
 import { timeline, type Arrow, type Timeline } from '../../kit/sim/timeline.ts';
@@ -23,9 +24,6 @@ export interface TraceModel {
 
 /** Keeps lines readable when a node throws a very long error message. */
 const maxLineLength = 300;
-
-const truncate = (line: string): string =>
-  line.length > maxLineLength ? `${line.slice(0, maxLineLength)}…` : line;
 
 /** Spreads simultaneous events evenly over their millisecond, in order, so that they do not overlap. */
 const spreadSimultaneous = (trace: Trace): Trace => {
@@ -62,7 +60,7 @@ export const modelOf = (trace: Trace, spreadEvents = false): TraceModel => {
       drawn.arrows.flatMap((arrow) => (arrow.ending === undefined ? [] : [[arrow.ending, arrow]])),
     ),
     told: formattedEventIndices(trace),
-    lines: formatTrace(trace).map((line) => truncate(line.trim())),
+    lines: formatTrace(trace).map((line) => truncate(line.trim(), maxLineLength)),
     // Compute the vector clocks lazily, on first use.
     precedes: (a, b) => (order ??= happensBefore(trace))(a, b),
   };

@@ -1,4 +1,5 @@
 import { format } from 'vitest/internal/browser';
+import { truncate } from '../../domain/text.ts';
 import type { ConsoleLine } from '../../domain/report.ts';
 import { isTracingNode, traceLog } from '../../kit/sim/node-logs.ts';
 import { testCase } from '../../kit/test-case.ts';
@@ -99,4 +100,4 @@ function formatArguments(args: unknown[]): string {
 }
 
 const clip = (text: string): string =>
-  text.length > maxLineLength ? `${text.slice(0, maxLineLength)}… (${String(text.length)} characters)` : text;
+  text.length > maxLineLength ? `${truncate(text, maxLineLength)} (${String(text.length)} characters)` : text;

@@ -1,4 +1,5 @@
 /** Checks of the lines that a program writes. Each error names the field and what it must be. */
+import { truncate } from '../../domain/text.ts';
 import { wording } from '../../kit/wording.ts';
 import type { Effect, Fields, NodeReply, ReportedError } from './protocol.ts';
 
@@ -14,7 +15,7 @@ export const typeOf = (value: unknown): string =>
 export function excerpt(value: unknown, limit = 200): string {
   if (wording.python && value !== undefined) return wording.python.value(value);
   const text = JSON.stringify(value) as string | undefined;
-  return text === undefined ? 'missing' : text.length > limit ? `${text.slice(0, limit)}…` : text;
+  return text === undefined ? 'missing' : truncate(text, limit);
 }
 
 const pythonTypes: Record<string, string> = {

@@ -1,5 +1,6 @@
 import { PGlite, protocol } from '@electric-sql/pglite';
 import { unzipSync } from 'fflate';
+import { truncate } from '../../domain/text.ts';
 import type { Row, StatementResult } from './job.ts';
 import { splitStatements, type Statement } from './statements.ts';
 
@@ -114,5 +115,4 @@ function addMessage(result: StatementResult, message: unknown, limits: Limits): 
   }
 }
 
-const shorten = (text: string, maxLength = displayLimits.maxValueLength): string =>
-  text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
+const shorten = (text: string, maxLength = displayLimits.maxValueLength): string => truncate(text, maxLength);

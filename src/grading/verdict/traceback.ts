@@ -1,3 +1,4 @@
+import { truncate } from '../../domain/text.ts';
 import type { RaisedException, StackFrame } from '../../domain/report.ts';
 
 export const tracebackLabel = 'Traceback (most recent call last)';
@@ -23,7 +24,7 @@ const lastObjects = (list: unknown, limit: number): Fields[] =>
 
 function textOf(value: unknown, limit = limits.name): string {
   if (typeof value !== 'string') return '';
-  return value.length > limit ? `${value.slice(0, limit)}…` : value;
+  return truncate(value, limit);
 }
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) > 0;

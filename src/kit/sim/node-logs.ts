@@ -1,3 +1,4 @@
+import { truncate } from '../../domain/text.ts';
 import { testCase } from '../test-case.ts';
 
 /** Limits on the console output that one trace keeps, in lines and in characters per line. */
@@ -20,6 +21,6 @@ export const traceLog = (text: string): void => {
     at: sim.clock.now(),
     node: sim.running.process.id,
     after: trace.events.length - 1,
-    text: text.length > LIMITS.length ? `${text.slice(0, LIMITS.length)}…` : text,
+    text: truncate(text, LIMITS.length),
   });
 };

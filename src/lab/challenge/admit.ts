@@ -1,4 +1,5 @@
 /** Decides whether a submitted design can be judged. The input is untrusted. */
+import { truncate } from '../../domain/text.ts';
 import { checkDesign, InvalidDesignError } from '../model/check-design.ts';
 import type { Design } from '../model/design.ts';
 import { isProxy } from '../model/kinds.ts';
@@ -171,4 +172,4 @@ function findBadCallees(challenge: Challenge, parts: Parts, id: string, rules: C
   return problems;
 }
 
-const clip = (text: string): string => (text.length > 30 ? `${text.slice(0, 30)}…` : text);
+const clip = (text: string): string => truncate(text, 30);

@@ -1,4 +1,5 @@
 import { clearScreenDown, createInterface, cursorTo, moveCursor, type Interface } from 'node:readline';
+import { truncate } from '../../domain/text.ts';
 import { plain, style } from '../terminal.ts';
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -34,7 +35,7 @@ export class Session {
     const name = source.padEnd(Math.max(0, ...this.#sources.map(({ length }) => length)));
     const label = sourceStyles[this.#sources.indexOf(source)]?.(name) ?? name;
     for (const line of plain(text).split('\n')) {
-      const clipped = line.length > maxLineLength ? `${line.slice(0, maxLineLength)}…` : line;
+      const clipped = truncate(line, maxLineLength);
       this.#write([style.dim(seconds), label, clipped].filter(Boolean).join('  '));
     }
   }

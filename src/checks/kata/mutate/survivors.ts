@@ -1,3 +1,4 @@
+import { truncate } from '../../../domain/text.ts';
 import type { MutationReport, Survivor } from '../../../domain/kata/mutation.ts';
 
 /** A mutant's result as Stryker reports it. Lines and columns start at 1. */
@@ -77,5 +78,5 @@ function toSurvivor(
 
 const oneLine = (text: string): string => {
   const flat = text.replace(/\s+/g, ' ').trim();
-  return flat.length > 100 ? `${flat.slice(0, 100)}…` : flat === '' ? '(nothing)' : flat;
+  return truncate(flat, 100) || '(nothing)';
 };

@@ -1,3 +1,4 @@
+import { truncate } from '../../../domain/text.ts';
 import { checkCount, inputLimits } from '../../../domain/input/limits.ts';
 import {
   checkJsonLimits,
@@ -22,8 +23,7 @@ export interface OpenedReport extends Omit<ReportFile, 'files'> {
 /** How much is displayed. The runner's own limits on text and console output are within these. */
 const shown = { label: 300, text: 10_000, lines: 500, steps: 2_000, console: 2_001, failures: 10, path: 10 };
 
-const clip = (text: string, length = shown.text): string =>
-  text.length > length ? `${text.slice(0, length)}…` : text;
+const clip = (text: string, length = shown.text): string => truncate(text, length);
 const clipLabel = (text: string): string => clip(text, shown.label);
 
 function clipLines(text: string): string {

@@ -1,6 +1,6 @@
 import { getHeader, type HttpHeaders, type HttpRequest, type HttpResponse } from '../../../domain/http.ts';
 import type { RequestResult } from '../../../grading/core/serve.ts';
-import { plural } from '../../../domain/text.ts';
+import { plural, truncate } from '../../../domain/text.ts';
 
 /** From RFC 9110 and RFC 6585. A `Response` may have an empty `statusText`. */
 const reasonPhrases: Record<number, string> = {
@@ -61,7 +61,7 @@ const maxBodyLength = 20_000;
 /** Pretty-prints compact JSON, and truncates a long body. */
 export function formatBody(body: string, headers: HttpHeaders): string {
   const text = /\bjson\b/i.test(getHeader(headers, 'content-type') ?? '') ? prettyJson(body) : body;
-  return text.length > maxBodyLength ? `${text.slice(0, maxBodyLength)}…` : text;
+  return truncate(text, maxBodyLength);
 }
 
 function prettyJson(body: string): string {

@@ -1,3 +1,4 @@
+import { truncate } from '../../../domain/text.ts';
 import type { Failure, SourceLocation } from '../../../domain/report.ts';
 import { wording } from '../../../kit/wording.ts';
 import { readTraceback } from '../../verdict/traceback.ts';
@@ -118,7 +119,7 @@ function textField(key: 'expected' | 'received' | 'why', value: unknown): Partia
   return text === undefined ? {} : { [key]: clip(wording.python ? text : stripAnsi(text)) };
 }
 
-const clip = (text: string): string => (text.length > maxText ? `${text.slice(0, maxText)}…` : text);
+const clip = (text: string): string => truncate(text, maxText);
 
 /** Assertion messages may carry terminal colours. */
 const stripAnsi = (text: string): string => text.replace(/\u001B\[[\d;]*m/g, '');

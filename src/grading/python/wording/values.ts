@@ -1,4 +1,5 @@
 /** Writes values and calls as Python. A string is quoted and perhaps shortened, but never reworded. */
+import { truncate } from '../../../domain/text.ts';
 import { isPlainObject, quote } from '../../../kit/literal.ts';
 import { isDict } from '../dicts.ts';
 import { errorLine, originalText, pythonErrorName } from '../exceptions.ts';
@@ -17,9 +18,6 @@ interface Limits {
 const short = (): Limits => ({ depth: 3, items: 8, text: 60, width: Infinity, remaining: 100 });
 const maxLine = 160;
 const maxErrorLine = 2_000;
-
-const shorten = (text: string, limit: number): string =>
-  text.length > limit ? `${text.slice(0, limit)}…` : text;
 
 const isFields = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && isPlainObject(value) && !isDict(value);
@@ -42,7 +40,7 @@ export class ValueWriter {
   }
 
   line(value: unknown): string {
-    return shorten(this.#write(value, short(), 0), value instanceof Error ? maxErrorLine : maxLine);
+    return truncate(this.#write(value, short(), 0), value instanceof Error ? maxErrorLine : maxLine);
   }
 
   whole(value: unknown, width: number): string {
@@ -79,7 +77,7 @@ export class ValueWriter {
   #write(value: unknown, limits: Limits, depth: number): string {
     limits.remaining -= 1;
     if (value === undefined || value === null) return 'None';
-    if (typeof value === 'string') return quote(shorten(originalText(value), limits.text));
+    if (typeof value === 'string') return quote(truncate(originalText(value), limits.text));
     if (typeof value === 'boolean') return value ? 'True' : 'False';
     if (typeof value === 'number') return writeNumber(value);
     if (typeof value === 'bigint') return String(value);
