@@ -60,7 +60,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   const { random, scenario } = world;
   /** The 1 s of the invariants, and the time that it takes to fill a cache. */
   const staleMs = 1_200 + world.graceMs;
-  const pushMs = ['first-users', 'normal'].includes(scenario) ? 2_000 : 10_000 + world.graceMs;
+  const promisedPushMs = ['first-users', 'normal'].includes(scenario) ? 2_000 : 10_000;
+  const pushMs = promisedPushMs + world.graceMs;
   const raceChance = scenario === 'first-users' ? 0.3 : 0.04;
   const activeChats = scenario === 'normal' ? chatCount : 40;
   const chats = new Map<number, Chat>();
@@ -165,7 +166,11 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       if (storedAt === Infinity)
         world.fail('pushed', `${name} was pushed, but is not in the history.`, requests);
       else if (!isPushed)
-        world.fail('pushed', `${name} was stored, but not pushed within ${pushMs / 1_000} s.`, requests);
+        world.fail(
+          'pushed',
+          `${name} was stored, but not pushed within ${promisedPushMs / 1_000} s.`,
+          requests,
+        );
     }
   }
 

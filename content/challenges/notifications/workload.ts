@@ -285,7 +285,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     thirdParties: {
       provider: {
         send: {
-          run(input, cause) {
+          run(input, cause, ignoreAsRepeat) {
             const tracked = notifications.get(`${input?.user} ${input?.key}`);
             if (!tracked || tracked.input.text !== input.text)
               return world.fail(
@@ -295,7 +295,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
               );
             const { idempotencyKey } = input;
             if (idempotencyKey !== undefined) {
-              if (world.now() < (keyExpiries.get(idempotencyKey) ?? 0)) return;
+              if (world.now() < (keyExpiries.get(idempotencyKey) ?? 0)) return ignoreAsRepeat();
               keyExpiries.set(idempotencyKey, world.now() + dayMs);
             }
             show(tracked, cause);

@@ -239,7 +239,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     offers.filter((offer) => offer === offers.find(({ driver }) => driver === offer.driver));
 
   function checkProgress(ride: Ride): void {
-    const limitMs = (hasFaults() ? recoveryMs : moveOnMs) + world.graceMs;
+    const promisedMs = hasFaults() ? recoveryMs : moveOnMs;
+    const limitMs = promisedMs + world.graceMs;
     const maySkip = hasFaults() ? 2 : 0;
     const acceptedAt = ride.offers.find(({ accepted }) => accepted)?.accepted?.sentAt ?? never;
     const waitedUntil = Math.min(acceptedAt, ride.endsAt, world.now());
@@ -248,8 +249,10 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       if (firstOffers(ride).some(({ at, expiresAt }) => at <= to && expiresAt >= from)) continue;
       const driver = candidatesFor(ride, from, to)[maySkip];
       if (!driver) continue;
-      const message = `\`${ride.id}\` got no new offer for ${limitMs / 1_000} s, although \`${driver.id}\` was a candidate.`;
-      return fail('moves-on', message, ride.requested);
+      const message = `\`${ride.id}\` got no new offer within ${promisedMs / 1_000} s, although \`${driver.id}\` was a candidate.`;
+      const reported = driver.reports.findLast(({ at }) => at < to - indexingMs);
+      const evidence = [reported?.request, ride.requested].filter((each) => each !== undefined);
+      return world.fail('moves-on', message, evidence, to);
     }
   }
 
@@ -443,7 +446,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         await world.skip(0);
         driver.offlineAt = world.now();
         const message = `With 119 other rides waiting, \`${ride.id}\` got no offer, although \`${driver.id}\` was a candidate.`;
-        if (ride.offers.length === 0) fail('moves-on', message, ride.requested);
+        if (ride.offers.length === 0) fail('moves-on', message, driver.reports[0]?.request, ride.requested);
         for (const each of rides.values()) await end(each);
       },
     },

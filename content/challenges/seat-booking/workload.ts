@@ -460,8 +460,11 @@ const workload: Workload<Api, ThirdParties> = (world) => {
             fan.chargedAt ??= world.now() + fan.slowMs;
             return Math.max(1, (fan.chargedAt - world.now()) / chargeMs);
           },
-          run({ card, euros, idempotencyKey: key }) {
-            if (key !== undefined && results.has(key)) return results.get(key) ?? null;
+          run({ card, euros, idempotencyKey: key }, _, ignoreAsRepeat) {
+            if (key !== undefined && results.has(key)) {
+              ignoreAsRepeat();
+              return results.get(key) ?? null;
+            }
             const fan = payers.get(card);
             const charge = { euros, isRefunded: false };
             const isAccepted = world.isManual ? card !== 'declined' : fan && !fan.isDeclined;

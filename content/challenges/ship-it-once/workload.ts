@@ -68,8 +68,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     thirdParties: {
       warehouse: {
         ship: {
-          run({ order, item, idempotencyKey }) {
-            if (idempotencyKey !== undefined && usedKeys.has(idempotencyKey)) return;
+          run({ order, item, idempotencyKey }, _, ignoreAsRepeat) {
+            if (idempotencyKey !== undefined && usedKeys.has(idempotencyKey)) return ignoreAsRepeat();
             if (idempotencyKey !== undefined) usedKeys.add(idempotencyKey);
             orders.get(order)?.parcels.push(item);
           },

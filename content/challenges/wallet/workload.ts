@@ -144,9 +144,10 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     transfer: Transfer | undefined,
     call: Payment & { idempotencyKey?: string },
     cause: readonly Exchange[],
+    ignoreAsRepeat: () => void,
   ): void {
     const { idempotencyKey: key, cents } = call;
-    if (key && world.now() < (keys.get(key) ?? 0)) return;
+    if (key && world.now() < (keys.get(key) ?? 0)) return ignoreAsRepeat();
     if (key) keys.set(key, world.now() + dayMs);
     if (!transfer || transfer.input.cents !== cents)
       return world.fail('sent-once', 'The provider got an ID or an amount that nobody had asked for.', cause);
@@ -441,8 +442,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     },
     thirdParties: {
       provider: {
-        charge: { run: (call, cause) => receive(sales.get(call.payment), call, cause) },
-        refund: { run: (call, cause) => receive(repayments.get(call.refund), call, cause) },
+        charge: { run: (call, ...rest) => receive(sales.get(call.payment), call, ...rest) },
+        refund: { run: (call, ...rest) => receive(repayments.get(call.refund), call, ...rest) },
       },
     },
     // In a scenario, a payment's refunds start up to one time limit after its webhooks.

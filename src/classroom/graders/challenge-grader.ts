@@ -9,7 +9,7 @@ import { judgeText } from '../../lab/challenge/judge-submission.ts';
 import { type Simulate, type Verdict } from '../../lab/challenge/judge.ts';
 import type { Challenge } from '../../lab/challenge/schema.ts';
 import type { Measurement } from '../../lab/engine/measure.ts';
-import { formatStory } from '../../lab/handlers/story/story-text.ts';
+import { formatCause, formatStory } from '../../lab/handlers/story/story-text.ts';
 import { handlersFile } from '../../lab/handlers/trail.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { readFiles } from '../../loaders/files/folder.ts';
@@ -65,7 +65,8 @@ function toReport(challenge: Challenge, verdict: Verdict<Measurement>): Report {
     // A private scenario is in no stage, and its story is left out.
     const stage = challenge.handlers?.stages.find((one) => one.scenarios.includes(id));
     const { advice, stories: [story] = [] } = result?.handlers ?? {};
-    const details = { why: advice?.text, story: stage && story && formatStory(story) };
+    const cause = stage && story?.cause && formatCause(story.cause);
+    const details = { why: advice?.text ?? cause, story: stage && story && formatStory(story) };
     return toTest(id, stage ? [stage.title, title] : [title], missed, details);
   });
   if (cost !== undefined) {

@@ -15,8 +15,8 @@ import { ObjectClient, objectLimit, Objects } from './stores/object-store.ts';
 import { DelayedMessages, mergeMessages, QueueClient } from './stores/queue.ts';
 import { Session } from './stores/session.ts';
 import { createDatabaseClient } from './stores/table-client.ts';
-import type { Done, HandlerTask, Origin, StoreTask } from './task.ts';
-import { addStep, relevance, Trail } from './trail.ts';
+import type { Done, HandlerTask, Origin, Reply } from './task.ts';
+import { addStep, createStep, relevance, Trail, type Step } from './trail.ts';
 import { codeName, copy, explainMissing, measure, UsageError } from './values.ts';
 import type { Script, ThirdPartyMethod } from './workload.ts';
 
@@ -172,6 +172,8 @@ export class Deployment {
     for (const [name, connect] of this.#connections.get(to) ?? []) context[name] = connect(invocation);
     context['cacheFor'] = (ms: unknown) => {
       maxAgeMs = Number(ms);
+      const details = { handler, call: 'cacheFor', args: [maxAgeMs] };
+      this.#run.journal.cacheForCalls.push(createStep(this.#run.now(), invocation.causes, details));
     };
     const output: unknown = await run.call(
       handlers,
@@ -185,7 +187,8 @@ export class Deployment {
 
   #startProcess(origin: Origin, causes: readonly Trail[]): Process {
     const run = this.#run;
-    const process: Process = { handlers: {}, isAlive: true, running: new Set() };
+    const name = `instance ${(origin.instance?.index ?? 0) + 1} of \`${origin.component.id}\``;
+    const process: Process = { name, lastCalls: new Map(), handlers: {}, isAlive: true, running: new Set() };
     this.#running.set(process, origin);
     const guarded = (work: () => void): void => {
       run.needsMicrotasks = true;
@@ -283,22 +286,30 @@ function thirdPartyClient(
     client[name] = (given: unknown) => {
       const { value: input, kb } = measure(given, { ...objectLimit, what: 'The argument' });
       const requests = invocation.causes.filter(({ isJob }) => !isJob);
-      const run: StoreTask['run'] = () => measure(method.run(input, requests as never), objectLimit);
-      const task: StoreTask = {
-        kind: 'store',
-        to,
-        shard: -1,
-        kb,
-        isWrite: true,
-        size: method.size?.(input) ?? 1,
-        run,
+      const size = method.size?.(input) ?? 1;
+      const serve = (step: Step): Reply => {
+        const served = { step, at: invocation.run.now(), isIgnored: false };
+        invocation.run.journal.thirdPartyCalls.push(served);
+        const output = method.run(input, requests as never, () => {
+          served.isIgnored = true;
+        });
+        const reply = measure(output, objectLimit);
+        return served.isIgnored
+          ? { ...reply, note: 'is ignored, because its idempotency key is not new' }
+          : reply;
       };
-      return invocation.call(
-        to,
-        `${codeName(to.id)}.${name}`,
-        [input],
-        async (call) => (await call.send(task)).value,
-      );
+      return invocation.call(to, `${codeName(to.id)}.${name}`, [input], async ({ send, step }) => {
+        const reply = await send({
+          kind: 'store',
+          to,
+          shard: -1,
+          kb,
+          isWrite: true,
+          size,
+          run: () => serve(step),
+        });
+        return reply.value;
+      });
     };
   }
   return client;

@@ -65,6 +65,7 @@ export function configOf(setup: Setup): RunConfig {
           calls: { settings: { tries } },
         },
         ...{ api: constant('service'), db: constant('database'), cache: constant('cache') },
+        ...('mail' in setup.parts && { mail: constant('external') }),
       },
     }),
   );

@@ -5,7 +5,16 @@ import { CallSite } from './call-sites.ts';
 import type { Exports } from './realm.ts';
 import type { Journal } from './story/journal.ts';
 import type { Done, HandlerTask, Network, Origin, Reply, Task } from './task.ts';
-import { addStep, moveStep, raiseRelevance, relevance, type Step, type Trail } from './trail.ts';
+import {
+  addStep,
+  moveStep,
+  raiseRelevance,
+  relevance,
+  unanswered,
+  type Attempt,
+  type Step,
+  type Trail,
+} from './trail.ts';
 import { copy, freezeClasses, UsageError } from './values.ts';
 import type { WorkMeter } from './work-meter.ts';
 import type { FaultKind } from './workload.ts';
@@ -46,6 +55,10 @@ export interface RunState {
 
 /** One instance of a service, or one worker of a queue, with its own module state. */
 export interface Process {
+  /** Such as "instance 2 of `api`". */
+  readonly name: string;
+  /** By handler: the last call that it has made here. */
+  readonly lastCalls: Map<string, Step>;
   handlers: Exports;
   isAlive: boolean;
   /** The runs of handlers that have not ended. */
@@ -84,7 +97,6 @@ export interface Call {
   send: (task: Task) => Promise<Reply>;
 }
 
-const unanswered = 'no response';
 const maxCalls = 10_000;
 const never = Object.freeze(new Promise<never>(() => undefined));
 
@@ -104,6 +116,7 @@ export class Invocation {
   calls = 0;
   lastLine: number | undefined;
   readonly #process: Process;
+  readonly #attempt: Attempt;
   readonly #done: Done;
   #onEnd: (() => void) | undefined;
   #openCalls = 0;
@@ -125,6 +138,15 @@ export class Invocation {
     this.causes = causes;
     this.#process = process;
     this.#done = done;
+    this.#attempt = {
+      role: this.role,
+      process,
+      startedAt: run.now(),
+      messages: task.to.isQueue ? (task.input as unknown[]) : [],
+      previousCall: process.lastCalls.get(task.handler),
+      calls: [],
+      hasSucceeded: false,
+    };
     process.running.add(this);
     process.active = this;
   }
@@ -133,7 +155,7 @@ export class Invocation {
     return this.isKilled || !this.#process.isAlive;
   }
 
-  get role(): 'service' | 'worker' | 'job' {
+  get role(): Attempt['role'] {
     if (!this.task.to.isQueue) return 'service';
     return this.task.causes.length > 0 ? 'worker' : 'job';
   }
@@ -147,6 +169,7 @@ export class Invocation {
   end(outcome: Reply | number): void {
     if (this.hasEnded) return;
     this.hasEnded = true;
+    this.#attempt.hasSucceeded = typeof outcome !== 'number';
     this.onReturn = undefined;
     this.run.needsMicrotasks = true;
     this.#process.running.delete(this);
@@ -160,7 +183,8 @@ export class Invocation {
   }
 
   note(note: string, level: number = relevance.none): Step {
-    return addStep(this.run.now(), this.causes, { handler: this.handler, note, relevance: level });
+    const details = { handler: this.handler, attempt: this.#attempt, note, relevance: level };
+    return addStep(this.run.now(), this.causes, details);
   }
 
   noteFault(note: string, level: number): Step {
@@ -219,8 +243,19 @@ export class Invocation {
     this.lastLine = line;
     this.#openCalls += 1;
     const startedAt = run.now();
-    const details = { handler, line, component: to.id, call: name, args, note: unanswered };
+    const details = {
+      handler,
+      line,
+      attempt: this.#attempt,
+      component: to.id,
+      callee: to.config.kind,
+      call: name,
+      args,
+      note: unanswered,
+    };
     const step = addStep(startedAt, this.causes, details);
+    this.#attempt.calls.push(step);
+    this.#process.lastCalls.set(handler, step);
     const site = run.isLive ? this.#siteOf(to, name, line) : undefined;
     const end = (): boolean => {
       run.needsMicrotasks = true;

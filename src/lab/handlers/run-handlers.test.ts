@@ -367,7 +367,7 @@ test('a violation refers to its story, even if another has the same message', as
   expect(handlers.stories[story]?.steps[0]).toMatchObject({ code: "write('two')", isPlainSend: true });
 });
 
-test('a survey omits the setup from every history, and shows a sorted set by rank', async () => {
+test('a survey omits the setup from every history, and shows the member that a write adds to a sorted set', async () => {
   const { handlers } = await run({
     parts: { cache: {} },
     handlers: () => ({ write: (score, { cache }) => cache.sortedAdd('top', { member: `m${score}`, score }) }),
@@ -389,6 +389,6 @@ test('a survey omits the setup from every history, and shows a sorted set by ran
   const winning = moves.find(({ broken }) => broken.length > 0);
   expect(winning?.story.steps[0]).toMatchObject({ request: 'A', code: 'write(2)' });
   const [row] = story?.steps.flatMap(({ rows = [] }) => rows) ?? [];
-  expect(row?.before).toEqual({ '#1': "['m1', 1]" });
-  expect(row?.after).toEqual({ '#1': "['m2', 2]", '#2': "['m1', 1]" });
+  expect(row?.before).toEqual({});
+  expect(row?.after).toEqual({ m2: '2' });
 });

@@ -1,4 +1,5 @@
 /** The record of everything that was done for a client's request, or in one run of a scheduled job. */
+import type { ComponentState } from '../engine/core/state.ts';
 
 /** A row, a cache entry or an object, as one step saw or changed it. An absent value is undefined. */
 export interface Access {
@@ -14,6 +15,23 @@ export interface Access {
 /** How likely a step or a request is to explain a failure, from the least to the most. */
 export const relevance = { none: 0, failed: 1, repeated: 2, stale: 3, lost: 4, raced: 5 } as const;
 
+/** The note of a call until it returns. */
+export const unanswered = 'no response';
+
+/** What a story needs of one run of a handler. A request has several if it is retried or publishes messages. */
+export interface Attempt {
+  role: 'service' | 'worker' | 'job';
+  /** The same object for all runs that share their variables. */
+  process: { readonly name: string };
+  startedAt: number;
+  /** The batch that a worker has received. */
+  messages: readonly unknown[];
+  /** The last call that this handler had made in this process before. */
+  previousCall: Step | undefined;
+  calls: Step[];
+  hasSucceeded: boolean;
+}
+
 /** A `StoryStep` whose values are printed only if it is shown. */
 export interface Step {
   at: number;
@@ -25,7 +43,11 @@ export interface Step {
   handler?: string;
   line?: number | undefined;
   component?: string;
+  /** The kind of that component, in a handler's call. */
+  callee?: ComponentState['config']['kind'];
+  attempt?: Attempt;
   call?: string;
+  query?: { table: string; filters: readonly { column: string; in?: ReadonlySet<unknown> }[]; limit: number };
   args?: readonly unknown[];
   /** Absent until the call returns. */
   result?: { value: unknown };

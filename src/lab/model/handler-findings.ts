@@ -53,6 +53,8 @@ export interface StoryRequest {
 export interface StoryCause {
   /** One or two sentences, with code in backticks. */
   text: string;
+  /** Set if the run shows that this happened, but not that it did the harm. */
+  isClue?: boolean;
   line?: number;
 }
 

@@ -1,5 +1,6 @@
 import type { ComponentState, Contents, Instance } from '../../engine/core/state.ts';
 import type { ComponentOf } from '../../model/components.ts';
+import type { Scored } from '../handler-api.ts';
 import type { Journal } from '../story/journal.ts';
 import type { Step, Trail } from '../trail.ts';
 import { hashText, type Sized } from '../values.ts';
@@ -10,10 +11,17 @@ export interface Entry extends Sized {
   writer: readonly Trail[];
 }
 
-/** What a story shows of an entry. A sorted set is changed in place, so its first members are copied. */
-export function contentsOf(entry: Entry | undefined): unknown {
+const shownMembers = 4;
+
+/** What a story shows of an entry. A sorted set is changed in place, so the scores of `members` are copied, or else its highest. */
+export function contentsOf(entry: Entry | undefined, members: readonly Scored['member'][] = []): unknown {
   if (!(entry?.value instanceof SortedSet)) return entry?.value;
-  const highest = entry.value.range(0, 4, true);
+  const set = entry.value;
+  if (members.length > 0) {
+    const scores = members.slice(0, shownMembers).map((member) => [member, set.scoreOf(member)]);
+    return Object.fromEntries(scores.filter(([, score]) => score !== undefined));
+  }
+  const highest = set.range(0, shownMembers, true);
   return Object.fromEntries(highest.map(({ member, score }, rank) => [`#${rank + 1}`, [member, score]]));
 }
 

@@ -136,31 +136,34 @@ export class CacheClient implements Cache {
       this.#storeSorted(each, set, entry, settings?.ttlMs);
       return {};
     };
-    return this.#call('sortedAdd', [all, items, settings], all, use, kb, costOfMembers(items.length));
+    const names = items.map(({ member }) => member);
+    return this.#call('sortedAdd', [all, items, settings], all, use, kb, names);
   }
 
   sortedIncrement(key: unknown, name: unknown, given: unknown, options: unknown): Promise<number> {
     const member = expectMember(name);
     const amount = expectAmount(given);
     const settings = checkOptions('sortedIncrement', options, sortedIncrementOptions);
-    return this.#call('sortedIncrement', [key, member, amount, settings], [key], (each, entry) => {
+    const use: Use = (each, entry) => {
       const set = sortedSetIn(each, entry) ?? new SortedSet();
       const score = (set.scoreOf(member) ?? 0) + amount;
       set.add({ member, score });
       this.#storeSorted(each, set, entry, settings?.ttlMs);
       return { value: score };
-    });
+    };
+    return this.#call('sortedIncrement', [key, member, amount, settings], [key], use, 0, [member]);
   }
 
   sortedRemove(keys: unknown, name: unknown): Promise<void> {
     const member = expectMember(name);
     const all = [keys].flat();
-    return this.#call('sortedRemove', [all, member], all, (each, entry) => {
+    const use: Use = (each, entry) => {
       const set = sortedSetIn(each, entry);
       set?.remove(member);
       if (set) this.#storeSorted(each, set, entry, undefined);
       return {};
-    });
+    };
+    return this.#call('sortedRemove', [all, member], all, use, 0, [member]);
   }
 
   sortedRange(key: unknown, options: unknown): Promise<Scored[] | undefined> {
@@ -213,26 +216,26 @@ export class CacheClient implements Cache {
   }
 
   /** Applies a call to one key, and records what it has read or changed. */
-  #useKey(key: string, use: Use, call: Call): Reply {
+  #useKey(key: string, use: Use, call: Call, members: readonly Scored['member'][]): Reply {
     const { run } = this.#invocation;
     const entry = this.#cache.get(key, run.now());
-    const before = contentsOf(entry);
+    const before = contentsOf(entry, members);
     const reply = use(key, entry, call);
     const next = this.#cache.get(key, run.now());
-    const after = next === entry ? before : contentsOf(next);
+    const after = next === entry ? before : contentsOf(next, members);
     if (next === entry) run.journal.read(call.step, () => [{ key, before, after }]);
     else run.journal.write(call.step, () => ({ key, before, after }));
     return reply;
   }
 
-  /** Sends one task to each node that has some of the keys. `sizeOfEach` is what a write adds to the service time at each key. */
+  /** Sends one task to each node that has some of the keys. `members` are those that it writes to the sorted set at each key. */
   #call(
     method: string,
     args: unknown[],
     given: readonly unknown[],
     use: Use,
     kb = 0,
-    sizeOfEach = 0,
+    members: readonly Scored['member'][] = [],
   ): Promise<never> {
     const cache = this.#cache;
     const { run } = this.#invocation;
@@ -248,9 +251,9 @@ export class CacheClient implements Cache {
       const sent = [...byNode].map(async ([shard, positions]) => {
         // What a range costs is known only when it has been read.
         const isSized = method !== 'sortedRange';
-        const size = 1 + keyCost * (positions.length - 1) + sizeOfEach * positions.length;
+        const size = 1 + keyCost * (positions.length - 1) + costOfMembers(members.length) * positions.length;
         const serve = (): Reply => {
-          const replies = positions.map((at) => this.#useKey(keys[at] as string, use, call));
+          const replies = positions.map((at) => this.#useKey(keys[at] as string, use, call, members));
           const replyKb = replies.reduce((sum, reply) => sum + (reply.kb ?? 0), 0);
           return { value: replies, kb: replyKb, size: size + (replies[0]?.size ?? 0) };
         };

@@ -74,9 +74,11 @@ class TableClient implements AnyTable {
     const table = this.#table;
     const where = snapshot(given);
     const settings = snapshot(checkOptions('query', options, queryOptions));
-    const plan = planQuery(table, parseWhere(table, given), settings ?? {}, this.#session.db.shards.length);
+    const filters = parseWhere(table, given);
+    const plan = planQuery(table, filters, settings ?? {}, this.#session.db.shards.length);
     plan.limit = Math.min(plan.limit, maxRows + 1);
     const work = async (call: Call): Promise<Row[]> => {
+      call.step.query = { table: table.name, filters, limit: plan.limit };
       const reads = [...plan.seeks].map(([shard, { length: seeks }]) =>
         this.#session.read(
           call,

@@ -1,6 +1,7 @@
 /** Finds who had a part in a failure, by following the data from the requests that show it. */
 import { relevance, type Access, type Step, type Trail } from '../trail.ts';
 import { isIdleWrite, itemOf, readsOf, writesOf, type Journal } from './journal.ts';
+import type { WriteIndex } from './write-index.ts';
 
 /** Of more requests than this, the workload's evidence is only a list of suspects. */
 const maxEvidence = 3;
@@ -27,6 +28,7 @@ function mostRelevant(evidence: readonly Trail[]): Trail[] {
 /** The last of `evidence` showed the failure at `until`. `faults` are the steps at which a search injected one. */
 export function findContributors(
   journal: Journal,
+  index: WriteIndex,
   evidence: readonly Trail[],
   faults: readonly Step[],
   until: number,
@@ -39,7 +41,7 @@ export function findContributors(
   const links = new Set<Step>();
   // The initial data explains nothing, unless the evidence is part of it.
   const from = suspects.reduce((earliest, { sentAt }) => Math.min(earliest, sentAt), journal.liveFrom);
-  const history = indexWrites(journal, from, until);
+  const history: History = (item) => index.of(item).flatMap(({ step }) => (step.at >= from ? step : []));
   const failedJob = journal.failedJobs.findLast(({ steps }) => (steps.at(-1)?.at ?? 0) <= until);
   if (failedJob) trails.add(failedJob);
   // The loop also visits the trails that it adds, nearest first. Only direct ones are followed forwards, too.
@@ -58,17 +60,8 @@ export function findContributors(
   return { trails: [...trails], links: [...links] };
 }
 
-/** By item: the steps that wrote it. */
-function indexWrites({ writers }: Journal, from: number, until: number): Map<string, Step[]> {
-  const history = new Map<string, Step[]>();
-  for (const step of writers.filter(({ at }) => at >= from && at <= until)) {
-    for (const access of writesOf(step)) {
-      const item = itemOf(step, access);
-      if (!history.get(item)?.push(step)) history.set(item, [step]);
-    }
-  }
-  return history;
-}
+/** The steps that wrote an item. */
+type History = (item: string) => Step[];
 
 interface Reach {
   isDirect: boolean;
@@ -76,9 +69,9 @@ interface Reach {
   hasFault: boolean;
 }
 
-function linksOf(trail: Trail, history: ReadonlyMap<string, Step[]>, { isDirect, hasFault }: Reach): Step[] {
+function linksOf(trail: Trail, history: History, { isDirect, hasFault }: Reach): Step[] {
   const writersOf = (step: Step, accesses: readonly Access[]): Step[][] =>
-    accesses.length > maxFollowedRows ? [] : accesses.map((each) => history.get(itemOf(step, each)) ?? []);
+    accesses.length > maxFollowedRows ? [] : accesses.map((each) => history(itemOf(step, each)));
   return trail.steps.toReversed().flatMap((step) => {
     const reads = readsOf(step).filter(({ isQueried }) => !(hasFault && isQueried));
     const sources =
@@ -94,9 +87,9 @@ function linksOf(trail: Trail, history: ReadonlyMap<string, Step[]>, { isDirect,
 }
 
 /** The last writer of what a step has read. If a restart has lost that before, also the restart and the next writer. */
-function sourcesOf(reader: Step, read: Access, history: ReadonlyMap<string, Step[]>): Step[] {
+function sourcesOf(reader: Step, read: Access, history: History): Step[] {
   const item = itemOf(reader, read);
-  const earlier = (history.get(item) ?? []).filter(({ order }) => order < reader.order);
+  const earlier = history(item).filter(({ order }) => order < reader.order);
   const last = earlier.at(-1);
   if (!last) return [];
   const written = writesOf(last).findLast((access) => itemOf(last, access) === item);
@@ -108,14 +101,27 @@ function sourcesOf(reader: Step, read: Access, history: ReadonlyMap<string, Step
 }
 
 /** The first write to something that a conflicting transaction had read. */
-function conflictsOf(commit: Step, trail: Trail, history: ReadonlyMap<string, Step[]>): Step[] {
+function conflictsOf(commit: Step, trail: Trail, history: History): Step[] {
   if (!commit.hasConflicted) return [];
   for (const step of trail.steps.filter(({ order }) => order < commit.order).toReversed()) {
     const isBetween = ({ order }: Step): boolean => order > step.order && order < commit.order;
     for (const access of readsOf(step)) {
-      const rival = history.get(itemOf(step, access))?.find(isBetween);
+      const rival = history(itemOf(step, access)).find(isBetween);
       if (rival) return [rival];
     }
   }
   return [];
+}
+
+/** Adds the steps that explain a failure, with their requests. The most distant contributors make room for them. */
+export function withSteps({ trails, links }: Contributors, steps: readonly Step[]): Contributors {
+  const needed = new Set<Trail>();
+  for (const { causes } of steps) {
+    const trail = trails.find((each) => causes.includes(each)) ?? causes[0];
+    if (trail) needed.add(trail);
+  }
+  const kept = [...new Set([...needed, ...trails])].slice(0, Math.max(maxRequests, needed.size));
+  const isKept = ({ causes }: Step): boolean =>
+    causes.length === 0 || causes.some((each) => kept.includes(each));
+  return { trails: kept, links: [...links.filter(isKept), ...steps] };
 }

@@ -14,6 +14,10 @@ export class Journal {
   readonly jobs: Trail[] = [];
   /** The runs of scheduled jobs that ended with an exception or a crash. */
   readonly failedJobs: Trail[] = [];
+  /** Each time that a third party has served a call, and whether it took that for a repeat. */
+  readonly thirdPartyCalls: { step: Step; at: number; isIgnored: boolean }[] = [];
+  /** They are in no trail, and are shown only to explain a cached response. */
+  readonly cacheForCalls: Step[] = [];
   /** When the initial data had been loaded. */
   liveFrom = 0;
   readonly #now: () => number;

@@ -1,7 +1,8 @@
 /** The values in a story as short texts. */
 import { print } from '../../../kit/print.ts';
 import type { StoryRow, StoryValue } from '../../model/handler-findings.ts';
-import type { Access } from '../trail.ts';
+import type { Access, Step } from '../trail.ts';
+import { areEqual } from '../values.ts';
 
 const dayMs = 86_400_000;
 /** A number this close to the time of a story is taken to be a time. */
@@ -58,6 +59,12 @@ export class ValuePrinter {
     return fields.length === 0 ? '{}' : `{ ${withRest(fields, entries.length)} }`;
   }
 
+  /** Such as `db.seats.get({ seat: 4 })`. */
+  call({ call, args = [] }: Step): string | undefined {
+    const given = args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1);
+    return call && `${call}(${given.map((arg) => this.print(arg)).join(', ')})`;
+  }
+
   /** Leaves out the key, which is in the name. Of many columns, those that changed come first. */
   row({ table, key, before, after }: Access, isWrite: boolean): StoryRow {
     const keyParts = isObject(key) ? Object.values(key) : [key];
@@ -71,12 +78,32 @@ export class ValuePrinter {
     const all = Object.keys({ ...old, ...next }).filter((column) => !keyColumns.includes(column));
     const ranked = [...all.filter(hasChanged), ...all.filter((column) => !hasChanged(column))];
     const columns = all.filter((column) => ranked.indexOf(column) < limits.columns);
-    const describe = (values: Record<string, unknown> | undefined): StoryValue | undefined => {
+    const describe = (values: typeof old, others: typeof old): StoryValue | undefined => {
       if (!values) return undefined;
       const present = columns.filter((column) => Object.hasOwn(values, column));
-      return Object.fromEntries(present.map((column) => [column, this.print(values[column], 1)]));
+      return Object.fromEntries(
+        present.map((column) => [column, this.#contrast(values[column], others?.[column])]),
+      );
     };
-    return { name, before: describe(old), after: describe(next), isWrite };
+    return { name, before: describe(old, next), after: describe(next, old), isWrite };
+  }
+
+  /** Prints a value. If its short form hides how it differs from `other`, it prints the part that differs. */
+  #contrast(value: unknown, other: unknown): string {
+    const text = this.print(value, 1);
+    if (text !== this.print(other, 1) || areEqual(value, other)) return text;
+    if (typeof value === 'string' && typeof other === 'string') {
+      let start = 0;
+      while (value[start] === other[start]) start += 1;
+      return print(`…${value.slice(start, start + limits.text)}…`);
+    }
+    if (typeof value !== 'object') return print(value);
+    const own = value as Record<string, unknown>;
+    const others = other as Record<string, unknown>;
+    const field = Object.keys(own).find((name) => !areEqual(own[name], others[name]));
+    return field === undefined
+      ? text
+      : `{ … ${shorten(field)}: ${this.#contrast(own[field], others[field])} }`;
   }
 
   #number(value: number): string {

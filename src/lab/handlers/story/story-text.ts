@@ -1,7 +1,17 @@
-import type { HandlerStory, StoryRow, StoryStep, StoryValue } from '../../model/handler-findings.ts';
+import type {
+  HandlerStory,
+  StoryCause,
+  StoryRow,
+  StoryStep,
+  StoryValue,
+} from '../../model/handler-findings.ts';
 import { formatStoryTime } from './readable.ts';
 
 const timeWidth = 9;
+
+export const causeLabel = ({ isClue }: StoryCause): string => (isClue ? 'Clue' : 'Cause');
+
+export const formatCause = (cause: StoryCause): string => `${causeLabel(cause)}: ${cause.text}`;
 
 /** A story as lines of text. `!` marks a fault, and the rows that a step has changed follow it. */
 export function formatStory({ steps }: HandlerStory): string[] {
@@ -27,7 +37,9 @@ function placeOf({ request, component, handler, line }: StoryStep): string {
 }
 
 function formatChange({ name, before, after }: StoryRow): string {
-  return `${name}: ${formatValue(before)} → ${formatValue(after)}`;
+  const old = formatValue(before);
+  const next = formatValue(after);
+  return old === next ? `${name}: stays ${old}` : `${name}: ${old} → ${next}`;
 }
 
 function formatValue(value: StoryValue | undefined): string {

@@ -157,3 +157,27 @@ test('a request has the first lines that it printed, and none of a concurrent re
   expect(steps.flatMap(({ log }) => log ?? [])).toEqual(['read starts', 'read has read', ...longLines]);
   expect(text).toMatch(/logs read starts\n.*db\.counts\.get.*\n.*logs read has read[^]*prints more lines/);
 });
+
+test.each([
+  [
+    [1, 2, 3, 4, 5],
+    [1, 2, 3, 4, 6],
+  ],
+  [`${'a'.repeat(30)}1${'z'.repeat(30)}`, `${'a'.repeat(30)}2${'z'.repeat(30)}`],
+  [1e12 + 5_001, 1e12 + 5_002],
+])('a change from %j is not shown with equal values', (before, after) => {
+  const row = new ValuePrinter(1e12).row({ key: 'k', before, after }, true);
+  expect(row.after).not.toEqual(row.before);
+});
+
+test('a write to a sorted set shows its member, whatever its rank', async () => {
+  const handlers: Handlers = {
+    write: (score, { cache }) => cache.sortedAdd('set', { member: `m${score}`, score }),
+    read: (_, { cache }) => cache.sortedRange('set'),
+  };
+  const writes = async (world: Stored) => {
+    for (const score of [5, 4, 3, 2, 1]) await world.call('write', score);
+  };
+  const { opensOn } = await tell(handlers, writes, { parts: { cache: {} } });
+  expect(opensOn?.rows).toEqual([{ name: 'set', before: {}, after: { m1: '1' }, isWrite: true }]);
+});

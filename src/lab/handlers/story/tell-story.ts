@@ -2,9 +2,14 @@
 import type { HandlerStory, StoryRow, StoryStep } from '../../model/handler-findings.ts';
 import type { RunState } from '../invocation.ts';
 import { relevance, type Access, type Step, type Trail } from '../trail.ts';
-import { findContributors, type Contributors } from './contributors.ts';
+import type { Finding } from './causes/facts.ts';
+import { findFailedCall } from './causes/faults.ts';
+import { findCause, stepsOf } from './causes/find-cause.ts';
+import { Phrases } from './causes/phrases.ts';
+import { findContributors, withSteps, type Contributors } from './contributors.ts';
 import { isIdleWrite, itemOf, readsOf, writesOf, type Journal } from './journal.ts';
 import { ValuePrinter } from './readable.ts';
+import { WriteIndex } from './write-index.ts';
 
 export interface Failure {
   title: string;
@@ -34,14 +39,12 @@ const maxEvents = 4;
 const longGapMs = 60_000;
 
 export function tellStory({ journal, injector }: RunState, failure: Failure): HandlerStory {
-  const { title, evidence, line, isAboutData = true, calls } = failure;
+  const { title, evidence, line, calls } = failure;
   const last = evidence.at(-1);
   // What a write has started can go wrong after its response.
   const until = last?.isRead && !calls ? last.answeredAt : (failure.at ?? Infinity);
   const faults = injector?.steps ?? [];
-  const contributors = isAboutData
-    ? findContributors(journal, evidence, faults, until)
-    : { trails: [...evidence], links: [] };
+  const { contributors, finding } = investigate(journal, failure, faults, until);
   const trails = contributors.trails.toSorted((a, b) => (a.steps[0]?.order ?? 0) - (b.steps[0]?.order ?? 0));
   const shared = findSharedItems(contributors, faults);
   const own = trails.flatMap((trail) => (calls ? trail.steps : stepsToShow(trail, shared)));
@@ -64,17 +67,18 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
     name,
     isJob,
   }));
+  // A batch of messages is one run of a handler for several requests.
+  const labelOf = ({ causes }: Step): string =>
+    requests[trails.findIndex((trail) => causes.includes(trail))]?.label ?? '';
   const describe = (step: Step): StoryStep => {
-    const { at, causes, handler, component, call, args = [], result, note, isFault } = step;
-    const given = args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1);
+    const { at, handler, component, result, note, isFault } = step;
     return {
       atMs: at - origin,
-      // A batch of messages is one run of a handler for several requests.
-      request: requests[trails.findIndex((trail) => causes.includes(trail))]?.label ?? '',
+      request: labelOf(step),
       handler,
       line: step.line,
       component,
-      code: call && `${call}(${given.map((arg) => printer.print(arg)).join(', ')})`,
+      code: printer.call(step),
       result: result && printer.print(result.value),
       note,
       log: step.log,
@@ -87,8 +91,45 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
   const decisive = findDecisive(steps, failure, faults, contributors.links);
   const logs = new Set(trails.flatMap((trail) => trail.logs).filter(({ at }) => at <= until));
   const shown = [...steps, ...logs].sort(byTime);
-  const opening = Math.max(0, shown.indexOf(steps[decisive] as Step));
-  return { title, line, requests, steps: shown.map(describe), decisive: opening };
+  const opening = Math.max(0, shown.indexOf(finding?.step ?? (steps[decisive] as Step)));
+  const cause = finding && {
+    text: finding.describe(new Phrases(printer, labelOf)),
+    line: finding.step.line,
+    isClue: finding.isClue,
+  };
+  return { title, cause, line, requests, steps: shown.map(describe), decisive: opening };
+}
+
+function investigate(
+  journal: Journal,
+  failure: Failure,
+  faults: readonly Step[],
+  until: number,
+): { contributors: Contributors; finding?: Finding } {
+  const { title, evidence, isAboutData = true, isException } = failure;
+  if (!isAboutData) {
+    const [request] = failure.calls ? [] : evidence;
+    const failed = request && findFailedCall(journal, request);
+    return { contributors: { trails: [...evidence], links: failed ? stepsOf(failed) : [] }, finding: failed };
+  }
+  const index = new WriteIndex(journal, until);
+  const contributors = findContributors(journal, index, evidence, faults, until);
+  const finding = findCause({
+    journal,
+    index,
+    title,
+    evidence,
+    contributors: contributors.trails,
+    faults,
+    until,
+  });
+  if (!finding) return { contributors };
+  // A mistake that ends the run is its own cause, unless the call before it went wrong.
+  const isMistake = isException || failure.at === undefined;
+  const lastCall = evidence.at(-1)?.steps.findLast(({ callee }) => callee);
+  const explainsLastCall = !finding.isClue && stepsOf(finding).some((step) => step === lastCall);
+  if (isMistake && !explainsLastCall) return { contributors };
+  return { contributors: withSteps(contributors, [...stepsOf(finding), ...faults]), finding };
 }
 
 const byTime = (a: Step, b: Step): number => a.at - b.at || a.order - b.order;

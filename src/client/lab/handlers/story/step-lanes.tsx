@@ -15,22 +15,6 @@ const faultShape = (
 
 const writeShape = <rect x={-4} y={-4} width={8} height={8} />;
 
-export function FaultSign() {
-  return (
-    <svg class="story-sign" viewBox="-10 -10 20 20" aria-hidden="true">
-      {faultShape}
-    </svg>
-  );
-}
-
-export function WriteSign() {
-  return (
-    <svg class="story-sign" viewBox="-10 -10 20 20" aria-hidden="true">
-      {writeShape}
-    </svg>
-  );
-}
-
 /** A request is a circle and a job is a square. It is filled while the client sends or receives. */
 function badge({ kind, id }: Lane, isClient: boolean) {
   return (

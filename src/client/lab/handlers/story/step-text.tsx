@@ -81,7 +81,7 @@ export function StepText({ step, operation, isDecisive }: StepTextProps) {
         )}
       </p>
       <p class="story-place">
-        {isDecisive && <b>decisive </b>}
+        {isDecisive && <b>key step </b>}
         {line !== undefined && <span>line {line} </span>}
         <time>{formatStoryTime(atMs)}</time>
       </p>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { releasedTwice } from './story-fixture.ts';
-import { compareRow, endsOf, findLastWrite, lanesOf, summariseStep } from './story-layout.ts';
+import { compareRow, endsOf, lanesOf, summariseStep } from './story-layout.ts';
 
 const lanes = lanesOf(releasedTwice);
 const faults = releasedTwice.steps.filter(({ isFault }) => isFault);
@@ -52,17 +52,4 @@ it('summarises a fault with whom it hit', () => {
     'B, checkout: crashes, and no retry arrives',
     'cache: restarts without its entries',
   ]);
-});
-
-describe('findLastWrite', () => {
-  const { steps } = releasedTwice;
-
-  it('finds the write of the recovery that the last request read, and not a later one to another row', () => {
-    expect(findLastWrite(steps)).toMatchObject({ index: 16, row: { name: 'seats gala, A1, 4' } });
-  });
-
-  it('leaves out the writes before the last fault', () => {
-    const faultAfterWrite = steps.map((step, index) => ({ ...step, isFault: index === 17 }));
-    expect(findLastWrite(faultAfterWrite)).toBeUndefined();
-  });
 });

@@ -71,27 +71,6 @@ export function compareRow({ before, after, isWrite }: StoryRow): {
   return { effect: changed.length > 0 ? 'changed' : 'unchanged', fields };
 }
 
-/**
- * The last write after the last fault that changed what the final request then read. A fault often does no harm
- * itself, and it is the recovery, many steps later, that writes the wrong value.
- */
-export function findLastWrite(steps: readonly StoryStep[]): { index: number; row: StoryRow } | undefined {
-  const reader = steps.at(-1)?.request;
-  const lastFault = steps.findLastIndex(({ isFault }) => isFault);
-  const isReadAfter = (index: number, name: string): boolean =>
-    steps
-      .slice(index + 1)
-      .some(({ request, rows = [] }) => request === reader && rows.some((row) => row.name === name));
-  const writes = steps.flatMap(({ request, rows = [] }, index) => {
-    if (index <= lastFault || request === reader) return [];
-    const row = rows.find(
-      (each) => compareRow(each).fields.some(({ isChanged }) => isChanged) && isReadAfter(index, each.name),
-    );
-    return row ? [{ index, row }] : [];
-  });
-  return writes.at(-1);
-}
-
 /** Who takes a step: `A, hold`, `A, client` or `cache`. */
 export function actorOf({ request, handler, component = '' }: StoryStep): string {
   return request === '' ? codeName(component) : `${request}, ${handler ?? 'client'}`;

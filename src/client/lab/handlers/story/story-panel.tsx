@@ -1,13 +1,12 @@
 import { useState } from 'preact/hooks';
-import { InlineCode } from '../../../ui/inline-code.tsx';
 import { Button } from '../../../../figures/parts/button.tsx';
 import { Scrubber } from '../../../../figures/parts/scrubber.tsx';
 import type { Challenge } from '../../../../lab/challenge/schema.ts';
 import type { Measurement } from '../../../../lab/engine/measure.ts';
+import { causeLabel } from '../../../../lab/handlers/story/story-text.ts';
 import type { HandlerStory } from '../../../../lab/model/handler-findings.ts';
 import { message } from '../findings.tsx';
-import { FaultSign, WriteSign } from './step-lanes.tsx';
-import { actorOf, compareRow, findLastWrite, summariseStep } from './story-layout.ts';
+import { summariseStep } from './story-layout.ts';
 import { StoryPicture } from './story-picture.tsx';
 
 interface StoryPanelProps {
@@ -20,37 +19,13 @@ interface StoryPanelProps {
   onMove: (position: number) => void;
 }
 
-/** A request that is retried can meet the same fault many times. The picture has them all. */
-const maxListedFaults = 2;
-
-interface KeyStep {
-  index: number;
-  kind: 'Fault' | 'Last write';
-  text: string;
-}
-
-/** The steps that are named above the picture, because they can be far from the decisive one. */
-function keyStepsOf({ steps, decisive }: HandlerStory): KeyStep[] {
-  const faults = steps.flatMap((step, index): KeyStep[] =>
-    step.isFault ? [{ index, kind: 'Fault', text: summariseStep(step) }] : [],
-  );
-  const listed = faults.slice(0, maxListedFaults);
-  const write = findLastWrite(steps);
-  const writer = write && steps[write.index];
-  if (!write || !writer || write.index === decisive) return listed;
-  const place = writer.line === undefined ? '' : `, line ${String(writer.line)}`;
-  const text = `${actorOf(writer)}${place}: ${compareRow(write.row).effect} \`${write.row.name}\``;
-  return [...listed, { index: write.index, kind: 'Last write', text }];
-}
-
-/** A story: the invariant that it breaks, its faults, its picture, and the controls that step through it. */
+/** A failure: its cause, its symptom, its trace with the controls that step through it, and the rule that it breaks. */
 export function StoryPanel(props: StoryPanelProps) {
   const { challenge, story, result, position, line, onMove } = props;
-  const { steps } = story;
+  const { steps, cause } = story;
   const storyIndex = result.handlers?.stories.indexOf(story) ?? -1;
   const violation = result.violations.find((each) => each.story === storyIndex);
   const invariant = challenge.handlers?.invariants[violation?.invariant ?? ''];
-  const keySteps = keyStepsOf(story);
 
   const describe = (index: number): string => {
     const step = steps[index];
@@ -67,29 +42,15 @@ export function StoryPanel(props: StoryPanelProps) {
 
   return (
     <section class="story">
-      <div>
-        {invariant && (
-          <p>
-            <b class="story-broken">Broken invariant:</b> {message(invariant)}
-          </p>
-        )}
-        <p class="story-title">{message(story.title, story.line)}</p>
-      </div>
-      {keySteps.length > 0 && (
-        <ul class="story-key-steps" aria-label="Key steps">
-          {keySteps.map(({ index, kind, text }) => (
-            <li key={index}>
-              {kind === 'Fault' ? <FaultSign /> : <WriteSign />}
-              <span>
-                <button type="button" class="line-link" onClick={() => moveByButton(index)}>
-                  {kind} in step {index + 1}
-                </button>{' '}
-                <InlineCode text={text} />
-              </span>
-            </li>
-          ))}
-        </ul>
+      {cause && (
+        <p class="story-cause">
+          <b>{causeLabel(cause)}:</b> {message(cause.text, cause.line)}
+        </p>
       )}
+      <p class="story-title">
+        {cause && violation && <b>Symptom: </b>}
+        {message(story.title, story.line)}
+      </p>
       <StoryPicture story={story} position={position} onMove={(index) => onMove(clamp(index))} />
       <div class="story-controls">
         <Button label="Previous step" onPress={() => moveByButton(position - 1)}>
@@ -119,6 +80,11 @@ export function StoryPanel(props: StoryPanelProps) {
           {announcement}
         </span>
       </div>
+      {invariant && (
+        <p>
+          <b>Broken invariant:</b> {message(invariant)}
+        </p>
+      )}
     </section>
   );
 }

@@ -47,8 +47,11 @@ export function StoryPicture({ story, position, onMove, isWhole }: StoryPictureP
     return () => observer.disconnect();
   }, [story]);
   useLayoutEffect(() => {
-    if (isWhole && document.activeElement !== list.current) return;
-    document.getElementById(stepId(position))?.scrollIntoView({ block: 'nearest' });
+    const element = list.current;
+    // Only the keyboard may scroll the page, or a trace that opens would push its cause out of view.
+    if (document.activeElement === element)
+      document.getElementById(stepId(position))?.scrollIntoView({ block: 'nearest' });
+    else if (element && !isWhole) centre(element);
   }, [position]);
 
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -69,7 +72,7 @@ export function StoryPicture({ story, position, onMove, isWhole }: StoryPictureP
   };
 
   return (
-    <div class="story-picture" style={{ '--lanes': lanes.length }}>
+    <div class={isWhole ? 'story-picture is-whole' : 'story-picture'} style={{ '--lanes': lanes.length }}>
       <div class={lanes.length > maxLanesInRow ? 'story-names is-crowded' : 'story-names'} aria-hidden="true">
         {lanes.map(({ kind, id, name }) => (
           <p key={`${kind} ${id}`} class={`is-${kind}`} title={name}>

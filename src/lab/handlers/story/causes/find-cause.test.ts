@@ -1,0 +1,211 @@
+import { describe, expect, test } from 'vitest';
+import type { Stored } from '../../handler-api.ts';
+import { run, type Handlers, type Setup } from '../../handlers-fixture.ts';
+import { clockOf } from '../../stores/stores-fixture.ts';
+import type { FaultKind } from '../../workload.ts';
+import { formatCause } from '../story-text.ts';
+
+const tables = { rows: { columns: { id: 'number', n: 'number' }, partitionKey: ['id'] } };
+const withJob = { db: { tables }, queue: { everyMs: 100, calls: [{ to: 'db' }] } };
+
+interface Case extends Partial<Pick<Setup, 'parts' | 'handlers' | 'tries'>> {
+  /** Resolves to the evidence. */
+  play?: (world: Stored) => Promise<Stored[]>;
+  /** The story fails only after this fault. */
+  fault?: FaultKind;
+  message?: string;
+}
+
+const rowHandlers: Handlers = {
+  write: (row, { db }) => db.rows.put(row),
+  read: ({ id }, { db }) => db.rows.get({ id }),
+};
+
+const writeAndRead = (waitMs: number) => async (world: Stored) => {
+  const write = await world.call('write', { id: 1, n: 5 });
+  await world.sleep(waitMs);
+  return [write, await world.call('read', { id: 1 })];
+};
+
+/** Writes rows 120 ms apart, and names only the last write. */
+const writeAndWait =
+  (...rows: object[]) =>
+  async (world: Stored) => {
+    let write: unknown;
+    for (const row of rows) {
+      write = await world.call('write', row);
+      await world.sleep(120);
+    }
+    await world.sleep(200);
+    return [write];
+  };
+
+/** The cause, and the call on which the trace opens. */
+async function explain(
+  handlers: Handlers,
+  { play = writeAndRead(0), fault, message = 'Wrong.', ...setup }: Case = {},
+) {
+  const result = await run({
+    parts: { db: { tables } },
+    handlers: () => ({ ...rowHandlers, ...handlers }),
+    explore: { pauseMs: 100 },
+    workload(world) {
+      const keys = new Set<unknown>();
+      const send = ({ idempotencyKey }: Stored, _: unknown, ignoreAsRepeat: () => void): void => {
+        if (idempotencyKey && keys.has(idempotencyKey)) ignoreAsRepeat();
+        keys.add(idempotencyKey);
+      };
+      const playAndFail = async (): Promise<void> => {
+        const evidence = await play(world);
+        if (!fault || world.faults.length > 0) world.fail('wrong', message, evidence);
+      };
+      const story = { faults: fault ? [fault] : [], play: () => world.race(playAndFail) };
+      return {
+        arrivals: {},
+        settleMs: 0,
+        stories: { story },
+        thirdParties: { mail: { send: { run: send } } },
+      };
+    },
+    ...setup,
+  });
+  const [story] = result.handlers.stories;
+  if (!story) throw new Error('The run has no story.');
+  return { text: story.cause && formatCause(story.cause), opensOn: story.steps[story.decisive]?.code };
+}
+
+describe('background work', () => {
+  test('a job deletes a row that has changed since its query', async () => {
+    const handlers = (globals: Stored): Handlers => ({
+      ...rowHandlers,
+      async queue(_, { db }) {
+        const rows = await db.rows.query({});
+        await clockOf(globals).sleep(70);
+        for (const { id } of rows) await db.rows.delete({ id });
+      },
+    });
+    const play = writeAndWait({ id: 1, n: 1 }, { id: 1, n: 2 });
+    const { text, opensOn } = await explain({}, { handlers, parts: withJob, play });
+    expect(text).toMatch(/^Cause: The job `queue`.* reads the row `rows 1`.*`n: 1 → 2`.*deletes that change/);
+    expect(opensOn).toBe('db.rows.delete({ id: 1 })');
+  });
+
+  test.each([
+    [{ n: { gt: 3 } }, 10, /passes over the row `rows 2`.*`n` to be `{ gt: 3 }`.*set it to `2`/],
+    [{}, 1, /does not get the row `rows 2`.*`limit` of 1/],
+    [{}, 10, /^Clue: .*finds the row `rows 2`, but leaves it unchanged/],
+  ])('a job polls for %j with a limit of %i', async (where, limit, expected) => {
+    const handlers: Handlers = { queue: (_, { db }) => db.rows.query(where, { limit }) };
+    const play = writeAndWait({ id: 1, n: 1 }, { id: 2, n: 2 });
+    const { text, opensOn } = await explain(handlers, { parts: withJob, play });
+    expect(text).toMatch(expected);
+    expect(opensOn).toContain('db.rows.query');
+  });
+
+  test('a job drops the candidate that the message names', async () => {
+    const handlers: Handlers = {
+      async queue(_, { db, cache }) {
+        await db.rows.query({});
+        const [first] = (await cache.get('near')) ?? [];
+        if (first) await cache.get(first);
+      },
+      write: (row, { db, cache }) => Promise.all([db.rows.put(row), cache.set('near', ['ada', 'ben'])]),
+    };
+    const parts = {
+      db: { tables },
+      cache: {},
+      queue: { everyMs: 100, calls: [{ to: 'db' }, { to: 'cache' }] },
+    };
+    const setup = { parts, play: writeAndWait({ id: 1, n: 1 }) };
+    const dropped = await explain(handlers, { ...setup, message: '`ben` was free.' });
+    const used = await explain(handlers, { ...setup, message: '`ada` was free.' });
+    expect(dropped.text).toContain('`ben` is among the 2 results of `cache.get`, but no later call uses it');
+    expect(used.text).not.toContain('no later call');
+  });
+
+  test('a job deletes what a read then misses', async () => {
+    const handlers: Handlers = { queue: (_, { db }) => db.rows.delete({ id: 1 }) };
+    const { text } = await explain(handlers, { parts: withJob, play: writeAndRead(250) });
+    expect(text).toMatch(
+      /The job `queue` \(B\) deletes the row `rows 1`.*`read` \(C\) then does not find it/,
+    );
+  });
+});
+
+describe('earlier requests', () => {
+  const mailer: Handlers = { write: ({ to }, { mail }) => mail.send({ to, idempotencyKey: 'same' }) };
+
+  test('a third party ignores a different call with a known key', async () => {
+    const play = writeAndWait({ to: 1 }, { to: 2 });
+    const { text, opensOn } = await explain(mailer, { parts: { mail: {} }, play });
+    expect(text).toMatch(/^Cause: `mail` ignores.*`'same'`.*`write` \(A\) used the same key.*`{ to: 1 }`/);
+    expect(opensOn).toContain('to: 2');
+  });
+
+  test('a true repeat that is ignored is no cause', async () => {
+    const { text } = await explain(mailer, { parts: { mail: {} }, play: writeAndWait({ to: 1 }, { to: 1 }) });
+    expect(text).toMatch(/^Clue: /);
+  });
+
+  test('an instance makes no more calls after an error', async () => {
+    function handlers(): Handlers {
+      let isBroken = false;
+      return { write: (_, { cache }) => isBroken || cache.increment('n').catch(() => (isBroken = true)) };
+    }
+    const parts = { api: { calls: [{ to: 'cache' }] }, cache: {} };
+    const { text, opensOn } = await explain(
+      {},
+      { handlers, parts, fault: 'error', play: writeAndWait({}, {}) },
+    );
+    expect(text).toMatch(/^Cause: `cache.increment` fails on instance 1 of `api`.*memory alone/);
+    expect(opensOn).toContain('cache.increment');
+  });
+});
+
+describe('old or missing data', () => {
+  test('a replica is behind', async () => {
+    const parts = { db: { tables, replicas: 1 } };
+    const { text } = await explain({}, { parts, fault: 'replica-lag' });
+    expect(text).toMatch(
+      /^Cause: `read` \(B\) reads from a replica that is behind.*`rows 1` that `write` \(A\)/,
+    );
+  });
+
+  test('a row expires', async () => {
+    const handlers: Handlers = { write: (row, { db }) => db.rows.put(row, { ttlMs: 50 }) };
+    const { text } = await explain(handlers, { play: writeAndRead(100) });
+    expect(text).toMatch(/^Cause: The row `rows 1`.*expires after its TTL of 50 ms/);
+  });
+
+  test('a run in which nothing unusual happens has only a clue', async () => {
+    expect((await explain({})).text).toMatch(/^Clue: `write` \(A\) creates the row `rows 1`/);
+  });
+
+  test('an exception needs no clue', async () => {
+    const handlers: Handlers = { read: async (key, { db }) => (await db.rows.get(key)).typo.length };
+    expect((await explain(handlers)).text).toBeUndefined();
+  });
+});
+
+describe('faults', () => {
+  test('an error is swallowed', async () => {
+    const handlers: Handlers = { write: (row, { db }) => db.rows.put(row).catch(() => 'fine') };
+    const { text } = await explain(
+      { ...handlers, read: () => null },
+      { fault: 'error', play: writeAndWait({ id: 1, n: 1 }) },
+    );
+    expect(text).toMatch(/^Cause: .*`db.rows.put` fails.*returns `'fine'`/);
+  });
+
+  test('a retry counts twice', async () => {
+    const handlers: Handlers = { write: ({ id, n }, { db }) => db.rows.increment({ id }, { n }) };
+    const { text } = await explain(handlers, { fault: 'lost-response', tries: 2 });
+    expect(text).toMatch(/^Cause: .*response is lost.*runs again for the same request.*`n: 5 → 10`/);
+  });
+
+  test('a retry stops early', async () => {
+    const handlers: Handlers = { write: (row, { db }) => db.rows.insert(row) };
+    const { text } = await explain(handlers, { fault: 'crash', tries: 2 });
+    expect(text).toMatch(/^Cause: After `db.rows.insert`, `write` \(A\) crashes.*the retry gets `false`/);
+  });
+});

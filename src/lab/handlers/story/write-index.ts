@@ -1,0 +1,39 @@
+/** The writes of a run by row, cache entry or object. It is built only for a failure. */
+import type { Access, Step } from '../trail.ts';
+import { itemOf, readsOf, writesOf, type Journal } from './journal.ts';
+
+/** One read or write of an item, with the step that made it. */
+export interface ItemAccess extends Access {
+  step: Step;
+  item: string;
+}
+
+function locate(step: Step, accesses: readonly Access[]): ItemAccess[] {
+  return accesses.map((access) => ({ ...access, step, item: itemOf(step, access) }));
+}
+
+export const itemsRead = (step: Step): ItemAccess[] => locate(step, readsOf(step));
+export const itemsWritten = (step: Step): ItemAccess[] => locate(step, writesOf(step));
+
+export class WriteIndex {
+  readonly #byItem = new Map<string, ItemAccess[]>();
+
+  constructor({ writers }: Journal, until: number) {
+    for (const write of writers.filter(({ at }) => at <= until).flatMap(itemsWritten)) {
+      if (!this.#byItem.get(write.item)?.push(write)) this.#byItem.set(write.item, [write]);
+    }
+  }
+
+  /** The oldest first. */
+  of(item: string): readonly ItemAccess[] {
+    return this.#byItem.get(item) ?? [];
+  }
+
+  lastBefore(item: string, { order }: Step): ItemAccess | undefined {
+    return this.of(item).findLast(({ step }) => step.order < order);
+  }
+
+  firstAfter(item: string, { order }: Step): ItemAccess | undefined {
+    return this.of(item).find(({ step }) => step.order > order);
+  }
+}
