@@ -14,6 +14,7 @@ export const benches: Record<string, () => Promise<{ default: Bench }>> = {
   lab: () => import('./lab.ts'),
   challenge: () => import('./challenge.ts'),
   handlers: () => import('./handlers.ts'),
+  try: () => import('./try.ts'),
   'lab-baseline': () => import('./lab-baseline.ts'),
   page: () => import('./page.ts'),
   sql: () => import('./sql.ts'),

@@ -47,8 +47,8 @@ export class Users {
     );
   }
 
-  fail(invariant: string, message: string, evidence: readonly Trail[]): void {
-    const first = { message, evidence: [...evidence], at: this.#run.now(), count: 0 };
+  fail(invariant: string, message: string, evidence: readonly Trail[], at = this.#run.now()): void {
+    const first = { message, evidence: [...evidence], at, count: 0 };
     const breach = this.breaches.get(invariant) ?? first;
     this.breaches.set(invariant, { ...breach, count: breach.count + 1 });
   }

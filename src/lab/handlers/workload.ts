@@ -54,8 +54,11 @@ export interface World<Api> {
   upload(operation: string, url: string, content: unknown): Promise<Exchange>;
   /** A new file, which keeps its identity wherever it is stored. Handlers cannot create one. */
   file(kb: number): MediaFile;
-  /** Reports a broken invariant. The calls of the most relevant requests in `evidence` are shown with the message. */
-  fail(invariant: string, message: string, evidence: readonly Exchange[]): void;
+  /**
+   * Reports a broken invariant. The calls of the most relevant requests in `evidence` are shown with the message.
+   * `at` is when it was broken, if an audit finds that only later. The trace ends there.
+   */
+  fail(invariant: string, message: string, evidence: readonly Exchange[], at?: number): void;
   /**
    * From here to the end of the story, the search tries every fault at every call. `second` starts when a call is held
    * up, or else after `first`. Outside a search, both start at once.
@@ -88,8 +91,11 @@ export interface Story {
 
 /** A method of a third party. It runs when the call has been served, whether or not the caller still waits. */
 export interface ThirdPartyMethod<Method> {
-  /** `cause` has the requests that led to this call. */
-  run(input: Input<Method>, cause: readonly Exchange[]): Output<Method>;
+  /**
+   * `cause` has the requests that led to this call. Call `ignoreAsRepeat` if the `idempotencyKey` is known, so that the
+   * trace says why the call had no effect.
+   */
+  run(input: Input<Method>, cause: readonly Exchange[], ignoreAsRepeat: () => void): Output<Method>;
   /** Multiplies the component's latency. It is called when the call is made, with the same object as `run`. */
   size?(input: Input<Method>): number;
 }

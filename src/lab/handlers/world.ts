@@ -58,7 +58,8 @@ export function createWorld(
     download: (operation, url) => users.transfer(operation, url, undefined),
     upload: (operation, url, content) => users.transfer(operation, url, { content }),
     file: createFile,
-    fail: (invariant, message, evidence) => users.fail(invariant, message, evidence as readonly Trail[]),
+    fail: (invariant, message, evidence, at) =>
+      users.fail(invariant, message, evidence as readonly Trail[], at),
 
     async race(first, second = () => Promise.resolve()) {
       expectPart('race', true);

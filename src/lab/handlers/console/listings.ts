@@ -35,12 +35,17 @@ export class ContentsRecorder {
     for (const [party, methods] of Object.entries(thirdParties as Record<string, Methods>)) {
       watched[party] = {};
       for (const [name, method] of Object.entries(methods)) {
-        const run: typeof method.run = (input, ...rest) => {
-          const output = method.run(input, ...rest);
+        const run: typeof method.run = (input, cause, ignoreAsRepeat) => {
+          let remark = '';
+          const output = method.run(input, cause, () => {
+            remark = 'ignored as a repeat';
+            ignoreAsRepeat();
+          });
           this.#handledBy(party).unshift([
             formatStoryTime(clockMs()),
             `${name}(${cell(input)})`,
             cell(output),
+            remark,
           ]);
           return output;
         };
@@ -66,7 +71,8 @@ export class ContentsRecorder {
       if (store instanceof Database) return listTables(name, store, now);
       if (store) return listEntries(name, 'object', store.entries, now);
       if (contents instanceof CacheNodes) return listEntries(name, 'key', contents.entries, now);
-      if (config.kind === 'external') return listing(name, 'call', ['at', 'call', 'result'], handled);
+      if (config.kind === 'external')
+        return listing(name, 'call', ['at', 'call', 'result', 'remark'], handled);
       if (config.kind !== 'queue') return [];
       return listing(name, 'message', ['message', 'state'], [...waitingIn(component, run), ...handled]);
     });
