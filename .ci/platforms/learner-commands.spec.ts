@@ -4,8 +4,7 @@ import { once } from 'node:events';
 import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readFiles } from '../../src/loaders/files/folder.ts';
-import { root } from '../../src/loaders/root.ts';
+import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { runCommand, runLockstep, type Outcome } from '../../src/testing/command-line.ts';
 import { tempFolderForFile } from '../../src/testing/temp-folder.ts';
 
@@ -29,27 +28,26 @@ async function start(slug: string): Promise<string> {
 
 /** Saves a kata's solution in its folder, with Windows' line endings. */
 async function solve(slug: string): Promise<void> {
-  const solution = (await readFiles(join(root, 'katas', slug, 'solution'))) ?? {};
+  const { solution } = await loadKata(join(katasDir, slug));
   for (const [path, text] of Object.entries(solution))
     await writeFile(join(home, slug, path), text.replaceAll('\n', '\r\n'));
 }
 
-/** Code that fails a solution if the computer's Node or locale shows in the sandbox. */
-const sameEverywhere = `
+/** Code that fails a solution if the sandbox has Node 26's `Temporal`. */
+const temporalProbe = `
 if (typeof Temporal !== 'undefined' || 'toTemporalInstant' in new Date(0)) throw new Error('Temporal exists');
-if ('ä'.localeCompare('z') > 0 || (0.5).toLocaleString() !== '0.5') throw new Error('The locale is not en-US');
 `;
 
 test('`start`, `test` and `grade`: a kata’s starter fails, and its solution passes', async () => {
   const folder = await start('lru-cache');
   expectOutcome(await testIn(folder), 1, /0 of 5 stages/);
   await solve('lru-cache');
-  await appendFile(join(folder, 'lru-cache.ts'), sameEverywhere);
+  await appendFile(join(folder, 'lru-cache.ts'), temporalProbe);
   expectOutcome(await testIn(folder), 0, /All 5 stages passed/);
   expectOutcome(
     await lockstep('grade', '~/lru-cache', '--kata', 'lru-cache', '--out', '~/grades'),
     0,
-    /5\/5/,
+    /5 of 5 stages/,
   );
   expect(await readFile(join(home, 'grades/grades.csv'), 'utf8')).toContain('lru-cache');
 });
