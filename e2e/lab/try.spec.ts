@@ -57,6 +57,7 @@ test('requests are tried offline, survive mistakes, and run again after an edit'
   await useCode(handlers.replace("text === 'loop'", 'false'));
   await expect(requests.nth(1)).toContainText('→ "loop"');
   await panel.getByRole('button', { name: 'Reset' }).click();
-  await expect(panel).toContainText('db.pastes has no rows');
-  await expect(requests).toHaveCount(0);
+  await expect(panel).toContainText('Clock 0:00:00.0');
+  await panel.getByRole('button', { name: 'Restore' }).click();
+  await expect(requests).toHaveCount(4);
 });

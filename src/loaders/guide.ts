@@ -21,7 +21,7 @@ const readers = [
   {
     id: 'learners',
     title: 'For learners',
-    pages: ['your-own-editor', 'node-protocol', 'mock-interviews', 'what-browsers-store'],
+    pages: ['design-page', 'your-own-editor', 'node-protocol', 'mock-interviews', 'what-browsers-store'],
   },
   {
     id: 'teachers',

@@ -45,7 +45,8 @@ export function EntryDetails({ outcome, fault, nameOf, onFault, onRemove }: Entr
 }
 
 function Steps({ story }: { story: HandlerStory }) {
-  const [position, setPosition] = useState(0);
+  // The current step is shown in full, and the first only repeats the input.
+  const [position, setPosition] = useState(1);
   const clamp = (index: number): number => Math.max(0, Math.min(story.steps.length - 1, index));
   return (
     <div class="story">

@@ -68,7 +68,7 @@ export function RequestForm({ examples, onSend }: RequestFormProps) {
         onInput={({ currentTarget }) => setDrafts(new Map(drafts).set(operation, currentTarget.value))}
         onKeyDown={onKeyDown}
       />
-      <button class="button button-main">Send</button>
+      <button class="button">Send</button>
       <p id={hintId} class={problem ? 'try-problem' : 'try-note'} aria-live="polite">
         {problem ?? <InlineCode text={hintFor(example)} />}
       </p>

@@ -9,7 +9,6 @@ import {
   type CallFault,
   type Outcome,
 } from '../../../lab/handlers/console/actions.ts';
-import { formatStoryTime } from '../../../lab/handlers/story/readable.ts';
 import { displayName } from '../../../lab/model/format.ts';
 import { sheetOf, sizeProblem } from '../challenge/challenge-sheet.ts';
 import { message } from '../handlers/findings.tsx';
@@ -35,6 +34,13 @@ const advances = new Map([
   [86_400_000, '1 day'],
 ]);
 
+/** Such as `24:00:01.5`, so that a second still shows after a day. */
+function formatClock(ms: number): string {
+  const hours = Math.floor(ms / 3_600_000);
+  const minutesAndSeconds = new Date(ms).toISOString().slice(14, 21);
+  return `${hours}:${minutesAndSeconds}`;
+}
+
 function titleOf(entry: Entry): string {
   return 'operation' in entry ? entry.operation : `Clock +${advances.get(entry.advanceMs)}`;
 }
@@ -51,6 +57,7 @@ function resultOf(outcome: Outcome | undefined): string {
 export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps) {
   const [entries, setEntries] = useState<readonly Entry[]>([]);
   const [openId, setOpenId] = useState<number>();
+  const [beforeReset, setBeforeReset] = useState<readonly Entry[]>();
   const lastId = useRef(0);
   const list = useRef<HTMLOListElement>(null);
   const { run, rejection } = useMemo(() => {
@@ -69,12 +76,17 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
 
   const add = (action: Action): void => {
     if (isFull) return;
+    setBeforeReset(undefined);
     lastId.current += 1;
     setEntries([...entries, { ...action, id: lastId.current }]);
     setOpenId(lastId.current);
   };
   const setFault = (entry: Entry, fault: CallFault | undefined): void =>
     setEntries(entries.map((each) => (each === entry ? { ...each, fault } : each)));
+  const toggleReset = (): void => {
+    setEntries(beforeReset ?? []);
+    setBeforeReset(entries.length > 0 ? entries : undefined);
+  };
   const remove = (entry: Entry): void => {
     setEntries(entries.filter((each) => each !== entry));
     list.current?.focus({ preventScroll: true });
@@ -85,14 +97,14 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
       <RequestForm examples={challenge.handlers?.examples ?? {}} onSend={add} />
       <div class="try-row" role="group" aria-label="Clock">
         <span class="try-clock">
-          <b>Clock</b> {end && formatStoryTime(end.clockMs)}
+          <b>Clock</b> {end && formatClock(end.clockMs)}
         </span>
         {[...advances].map(([advanceMs, label]) => (
           <Button key={label} onPress={() => add({ advanceMs })}>
             +{label}
           </Button>
         ))}
-        <Button onPress={() => setEntries([])}>Reset</Button>
+        <Button onPress={toggleReset}>{beforeReset ? 'Restore' : 'Reset'}</Button>
       </div>
       <DataBrowser listings={end?.listings ?? []} />
       <div role="status">

@@ -81,12 +81,20 @@ export class ManualSystem {
     const { state } = this.#run;
     const { calls, injected } = this.#injector;
     this.#progress = this.#begin(action);
+    const origin = state.now();
     const isRequest = 'operation' in action;
     const result = isRequest ? await this.#send(action) : await this.#advance(action.advanceMs);
     const { invocations, notes, stop } = this.#progress;
     if (action.fault && injected.length === 0)
       notes.add(`\`${action.fault.call}\` was not reached, so it did not fail.`);
-    const told = tellAction(state, { trails: [...this.#trails], invocations, calls, stop, isRequest });
+    const told = tellAction(state, {
+      trails: [...this.#trails],
+      invocations,
+      calls,
+      stop,
+      isRequest,
+      origin,
+    });
     if (!stop) return { ...told, ...result, notes: [...told.notes, ...notes] };
     const { title, line } = tellStop(state, stop);
     return { ...told, problem: { text: title, line } };

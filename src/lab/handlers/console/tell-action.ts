@@ -18,10 +18,12 @@ interface Activity {
   calls: readonly SentCall[];
   stop: Stop | undefined;
   isRequest: boolean;
+  /** When the action started. */
+  origin: number;
 }
 
 export function tellAction(state: RunState, activity: Activity): Outcome {
-  const { calls, invocations, isRequest } = activity;
+  const { calls, invocations, isRequest, origin } = activity;
   const trails = chooseTrails(activity);
   const evidence = trails.slice(0, maxLanes);
   const counted = invocations.filter(({ role }) => !isRequest && role !== 'service');
@@ -37,7 +39,6 @@ export function tellAction(state: RunState, activity: Activity): Outcome {
     const cut = steps.splice(maxStepsPerLane / 2, steps.length - maxStepsPerLane);
     if (cut.length > 0) notes.push(`Left out: ${plural(cut.length, 'step')} in the middle of \`${name}\`.`);
   }
-  const origin = state.journal.liveFrom;
   const story = tellStory(state, { title: '', evidence, calls, origin, isAboutData: false });
   const shown = story.steps.flatMap(({ call }) => calls[call ?? -1] ?? []);
   return { story, notes, faults: shown.flatMap((call) => faultsAt(call, calls)) };
