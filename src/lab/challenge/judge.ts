@@ -3,9 +3,11 @@ import type { ChallengeMark } from '../../domain/course/challenge.ts';
 import type { Measurement, RunConfig } from '../engine/measure.ts';
 import type { Design } from '../model/design.ts';
 import type { HandlerFindings } from '../model/handler-findings.ts';
+import { anySize, sizeSettings, type SizeChoices } from '../model/overload.ts';
 import { admit } from './admit.ts';
 import { optimisedCost } from './describe.ts';
 import { findBypasses, withEvasions } from './evasions.ts';
+import { rulesOf } from './rules.ts';
 import type { Challenge, Parts, Scenario } from './schema.ts';
 
 /** What the judge needs of a run. */
@@ -87,16 +89,19 @@ export const normalScenario = ({ seconds }: Challenge): Scenario => ({
 
 /** The run of one scenario against an admitted design. */
 export function scenarioRun(
-  { prices, handlers: rules }: Challenge,
+  challenge: Challenge,
   design: Design,
   scenario: Scenario,
   { seed = 1, headroom = 1, stopOnMiss = false, handlers }: RunOptions = {},
 ): RunConfig {
+  const { prices, handlers: rules } = challenge;
   const { load, seconds, faults } = scenario;
+  const choices = Object.keys(design.parts).map((id) => [id, sizeChoicesOf(challenge, id)] as const);
   return {
     design: withObjectives(design, scenario),
     load: load * headroom,
     exact: { seconds, faults, seed, prices, stopOnMiss },
+    choices: Object.fromEntries(choices),
     ...(rules && {
       program: {
         handlers: handlers ?? rules.starter,
@@ -108,6 +113,17 @@ export function scenarioRun(
       },
     }),
   };
+}
+
+function sizeChoicesOf(challenge: Challenge, id: string): SizeChoices {
+  const choices: SizeChoices = {};
+  for (const setting of sizeSettings) {
+    const choice = rulesOf(challenge, id)?.choose[setting];
+    if (choice === 'any') choices[setting] = anySize[setting];
+    else if (Array.isArray(choice)) choices[setting] = choice.map(Number);
+    else if (choice) choices[setting] = choice;
+  }
+  return choices;
 }
 
 function withObjectives(design: Design, { objective, operations: overrides }: Scenario): Design {

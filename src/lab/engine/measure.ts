@@ -1,9 +1,13 @@
 /** Imports no schemas, which are large: the sandbox loads this module again for every run. */
 import type { Design, Fault } from '../model/design.ts';
 import { simulate, type SimulationOptions } from './simulate.ts';
+import { DemandMeter } from './demand/demand-meter.ts';
+import { explainOverload } from './demand/explain-overload.ts';
+import { trafficLabels } from './demand/traffic-labels.ts';
 import { ratePerSecond, sampleShare } from '../model/run-length.ts';
 import type { LearnerCode } from '../model/learner-code.ts';
 import type { LoadLimit, SimulationResult } from '../model/result.ts';
+import type { SizeChoices } from '../model/overload.ts';
 import type { LabKata } from '../model/lab-kata.ts';
 
 /** The code that a design with handlers runs. */
@@ -37,6 +41,10 @@ export interface RunConfig {
   exact?: Pick<SimulationOptions, 'seconds' | 'seed' | 'faults' | 'prices' | 'stopOnMiss'>;
   /** Set for a challenge with handlers. Such a run needs the sandbox: see `handlers/run-handlers.ts`. */
   program?: Program | undefined;
+  /** By component: the sizes that advice on an overload may suggest. By default, any. */
+  choices?: Record<string, SizeChoices>;
+  /** Leaves out the further runs that measure the demand behind an overload. */
+  skipsDemand?: boolean;
   /** The katas whose code replaces the built-in code. */
   own?: readonly (Pick<LabKata, 'slug' | 'gives'> & { title?: string })[];
 }
@@ -68,16 +76,38 @@ export function runLength(
   return lastMs > 0 ? { seconds: (lastMs / 1_000) * recoveryFactor } : { requests };
 }
 
+/** Demand is a mean, which needs fewer requests than a p99. */
+const demandRequests = 10_000;
+
+/** Simulates the reader's settings and, if a component is saturated, measures the demand on it. */
+export function measureRun(config: RunConfig, own: Record<string, LearnerCode> = {}): Measurement {
+  const measured = measureOutcome(config, own);
+  // The sandbox gives a kata's code the time for one run.
+  if (config.skipsDemand || config.exact?.stopOnMiss || Object.keys(own).length > 0) return measured;
+  const faults = config.exact?.faults ?? faultsOf(config);
+  const length = config.exact ?? runLength(faults, demandRequests);
+  const steps = explainOverload(measured, { ...config, faults, keepsBlame: !config.exact });
+  let step = steps.next();
+  while (!step.done) {
+    const demand = new DemandMeter(trafficLabels(config.design));
+    simulate(step.value.design, { ...length, load: measured.load, faults, demand });
+    step = steps.next(demand);
+  }
+  return step.value;
+}
+
+function faultsOf({ design, incident }: RunConfig): Fault[] {
+  const incidentFaults = incident === undefined ? [] : (design.incidents[incident]?.faults ?? []);
+  return [...design.faults, ...incidentFaults];
+}
+
 /**
  * Simulates the reader's settings. If that would be slow, tries a lower load first. If the design already fails
  * there, returns that result, whose `load` is the lower one.
  */
-export function measureRun(
-  { design, load, incident, requests = defaultRequests, exact }: RunConfig,
-  own: Record<string, LearnerCode> = {},
-): Measurement {
-  const incidentFaults = incident === undefined ? [] : (design.incidents[incident]?.faults ?? []);
-  const faults = [...design.faults, ...incidentFaults];
+function measureOutcome(config: RunConfig, own: Record<string, LearnerCode>): Measurement {
+  const { design, load, requests = defaultRequests, exact } = config;
+  const faults = faultsOf(config);
   const length = runLength(faults, requests);
   const runAt = (factor: number): Measurement => {
     const result = simulate(design, {

@@ -11,7 +11,7 @@ export class CallSite {
   readonly call: string;
   readonly from: ComponentState;
   readonly to: ComponentState;
-  readonly #line: number | undefined;
+  readonly line: number | undefined;
   calls = 0;
   /** Calls that have returned or failed, and the time that they took. */
   ended = 0;
@@ -42,7 +42,7 @@ export class CallSite {
     this.call = call;
     this.from = from;
     this.to = to;
-    this.#line = line;
+    this.line = line;
   }
 
   addQuery(examined: number, returned: number): void {
@@ -85,7 +85,7 @@ export class CallSite {
     ];
     return {
       handler,
-      line: this.#line,
+      line: this.line,
       call,
       part: this.to.id,
       perRun: calls / runs,

@@ -1,5 +1,6 @@
 /** What requests carry in a design with handlers. */
 import type { ComponentState, Instance } from '../engine/core/state.ts';
+import type { Partition, WorkLabel } from '../engine/demand/work-log.ts';
 import type { CallSite } from './call-sites.ts';
 import type { Trail } from './trail.ts';
 
@@ -37,6 +38,9 @@ export interface StoreTask extends Addressed {
   isStrong?: boolean;
   /** The row that a write locks. */
   lock?: number;
+  row?: WorkLabel['row'];
+  /** The partitions of the whole call, unless it goes to every shard. */
+  partitions?: (() => Partition[]) | undefined;
   /** `instance` is undefined if the callee has no machines, or if the task takes no time. */
   run(instance: Instance | undefined): Reply;
   /** Called when a write arrives. Returns a reply if the write cannot succeed. */

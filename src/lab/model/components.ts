@@ -24,7 +24,7 @@ const capacity = (cores: number, slots: number, queue: number) => ({
   cores: count('cores', 1, largestMachine.cores, cores).describe(
     'the machine size, which also sets its bandwidth',
   ),
-  slots: count('slots', 1, 1_000_000, slots).describe(
+  slots: count('concurrency limit', 1, 1_000_000, slots).describe(
     'threads or connections: the limit on concurrent requests',
   ),
   queue: count('queue capacity', 0, 10_000_000, queue).describe('a request is rejected if the queue is full'),

@@ -61,7 +61,7 @@ function Source({ name, share, line, reasons }: DemandSource) {
         {line !== undefined && (
           <>
             {', '}
-            <button type="button" class="link" data-line={line}>
+            <button type="button" class="line-link" data-line={line}>
               line {line}
             </button>
           </>

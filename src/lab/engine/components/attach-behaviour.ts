@@ -69,7 +69,7 @@ function learnerRing(
 }
 
 /** MurmurHash3's finaliser, so that adjacent keys land on unrelated shards. */
-function hashKey(key: number): number {
+export function hashKey(key: number): number {
   let h = Math.imul(key ^ (key >>> 16), 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
   return (h ^ (h >>> 16)) >>> 0;

@@ -38,12 +38,14 @@ export function startTransfer(sim: Simulation, request: Request): boolean {
 }
 
 /** Returns false if the request is not on a machine. */
-export function occupyLink({ events }: Simulation, request: Request, kb: number): boolean {
+export function occupyLink({ events, demand }: Simulation, request: Request, kb: number): boolean {
   const { instance } = request;
   if (instance === undefined) return false;
   const ms = transferMs(kb, instance.spec.mbps);
   instance.transferMs += ms;
-  instance.linkFreeAt = Math.max(events.now, instance.linkFreeAt) + ms;
+  demand?.recordTransfer(request, instance, ms);
+  const startsAt = demand ? events.now : Math.max(events.now, instance.linkFreeAt);
+  instance.linkFreeAt = startsAt + ms;
   request.state = transferring;
   spend(request, activities.network, events.now);
   events.schedule(instance.linkFreeAt, request.id);

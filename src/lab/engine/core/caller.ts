@@ -177,6 +177,7 @@ export class Caller {
   #endAttempt(request: Request): void {
     const { events, requests, timeouts } = this.#sim;
     const call = request.call as CallState;
+    this.#sim.demand?.recordWait(request, call.from);
     request.parent = undefined;
     timeouts.cancel(call.timeoutList, request);
     call.learnerBalancer?.release(request);

@@ -18,7 +18,7 @@ import { createOperations } from '../workload/operation-state.ts';
 import { ActionQueue } from './action-queue.ts';
 import { EventQueue } from './event-queue.ts';
 import { cancellable, read, readYourWrites, RequestPool, strongRead, write } from './request.ts';
-import type { Simulation } from './simulation.ts';
+import type { DemandProbe, Simulation } from './simulation.ts';
 import { Timeouts } from './timeouts.ts';
 import type { ComponentState, CallState } from './state.ts';
 import { FifoConnectionPool } from './connection-pool.ts';
@@ -32,6 +32,7 @@ export function createSimulation(
   design: Design,
   rng: Random,
   own: Readonly<Record<string, LearnerCode>>,
+  demand?: DemandProbe,
 ): Simulation {
   const events = new EventQueue();
   const operations = createOperations(design);
@@ -53,6 +54,7 @@ export function createSimulation(
     components,
     operations,
     versions: new Versions(streams.some(({ writes }) => writes > 0) ? keys : 0),
+    demand,
     onRequestSent: noop,
     onRequestFinished: noop,
     onThinkTimeOver: noop,
@@ -73,7 +75,11 @@ export function createSimulation(
   return sim;
 }
 
-function addInstances({ events, requests }: Simulation, component: ComponentState, own?: LearnerCode): void {
+function addInstances(
+  { events, requests, demand }: Simulation,
+  component: ComponentState,
+  own?: LearnerCode,
+): void {
   const { config, metrics, now, copies } = component;
   const { count, ...capacity } = capacityOf(config);
   const makeQueue = component.isQueue ? own?.queue : undefined;
@@ -91,7 +97,10 @@ function addInstances({ events, requests }: Simulation, component: ComponentStat
     locksRows: config.kind === 'database',
     learnerQueue: makeQueue && new LearnerQueueAdapter(component, () => makeQueue({ now })),
   };
-  for (let index = 0; index < count; index += 1) component.instances.push(new QueueingInstance(index, spec));
+  for (let index = 0; index < count; index += 1)
+    component.instances.push(
+      demand?.createInstance(index, spec, component) ?? new QueueingInstance(index, spec),
+    );
   updateMembership(component);
 }
 
@@ -122,7 +131,7 @@ function withoutHealthChecks({ parts }: Design): Set<string> {
 
 /** `from` must already have its instances. */
 function createCall(
-  { components, operations, timeouts }: Simulation,
+  { components, operations, timeouts, demand }: Simulation,
   from: ComponentState,
   call: Call,
   index: number,
@@ -173,7 +182,8 @@ function createCall(
     coalesces: call.coalesce,
     arrivals: 0,
     sharedCalls: [],
-    pools: pool === undefined ? undefined : from.instances.map(() => new FifoConnectionPool(pool, from)),
+    pools:
+      pool === undefined || demand ? undefined : from.instances.map(() => new FifoConnectionPool(pool, from)),
     policy: balancerPolicies.indexOf(from.config.kind === 'balancer' ? from.config.policy : 'round-robin'),
     learnerBalancer: undefined,
     checksHealth,

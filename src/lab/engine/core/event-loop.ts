@@ -35,7 +35,7 @@ export interface Run {
 /** Simulates the warm-up and the measurement window, then continues until every measured request has finished. */
 export function runEventLoop(design: Design, settings: RunSettings): Recorder {
   const { maxEvents = defaultMaxEvents } = settings;
-  const sim = createSimulation(design, random(settings.seed), settings.own);
+  const sim = createSimulation(design, random(settings.seed), settings.own, settings.demand);
   warmCaches(sim, new Rng(random(settings.seed).fork('before')), settings.load);
   const run = startRun(design, settings, sim, new Dispatcher(sim));
   const { recorder } = run;
@@ -56,6 +56,7 @@ export function startRun(
   const calls = (ratePerSecond(design, settings.load) * settings.ms * callsPerRequest(design)) / 1_000;
   const traceInterval = Math.max(1, Math.min(maxTraceInterval, Math.ceil(calls / tracedCalls)));
   const recorder = new Recorder(sim, design, { ...settings, traceInterval });
+  sim.demand?.start(recorder, settings.moments);
   const sources = startClients(sim, dispatcher, recorder, settings);
   for (const component of sim.components) startAutoscaling(sim, component, recorder);
   scheduleFaults({ design, sim, dispatcher, sources }, settings.faults, recorder.from);

@@ -1,6 +1,7 @@
 import type { Fault } from '../../model/design.ts';
 import type { LearnerCode } from '../../model/learner-code.ts';
 import type { Prices } from '../../model/prices.ts';
+import type { DemandProbe } from './simulation.ts';
 
 export interface SimulationOptions {
   /** Multiplies the clients' request rate. Default: 1. */
@@ -28,6 +29,8 @@ export interface SimulationOptions {
   maxEvents?: number;
   /** Ends the run as soon as it is certain to miss the objective. Its result then covers the time until then. */
   stopOnMiss?: boolean;
+  /** Lifts the limits of the machines, and measures what the traffic asks of them. */
+  demand?: DemandProbe;
   /** Called after each interval of the time series, with the share of the run that is done. */
   onProgress?: (share: number) => void;
 }

@@ -4,7 +4,27 @@ import type { Versions } from '../data/versions.ts';
 import type { OperationState } from '../workload/operation-state.ts';
 import type { ActionQueue } from './action-queue.ts';
 import type { RequestPool } from './request.ts';
-import type { Request, ComponentState } from './state.ts';
+import type { InstanceSpec } from '../components/instance.ts';
+import type { Request, ComponentState, Instance } from './state.ts';
+
+/** The measurement window of a run, as far as it has got. */
+export interface RunProgress {
+  readonly sim: Simulation;
+  readonly from: number;
+  readonly intervalMs: number;
+  readonly ended: boolean;
+  /** At its start and after each interval, by component: the time for which slots have been held so far. */
+  readonly samples: readonly (readonly { slotMs: number }[])[];
+}
+
+/** Observes a run that measures demand. `DemandMeter` implements it. */
+export interface DemandProbe {
+  createInstance(index: number, spec: InstanceSpec, component: ComponentState): Instance;
+  start(progress: RunProgress, intervals: number): void;
+  recordTransfer(request: Request, machine: Instance, ms: number): void;
+  /** An attempt of a call has ended. */
+  recordWait(request: Request, caller: ComponentState): void;
+}
 
 /** The state that all components of a run share. */
 export interface Simulation {
@@ -15,6 +35,7 @@ export interface Simulation {
   actions: ActionQueue;
   operations: readonly OperationState[];
   versions: Versions;
+  demand: DemandProbe | undefined;
   /** Called when a client sends a request, and when that finishes, before its record is released. */
   onRequestSent: (request: Request) => void;
   onRequestFinished: (request: Request) => void;

@@ -72,7 +72,7 @@ export function findBottleneck(design: Design, result: SimulationResult): Blame 
   return { part, how: `Optional calls to ${callee} ${how}, so the responses lack their results.` };
 }
 
-function behindProxies(design: Design, id: string): string {
+export function behindProxies(design: Design, id: string): string {
   const { kind, calls: [call, second] = [] } = design.parts[id] ?? {};
   return isProxy(kind) && call && !second ? behindProxies(design, call.to) : id;
 }
@@ -151,7 +151,7 @@ function blameFailure(design: Design, result: SimulationResult, failure: Failure
 const activityTexts: Record<Activity, (name: string) => string> = {
   service: (name) => `being served by ${name}`,
   core: (name) => `waiting for a core of ${name}`,
-  slot: (name) => `waiting for a slot of ${name}`,
+  slot: (name) => `queued at the concurrency limit of ${name}`,
   pool: (name) => `waiting for a connection from the pool of ${name}`,
   lock: (name) => `waiting for a row lock in ${name}`,
   network: (name) => `on the network link of ${name}`,
@@ -248,7 +248,7 @@ function describeLoad(design: Design, result: SimulationResult, part: string): B
   return { part, how: describeUtilisation(result, part, name) + describeRetries(measured, name) };
 }
 
-const describeRetries = (part: ComponentResult | undefined, name: string): string =>
+export const describeRetries = (part: ComponentResult | undefined, name: string): string =>
   part?.retries && part.retries > 0.25
     ? ` Retries and hedges are ${formatPercent(part.retries)} of the calls to ${name}.`
     : '';
@@ -272,7 +272,7 @@ function blameWaiting(design: Design, result: SimulationResult, part: string): B
   const { parts } = result;
   const name = displayName(design, part);
   const { calls = [], kind } = design.parts[part] ?? {};
-  const slots = `${kind === 'queue' ? 'workers' : 'slots'} of ${name}`;
+  const full = kind === 'queue' ? `All workers of ${name} are busy` : `${name} is at its concurrency limit`;
   const when = during(
     result,
     peakOf(result, (one) => one.slots?.[part] ?? 0),
@@ -280,7 +280,7 @@ function blameWaiting(design: Design, result: SimulationResult, part: string): B
   if (calls.length === 0)
     return kind !== 'queue' && hasPeak(result, part)
       ? describeLoad(design, result, part)
-      : { part, how: `All ${slots} are in use${when}.` };
+      : { part, how: `${full}${when}.` };
   const { poolQueue = 0 } = parts[part] ?? {};
   const pooled = calls.filter(({ pool }) => pool !== undefined && poolQueue > 1);
   const callee = maxBy(
@@ -291,6 +291,6 @@ function blameWaiting(design: Design, result: SimulationResult, part: string): B
   const how =
     poolQueue > 1
       ? `The connection pool from ${name} to ${displayName(design, callee)} is exhausted.`
-      : `The ${slots} are held by calls to ${displayName(design, target)}${when}.${describeRetries(parts[target], displayName(design, target))}`;
+      : `${full}${when}, waiting for calls to ${displayName(design, target)}.${describeRetries(parts[target], displayName(design, target))}`;
   return { part, how };
 }

@@ -103,16 +103,14 @@ function findOverload({ id, name, component, result, measured, objective }: Comp
   const { asked, askedMost, perSecond, queuedMs, network = 0 } = result;
   const calls = perSecond * measured.seconds;
   const violation = (rule: Violation['rule'], text: string): Violation[] => [{ rule, text }];
-  const overload = (what: string, load: number): Violation[] =>
-    violation(
-      'overload',
-      `The load on ${what} is ${formatPercent(load)} of its capacity${overLimit(formatPercent, load, 1)}`,
-    );
-  if (asked > 1) return overload(name, asked);
+  // What was admitted shows that there is an overload, but not its size: `engine/demand/` measures that.
+  const overload = (what: string): Violation[] =>
+    violation('overload', `${what} receives more work than it can do.`);
+  if (asked > 1) return overload(name);
   // Few calls spread unevenly.
   if (askedMost > 1 + 5 / Math.sqrt(Math.max(1, calls / machineCount(component))))
-    return overload(`one instance of ${name}`, askedMost);
-  if (network > 1) return overload(`the network link of ${name}`, network);
+    return overload(`One instance of ${name}`);
+  if (network > 1) return overload(`The network link of ${name}`);
   const backlog = measured.moments.map(({ queue }) => queue[id] ?? 0);
   const arrivals =
     component.kind === 'clients'

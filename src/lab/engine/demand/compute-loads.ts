@@ -1,0 +1,82 @@
+/** The loads of services and of queues' workers, where any machine can do any of the work. */
+import { sum } from '../../../domain/sum.ts';
+import type { ComponentOf } from '../../model/components.ts';
+import { bandwidthMbps } from '../../model/machines.ts';
+import type { Resource, Size } from '../../model/overload.ts';
+import type { Usage } from './demand-meter.ts';
+import { findPeak, seriesOf, utilisationOf, workIn, type Load, type Peak, type Timescale } from './load.ts';
+import type { WorkLog } from './work-log.ts';
+
+/** The arrays are by interval. */
+interface ServiceRun {
+  /** The time for which requests were in progress. */
+  heldMs: readonly number[];
+  /** The instances that were available in the real run, where autoscaling reacts to a capped utilisation. */
+  available: readonly number[];
+  losesZone: boolean;
+}
+
+export function serviceLoads(
+  config: ComponentOf<'service'>,
+  { cpu, network, held, lost }: Usage,
+  time: Timescale,
+  { heldMs, available, losesZone }: ServiceRun,
+): Load[] {
+  const instancesAt = (interval: number, { instances = config.instances }: Size): number => {
+    const down = lost[interval] ?? 0;
+    const left = instances - (losesZone && down > 0 ? Math.ceil(instances / config.zones) : down);
+    const scaled = config.maxInstances === undefined ? 0 : (available[interval] ?? 0);
+    return Math.max(left, scaled);
+  };
+  const totalOf = ({ totals }: WorkLog): number[] =>
+    seriesOf(time, (interval) => sum([...totals.values()].map(({ ms }) => ms[interval] ?? 0)));
+  const loadOn = (
+    resource: Resource,
+    log: WorkLog,
+    workMs: readonly number[],
+    perInstance: (size: Size) => number,
+  ): Load =>
+    sharedLoad(resource, log, (size) => {
+      const capacities = seriesOf(time, (interval) => instancesAt(interval, size) * perInstance(size));
+      return findPeak(workMs, capacities, time);
+    });
+  const kilobits = totalOf(network).map((ms) => ms * bandwidthMbps(config.cores));
+  return [
+    loadOn('cpu', cpu, totalOf(cpu), ({ cores = config.cores }) => cores),
+    loadOn('network', network, kilobits, ({ cores = config.cores }) => bandwidthMbps(cores)),
+    loadOn('concurrency', held, heldMs, ({ slots = config.slots }) => slots),
+  ];
+}
+
+/** An interval in which fewer messages start says little about how long one takes. */
+const minMessages = 10;
+
+/** By Little's law, a queue needs as many workers as its arrival rate times the time that a message takes. */
+export function workerLoad(
+  config: ComponentOf<'queue'>,
+  { held, arrived, started, lost }: Usage,
+  time: Timescale,
+  { heldMs, delayMs }: { heldMs: readonly number[]; delayMs: number },
+): Load {
+  const meanMs = sum(heldMs) / Math.max(1, sum(seriesOf(time, (interval) => started[interval] ?? 0)));
+  const workMs = seriesOf(time, (interval) => {
+    const doneMs = heldMs[interval] ?? 0;
+    const count = started[interval] ?? 0;
+    if (count >= minMessages) return ((arrived[interval] ?? 0) * doneMs) / count;
+    return (arrived[interval] ?? 0) * meanMs;
+  });
+  return sharedLoad('workers', held, ({ workers = config.workers }) => {
+    const capacities = seriesOf(time, (interval) => Math.max(0, workers - (lost[interval] ?? 0)));
+    return findPeak(workMs, capacities, time, delayMs);
+  });
+}
+
+function sharedLoad(resource: Resource, { samples }: WorkLog, peakAt: (size: Size) => Peak): Load {
+  const peak = peakAt({});
+  return {
+    ...peak,
+    resource,
+    work: workIn(samples, peak),
+    utilisationAt: (size) => utilisationOf(peakAt(size)),
+  };
+}

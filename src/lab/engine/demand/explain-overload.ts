@@ -1,0 +1,169 @@
+/** Decides whether a run has failed for lack of capacity, and if so, makes that its explanation. */
+import { describeRetries } from '../../model/analysis/blame.ts';
+import { withLimitsHit } from '../../model/analysis/limits-hit.ts';
+import { highUtilisation } from '../../model/analysis/saturation.ts';
+import type { Design, Fault } from '../../model/design.ts';
+import type { Blame, Violation } from '../../model/findings.ts';
+import { displayName } from '../../model/format.ts';
+import { anySize, type Overload, type SizeChoices } from '../../model/overload.ts';
+import type { ComponentResult, FailureCause, SimulationResult } from '../../model/result.ts';
+import { serviceLoads, workerLoad } from './compute-loads.ts';
+import type { DemandMeter, Usage } from './demand-meter.ts';
+import { describeOverload } from './describe-overload.ts';
+import { seriesOf, utilisationOf, type Load, type Timescale } from './load.ts';
+import { machineLoad, rowLoad } from './store-loads.ts';
+
+type Result = SimulationResult & { gives?: Blame | undefined };
+
+interface Settings {
+  design: Design;
+  faults: readonly Fault[];
+  choices?: Record<string, SizeChoices> | undefined;
+  /** Set if the blame must stay on its component, as in a lesson that names it. */
+  keepsBlame?: boolean;
+}
+
+/** A run that the caller makes with a `DemandMeter`, under the traffic and the faults of the failed one. */
+interface DemandRun {
+  design: Design;
+  hasInstantDatabases: boolean;
+}
+
+export const maxDemandRuns = 2;
+
+/** From this utilisation on, the blamed component counts as too small. Any other must be above its capacity. */
+const tightUtilisation = 0.85;
+/** A run that was cut short before this many intervals has measured too little. */
+const minIntervals = 5;
+
+const capacityRules: readonly Violation['rule'][] = ['overload', 'backlog', 'queuedMs'];
+const requestRules: readonly Violation['rule'][] = [
+  'p99Ms',
+  'errors',
+  'windowMs',
+  'recoverMs',
+  'faultErrors',
+  'faultP99Ms',
+];
+const unrelatedFailures: readonly FailureCause[] = ['down', 'error', 'incomplete'];
+
+/** Yields each run that it needs, and is given that run's meter. It never changes the verdict. */
+export function* explainOverload(
+  result: Result,
+  settings: Settings,
+): Generator<DemandRun, Result, DemandMeter> {
+  if (!mayLackCapacity(result)) return result;
+  const { design } = settings;
+  const first = findOverloads(yield { design, hasInstantDatabases: false }, result, settings);
+  // Too few workers hide the demand on what they call, and handlers that conflict on a row inflate it.
+  const queues = first.filter(({ resource }) => resource === 'workers');
+  const hasInstantDatabases =
+    result.handlers !== undefined && first.some(({ resource }) => resource === 'row');
+  const hidesDemand = queues.some(({ part }) => design.parts[part]?.calls.length);
+  if (!hidesDemand && !hasInstantDatabases) return withOverloads(result, first, settings);
+  const meter = yield { design: withEnoughWorkers(design, queues), hasInstantDatabases };
+  const second = findOverloads(meter, result, settings).filter(({ part }) =>
+    queues.every((queue) => queue.part !== part),
+  );
+  return withOverloads(result, [...queues, ...second], settings);
+}
+
+function mayLackCapacity(result: Result): boolean {
+  const {
+    gives,
+    violations,
+    failures: [main],
+  } = result;
+  const breaks = (rules: readonly Violation['rule'][]): boolean =>
+    violations.some(({ rule }) => rules.includes(rule));
+  if (!gives || breaks(['threw'])) return false;
+  if (breaks(capacityRules)) return true;
+  const isBroken = main?.part === gives.part && unrelatedFailures.includes(main.cause);
+  if (isBroken && !breaks(['p99Ms', 'faultP99Ms'])) return false;
+  return breaks(requestRules) && wasSaturated(result, gives.part);
+}
+
+function wasSaturated({ parts, moments }: Result, id: string): boolean {
+  const { network = 0, lockQueue = 0, poolQueue = 0 } = parts[id] ?? {};
+  const peaks = moments.map(({ busiest, slots }) => Math.max(busiest?.[id] ?? 0, slots?.[id] ?? 0));
+  return Math.max(network, ...peaks) >= highUtilisation || lockQueue + poolQueue > 1;
+}
+
+function withEnoughWorkers(design: Design, queues: readonly Overload[]): Design {
+  const parts = { ...design.parts };
+  for (const { part, sizes, demand } of queues) {
+    const queue = parts[part];
+    if (queue?.kind === 'queue') parts[part] = { ...queue, workers: sizes[0]?.workers ?? Math.ceil(demand) };
+  }
+  return { ...design, parts };
+}
+
+/** For each component, its hot row and the scarcest resource of its machines, if their loads are too high. */
+function findOverloads(meter: DemandMeter, result: Result, settings: Settings): Overload[] {
+  const { samples, intervalMs } = meter.progress;
+  const time: Timescale = { intervals: samples.length - 1, intervalMs };
+  if (time.intervals < minIntervals) return [];
+  return [...meter.usages.values()].flatMap((usage) => {
+    const { id, index, config } = usage.component;
+    const heldUntil = (interval: number): number => samples[interval]?.[index]?.slotMs ?? 0;
+    const heldMs = seriesOf(time, (interval) => heldUntil(interval + 1) - heldUntil(interval));
+    const loads = loadsOf(usage, time, { ...settings, result, heldMs });
+    const [scarcest] = loads.toSorted((a, b) => utilisationOf(b) - utilisationOf(a));
+    const row = config.kind === 'database' ? rowLoad(config, usage, time) : undefined;
+    const limit = id === result.gives?.part ? tightUtilisation : 1;
+    const context = {
+      name: displayName(settings.design, id),
+      usage,
+      time,
+      choices: settings.choices?.[id] ?? anySize,
+    };
+    const overloads: Overload[] = [];
+    if (row && utilisationOf(row) > limit) overloads.push(describeOverload(row, [row], context));
+    if (scarcest && utilisationOf(scarcest) > limit)
+      overloads.push(describeOverload(scarcest, loads, context));
+    return overloads;
+  });
+}
+
+function loadsOf(
+  usage: Usage,
+  time: Timescale,
+  { design, faults, result, heldMs }: Settings & { result: Result; heldMs: number[] },
+): Load[] {
+  const { id, config } = usage.component;
+  if (config.kind === 'database' || config.kind === 'cache')
+    return (['cpu', 'network'] as const).flatMap(
+      (resource) => machineLoad(config, usage, time, resource) ?? [],
+    );
+  if (config.kind === 'queue')
+    return [workerLoad(config, usage, time, { heldMs, delayMs: design.objective.queuedMs })];
+  if (config.kind !== 'service') return [];
+  const available = result.moments.map(({ instances }) => instances[id] ?? 0);
+  const losesZone = faults.some(({ zone }) => zone !== undefined);
+  return serviceLoads(config, usage, time, { heldMs, available, losesZone });
+}
+
+function withOverloads(result: Result, found: readonly Overload[], { design, keepsBlame }: Settings): Result {
+  const blamed = result.gives?.part;
+  const rankOf = (overload: Overload): number => {
+    const isBlamed = overload.part === blamed;
+    const isOver = utilisationOf(overload) > 1;
+    if (keepsBlame && !isBlamed) return -1;
+    if (!isOver) return 0;
+    // No size cures a hot row, so it comes before what a size can cure.
+    return 1 + 2 * Number(isBlamed) + Number(overload.resource === 'row');
+  };
+  const overloads = found.toSorted((a, b) => rankOf(b) - rankOf(a) || utilisationOf(b) - utilisationOf(a));
+  const [main] = overloads;
+  if (!main || (keepsBlame && main.part !== blamed)) return result;
+  const parts = { ...result.parts };
+  for (const overload of overloads.toReversed())
+    parts[overload.part] = { ...(parts[overload.part] as ComponentResult), demand: utilisationOf(overload) };
+  const { part, headline, remedy } = main;
+  const hasStorm = result.violations.some(({ rule }) => rule === 'recoverMs' || rule === 'amplification');
+  const retries = hasStorm ? describeRetries(parts[part], displayName(design, part)) : '';
+  const { how: aggravation } = withLimitsHit(design, result, { part, how: retries });
+  overloads[0] = { ...main, remedy: remedy + aggravation };
+  const blame: Blame = { part, how: headline + aggravation };
+  return { ...result, parts, gives: blame, explanation: { ...result.explanation, blame, overloads } };
+}

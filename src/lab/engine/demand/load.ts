@@ -1,0 +1,94 @@
+/** The load on one resource, and the period of a run in which it is highest. */
+import { sum } from '../../../domain/sum.ts';
+import type { Resource, Size } from '../../model/overload.ts';
+import type { Work } from './work-log.ts';
+
+/** The intervals that a run has completed. */
+export interface Timescale {
+  intervals: number;
+  intervalMs: number;
+}
+
+/** The intervals from `from` up to, but not including, `to`, with their mean demand and capacity. */
+export interface Peak {
+  from: number;
+  to: number;
+  demand: number;
+  capacity: number;
+}
+
+export interface Load extends Peak {
+  resource: Resource;
+  /** The machines that it is about, if not all of them: `The primary`. */
+  machine?: string | undefined;
+  /** A key or row that is too much for one machine, and its share of the demand. */
+  hot?: { name: string; share: number } | undefined;
+  /** The sample of the work that makes up the demand. */
+  work: Work[];
+  /** Demand divided by capacity, if the component had these settings. */
+  utilisationAt: (size: Size) => number;
+}
+
+export const utilisationOf = ({ demand, capacity }: Pick<Peak, 'demand' | 'capacity'>): number =>
+  capacity > 0 ? demand / capacity : 0;
+
+export const seriesOf = ({ intervals }: Timescale, valueAt: (interval: number) => number): number[] =>
+  Array.from({ length: intervals }, (_, interval) => valueAt(interval));
+
+export const workIn = (work: readonly Work[], { from, to }: Peak): Work[] =>
+  work.filter(({ interval }) => interval >= from && interval < to);
+
+/** Groups work by a key, the group with the most time first. Work without a key is left out. */
+export function groupWork(
+  work: readonly Work[],
+  keyOf: (work: Work) => string | number | undefined,
+): { ms: number; work: Work[] }[] {
+  const groups = new Map<string | number, { ms: number; work: Work[] }>();
+  for (const each of work) {
+    const key = keyOf(each);
+    if (key === undefined) continue;
+    const group = groups.get(key) ?? { ms: 0, work: [] };
+    group.ms += each.ms;
+    group.work.push(each);
+    groups.set(key, group);
+  }
+  return [...groups.values()].sort((a, b) => b.ms - a.ms);
+}
+
+/** Periods are compared as if they were this much longer, so that a short one does not win by chance. */
+const handicap = { ms: 500, intervals: 2 };
+/** A period is a peak if its utilisation is this many times that of the whole run. */
+const minPeakFactor = 1.15;
+
+/**
+ * The period with the highest utilisation, or the whole run if none stands out. Both series are by interval. A queue may
+ * finish a period's work up to `delayMs` later, which lowers the demand.
+ */
+export function findPeak(
+  workMs: readonly number[],
+  capacities: readonly number[],
+  { intervals, intervalMs }: Timescale,
+  delayMs = 0,
+): Peak {
+  const whole: Peak = {
+    from: 0,
+    to: intervals,
+    demand: sum(workMs.slice(0, intervals)) / (intervals * intervalMs),
+    capacity: sum(capacities) / intervals,
+  };
+  const handicapMs = Math.max(handicap.ms, handicap.intervals * intervalMs);
+  let best = { peak: whole, score: 0 };
+  for (let from = 0; from < intervals; from += 1) {
+    let totalMs = 0;
+    let totalCapacity = 0;
+    for (let to = from + 1; to <= intervals; to += 1) {
+      totalMs += workMs[to - 1] ?? 0;
+      totalCapacity += capacities[to - 1] ?? 0;
+      const capacity = totalCapacity / (to - from);
+      const availableMs = (to - from) * intervalMs + Math.min(delayMs, (intervals - to) * intervalMs);
+      const score = capacity > 0 ? totalMs / capacity / (availableMs + handicapMs) : 0;
+      if (score > best.score) best = { peak: { from, to, demand: totalMs / availableMs, capacity }, score };
+    }
+  }
+  return utilisationOf(best.peak) > minPeakFactor * utilisationOf(whole) ? best.peak : whole;
+}

@@ -1,0 +1,88 @@
+/** Measures the demand behind an overload in a design with handlers, and traces it to their lines. */
+import type { Request } from '../engine/core/state.ts';
+import { DemandMeter, type Labels } from '../engine/demand/demand-meter.ts';
+import { explainOverload } from '../engine/demand/explain-overload.ts';
+import type { WorkLabel } from '../engine/demand/work-log.ts';
+import type { Measurement, RunConfig } from '../engine/measure.ts';
+import type { CallCost } from '../model/handler-findings.ts';
+import { describeSource, type DemandSource } from '../model/overload.ts';
+import { HandlerRun, type Code } from './handler-run.ts';
+import type { Task } from './task.ts';
+import { WorkMeter } from './work-meter.ts';
+
+/** A result that stands if the sandbox ends before there is a better explanation. */
+export interface Provisional {
+  provisional: Measurement;
+}
+
+/** A call with more partitions is taken to reach every shard. */
+const maxPartitions = 32;
+
+const nameOf = ({ call, handler }: Pick<CallCost, 'call' | 'handler'>): string =>
+  `\`${call}\` in \`${handler}\``;
+
+function labelCall({ body }: Request): WorkLabel {
+  const site = (body as Task | undefined)?.site;
+  return site ? { name: nameOf(site), line: site.line } : { name: 'Other work' };
+}
+
+const labels: Labels = {
+  wait: labelCall,
+  work: (request) => {
+    const task = request.body as Task | undefined;
+    if (task?.kind === 'handler') return { name: `Running \`${task.handler}\`` };
+    const distinct = new Map(task?.partitions?.().map((partition) => [partition.hash, partition]));
+    const isRouted = distinct.size > 0 && distinct.size <= maxPartitions;
+    return {
+      ...labelCall(request),
+      partitions: isRouted ? [...distinct.values()] : undefined,
+      overheadMs: request.component.serviceMs[request.op],
+      row: task?.row,
+    };
+  },
+};
+
+/** Adds its overloads to a failed result. Each further run yields at most `maxSlices` times. */
+export async function* withDemand(
+  result: Measurement,
+  config: RunConfig,
+  code: Code,
+  maxSlices: number,
+): AsyncGenerator<number | Provisional, Measurement> {
+  if (config.skipsDemand || config.exact?.stopOnMiss) return result;
+  const steps = explainOverload(result, { ...config, faults: config.exact?.faults ?? [] });
+  let step = steps.next();
+  if (step.done) return result;
+  yield { provisional: result };
+  let calls: CallCost[] | undefined;
+  while (!step.done) {
+    const { design, hasInstantDatabases } = step.value;
+    const demand = new DemandMeter(labels, hasInstantDatabases);
+    const run = new HandlerRun({ ...config, design }, { ...code, demand }, new WorkMeter(maxSlices));
+    for await (const _ of run.play()) {
+      if (demand.progress.ended) break;
+      yield 1;
+    }
+    calls ??= run.result().handlers?.calls;
+    step = steps.next(demand);
+  }
+  return withCalls(step.value, calls ?? []);
+}
+
+/** Replaces the costs that the overload has distorted, and the advice that followed from them. */
+function withCalls(result: Measurement, calls: CallCost[]): Measurement {
+  const { explanation, handlers } = result;
+  if (!explanation.overloads || !handlers) return result;
+  const withReasons = (source: DemandSource): DemandSource => {
+    const cost = calls.find((call) => nameOf(call) === source.name && call.line === source.line);
+    return { ...source, reasons: cost?.reasons ?? [] };
+  };
+  const overloads = explanation.overloads.map((overload) => ({
+    ...overload,
+    sources: overload.sources.map(withReasons),
+  }));
+  const top = overloads[0]?.sources[0];
+  const isCall = top !== undefined && calls.some((call) => nameOf(call) === top.name);
+  const advice = isCall ? { text: describeSource(top), line: top.line } : undefined;
+  return { ...result, explanation: { ...explanation, overloads }, handlers: { ...handlers, calls, advice } };
+}
