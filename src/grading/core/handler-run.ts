@@ -65,6 +65,8 @@ async function callEngine<Result extends object>(
 ): Promise<Result | HandlerFailure> {
   const controller = new AbortController();
   let outcome: Result | HandlerFailure | undefined;
+  /** A verdict that stands even if the runs that explain it fail. */
+  let provisional: Result | undefined;
   const files = { [handlersFile]: tagCalls(run.program?.handlers ?? '', lineTag) };
   const report = await grade(
     { files, stages: [suiteOf(entry, engine, run)], limits, stopAtFailure: true, confined: true },
@@ -72,13 +74,20 @@ async function callEngine<Result extends object>(
     (event) => {
       if (event.type !== 'test-finished') return;
       const [failure] = event.failures;
-      const value = failure ? describe(failure) : (JSON.parse(event.value ?? '0') as Result | number);
+      const value = failure
+        ? describe(failure)
+        : (JSON.parse(event.value ?? '0') as Result | number | { provisional: Result });
       if (typeof value === 'number') return onProgress?.(value);
+      if ('provisional' in value) {
+        provisional = value.provisional;
+        return;
+      }
       outcome ??= value;
       controller.abort();
     },
     signal ? AbortSignal.any([signal, controller.signal]) : controller.signal,
   );
+  if (provisional && (!outcome || 'failure' in outcome)) return provisional;
   if (!outcome && report.death?.kind === 'crash') return { failure: report.death.message, isFault: true };
   return outcome ?? describe(report.death ?? report.stages[0]?.failures[0]);
 }

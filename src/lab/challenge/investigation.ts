@@ -31,7 +31,11 @@ export function investigationRun(challenge: Challenge, scenario: Scenario, optio
   const { design, problems } = admit(challenge, challenge.start);
   if (!design) throw new Error(`The starting design breaks the rules: ${problems.join(' ')}`);
   const run = scenarioRun(challenge, design, scenario, options);
-  return { ...run, program: run.program && { ...run.program, surveyed: scenario.review?.story } };
+  return {
+    ...run,
+    skipsDemand: true,
+    program: run.program && { ...run.program, surveyed: scenario.review?.story },
+  };
 }
 
 /** Why a prediction is wrong, or undefined if it is right. */

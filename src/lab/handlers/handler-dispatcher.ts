@@ -85,7 +85,7 @@ export class HandlerDispatcher extends Dispatcher implements Network {
     request.key = request.tenant = 0;
     if (component.isClient) this.#recorder?.recordSent(request);
     request.op = task.isWrite ? write : read;
-    request.key = (task.kind === 'store' ? task.lock : task.group) ?? 0;
+    request.key = (task.kind === 'store' ? task.row?.lock : task.group) ?? 0;
     if (task.kind === 'store' && task.isStrong) request.flags = strongRead;
     const served = requests.all[origin.request ?? -1];
     if (served?.trace) request.trace = new Trace(events.now);

@@ -37,6 +37,8 @@ export interface Code {
   workload: Workload<Record<string, (input: unknown) => unknown>>;
   /** Called after each event, to show that no handler is in a loop. */
   onStep?: () => void;
+  /** Set in a run that measures demand. */
+  demand?: Run['sim']['demand'];
 }
 
 /** One history of a search: the title of its story, and its faults. A manual run has no story. */
@@ -77,7 +79,7 @@ export class HandlerRun {
     const { design, load, exact: { seed = 1, seconds = 10, faults = [], stopOnMiss } = {} } = config;
     const program = config.program as Program;
     const rng = random(seed);
-    const sim = createSimulation(design, rng, {});
+    const sim = createSimulation(design, rng, {}, code.demand);
     const now = (): number => epoch + this.#instant.elapsedMs + sim.events.now;
     const state: RunState = {
       components: sim.components,

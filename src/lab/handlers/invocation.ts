@@ -4,7 +4,7 @@ import type { FailureCause } from '../model/result.ts';
 import { CallSite } from './call-sites.ts';
 import type { Exports } from './realm.ts';
 import type { Journal } from './story/journal.ts';
-import type { Done, HandlerTask, Network, Origin, Reply, Task } from './task.ts';
+import type { Done, HandlerTask, Network, Origin, Reply, StoreTask, Task } from './task.ts';
 import {
   addStep,
   moveStep,
@@ -94,6 +94,8 @@ export interface Call {
   step: Step;
   /** The rows that the replies so far have examined. */
   examined: number;
+  /** The partitions of a database that it is about, unless it reads all of them. */
+  partitions?: StoreTask['partitions'];
   send: (task: Task) => Promise<Reply>;
 }
 

@@ -37,7 +37,6 @@ export interface StoreTask extends Addressed {
   size: number | undefined;
   isStrong?: boolean;
   /** The row that a write locks. */
-  lock?: number;
   row?: WorkLabel['row'];
   /** The partitions of the whole call, unless it goes to every shard. */
   partitions?: (() => Partition[]) | undefined;

@@ -1,4 +1,6 @@
+import { print } from '../../../kit/print.ts';
 import type { ComponentState, Contents, Instance } from '../../engine/core/state.ts';
+import type { Partition } from '../../engine/demand/work-log.ts';
 import type { ComponentOf } from '../../model/components.ts';
 import type { Scored } from '../handler-api.ts';
 import type { Journal } from '../story/journal.ts';
@@ -57,6 +59,10 @@ export class CacheNodes implements Contents {
   /** Some may have expired. */
   get entries(): [key: string, entry: Entry][] {
     return this.#nodes.flatMap((node) => [...node]);
+  }
+
+  partitionOf(key: string): Partition {
+    return { hash: hashText(key), describe: () => print(key) };
   }
 
   nodeOf(key: string): number {

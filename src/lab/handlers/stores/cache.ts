@@ -242,6 +242,7 @@ export class CacheClient implements Cache {
     const to = cache.component;
     if (given.length > maxKeys) throw new LimitError('A call to a cache takes at most 10,000 keys.');
     const keys = given.map(expectKey);
+    const partitions = () => keys.map((key) => cache.partitionOf(key));
     const byNode = new Map<number, number[]>();
     keys.forEach((key, at) => byNode.get(cache.nodeOf(key))?.push(at) ?? byNode.set(cache.nodeOf(key), [at]));
     run.meter.work += keys.length / 5;
@@ -258,7 +259,7 @@ export class CacheClient implements Cache {
           return { value: replies, kb: replyKb, size: size + (replies[0]?.size ?? 0) };
         };
         const isWrite = !readMethods.includes(method);
-        const task = { to, shard, kb, isWrite, size: isSized ? size : undefined, run: serve };
+        const task = { to, shard, partitions, kb, isWrite, size: isSized ? size : undefined, run: serve };
         const { value = [] } = await call.send({ kind: 'store', ...task });
         positions.forEach((at, index) => (values[at] = (value as Reply[])[index]?.value));
       });

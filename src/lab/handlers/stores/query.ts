@@ -4,6 +4,7 @@ import { print } from '../../../kit/print.ts';
 import { LimitError, listOf, UsageError } from '../values.ts';
 import { compareRows, compareValues, type Row, type SortedRows } from './sorted-rows.ts';
 import { suggest } from './spellings.ts';
+import type { StoreTask } from '../task.ts';
 import type { TableShape } from './table-shape.ts';
 
 export const maxRows = 10_000;
@@ -89,6 +90,7 @@ export interface Plan {
   seeks: Map<number, Row[]>;
   /** Whether the partition key selects the shards. */
   isRouted: boolean;
+  partitions: StoreTask['partitions'];
 }
 
 export interface QuerySettings {
@@ -147,6 +149,7 @@ export function planQuery(
     limit: Math.floor(limit),
     seeks,
     isRouted,
+    partitions: isRouted ? () => valuesOf(partitionKey).map((row) => table.partitionOf(row)) : undefined,
   };
 }
 

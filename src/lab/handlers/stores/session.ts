@@ -43,7 +43,7 @@ export class Session {
       if (isStale) raiseRelevance(call.step, relevance.stale);
       return isStale ? { ...reply, note: 'from a replica that is behind' } : reply;
     };
-    const { value, examined = 0 } = await call.send({ ...this.task(read.shard), isStrong, run });
+    const { value, examined = 0 } = await call.send({ ...this.task(call, read.shard), isStrong, run });
     call.examined += examined;
     return value as Row[];
   }
@@ -75,8 +75,16 @@ export class Session {
     this.db.advanceTo(this.invocation.run.now());
   }
 
-  protected task(shard: number): Omit<StoreTask, 'run'> {
-    return { kind: 'store', to: this.db.component, shard, kb: 0, isWrite: false, size: undefined };
+  protected task({ partitions }: Call, shard: number): Omit<StoreTask, 'run'> {
+    return {
+      kind: 'store',
+      to: this.db.component,
+      shard,
+      partitions,
+      kb: 0,
+      isWrite: false,
+      size: undefined,
+    };
   }
 
   /** A write that changes nothing has only read its row. */
@@ -112,6 +120,7 @@ export class Session {
   ): Promise<Reply[]> {
     const { db, invocation } = this;
     const { site } = call;
+    call.partitions = () => writes.map(({ table, key }) => table.partitionOf(key));
     const byShard = new Map<number, Write[]>();
     for (const write of writes) {
       const shard = write.table.shardOf(write.key);
@@ -122,11 +131,11 @@ export class Session {
       const row = site && db.lockFor(some);
       if (row) site.locks.set(row.describe, (site.locks.get(row.describe) ?? 0) + 1);
       return call.send({
-        ...this.task(index),
+        ...this.task(call, index),
         isWrite: true,
         size: writeSize(some),
         kb: some.reduce((sum, { kb }) => sum + kb, 0),
-        lock: row?.lock,
+        row,
         refuse,
         run: () => {
           this.advance();

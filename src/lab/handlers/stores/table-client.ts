@@ -56,6 +56,7 @@ class TableClient implements AnyTable {
     const isStrong = checkOptions('get', options, getOptions)?.consistency === 'strong';
     const { db, invocation } = this.#session;
     return this.#call('get', [key], async (call) => {
+      call.partitions = () => [table.partitionOf(key)];
       const run = (copy: Copy): ReturnType<Read['run']> => {
         const row = copy.get(table, key);
         return { rows: row ? [row] : [], examined: 1 };
@@ -79,6 +80,7 @@ class TableClient implements AnyTable {
     plan.limit = Math.min(plan.limit, maxRows + 1);
     const work = async (call: Call): Promise<Row[]> => {
       call.step.query = { table: table.name, filters, limit: plan.limit };
+      call.partitions = plan.partitions;
       const reads = [...plan.seeks].map(([shard, { length: seeks }]) =>
         this.#session.read(
           call,

@@ -1,5 +1,6 @@
 import { isRecord } from '../../../domain/is-record.ts';
 import { print } from '../../../kit/print.ts';
+import type { Partition } from '../../engine/demand/work-log.ts';
 import type { TableDefinition } from '../../model/tables.ts';
 import { hashText, listOf, measure, UsageError, type Sized } from '../values.ts';
 import { expectType, types } from './options.ts';
@@ -48,6 +49,15 @@ export class TableShape {
 
   shardOf(row: Row): number {
     return this.#shards === 1 ? 0 : hashText(join(this.definition.partitionKey, row)) % this.#shards;
+  }
+
+  partitionOf(row: Row): Partition {
+    const { partitionKey } = this.definition;
+    const describe = (): string => {
+      const key = Object.fromEntries(partitionKey.map((column) => [column, row[column]]));
+      return `the partition ${print(key)} of \`${this.name}\``;
+    };
+    return { hash: hashText(join(partitionKey, row)), describe };
   }
 
   /** Identifies a row within its database. */

@@ -70,6 +70,7 @@ export class Transaction extends Session {
       return undefined;
     }
     const statement = statementOf(write);
+    call.partitions = () => [write.table.partitionOf(write.key)];
     const evaluate = (): Reply => {
       const value = this.db.apply(write);
       this.db.undo(write, value);
@@ -119,7 +120,9 @@ export class Transaction extends Session {
       return { ...reply, version: this.db.version, writeCount: this.#writeCount };
     };
     if (this.#state === 'abandoned') return new Promise(() => undefined);
-    let reply = (await call.send({ ...this.task(shard), isStrong: true, run })) as ReturnType<typeof run>;
+    let reply = (await call.send({ ...this.task(call, shard), isStrong: true, run })) as ReturnType<
+      typeof run
+    >;
     // A parallel statement of this transaction has written meanwhile, and the commit will run that one first.
     if (reply.writeCount !== this.#writeCount) reply = run();
     call.examined += reply.examined ?? 0;
