@@ -8,6 +8,8 @@ import { judge, judgeScenario, normalScenario, type ScenarioVerdict } from '../.
 import type { Measurement } from '../../lab/engine/measure.ts';
 import { formatStory } from '../../lab/handlers/story/story-text.ts';
 import { formatDuration, formatNumber, formatPercent } from '../../lab/model/format.ts';
+import { describeSource, type Overload } from '../../lab/model/overload.ts';
+import { symptomsOf } from '../../lab/model/analysis/objective.ts';
 import { describeSearch } from '../../lab/model/analysis/search-summary.ts';
 import { chooseChallenges, loadChallenge } from '../../loaders/challenges/challenges.ts';
 import { plainLine } from '../../local/terminal.ts';
@@ -61,23 +63,40 @@ const headings = {
 };
 
 function formatScenario({ id, missed, result }: ScenarioVerdict<Measurement>): string {
-  const blame = result?.gives ? [`Blame: ${result.gives.part}. ${result.gives.how}`] : [];
   const search = result?.handlers?.search;
   const check = formatCheck({
     title: id,
     about: search ? describeSearch(search) : result && `${formatNumber(result.sent)} requests`,
-    problems: [...missed, ...blame].map(plainLine),
+    problems: (result ? formatProblems(result) : missed).map(plainLine),
   });
   const findings = result ? formatHandlers(result).map(plainLine) : [];
   const metrics = result && !search ? formatMetrics(result, id === 'normal') : [];
   return [check, ...findings, ...metrics].join('\n        ');
 }
 
-function formatHandlers({ handlers }: Measurement): string[] {
+/** Each cause comes before its symptoms. */
+function formatProblems(result: Measurement): string[] {
+  const { gives, explanation, handlers } = result;
+  const blame = gives ? [`Blame: ${gives.part}. ${gives.how}`] : [];
+  const symptoms = symptomsOf(result).flatMap(({ text, story = -1 }) => {
+    const cause = handlers?.stories[story]?.cause;
+    return cause ? [`Cause: ${cause.text}`, text] : [text];
+  });
+  return [...(explanation.overloads?.flatMap(formatOverload) ?? blame), ...symptoms];
+}
+
+function formatOverload(overload: Overload, index: number): string[] {
+  const { part, headline, demand, capacity, unit, sources, remedy } = overload;
+  const amounts = `Demand: ${formatNumber(demand, 3)} ${unit}. Capacity: ${formatNumber(capacity, 3)}.`;
+  const details = [amounts, ...sources.map(describeSource), remedy];
+  return [`${index === 0 ? 'Blame' : 'Also'}: ${part}. ${headline}`, ...details.map((line) => `  ${line}`)];
+}
+
+function formatHandlers({ handlers, explanation }: Measurement): string[] {
   if (!handlers) return [];
   const { advice, stories, log } = handlers;
   return [
-    ...(advice ? [advice.text] : []),
+    ...(advice && !explanation.overloads ? [advice.text] : []),
     ...stories.slice(0, 2).flatMap((story) => [story.title, ...formatStory(story)]),
     ...log.map((line) => `console: ${line}`),
   ];
