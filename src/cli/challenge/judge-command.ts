@@ -67,7 +67,7 @@ function formatScenario({ id, missed, result }: ScenarioVerdict<Measurement>): s
   const check = formatCheck({
     title: id,
     about: search ? describeSearch(search) : result && `${formatNumber(result.sent)} requests`,
-    problems: (result ? formatProblems(result) : missed).map(plainLine),
+    problems: result ? formatProblems(result) : missed.map(plainLine),
   });
   const findings = result ? formatHandlers(result).map(plainLine) : [];
   const metrics = result && !search ? formatMetrics(result, id === 'normal') : [];
@@ -82,14 +82,14 @@ function formatProblems(result: Measurement): string[] {
     const cause = handlers?.stories[story]?.cause;
     return cause ? [`Cause: ${cause.text}`, text] : [text];
   });
-  return [...(explanation.overloads?.flatMap(formatOverload) ?? blame), ...symptoms];
+  return [...(explanation.overloads?.map(formatOverload) ?? blame.map(plainLine)), ...symptoms.map(plainLine)];
 }
 
-function formatOverload(overload: Overload, index: number): string[] {
+function formatOverload(overload: Overload, index: number): string {
   const { part, headline, demand, capacity, unit, sources, remedy } = overload;
   const amounts = `Demand: ${formatNumber(demand, 3)} ${unit}. Capacity: ${formatNumber(capacity, 3)}.`;
   const details = [amounts, ...sources.map(describeSource), remedy];
-  return [`${index === 0 ? 'Blame' : 'Also'}: ${part}. ${headline}`, ...details.map((line) => `  ${line}`)];
+  return [`${index === 0 ? 'Blame' : 'Also'}: ${part}. ${headline}`, ...details].map(plainLine).join('\n  ');
 }
 
 function formatHandlers({ handlers, explanation }: Measurement): string[] {

@@ -75,7 +75,9 @@ function withCalls(result: Measurement, calls: CallCost[]): Measurement {
   if (!explanation.overloads || !handlers) return result;
   const withReasons = (source: DemandSource): DemandSource => {
     const cost = calls.find((call) => nameOf(call) === source.name && call.line === source.line);
-    return { ...source, reasons: cost?.reasons ?? [] };
+    // A row that is too busy has an overload of its own.
+    const reasons = cost?.reasons.filter((reason) => !reason.startsWith('locks ')) ?? [];
+    return { ...source, reasons };
   };
   const overloads = explanation.overloads.map((overload) => ({
     ...overload,

@@ -85,7 +85,7 @@ export async function run(setup: Setup): Promise<Measurement & Pick<Required<Mea
   return (await resultOf(runHandlers(configOf(setup), setup as Code))) as never;
 }
 
-export async function resultOf<Result>(running: AsyncGenerator<number, Result>): Promise<Result> {
+export async function resultOf<Result>(running: AsyncGenerator<unknown, Result>): Promise<Result> {
   for (;;) {
     const { done, value } = await running.next();
     if (done) return value;

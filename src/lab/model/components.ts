@@ -25,7 +25,7 @@ const capacity = (cores: number, slots: number, queue: number) => ({
     'the machine size, which also sets its bandwidth',
   ),
   slots: count('concurrency limit', 1, 1_000_000, slots).describe(
-    'threads or connections: the limit on concurrent requests',
+    'the threads or connections of each instance',
   ),
   queue: count('queue capacity', 0, 10_000_000, queue).describe('a request is rejected if the queue is full'),
   zones: count('availability zones', 1, zoneNames.length, 1).describe('the instances are spread across them'),

@@ -92,17 +92,20 @@ function headlineOf(load: Load, { name, usage, time }: Context): string {
 
 function remedyOf(load: Load, config: Component, sizes: readonly Size[]): string {
   const changes = sizes.map((size) => describeChange(currentSize(config), size)).join(', or ');
-  const sentences = [explainLimit(load, config)];
+  const sentences = [explainLimit(load, config, sizes)];
   if (changes) sentences.push(`Raise ${changes}.`, `Or ${describeReduction(load, config)}.`);
   else if (load.hot) sentences.push(`Instead, ${describeReduction(load, config)}.`);
   else sentences.push(`No size that you can choose is enough: ${describeReduction(load, config)}.`);
   return sentences.filter(Boolean).join(' ');
 }
 
-function explainLimit(load: Load, { kind }: Component): string {
+function explainLimit(load: Load, config: Component, [size]: readonly Size[]): string {
   if (load.resource === 'row') return 'More machines will not help, because a row takes one write at a time.';
-  const machine = kind === 'cache' ? 'node' : 'shard';
+  const machine = config.kind === 'cache' ? 'node' : 'shard';
   if (load.hot) return `More ${machine}s alone will not help, because a key lives on one ${machine}.`;
+  const setting = `${machine}s` as const;
+  const growth = (size?.[setting] ?? 0) / (currentSize(config)[setting] ?? 1);
+  if (growth > 2 * utilisationOf(load)) return `This work does not divide evenly among ${setting}.`;
   return utilisationOf(load) < 1.05 ? 'So close to its capacity, work waits in long queues.' : '';
 }
 

@@ -1,0 +1,154 @@
+import { describe, expect, test } from 'vitest';
+import { random } from '../../../kit/random.ts';
+import { checkDesign } from '../../model/check-design.ts';
+import { faultSchema } from '../../model/fault.ts';
+import type { Overload } from '../../model/overload.ts';
+import { measureRun, type Measurement, type RunConfig } from '../measure.ts';
+import { Rng } from '../random/rng.ts';
+import { clients, expectNear } from '../run-fixture.ts';
+import { utilisationOf } from './load.ts';
+
+type Parts = Record<string, object>;
+
+function measure(parts: Parts, faults: object[] = [], config: Partial<RunConfig> = {}): Measurement {
+  const design = checkDesign({ parts, objective: { p99Ms: 500, errors: 0.01, queuedMs: 500 } }, 'a design');
+  const exact = { seconds: 6, faults: faults.map((fault) => faultSchema.parse(fault)) };
+  return measureRun({ design, load: 1, exact, ...config });
+}
+
+function overloadOf({ explanation }: Measurement, index = 0): Overload {
+  expect(explanation.overloads?.[index]).toBeDefined();
+  return explanation.overloads?.[index] as Overload;
+}
+
+/** 500 requests per second go through a service to `target`. */
+const behindService = (target: object, traffic: object = {}): Parts => ({
+  users: clients({ to: 'app' }, { perSecond: 500, ...traffic }),
+  app: { kind: 'service', ms: 0.1, slots: 1_000, calls: [{ to: 'target' }] },
+  target,
+});
+
+const balanced = (service: object): Parts => ({
+  users: clients({ to: 'balancer', tries: 3 }, { perSecond: 500 }),
+  balancer: { kind: 'balancer', calls: [{ to: 'target' }] },
+  target: { kind: 'service', cores: 1, ...service },
+});
+
+describe('demand', () => {
+  const throttled = {
+    users: clients({ to: 'app', tries: 3, timeoutMs: 300 }, { perSecond: 500 }),
+    app: { kind: 'service', ms: 0.1, slots: 50, calls: [{ to: 'db', pool: 10 }, { to: 'db', as: 'write' }] },
+    db: { kind: 'database', cores: 2, readMs: 5, writeMs: 15 },
+  };
+
+  test('is neither capped by limits upstream nor inflated by retries', () => {
+    const { part, demand, capacity, sources, hotKey } = overloadOf(measure(throttled));
+    expect([part, capacity, hotKey]).toEqual(['db', 2, undefined]);
+    expectNear(demand, 500 * 0.02, 6);
+    expect(sources.map(({ name }) => name)).toEqual(['Writes from Service', 'Reads from Service']);
+    expectNear(sources[0]?.share, 0.75, 4);
+  });
+
+  test('changes no verdict', () => {
+    const { violations, latencyMs, cost } = measure(throttled, [], { skipsDemand: true });
+    expect(measure(throttled)).toMatchObject({ violations, latencyMs, cost });
+  });
+
+  test('is that of a surge, not the mean of the run', () => {
+    const surge = { does: 'surge', times: 6, atMs: 2_000, forMs: 1_000 };
+    const { demand, headline } = overloadOf(measure(balanced({ ms: 1 }), [surge]));
+    expectNear(demand, 3, 8);
+    expect(headline).toMatch(/from 2\ss to 3\ss/);
+  });
+
+  test('reaches a database behind too few workers', () => {
+    const queue = { kind: 'queue', workers: 1, ms: 2, calls: [{ to: 'db' }] };
+    const result = measure({ ...behindService(queue, { writes: 1 }), db: { kind: 'database', cores: 2, writeMs: 10 } });
+    const demands = Object.fromEntries(result.explanation.overloads?.map(({ part, demand }) => [part, demand]) ?? []);
+    expectNear(demands['target'], 6, 12);
+    expectNear(demands['db'], 5, 8);
+  });
+
+  test('is not the cause when the only instance is down', () => {
+    const result = measure(balanced({ ms: 1.75 }), [{ does: 'die', part: 'target', atMs: 2_000, forMs: 2_000 }]);
+    expect([result.met, result.explanation.overloads]).toEqual([false, undefined]);
+  });
+});
+
+describe('the remedy', () => {
+  const hotKey = [{ does: 'hot-key', share: 0.6, atMs: 0, forMs: 6_000 }];
+
+  test('for a hot key is not more shards, which do not help', () => {
+    const database = { kind: 'database', shards: 4, cores: 2, readMs: 10 };
+    const overload = overloadOf(measure(behindService(database), hotKey));
+    expect(overload.hotKey).toBe('the most popular key');
+    expect(overload.sizes.flatMap(Object.keys)).toEqual(['cores', 'replicas']);
+    for (const size of overload.sizes) expect(measure(behindService({ ...database, ...size }), hotKey).met).toBe(true);
+    expect(measure(behindService({ ...database, shards: 64 }), hotKey).met).toBe(false);
+  });
+
+  test('for a hot row is more rows', () => {
+    const database = { kind: 'database', cores: 16, writeMs: 10 };
+    const overload = overloadOf(measure(behindService(database, { writes: 1 }), hotKey));
+    expect(overload).toMatchObject({ resource: 'row', sizes: [{ stripes: 4 }] });
+    expectNear(overload.demand, 300, 8);
+    expectNear(overload.capacity, 100, 8);
+  });
+
+  test('keeps to the sizes that a challenge allows', () => {
+    const sizesWith = (max: number): Overload['sizes'] => {
+      const choices = { target: { instances: { min: 1, max }, cores: [1, 2] } };
+      return overloadOf(measure(balanced({ ms: 8 }), [], { choices })).sizes;
+    };
+    expect(sizesWith(3)).toEqual([{ instances: 3, cores: 2 }]);
+    expect(sizesWith(1)).toEqual([]);
+  });
+});
+
+describe('every suggested size passes, and half of it fails', () => {
+  const during = { atMs: 2_000, forMs: 3_000, detectMs: 0 };
+  /** Each makes a design whose `target` needs `factor` times what it has. */
+  const generators: Record<string, (factor: number) => [Parts, object[]?]> = {
+    'a service’s CPU': (factor) => [balanced({ instances: 2, ms: 4 * factor })],
+    'a service’s concurrency': (factor) => [
+      { ...balanced({ ms: 0.1, slots: 5, calls: [{ to: 'bank' }] }), bank: { kind: 'external', ms: 10 * factor } },
+    ],
+    'a service’s network link': (factor) => [
+      {
+        users: clients({ to: 'target' }, { operations: { get: { type: 'read', perSecond: 500, kb: 125 * factor, obligation: 'none' } } }),
+        target: { kind: 'service', cores: 1, ms: 0.1 },
+      },
+    ],
+    'a surge': (factor) => [balanced({ ms: 1 }), [{ does: 'surge', times: 2 * factor, ...during }]],
+    'a lost instance': (factor) => [balanced({ instances: 2, ms: 2 * factor }), [{ does: 'die', part: 'target', instances: 1, ...during }]],
+    'a lost zone': (factor) => [balanced({ instances: 2, zones: 2, ms: 2 * factor }), [{ does: 'die', zone: 'a', ...during }]],
+    shards: (factor) => [behindService({ kind: 'database', shards: 2, cores: 1, readMs: 4 * factor })],
+    'a primary': (factor) => [behindService({ kind: 'database', replicas: 2, cores: 1, writeMs: 4 * factor }, { writes: 0.5 })],
+    replicas: (factor) => [behindService({ kind: 'database', replicas: 2, cores: 1, readMs: 4 * factor })],
+    'a lost replica': (factor) => [
+      behindService({ kind: 'database', replicas: 2, cores: 1, readMs: 2 * factor }),
+      [{ does: 'die', part: 'target', role: 'replica', ...during }],
+    ],
+    'a cache': (factor) => [{ ...behindService({ kind: 'cache', ms: 2 * factor, calls: [{ to: 'db' }] }), db: { kind: 'database' } }],
+    workers: (factor) => [
+      { ...behindService({ kind: 'queue', workers: 2, ms: 4 * factor, calls: [{ to: 'db' }] }, { writes: 1 }), db: { kind: 'database' } },
+    ],
+  };
+
+  test.each(Object.entries(generators))('%s', (name, generate) => {
+    const rng = new Rng(random(1).fork(name));
+    for (const factor of [1.5 + rng.fraction(), 3 + 2 * rng.fraction()]) {
+      const [parts, faults] = generate(factor);
+      const overload = overloadOf(measure(parts, faults));
+      expect([overload.part, overload.hotKey]).toEqual(['target', undefined]);
+      expectNear(utilisationOf(overload), factor, 15);
+      const missedAt = (size: object): string[] =>
+        measure({ ...parts, target: { ...parts['target'], ...size } }, faults, { skipsDemand: true }).missed;
+      for (const size of overload.sizes) expect(missedAt(size), overload.remedy).toEqual([]);
+      // Only the first, because cores come in powers of two.
+      const half = Object.entries(overload.sizes[0] ?? {}).map(([setting, value]) => [setting, value >> 1]);
+      expect(half).toHaveLength(1);
+      expect(missedAt(Object.fromEntries(half)), overload.remedy).not.toEqual([]);
+    }
+  });
+});
