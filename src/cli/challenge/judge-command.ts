@@ -6,7 +6,7 @@ import { describeCost, dollars } from '../../lab/challenge/describe.ts';
 import { judgeSubmission } from '../../lab/challenge/judge-submission.ts';
 import { judge, judgeScenario, normalScenario, type ScenarioVerdict } from '../../lab/challenge/judge.ts';
 import type { Measurement } from '../../lab/engine/measure.ts';
-import { formatStory } from '../../lab/handlers/story/story-text.ts';
+import { formatCause, formatStory } from '../../lab/handlers/story/story-text.ts';
 import { formatDuration, formatNumber, formatPercent } from '../../lab/model/format.ts';
 import { describeSource, type Overload } from '../../lab/model/overload.ts';
 import { symptomsOf } from '../../lab/model/analysis/objective.ts';
@@ -80,9 +80,12 @@ function formatProblems(result: Measurement): string[] {
   const blame = gives ? [`Blame: ${gives.part}. ${gives.how}`] : [];
   const symptoms = symptomsOf(result).flatMap(({ text, story = -1 }) => {
     const cause = handlers?.stories[story]?.cause;
-    return cause ? [`Cause: ${cause.text}`, text] : [text];
+    return cause ? [formatCause(cause), text] : [text];
   });
-  return [...(explanation.overloads?.map(formatOverload) ?? blame.map(plainLine)), ...symptoms.map(plainLine)];
+  return [
+    ...(explanation.overloads?.map(formatOverload) ?? blame.map(plainLine)),
+    ...symptoms.map(plainLine),
+  ];
 }
 
 function formatOverload(overload: Overload, index: number): string {

@@ -88,7 +88,7 @@ describe('a backlog that keeps growing is a miss, however short the run', () => 
 
   test.each([
     ['pools', { pool: 70 }, { slots: 100_000 }, /connection pool from Service to External service/],
-    ['slots', {}, { slots: 77 }, /slots of Service are held by calls to External service/],
+    ['slots', {}, { slots: 77 }, /concurrency limit, waiting for calls to External service/],
     ['cores', {}, { slots: 100_000, cores: 7 }, /CPU utilisation/],
   ])('%s that allow 70,000 requests per second', (_, call, settings, how) => {
     const result = run(behind(100_000, call, settings), patient);

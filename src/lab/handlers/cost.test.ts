@@ -115,9 +115,9 @@ describe('a write takes 2 ms, and 0.5 ms for each further row or index entry', (
     const { result } = await measure({ shards: 4, tables: { posts: byId } }, (db) => like(db, 7), 800);
     expect(result.parts['db']?.busiest).toEqual(near(1 / 4));
     expect(result.met).toBe(false);
-    expect(result.handlers.advice?.text).toContain(
-      'locks the row { id: 7 } of `posts` in 100 % of its calls',
-    );
+    expect(result.explanation.overloads).toMatchObject([
+      { hotKey: 'the row { id: 7 } of `posts`', demand: near(800), capacity: near(500) },
+    ]);
   });
 
   test('one partition heats one shard', async () => {

@@ -7,7 +7,7 @@ import type { Measurement, RunConfig } from '../engine/measure.ts';
 import type { CallCost } from '../model/handler-findings.ts';
 import { describeSource, type DemandSource } from '../model/overload.ts';
 import { HandlerRun, type Code } from './handler-run.ts';
-import type { Task } from './task.ts';
+import type { Reply, Task } from './task.ts';
 import { WorkMeter } from './work-meter.ts';
 
 /** A result that stands if the sandbox ends before there is a better explanation. */
@@ -32,11 +32,12 @@ const labels: Labels = {
     const task = request.body as Task | undefined;
     if (task?.kind === 'handler') return { name: `Running \`${task.handler}\`` };
     const distinct = new Map(task?.partitions?.().map((partition) => [partition.hash, partition]));
+    const size = (request.reply as Reply | undefined)?.size ?? task?.size ?? 1;
     const isRouted = distinct.size > 0 && distinct.size <= maxPartitions;
     return {
       ...labelCall(request),
       partitions: isRouted ? [...distinct.values()] : undefined,
-      overheadMs: request.component.serviceMs[request.op],
+      overhead: 1 / Math.max(1, size),
       row: task?.row,
     };
   },

@@ -74,7 +74,7 @@ export function componentRows(
     ['request rate', component.kind !== 'clients' && formatRate(result.perSecond)],
     ['utilisation', hasCores(component.kind) && formatShare(result.busy)],
     [
-      component.kind === 'queue' ? 'workers in use' : 'slots in use',
+      component.kind === 'queue' ? 'workers in use' : 'concurrency limit in use',
       result.slots > result.busy + 0.01 && formatShare(result.slots),
     ],
     ['network utilisation', network > 0 && formatShare(network)],

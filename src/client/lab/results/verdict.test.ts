@@ -73,7 +73,7 @@ describe('the verdict of a run', () => {
     const people = { kind: 'clients', connected: 200, calls: [{ to: 'door' }] };
     const crowded = resolveDesign({ parts: { people, door: { kind: 'service', connections: 100 } } });
     expect(explainVerdict(measureRun({ design: crowded, load: 1 }), 1)).toContain(
-      'fail; the limit is 1 %. Service has reached its connection limit.',
+      'Service has reached its connection limit. 50',
     );
   });
 

@@ -3,7 +3,7 @@ import type { Design } from '../../../lab/model/design.ts';
 import type { Violation } from '../../../lab/model/findings.ts';
 import type { SimulationResult } from '../../../lab/model/result.ts';
 import { ratePerSecond } from '../../../lab/model/run-length.ts';
-import { saturatedUtilisation } from '../../../lab/model/analysis/objective.ts';
+import { saturatedUtilisation, symptomsOf } from '../../../lab/model/analysis/objective.ts';
 import type { Measurement } from '../../../lab/engine/figure-api.ts';
 import { formatMs, formatShare, titleOf } from './labels.ts';
 
@@ -36,9 +36,9 @@ export function withKnownBottleneck(
   if (!gives || part === undefined || gives.part === part || parts[gives.part]?.threw !== undefined)
     return measured;
   const isSaturated = (parts[part]?.busiest ?? 0) >= saturatedUtilisation;
-  return isSaturated
-    ? { ...measured, gives: { part, how: `${titleOf(design, part)} is saturated.` } }
-    : measured;
+  const overload = measured.explanation.overloads?.find((each) => each.part === part);
+  const how = overload?.headline ?? `${titleOf(design, part)} is saturated.`;
+  return isSaturated ? { ...measured, gives: { part, how } } : measured;
 }
 
 /** The rules about data. A design can break them with capacity to spare. */
@@ -76,11 +76,13 @@ export function explainVerdict(measured: Measurement, requestedLoad: number): st
   return `The p99 latency is ${formatMs(latencyMs.p99)}${failed}.`;
 }
 
-/** The violations, and the bottleneck's explanation unless one of them is about that component. */
-function withCause({ violations, gives }: Measurement): string[] {
-  const missed = violations.map(({ text }) => text);
+/** The cause, and then the violations. One about the blamed component stands for a cause that has no figures. */
+function withCause(measured: Measurement): string[] {
+  const { violations, gives, explanation } = measured;
+  const missed = symptomsOf(measured).map(({ text }) => text);
   const isCovered = violations.some(({ rule, part }) => part === gives?.part && !dataRules.includes(rule));
-  return !gives || isCovered ? missed : [...new Set([...missed, gives.how])];
+  if (!gives || (isCovered && !explanation.overloads)) return missed;
+  return [...new Set([gives.how, ...missed])];
 }
 
 /** The texts of the violations that no story of the handlers shows. */

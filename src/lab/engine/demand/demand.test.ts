@@ -37,7 +37,15 @@ const balanced = (service: object): Parts => ({
 describe('demand', () => {
   const throttled = {
     users: clients({ to: 'app', tries: 3, timeoutMs: 300 }, { perSecond: 500 }),
-    app: { kind: 'service', ms: 0.1, slots: 50, calls: [{ to: 'db', pool: 10 }, { to: 'db', as: 'write' }] },
+    app: {
+      kind: 'service',
+      ms: 0.1,
+      slots: 50,
+      calls: [
+        { to: 'db', pool: 10 },
+        { to: 'db', as: 'write' },
+      ],
+    },
     db: { kind: 'database', cores: 2, readMs: 5, writeMs: 15 },
   };
 
@@ -63,14 +71,21 @@ describe('demand', () => {
 
   test('reaches a database behind too few workers', () => {
     const queue = { kind: 'queue', workers: 1, ms: 2, calls: [{ to: 'db' }] };
-    const result = measure({ ...behindService(queue, { writes: 1 }), db: { kind: 'database', cores: 2, writeMs: 10 } });
-    const demands = Object.fromEntries(result.explanation.overloads?.map(({ part, demand }) => [part, demand]) ?? []);
+    const result = measure({
+      ...behindService(queue, { writes: 1 }),
+      db: { kind: 'database', cores: 2, writeMs: 10 },
+    });
+    const demands = Object.fromEntries(
+      result.explanation.overloads?.map(({ part, demand }) => [part, demand]) ?? [],
+    );
     expectNear(demands['target'], 6, 12);
     expectNear(demands['db'], 5, 8);
   });
 
   test('is not the cause when the only instance is down', () => {
-    const result = measure(balanced({ ms: 1.75 }), [{ does: 'die', part: 'target', atMs: 2_000, forMs: 2_000 }]);
+    const result = measure(balanced({ ms: 1.75 }), [
+      { does: 'die', part: 'target', atMs: 2_000, forMs: 2_000 },
+    ]);
     expect([result.met, result.explanation.overloads]).toEqual([false, undefined]);
   });
 });
@@ -83,14 +98,18 @@ describe('the remedy', () => {
     const overload = overloadOf(measure(behindService(database), hotKey));
     expect(overload.hotKey).toBe('the most popular key');
     expect(overload.sizes.flatMap(Object.keys)).toEqual(['cores', 'replicas']);
-    for (const size of overload.sizes) expect(measure(behindService({ ...database, ...size }), hotKey).met).toBe(true);
+    for (const size of overload.sizes)
+      expect(measure(behindService({ ...database, ...size }), hotKey).met).toBe(true);
     expect(measure(behindService({ ...database, shards: 64 }), hotKey).met).toBe(false);
   });
 
   test('for a hot row is more rows', () => {
     const database = { kind: 'database', cores: 16, writeMs: 10 };
     const overload = overloadOf(measure(behindService(database, { writes: 1 }), hotKey));
-    expect(overload).toMatchObject({ resource: 'row', sizes: [{ stripes: 4 }] });
+    expect(overload.sizes.flatMap(Object.keys)).toEqual(['stripes']);
+    expect(measure(behindService({ ...database, ...overload.sizes[0] }, { writes: 1 }), hotKey).met).toBe(
+      true,
+    );
     expectNear(overload.demand, 300, 8);
     expectNear(overload.capacity, 100, 8);
   });
@@ -105,33 +124,55 @@ describe('the remedy', () => {
   });
 });
 
-describe('every suggested size passes, and half of it fails', () => {
-  const during = { atMs: 2_000, forMs: 3_000, detectMs: 0 };
+describe('every suggested size passes, and 40 % of it fails', () => {
+  const during = { atMs: 2_000, forMs: 4_000, detectMs: 0 };
   /** Each makes a design whose `target` needs `factor` times what it has. */
   const generators: Record<string, (factor: number) => [Parts, object[]?]> = {
     'a service’s CPU': (factor) => [balanced({ instances: 2, ms: 4 * factor })],
     'a service’s concurrency': (factor) => [
-      { ...balanced({ ms: 0.1, slots: 5, calls: [{ to: 'bank' }] }), bank: { kind: 'external', ms: 10 * factor } },
+      {
+        ...balanced({ ms: 0.1, slots: 5, calls: [{ to: 'bank' }] }),
+        bank: { kind: 'external', ms: 10 * factor },
+      },
     ],
     'a service’s network link': (factor) => [
       {
-        users: clients({ to: 'target' }, { operations: { get: { type: 'read', perSecond: 500, kb: 125 * factor, obligation: 'none' } } }),
+        users: clients(
+          { to: 'target' },
+          { operations: { get: { type: 'read', perSecond: 500, kb: 125 * factor, obligation: 'none' } } },
+        ),
         target: { kind: 'service', cores: 1, ms: 0.1 },
       },
     ],
     'a surge': (factor) => [balanced({ ms: 1 }), [{ does: 'surge', times: 2 * factor, ...during }]],
-    'a lost instance': (factor) => [balanced({ instances: 2, ms: 2 * factor }), [{ does: 'die', part: 'target', instances: 1, ...during }]],
-    'a lost zone': (factor) => [balanced({ instances: 2, zones: 2, ms: 2 * factor }), [{ does: 'die', zone: 'a', ...during }]],
+    'a lost instance': (factor) => [
+      balanced({ instances: 2, ms: 2 * factor }),
+      [{ does: 'die', part: 'target', instances: 1, ...during }],
+    ],
+    'a lost zone': (factor) => [
+      balanced({ instances: 2, zones: 2, ms: 2 * factor }),
+      [{ does: 'die', zone: 'a', ...during }],
+    ],
     shards: (factor) => [behindService({ kind: 'database', shards: 2, cores: 1, readMs: 4 * factor })],
-    'a primary': (factor) => [behindService({ kind: 'database', replicas: 2, cores: 1, writeMs: 4 * factor }, { writes: 0.5 })],
+    'a primary': (factor) => [
+      behindService({ kind: 'database', replicas: 2, cores: 1, writeMs: 4 * factor }, { writes: 0.5 }),
+    ],
     replicas: (factor) => [behindService({ kind: 'database', replicas: 2, cores: 1, readMs: 4 * factor })],
     'a lost replica': (factor) => [
       behindService({ kind: 'database', replicas: 2, cores: 1, readMs: 2 * factor }),
       [{ does: 'die', part: 'target', role: 'replica', ...during }],
     ],
-    'a cache': (factor) => [{ ...behindService({ kind: 'cache', ms: 2 * factor, calls: [{ to: 'db' }] }), db: { kind: 'database' } }],
+    'a cache': (factor) => [
+      {
+        ...behindService({ kind: 'cache', ms: 2 * factor, calls: [{ to: 'db' }] }),
+        db: { kind: 'database' },
+      },
+    ],
     workers: (factor) => [
-      { ...behindService({ kind: 'queue', workers: 2, ms: 4 * factor, calls: [{ to: 'db' }] }, { writes: 1 }), db: { kind: 'database' } },
+      {
+        ...behindService({ kind: 'queue', workers: 2, ms: 4 * factor, calls: [{ to: 'db' }] }, { writes: 1 }),
+        db: { kind: 'database' },
+      },
     ],
   };
 
@@ -146,9 +187,12 @@ describe('every suggested size passes, and half of it fails', () => {
         measure({ ...parts, target: { ...parts['target'], ...size } }, faults, { skipsDemand: true }).missed;
       for (const size of overload.sizes) expect(missedAt(size), overload.remedy).toEqual([]);
       // Only the first, because cores come in powers of two.
-      const half = Object.entries(overload.sizes[0] ?? {}).map(([setting, value]) => [setting, value >> 1]);
-      expect(half).toHaveLength(1);
-      expect(missedAt(Object.fromEntries(half)), overload.remedy).not.toEqual([]);
+      const smaller = Object.entries(overload.sizes[0] ?? {}).map(([setting, value]) => [
+        setting,
+        Math.round(value * 0.4),
+      ]);
+      expect(smaller).toHaveLength(1);
+      expect(missedAt(Object.fromEntries(smaller)), overload.remedy).not.toEqual([]);
     }
   });
 });

@@ -55,7 +55,7 @@ export function groupWork(
   return [...groups.values()].sort((a, b) => b.ms - a.ms);
 }
 
-/** Periods are compared as if they were this much longer, so that a short one does not win by chance. */
+/** A period is at least this long, and is compared as if it were this much longer, so that it does not win by chance. */
 const handicap = { ms: 500, intervals: 2 };
 /** A period is a peak if its utilisation is this many times that of the whole run. */
 const minPeakFactor = 1.15;
@@ -86,6 +86,7 @@ export function findPeak(
       totalCapacity += capacities[to - 1] ?? 0;
       const capacity = totalCapacity / (to - from);
       const availableMs = (to - from) * intervalMs + Math.min(delayMs, (intervals - to) * intervalMs);
+      if (availableMs < handicapMs) continue;
       const score = capacity > 0 ? totalMs / capacity / (availableMs + handicapMs) : 0;
       if (score > best.score) best = { peak: { from, to, demand: totalMs / availableMs, capacity }, score };
     }

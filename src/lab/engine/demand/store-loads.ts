@@ -21,6 +21,8 @@ type Store = ComponentOf<'database' | 'cache'>;
 
 /** A key is hot if it alone keeps its machine this busy. */
 const hotUtilisation = 0.9;
+/** A few slow writes do not make a row hot. */
+const minRowWrites = 20;
 /** Only this many machines or rows, those with the most work, are searched for their peak. */
 const maxCandidates = 16;
 
@@ -125,7 +127,7 @@ type ShardWork = Record<Exclude<Work['type'], 'replication'>, number>;
 /** The work of each shard if there were `count` instead of `current`. A call costs its overhead at each shard that it reaches. */
 function redistribute(work: readonly Work[], current: number, count: number): ShardWork[] {
   const everywhere: ShardWork = { read: 0, 'strong-read': 0, write: 0 };
-  const overheadOf = ({ ms, label }: Work): number => Math.min(ms, label.overheadMs ?? ms);
+  const overheadOf = ({ ms, label }: Work): number => ms * (label.overhead ?? 1);
   for (const each of work) {
     if (each.type === 'replication' || each.label.partitions) continue;
     everywhere[each.type] += overheadOf(each) / current + (each.ms - overheadOf(each)) / count;
@@ -168,7 +170,9 @@ export function rowLoad(config: ComponentOf<'database'>, { cpu }: Usage, time: T
     const peak = findPeak(lockedMs, capacities, time);
     return { ...peak, work: workIn(work, peak) };
   });
-  const [hottest] = peaks.sort((a, b) => b.demand - a.demand);
+  const [hottest] = peaks
+    .filter(({ work }) => work.length >= minRowWrites)
+    .sort((a, b) => b.demand - a.demand);
   const row = hottest?.work[0]?.label.row;
   if (!hottest || !row) return undefined;
   const writesPerSecond = (1_000 * hottest.work.length) / sum(hottest.work.map(({ ms }) => ms));

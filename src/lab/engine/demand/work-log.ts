@@ -14,8 +14,8 @@ export interface WorkLabel {
   line?: number | undefined;
   /** Of the whole call, which may go to several shards. Undefined if it goes to all of them. */
   partitions?: readonly Partition[] | undefined;
-  /** What every shard that the call reaches has to do, however few of the rows it has. By default, all of the work. */
-  overheadMs?: number;
+  /** The share of the work that every shard which the call reaches has to do, however few rows it has. Default: 1. */
+  overhead?: number;
   /** The row that it locks. */
   row?: { lock: number; describe: () => string } | undefined;
 }

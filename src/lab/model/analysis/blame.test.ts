@@ -126,7 +126,9 @@ describe('saturation is quoted for the period and the instances that had it', ()
       },
       { seconds: 6, load: 2, faults: [{ does: 'die', part: 'database', atMs: 1_000, forMs: 1_000 }] },
     );
-    expect(result.explanation.blame?.how).toBe('The workers of Queue are held by calls to Database.');
+    expect(result.explanation.blame?.how).toBe(
+      'All workers of Queue are busy, waiting for calls to Database.',
+    );
     expect(result.happenings.map(({ text }) => text).join()).not.toContain('cores');
   });
 });
@@ -224,6 +226,6 @@ test.each([{}, { recoverMs: 5_000, faultErrors: 0.02 }])(
     const faults = [
       { does: 'vanish', part: 'cache', role: 'hottest', atMs: 1_000, forMs: 60_000, detectMs: 60_000 },
     ];
-    expect(blame(parts, { faults, objective, seconds: 6.2 })).toContain('held by calls to Cache');
+    expect(blame(parts, { faults, objective, seconds: 6.2 })).toContain('waiting for calls to Cache');
   },
 );
