@@ -24,3 +24,8 @@ it('does not blame the handlers for a run that was stopped', async () => {
   });
   expect(outcome).toMatchObject({ isFault: true });
 });
+
+it('keeps a verdict whose explanation never arrives', async () => {
+  const runtime = scriptedRuntime({ value: { provisional: { met: false } } });
+  expect(await runHandlersInSandbox('', {} as RunConfig, runtime)).toEqual({ met: false });
+});

@@ -56,7 +56,7 @@ export function workerLoad(
   config: ComponentOf<'queue'>,
   { held, arrived, started, lost }: Usage,
   time: Timescale,
-  { heldMs, delayMs }: { heldMs: readonly number[]; delayMs: number },
+  heldMs: readonly number[],
 ): Load {
   const meanMs = sum(heldMs) / Math.max(1, sum(seriesOf(time, (interval) => started[interval] ?? 0)));
   const workMs = seriesOf(time, (interval) => {
@@ -67,7 +67,7 @@ export function workerLoad(
   });
   return sharedLoad('workers', held, ({ workers = config.workers }) => {
     const capacities = seriesOf(time, (interval) => Math.max(0, workers - (lost[interval] ?? 0)));
-    return findPeak(workMs, capacities, time, delayMs);
+    return findPeak(workMs, capacities, time);
   });
 }
 

@@ -26,6 +26,8 @@ export interface Usage {
   started: number[];
   /** The instances or workers that a fault has taken. Of a database, the most in one shard. */
   lost: number[];
+  /** Whether a fault slows any of its machines down. */
+  isSlowed: boolean[];
 }
 
 const replication: WorkLabel = { name: 'Applying the primary’s writes' };
@@ -68,11 +70,15 @@ export class DemandMeter implements DemandProbe {
         arrived: [],
         started: [],
         lost: [],
+        isSlowed: [],
       });
     }
     for (let interval = 0; interval < intervals; interval += 1) {
       sim.actions.at(from + (interval + 0.5) * intervalMs, () => {
-        for (const { component, lost } of this.usages.values()) lost.push(countLost(component));
+        for (const { component, lost, isSlowed } of this.usages.values()) {
+          lost.push(countLost(component));
+          isSlowed.push(component.instances.some(({ slowdown }) => slowdown > 1));
+        }
       });
     }
   }

@@ -80,14 +80,22 @@ function headlineOf(load: Load, { name, usage, time }: Context): string {
     to - from < time.intervals ? ` from ${formatPeriod(from * time.intervalMs, to * time.intervalMs)}` : '';
   if (resource === 'row')
     return `${name} has a hot row: ${hot?.name} gets ${amount} that it can take${period}.`;
-  const lost = usage.lost[(from + to) >> 1] ?? 0;
-  const outage =
-    lost > 0 && period ? `, while ${lost > 1 ? `${lost} machines are` : 'a machine is'} down` : '';
+  const fault = describeFault(usage, (from + to) >> 1);
   const subject = machine ? `${machine} of ${name}` : name;
   const hotKey = hot
     ? ` It has a hot key: ${hot.name} causes ${formatPercent(hot.share)} of that demand.`
     : '';
-  return `${subject} needs ${amount} that it has${period}${outage}.${hotKey}`;
+  // Such as `Web servers`.
+  const isPlural = !machine && name.endsWith('ers');
+  const predicate = isPlural ? `need ${amount} that they have` : `needs ${amount} that it has`;
+  return `${subject} ${predicate}${period}${fault}.${hotKey}`;
+}
+
+function describeFault({ lost, isSlowed }: Usage, interval: number): string {
+  const down = lost[interval] ?? 0;
+  if (down > 1) return `, while ${down} machines are down`;
+  if (down === 1) return ', while a machine is down';
+  return isSlowed[interval] ? ', while a fault slows the work down' : '';
 }
 
 function remedyOf(load: Load, config: Component, sizes: readonly Size[]): string {

@@ -1,12 +1,13 @@
 /** Decides whether a run has failed for lack of capacity, and if so, makes that its explanation. */
 import { describeRetries } from '../../model/analysis/blame.ts';
 import { withLimitsHit } from '../../model/analysis/limits-hit.ts';
+import { saturatedUtilisation } from '../../model/analysis/objective.ts';
 import { highUtilisation } from '../../model/analysis/saturation.ts';
 import type { Design, Fault } from '../../model/design.ts';
 import type { Blame, Violation } from '../../model/findings.ts';
 import { displayName } from '../../model/format.ts';
 import { anySize, type Overload, type SizeChoices } from '../../model/overload.ts';
-import type { ComponentResult, FailureCause, SimulationResult } from '../../model/result.ts';
+import type { ComponentResult, FailureCause, IntervalResult, SimulationResult } from '../../model/result.ts';
 import { serviceLoads, workerLoad } from './compute-loads.ts';
 import type { DemandMeter, Usage } from './demand-meter.ts';
 import { describeOverload } from './describe-overload.ts';
@@ -31,8 +32,8 @@ interface DemandRun {
 
 export const maxDemandRuns = 2;
 
-/** From this utilisation on, the blamed component counts as too small. Any other must be above its capacity. */
-const tightUtilisation = 0.85;
+/** The utilisation above which a component counts as too small. One that is not blamed must clearly exceed its capacity. */
+const tooHigh = { blamed: 0.85, other: 1.05 };
 /** A run that was cut short before this many intervals has measured too little. */
 const minIntervals = 5;
 
@@ -76,16 +77,27 @@ function mayLackCapacity(result: Result): boolean {
   } = result;
   const breaks = (rules: readonly Violation['rule'][]): boolean =>
     violations.some(({ rule }) => rules.includes(rule));
-  if (!gives || breaks(['threw'])) return false;
+  if (breaks(['threw'])) return false;
+  // Work that is late can break an invariant before it misses any objective.
+  if (!gives)
+    return breaks(['invariant']) && Object.keys(result.parts).some((id) => staysSaturated(result, id));
   if (breaks(capacityRules)) return true;
   const isBroken = main?.part === gives.part && unrelatedFailures.includes(main.cause);
   if (isBroken && !breaks(['p99Ms', 'faultP99Ms'])) return false;
   return breaks(requestRules) && wasSaturated(result, gives.part);
 }
 
+function staysSaturated({ moments }: Result, id: string): boolean {
+  const saturated = moments.filter((interval) => usedIn(interval, id) >= saturatedUtilisation);
+  return saturated.length > moments.length / 4;
+}
+
+const usedIn = ({ busiest, slots }: IntervalResult, id: string): number =>
+  Math.max(busiest?.[id] ?? 0, slots?.[id] ?? 0);
+
 function wasSaturated({ parts, moments }: Result, id: string): boolean {
   const { network = 0, lockQueue = 0, poolQueue = 0 } = parts[id] ?? {};
-  const peaks = moments.map(({ busiest, slots }) => Math.max(busiest?.[id] ?? 0, slots?.[id] ?? 0));
+  const peaks = moments.map((interval) => usedIn(interval, id));
   return Math.max(network, ...peaks) >= highUtilisation || lockQueue + poolQueue > 1;
 }
 
@@ -101,16 +113,19 @@ function withEnoughWorkers(design: Design, queues: readonly Overload[]): Design 
 /** For each component, its hot row and the scarcest resource of its machines, if their loads are too high. */
 function findOverloads(meter: DemandMeter, result: Result, settings: Settings): Overload[] {
   const { samples, intervalMs } = meter.progress;
-  const time: Timescale = { intervals: samples.length - 1, intervalMs };
-  if (time.intervals < minIntervals) return [];
+  const intervals = samples.length - 1;
+  if (intervals < minIntervals) return [];
+  const awaited = awaitedByClients(settings.design);
   return [...meter.usages.values()].flatMap((usage) => {
     const { id, index, config } = usage.component;
+    const delayMs = awaited.has(id) ? 0 : settings.design.objective.queuedMs;
+    const time: Timescale = { intervals, intervalMs, delayMs };
     const heldUntil = (interval: number): number => samples[interval]?.[index]?.slotMs ?? 0;
     const heldMs = seriesOf(time, (interval) => heldUntil(interval + 1) - heldUntil(interval));
     const loads = loadsOf(usage, time, { ...settings, result, heldMs });
     const [scarcest] = loads.toSorted((a, b) => utilisationOf(b) - utilisationOf(a));
     const row = config.kind === 'database' ? rowLoad(config, usage, time) : undefined;
-    const limit = id === result.gives?.part ? tightUtilisation : 1;
+    const limit = id === result.gives?.part ? tooHigh.blamed : tooHigh.other;
     const context = {
       name: displayName(settings.design, id),
       usage,
@@ -125,18 +140,26 @@ function findOverloads(meter: DemandMeter, result: Result, settings: Settings): 
   });
 }
 
+/** The components that a request reaches without passing through a queue. */
+function awaitedByClients({ parts }: Design): Set<string> {
+  const ids = new Set(Object.keys(parts).filter((id) => parts[id]?.kind === 'clients'));
+  for (const id of ids) {
+    for (const { to } of parts[id]?.calls ?? []) if (parts[to]?.kind !== 'queue') ids.add(to);
+  }
+  return ids;
+}
+
 function loadsOf(
   usage: Usage,
   time: Timescale,
-  { design, faults, result, heldMs }: Settings & { result: Result; heldMs: number[] },
+  { faults, result, heldMs }: Settings & { result: Result; heldMs: number[] },
 ): Load[] {
   const { id, config } = usage.component;
   if (config.kind === 'database' || config.kind === 'cache')
     return (['cpu', 'network'] as const).flatMap(
       (resource) => machineLoad(config, usage, time, resource) ?? [],
     );
-  if (config.kind === 'queue')
-    return [workerLoad(config, usage, time, { heldMs, delayMs: design.objective.queuedMs })];
+  if (config.kind === 'queue') return [workerLoad(config, usage, time, heldMs)];
   if (config.kind !== 'service') return [];
   const available = result.moments.map(({ instances }) => instances[id] ?? 0);
   const losesZone = faults.some(({ zone }) => zone !== undefined);

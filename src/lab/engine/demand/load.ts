@@ -7,12 +7,16 @@ import type { Work } from './work-log.ts';
 export interface Timescale {
   intervals: number;
   intervalMs: number;
+  /** How much later a period's work may be finished, which lowers its demand. 0 unless it waits in a queue. */
+  delayMs: number;
 }
 
 /** The intervals from `from` up to, but not including, `to`, with their mean demand and capacity. */
 export interface Peak {
   from: number;
   to: number;
+  /** The time for their work. */
+  availableMs: number;
   demand: number;
   capacity: number;
 }
@@ -60,19 +64,16 @@ const handicap = { ms: 500, intervals: 2 };
 /** A period is a peak if its utilisation is this many times that of the whole run. */
 const minPeakFactor = 1.15;
 
-/**
- * The period with the highest utilisation, or the whole run if none stands out. Both series are by interval. A queue may
- * finish a period's work up to `delayMs` later, which lowers the demand.
- */
+/** The period with the highest utilisation, or the whole run if none stands out. Both series are by interval. */
 export function findPeak(
   workMs: readonly number[],
   capacities: readonly number[],
-  { intervals, intervalMs }: Timescale,
-  delayMs = 0,
+  { intervals, intervalMs, delayMs }: Timescale,
 ): Peak {
   const whole: Peak = {
     from: 0,
     to: intervals,
+    availableMs: intervals * intervalMs,
     demand: sum(workMs.slice(0, intervals)) / (intervals * intervalMs),
     capacity: sum(capacities) / intervals,
   };
@@ -88,7 +89,8 @@ export function findPeak(
       const availableMs = (to - from) * intervalMs + Math.min(delayMs, (intervals - to) * intervalMs);
       if (availableMs < handicapMs) continue;
       const score = capacity > 0 ? totalMs / capacity / (availableMs + handicapMs) : 0;
-      if (score > best.score) best = { peak: { from, to, demand: totalMs / availableMs, capacity }, score };
+      if (score > best.score)
+        best = { peak: { from, to, availableMs, demand: totalMs / availableMs, capacity }, score };
     }
   }
   return utilisationOf(best.peak) > minPeakFactor * utilisationOf(whole) ? best.peak : whole;

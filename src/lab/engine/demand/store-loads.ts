@@ -41,7 +41,7 @@ export function machineLoad(
   const { machine, peak, isTypical } = busiest;
   const all = workIn(log.samples, peak);
   const own = all.filter((work) => work.machine === machine);
-  const demandPerMs = log.weight / ((peak.to - peak.from) * time.intervalMs);
+  const demandPerMs = log.weight / peak.availableMs;
   const lost = Math.max(0, ...usage.lost.slice(peak.from, peak.to));
   const applying = config.kind === 'database' && resource === 'cpu' ? config.applying : 0;
   const byCount = new Map<number, ShardWork[]>();
