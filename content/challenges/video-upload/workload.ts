@@ -187,8 +187,11 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     await Promise.all(recent.map((video) => watch(video, qualities)));
   }
 
-  const ageOf = ({ dueAt }: Video, { sentAt }: Exchange): string =>
-    `${((sentAt - dueAt + boundMs) / 1_000).toFixed(1)} s after its upload was accepted`;
+  function ageOf({ dueAt }: Video, { sentAt }: Exchange): string {
+    const ms = sentAt - dueAt + boundMs;
+    const age = ms < 2 * dayMs ? `${(ms / 1_000).toFixed(1)} s` : `${Math.round(ms / dayMs)} days`;
+    return `${age} after its upload was accepted`;
+  }
 
   async function watch(video: Video, wanted: readonly Quality[]): Promise<void> {
     const { listed } = video;

@@ -172,6 +172,8 @@ export class Invocation {
     if (this.hasEnded) return;
     this.hasEnded = true;
     this.#attempt.hasSucceeded = typeof outcome !== 'number';
+    if (this.#attempt.hasSucceeded && this.#openCalls > 0)
+      this.#attempt.unawaitedCall = this.#attempt.calls.find(({ note }) => note === unanswered);
     this.onReturn = undefined;
     this.run.needsMicrotasks = true;
     this.#process.running.delete(this);

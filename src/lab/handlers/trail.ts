@@ -30,6 +30,8 @@ export interface Attempt {
   previousCall: Step | undefined;
   calls: Step[];
   hasSucceeded: boolean;
+  /** A call that was still in progress when it succeeded. */
+  unawaitedCall?: Step | undefined;
 }
 
 /** A `StoryStep` whose values are printed only if it is shown. */

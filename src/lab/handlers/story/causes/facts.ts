@@ -91,3 +91,12 @@ export function valueIn(row: unknown, column: string): unknown {
 export function hasReadDatabase({ attempt }: Step): boolean {
   return attempt?.calls.some(({ callee, reads }) => callee === 'database' && reads) ?? false;
 }
+
+export const isInTransaction = ({ call = '' }: Step): boolean => call.startsWith('tx.');
+export const isCommit = ({ call = '' }: Step): boolean => call.endsWith('.transaction');
+
+/** How many subjects of the failure's message are in the key of an item, alone or after a prefix such as `lease:`. */
+export function countSubjects({ subjects }: Pick<Facts, 'subjects'>, { key }: ItemAccess): number {
+  const parts = typeof key === 'string' ? key.split(/[:/]/) : key;
+  return subjects.filter((subject) => mentions(parts, subject)).length;
+}

@@ -3,7 +3,15 @@ import { relevance, type Step, type Trail } from '../../trail.ts';
 import { areEqual } from '../../values.ts';
 import type { Journal } from '../journal.ts';
 import { itemsRead, itemsWritten } from '../write-index.ts';
-import { callsAfter, callsBefore, isChange, isSameRequest, type Facts, type Finding } from './facts.ts';
+import {
+  callsAfter,
+  callsBefore,
+  isChange,
+  isSameRequest,
+  isCommit,
+  type Facts,
+  type Finding,
+} from './facts.ts';
 import type { Phrases } from './phrases.ts';
 
 /** A fault as a clause. */
@@ -38,10 +46,16 @@ export function* findLosses({ steps }: Facts): Iterable<Finding> {
 }
 
 /** A failed call or a crash, with the handler's reaction and that of the retry. */
-export function* findFaults({ faults, steps, nearby, index }: Facts): Iterable<Finding> {
+export function* findFaults({ faults, steps, nearby, index, witness }: Facts): Iterable<Finding> {
   const isInjected = faults.length > 0;
-  const met = steps.some(({ isFault }) => isFault) ? steps : nearby;
-  const candidates = isInjected ? faults : met.filter(({ isFault }) => isFault);
+  const met = (steps.some(({ isFault }) => isFault) ? steps : nearby).filter(({ isFault }) => isFault);
+  // A failed call that leaves nothing half done, and is made up for by a retry, is harmless.
+  const isSuspect = (fault: Step): boolean =>
+    fault.attempt?.hasSucceeded === true ||
+    !witness.ok ||
+    [...callsBefore(fault), fault].some(hasEffect) ||
+    !retryOf(fault, nearby)[0]?.attempt?.hasSucceeded;
+  const candidates = isInjected ? faults : met.filter(isSuspect);
   for (const fault of candidates.filter(({ attempt }) => attempt).toReversed()) {
     if (fault.relevance === relevance.lost) continue;
     const retry = retryOf(fault, nearby);
@@ -113,13 +127,17 @@ const hasEffect = (step: Step): boolean =>
   step.writes !== undefined || (!step.isFault && (step.callee === 'queue' || step.callee === 'external'));
 
 function describeReaction(fault: Step, retry: readonly Step[], say: Phrases): string | undefined {
+  const [batch] = fault.args ?? [];
+  const applied = itemsWritten(fault);
+  if (Array.isArray(batch) && applied.length > 0 && applied.length < batch.length)
+    return `the call is not atomic, and writes only ${say.list(applied.map((write) => say.item(write)))}`;
   if (fault.attempt?.hasSucceeded) return describeSuccess(fault, say);
   const callsIn = (steps: readonly Step[]): string => say.list(steps.map((step) => say.call(step)));
   const done = callsBefore(fault).filter(hasEffect);
   const kept = done.length > 0 ? `the effect of ${callsIn(done)} remains, and ` : '';
   const cleanUp = callsAfter(fault).filter(hasEffect);
   const prefix = cleanUp.length > 0 ? `the handler goes on to ${callsIn(cleanUp)}, and ` : kept;
-  const last = retry.findLast(({ call }) => !call?.endsWith('.transaction'));
+  const last = retry.findLast((step) => !isCommit(step));
   if (!last) return `${prefix}the handler does not finish`;
   const effects = retry.filter(hasEffect);
   const refused = retry.find(({ result }) => result?.value === false);
@@ -127,8 +145,8 @@ function describeReaction(fault: Step, retry: readonly Step[], say: Phrases): st
   if (!last.attempt?.hasSucceeded) return `${prefix}the retry does not finish either`;
   if (effects.length === 0)
     return `${prefix}the retry ${gets(refused ?? last)} and ends without changing anything`;
-  const again = effects.filter(({ call, line }) =>
-    done.some((step) => step.call === call && step.line === line),
+  const again = effects.filter(({ call, args }) =>
+    done.some((step) => step.call === call && areEqual(step.args?.[0], args?.[0])),
   );
   if (again.length > 0 && !refused) return `the retry carries out ${callsIn(again)} a second time`;
   return `${prefix}the retry ${refused ? `${gets(refused)} and ` : ''}carries out ${callsIn(effects)}`;

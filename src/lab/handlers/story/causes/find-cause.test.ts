@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Stored } from '../../handler-api.ts';
-import { run, type Handlers, type Setup } from '../../handlers-fixture.ts';
+import { run, type Handler, type Handlers, type Setup } from '../../handlers-fixture.ts';
 import { clockOf } from '../../stores/stores-fixture.ts';
 import type { FaultKind } from '../../workload.ts';
 import { formatCause } from '../story-text.ts';
@@ -184,6 +184,45 @@ describe('old or missing data', () => {
   test('an exception needs no clue', async () => {
     const handlers: Handlers = { read: async (key, { db }) => (await db.rows.get(key)).typo.length };
     expect((await explain(handlers)).text).toBeUndefined();
+  });
+});
+
+describe('work that is not atomic', () => {
+  const cases: [string, Handler][] = [
+    ['returns without waiting for `db.rows.put`', (row, { db }) => void db.rows.put(row)],
+    [
+      'does not undo the first write',
+      async (row, { db }) => (await db.rows.insert(row)) && db.rows.insert(row),
+    ],
+    [
+      'sets `n` back',
+      async ({ id }, { db }) => {
+        for (const n of [1, 3, 2]) await db.rows.put({ id, n });
+      },
+    ],
+  ];
+  test.each(cases)('a handler %s', async (expected, write) => {
+    expect((await explain({ write })).text).toContain(expected);
+  });
+
+  test('a slow read fills the cache with what a write has replaced', async () => {
+    const handlers = (globals: Stored): Handlers => ({
+      ...rowHandlers,
+      async read(key, { db, cache }) {
+        if (await cache.get('row')) return;
+        const row = await db.rows.get(key);
+        await clockOf(globals).sleep(50);
+        await cache.set('row', row ?? 'none');
+      },
+    });
+    async function play(world: Stored) {
+      void world.call('read', { id: 1 });
+      await world.sleep(20);
+      return writeAndRead(100)(world);
+    }
+    const { text, opensOn } = await explain({}, { handlers, play, parts: { db: { tables }, cache: {} } });
+    expect(text).toMatch(/^Cause: .*`read` \(A\) has not seen that when it creates the cache entry `row`/);
+    expect(opensOn).toContain('cache.set');
   });
 });
 

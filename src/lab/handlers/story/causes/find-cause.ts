@@ -8,8 +8,10 @@ import {
   findLastWriters,
   findOverwrites,
   findRevealingCall,
+  findSetbacks,
+  findUnwrittenObjects,
 } from './data-flow.ts';
-import type { Detector, Facts, Finding } from './facts.ts';
+import { mentions, type Detector, type Facts, type Finding } from './facts.ts';
 import { describeFault, findExceptions, findFaults, findLosses, findOvertakenCalls } from './faults.ts';
 import {
   findFullPages,
@@ -18,8 +20,14 @@ import {
   findSkippedRows,
   findUnfinishedBatches,
 } from './missed-work.ts';
+import {
+  findEffectsInTransactions,
+  findLastEffect,
+  findPartialWrites,
+  findUnawaitedCalls,
+} from './partial-work.ts';
 import { findLostUpdates, findOutdatedReads } from './races.ts';
-import { findRepeatedCalls, findRepeatedWrites, findReusedKeys } from './repeats.ts';
+import { findDuplicateWrites, findRepeatedCalls, findRetriedWrites, findReusedKeys } from './repeats.ts';
 import {
   findCachedResponse,
   findCacheFor,
@@ -32,32 +40,39 @@ import {
 /** The first cause wins, or else the first clue. */
 const detectors: readonly Detector[] = [
   findLosses,
-  findCachedResponse,
   findMemoryUse,
   findReusedKeys,
   findLostUpdates,
   findReplicaLag,
   findRepeatedCalls,
+  findRetriedWrites,
   findOutdatedReads,
-  findRepeatedWrites,
   findFaults,
   findExceptions,
+  findUnawaitedCalls,
+  findEffectsInTransactions,
+  findPartialWrites,
   findLateMessages,
   findVanishedItems,
   findDeletions,
+  findUnwrittenObjects,
+  findSetbacks,
+  findCachedResponse,
   findSkippedRows,
   findIdleJobs,
   findOvertakenCalls,
+  findDuplicateWrites,
   findUnfinishedBatches,
   findStaleEntries,
   findFullPages,
   findRevealingCall,
+  findLastEffect,
   findOverwrites,
   findLastWriters,
   findLastCall,
 ];
 
-/** Only the latest steps and accesses are examined, which bounds the time that an explanation takes. */
+/** Only this many of the latest steps and accesses are examined, which bounds the time that an explanation takes. */
 const maxExamined = 500;
 
 export interface Inquiry {
@@ -95,20 +110,26 @@ export function stepsOf({ step, related }: Finding): Step[] {
 
 function gatherFacts(inquiry: Inquiry, witness: Trail): Facts {
   const { journal, title, evidence, contributors, faults, until } = inquiry;
-  const stepsIn = (trails: readonly Trail[]): Step[] => {
-    const all = [...new Set(trails.flatMap((trail) => trail.steps))].filter(({ at }) => at <= until);
-    return all.sort((a, b) => a.order - b.order).slice(-maxExamined);
-  };
+  const subjects = title.split('`').filter((_, position) => position % 2 === 1);
   const isAnswer = evidence.at(-1)?.answeredAt === until;
   const served = journal.thirdPartyCalls.findLast(({ at }) => at === until);
   const revealingCall = isAnswer ? undefined : served?.step;
+  // The workload cannot name a job as evidence, and most of what a job does is for others.
+  const isAboutSubject = ({ args }: Step): boolean => subjects.some((subject) => mentions(args, subject));
+  const ofCaller = revealingCall?.attempt?.calls.filter(isAboutSubject) ?? [];
+  const stepsIn = (trails: readonly Trail[]): Step[] => {
+    const all = new Set([...trails.flatMap((trail) => trail.steps), ...ofCaller]);
+    const sorted = [...all].filter(({ at }) => at <= until).sort((a, b) => a.order - b.order);
+    const older = sorted.slice(0, -maxExamined).filter(({ isFault, query }) => isFault || query);
+    return [...older.slice(-maxExamined), ...sorted.slice(-maxExamined)];
+  };
   const steps = stepsIn([...evidence, ...faults.flatMap(({ causes }) => causes)]);
   return {
     ...inquiry,
     witness,
     revealingCall,
     isSilent: !isAnswer && !revealingCall,
-    subjects: title.split('`').filter((_, position) => position % 2 === 1),
+    subjects,
     steps,
     written: steps.flatMap(itemsWritten).slice(-maxExamined),
     seen: stepsIn([witness]).flatMap(itemsRead).slice(-maxExamined),

@@ -8,6 +8,7 @@ import {
   mentions,
   unmetConditions,
   valueIn,
+  countSubjects,
   type Facts,
   type Finding,
 } from './facts.ts';
@@ -16,11 +17,14 @@ import {
 const maxJobs = 20;
 const longWaitMs = 500;
 
-/** The queries of the latest jobs that ran to their end, the latest first. */
+/** The queries of the latest jobs that ran to their end, the latest job first. */
 function queriesOfJobs({ journal, until }: Facts): Step[] {
   const ended = journal.jobs.filter(({ steps }) => (steps.at(-1)?.at ?? 0) < until);
-  const steps = ended.slice(-maxJobs).flatMap((job) => job.steps);
-  return steps.filter(({ query, result, attempt }) => query && result && attempt?.hasSucceeded).toReversed();
+  const steps = ended
+    .slice(-maxJobs)
+    .toReversed()
+    .flatMap((job) => job.steps);
+  return steps.filter(({ query, result, attempt }) => query && result && attempt?.hasSucceeded);
 }
 
 /** The rows that the evidence has written, as they are at a step. */
@@ -38,31 +42,40 @@ const isFull = (step: Step): boolean => resultCountOf(step) === step.query?.limi
 
 /** A query does not return a row of the evidence, because of a condition or its limit. */
 export function* findSkippedRows(facts: Facts): Iterable<Finding> {
-  const { witness, isSilent, index } = facts;
+  const { witness, isSilent, index, faults } = facts;
   const ofWitness = witness.steps.filter(({ query, result }) => witness.isRead && query && result);
   const examined = new Set<string>();
   for (const step of [...ofWitness, ...queriesOfJobs(facts)]) {
     const rows = rowsAt(facts, step).filter(({ item }) => !examined.has(step.handler + item));
     if (rows.length === 0) continue;
     const found = new Set(step.attempt?.calls.flatMap(itemsReturned).map(({ item }) => item));
+    // A read that returns some rows of the evidence probably leaves out the others on purpose.
+    const isRead = ofWitness.includes(step);
+    if (isRead && faults.length === 0 && rows.some(({ item }) => found.has(item))) continue;
     for (const row of rows) {
       const unmet = unmetConditions(step, row);
       const [column] = unmet ?? [];
       // A row with another key is not what the query is for.
       const hasOtherKey = step.query?.filters.some(
-        (filter) => filter.in && unmet?.includes(filter.column) && filter.column in (row.key as object),
+        (filter) =>
+          filter.in &&
+          unmet?.includes(filter.column) &&
+          (filter.in.size === 0 || filter.column in (row.key as object)),
       );
       if (!unmet || hasOtherKey) continue;
       examined.add(step.handler + row.item);
       if (found.has(row.item)) continue;
       if (column === undefined) {
         if (isFull(step)) yield describeLimit(step, row);
-      } else if (isSilent || ofWitness.includes(step)) {
+      } else if (isSilent || isRead) {
         const writes = index.of(row.item).filter((write) => write.step.order < step.order);
         const setter = writes.findLast(
           ({ before, after }) => valueIn(before, column) !== valueIn(after, column),
         );
-        yield describeCondition(step, setter ?? row, column);
+        // To change a row so that a query no longer finds it is also how work is marked as done.
+        const hasNeverMatched = setter?.before === undefined;
+        const isNamed = countSubjects(facts, row) > 0 || (isRead && faults.length > 0);
+        yield { ...describeCondition(step, setter ?? row, column), isClue: !hasNeverMatched || !isNamed };
       }
     }
   }
@@ -92,8 +105,6 @@ function describeCondition(step: Step, write: ItemAccess, column: string): Findi
   return {
     step,
     related: [write.step],
-    // To change a row so that a job no longer finds it is also how work is marked as done.
-    isClue: write.before !== undefined,
     describe: (say) =>
       say.sentences(
         `${say.actor(step)} passes over ${say.item(write)}: ${say.call(step)} asks for \`${column}\` to be ${say.value(valueIn(step.args?.[0], column))}`,
@@ -105,6 +116,9 @@ function describeCondition(step: Step, write: ItemAccess, column: string): Findi
 /** A query stops at its limit, and no other follows it. */
 export function* findFullPages({ steps }: Facts): Iterable<Finding> {
   for (const step of steps.filter((each) => isFull(each) && resultCountOf(each) > 1)) {
+    // A response of one page is meant to stop there.
+    const output = step.causes[0]?.output;
+    if (Array.isArray(output) && output.length === resultCountOf(step)) continue;
     if (callsAfter(step).some(({ call }) => call === step.call)) continue;
     yield {
       step,

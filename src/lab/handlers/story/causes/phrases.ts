@@ -33,7 +33,7 @@ export class Phrases {
   }
 
   call(step: Step): string {
-    return code(step.call ?? step.component ?? '') + this.inLine(step);
+    return step.call ? code(step.call) + this.inLine(step) : 'a signed URL';
   }
 
   /** What a call does, such as "gets `false` from `db.seats.insert(…)` in line 7". */
@@ -48,7 +48,8 @@ export class Phrases {
   }
 
   callWithArguments(step: Step): string {
-    return code(this.#printer.call(step) ?? '') + this.inLine(step);
+    const call = this.#printer.call(step);
+    return call ? code(call) + this.inLine(step) : this.call(step);
   }
 
   value(value: unknown): string {

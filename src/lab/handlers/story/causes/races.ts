@@ -10,6 +10,9 @@ import {
   isChange,
   unmetConditions,
   valueIn,
+  countSubjects,
+  isCommit,
+  isInTransaction,
   type Facts,
   type Finding,
 } from './facts.ts';
@@ -21,8 +24,6 @@ const maxCalls = 100;
 /** These apply their change to the current value, and so lose nothing. */
 const commutative = /\.(increment|prepend|sorted\w+)$/;
 
-const isInTransaction = ({ call = '' }: Step): boolean => call.startsWith('tx.');
-
 function conditionOf({ args = [] }: Step): unknown {
   const options = args.at(-1);
   return isRecord(options) && ('if' in options || 'ifEquals' in options) ? options : undefined;
@@ -32,7 +33,7 @@ function conditionOf({ args = [] }: Step): unknown {
 export function* findLostUpdates(facts: Facts): Iterable<Finding> {
   const { index, written, seen, evidence, faults } = facts;
   const involved = [...evidence, ...faults.flatMap(({ causes }) => causes)];
-  const indirect: Finding[] = [];
+  const clues: Finding[] = [];
   const seenByKey = new Set(seen.filter(({ isQueried }) => !isQueried).map(({ item }) => item));
   for (const item of new Set([...written.map((write) => write.item).toReversed(), ...seenByKey])) {
     for (const write of index.of(item).slice(-maxWrites).toReversed()) {
@@ -44,15 +45,18 @@ export function* findLostUpdates(facts: Facts): Iterable<Finding> {
       const read = lastReadOf(write);
       if (!read || read.step.order > rival.step.order || areEqual(read.before, write.before)) continue;
       const finding = describeLostUpdate(read, rival, write);
-      // Under load, correct designs race too: with a condition, on different columns, or to fill a cache.
+      // Under load, correct designs race too: to fill a cache, with a condition, or on different columns.
       const isFill = step.callee === 'cache' && !isChange(write) && hasReadDatabase(step);
-      const mayBeHarmless = isFill || conditionOf(step) !== undefined || !replaces(write, rival);
-      if (mayBeHarmless && faults.length === 0) continue;
-      if (isDirect) yield finding;
-      else indirect.push({ ...finding, isClue: true });
+      const isGuarded = conditionOf(step) !== undefined || !replaces(write, rival);
+      const mayBeHarmless = faults.length === 0 && (isFill || isGuarded);
+      if (mayBeHarmless && (isFill || countSubjects(facts, write) === 0)) continue;
+      // Two workers may well set the same flag.
+      const isSameFlag = step.attempt?.role !== 'service' && !isChange(write);
+      if (isDirect && !mayBeHarmless && !isSameFlag) yield finding;
+      else clues.push({ ...finding, isClue: true });
     }
   }
-  yield* indirect;
+  yield* clues;
 }
 
 /** An `update` leaves the columns that it does not name. */
@@ -93,16 +97,18 @@ export function* findOutdatedReads(facts: Facts): Iterable<Finding> {
   const { index, seen, steps, revealingCall, faults } = facts;
   const sources = seen.flatMap(({ item, step }) => index.lastBefore(item, step)?.step ?? []);
   const fills = sources.filter(({ callee }) => callee === 'cache');
-  const effects = steps.filter(({ writes, callee }) => writes || callee === 'external').toReversed();
+  const effects = steps
+    .filter(({ writes, callee }) => writes || (callee === 'external' && faults.length > 0))
+    .toReversed();
   for (const step of new Set([revealingCall ?? [], fills, effects.slice(0, maxWrites)].flat())) {
     const race = findOutdatedRead(facts, step);
-    if (!race) continue;
+    if (!race || step.isFault) continue;
     const { read, rival } = race;
     const [write] = itemsWritten(step);
     yield {
       step,
       related: [read, rival.step],
-      isComplete: !step.isFault,
+      isComplete: true,
       isClue: faults.length === 0 && step !== revealingCall && !fills.includes(step),
       describe: (say) =>
         say.sentences(
@@ -126,7 +132,7 @@ function findOutdatedRead({ written }: Facts, action: Step): { read: Step; rival
     const read = reads.findLast((step) => itemsByRead.get(step)?.has(rival.item) || wouldMatch(step));
     if (!read || read.order > rival.step.order || !isChange(rival)) continue;
     // A commit checks the reads of its transaction.
-    if (!(isInTransaction(read) && action.call?.endsWith('.transaction'))) return { read, rival };
+    if (!(isInTransaction(read) && isCommit(action))) return { read, rival };
   }
   return undefined;
 }

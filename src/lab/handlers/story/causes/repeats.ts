@@ -3,7 +3,7 @@ import { isRecord } from '../../../../domain/is-record.ts';
 import type { Step } from '../../trail.ts';
 import { areEqual } from '../../values.ts';
 import type { ItemAccess } from '../write-index.ts';
-import { belongsTo, isChange, isSameRequest, type Facts, type Finding } from './facts.ts';
+import { belongsTo, isChange, isSameRequest, type Detector, type Facts, type Finding } from './facts.ts';
 import type { Phrases } from './phrases.ts';
 
 /** The input of a call to a third party. */
@@ -73,28 +73,37 @@ function describeKeys(first: Step, second: Step, say: Phrases): string {
   return `because it no longer knows the idempotency key after ${say.timeBetween(first, second)}`;
 }
 
-/** One line changes a store twice for what is one request: after a retry, a redelivery or a duplicate. */
-export function* findRepeatedWrites({ written, seen, faults }: Facts): Iterable<Finding> {
+/** One line changes a store twice for one request, after a retry or a redelivery. */
+export const findRetriedWrites: Detector = (facts) => findRepeatedWrites(facts, true);
+
+/** One line changes a store for each of two requests with the same input. */
+export const findDuplicateWrites: Detector = (facts) => findRepeatedWrites(facts, false);
+
+function* findRepeatedWrites({ written, seen, faults, witness }: Facts, isRetry: boolean): Iterable<Finding> {
   const changes = written.filter(isChange).filter(({ step }) => !step.causes[0]?.isRead);
   const isSeen = ({ item }: ItemAccess): boolean => seen.some((read) => read.item === item);
   for (const write of new Set([...changes.filter(isSeen), ...changes])) {
     const { step } = write;
+    const isIncrement = /increment$/i.test(step.call ?? '');
+    // Equal requests often change one row in turn, as the claims of a job do.
+    if (step.isFault || !(isRetry || isIncrement || witness.isRead)) continue;
     const isRepeated = (earlier: ItemAccess): boolean => {
+      if (belongsTo(step, earlier.step.causes) !== isRetry) return false;
       if (earlier.step === step) return earlier.item === write.item && faults.includes(step);
       const isSameLine = earlier.step.line === step.line && earlier.step.call === step.call;
       const areBothNew = earlier.before === undefined && write.before === undefined;
       const isOtherCopy = areBothNew && earlier.table === write.table && step.attempt?.role === 'service';
-      const isRetry = earlier.step.attempt !== step.attempt || earlier.step.isFault === true;
+      const isNewCall = earlier.step.attempt !== step.attempt || earlier.step.isFault === true;
       const isSameEffect = earlier.item === write.item || isOtherCopy;
-      return isSameLine && isSameEffect && isRetry && isForSameRequest(earlier.step, step);
+      return isSameLine && isSameEffect && isNewCall && isForSameRequest(earlier.step, step);
     };
     const first = changes.slice(0, changes.indexOf(write)).find(isRepeated);
     if (!first) continue;
-    const isRetry = belongsTo(step, first.step.causes);
+    const followsFault = faults.length > 0 || (isIncrement && first.step.attempt?.hasSucceeded === false);
     yield {
       step,
       related: [first.step],
-      isClue: !isRetry || faults.length === 0,
+      isClue: !isRetry || !followsFault,
       describe(say) {
         const repeat = isRetry
           ? 'the line runs again for the same request, and'

@@ -12,6 +12,7 @@ import {
   isChange,
   isSameRequest,
   unmetConditions,
+  countSubjects,
   type Facts,
   type Finding,
 } from './facts.ts';
@@ -115,10 +116,11 @@ export function* findMemoryUse({ witness, steps, journal }: Facts): Iterable<Fin
 }
 
 /** A request misses an item, or creates it anew, because a cache has lost it or it has expired. */
-export function* findVanishedItems({ index, seen, written, nearby, faults }: Facts): Iterable<Finding> {
+export function* findVanishedItems(facts: Facts): Iterable<Finding> {
+  const { index, seen, written, nearby, faults, evidence } = facts;
   const uses = [...seen, ...written.toReversed(), ...nearby.flatMap(itemsRead).toReversed()];
   const examined = new Set<string>();
-  for (const use of uses) {
+  for (const use of uses.sort((a, b) => countSubjects(facts, b) - countSubjects(facts, a))) {
     if (examined.has(use.item)) continue;
     examined.add(use.item);
     const earlier = index.of(use.item).filter(({ step }) => step.order < use.step.order);
@@ -130,11 +132,15 @@ export function* findVanishedItems({ index, seen, written, nearby, faults }: Fac
     if (!isLost && (last.after === undefined || ttlMs === undefined)) continue;
     // A miss that is followed by a read of the database is what a cache is for.
     const fallsBack = miss.step.callee === 'cache' && hasReadDatabase(miss.step);
+    const isNamed = countSubjects(facts, use) > 0;
+    const isCentral = isNamed || (belongsTo(use.step, evidence) && miss.step.callee !== 'cache');
+    // Entries expire all the time.
+    if (!isLost && (fallsBack || !isCentral)) continue;
     yield {
       step: isLost ? miss.step : last.step,
       related: [last.step, miss.step],
       isComplete: isLost,
-      isClue: fallsBack && !faults.includes(last.step),
+      isClue: (fallsBack || !isCentral) && !faults.includes(last.step),
       describe(say) {
         const finds = `does not find it${say.inLine(miss.step)}`;
         const outcome = miss.after === undefined ? finds : say.write(miss, 'it anew');
